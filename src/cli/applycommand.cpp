@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/applycommand.h"
 
+#include "base/continuation.h"
 #include "cli/output.h"
 #include "cli/table.h"
 #include "cli/transfer.h"
@@ -87,7 +88,7 @@ void ApplyCommand::stop(ExitStatus status)
     if (std::exchange(m_stopping, true))
         return;
     m_runner->halt();
-    m_reporter.shutDown().then(this, [this, status](bool all) {
+    m_reporter.shutDown() | then(this, [this, status](bool all) {
         const ScenarioReport &report = m_runner->report();
         complain(u"%1: %2."_s.arg(m_options.arguments[0], report.text()));
         finish(all && report.failures == 0 ? status : Failed);

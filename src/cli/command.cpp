@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/command.h"
 
+#include "base/continuation.h"
 #include "cli/applycommand.h"
 #include "cli/doctorcommand.h"
 #include "cli/instancecommands.h"
@@ -78,7 +79,7 @@ void Command::finishEmpty(const QList<Instance> &others)
                      : tr("No instance of %1 here has the URL %2.").arg(name, m_options.url));
         return finish(NothingFound);
     }
-    m_registry.elsewhere(name).then(this, [=, this](const QStringList &elsewhere) {
+    m_registry.elsewhere(name) | then(this, [=, this](const QStringList &elsewhere) {
         const ConnectionString &text = m_options.connection;
         if (!tellBroken(others))
             complain(tr("Nothing found below %1 on %2. Check name and namespace.")
@@ -95,12 +96,12 @@ void Command::finishBeside(const QList<Instance> &shown, ExitStatus status)
     for (const Instance &each : shown)
         keys.insert(each.key);
     m_registry.otherStore(keys, m_options.name())
-        .then(this, [this, status](const std::optional<Api> &store) {
-            if (store)
-                complain(tr("Some instances are only in the %1 store: api=%1.")
-                             .arg(*store == Api::V2 ? u"v2"_s : u"v3"_s));
-            finish(status);
-        });
+        | then(this, [this, status](const std::optional<Api> &store) {
+              if (store)
+                  complain(tr("Some instances are only in the %1 store: api=%1.")
+                               .arg(*store == Api::V2 ? u"v2"_s : u"v3"_s));
+              finish(status);
+          });
     QTimer::singleShot(1s, this, [this, status] { finish(status); });
 }
 
@@ -118,7 +119,7 @@ void Command::fail(const Error &error)
 {
     if (std::exchange(m_isEnding, true))
         return;
-    m_registry.explained(error).then(this, [this, error](const Error &explained) {
+    m_registry.explained(error) | then(this, [this, error](const Error &explained) {
         complain(explained.message());
         Q_EMIT finished(statusOf(error));
     });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/doctorcommand.h"
 
+#include "base/continuation.h"
 #include "base/json.h"
 #include "base/plaintext.h"
 #include "cli/output.h"
@@ -57,7 +58,7 @@ DoctorCommand::DoctorCommand(const Options &options)
 
 void DoctorCommand::start()
 {
-    m_doctor.examine().then(this, [this](const Doctor::Report &report) {
+    m_doctor.examine() | then(this, [this](const Doctor::Report &report) {
         Findings findings = report.findings;
         // An Unknown finding says that a check could not tell, not that something is wrong.
         const auto isOk = [](const Finding &finding) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/environment.h"
 
+#include "base/continuation.h"
 #include "http/tlsfiles.h"
 #include "model/connections/etcdctlvariables.h"
 #include "model/connections/keychain.h"
@@ -9,7 +10,6 @@
 #include <QCoreApplication>
 #include <QEventLoop>
 #include <QFile>
-#include <QFutureWatcher>
 #include <QRegularExpression>
 
 #include <unistd.h>
@@ -94,11 +94,8 @@ QString kept(const std::optional<QString> &profile, Credentials::Secret secret)
         return {};
     const QFuture<QString> found = Keychain::read(*profile, secret);
     QEventLoop loop;
-    QFutureWatcher<QString> watcher;
-    QObject::connect(&watcher, &QFutureWatcher<QString>::finished, &loop, &QEventLoop::quit);
-    watcher.setFuture(found);
-    if (!found.isFinished())
-        loop.exec();
+    found | then(&loop, [&loop](const QString &) { loop.quit(); });
+    loop.exec();
     return found.result();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/instancecommands.h"
 
+#include "base/continuation.h"
 #include "base/plaintext.h"
 #include "cli/output.h"
 
@@ -26,7 +27,7 @@ void ListCommand::start()
     const bool tellsTtls = m_options.output == Options::Output::Table;
     auto listed = tellsTtls ? m_registry.listWithTtls(m_options.name(), mostLeases)
                             : m_registry.list(m_options.name());
-    listed.then(this, [this](const Result<Snapshot> &snapshot) {
+    listed | then(this, [this](const Result<Snapshot> &snapshot) {
         if (!snapshot)
             return fail(snapshot.error());
         QList<Instance> instances = snapshot->instances;
@@ -55,22 +56,22 @@ void ListCommand::start()
 void LookupCommand::start()
 {
     m_registry.lookup(m_options.name())
-        .then(this, [this](const Result<std::optional<Instance>> &found) {
-            if (!found)
-                return fail(found.error());
-            if (!*found)
-                return tellEmpty();
-            if (m_options.count == 1)
-                return tell(**found);
-            if (m_times[(*found)->key]++ == 0)
-                m_found += **found;
-            lookUpAgain();
-        });
+        | then(this, [this](const Result<std::optional<Instance>> &found) {
+              if (!found)
+                  return fail(found.error());
+              if (!*found)
+                  return tellEmpty();
+              if (m_options.count == 1)
+                  return tell(**found);
+              if (m_times[(*found)->key]++ == 0)
+                  m_found += **found;
+              lookUpAgain();
+          });
 }
 
 void LookupCommand::tellEmpty()
 {
-    m_registry.list(m_options.name()).then(this, [this](const Result<Snapshot> &snapshot) {
+    m_registry.list(m_options.name()) | then(this, [this](const Result<Snapshot> &snapshot) {
         finishEmpty(snapshot ? snapshot->instances : QList<Instance>());
     });
 }
@@ -99,7 +100,7 @@ void LookupCommand::lookUpAgain()
 
 void LeaveCommand::start()
 {
-    m_registry.list(m_options.name()).then(this, [this](const Result<Snapshot> &snapshot) {
+    m_registry.list(m_options.name()) | then(this, [this](const Result<Snapshot> &snapshot) {
         if (!snapshot)
             return fail(snapshot.error());
         // The listing also has names with the same slug, and namespaces below this one.
@@ -151,7 +152,7 @@ void LeaveCommand::leaveNext()
 {
     const qsizetype at = m_next++;
     ++m_pending;
-    m_registry.remove(m_instances[at]).then(this, [this, at](const Result<bool> &removed) {
+    m_registry.remove(m_instances[at]) | then(this, [this, at](const Result<bool> &removed) {
         --m_pending;
         if (removed)
             m_isGone[at] = true;
@@ -193,7 +194,7 @@ void LeaveCommand::lookForOwners()
         || m_since.hasExpired(
             (std::min(m_options.connection.heartbeat, usualBeat) + pause).count()))
         return finish(Done);
-    m_registry.list(m_options.name()).then(this, [this, pause](const Result<Snapshot> &snapshot) {
+    m_registry.list(m_options.name()) | then(this, [this, pause](const Result<Snapshot> &snapshot) {
         if (!snapshot) // the deletions themselves succeeded
             return finish(Done);
         const QString after = QLocale().toString(double(m_since.elapsed()) / 1000, 'f', 1);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/joincommand.h"
 
+#include "base/continuation.h"
 #include "cli/output.h"
 #include "process/terminationsignals.h"
 
@@ -23,7 +24,7 @@ void JoinCommand::start()
 
     m_pending = m_options.services.size();
     for (const auto &service : m_options.services) {
-        m_registry.join(service).then(this, [this](const Result<Registration> &joined) {
+        m_registry.join(service) | then(this, [this](const Result<Registration> &joined) {
             if (m_stopping)
                 return;
             if (!joined)
@@ -41,7 +42,7 @@ void JoinCommand::tellFailure(const Error &error)
 {
     if (std::exchange(m_hasFailed, true))
         return;
-    m_registry.explained(error).then(this, [this, error](const Error &explained) {
+    m_registry.explained(error) | then(this, [this, error](const Error &explained) {
         complain(explained.message());
         stopHolding(statusOf(error));
     });
@@ -63,7 +64,8 @@ void JoinCommand::stopHolding(ExitStatus status)
 {
     if (std::exchange(m_stopping, true))
         return;
-    m_reporter.shutDown().then(this, [this, status](bool left) { finish(left ? status : Failed); });
+    m_reporter.shutDown()
+        | then(this, [this, status](bool left) { finish(left ? status : Failed); });
 }
 
 } // namespace EtcdRegistry::Cli

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/memberscommand.h"
 
+#include "base/continuation.h"
 #include "base/json.h"
 #include "base/plaintext.h"
 #include "cli/output.h"
@@ -81,7 +82,7 @@ QByteArray jsonOf(const Node &node, const QList<Node> &all)
 
 void MembersCommand::start()
 {
-    m_registry.members().then(this, [this](const Result<QList<Node>> &nodes) {
+    m_registry.members() | then(this, [this](const Result<QList<Node>> &nodes) {
         if (nodes)
             finishWith(text(*nodes));
         else

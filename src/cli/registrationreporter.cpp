@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/registrationreporter.h"
 
+#include "base/continuation.h"
 #include "cli/output.h"
 #include "layout/layouts.h"
 
@@ -128,13 +129,13 @@ void RegistrationReporter::tellNotLeft(const Registration &registration) const
 
 QFuture<bool> RegistrationReporter::shutDown()
 {
-    return m_registry.shutDown().then(this, [this](const QList<Registration> &notLeft) {
-        for (const Registration &registration : notLeft) {
-            if (registration.isHeld()) // no answer yet; a failure was told by tell()
-                tellNotLeft(registration);
-        }
-        return notLeft.isEmpty();
-    });
+    return m_registry.shutDown() | then(this, [this](const QList<Registration> &notLeft) {
+               for (const Registration &registration : notLeft) {
+                   if (registration.isHeld()) // no answer yet; a failure was told by tell()
+                       tellNotLeft(registration);
+               }
+               return notLeft.isEmpty();
+           });
 }
 
 } // namespace EtcdRegistry::Cli

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/runcommand.h"
 
+#include "base/continuation.h"
 #include "cli/output.h"
 #include "layout/layouts.h"
 #include "process/freeport.h"
@@ -109,7 +110,7 @@ void RunCommand::update()
 void RunCommand::join()
 {
     m_isJoining = true;
-    m_registry.join(m_service).then(this, [this](const Result<Registration> &joined) {
+    m_registry.join(m_service) | then(this, [this](const Result<Registration> &joined) {
         m_isJoining = false;
         if (m_stage != Stage::Running)
             return;
@@ -124,7 +125,7 @@ void RunCommand::join()
         }
         // A server must not die because the registry is down.
         m_tellJoined = true;
-        m_registry.explained(joined.error()).then(this, [this](const Error &error) {
+        m_registry.explained(joined.error()) | then(this, [this](const Error &error) {
             const QString reason = error.message();
             if (std::exchange(m_whyNotJoined, reason) != reason)
                 complain(
@@ -164,7 +165,7 @@ void RunCommand::leaveMeanwhile()
     complain(tr("%1 is left: the command accepts no connections any more.").arg(m_name));
     m_tellJoined = true;
     m_isLeaving = true;
-    m_registry.leaveAll().then(this, [this](const Result<void> &) { // m_reporter tells errors
+    m_registry.leaveAll() | then(this, [this](const Result<void> &) { // m_reporter tells errors
         m_isLeaving = false;
         if (m_stage == Stage::Running)
             update();
@@ -211,7 +212,7 @@ void RunCommand::leave()
     m_silenceTimer.stop();
     if (m_isLeaving) // leaveMeanwhile() calls this again when it is done
         return;
-    m_reporter.shutDown().then(this, [this](bool) {
+    m_reporter.shutDown() | then(this, [this](bool) {
         m_hasLeft = true;
         if (m_server.state() == QProcess::NotRunning)
             serverEnded();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/transfercommands.h"
 
+#include "base/continuation.h"
 #include "base/plaintext.h"
 #include "cli/output.h"
 #include "cli/registrationreporter.h"
@@ -44,24 +45,25 @@ static void tellUnknownTtls(const Snapshot &snapshot, const ConnectionString &co
 
 void ExportCommand::start()
 {
-    m_registry.listWithTtls(m_options.name()).then(this, [this](const Result<Snapshot> &snapshot) {
-        if (!snapshot)
-            return fail(snapshot.error());
-        tellWhatIsLeftOut(snapshot->instances);
-        tellUnknownTtls(*snapshot, m_options.connection);
-        QList<Instance> instances = snapshot->instances;
-        for (Instance &instance : instances) {
-            if (instance.hasTtl)
-                instance.ttl = ttlOf(instance, m_options.connection);
-        }
-        const QByteArray lines = toLines(instances, m_options.connection);
-        if (!lines.isEmpty())
-            finishWith(lines);
-        else if (!instances.isEmpty()) // and all were left out
-            finish(NothingFound);
-        else
-            finishEmpty({});
-    });
+    m_registry.listWithTtls(m_options.name())
+        | then(this, [this](const Result<Snapshot> &snapshot) {
+              if (!snapshot)
+                  return fail(snapshot.error());
+              tellWhatIsLeftOut(snapshot->instances);
+              tellUnknownTtls(*snapshot, m_options.connection);
+              QList<Instance> instances = snapshot->instances;
+              for (Instance &instance : instances) {
+                  if (instance.hasTtl)
+                      instance.ttl = ttlOf(instance, m_options.connection);
+              }
+              const QByteArray lines = toLines(instances, m_options.connection);
+              if (!lines.isEmpty())
+                  finishWith(lines);
+              else if (!instances.isEmpty()) // and all were left out
+                  finish(NothingFound);
+              else
+                  finishEmpty({});
+          });
 }
 
 void WriteCommand::start()
@@ -73,59 +75,62 @@ void WriteCommand::start()
 void WriteCommand::writeNext()
 {
     const Service &service = m_options.services[m_next++];
-    m_registry.write(service).then(this, [this, name = service.name](
-                                             const Result<Registry::WrittenOnce> &written) {
-        if (isEnding())
-            return;
-        if (!written) {
-            complain(tr("%1 of %2 were written.").arg(m_written).arg(m_options.services.size()));
-            return fail(written.error());
-        }
-        if (written->replaced)
-            complain(RegistrationReporter::replacedText(name, *written->replaced));
-        if (!print(plainText(written->key).toUtf8() + '\n'))
-            return finish(Failed);
-        const qsizetype all = m_options.services.size();
-        tellProgress(++m_written, all);
-        if (m_written == all)
-            finish(Done);
-        else if (m_next < all)
-            writeNext();
-    });
+    m_registry.write(service)
+        | then(this, [this, name = service.name](const Result<Registry::WrittenOnce> &written) {
+              if (isEnding())
+                  return;
+              if (!written) {
+                  complain(
+                      tr("%1 of %2 were written.").arg(m_written).arg(m_options.services.size()));
+                  return fail(written.error());
+              }
+              if (written->replaced)
+                  complain(RegistrationReporter::replacedText(name, *written->replaced));
+              if (!print(plainText(written->key).toUtf8() + '\n'))
+                  return finish(Failed);
+              const qsizetype all = m_options.services.size();
+              tellProgress(++m_written, all);
+              if (m_written == all)
+                  finish(Done);
+              else if (m_next < all)
+                  writeNext();
+          });
 }
 
 void CopyAsCommand::start()
 {
-    m_registry.listWithTtls(m_options.name()).then(this, [this](const Result<Snapshot> &snapshot) {
-        if (!snapshot)
-            return fail(snapshot.error());
-        tellUnknownTtls(*snapshot, m_options.connection);
-        const QList<CopyFormat> formats = copyFormats();
-        const auto format = std::ranges::find(formats, m_options.format, &CopyFormat::name);
-        QByteArray text;
-        int without = 0;
-        for (const Instance &instance : snapshot->instances) {
-            if (!m_options.url.isEmpty() && instance.url != m_options.url)
-                continue;
-            const QString command = format->text(instance, m_options.connection);
-            text += command.toUtf8();
-            without += command.isEmpty();
-        }
-        if (without > 0) {
-            complain(without == 1
-                         ? tr("1 value has no such command: it is broken or belongs into another "
-                              "store, or its key or name can be no argument.")
-                         : tr("%n values have no such command: they are broken or belong into "
-                              "another store, or their keys or names can be no argument.",
-                              {}, without));
-        }
-        if (!text.isEmpty())
-            finishWith(text);
-        else if (without > 0)
-            finish(NothingFound);
-        else
-            finishEmpty(snapshot->instances);
-    });
+    m_registry.listWithTtls(m_options.name())
+        | then(this, [this](const Result<Snapshot> &snapshot) {
+              if (!snapshot)
+                  return fail(snapshot.error());
+              tellUnknownTtls(*snapshot, m_options.connection);
+              const QList<CopyFormat> formats = copyFormats();
+              const auto format = std::ranges::find(formats, m_options.format, &CopyFormat::name);
+              QByteArray text;
+              int without = 0;
+              for (const Instance &instance : snapshot->instances) {
+                  if (!m_options.url.isEmpty() && instance.url != m_options.url)
+                      continue;
+                  const QString command = format->text(instance, m_options.connection);
+                  text += command.toUtf8();
+                  without += command.isEmpty();
+              }
+              if (without > 0) {
+                  complain(
+                      without == 1
+                          ? tr("1 value has no such command: it is broken or belongs into another "
+                               "store, or its key or name can be no argument.")
+                          : tr("%n values have no such command: they are broken or belong into "
+                               "another store, or their keys or names can be no argument.",
+                               {}, without));
+              }
+              if (!text.isEmpty())
+                  finishWith(text);
+              else if (without > 0)
+                  finish(NothingFound);
+              else
+                  finishEmpty(snapshot->instances);
+          });
 }
 
 } // namespace EtcdRegistry::Cli

@@ -6,9 +6,9 @@ etcd_registry_library(client
         base/bootclock.h
         base/connectionoptions.cpp base/connectionoptions.h
         base/connectionstring.cpp base/connectionstring.h
+        base/continuation.cpp base/continuation.h
         base/credentials.h
         base/error.cpp base/error.h
-        base/guarded.h
         base/json.cpp base/json.h
         base/jsonparser.h
         base/localaddress.cpp base/localaddress.h

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "registry.h"
 
+#include "base/continuation.h"
 #include "base/ready.h"
 #include "base/workers.h"
 #include "cluster/connection.h"
@@ -141,11 +142,11 @@ QFuture<Result<void>> Registry::Private::leave(const QList<qint64> &ids)
     QList<Leaving::Ended> ends{holding.leave(ids)}; // each skips what it does not hold
     for (const auto &other : others)
         ends.append(other->d->holding.leave(ids));
-    return Leaving::together(ends, q).then(q, [](const QList<Registration> &ended) {
-        const auto failed =
-            std::ranges::find(ended, Registration::State::Failed, &Registration::state);
-        return failed == ended.end() ? Result<void>() : Result<void>(*failed->lastError);
-    });
+    return Leaving::together(ends, q) | then(q, [](const QList<Registration> &ended) {
+               const auto failed =
+                   std::ranges::find(ended, Registration::State::Failed, &Registration::state);
+               return failed == ended.end() ? Result<void>() : Result<void>(*failed->lastError);
+           });
 }
 
 QFuture<Result<void>> Registry::leave(qint64 registration)
@@ -196,9 +197,9 @@ QFuture<Result<bool>> Registry::remove(const Instance &seen)
     for (const auto &other : d->others)
         add(other->d->holding.table());
     if (!ids.isEmpty()) {
-        return leave(ids).then(this, [](const Result<void> &left) {
-            return left ? Result<bool>(true) : Result<bool>(left.error());
-        });
+        return leave(ids) | then(this, [](const Result<void> &left) {
+                   return left ? Result<bool>(true) : Result<bool>(left.error());
+               });
     }
     const Entry entry{.key = seen.key, .value = seen.document, .modRevision = seen.modRevision};
     return d->connection.withStore<bool>(
@@ -214,30 +215,28 @@ QFuture<Result<Registry::WrittenOnce>> Registry::write(const Service &service)
         return d->connection.transport().later(Result<WrittenOnce>(record.error()));
     return d->connection.withStore<WrittenOnce>([this, record = *record, ttl = service.ttl,
                                                  whenThere = service.whenThere] {
-        return d->connection.store()
-            .grant(ttl)
-            .then(this,
-                  [this, record, whenThere](const Result<Lease> &lease) {
-                      return lease ? d->connection.store().put(record.key, {.value = record.value},
-                                                               *lease, whenThere)
-                                   : ready(Result<Written>(lease.error()));
-                  })
-            .unwrap()
-            .then(this,
-                  [this, key = record.key](const Result<Written> &put) -> Result<WrittenOnce> {
-                      if (!put)
-                          return put.error();
-                      if (put->refused)
-                          return Error{.code = Error::Code::Taken};
-                      WrittenOnce written{.key = key};
-                      if (put->found) {
-                          written.replaced = std::make_shared<const Instance>(
-                              layoutOf(connection())
-                                  .decode(*put->found, d->connection.cluster().api,
-                                          Instance::Clock::now()));
-                      }
-                      return written;
-                  });
+        return d->connection.store().grant(ttl)
+               | then(this,
+                      [this, record, whenThere](const Result<Lease> &lease) {
+                          return lease ? d->connection.store().put(
+                                     record.key, {.value = record.value}, *lease, whenThere)
+                                       : ready(Result<Written>(lease.error()));
+                      })
+               | then(this,
+                      [this, key = record.key](const Result<Written> &put) -> Result<WrittenOnce> {
+                          if (!put)
+                              return put.error();
+                          if (put->refused)
+                              return Error{.code = Error::Code::Taken};
+                          WrittenOnce written{.key = key};
+                          if (put->found) {
+                              written.replaced = std::make_shared<const Instance>(
+                                  layoutOf(connection())
+                                      .decode(*put->found, d->connection.cluster().api,
+                                              Instance::Clock::now()));
+                          }
+                          return written;
+                      });
     });
 }
 
@@ -269,46 +268,39 @@ QList<Registration> Registry::registrations() const
 
 QFuture<Result<Snapshot>> Registry::list(const QString &name)
 {
-    return d->connection
-        .withStore<Listing>([this, name] {
-            return d->connection.store().list(
-                layoutOf(connection()).prefix(connection().nameSpace, name));
-        })
-        .then(this,
-              [this, name](const Result<Listing> &listing) {
-                  if (listing && listing->noLeader)
-                      Q_EMIT noLeader(*listing->noLeader);
-                  return d->decoders.run([listing, name, api = d->connection.cluster().api,
-                                          &layout = layoutOf(connection())]() -> Result<Snapshot> {
-                      if (!listing)
-                          return listing.error();
-                      QList<Instance> instances =
-                          layout.decodeAll(listing->entries, api, listing->observed);
-                      // Not every layout can tell a service by the beginning of its keys.
-                      if (!name.isEmpty() && &layout != &nativeLayout())
-                          instances.removeIf(
-                              [&](const Instance &each) { return each.service != name; });
-                      return Snapshot{.instances = instances,
-                                      .api = api,
-                                      .revision = listing->revision,
-                                      .endpoint = listing->endpoint,
-                                      .observed = listing->observed,
-                                      .hasLeader = !listing->noLeader};
-                  });
-              })
-        .unwrap();
+    return d->connection.withStore<Listing>([this, name] {
+        return d->connection.store().list(
+            layoutOf(connection()).prefix(connection().nameSpace, name));
+    }) | then(this, [this, name](const Result<Listing> &listing) {
+               if (listing && listing->noLeader)
+                   Q_EMIT noLeader(*listing->noLeader);
+               return d->decoders.run([listing, name, api = d->connection.cluster().api,
+                                       &layout = layoutOf(connection())]() -> Result<Snapshot> {
+                   if (!listing)
+                       return listing.error();
+                   QList<Instance> instances =
+                       layout.decodeAll(listing->entries, api, listing->observed);
+                   // Not every layout can tell a service by the beginning of its keys.
+                   if (!name.isEmpty() && &layout != &nativeLayout())
+                       instances.removeIf(
+                           [&](const Instance &each) { return each.service != name; });
+                   return Snapshot{.instances = instances,
+                                   .api = api,
+                                   .revision = listing->revision,
+                                   .endpoint = listing->endpoint,
+                                   .observed = listing->observed,
+                                   .hasLeader = !listing->noLeader};
+               });
+           });
 }
 
 QFuture<Result<Snapshot>> Registry::listWithTtls(const QString &name, qsizetype mostLeases)
 {
-    return list(name)
-        .then(this,
-              [this, mostLeases](const Result<Snapshot> &snapshot) {
-                  // Leases are known to the leader only.
-                  const bool mayAsk = snapshot && snapshot->api == Api::V3 && snapshot->hasLeader;
-                  return mayAsk ? d->withTtls(*snapshot, mostLeases) : ready(snapshot);
-              })
-        .unwrap();
+    return list(name) | then(this, [this, mostLeases](const Result<Snapshot> &snapshot) {
+               // Leases are known to the leader only.
+               const bool mayAsk = snapshot && snapshot->api == Api::V3 && snapshot->hasLeader;
+               return mayAsk ? d->withTtls(*snapshot, mostLeases) : ready(snapshot);
+           });
 }
 
 QFuture<Result<Snapshot>> Registry::Private::withTtls(const Snapshot &snapshot,
@@ -324,51 +316,51 @@ QFuture<Result<Snapshot>> Registry::Private::withTtls(const Snapshot &snapshot,
     QList<QFuture<Result<LeaseTime>>> times;
     for (const qint64 lease : leases)
         times.append(connection.store().timeToLive(lease));
-    return QtFuture::whenAll(times.begin(), times.end())
-        .then(q, [snapshot, leases](const QList<QFuture<Result<LeaseTime>>> &done) {
-            QHash<qint64, LeaseTime> known;
-            for (qsizetype i = 0; i < leases.size(); ++i) {
-                if (done[i].isCanceled()) // the client goes away; whenAll() finishes anyway
-                    return Result<Snapshot>(snapshot);
-                const Result<LeaseTime> time = done[i].result();
-                if (time)
-                    known.insert(leases[i], *time);
-                else if (time.error().code != Error::Code::NotFound)
-                    return Result<Snapshot>(time.error());
-            }
-            Snapshot timed = snapshot;
-            timed.instances.removeIf([&](const Instance &instance) { // its lease has expired
-                return instance.lease != 0 && !known.contains(instance.lease);
-            });
-            for (Instance &instance : timed.instances) {
-                if (instance.lease != 0) {
-                    instance.ttl = known[instance.lease].granted;
-                    instance.expires = known[instance.lease].observed + known[instance.lease].left;
-                }
-            }
-            return Result<Snapshot>(timed);
-        });
+    return whenAll(times, q) | then(q, [snapshot, leases](const QList<Result<LeaseTime>> &done) {
+               QHash<qint64, LeaseTime> known;
+               for (qsizetype i = 0; i < leases.size(); ++i) {
+                   const Result<LeaseTime> &time = done[i];
+                   if (time)
+                       known.insert(leases[i], *time);
+                   else if (time.error().code != Error::Code::NotFound)
+                       return Result<Snapshot>(time.error());
+               }
+               Snapshot timed = snapshot;
+               timed.instances.removeIf([&](const Instance &instance) { // its lease has expired
+                   return instance.lease != 0 && !known.contains(instance.lease);
+               });
+               for (Instance &instance : timed.instances) {
+                   if (instance.lease != 0) {
+                       instance.ttl = known[instance.lease].granted;
+                       instance.expires =
+                           known[instance.lease].observed + known[instance.lease].left;
+                   }
+               }
+               return Result<Snapshot>(timed);
+           });
 }
 
 QFuture<Result<std::optional<Instance>>> Registry::lookup(const QString &name)
 {
-    return list(name).then(
-        this, [name](const Result<Snapshot> &snapshot) -> Result<std::optional<Instance>> {
-            if (!snapshot)
-                return snapshot.error();
-            QList<Instance> sound = snapshot->instances;
-            sound.removeIf([](const Instance &instance) {
-                return instance.problem == Instance::Problem::NotAnObject
-                       || instance.problem == Instance::Problem::Unfit;
-            });
-            if (sound.isEmpty())
-                return std::optional<Instance>();
-            // Several names may have the same slug: instances of exactly this name take precedence.
-            if (std::ranges::find(sound, name, &Instance::service) != sound.end())
-                sound.removeIf([&](const Instance &each) { return each.service != name; });
-            const auto chosen = QRandomGenerator::global()->bounded(sound.size());
-            return std::optional<Instance>(sound.at(chosen));
-        });
+    return list(name)
+           | then(
+               this, [name](const Result<Snapshot> &snapshot) -> Result<std::optional<Instance>> {
+                   if (!snapshot)
+                       return snapshot.error();
+                   QList<Instance> sound = snapshot->instances;
+                   sound.removeIf([](const Instance &instance) {
+                       return instance.problem == Instance::Problem::NotAnObject
+                              || instance.problem == Instance::Problem::Unfit;
+                   });
+                   if (sound.isEmpty())
+                       return std::optional<Instance>();
+                   // Several names may have the same slug: instances of exactly this name take
+                   // precedence.
+                   if (std::ranges::find(sound, name, &Instance::service) != sound.end())
+                       sound.removeIf([&](const Instance &each) { return each.service != name; });
+                   const auto chosen = QRandomGenerator::global()->bounded(sound.size());
+                   return std::optional<Instance>(sound.at(chosen));
+               });
 }
 
 QFuture<std::optional<Api>> Registry::otherStore(const QSet<QString> &known, const QString &name)
@@ -384,30 +376,28 @@ QFuture<std::optional<Api>> Registry::otherStore(const QSet<QString> &known, con
         auto *other = new Registry(text, this);
         const Layout &layout = layoutOf(text);
         return keysBelow(other->d->connection, layout.prefix(text.nameSpace, name))
-            .then(other, [=, this, &layout](const Result<Listing> &listing) {
-                other->deleteLater();
-                const QString ours = layoutOf(connection()).prefix({}), theirs = layout.prefix({});
-                const bool hasMore =
-                    listing && std::ranges::any_of(listing->entries, [&](auto &e) {
-                        return layout.has(e.key) // before which one store may have a slash
-                               && !known.contains(ours + e.key.sliced(theirs.size()));
-                    });
-                return hasMore ? text.api : std::nullopt;
-            });
+               | then(other, [=, this, &layout](const Result<Listing> &listing) {
+                     other->deleteLater();
+                     const QString ours = layoutOf(connection()).prefix({}),
+                                   theirs = layout.prefix({});
+                     const bool hasMore =
+                         listing && std::ranges::any_of(listing->entries, [&](auto &e) {
+                             return layout.has(e.key) // before which one store may have a slash
+                                    && !known.contains(ours + e.key.sliced(theirs.size()));
+                         });
+                     return hasMore ? text.api : std::nullopt;
+                 });
     };
-    return open().then(this, look).unwrap();
+    return open() | then(this, look);
 }
 
 QFuture<QStringList> Registry::elsewhere(const QString &name)
 {
-    return open()
-        .then(this,
-              [this, name](const Result<Cluster> &cluster) {
-                  if (!cluster)
-                      return ready(QStringList());
-                  return (new Elsewhere(connection(), cluster->api, name, this))->look();
-              })
-        .unwrap();
+    return open() | then(this, [this, name](const Result<Cluster> &cluster) {
+               if (!cluster)
+                   return ready(QStringList());
+               return (new Elsewhere(connection(), cluster->api, name, this))->look();
+           });
 }
 
 const QList<Node> &Registry::nodes() const
@@ -421,18 +411,16 @@ QFuture<Result<QList<Node>>> Registry::members()
         if (connection().user.isEmpty())
             return d->nodes.members().survey();
         // From 3.4.42 on the member list needs a login, and only a store's operations log in.
-        return d->connection.store()
-            .fingerprint(layoutOf(connection()).prefix(connection().nameSpace), 0)
-            .then(this,
-                  [this](const Result<Fingerprint> &fingerprint) {
-                      // v2 gives the same error for a missing right, and tells its members anyway.
-                      const bool isRefused =
-                          !fingerprint && fingerprint.error().code == Error::Code::LoginRefused
-                          && d->connection.cluster().api == Api::V3;
-                      return isRefused ? ready(Result<QList<Node>>(fingerprint.error()))
-                                       : d->nodes.members().survey();
-                  })
-            .unwrap();
+        return d->connection.store().fingerprint(
+                   layoutOf(connection()).prefix(connection().nameSpace), 0)
+               | then(this, [this](const Result<Fingerprint> &fingerprint) {
+                     // v2 gives the same error for a missing right, and tells its members anyway.
+                     const bool isRefused = !fingerprint
+                                            && fingerprint.error().code == Error::Code::LoginRefused
+                                            && d->connection.cluster().api == Api::V3;
+                     return isRefused ? ready(Result<QList<Node>>(fingerprint.error()))
+                                      : d->nodes.members().survey();
+                 });
     });
 }
 

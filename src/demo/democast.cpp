@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "demo/democast.h"
 
+#include "base/continuation.h"
 #include "layout/nativelayout.h"
 
 #include <QFile>
@@ -82,7 +83,7 @@ void DemoCast::enter()
         }
     };
     for (const Service &service : std::as_const(m_services)) {
-        m_registry.join(service).then(this, [done](const Result<Registration> &joined) {
+        m_registry.join(service) | then(this, [done](const Result<Registration> &joined) {
             done(joined ? QString() : joined.error().message());
         });
     }
@@ -144,7 +145,7 @@ void DemoCast::takeAway()
     const auto service = one(u"platform"_s, u"auth"_s);
     if (!service)
         return;
-    m_guests.list().then(this, [this, key = service->key](const Result<Snapshot> &listed) {
+    m_guests.list() | then(this, [this, key = service->key](const Result<Snapshot> &listed) {
         if (!listed) {
             Q_EMIT noted(listed.error().message());
             return;
@@ -164,7 +165,7 @@ void DemoCast::invite(const QString &name)
         return;
     }
     if (runner) { // all of them have crashed
-        runner->stop().then(m_goingOn.get(), [this, name](const Result<void> &) {
+        runner->stop() | then(m_goingOn.get(), [this, name](const Result<void> &) {
             m_invited.erase(name);
             invite(name);
         });
@@ -219,7 +220,7 @@ void DemoCast::changeForgotten(const std::function<void(bool)> &done)
 
 void DemoCast::remove(const Instance &instance)
 {
-    m_guests.remove(instance).then(this, [this](const Result<bool> &removed) {
+    m_guests.remove(instance) | then(this, [this](const Result<bool> &removed) {
         if (!removed)
             Q_EMIT noted(removed.error().message());
     });
@@ -232,14 +233,14 @@ void DemoCast::putRight()
     m_goingOn = std::make_unique<QObject>();
     m_invited.clear();
     m_roundsLeft = 60;
-    m_guests.leaveAll().then(this, [this](const Result<void> &) { compare(); });
+    m_guests.leaveAll() | then(this, [this](const Result<void> &) { compare(); });
 }
 
 /// Looks at what is there, repairs what differs from the beginning, and looks again until nothing
 /// does.
 void DemoCast::compare()
 {
-    m_registry.list().then(this, [this](const Result<Snapshot> &listed) {
+    m_registry.list() | then(this, [this](const Result<Snapshot> &listed) {
         if (listed && repair(listed->instances)) {
             Q_EMIT righted();
         } else if (--m_roundsLeft > 0) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/connectiontest.h"
 
+#include "base/continuation.h"
 #include "doctor/watchtrial.h"
 #include "layout/layouts.h"
 
@@ -58,21 +59,22 @@ void ConnectionTest::start(Step last)
 /// Ends the test with the error, or with a better one that tells what is there instead of etcd.
 void ConnectionTest::explain(const Error &error)
 {
-    m_members.explained(error).then(this, [this](const Error &explained) { fail(explained); });
+    m_members.explained(error) | then(this, [this](const Error &explained) { fail(explained); });
 }
 
 template <typename T, typename Told>
 void ConnectionTest::take(QFuture<Result<T>> answer, Told told)
 {
-    answer.then(this, [this, told](const Result<T> &result) {
+    answer | then(this, [this, told](const Result<T> &result) {
         result ? pass(told(*result)) : explain(result.error());
     });
 }
 
 void ConnectionTest::take(QFuture<Result<void>> answer)
 {
-    answer.then(
-        this, [this](const Result<void> &result) { result ? pass({}) : explain(result.error()); });
+    answer | then(this, [this](const Result<void> &result) {
+        result ? pass({}) : explain(result.error());
+    });
 }
 
 void ConnectionTest::begin(Step step)
@@ -86,7 +88,7 @@ void ConnectionTest::begin(Step step)
     case Step::Name:
         return lookUp();
     case Step::Port:
-        m_connection.reach().then(this, [this](const Result<void> &reached) {
+        m_connection.reach() | then(this, [this](const Result<void> &reached) {
             reached ? reachPort() : fail(reached.error());
         });
         return;
@@ -177,14 +179,13 @@ void ConnectionTest::reachPort()
 /// Asks for what needs no login. Anything but a fault of certificates is for the next step.
 void ConnectionTest::greet()
 {
-    m_connection.transport()
-        .ask(m_endpoint, {.path = "/version", .withLogin = false})
-        .then(this, [this](const Result<HttpReply> &reply) {
-            if (reply || reply.error().code != Error::Code::Tls)
-                pass({});
-            else
-                fail(reply.error());
-        });
+    m_connection.transport().ask(m_endpoint, {.path = "/version", .withLogin = false})
+        | then(this, [this](const Result<HttpReply> &reply) {
+              if (reply || reply.error().code != Error::Code::Tls)
+                  pass({});
+              else
+                  fail(reply.error());
+          });
 }
 
 void ConnectionTest::tryToWatch()

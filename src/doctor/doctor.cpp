@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/doctor.h"
 
+#include "base/continuation.h"
 #include "base/json.h"
 #include "doctor/watchtrial.h"
 #include "layout/layouts.h"
@@ -53,7 +54,7 @@ template <typename T, typename Take>
 void Doctor::question(QFuture<T> answer, Take take)
 {
     ++m_open;
-    answer.then(this, [this, take](const T &value) {
+    answer | then(this, [this, take](const T &value) {
         take(value);
         answered();
     });
@@ -64,12 +65,11 @@ void Doctor::answered()
     if (--m_open > 0)
         return;
     m_workers.run([seen = m_seen] {
-                 return Report{diagnose(seen), seen.isReached()};
-             })
-        .then(this, [this](const Report &report) {
-            m_promise.addResult(report);
-            m_promise.finish();
-        });
+        return Report{diagnose(seen), seen.isReached()};
+    }) | then(this, [this](const Report &report) {
+        m_promise.addResult(report);
+        m_promise.finish();
+    });
 }
 
 void Doctor::askNodes()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/arrangement.h"
 
+#include "base/continuation.h"
 #include "base/parallel.h"
 
 #include <algorithm>
@@ -350,12 +351,12 @@ void Arrangement::start(Job &job, Work work, Done done)
     const auto token = job.stop.get_token();
     using Answer = std::invoke_result_t<Work, std::stop_token>;
     m_workers.run([work = std::move(work), token] { return work(token); })
-        .then(this, [&job, done = std::move(done), token](const Answer &answer) {
-            if (token.stop_requested())
-                return;
-            job.running = false;
-            done(answer);
-        });
+        | then(this, [&job, done = std::move(done), token](const Answer &answer) {
+              if (token.stop_requested())
+                  return;
+              job.running = false;
+              done(answer);
+          });
 }
 
 void Arrangement::cancel(Job &job)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/batch.h"
 
+#include "base/continuation.h"
+
 namespace EtcdRegistry {
 
 Batch::Batch(int count, Step step, QObject *parent)
@@ -18,7 +20,7 @@ void Batch::next()
         deleteLater();
         return;
     }
-    m_step(m_done).then(this, [this](const Result<void> &result) {
+    m_step(m_done) | then(this, [this](const Result<void> &result) {
         if (result) {
             Q_EMIT progressed(++m_done, m_count);
             next();

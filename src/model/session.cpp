@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/session.h"
 
+#include "base/continuation.h"
 #include "layout/layouts.h"
 #include "layout/titledlayout.h"
 #include "model/batch.h"
@@ -329,8 +330,9 @@ Instance Session::instanceOf(const Registration &registration) const
 void Session::start()
 {
     // Nodes can be asked once the connection knows how: by which tunnel, with which key.
-    m_registry.open().then(
-        this, [this](const Result<Cluster> &) { m_registry.setNodesInterval(nodesInterval); });
+    m_registry.open() | then(this, [this](const Result<Cluster> &) {
+        m_registry.setNodesInterval(nodesInterval);
+    });
     m_tickTimer.start(tickInterval);
     QMetaObject::invokeMethod(m_live, &LiveRegistry::start);
 }
@@ -385,7 +387,7 @@ void Session::setStatus(const LiveStatus &status)
 void Session::lookElsewhere()
 {
     m_lookedElsewhere = true;
-    m_registry.elsewhere().then(this, [this](const QStringList &found) {
+    m_registry.elsewhere() | then(this, [this](const QStringList &found) {
         m_elsewhere = found.join(u'\n');
         Q_EMIT freshnessChanged();
     });
@@ -444,7 +446,7 @@ Batch *Session::join(QList<Service> services, const QString &title)
     }
     Registry &registry = added ? m_registry.beside(added->connection) : m_registry;
     const auto step = [this, services, &registry](int i) {
-        return registry.join(services[i]).then(this, &withoutValue<Registration>);
+        return registry.join(services[i]) | then(this, &withoutValue<Registration>);
     };
     return new Batch(int(services.size()), step, this);
 }
@@ -457,9 +459,8 @@ Batch *Session::leave(const QList<Instance> &instances)
             m_journal, [journal = m_journal, key = instance.key] { journal->expectLeave(key); });
         const ConnectionString &its = connectionOf(instance.nameSpace);
         const bool isOwn = its.title.isEmpty() || m_ours.contains(instance.key);
-        return (isOwn ? m_registry : m_registry.beside(its))
-            .remove(instance)
-            .then(this, &withoutValue<bool>);
+        return (isOwn ? m_registry : m_registry.beside(its)).remove(instance)
+               | then(this, &withoutValue<bool>);
     };
     return new Batch(int(instances.size()), step, this);
 }
@@ -467,7 +468,7 @@ Batch *Session::leave(const QList<Instance> &instances)
 void Session::leaveAll()
 {
     Q_EMIT leaving();
-    m_registry.shutDown().then(this, [this](const QList<Registration> &notLeft) {
+    m_registry.shutDown() | then(this, [this](const QList<Registration> &notLeft) {
         if (notLeft.isEmpty()) {
             Q_EMIT leftAll();
             return;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "scenario/scenarioinstance.h"
 
+#include "base/continuation.h"
+
 #include <QCoreApplication>
 #include <QPointer>
 #include <QTimer>
@@ -67,11 +69,11 @@ void ScenarioInstance::fail(const Error &error)
     count(m_report.failures);
 }
 
-// The registry is the context of each .then(), as this object may be deleted before the answer.
+// The registry is the context of each | then(), as this object may be deleted before the answer.
 
 void ScenarioInstance::expect(QFuture<Result<void>> future, int *counted)
 {
-    future.then(&m_registry, [self = QPointer(this), counted](const Result<void> &done) {
+    future | then(&m_registry, [self = QPointer(this), counted](const Result<void> &done) {
         if (!self)
             return;
         if (!done && done.error().code == Error::Code::NotFound)
@@ -94,13 +96,14 @@ void ScenarioInstance::begin()
 void ScenarioInstance::join()
 {
     m_joining = true;
-    m_registry.join(m_service).then(&m_registry, [self = QPointer(this), registry = &m_registry](
-                                                     const Result<Registration> &registration) {
-        if (self && !self->m_over)
-            self->joined(registration);
-        else if (registration) // it joined too late
-            registry->leave(registration->id);
-    });
+    m_registry.join(m_service)
+        | then(&m_registry, [self = QPointer(this),
+                             registry = &m_registry](const Result<Registration> &registration) {
+              if (self && !self->m_over)
+                  self->joined(registration);
+              else if (registration) // it joined too late
+                  registry->leave(registration->id);
+          });
 }
 
 void ScenarioInstance::joined(const Result<Registration> &registration)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
+#include "base/continuation.h"
 #include "etcdcluster.h"
 #include "fill.h"
 #include "measure.h"
@@ -66,13 +67,13 @@ private:
         QElapsedTimer timer;
         timer.start();
         // A list counts for the time when it began or for that when it ended, if one was bad
-        m_registry.list().then(&m_registry,
-                               [this, timer, was = m_trouble](const Result<Snapshot> &listed) {
-                                   (was || m_trouble ? trouble : calm).add(listed, timer);
-                                   if (listed)
-                                       m_endpoint = listed->endpoint;
-                                   next();
-                               });
+        m_registry.list()
+            | then(&m_registry, [this, timer, was = m_trouble](const Result<Snapshot> &listed) {
+                  (was || m_trouble ? trouble : calm).add(listed, timer);
+                  if (listed)
+                      m_endpoint = listed->endpoint;
+                  next();
+              });
     }
 
     Registry m_registry;
@@ -146,15 +147,14 @@ int failoverWrite(Api api, bool hang)
             QElapsedTimer since;
             since.start();
             ++pending;
-            registry
-                .join({.name = u"web"_s,
-                       .nameSpace = u"write"_s,
-                       .hostname = u"10.0.0.1"_s,
-                       .port = ++port})
-                .then(&registry, [&, since](const Result<Registration> &joined) {
-                    --pending;
-                    ours.add(joined, since);
-                });
+            registry.join({.name = u"web"_s,
+                           .nameSpace = u"write"_s,
+                           .hostname = u"10.0.0.1"_s,
+                           .port = ++port})
+                | then(&registry, [&, since](const Result<Registration> &joined) {
+                      --pending;
+                      ours.add(joined, since);
+                  });
         });
         timer.start(pace);
         run(500ms);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "base/continuation.h"
 #include "etcdcluster.h"
 #include "measure.h"
 #include "peer.h"
@@ -34,8 +35,8 @@ public:
         timer.start();
         for (int port = 1; port <= m_instances; ++port) {
             m_registry.join({.name = u"held"_s, .hostname = u"10.0.0.1"_s, .port = port})
-                .then(&m_registry,
-                      [this](const Result<Registration> &joined) { m_joined += bool(joined); });
+                | then(&m_registry,
+                       [this](const Result<Registration> &joined) { m_joined += bool(joined); });
         }
         if (!runUntil([this] { return m_joined == m_instances; }, 2min))
             return fail(u"they could not be joined"_s);
@@ -58,8 +59,8 @@ public:
         timer.start();
         bool left = false;
         // Longer than a program that ends would wait, for a machine may be busy
-        m_registry.shutDown(20s).then(
-            &m_registry, [&](const QList<Registration> &rest) { left = rest.isEmpty(); });
+        m_registry.shutDown(20s)
+            | then(&m_registry, [&](const QList<Registration> &rest) { left = rest.isEmpty(); });
         if (!runUntil([&] { return left; }, 21s))
             return fail(u"they could not be left"_s);
         QJsonObject all = answer;

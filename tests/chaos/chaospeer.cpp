@@ -3,6 +3,7 @@
 //
 //   ["report"]   how often registrations went from one state to another, and the longest time that
 //                the event loop did not turn: a machine too busy is no fault of the client
+#include "base/continuation.h"
 #include "registry.h"
 
 #include <QCoreApplication>
@@ -100,17 +101,17 @@ private:
         const QString what = command[0].toString();
         const QString name = command[1].toString();
         if (what == "join"_L1) {
-            m_registry
-                .join({.name = name,
-                       .nameSpace = m_registry.connection().nameSpace,
-                       .document = QJsonDocument(command[2].toObject()).toJson()})
-                .then(this, [](const Result<Registration> &joined) {
-                    if (!failed(joined)) {
-                        answer({{u"value"_s, QJsonDocument::fromJson(joined->document).object()}});
-                    }
-                });
+            m_registry.join({.name = name,
+                             .nameSpace = m_registry.connection().nameSpace,
+                             .document = QJsonDocument(command[2].toObject()).toJson()})
+                | then(this, [](const Result<Registration> &joined) {
+                      if (!failed(joined)) {
+                          answer(
+                              {{u"value"_s, QJsonDocument::fromJson(joined->document).object()}});
+                      }
+                  });
         } else if (what == "leave"_L1) {
-            m_registry.leave(name).then(this, [](const Result<void> &left) {
+            m_registry.leave(name) | then(this, [](const Result<void> &left) {
                 if (!failed(left))
                     answer({{u"value"_s, QJsonValue()}});
             });

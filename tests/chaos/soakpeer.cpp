@@ -3,6 +3,7 @@
 // tests/chaos/soak.cpp drives. CONNECTION has no options; REGISTRATIONS are held through each API.
 //
 //   ["sample"]   waits until nothing is under way but beats, and says what it has and what it takes
+#include "base/continuation.h"
 #include "live/liveregistry.h"
 #include "measure.h"
 #include "registry.h"
@@ -147,7 +148,7 @@ private:
     {
         ++m_pending;
         ++m_operations;
-        future.then(this, [this, what, then](const Result<T> &result) {
+        future | then(this, [this, what, then](const Result<T> &result) {
             --m_pending;
             if (!result) {
                 ++m_failed;

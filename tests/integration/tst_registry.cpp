@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "apitest.h"
 #include "await.h"
+#include "base/continuation.h"
 #include "etcdcluster.h"
 #include "fakeserver.h"
 #include "fill.h"
@@ -475,7 +476,7 @@ void TestRegistry::goesAwayMidRequest()
     for (int wait = 0; wait < 40; wait += 2) {
         auto registry = std::make_unique<Registry>(connection(api, u"load"_s));
         registry->setNodesInterval(10s);
-        registry->list().then(registry.get(), [](const Result<Snapshot> &) {});
+        registry->list() | then(registry.get(), [](const Result<Snapshot> &) {});
         const auto joined = registry->join(service(u"gone"_s, 80, 2s));
         if (wait % 4 == 0) // else it is left while it joins
             QVERIFY(await(joined));

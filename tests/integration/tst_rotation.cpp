@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
+#include "base/continuation.h"
 #include "etcdcluster.h"
 #include "registry.h"
 
@@ -41,7 +42,7 @@ void TestRotation::holdsThroughAll()
     qsizetype fewest = held;
     QTimer look;
     connect(&look, &QTimer::timeout, this, [&] {
-        observer.list().then(this, [&](const Result<Snapshot> &seen) {
+        observer.list() | then(this, [&](const Result<Snapshot> &seen) {
             if (!seen) // a node that restarts may fail it; what counts is what is there
                 return;
             ++looks;

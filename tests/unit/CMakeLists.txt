@@ -32,3 +32,12 @@ add_test(NAME layers_wrong COMMAND
 set_tests_properties(layers_wrong PROPERTIES PASS_REGULAR_EXPRESSION
     "wrong.h:4: #include \"etcd/store.h\" is not for http.*wrong.h:6: #  include \"etcd/store.h\"")
 set_tests_properties(layers layers_wrong PROPERTIES LABELS unit)
+
+set(futures ${PROJECT_SOURCE_DIR}/tests/futures.cmake)
+add_test(NAME futures COMMAND ${CMAKE_COMMAND}
+    "-DSOURCES=${PROJECT_SOURCE_DIR}/src;${PROJECT_SOURCE_DIR}/tests" -P ${futures})
+add_test(NAME futures_wrong COMMAND
+    ${CMAKE_COMMAND} -DSOURCES=${CMAKE_CURRENT_SOURCE_DIR}/data/futures -P ${futures})
+set_tests_properties(futures_wrong PROPERTIES PASS_REGULAR_EXPRESSION
+    "instead of .then...unwrap...cancel..QtFuture::whenAll")
+set_tests_properties(futures futures_wrong PROPERTIES LABELS unit)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
+#include "base/continuation.h"
 #include "etcd/etcderror.h"
 #include "fakeserver.h"
 #include "http/attempt.h"
@@ -542,12 +543,11 @@ void TestTransport::skipsContinuationsWhenItGoesAway()
     QObject context;
     auto transport = std::make_unique<Transport>(nodes({&hung}));
     for (int i = 0; i < 36; ++i) { // some in flight, some queued
-        transport->send({.path = path}).then(&context, [&](const Result<HttpReply> &) {
-            called = true;
-        });
+        transport->send({.path = path})
+            | then(&context, [&](const Result<HttpReply> &) { called = true; });
     }
     QTRY_COMPARE(hung.requests().size(), 30);
-    transport->later(1).then(&context, [&](int) { called = true; });
+    transport->later(1) | then(&context, [&](int) { called = true; });
     const auto last = transport->send({.path = path});
     transport.reset();
     QVERIFY(last.isCanceled());
@@ -574,9 +574,8 @@ void TestTransport::mayBeEndedByAnAnswer()
     QObject context;
     auto transport = std::make_unique<Transport>(nodes({&server}, u"timeout=200&deadline=200"_s));
     for (int i = 0; i < 40; ++i) {
-        transport->send({.path = path}).then(&context, [&](const Result<HttpReply> &) {
-            transport.reset();
-        });
+        transport->send({.path = path})
+            | then(&context, [&](const Result<HttpReply> &) { transport.reset(); });
     }
     QTRY_VERIFY(!transport);
 }

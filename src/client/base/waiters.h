@@ -39,7 +39,7 @@ public:
         }
     }
 
-    void cancel() { m_promises.clear(); }
+    void cancelAll() { m_promises.clear(); }
 
 private:
     std::vector<QPromise<T>> m_promises;

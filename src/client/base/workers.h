@@ -39,12 +39,9 @@ public:
 inline HandOver workHandOver, resultHandOver;
 
 /// Runs functions in a thread pool, for work that would hold up the event loop. The object and its
-/// futures belong to the thread that made it, and the futures finish there: one that a pool
-/// finishes while another thread chains to it may crash in Qt 6.4.
+/// futures belong to the thread that made it, and the futures finish there.
 ///
 /// The destructor waits for the functions under way and cancels futures that have no value yet.
-/// Make it a member of the object that waits for the futures: a future must not end after the
-/// context of its `.then()`.
 class Workers : public QObject
 {
 public:

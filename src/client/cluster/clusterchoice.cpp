@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/clusterchoice.h"
 
+#include "base/continuation.h"
 #include "cluster/discovery.h"
 #include "etcd/answer.h"
 #include "etcd/apiv3.h"
@@ -73,16 +74,16 @@ void ClusterChoice::ask(qsizetype host, Api api)
 {
     const HttpRequest request = membersOf(api);
     m_transport.ask(m_hosts[host].endpoint, request)
-        .then(this, [=, this](const Result<HttpReply> &reply) {
-            m_hosts[host].clusterId = clusterIn(m_transport, request, reply);
-            if (reply && m_hosts[host].clusterId == 0 && api == Api::V3)
-                return ask(host, Api::V2);
-            if (reply)
-                m_hosts[host].members = membersIn(*reply, api);
-            else
-                m_hosts[host].error = reply.error();
-            answered(m_hosts[host]);
-        });
+        | then(this, [=, this](const Result<HttpReply> &reply) {
+              m_hosts[host].clusterId = clusterIn(m_transport, request, reply);
+              if (reply && m_hosts[host].clusterId == 0 && api == Api::V3)
+                  return ask(host, Api::V2);
+              if (reply)
+                  m_hosts[host].members = membersIn(*reply, api);
+              else
+                  m_hosts[host].error = reply.error();
+              answered(m_hosts[host]);
+          });
 }
 
 void ClusterChoice::answered(Host &host)

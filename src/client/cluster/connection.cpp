@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/connection.h"
 
-#include "base/guarded.h"
+#include "base/continuation.h"
 #include "base/ready.h"
 #include "cluster/clusterchoice.h"
 #include "cluster/discovery.h"
@@ -40,43 +40,31 @@ QFuture<Result<Cluster>> Connection::open()
     if (const Result<void> known = checkLayout(m_text); !known)
         return m_transport.later(Result<Cluster>(known.error()));
     return m_waiters.wait([this] {
-        reach()
-            .then(this,
-                  [this](const Result<void> &reached) {
-                      return reached ? findNodes() : ready(reached);
-                  })
-            .unwrap()
-            .then(this,
-                  [this](const Result<void> &found) {
-                      if (!found)
-                          return ready(Result<HttpReply>(found.error()));
-                      return chooseCluster()
-                          .then(this,
-                                [this](bool) {
-                                    return m_transport.send(
-                                        {.path = "/version", .effect = Effect::Read});
-                                })
-                          .unwrap();
-                  })
-            .unwrap()
-            .then(this, [this](const Result<HttpReply> &reply) { return detectApi(reply); })
-            .unwrap()
-            .then(this, [this](const Result<Cluster> &cluster) { m_waiters.tell(cluster); });
+        reach() | then(this, [this](const Result<void> &reached) {
+            return reached ? findNodes() : ready(reached);
+        }) | then(this, [this](const Result<void> &found) {
+            if (!found)
+                return ready(Result<HttpReply>(found.error()));
+            return chooseCluster() | then(this, [this](bool) {
+                       return m_transport.send({.path = "/version", .effect = Effect::Read});
+                   });
+        }) | then(this, [this](const Result<HttpReply> &reply) {
+            return detectApi(reply);
+        }) | then(this, [this](const Result<Cluster> &cluster) { m_waiters.tell(cluster); });
     });
 }
 
 void Connection::close()
 {
     m_transport.cancelAll();
-    m_waiters.cancel();
+    m_waiters.cancelAll();
     m_store.reset();
 }
 
 QFuture<Result<void>> Connection::reach()
 {
-    return guarded(m_transport.route().open(), m_transport)
-        .then(this, [this](const Result<void> &open) { return open ? unlock() : ready(open); })
-        .unwrap();
+    return m_transport.route().open()
+           | then(this, [this](const Result<void> &open) { return open ? unlock() : ready(open); });
 }
 
 /// Asks for the passphrase of the client certificate's key, if it has one.
@@ -84,13 +72,13 @@ QFuture<Result<void>> Connection::unlock()
 {
     if (!m_text.credentials || !m_transport.route().fault() || !wantsPassphrase(m_text))
         return ready(Result<void>());
-    return guarded(m_text.credentials->ask(Credentials::Secret::Passphrase), m_transport)
-        .then(this, [this](const Result<QString> &passphrase) -> Result<void> {
-            if (!passphrase)
-                return passphrase.error();
-            m_transport.route().unlock(*passphrase);
-            return {};
-        });
+    return m_text.credentials->ask(Credentials::Secret::Passphrase)
+           | then(this, [this](const Result<QString> &passphrase) -> Result<void> {
+                 if (!passphrase)
+                     return passphrase.error();
+                 m_transport.route().unlock(*passphrase);
+                 return {};
+             });
 }
 
 /// Asks the discovery service for nodes, if the connection string names one, and sets the login
@@ -100,14 +88,12 @@ QFuture<Result<void>> Connection::findNodes()
     if (!m_transport.pool().order().isEmpty())
         return m_text.user.isEmpty() || m_text.api == Api::V3 ? ready(Result<void>()) : logIn();
     return discover(m_transport, m_text.discovery, QDeadlineTimer(m_text.deadline))
-        .then(this,
-              [this](const Result<QList<QUrl>> &nodes) {
-                  if (!nodes)
-                      return ready(Result<void>(nodes.error()));
-                  m_transport.pool().setMembers(*nodes);
-                  return findNodes();
-              })
-        .unwrap();
+           | then(this, [this](const Result<QList<QUrl>> &nodes) {
+                 if (!nodes)
+                     return ready(Result<void>(nodes.error()));
+                 m_transport.pool().setMembers(*nodes);
+                 return findNodes();
+             });
 }
 
 /// Sets the login of v2, which each request has with it.
@@ -115,14 +101,13 @@ QFuture<Result<void>> Connection::logIn()
 {
     auto password = m_text.credentials ? m_text.credentials->ask(Credentials::Secret::Password)
                                        : ready(Result<QString>(QString()));
-    return guarded(password, m_transport)
-        .then(this, [this](const Result<QString> &known) -> Result<void> {
-            if (!known)
-                return known.error();
-            const QString login = m_text.user + ':'_L1 + *known;
-            m_transport.setAuthorization("Basic " + login.toUtf8().toBase64());
-            return {};
-        });
+    return password | then(this, [this](const Result<QString> &known) -> Result<void> {
+               if (!known)
+                   return known.error();
+               const QString login = m_text.user + ':'_L1 + *known;
+               m_transport.setAuthorization("Basic " + login.toUtf8().toBase64());
+               return {};
+           });
 }
 
 QFuture<bool> Connection::chooseCluster()
@@ -162,19 +147,17 @@ QFuture<Result<Cluster>> Connection::detectApi(const Result<HttpReply> &versionR
     const QFuture<bool> arePeers = // found out meanwhile
         m_text.api ? ready(false) : arePeerPorts(m_transport, nodes);
     return servesV2(versionReply->endpoint, QDeadlineTimer(m_text.deadline))
-        .then(this,
-              [=, this](const Result<void> &served) {
-                  if (served)
-                      return ready(Result<Cluster>(use(Api::V2, version)));
-                  if (served.error().code != Error::Code::NotServed || m_text.api == Api::V2)
-                      return ready(Result<Cluster>(served.error()));
-                  // The clients of the cluster may use v2, which no peer port serves.
-                  return QFuture<bool>(arePeers).then(
-                      this, [=, this](bool isWrong) -> Result<Cluster> {
-                          return isWrong ? Result<Cluster>(served.error()) : use(Api::V3, version);
-                      });
-              })
-        .unwrap();
+           | then(this, [=, this](const Result<void> &served) {
+                 if (served)
+                     return ready(Result<Cluster>(use(Api::V2, version)));
+                 if (served.error().code != Error::Code::NotServed || m_text.api == Api::V2)
+                     return ready(Result<Cluster>(served.error()));
+                 // The clients of the cluster may use v2, which no peer port serves.
+                 return arePeers | then(this, [=, this](bool isWrong) -> Result<Cluster> {
+                            return isWrong ? Result<Cluster>(served.error())
+                                           : use(Api::V3, version);
+                        });
+             });
 }
 
 /// For nodes that don't serve HTTP/1.1 at the address of their clients, as with
@@ -185,15 +168,16 @@ QFuture<Result<Cluster>> Connection::openByGrpc(const Error &error)
     HttpRequest status = ApiV3::requestOf(ApiV3::status);
     status.withLogin = false;
     status.within = m_text.timeout;
-    return m_transport.send(status).then(
-        this, [this, error](const Result<HttpReply> &reply) -> Result<Cluster> {
-            if (!reply || !reply->grpcStatus)
-                return error;
-            const Result<Answer> answer = Answer::of(reply); // some versions tell it to root only
-            m_cluster.version =
-                answer ? quotable(answer->text(ApiV3::Status::version), 40) : u"3"_s;
-            return use(Api::V3, QVersionNumber(3, 4));
-        });
+    return m_transport.send(status)
+           | then(this, [this, error](const Result<HttpReply> &reply) -> Result<Cluster> {
+                 if (!reply || !reply->grpcStatus)
+                     return error;
+                 const Result<Answer> answer =
+                     Answer::of(reply); // some versions tell it to root only
+                 m_cluster.version =
+                     answer ? quotable(answer->text(ApiV3::Status::version), 40) : u"3"_s;
+                 return use(Api::V3, QVersionNumber(3, 4));
+             });
 }
 
 /// Whether any node serves v2: while others are upgraded a single one may not. NotServed: none of
@@ -203,50 +187,43 @@ QFuture<Result<void>> Connection::servesV2(const QUrl &first, QDeadlineTimer dea
 {
     const auto ask = [this](const QUrl &endpoint) {
         return m_transport.ask(endpoint, askForMembers)
-            .then(this, [](const Result<HttpReply> &reply) -> Result<void> {
-                if (!reply)
-                    return reply.error();
-                const NodeVerdict verdict = verdictOf(askForMembers, *reply);
-                return verdict.failure ? Result<void>(*verdict.failure) : Result<void>();
-            });
+               | then(this, [](const Result<HttpReply> &reply) -> Result<void> {
+                     if (!reply)
+                         return reply.error();
+                     const NodeVerdict verdict = verdictOf(askForMembers, *reply);
+                     return verdict.failure ? Result<void>(*verdict.failure) : Result<void>();
+                 });
     };
     return ask(first)
-        .then(
-            this,
-            [=, this](const Result<void> &served) {
-                QList<QUrl> others = m_transport.pool().order();
-                others.removeOne(first);
-                others.removeIf([this](const QUrl &endpoint) {
-                    return m_transport.pool().isForeign(endpoint);
-                });
-                if (served || others.isEmpty())
-                    return ready(served);
-                QList<QFuture<Result<void>>> asked;
-                for (const QUrl &endpoint : std::as_const(others))
-                    asked.append(ask(endpoint));
-                return QtFuture::whenAll(asked.begin(), asked.end())
-                    .then(this, [served](const QList<QFuture<Result<void>>> &done) {
-                        Result<void> best = served;
-                        for (const QFuture<Result<void>> &each : done) {
-                            if (each.isCanceled()) // the client is destroyed; whenAll() still ends
-                                break;
-                            const Result<void> result = each.result();
-                            if (result)
-                                return result;
-                            if (result.error().code == Error::Code::NotServed)
-                                best = result;
-                        }
-                        return best;
-                    });
-            })
-        .unwrap()
-        .then(this,
-              [=, this](const Result<void> &served) {
-                  const bool isSlow = !served && served.error().code == Error::Code::Timeout;
-                  return isSlow && !deadline.hasExpired() ? servesV2(first, deadline)
-                                                          : ready(served);
-              })
-        .unwrap();
+           | then(this,
+                  [=, this](const Result<void> &served) {
+                      QList<QUrl> others = m_transport.pool().order();
+                      others.removeOne(first);
+                      others.removeIf([this](const QUrl &endpoint) {
+                          return m_transport.pool().isForeign(endpoint);
+                      });
+                      if (served || others.isEmpty())
+                          return ready(served);
+                      QList<QFuture<Result<void>>> asked;
+                      for (const QUrl &endpoint : std::as_const(others))
+                          asked.append(ask(endpoint));
+                      return whenAll(asked, this)
+                             | then(this, [served](const QList<Result<void>> &done) {
+                                   Result<void> best = served;
+                                   for (const Result<void> &result : done) {
+                                       if (result)
+                                           return result;
+                                       if (result.error().code == Error::Code::NotServed)
+                                           best = result;
+                                   }
+                                   return best;
+                               });
+                  })
+           | then(this, [=, this](const Result<void> &served) {
+                 const bool isSlow = !served && served.error().code == Error::Code::Timeout;
+                 return isSlow && !deadline.hasExpired() ? servesV2(first, deadline)
+                                                         : ready(served);
+             });
 }
 
 Cluster Connection::use(Api api, const QVersionNumber &version)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/connectionstring.h"
+#include "base/continuation.h"
 #include "base/ready.h"
 #include "base/waiters.h"
 #include "cluster/cluster.h"
@@ -49,12 +50,9 @@ public:
     {
         if (m_store)
             return operation();
-        return open()
-            .then(this,
-                  [operation](const Result<Cluster> &opened) {
-                      return opened ? operation() : ready(Result<T>(opened.error()));
-                  })
-            .unwrap();
+        return open() | then(this, [operation](const Result<Cluster> &opened) {
+                   return opened ? operation() : ready(Result<T>(opened.error()));
+               });
     }
 
 Q_SIGNALS:

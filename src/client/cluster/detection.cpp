@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/detection.h"
 
+#include "base/continuation.h"
 #include "etcd/gatewayjson.h"
 #include "layout/layouts.h"
 
@@ -37,14 +38,13 @@ Detection::Detection(const ConnectionString &connection, QObject *parent)
 
 Detection::~Detection()
 {
-    m_foundInV2.cancel(); // else its end would be told to what has gone by then
     m_connection.close();
 }
 
 void Detection::start()
 {
     m_foundInV2 = m_v2.look();
-    m_connection.open().then(this, [this](const Result<Cluster> &cluster) {
+    m_connection.open() | then(this, [this](const Result<Cluster> &cluster) {
         cluster ? nextSubtree() : finish(cluster.error());
     });
 }
@@ -81,7 +81,7 @@ void Detection::nextSubtree()
         m_found.hasMore = true;
         return count();
     }
-    keysIn({m_next, endOfAll()}, 1).then(this, [this](const Result<Listing> &first) {
+    keysIn({m_next, endOfAll()}, 1) | then(this, [this](const Result<Listing> &first) {
         if (!first && first.error().code == Error::Code::PermissionDenied)
             return findPermitted();
         if (!first)
@@ -101,7 +101,7 @@ void Detection::nextSubtree()
 void Detection::findPermitted()
 {
     m_found.isPartial = true;
-    m_connection.store().readable().then(this, [this](const Result<QList<KeyRange>> &readable) {
+    m_connection.store().readable() | then(this, [this](const Result<QList<KeyRange>> &readable) {
         if (readable && !readable->isEmpty()) {
             for (const KeyRange &range : *readable)
                 m_permitted.append(
@@ -127,14 +127,14 @@ void Detection::lookAt(const KeyRange &subtree)
         if (!text.startsWith(prefix))
             continue;
         const KeyRange all = m_found.isPartial ? subtree : below(prefix.toUtf8());
-        keysIn(all, 1).then(this, [this, name = program](const Result<Listing> &keys) {
+        keysIn(all, 1) | then(this, [this, name = program](const Result<Listing> &keys) {
             if (keys && keys->count > 0)
                 m_found.others.append({name, keys->count});
             nextSubtree();
         });
         return;
     }
-    keysIn(subtree, m_keysLeft / share).then(this, [this, subtree](const Result<Listing> &keys) {
+    keysIn(subtree, m_keysLeft / share) | then(this, [this, subtree](const Result<Listing> &keys) {
         if (!keys || keys->entries.isEmpty())
             return nextSubtree();
         m_keysLeft -= int(keys->entries.size());
@@ -187,21 +187,18 @@ void Detection::sample(const KeyRange &subtree, const Listing &listing)
     m_valuesLeft -= int(values.size());
     const QByteArray further =
         listing.count > keys.size() ? behindDirectoryOf(keys.last().key) : QByteArray();
-    QtFuture::whenAll(values.begin(), values.end())
-        .then(this, [=, this](const QList<QFuture<Result<Listing>>> &done) {
-            QList<Entry> samples;
-            for (const auto &each : done) {
-                if (each.isCanceled())
-                    return; // the client goes away
-                if (const Result<Listing> value = each.result())
-                    samples += value->entries;
-            }
-            // Something else may be behind thousands of keys that are nobody's.
-            if (!judge(subtree, samples) && !further.isEmpty() && !m_found.isPartial
-                && --m_looksLeft >= 0)
-                m_next = std::min(further, subtree.end);
-            nextSubtree();
-        });
+    whenAll(values, this) | then(this, [=, this](const QList<Result<Listing>> &done) {
+        QList<Entry> samples;
+        for (const auto &each : done) {
+            if (const Result<Listing> &value = each)
+                samples += value->entries;
+        }
+        // Something else may be behind thousands of keys that are nobody's.
+        if (!judge(subtree, samples) && !further.isEmpty() && !m_found.isPartial
+            && --m_looksLeft >= 0)
+            m_next = std::min(further, subtree.end);
+        nextSubtree();
+    });
 }
 
 /// Takes over what the samples of a subtree speak for; whether they are all of some registry.
@@ -231,25 +228,25 @@ void Detection::count()
         return finish();
     const auto [range, whose] = m_uncounted.takeFirst();
     keysIn(range, m_keysLeft / int(m_uncounted.size() + 1))
-        .then(this, [this, whose = whose](const Result<Listing> &keys) {
-            if (!keys)
-                return count();
-            m_keysLeft -= int(keys->entries.size());
-            qint64 instances = 0;
-            for (const Entry &key : keys->entries) {
-                if (!whose->layout->has(key.key))
-                    continue;
-                const Instance instance = whose->layout->decode(key, Api::V3, {});
-                whose->services.insert(instance.nameSpace + u'/' + instance.service);
-                ++instances;
-            }
-            const qint64 read = std::max<qint64>(keys->entries.size(), 1);
-            whose->found.hasMoreServices |= read < keys->count;
-            whose->found.keys += keys->count;
-            whose->found.instances +=
-                read < keys->count ? keys->count * instances / read : instances;
-            count();
-        });
+        | then(this, [this, whose = whose](const Result<Listing> &keys) {
+              if (!keys)
+                  return count();
+              m_keysLeft -= int(keys->entries.size());
+              qint64 instances = 0;
+              for (const Entry &key : keys->entries) {
+                  if (!whose->layout->has(key.key))
+                      continue;
+                  const Instance instance = whose->layout->decode(key, Api::V3, {});
+                  whose->services.insert(instance.nameSpace + u'/' + instance.service);
+                  ++instances;
+              }
+              const qint64 read = std::max<qint64>(keys->entries.size(), 1);
+              whose->found.hasMoreServices |= read < keys->count;
+              whose->found.keys += keys->count;
+              whose->found.instances +=
+                  read < keys->count ? keys->count * instances / read : instances;
+              count();
+          });
 }
 
 /// error: why the v3 store could not be looked at. It counts where v2 has no registry either.
@@ -261,7 +258,7 @@ void Detection::finish(const std::optional<Error> &error)
         each->found.services = each->services.size();
         m_found.registries.append(each->found);
     }
-    m_foundInV2.then(this, [this, error](const QList<FoundRegistry> &inV2) {
+    m_foundInV2 | then(this, [this, error](const QList<FoundRegistry> &inV2) {
         m_found.registries += inV2;
         std::ranges::sort(m_found.registries, std::greater(), &FoundRegistry::instances);
         if (error && m_found.registries.isEmpty())

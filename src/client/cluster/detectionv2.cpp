@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/detectionv2.h"
 
+#include "base/continuation.h"
 #include "layout/layouts.h"
 
 #include <QSet>
@@ -67,15 +68,13 @@ DetectionV2::~DetectionV2()
 QFuture<QList<FoundRegistry>> DetectionV2::look()
 {
     return m_connection.open()
-        .then(this,
-              [this](const Result<Cluster> &cluster) {
-                  return cluster ? sample({QString()}) : ready(QList<Entry>());
-              })
-        .unwrap()
-        .then(
-            this,
-            [this](const QList<Entry> &samples) { return count(candidatesFor(samples, Api::V2)); })
-        .unwrap();
+           | then(this,
+                  [this](const Result<Cluster> &cluster) {
+                      return cluster ? sample({QString()}) : ready(QList<Entry>());
+                  })
+           | then(this, [this](const QList<Entry> &samples) {
+                 return count(candidatesFor(samples, Api::V2));
+             });
 }
 
 /// Some of the entries in these directories, and in some of those below them.
@@ -89,30 +88,24 @@ QFuture<QList<Entry>> DetectionV2::sample(const QStringList &directories)
     QList<QFuture<Result<Listing>>> listings;
     for (const QString &directory : directories)
         listings.append(m_connection.store().peek(directory.toUtf8(), {}, most, true));
-    return QtFuture::whenAll(listings.begin(), listings.end())
-        .then(this,
-              [this,
-               isAll = directories.first().isEmpty()](const QList<QFuture<Result<Listing>>> &done) {
-                  QStringList below;
-                  for (const auto &each : done) {
-                      if (each.isCanceled()) // the client goes away
-                          return ready(QList<Entry>());
-                      const Result<Listing> listing = each.result();
-                      if (!listing && isAll
-                          && listing.error().code == Error::Code::PermissionDenied)
-                          return sample(usualDirectories());
-                      qsizetype files = 0, further = 0;
-                      for (const Entry &entry : listing ? listing->entries : QList<Entry>()) {
-                          const bool isDirectory = entry.key.endsWith(u'/');
-                          if (isDirectory && (isAll || further++ < mostOfEach))
-                              below.append(entry.key);
-                          else if (!isDirectory && files++ < mostOfEach)
-                              m_samples.append(entry);
-                      }
-                  }
-                  return sample(below);
-              })
-        .unwrap();
+    return whenAll(listings, this)
+           | then(this, [this, isAll = directories.first().isEmpty()](
+                            const QList<Result<Listing>> &done) {
+                 QStringList below;
+                 for (const Result<Listing> &listing : done) {
+                     if (!listing && isAll && listing.error().code == Error::Code::PermissionDenied)
+                         return sample(usualDirectories());
+                     qsizetype files = 0, further = 0;
+                     for (const Entry &entry : listing ? listing->entries : QList<Entry>()) {
+                         const bool isDirectory = entry.key.endsWith(u'/');
+                         if (isDirectory && (isAll || further++ < mostOfEach))
+                             below.append(entry.key);
+                         else if (!isDirectory && files++ < mostOfEach)
+                             m_samples.append(entry);
+                     }
+                 }
+                 return sample(below);
+             });
 }
 
 QFuture<QList<FoundRegistry>> DetectionV2::count(const QList<CandidatePtr> &candidates)
@@ -122,15 +115,14 @@ QFuture<QList<FoundRegistry>> DetectionV2::count(const QList<CandidatePtr> &cand
     QList<QFuture<Result<Listing>>> listings;
     for (const CandidatePtr &each : candidates)
         listings.append(m_connection.store().list(each->layout->prefix({})));
-    return QtFuture::whenAll(listings.begin(), listings.end())
-        .then(this, [candidates](const QList<QFuture<Result<Listing>>> &done) {
-            QList<FoundRegistry> all;
-            for (qsizetype i = 0; i < done.size(); ++i) {
-                if (!done[i].isCanceled() && done[i].result())
-                    all.append(read(done[i].result()->entries, *candidates[i]));
-            }
-            return all;
-        });
+    return whenAll(listings, this) | then(this, [candidates](const QList<Result<Listing>> &done) {
+               QList<FoundRegistry> all;
+               for (qsizetype i = 0; i < done.size(); ++i) {
+                   if (done[i])
+                       all.append(read(done[i]->entries, *candidates[i]));
+               }
+               return all;
+           });
 }
 
 } // namespace EtcdRegistry

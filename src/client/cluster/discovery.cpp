@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/discovery.h"
 
+#include "base/continuation.h"
 #include "base/ready.h"
 #include "etcd/apiv3.h"
 #include "etcd/etcderror.h"
@@ -89,15 +90,14 @@ static QFuture<Result<QList<QUrl>>> askPeers(Transport &transport, const QUrl &d
                       "Discovery", "no member that is registered there answers")}));
     }
     return transport.ask(peers.takeFirst(), {.path = "/members"})
-        .then(&transport,
-              [&transport, discovery, peers, deadline](const Result<HttpReply> &reply) {
-                  const QList<QUrl> clients =
-                      reply ? clientUrlsIn(QJsonDocument::fromJson(reply->body).array())
-                            : QList<QUrl>();
-                  return clients.isEmpty() ? askPeers(transport, discovery, peers, deadline)
-                                           : ready(Result<QList<QUrl>>(clients));
-              })
-        .unwrap();
+           | then(&transport,
+                  [&transport, discovery, peers, deadline](const Result<HttpReply> &reply) {
+                      const QList<QUrl> clients =
+                          reply ? clientUrlsIn(QJsonDocument::fromJson(reply->body).array())
+                                : QList<QUrl>();
+                      return clients.isEmpty() ? askPeers(transport, discovery, peers, deadline)
+                                               : ready(Result<QList<QUrl>>(clients));
+                  });
 }
 
 /// The nodes in a domain's records of this service, as URLs with this scheme. None is an error.
@@ -136,13 +136,11 @@ static QFuture<Result<QList<QUrl>>> discoverInDns(Transport &transport, const QS
                                                   QDeadlineTimer deadline)
 {
     return askDns(transport, u"https"_s, "_etcd-client-ssl._tcp."_L1 + domain, deadline)
-        .then(&transport,
-              [&transport, domain, deadline](const Result<QList<QUrl>> &secure) {
-                  return secure ? ready(secure)
-                                : askDns(transport, u"http"_s, "_etcd-client._tcp."_L1 + domain,
-                                         deadline);
-              })
-        .unwrap();
+           | then(&transport, [&transport, domain, deadline](const Result<QList<QUrl>> &secure) {
+                 return secure ? ready(secure)
+                               : askDns(transport, u"http"_s, "_etcd-client._tcp."_L1 + domain,
+                                        deadline);
+             });
 }
 
 QFuture<Result<QList<QUrl>>> discover(Transport &transport, const QUrl &discovery,
@@ -151,15 +149,13 @@ QFuture<Result<QList<QUrl>>> discover(Transport &transport, const QUrl &discover
     if (discovery.scheme() == "srv"_L1)
         return discoverInDns(transport, discovery.host(), deadline);
     return transport.ask(discovery, {.path = pathOf(discovery)})
-        .then(&transport,
-              [&transport, discovery, deadline](const Result<HttpReply> &reply) {
-                  if (!reply)
-                      return ready(Result<QList<QUrl>>(reply.error()));
-                  if (reply->status != 200)
-                      return ready(Result<QList<QUrl>>(errorFromReply(*reply)));
-                  return askPeers(transport, discovery, peersIn(reply->body), deadline);
-              })
-        .unwrap();
+           | then(&transport, [&transport, discovery, deadline](const Result<HttpReply> &reply) {
+                 if (!reply)
+                     return ready(Result<QList<QUrl>>(reply.error()));
+                 if (reply->status != 200)
+                     return ready(Result<QList<QUrl>>(errorFromReply(*reply)));
+                 return askPeers(transport, discovery, peersIn(reply->body), deadline);
+             });
 }
 
 /// Whether the node is asked at its peer port: that tells the members of the cluster as an array,
@@ -171,9 +167,9 @@ static QFuture<bool> isPeerPort(Transport &transport, const QUrl &node, const Ht
     HttpRequest byGateway = ApiV3::requestOf(ApiV3::memberList);
     byGateway.grpcMethod.clear();
     byGateway.withLogin = false;
-    return transport.ask(node, byGateway).then(&transport, [](const Result<HttpReply> &reply) {
-        return reply && reply->status == 404;
-    });
+    return transport.ask(node, byGateway) | then(&transport, [](const Result<HttpReply> &reply) {
+               return reply && reply->status == 404;
+           });
 }
 
 QFuture<bool> arePeerPorts(Transport &transport, QList<QUrl> nodes, bool found)
@@ -182,18 +178,14 @@ QFuture<bool> arePeerPorts(Transport &transport, QList<QUrl> nodes, bool found)
         return ready(found);
     const QUrl node = nodes.takeFirst();
     return transport.ask(node, {.path = "/members", .withLogin = false})
-        .then(&transport,
-              [=, &transport](const Result<HttpReply> &reply) {
-                  if (!reply)
-                      return arePeerPorts(transport, nodes, found);
-                  return isPeerPort(transport, node, *reply)
-                      .then(&transport,
-                            [=, &transport](bool isPeer) {
-                                return isPeer ? arePeerPorts(transport, nodes, true) : ready(false);
-                            })
-                      .unwrap();
-              })
-        .unwrap();
+           | then(&transport, [=, &transport](const Result<HttpReply> &reply) {
+                 if (!reply)
+                     return arePeerPorts(transport, nodes, found);
+                 return isPeerPort(transport, node, *reply)
+                        | then(&transport, [=, &transport](bool isPeer) {
+                              return isPeer ? arePeerPorts(transport, nodes, true) : ready(false);
+                          });
+             });
 }
 
 } // namespace EtcdRegistry

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/elsewhere.h"
 
+#include "base/continuation.h"
 #include "base/plaintext.h"
 #include "cluster/detection.h"
 #include "etcd/gatewayjson.h"
@@ -100,15 +101,15 @@ void Elsewhere::lookInNamespaces(Connection &connection)
     if (m_name.isEmpty())
         return found({});
     keysBelow(connection, layoutOf(connection.text()).prefix({}))
-        .then(this, [this, &connection](const Result<Listing> &listing) {
-            const bool isFound = listing && findInNamespaces(listing->entries, connection.text());
-            const LayoutDescription *description = descriptionOf(connection.text());
-            const bool hasOneStore = description && description->api;
-            if (isFound || hasOneStore || connection.text().api != m_api)
-                found({});
-            else
-                lookInNamespaces(m_api == Api::V2 ? m_v3 : m_v2);
-        });
+        | then(this, [this, &connection](const Result<Listing> &listing) {
+              const bool isFound = listing && findInNamespaces(listing->entries, connection.text());
+              const LayoutDescription *description = descriptionOf(connection.text());
+              const bool hasOneStore = description && description->api;
+              if (isFound || hasOneStore || connection.text().api != m_api)
+                  found({});
+              else
+                  lookInNamespaces(m_api == Api::V2 ? m_v3 : m_v2);
+          });
 }
 
 /// Tells in which other namespaces there is a service of the name, and whether the name is a
@@ -149,15 +150,15 @@ void Elsewhere::lookBehindSlash()
 {
     const ConnectionString &text = m_v3.text();
     const QString prefix = u'/' + layoutOf(text).prefix(text.nameSpace, m_name);
-    m_v3.withStore<Fingerprint>([this, prefix] { return m_v3.store().fingerprint(prefix, 0); })
-        .then(this, [this, prefix](const Result<Fingerprint> &fingerprint) {
-            const qint64 count = fingerprint ? fingerprint->count : 0;
-            found(count == 0
-                      ? QString()
-                      : tr("The v3 store has %1 below %2, with a slash before it: clients of "
-                           "the registry do not look there.")
-                            .arg(QLocale().toString(count), prefix));
-        });
+    m_v3.withStore<Fingerprint>([this, prefix] {
+        return m_v3.store().fingerprint(prefix, 0);
+    }) | then(this, [this, prefix](const Result<Fingerprint> &fingerprint) {
+        const qint64 count = fingerprint ? fingerprint->count : 0;
+        found(count == 0 ? QString()
+                         : tr("The v3 store has %1 below %2, with a slash before it: clients of "
+                              "the registry do not look there.")
+                               .arg(QLocale().toString(count), prefix));
+    });
 }
 
 void Elsewhere::found(const QString &sentence)

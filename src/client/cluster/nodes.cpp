@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/nodes.h"
 
+#include "base/continuation.h"
 #include "cluster/connection.h"
 
 #include <algorithm>
@@ -123,7 +124,7 @@ void Nodes::askDoubted()
 void Nodes::askNode(const QUrl &endpoint, bool asksFormerLeader)
 {
     m_asking.insert(endpoint);
-    m_members.ask(endpoint).then(this, [=, this](Node answer) {
+    m_members.ask(endpoint) | then(this, [=, this](Node answer) {
         m_asking.remove(endpoint);
         Node &asked = node(endpoint);
         if (answer.reachable) {
@@ -159,7 +160,7 @@ void Nodes::followLeader(const Node &leader, bool asksFormer)
 
 void Nodes::askNames()
 {
-    m_members.list().then(this, [this](const Result<QList<Member>> &members) {
+    m_members.list() | then(this, [this](const Result<QList<Member>> &members) {
         if (!members)
             return;
         for (Node &known : m_nodes) {
@@ -186,7 +187,7 @@ void Nodes::followMembership()
                                                     : membershipInterval);
     if (std::exchange(m_following, true))
         return;
-    m_members.list().then(this, [this](const Result<QList<Member>> &members) {
+    m_members.list() | then(this, [this](const Result<QList<Member>> &members) {
         if (!members) {
             m_following = false;
             return;
@@ -225,17 +226,15 @@ void Nodes::adopt(const QList<Member> &members)
         m_transport.pool().setMembers(adopted);
         return;
     }
-    QtFuture::whenAll(answers.begin(), answers.end())
-        .then(this, [this, adopted, strangers](const QList<QFuture<bool>> &done) mutable {
-            for (qsizetype i = 0; i < strangers.size(); ++i) {
-                if (done.at(i).isCanceled()) // the client is destroyed; whenAll() still ends
-                    return;
-                if (done.at(i).result())
-                    adopted.append(strangers.at(i));
-            }
-            m_following = false;
-            m_transport.pool().setMembers(adopted);
-        });
+    whenAll(answers, this)
+        | then(this, [this, adopted, strangers](const QList<bool> &done) mutable {
+              for (qsizetype i = 0; i < strangers.size(); ++i) {
+                  if (done.at(i))
+                      adopted.append(strangers.at(i));
+              }
+              m_following = false;
+              m_transport.pool().setMembers(adopted);
+          });
 }
 
 } // namespace EtcdRegistry

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "etcd/callsv3.h"
 
-#include "base/guarded.h"
+#include "base/continuation.h"
 #include "base/ready.h"
 #include "etcd/answer.h"
 #include "etcd/etcderror.h"
@@ -36,40 +36,31 @@ QFuture<Result<HttpReply>> CallsV3::call(const HttpRequest &request)
     // By gRPC etcd takes a request without a token for one of the client certificate's user, who
     // may have more rights than ours.
     if (!m_user.isEmpty() && !m_isLoginKnown && m_transport.route().hasCertificate()) {
-        return logIn()
-            .then(this,
-                  [=, this](const Result<void> &loggedIn) {
-                      const bool isWithoutLogins =
-                          !loggedIn && loggedIn.error().detail.contains("is not enabled"_L1);
-                      m_isLoginKnown = loggedIn || isWithoutLogins;
-                      return m_isLoginKnown ? call(request)
-                                            : ready(Result<HttpReply>(loggedIn.error()));
-                  })
-            .unwrap();
+        return logIn() | then(this, [=, this](const Result<void> &loggedIn) {
+                   const bool isWithoutLogins =
+                       !loggedIn && loggedIn.error().detail.contains("is not enabled"_L1);
+                   m_isLoginKnown = loggedIn || isWithoutLogins;
+                   return m_isLoginKnown ? call(request)
+                                         : ready(Result<HttpReply>(loggedIn.error()));
+               });
     }
-    return m_transport.send(request)
-        .then(this,
-              [=, this](const Result<HttpReply> &reply) {
-                  if (m_user.isEmpty() || !reply || reply->status < 400)
-                      return ready(reply);
-                  const Error error = errorFromReply(*reply);
-                  // etcd takes a request without a token for one of the client certificate's user,
-                  // who may have no right to it.
-                  const bool isOfNobody = error.code == Error::Code::PermissionDenied
-                                          && !m_transport.hasAuthorization();
-                  if (!isOfNobody && error.code != Error::Code::LoginRequired
-                      && error.code != Error::Code::LoginRefused
-                      && !error.detail.contains("auth store is old"_L1))
-                      return ready(reply);
-                  return logIn()
-                      .then(this,
-                            [=, this](const Result<void> &loggedIn) {
-                                return loggedIn ? m_transport.send(request)
-                                                : ready(Result<HttpReply>(loggedIn.error()));
-                            })
-                      .unwrap();
-              })
-        .unwrap();
+    return m_transport.send(request) | then(this, [=, this](const Result<HttpReply> &reply) {
+               if (m_user.isEmpty() || !reply || reply->status < 400)
+                   return ready(reply);
+               const Error error = errorFromReply(*reply);
+               // etcd takes a request without a token for one of the client certificate's user,
+               // who may have no right to it.
+               const bool isOfNobody =
+                   error.code == Error::Code::PermissionDenied && !m_transport.hasAuthorization();
+               if (!isOfNobody && error.code != Error::Code::LoginRequired
+                   && error.code != Error::Code::LoginRefused
+                   && !error.detail.contains("auth store is old"_L1))
+                   return ready(reply);
+               return logIn() | then(this, [=, this](const Result<void> &loggedIn) {
+                          return loggedIn ? m_transport.send(request)
+                                          : ready(Result<HttpReply>(loggedIn.error()));
+                      });
+           });
 }
 
 /// The token in the answer to a login. It becomes part of a header of our requests, so nothing in
@@ -96,13 +87,13 @@ QFuture<Result<void>> CallsV3::logIn()
         Q_EMIT loggingIn();
         if (!m_credentials)
             return logIn(QString());
-        guarded(m_credentials->ask(Credentials::Secret::Password), m_guard)
-            .then(this, [this](const Result<QString> &password) {
-                if (password)
-                    logIn(*password);
-                else
-                    m_loginWaiters.tell(password.error());
-            });
+        m_credentials->ask(Credentials::Secret::Password)
+            | then(this, [this](const Result<QString> &password) {
+                  if (password)
+                      logIn(*password);
+                  else
+                      m_loginWaiters.tell(password.error());
+              });
     });
 }
 
@@ -111,7 +102,7 @@ void CallsV3::logIn(const QString &password)
     HttpRequest login = requestOf(ApiV3::authenticate, {{ApiV3::Authenticate::name, m_user},
                                                         {ApiV3::Authenticate::password, password}});
     login.withLogin = false; // an expired token would make it fail
-    m_transport.send(login).then(this, [this](const Result<HttpReply> &reply) {
+    m_transport.send(login) | then(this, [this](const Result<HttpReply> &reply) {
         const Result<QByteArray> token = tokenIn(reply);
         if (token)
             m_transport.setAuthorization(*token);

@@ -42,7 +42,6 @@ private:
     std::shared_ptr<Credentials> m_credentials;
     bool m_isLoginKnown = false; ///< we have logged in, or etcd has no logins
     Waiters<Result<void>> m_loginWaiters;
-    QObject m_guard; ///< see guarded()
 };
 
 } // namespace EtcdRegistry

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "etcd/listingv3.h"
 
+#include "base/continuation.h"
 #include "base/json.h"
 #include "base/parallel.h"
 #include "base/ready.h"
@@ -218,13 +219,11 @@ Result<void> ListingV3::Pages::add(const HttpReply &reply)
 QFuture<Result<Listing>> ListingV3::list(const QString &prefix)
 {
     return pagesOf(prefix, Pages::beginsAtMost)
-        .then(this,
-              [this, prefix](const Result<Listing> &listing) {
-                  if (listing || listing.error().code != Error::Code::NoLeader)
-                      return ready(listing);
-                  return allOf(std::make_shared<Pages>(prefix, listing.error()));
-              })
-        .unwrap();
+           | then(this, [this, prefix](const Result<Listing> &listing) {
+                 if (listing || listing.error().code != Error::Code::NoLeader)
+                     return ready(listing);
+                 return allOf(std::make_shared<Pages>(prefix, listing.error()));
+             });
 }
 
 /// Lists all pages at one revision. If etcd compacts that revision meanwhile, starts again with the
@@ -232,14 +231,11 @@ QFuture<Result<Listing>> ListingV3::list(const QString &prefix)
 QFuture<Result<Listing>> ListingV3::pagesOf(const QString &prefix, int begins)
 {
     auto pages = std::make_shared<Pages>(prefix);
-    return allOf(pages)
-        .then(this,
-              [=, this](const Result<Listing> &listing) {
-                  const bool compacted = !listing && pages->listing.revision > 0
-                                         && listing.error().detail.contains("compacted"_L1);
-                  return compacted && begins > 1 ? pagesOf(prefix, begins - 1) : ready(listing);
-              })
-        .unwrap();
+    return allOf(pages) | then(this, [=, this](const Result<Listing> &listing) {
+               const bool compacted = !listing && pages->listing.revision > 0
+                                      && listing.error().detail.contains("compacted"_L1);
+               return compacted && begins > 1 ? pagesOf(prefix, begins - 1) : ready(listing);
+           });
 }
 
 QFuture<Result<Listing>> ListingV3::allOf(const std::shared_ptr<Pages> &pages)
@@ -287,11 +283,9 @@ QFuture<Result<Listing>> ListingV3::take(const std::shared_ptr<Pages> &pages,
                 return ready(Result<Listing>(pages->listing));
             return take(pages, early ? *early : ask(*pages, pages->next));
         };
-        return m_decoders.run([reply, pages] { return pages->add(*reply); })
-            .then(this, goOn)
-            .unwrap();
+        return m_decoders.run([reply, pages] { return pages->add(*reply); }) | then(this, goOn);
     };
-    return answer.then(this, decode).unwrap();
+    return answer | then(this, decode);
 }
 
 } // namespace EtcdRegistry

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "etcd/readonlystore.h"
 
+#include "base/continuation.h"
+
 namespace EtcdRegistry {
 
 ReadOnlyStore::ReadOnlyStore(Transport &transport, std::unique_ptr<Store> store)
@@ -20,7 +22,7 @@ QFuture<Result<Written>> ReadOnlyStore::put(const QString &, const Kept &, const
 
 void ReadOnlyStore::keepAlive(const Lease &, const QMap<QString, Kept> &, KeptAlive done)
 {
-    refuse<Renewal>().then(this, std::move(done));
+    refuse<Renewal>() | then(this, std::move(done));
 }
 
 QFuture<Result<bool>> ReadOnlyStore::remove(const Entry &)

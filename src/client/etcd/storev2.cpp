@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "etcd/storev2.h"
 
+#include "base/continuation.h"
 #include "base/json.h"
 #include "base/parallel.h"
 #include "base/ready.h"
@@ -192,18 +193,14 @@ QFuture<Result<Listing>> StoreV2::decodeAside(const Result<HttpReply> &reply)
 QFuture<Result<Listing>> StoreV2::list(const QString &prefix)
 {
     return m_transport.send(listingOf(prefix))
-        .then(this, [this](const Result<HttpReply> &reply) { return decodeAside(reply); })
-        .unwrap()
-        .then(this,
-              [this, prefix](const Result<Listing> &listing) {
-                  return listing ? fromNodeWithLeader(prefix, *listing) : ready(listing);
-              })
-        .unwrap()
-        .then(this,
-              [this, prefix](const Result<Listing> &listing) {
-                  return listing ? withDirectoriesAbove(prefix, *listing) : ready(listing);
-              })
-        .unwrap();
+           | then(this, [this](const Result<HttpReply> &reply) { return decodeAside(reply); })
+           | then(this,
+                  [this, prefix](const Result<Listing> &listing) {
+                      return listing ? fromNodeWithLeader(prefix, *listing) : ready(listing);
+                  })
+           | then(this, [this, prefix](const Result<Listing> &listing) {
+                 return listing ? withDirectoriesAbove(prefix, *listing) : ready(listing);
+             });
 }
 
 QFuture<Result<Listing>> StoreV2::fromNodeWithLeader(const QString &prefix, const Listing &listing)
@@ -218,26 +215,22 @@ QFuture<Result<Listing>> StoreV2::fromNodeWithLeader(const QString &prefix, cons
             return ready(Result<Listing>(unled));
         }
         return m_transport.ask(*node, listingOf(prefix))
-            .then(this,
-                  [this, node](const Result<HttpReply> &reply) {
-                      const auto objection =
-                          reply ? m_transport.judge().objection(*node, reply->clusterId)
-                                : std::nullopt;
-                      return decodeAside(objection ? Result<HttpReply>(*objection) : reply);
-                  })
-            .unwrap()
-            .then(this, [unled](const Result<Listing> &better) {
-                return better ? better : Result<Listing>(unled);
-            });
+               | then(this,
+                      [this, node](const Result<HttpReply> &reply) {
+                          const auto objection =
+                              reply ? m_transport.judge().objection(*node, reply->clusterId)
+                                    : std::nullopt;
+                          return decodeAside(objection ? Result<HttpReply>(*objection) : reply);
+                      })
+               | then(this, [unled](const Result<Listing> &better) {
+                     return better ? better : Result<Listing>(unled);
+                 });
     };
-    return m_leaders.pulse(self)
-        .then(this,
-              [=, this](const Result<void> &pulse) {
-                  if (pulse || pulse.error().code != Error::Code::NoLeader)
-                      return ready(Result<Listing>(listing));
-                  return m_leaders.nodeWithLeader().then(this, listAgain).unwrap();
-              })
-        .unwrap();
+    return m_leaders.pulse(self) | then(this, [=, this](const Result<void> &pulse) {
+               if (pulse || pulse.error().code != Error::Code::NoLeader)
+                   return ready(Result<Listing>(listing));
+               return m_leaders.nodeWithLeader() | then(this, listAgain);
+           });
 }
 
 /// The directory's own "node" in the answer to a request for it, if it expires.
@@ -282,18 +275,15 @@ QFuture<Result<Listing>> StoreV2::withDirectoriesAbove(const QString &prefix,
     QList<QFuture<Result<HttpReply>>> answers;
     for (const QString &directory : std::as_const(above))
         answers.append(m_transport.send({.path = keyPath(directory), .effect = Effect::Read}));
-    return QtFuture::whenAll(answers.begin(), answers.end())
-        .then(this, [=, this](const QList<QFuture<Result<HttpReply>>> &done) {
-            for (qsizetype i = 0; i < done.size(); ++i) {
-                if (done[i].isCanceled()) // the client goes away; whenAll() finishes anyway
-                    break;
-                m_expiring.remove(above[i]);
-                const Result<HttpReply> reply = done[i].result();
-                if (const auto directory = expiringDirectory(reply, above[i]))
-                    m_expiring.insert(above[i], reply->received + *directory->timeLeft);
-            }
-            return add(listing);
-        });
+    return whenAll(answers, this) | then(this, [=, this](const QList<Result<HttpReply>> &done) {
+               for (qsizetype i = 0; i < done.size(); ++i) {
+                   m_expiring.remove(above[i]);
+                   const Result<HttpReply> &reply = done[i];
+                   if (const auto directory = expiringDirectory(reply, above[i]))
+                       m_expiring.insert(above[i], reply->received + *directory->timeLeft);
+               }
+               return add(listing);
+           });
 }
 
 QFuture<Result<void>> StoreV2::pulse(const QUrl &endpoint)
@@ -349,24 +339,24 @@ QFuture<Result<Listing>> StoreV2::peek(const QByteArray &from, const QByteArray 
 {
     const QString directory = QString::fromUtf8(from);
     return m_transport.send({.path = keyPath(directory) + "?sorted=true", .effect = Effect::Read})
-        .then(this, [directory, most](const Result<HttpReply> &reply) -> Result<Listing> {
-            if (!reply)
-                return reply.error();
-            if (reply->status != 200)
-                return errorFromReply(*reply);
-            Listing listing;
-            const auto read = Json::forEachObject(reply->body, [&](const Json::Views &fields) {
-                bool isDirectory = false;
-                std::optional<Entry> entry = nodeOf(fields, systemNow(), &isDirectory);
-                if (!entry || listing.entries.size() >= most)
-                    return;
-                if (isDirectory)
-                    entry->key += u'/';
-                if (entry->key != directory)
-                    listing.entries.append(*std::move(entry));
-            });
-            return read ? Result<Listing>(listing) : read.error();
-        });
+           | then(this, [directory, most](const Result<HttpReply> &reply) -> Result<Listing> {
+                 if (!reply)
+                     return reply.error();
+                 if (reply->status != 200)
+                     return errorFromReply(*reply);
+                 Listing listing;
+                 const auto read = Json::forEachObject(reply->body, [&](const Json::Views &fields) {
+                     bool isDirectory = false;
+                     std::optional<Entry> entry = nodeOf(fields, systemNow(), &isDirectory);
+                     if (!entry || listing.entries.size() >= most)
+                         return;
+                     if (isDirectory)
+                         entry->key += u'/';
+                     if (entry->key != directory)
+                         listing.entries.append(*std::move(entry));
+                 });
+                 return read ? Result<Listing>(listing) : read.error();
+             });
 }
 
 QFuture<Result<QList<KeyRange>>> StoreV2::readable()
@@ -394,31 +384,28 @@ QFuture<Result<Fingerprint>> StoreV2::fingerprint(const QString &prefix, qint64 
                            .endpoint = reply->endpoint.toString(),
                            .observed = reply->received};
     };
-    return m_transport.send(local)
-        .then(this,
-              [=, this](const Result<HttpReply> &reply) {
-                  const Result<Fingerprint> fingerprint = decode(reply);
-                  if (!fingerprint || fingerprint->revision >= sinceRevision)
-                      return ready(fingerprint);
-                  // The node lags behind, unless the whole cluster agrees with it.
-                  HttpRequest agreed = local;
-                  agreed.path += "?quorum=true";
-                  return m_transport.send(agreed).then(this, decode);
-              })
-        .unwrap();
+    return m_transport.send(local) | then(this, [=, this](const Result<HttpReply> &reply) {
+               const Result<Fingerprint> fingerprint = decode(reply);
+               if (!fingerprint || fingerprint->revision >= sinceRevision)
+                   return ready(fingerprint);
+               // The node lags behind, unless the whole cluster agrees with it.
+               HttpRequest agreed = local;
+               agreed.path += "?quorum=true";
+               return m_transport.send(agreed) | then(this, decode);
+           });
 }
 
 QFuture<Result<void>> StoreV2::mayWrite(const QString &prefix)
 {
     return m_transport.send(formRequest(unusedKey(prefix), "value=&prevExist=true&prevIndex=1"))
-        .then(this, [](const Result<HttpReply> &reply) -> Result<void> {
-            if (!reply)
-                return reply.error();
-            const Error error = errorFromReply(*reply);
-            if (error.etcdCode == keyNotFound || error.etcdCode == compareFailed)
-                return {};
-            return error;
-        });
+           | then(this, [](const Result<HttpReply> &reply) -> Result<void> {
+                 if (!reply)
+                     return reply.error();
+                 const Error error = errorFromReply(*reply);
+                 if (error.etcdCode == keyNotFound || error.etcdCode == compareFailed)
+                     return {};
+                 return error;
+             });
 }
 
 } // namespace EtcdRegistry

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "etcd/storev3.h"
 
+#include "base/continuation.h"
 #include "base/json.h"
 #include "base/ready.h"
 #include "etcd/answer.h"
@@ -67,31 +68,28 @@ QFuture<Result<Lease>> StoreV3::grant(std::chrono::milliseconds ttl)
         V3::leaseGrant, {{V3::Lease::grantTtl, qint64(seconds.count())}, {V3::Lease::grantId, id}});
     // What is written later names the lease, which no other cluster may have.
     request.onlyHere = true;
-    return m_calls.call(request)
-        .then(this,
-              [this, id](const Result<HttpReply> &reply) {
-                  const Result<Answer> answer = Answer::of(reply);
-                  if (answer) {
-                      const auto granted = ttlOf(answer->integer(V3::Lease::ttl));
-                      return ready(granted.count() > 0
-                                       ? Result<Lease>(Lease{id, granted, termIn(*answer)})
-                                       : Result<Lease>(protocolError(*reply)));
-                  }
-                  if (answer.error().code != Error::Code::Conflict)
-                      return ready(Result<Lease>(answer.error()));
-                  return timeToLive(id).then(this, [id](const Result<LeaseTime> &time) {
-                      return time ? Result<Lease>(Lease{id, time->granted, time->term})
-                                  : time.error();
-                  });
-              })
-        .unwrap();
+    return m_calls.call(request) | then(this, [this, id](const Result<HttpReply> &reply) {
+               const Result<Answer> answer = Answer::of(reply);
+               if (answer) {
+                   const auto granted = ttlOf(answer->integer(V3::Lease::ttl));
+                   return ready(granted.count() > 0
+                                    ? Result<Lease>(Lease{id, granted, termIn(*answer)})
+                                    : Result<Lease>(protocolError(*reply)));
+               }
+               if (answer.error().code != Error::Code::Conflict)
+                   return ready(Result<Lease>(answer.error()));
+               return timeToLive(id) | then(this, [id](const Result<LeaseTime> &time) {
+                          return time ? Result<Lease>(Lease{id, time->granted, time->term})
+                                      : time.error();
+                      });
+           });
 }
 
 void StoreV3::keepAlive(const Lease &lease, const QMap<QString, Kept> &, KeptAlive done)
 {
     HttpRequest renewal = m_calls.requestOf(V3::leaseKeepAlive, {{V3::Lease::id, lease.id}});
     renewal.within = beatWithin(lease.ttl);
-    m_calls.call(renewal).then(this, [done = std::move(done)](const Result<HttpReply> &reply) {
+    m_calls.call(renewal) | then(this, [done = std::move(done)](const Result<HttpReply> &reply) {
         const Result<Answer> answer = Answer::of(reply);
         if (!answer)
             return done(answer.error());
@@ -143,12 +141,12 @@ QFuture<Result<QStringList>> StoreV3::lost(const Lease &lease, const QStringList
     HttpRequest look = m_calls.requestOf(V3::leaseTimeToLive,
                                          {{V3::Lease::id, lease.id}, {V3::Lease::keys, true}});
     look.within = beatWithin(lease.ttl) / 2;
-    return m_calls.call(look).then(
-        this, [keys](const Result<HttpReply> &reply) -> Result<QStringList> {
-            if (!reply)
-                return reply.error();
-            return reply->status < 300 ? notNamed(*reply, keys) : errorFromReply(*reply);
-        });
+    return m_calls.call(look)
+           | then(this, [keys](const Result<HttpReply> &reply) -> Result<QStringList> {
+                 if (!reply)
+                     return reply.error();
+                 return reply->status < 300 ? notNamed(*reply, keys) : errorFromReply(*reply);
+             });
 }
 
 QFuture<Result<bool>> StoreV3::remove(const Entry &seen)
@@ -164,49 +162,51 @@ QFuture<Result<bool>> StoreV3::remove(const Entry &seen)
                                                       {V3::Txn::success, QList{remove}},
                                                       {V3::Txn::failure, QList{look}}});
     request.onlyHere = true; // other writes name a lease, which another cluster does not have
-    return m_calls.call(request).then(this, [](const Result<HttpReply> &reply) -> Result<bool> {
-        const Result<Answer> answer = Answer::of(reply);
-        if (!answer)
-            return answer.error();
-        if (answer->integer(V3::Txn::succeeded) > 0)
-            return true;
-        bool isThere = false;
-        const auto read = forEachEntryOfTxn(*reply, [&isThere](const Entry &) { isThere = true; });
-        if (!read)
-            return read.error();
-        if (isThere)
-            return Error{.code = Error::Code::Conflict, .endpoint = reply->endpoint.toString()};
-        return false;
-    });
+    return m_calls.call(request) | then(this, [](const Result<HttpReply> &reply) -> Result<bool> {
+               const Result<Answer> answer = Answer::of(reply);
+               if (!answer)
+                   return answer.error();
+               if (answer->integer(V3::Txn::succeeded) > 0)
+                   return true;
+               bool isThere = false;
+               const auto read =
+                   forEachEntryOfTxn(*reply, [&isThere](const Entry &) { isThere = true; });
+               if (!read)
+                   return read.error();
+               if (isThere)
+                   return Error{.code = Error::Code::Conflict,
+                                .endpoint = reply->endpoint.toString()};
+               return false;
+           });
 }
 
 QFuture<Result<void>> StoreV3::revoke(const Lease &lease)
 {
     return m_calls.call(m_calls.requestOf(V3::leaseRevoke, {{V3::Lease::id, lease.id}}))
-        .then(this, [](const Result<HttpReply> &reply) -> Result<void> {
-            const Result<Answer> answer = Answer::of(reply);
-            const bool gone = answer || answer.error().code == Error::Code::NotFound;
-            return gone ? Result<void>() : answer.error();
-        });
+           | then(this, [](const Result<HttpReply> &reply) -> Result<void> {
+                 const Result<Answer> answer = Answer::of(reply);
+                 const bool gone = answer || answer.error().code == Error::Code::NotFound;
+                 return gone ? Result<void>() : answer.error();
+             });
 }
 
 QFuture<Result<LeaseTime>> StoreV3::timeToLive(qint64 lease)
 {
     return m_calls.call(m_calls.requestOf(V3::leaseTimeToLive, {{V3::Lease::id, lease}}))
-        .then(this, [](const Result<HttpReply> &reply) -> Result<LeaseTime> {
-            const Result<Answer> answer = Answer::of(reply);
-            if (!answer)
-                return answer.error();
-            const qint64 left = answer->integer(V3::Lease::ttl);
-            if (left < 0) {
-                return Error{.code = Error::Code::NotFound,
-                             .endpoint = reply->endpoint.toString(),
-                             .detail =
-                                 QCoreApplication::translate("Error", "the lease has expired")};
-            }
-            return LeaseTime{ttlOf(left), ttlOf(answer->integer(V3::Lease::grantedTtl)),
-                             termIn(*answer), reply->received};
-        });
+           | then(this, [](const Result<HttpReply> &reply) -> Result<LeaseTime> {
+                 const Result<Answer> answer = Answer::of(reply);
+                 if (!answer)
+                     return answer.error();
+                 const qint64 left = answer->integer(V3::Lease::ttl);
+                 if (left < 0) {
+                     return Error{
+                         .code = Error::Code::NotFound,
+                         .endpoint = reply->endpoint.toString(),
+                         .detail = QCoreApplication::translate("Error", "the lease has expired")};
+                 }
+                 return LeaseTime{ttlOf(left), ttlOf(answer->integer(V3::Lease::grantedTtl)),
+                                  termIn(*answer), reply->received};
+             });
 }
 
 std::unique_ptr<Watch> StoreV3::watch(const QUrl &endpoint, const QString &prefix, qint64 revision)
@@ -226,63 +226,61 @@ QFuture<Result<void>> StoreV3::pulse(const QUrl &endpoint)
 {
     // The node answers this by itself, but not without a leader: the header of every request asks
     // for one.
-    return m_calls.transport()
-        .ask(endpoint, m_calls.requestOf(V3::memberList))
-        .then(this, [](const Result<HttpReply> &reply) -> Result<void> {
-            if (!reply)
-                return reply.error();
-            return reply->status < 500 ? Result<void>() : errorFromReply(*reply);
-        });
+    return m_calls.transport().ask(endpoint, m_calls.requestOf(V3::memberList))
+           | then(this, [](const Result<HttpReply> &reply) -> Result<void> {
+                 if (!reply)
+                     return reply.error();
+                 return reply->status < 500 ? Result<void>() : errorFromReply(*reply);
+             });
 }
 
 QFuture<Result<Fingerprint>> StoreV3::fingerprint(const QString &prefix, qint64 sinceRevision)
 {
     // min_mod_revision filters the entries, but the count is still that of all keys.
     const QByteArray key = prefix.toUtf8();
-    return m_calls
-        .call(m_calls.requestOf(V3::range, {{V3::Range::key, prefixBegin(key)},
-                                            {V3::Range::end, prefixEnd(key)},
-                                            {V3::Range::minModRevision, sinceRevision + 1},
-                                            {V3::Range::sortTarget, V3::Range::byModRevision},
-                                            {V3::Range::sortOrder, V3::Range::descend},
-                                            {V3::Range::keysOnly, true},
-                                            {V3::Range::limit, 1}}))
-        .then(this, [](const Result<HttpReply> &reply) -> Result<Fingerprint> {
-            const Result<Answer> answer = Answer::of(reply);
-            if (!answer)
-                return answer.error();
-            const QList<Answer> newest = answer->messages(V3::Range::kvs);
-            return Fingerprint{
-                .revision = answer->message(V3::header).integer(V3::Header::revision),
-                .count = answer->integer(V3::Range::count),
-                .newest = newest.isEmpty() ? 0 : newest.first().integer(V3::KeyValue::modRevision),
-                .endpoint = reply->endpoint.toString(),
-                .observed = reply->received};
-        });
+    return m_calls.call(
+               m_calls.requestOf(V3::range, {{V3::Range::key, prefixBegin(key)},
+                                             {V3::Range::end, prefixEnd(key)},
+                                             {V3::Range::minModRevision, sinceRevision + 1},
+                                             {V3::Range::sortTarget, V3::Range::byModRevision},
+                                             {V3::Range::sortOrder, V3::Range::descend},
+                                             {V3::Range::keysOnly, true},
+                                             {V3::Range::limit, 1}}))
+           | then(this, [](const Result<HttpReply> &reply) -> Result<Fingerprint> {
+                 const Result<Answer> answer = Answer::of(reply);
+                 if (!answer)
+                     return answer.error();
+                 const QList<Answer> newest = answer->messages(V3::Range::kvs);
+                 return Fingerprint{
+                     .revision = answer->message(V3::header).integer(V3::Header::revision),
+                     .count = answer->integer(V3::Range::count),
+                     .newest =
+                         newest.isEmpty() ? 0 : newest.first().integer(V3::KeyValue::modRevision),
+                     .endpoint = reply->endpoint.toString(),
+                     .observed = reply->received};
+             });
 }
 
 QFuture<Result<Listing>> StoreV3::peek(const QByteArray &from, const QByteArray &end, int most,
                                        bool withValues)
 {
-    return m_calls
-        .call(m_calls.requestOf(V3::range, {{V3::Range::key, from},
-                                            {V3::Range::end, end},
-                                            {V3::Range::limit, most},
-                                            {V3::Range::keysOnly, !withValues}}))
-        .then(this, [](const Result<HttpReply> &reply) -> Result<Listing> {
-            bool more = false;
-            return reply ? ListingV3::decodePage(*reply, &more) : reply.error();
-        });
+    return m_calls.call(m_calls.requestOf(V3::range, {{V3::Range::key, from},
+                                                      {V3::Range::end, end},
+                                                      {V3::Range::limit, most},
+                                                      {V3::Range::keysOnly, !withValues}}))
+           | then(this, [](const Result<HttpReply> &reply) -> Result<Listing> {
+                 bool more = false;
+                 return reply ? ListingV3::decodePage(*reply, &more) : reply.error();
+             });
 }
 
 QFuture<Result<QList<KeyRange>>> StoreV3::readable()
 {
     using Ranges = Result<QList<KeyRange>>;
-    const auto read = [](const QList<QFuture<Result<HttpReply>>> &roles) {
+    const auto read = [](const QList<Result<HttpReply>> &roles) {
         QList<KeyRange> ranges;
         for (const auto &each : roles) {
-            const Result<Answer> role =
-                each.isCanceled() ? Result<Answer>(Error{}) : Answer::of(each.result());
+            const Result<Answer> role = Answer::of(each);
             if (!role)
                 continue;
             const QList<Answer> permissions = role->messages(V3::Auth::permissions);
@@ -296,21 +294,18 @@ QFuture<Result<QList<KeyRange>>> StoreV3::readable()
         return Ranges(ranges);
     };
     return m_calls.call(m_calls.requestOf(V3::userGet, {{V3::Auth::name, m_user}}))
-        .then(this,
-              [this, read](const Result<HttpReply> &reply) {
-                  const Result<Answer> user = Answer::of(reply);
-                  if (!user)
-                      return ready(Ranges(user.error()));
-                  QList<QFuture<Result<HttpReply>>> roles;
-                  const QStringList names = user->texts(V3::Auth::roles);
-                  for (const QString &name : names)
-                      roles.append(
-                          m_calls.call(m_calls.requestOf(V3::roleGet, {{V3::Auth::role, name}})));
-                  return roles.isEmpty()
-                             ? ready(Ranges(QList<KeyRange>()))
-                             : QtFuture::whenAll(roles.begin(), roles.end()).then(this, read);
-              })
-        .unwrap();
+           | then(this, [this, read](const Result<HttpReply> &reply) {
+                 const Result<Answer> user = Answer::of(reply);
+                 if (!user)
+                     return ready(Ranges(user.error()));
+                 QList<QFuture<Result<HttpReply>>> roles;
+                 const QStringList names = user->texts(V3::Auth::roles);
+                 for (const QString &name : names)
+                     roles.append(
+                         m_calls.call(m_calls.requestOf(V3::roleGet, {{V3::Auth::role, name}})));
+                 return roles.isEmpty() ? ready(Ranges(QList<KeyRange>()))
+                                        : whenAll(roles, this) | then(this, read);
+             });
 }
 
 QFuture<Result<void>> StoreV3::mayWrite(const QString &prefix)
@@ -323,13 +318,12 @@ QFuture<Result<void>> StoreV3::mayWrite(const QString &prefix)
                         {V3::Compare::key, key},
                         {V3::Compare::version, qint64(0)}};
     const Message put{{V3::Txn::put, Message{{V3::Put::key, key}}}};
-    return m_calls
-        .call(m_calls.requestOf(V3::txn,
-                                {{V3::Txn::compare, QList{never}}, {V3::Txn::success, QList{put}}}))
-        .then(this, [](const Result<HttpReply> &reply) -> Result<void> {
-            const Result<Answer> answer = Answer::of(reply);
-            return answer ? Result<void>() : answer.error();
-        });
+    return m_calls.call(m_calls.requestOf(
+               V3::txn, {{V3::Txn::compare, QList{never}}, {V3::Txn::success, QList{put}}}))
+           | then(this, [](const Result<HttpReply> &reply) -> Result<void> {
+                 const Result<Answer> answer = Answer::of(reply);
+                 return answer ? Result<void>() : answer.error();
+             });
 }
 
 } // namespace EtcdRegistry

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "etcd/writesv2.h"
 
+#include "base/continuation.h"
 #include "base/json.h"
 #include "base/ready.h"
 #include "etcd/beatpolicy.h"
@@ -66,19 +67,16 @@ WritesV2::WritesV2(Transport &transport, LeadersV2 &leaders)
 /// instead of a time-out.
 QFuture<Result<HttpReply>> WritesV2::send(const HttpRequest &request)
 {
-    return m_transport.send(request)
-        .then(this,
-              [this](const Result<HttpReply> &reply) {
-                  if (reply || reply.error().code != Error::Code::Timeout)
-                      return ready(reply);
-                  const auto unlessLeaderless = [reply](const Result<QUrl> &node) {
-                      const bool isLeaderless = !node && node.error().code == Error::Code::NoLeader;
-                      return isLeaderless ? Result<HttpReply>(node.error()) : reply;
-                  };
-                  // The deadline is over: whoever is alive says so at once.
-                  return m_leaders.nodeWithLeader(500ms).then(this, unlessLeaderless);
-              })
-        .unwrap();
+    return m_transport.send(request) | then(this, [this](const Result<HttpReply> &reply) {
+               if (reply || reply.error().code != Error::Code::Timeout)
+                   return ready(reply);
+               const auto unlessLeaderless = [reply](const Result<QUrl> &node) {
+                   const bool isLeaderless = !node && node.error().code == Error::Code::NoLeader;
+                   return isLeaderless ? Result<HttpReply>(node.error()) : reply;
+               };
+               // The deadline is over: whoever is alive says so at once.
+               return m_leaders.nodeWithLeader(500ms) | then(this, unlessLeaderless);
+           });
 }
 
 /// Reads a key as the majority has it; nothing if there is no such key. within: see HttpRequest.
@@ -87,18 +85,18 @@ QFuture<Result<std::optional<Entry>>> WritesV2::find(const QString &key,
 {
     using Found = Result<std::optional<Entry>>;
     return send({.path = keyPath(key) + "?quorum=true", .effect = Effect::Read, .within = within})
-        .then(this, [](const Result<HttpReply> &reply) -> Found {
-            if (!reply)
-                return reply.error();
-            if (const auto error = errorIn(*reply))
-                return error->etcdCode == keyNotFound ? Found(std::nullopt) : Found(*error);
-            std::optional<Entry> entry;
-            const auto read = Json::forEachObject(reply->body, [&](const Json::Views &node) {
-                if (!entry)
-                    entry = entryOf(node, systemNow());
-            });
-            return read ? Found(entry) : Found(read.error());
-        });
+           | then(this, [](const Result<HttpReply> &reply) -> Found {
+                 if (!reply)
+                     return reply.error();
+                 if (const auto error = errorIn(*reply))
+                     return error->etcdCode == keyNotFound ? Found(std::nullopt) : Found(*error);
+                 std::optional<Entry> entry;
+                 const auto read = Json::forEachObject(reply->body, [&](const Json::Views &node) {
+                     if (!entry)
+                         entry = entryOf(node, systemNow());
+                 });
+                 return read ? Found(entry) : Found(read.error());
+             });
 }
 
 // ---- putting
@@ -143,55 +141,49 @@ QFuture<Result<Written>> WritesV2::sendPut(const std::shared_ptr<Put> &put)
 {
     HttpRequest request = put->request();
     request.onlyHere = true;
-    return send(request)
-        .then(this,
-              [this, put](const Result<HttpReply> &reply) {
-                  const auto end = [](const Result<Written> &result) { return ready(result); };
-                  if (!reply)
-                      return end(reply.error());
-                  // An attempt that was given up may still be carried out once the key has gone
-                  // again, unless it named an index, which the key never has again.
-                  if (reply->uncertain && put->own.revision == 0)
-                      put->written.applied = Applied::MaybeAgain;
-                  const auto error = errorIn(*reply);
-                  if (!error) {
-                      put->written.revision = Json::integer(reply->etcdIndex);
-                      put->written.wasThere = put->isThere;
-                      put->written.sent = reply->sent;
-                      return end(put->written);
-                  }
-                  if (++put->rounds == mostRounds)
-                      return end(*error);
-                  if (error->code == Error::Code::Conflict)
-                      return putOver(put);
-                  if (error->etcdCode != keyNotFound || put->own.revision == 0)
-                      return end(*error);
-                  put->own.revision = 0;
-                  put->isThere = false;
-                  return sendPut(put);
-              })
-        .unwrap();
+    return send(request) | then(this, [this, put](const Result<HttpReply> &reply) {
+               const auto end = [](const Result<Written> &result) { return ready(result); };
+               if (!reply)
+                   return end(reply.error());
+               // An attempt that was given up may still be carried out once the key has gone
+               // again, unless it named an index, which the key never has again.
+               if (reply->uncertain && put->own.revision == 0)
+                   put->written.applied = Applied::MaybeAgain;
+               const auto error = errorIn(*reply);
+               if (!error) {
+                   put->written.revision = Json::integer(reply->etcdIndex);
+                   put->written.wasThere = put->isThere;
+                   put->written.sent = reply->sent;
+                   return end(put->written);
+               }
+               if (++put->rounds == mostRounds)
+                   return end(*error);
+               if (error->code == Error::Code::Conflict)
+                   return putOver(put);
+               if (error->etcdCode != keyNotFound || put->own.revision == 0)
+                   return end(*error);
+               put->own.revision = 0;
+               put->isThere = false;
+               return sendPut(put);
+           });
 }
 
 /// Goes on with a write whose key is not as expected: reads the key, and then overwrites it or
 /// refuses to.
 QFuture<Result<Written>> WritesV2::putOver(const std::shared_ptr<Put> &put)
 {
-    return find(put->key)
-        .then(this,
-              [this, put](const Result<std::optional<Entry>> &found) {
-                  if (!found)
-                      return ready(Result<Written>(found.error()));
-                  const std::optional<Entry> &entry = *found;
-                  put->isThere = entry && entry->value == put->own.value;
-                  put->own.revision = entry ? entry->modRevision : 0;
-                  if (entry && !put->own.isOurs(entry->value)) {
-                      put->written.found = entry;
-                      put->written.refused = put->whenThere == WhenThere::Refuse;
-                  }
-                  return put->written.refused ? ready(Result<Written>(put->written)) : sendPut(put);
-              })
-        .unwrap();
+    return find(put->key) | then(this, [this, put](const Result<std::optional<Entry>> &found) {
+               if (!found)
+                   return ready(Result<Written>(found.error()));
+               const std::optional<Entry> &entry = *found;
+               put->isThere = entry && entry->value == put->own.value;
+               put->own.revision = entry ? entry->modRevision : 0;
+               if (entry && !put->own.isOurs(entry->value)) {
+                   put->written.found = entry;
+                   put->written.refused = put->whenThere == WhenThere::Refuse;
+               }
+               return put->written.refused ? ready(Result<Written>(put->written)) : sendPut(put);
+           });
 }
 
 // ---- keeping alive
@@ -257,7 +249,7 @@ void WritesV2::sendBeat(const std::shared_ptr<Beat> &beat)
 /// of ours that was given up was carried out after all.
 void WritesV2::findAndBeat(const std::shared_ptr<Beat> &beat, std::chrono::milliseconds within)
 {
-    find(beat->key, within).then(this, [this, beat](const Result<std::optional<Entry>> &found) {
+    find(beat->key, within) | then(this, [this, beat](const Result<std::optional<Entry>> &found) {
         if (!found)
             return beat->done(found.error());
         if (!*found || !beat->own.isOurs((*found)->value))
@@ -284,32 +276,27 @@ static constexpr auto removed = [](const Result<HttpReply> &reply) -> Result<boo
 QFuture<Result<bool>> WritesV2::remove(const Entry &seen)
 {
     return removeOwn(seen.key, {.value = seen.value, .revision = seen.modRevision})
-        .then(this,
-              [this, key = seen.key](const Result<bool> &removed) {
-                  if (!removed || *removed)
-                      return ready(removed);
-                  return find(key).then(
-                      this, [](const Result<std::optional<Entry>> &found) -> Result<bool> {
-                          if (!found)
-                              return found.error();
-                          if (*found)
-                              return Error{.code = Error::Code::Conflict};
-                          return false;
-                      });
-              })
-        .unwrap();
+           | then(this, [this, key = seen.key](const Result<bool> &removed) {
+                 if (!removed || *removed)
+                     return ready(removed);
+                 return find(key)
+                        | then(this, [](const Result<std::optional<Entry>> &found) -> Result<bool> {
+                              if (!found)
+                                  return found.error();
+                              if (*found)
+                                  return Error{.code = Error::Code::Conflict};
+                              return false;
+                          });
+             });
 }
 
 QFuture<Result<bool>> WritesV2::removeOwn(const QString &key, const Kept &own)
 {
     if (own.revision == 0)
         return findAndRemove(key, own);
-    return removeAt(key, own.revision)
-        .then(this,
-              [=, this](const Result<bool> &removed) {
-                  return removed && !*removed ? findAndRemove(key, own) : ready(removed);
-              })
-        .unwrap();
+    return removeAt(key, own.revision) | then(this, [=, this](const Result<bool> &removed) {
+               return removed && !*removed ? findAndRemove(key, own) : ready(removed);
+           });
 }
 
 /// Deletes the key if it has this revision. The value is no condition, as it might be too long for
@@ -319,28 +306,25 @@ QFuture<Result<bool>> WritesV2::removeAt(const QString &key, qint64 revision)
     return send({.method = "DELETE",
                  .path = keyPath(key) % '?' % prevIndex(revision),
                  .onlyHere = true})
-        .then(this, removed);
+           | then(this, removed);
 }
 
 QFuture<Result<bool>> WritesV2::findAndRemove(const QString &key, const Kept &own, int round)
 {
-    return find(key)
-        .then(this,
-              [=, this](const Result<std::optional<Entry>> &found) {
-                  if (!found)
-                      return ready(Result<bool>(found.error()));
-                  if (!*found || !own.isOurs((*found)->value))
-                      return ready(Result<bool>(false));
-                  return removeAt(key, (*found)->modRevision)
-                      .then(this,
-                            [=, this](const Result<bool> &removed) { // a beat may have come between
-                                return removed && !*removed && round < mostRounds
-                                           ? findAndRemove(key, own, round + 1)
-                                           : ready(removed);
-                            })
-                      .unwrap();
-              })
-        .unwrap();
+    return find(key) | then(this, [=, this](const Result<std::optional<Entry>> &found) {
+               if (!found)
+                   return ready(Result<bool>(found.error()));
+               if (!*found || !own.isOurs((*found)->value))
+                   return ready(Result<bool>(false));
+               return removeAt(key, (*found)->modRevision)
+                      | then(
+                          this,
+                          [=, this](const Result<bool> &removed) { // a beat may have come between
+                              return removed && !*removed && round < mostRounds
+                                         ? findAndRemove(key, own, round + 1)
+                                         : ready(removed);
+                          });
+           });
 }
 
 } // namespace EtcdRegistry

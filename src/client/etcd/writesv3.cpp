@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "etcd/writesv3.h"
 
+#include "base/continuation.h"
 #include "etcd/answer.h"
 #include "etcd/entriesv3.h"
 #include "http/transport.h"
@@ -92,9 +93,9 @@ QFuture<Result<bool>> WritesV3::removeOwn(const QString &key, const Lease &lease
     if (lease.id == 0) // keys without a lease are not ours
         return m_calls.transport().later(Result<bool>(false));
     return write({.key = key, .lease = lease, .whenThere = unseen, .puts = false})
-        .then(this, [](const Result<Written> &written) -> Result<bool> {
-            return written ? Result<bool>(!written->refused) : written.error();
-        });
+           | then(this, [](const Result<Written> &written) -> Result<bool> {
+                 return written ? Result<bool>(!written->refused) : written.error();
+             });
 }
 
 QFuture<Result<Written>> WritesV3::write(Write &&write)
@@ -143,7 +144,7 @@ void WritesV3::sendTogether(const Writes &writes, bool guarded)
     HttpRequest request =
         m_calls.requestOf(V3::txn, {{V3::Txn::compare, guards}, {V3::Txn::success, operations}});
     request.onlyHere = !guarded; // guarded writes name a lease, which another cluster does not have
-    m_calls.call(request).then(this, [this, writes, guarded](const Result<HttpReply> &reply) {
+    m_calls.call(request) | then(this, [this, writes, guarded](const Result<HttpReply> &reply) {
         const Result<Answer> answer = Answer::of(reply);
         if (!answer)
             return failed(writes, answer.error(), guarded);
@@ -189,7 +190,7 @@ void WritesV3::lookAndSend(const Writes &writes, bool uncertain)
     HttpRequest request = m_calls.requestOf(V3::txn, {{V3::Txn::success, looks}});
     request.effect = Effect::Read;
     request.large = true; // the values may be large
-    m_calls.call(request).then(this, [this, writes, uncertain](const Result<HttpReply> &reply) {
+    m_calls.call(request) | then(this, [this, writes, uncertain](const Result<HttpReply> &reply) {
         const Result<Answer> answer = Answer::of(reply);
         std::optional<Error> error;
         if (!answer)

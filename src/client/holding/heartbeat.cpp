@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "holding/heartbeat.h"
 
+#include "base/continuation.h"
 #include "base/log.h"
 #include "base/ready.h"
 
@@ -42,38 +43,34 @@ bool Heartbeat::change(const QString &key, const QByteArray &value)
 /// again: whether to try once more, with a new lease, if the current one turns out to have gone.
 QFuture<Result<void>> Heartbeat::write(const QString &key, WhenThere whenThere, bool again)
 {
-    return m_lease.ensure()
-        .then(&m_store,
-              [=, this, self = QPointer(this)](const Result<void> &granted) {
-                  // Nothing is sent for a key that was released meanwhile.
-                  if (!granted || !self || !m_keys.contains(key))
-                      return ready(granted);
-                  m_writes.began(key);
-                  const Kept sent = m_keys.value(key);
-                  return m_store.put(key, sent, lease(), whenThere)
-                      .then(&m_store,
-                            [=, this, since = Clock::now(),
-                             lease = lease()](const Result<Written> &put) {
-                                if (!self) {
-                                    return ready(put ? Result<void>() : put.error());
-                                }
-                                const Result<void> result = wrote(key, sent, lease, put, since);
-                                const bool leaseGone =
-                                    !put && put.error().code == Error::Code::NotFound;
-                                if (!self || !leaseGone || !again)
-                                    return ready(result);
-                                if (m_lease.isGranted() && m_lease.current() == lease) {
-                                    m_lease.lost();
-                                    // The next beat will find the new lease alive, and has to put
-                                    // the other keys there.
-                                    const QStringList all = keys();
-                                    m_changed.unite(QSet(all.begin(), all.end()));
-                                }
-                                return write(key, whenThere, false);
-                            })
-                      .unwrap();
-              })
-        .unwrap();
+    const auto send = [=, this, self = QPointer(this)](const Result<void> &granted) {
+        // Nothing is sent for a key that was released meanwhile.
+        if (!granted || !self || !m_keys.contains(key))
+            return ready(granted);
+        m_writes.began(key);
+        const Kept sent = m_keys.value(key);
+        return m_store.put(key, sent, lease(), whenThere)
+               | then(&m_store,
+                      [=, this, since = Clock::now(), lease = lease()](const Result<Written> &put) {
+                          if (!self) {
+                              return ready(put ? Result<void>() : put.error());
+                          }
+                          const Result<void> result = wrote(key, sent, lease, put, since);
+                          const bool leaseGone = !put && put.error().code == Error::Code::NotFound;
+                          if (!self || !leaseGone || !again)
+                              return ready(result);
+                          if (m_lease.isGranted() && m_lease.current() == lease) {
+                              m_lease.lost();
+                              // The next beat will find the new lease alive, and has to put
+                              // the other keys there.
+                              const QStringList all = keys();
+                              m_changed.unite(QSet(all.begin(), all.end()));
+                          }
+                          return write(key, whenThere, false);
+                      });
+    };
+    // At once where possible: callers rely on m_writes knowing of the write when this returns.
+    return m_lease.isGranted() ? send({}) : m_lease.ensure() | then(&m_store, send);
 }
 
 static Error takenBy(const Entry &entry)
@@ -162,7 +159,7 @@ void Heartbeat::putExpired()
 {
     const QString key = m_keys.firstKey();
     m_keys.first().revision = 0;
-    write(key).then(&m_store, [self = QPointer(this), key](const Result<void> &put) {
+    write(key) | then(&m_store, [self = QPointer(this), key](const Result<void> &put) {
         if (!self)
             return;
         if (!put)
@@ -210,7 +207,7 @@ void Heartbeat::beaten(Clock::time_point sent, const Result<Renewal> &renewal)
     if (lease().id == 0 || !m_noLook.hasExpired())
         return putAgain({});
     // The renewal says whether the lease lives, not whether somebody deleted a key.
-    m_store.lost(lease(), keys()).then(&m_store, [self](const Result<QStringList> &lost) {
+    m_store.lost(lease(), keys()) | then(&m_store, [self](const Result<QStringList> &lost) {
         if (!self)
             return;
         QStringList taken = lost ? *lost : QStringList();
@@ -268,37 +265,33 @@ void Heartbeat::putAgain(const QStringList &gone)
     if (puts.isEmpty())
         return end({});
     qCInfo(logRegistry) << "putting" << puts.size() << "keys again";
-    QtFuture::whenAll(puts.begin(), puts.end())
-        .then(&m_store,
-              [self = QPointer(this), keys, gone](const QList<QFuture<Result<void>>> &done) {
-                  if (!self)
-                      return;
-                  std::optional<Error> error;
-                  QStringList failed, taken;
-                  for (qsizetype i = 0; i < done.size(); ++i) {
-                      if (done[i].isCanceled()) // the client goes away; whenAll() finishes anyway
-                          return;
-                      const Result<void> result = done[i].result();
-                      if (result)
-                          continue;
-                      const bool isTaken = result.error().code == Error::Code::Taken;
-                      (isTaken ? taken : failed).append(keys[i]);
-                      if (!isTaken)
-                          error = result.error();
-                  }
-                  QStringList back = gone;
-                  back.removeIf([&](const QString &key) {
-                      return failed.contains(key) || taken.contains(key);
-                  });
-                  if (!back.isEmpty())
-                      Q_EMIT self->rejoined(back);
-                  if (self && error && error->code == Error::Code::PermissionDenied)
-                      self->m_noLook.setRemainingTime(1min);
-                  if (self && !taken.isEmpty())
-                      Q_EMIT self->keysGone(taken, Registration::Cause::KeyGone);
-                  if (self)
-                      self->end(error, failed);
-              });
+    whenAll(puts, &m_store)
+        | then(&m_store, [self = QPointer(this), keys, gone](const QList<Result<void>> &done) {
+              if (!self)
+                  return;
+              std::optional<Error> error;
+              QStringList failed, taken;
+              for (qsizetype i = 0; i < done.size(); ++i) {
+                  const Result<void> &result = done[i];
+                  if (result)
+                      continue;
+                  const bool isTaken = result.error().code == Error::Code::Taken;
+                  (isTaken ? taken : failed).append(keys[i]);
+                  if (!isTaken)
+                      error = result.error();
+              }
+              QStringList back = gone;
+              back.removeIf(
+                  [&](const QString &key) { return failed.contains(key) || taken.contains(key); });
+              if (!back.isEmpty())
+                  Q_EMIT self->rejoined(back);
+              if (self && error && error->code == Error::Code::PermissionDenied)
+                  self->m_noLook.setRemainingTime(1min);
+              if (self && !taken.isEmpty())
+                  Q_EMIT self->keysGone(taken, Registration::Cause::KeyGone);
+              if (self)
+                  self->end(error, failed);
+          });
 }
 
 void Heartbeat::end(const std::optional<Error> &error, const QStringList &keys)

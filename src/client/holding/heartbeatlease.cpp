@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "holding/heartbeatlease.h"
 
+#include "base/continuation.h"
 #include "base/ready.h"
 
 #include <QPointer>
@@ -17,17 +18,18 @@ QFuture<Result<void>> HeartbeatLease::ensure()
     if (m_isGranted)
         return ready(Result<void>());
     return m_waiters.wait([this] {
-        m_store.grant(m_ttl).then(
-            &m_store, [self = QPointer(this), sent = Clock::now()](const Result<Lease> &lease) {
-                if (!self)
-                    return;
-                if (lease) {
-                    self->m_isGranted = true;
-                    self->m_current = *lease;
-                    self->m_renewed = sent;
-                }
-                self->m_waiters.tell(lease ? Result<void>() : lease.error());
-            });
+        m_store.grant(m_ttl)
+            | then(&m_store,
+                   [self = QPointer(this), sent = Clock::now()](const Result<Lease> &lease) {
+                       if (!self)
+                           return;
+                       if (lease) {
+                           self->m_isGranted = true;
+                           self->m_current = *lease;
+                           self->m_renewed = sent;
+                       }
+                       self->m_waiters.tell(lease ? Result<void>() : lease.error());
+                   });
     });
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "holding/joining.h"
 
+#include "base/continuation.h"
 #include "layout/layouts.h"
 
 using namespace std::chrono_literals;
@@ -56,12 +57,12 @@ void Joining::next()
         auto one = std::make_shared<Waiting>(std::move(m_waiting.front()));
         m_waiting.pop_front();
         m_connection.withStore<void>([this, id = one->id] { return put(id); })
-            .then(this, [this, one](const Result<void> &put) {
-                --m_underWay;
-                one->promise.addResult(joined(one->id, put));
-                one->promise.finish();
-                next();
-            });
+            | then(this, [this, one](const Result<void> &put) {
+                  --m_underWay;
+                  one->promise.addResult(joined(one->id, put));
+                  one->promise.finish();
+                  next();
+              });
     }
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "holding/latewrites.h"
 
+#include "base/continuation.h"
 #include "base/log.h"
 
 using namespace std::chrono_literals;
@@ -36,19 +37,17 @@ QFuture<void> LateWrites::undo()
     for (const auto &[name, key] : m_keys) {
         removals.append(
             key.store->removeOwn(name, {.value = key.left.document}, key.lease, WhenThere::Refuse)
-                .then(this,
-                      [this, left = key.left, lease = key.lease](const Result<bool> &removed) {
-                          if (!removed && removed.error().code == Error::Code::PermissionDenied)
-                              Q_EMIT unseen(lease);
-                          if (!removed || !*removed)
-                              return;
-                          qCInfo(logRegistry) << "a delayed write had brought back" << left.key;
-                          Q_EMIT leftAgain(left);
-                      }));
+            | then(this, [this, left = key.left, lease = key.lease](const Result<bool> &removed) {
+                  if (!removed && removed.error().code == Error::Code::PermissionDenied)
+                      Q_EMIT unseen(lease);
+                  if (!removed || !*removed)
+                      return;
+                  qCInfo(logRegistry) << "a delayed write had brought back" << left.key;
+                  Q_EMIT leftAgain(left);
+              }));
     }
     m_isUndoing = true;
-    return QtFuture::whenAll(removals.begin(), removals.end())
-        .then(this, [this](const QList<QFuture<void>> &) { m_isUndoing = false; });
+    return whenAll(removals, this) | then(this, [this] { m_isUndoing = false; });
 }
 
 } // namespace EtcdRegistry

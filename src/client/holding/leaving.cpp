@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "holding/leaving.h"
 
+#include "base/continuation.h"
 #include "base/ready.h"
 
 #include <algorithm>
@@ -26,16 +27,14 @@ Leaving::Leaving(Connection &connection, HeldTable &table, KeepAlive &keepAlive,
     , m_lateWrites(lateWrites)
 {}
 
-Leaving::Ended Leaving::together(QList<Ended> ends, QObject *context)
+Leaving::Ended Leaving::together(const QList<Ended> &ends, QObject *context)
 {
-    return QtFuture::whenAll(ends.begin(), ends.end()).then(context, [](const QList<Ended> &done) {
-        QList<Registration> all;
-        for (const Ended &one : done) {
-            if (!one.isCanceled()) // the client goes away; whenAll() finishes anyway
-                all += one.result();
-        }
-        return all;
-    });
+    return whenAll(ends, context) | then(context, [](const QList<QList<Registration>> &done) {
+               QList<Registration> all;
+               for (const QList<Registration> &one : done)
+                   all += one;
+               return all;
+           });
 }
 
 Leaving::Ended Leaving::leave(const QList<qint64> &ids)
@@ -91,18 +90,15 @@ Leaving::Leave Leaving::begin(HeldRegistration &held)
 /// Revokes the one lease that all these keys are on.
 Leaving::Ended Leaving::revoke(const QList<Leave> &leaves)
 {
-    return m_connection.store()
-        .revoke(leaves.first().leases.first())
-        .then(this,
-              [this, leaves](const Result<void> &revoked) {
-                  if (!revoked && !revoked.error().retryable()) // another client's key may be on it
-                      return remove(leaves);
-                  QList<Leave> done = leaves;
-                  for (Leave &leave : done)
-                      leave.writes = Applied::Once;
-                  return ready(ended(done, revoked));
-              })
-        .unwrap();
+    return m_connection.store().revoke(leaves.first().leases.first())
+           | then(this, [this, leaves](const Result<void> &revoked) {
+                 if (!revoked && !revoked.error().retryable()) // another client's key may be on it
+                     return remove(leaves);
+                 QList<Leave> done = leaves;
+                 for (Leave &leave : done)
+                     leave.writes = Applied::Once;
+                 return ready(ended(done, revoked));
+             });
 }
 
 Leaving::Ended Leaving::remove(const QList<Leave> &leaves)
@@ -123,17 +119,14 @@ Leaving::Ended Leaving::remove(const Leave &leave)
         removals.append(m_connection.store().removeOwn(m_table.find(leave.id)->registration.key,
                                                        leave.kept, lease));
     }
-    return QtFuture::whenAll(removals.begin(), removals.end())
-        .then(this, [this, leave](const QList<QFuture<Result<bool>>> &done) {
-            Result<void> result;
-            for (const QFuture<Result<bool>> &one : done) {
-                if (one.isCanceled()) // the client goes away
-                    return QList<Registration>();
-                if (!one.result())
-                    result = one.result().error();
-            }
-            return ended({leave}, result);
-        });
+    return whenAll(removals, this) | then(this, [this, leave](const QList<Result<bool>> &done) {
+               Result<void> result;
+               for (const Result<bool> &one : done) {
+                   if (!one)
+                       result = one.error();
+               }
+               return ended({leave}, result);
+           });
 }
 
 QList<Registration> Leaving::ended(const QList<Leave> &leaves, const Result<void> &result)
@@ -180,7 +173,7 @@ Leaving::Ended Leaving::shutDown(std::chrono::milliseconds limit)
         if (!m_table.isEmpty())
             return;
         // A deletion may have overtaken a write that was under way.
-        m_lateWrites.undo().then(this, [end] { end(); });
+        m_lateWrites.undo() | then(this, [end] { end(); });
     };
     connect(&m_table, &HeldTable::removed, waiting, look);
     QTimer::singleShot(0, waiting, look);

@@ -22,7 +22,7 @@ public:
     /// Leaves all registrations. Returns those that could not be left, or not within the limit.
     Ended shutDown(std::chrono::milliseconds limit);
     /// All that these futures return, in the thread of the context.
-    static Ended together(QList<Ended> ends, QObject *context);
+    static Ended together(const QList<Ended> &ends, QObject *context);
 
 private:
     struct Leave;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "holding/pausing.h"
 
+#include "base/continuation.h"
+
 using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
@@ -43,7 +45,7 @@ void Pausing::pause(qint64 id)
 /// shared lease the key would live as long as the others.
 void Pausing::moveAway(qint64 id, QFuture<Result<void>> put)
 {
-    put.then(this, [this, id, to = m_table.find(id)->heartbeat](const Result<void> &result) {
+    put | then(this, [this, id, to = m_table.find(id)->heartbeat](const Result<void> &result) {
         HeldRegistration *held = m_table.find(id);
         if (!isMoving(held, to))
             return;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/identitycheck.h"
 
+#include "base/continuation.h"
 #include "http/transport.h"
 
 using namespace std::chrono_literals;
@@ -28,12 +29,12 @@ void IdentityCheck::check()
     m_awaited = nodes.size();
     for (const QUrl &node : nodes) {
         m_transport.ask(node, question)
-            .then(this, [this, question](const Result<HttpReply> &reply) {
-                if (reply)
-                    m_transport.judge().identify(question, *reply);
-                if (--m_awaited == 0)
-                    settle();
-            });
+            | then(this, [this, question](const Result<HttpReply> &reply) {
+                  if (reply)
+                      m_transport.judge().identify(question, *reply);
+                  if (--m_awaited == 0)
+                      settle();
+              });
     }
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/nodepings.h"
 
+#include "base/continuation.h"
 #include "http/transport.h"
 
 #include <algorithm>
@@ -26,17 +27,17 @@ void NodePings::ping()
         m_underWay.insert(endpoint);
         const HttpRequest question = m_transport.signOfLife(endpoint);
         m_transport.ask(endpoint, question)
-            .then(this, [this, endpoint, question, &pool](const Result<HttpReply> &reply) {
-                m_underWay.remove(endpoint);
-                const auto failure =
-                    reply ? m_transport.judge().classifier().verdictOf(question, *reply).failure
-                          : std::optional(reply.error());
-                if (failure)
-                    pool.failed(endpoint, *failure);
-                else
-                    pool.revived(endpoint);
-                ping();
-            });
+            | then(this, [this, endpoint, question, &pool](const Result<HttpReply> &reply) {
+                  m_underWay.remove(endpoint);
+                  const auto failure =
+                      reply ? m_transport.judge().classifier().verdictOf(question, *reply).failure
+                            : std::optional(reply.error());
+                  if (failure)
+                      pool.failed(endpoint, *failure);
+                  else
+                      pool.revived(endpoint);
+                  ping();
+              });
     }
     if (const auto next = pool.nextPing(m_underWay)) {
         m_timer.start(std::max(

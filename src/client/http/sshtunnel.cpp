@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/sshtunnel.h"
 
+#include "base/continuation.h"
 #include "base/log.h"
 #include "base/waiters.h"
 
@@ -177,7 +178,7 @@ QFuture<Result<void>> SshTunnel::open()
     auto promise = std::make_shared<QPromise<Result<void>>>();
     promise->start();
     QMetaObject::invokeMethod(m_process, [process = m_process, promise] {
-        process->open().then(process, [promise](const Result<void> &opened) {
+        process->open() | then(process, [promise](const Result<void> &opened) {
             promise->addResult(opened);
             promise->finish();
         });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/transport.h"
 
+#include "base/continuation.h"
 #include "base/log.h"
 #include "http/exchange.h"
 #include "http/stream.h"
@@ -289,9 +290,8 @@ void Transport::beLarge(Attempt &attempt, const QUrl &endpoint, QDeadlineTimer d
     const QDeadlineTimer begun =
         page ? QDeadlineTimer(3 * m_timeout) : QDeadlineTimer(QDeadlineTimer::Forever);
     attempt.beLarge(deadline, begun, [this, endpoint](auto tell) {
-        ask(endpoint, signOfLife(endpoint)).then(this, [tell](const Result<HttpReply> &alive) {
-            tell(bool(alive));
-        });
+        ask(endpoint, signOfLife(endpoint))
+            | then(this, [tell](const Result<HttpReply> &alive) { tell(bool(alive)); });
     });
 }
 
@@ -339,11 +339,11 @@ void Transport::hedge(const std::shared_ptr<Operation> &operation)
         startAnother(operation);
     } else if (!last.attempt->isComing()) { // is the node at work, or dead?
         ask(last.endpoint, signOfLife(last.endpoint), m_pool.patience(last.endpoint))
-            .then(this, [this, operation](const Result<HttpReply> &alive) {
-                if (!alive && !operation->running.empty()
-                    && !operation->running.back().attempt->isComing())
-                    startAnother(operation);
-            });
+            | then(this, [this, operation](const Result<HttpReply> &alive) {
+                  if (!alive && !operation->running.empty()
+                      && !operation->running.back().attempt->isComing())
+                      startAnother(operation);
+              });
     }
 }
 

@@ -46,7 +46,7 @@ class Stream;
 /// since 3.0 sends any, and Qt would hand our login to their target.
 ///
 /// Lives in the thread that made it. The destructor and cancelAll() cancel pending futures, which
-/// skips their `.then()`.
+/// skips their continuations.
 class Transport : public QObject
 {
     Q_OBJECT

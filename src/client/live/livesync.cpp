@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "live/livesync.h"
 
+#include "base/continuation.h"
 #include "layout/layouts.h"
 using namespace std::chrono_literals;
 
@@ -55,7 +56,7 @@ LiveSync::~LiveSync()
 
 void LiveSync::start()
 {
-    m_connection.open().then(this, [this](const Result<Cluster> &cluster) {
+    m_connection.open() | then(this, [this](const Result<Cluster> &cluster) {
         if (!cluster)
             return cutOff(cluster.error());
         m_report.setCluster(*cluster);

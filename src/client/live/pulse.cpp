@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "live/pulse.h"
 
+#include "base/continuation.h"
+
 using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
@@ -53,17 +55,16 @@ void Pulse::ask()
 {
     if (m_endpoint.isEmpty() || std::exchange(m_isAsking, true))
         return;
-    m_connection.store()
-        .pulse(m_endpoint)
-        .then(this, [this, followed = m_followed](const Result<void> &pulse) {
-            m_isAsking = false;
-            if (m_endpoint.isEmpty())
-                return;
-            if (followed == m_followed)
-                answered(pulse);
-            else
-                ask();
-        });
+    m_connection.store().pulse(m_endpoint)
+        | then(this, [this, followed = m_followed](const Result<void> &pulse) {
+              m_isAsking = false;
+              if (m_endpoint.isEmpty())
+                  return;
+              if (followed == m_followed)
+                  answered(pulse);
+              else
+                  ask();
+          });
 }
 
 void Pulse::answered(const Result<void> &pulse)

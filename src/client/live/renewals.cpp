@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "live/renewals.h"
 
+#include "base/continuation.h"
+
 #include <algorithm>
 
 using namespace std::chrono_literals;
@@ -79,14 +81,14 @@ void Renewals::ask()
         return look();
     for (auto asked = keysOfLeases.cbegin(); asked != keysOfLeases.cend(); ++asked) {
         const qint64 lease = asked.key();
-        m_connection.store().timeToLive(lease).then(
-            this, [this, lease, keys = asked.value()](const Result<LeaseTime> &time) {
-                --m_underWay;
-                if (time)
-                    Q_EMIT changed(m_table.look(keys, lease, *time, time->observed));
-                if (m_underWay == 0)
-                    look(); // to set the timer for the next late instance
-            });
+        m_connection.store().timeToLive(lease)
+            | then(this, [this, lease, keys = asked.value()](const Result<LeaseTime> &time) {
+                  --m_underWay;
+                  if (time)
+                      Q_EMIT changed(m_table.look(keys, lease, *time, time->observed));
+                  if (m_underWay == 0)
+                      look(); // to set the timer for the next late instance
+              });
     }
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "live/storecheck.h"
 
+#include "base/continuation.h"
 #include "layout/layouts.h"
 #include "live/lostevents.h"
 
@@ -51,18 +52,19 @@ void StoreCheck::check()
         || std::exchange(m_isChecking, true))
         return;
     const qint64 from = m_table.revision();
-    m_connection.store()
-        .fingerprint(layoutOf(m_connection.text()).prefix(m_connection.text().nameSpace), from)
-        .then(this, [this, from, asked = BootClock::now()](const Result<Fingerprint> &fingerprint) {
-            m_isChecking = false;
-            m_took = since(asked);
-            if (fingerprint)
-                checked(*fingerprint, from);
-            else if (m_byPolling)
-                Q_EMIT failed(fingerprint.error());
-            else // pulses and listings will say what is wrong
-                m_timer.start(LostEvents::grace);
-        });
+    m_connection.store().fingerprint(
+        layoutOf(m_connection.text()).prefix(m_connection.text().nameSpace), from)
+        | then(this,
+               [this, from, asked = BootClock::now()](const Result<Fingerprint> &fingerprint) {
+                   m_isChecking = false;
+                   m_took = since(asked);
+                   if (fingerprint)
+                       checked(*fingerprint, from);
+                   else if (m_byPolling)
+                       Q_EMIT failed(fingerprint.error());
+                   else // pulses and listings will say what is wrong
+                       m_timer.start(LostEvents::grace);
+               });
 }
 
 /// from: the revision that was known as the fingerprint was asked for.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/app/savedconnections.h"
 
-#include "base/guarded.h"
+#include "base/continuation.h"
 #include "base/plaintext.h"
 #include "gui/app/profiledialog.h"
 #include "gui/app/testdialog.h"
@@ -271,16 +271,15 @@ void SavedConnections::keep(Credentials::Secret secret, const QString &text, con
 {
     const bool isRenamed = !formerName.isEmpty() && formerName != name;
     if (text.isNull() && isRenamed) {
-        guarded(Keychain::read(formerName, secret), m_guard)
-            .then(this, [=, this](const QString &kept) {
-                if (!kept.isNull())
-                    keep(secret, kept, name, formerName);
-            });
+        Keychain::read(formerName, secret) | then(this, [=, this](const QString &kept) {
+            if (!kept.isNull())
+                keep(secret, kept, name, formerName);
+        });
         return;
     }
     if (text.isNull())
         return;
-    guarded(Keychain::write(name, secret, text), m_guard).then(this, [this](const QString &why) {
+    Keychain::write(name, secret, text) | then(this, [this](const QString &why) {
         if (!why.isEmpty())
             tell(tr("The keychain does not keep it: %1. It is asked for when you connect.")
                      .arg(why));

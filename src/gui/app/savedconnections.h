@@ -61,7 +61,6 @@ private:
     QAction *m_export;
     QTreeWidget *m_list;
     FieldMessage *m_fault;
-    QObject m_guard; ///< see guarded()
 };
 
 } // namespace EtcdRegistry

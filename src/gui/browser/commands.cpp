@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/commands.h"
 
+#include "base/continuation.h"
 #include "base/plaintext.h"
 #include "gui/browser/inspectdialog.h"
 #include "gui/browser/joindialog.h"
@@ -332,7 +333,7 @@ void Commands::exportTable(const InstanceTable &table, const QString &name)
 void Commands::exportTo(const QString &path, const InstanceTable &table)
 {
     const auto write = [path, table] { return exportInstances(path, table); };
-    m_workers.run(write).then(this, [this, path, table](const QString &error) {
+    m_workers.run(write) | then(this, [this, path, table](const QString &error) {
         if (error.isEmpty())
             Q_EMIT done(
                 tr("%1 are in %2.")

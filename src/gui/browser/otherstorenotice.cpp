@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/otherstorenotice.h"
 
+#include "base/continuation.h"
 #include "model/session.h"
 
 #include <QPointer>
@@ -27,11 +28,11 @@ void OtherStoreNotice::look()
     for (const Row &row : m_session.rows())
         shown.insert(row.instance->key);
     // This notice may go before the answer comes.
-    m_session.registry().otherStore(shown).then(
-        &m_session, [self = QPointer(this)](const std::optional<Api> &store) {
-            if (self && store)
-                self->tell(*store);
-        });
+    m_session.registry().otherStore(shown)
+        | then(&m_session, [self = QPointer(this)](const std::optional<Api> &store) {
+              if (self && store)
+                  self->tell(*store);
+          });
 }
 
 void OtherStoreNotice::tell(Api store)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/journal/journalpanel.h"
 
+#include "base/continuation.h"
 #include "gui/journal/journaldelegate.h"
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
@@ -307,7 +308,7 @@ void JournalPanel::exportTo(const QString &path)
 {
     const QList<JournalEntry> entries = m_model.shown();
     const auto write = [path, entries] { return exportJournal(path, entries); };
-    m_workers.run(write).then(this, [this, path, count = entries.size()](const QString &error) {
+    m_workers.run(write) | then(this, [this, path, count = entries.size()](const QString &error) {
         if (error.isEmpty())
             m_message->say(FieldMessage::Kind::Help,
                            tr("%1 entries are in %2.")

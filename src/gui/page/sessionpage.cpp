@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/page/sessionpage.h"
 
-#include "base/guarded.h"
+#include "base/continuation.h"
 #include "demo/demosession.h"
 #include "gui/browser/browser.h"
 #include "gui/browser/commands.h"
@@ -166,12 +166,11 @@ void SessionPage::askFor(Credentials::Secret secret)
 void SessionPage::keepSecrets()
 {
     for (const auto &[secret, text] : std::exchange(m_toKeep, {})) {
-        guarded(Keychain::write(m_profile.name, secret, text), m_guard)
-            .then(this, [this](const QString &why) {
-                if (!why.isEmpty())
-                    m_notice->show(tr("The keychain does not keep the password: %1.").arg(why),
-                                   tr("&Dismiss"), [] {});
-            });
+        Keychain::write(m_profile.name, secret, text) | then(this, [this](const QString &why) {
+            if (!why.isEmpty())
+                m_notice->show(tr("The keychain does not keep the password: %1.").arg(why),
+                               tr("&Dismiss"), [] {});
+        });
     }
 }
 
@@ -239,9 +238,8 @@ void SessionPage::follow()
     }
     if (connecting && m_session->status().error) {
         m_state = State::Failing;
-        m_session->registry()
-            .explained(*m_session->status().error)
-            .then(this, [this](const Error &error) { Q_EMIT failed(error.message()); });
+        m_session->registry().explained(*m_session->status().error)
+            | then(this, [this](const Error &error) { Q_EMIT failed(error.message()); });
         return;
     } else if (!m_browser && (m_session->cluster() || !connecting)) {
         makeCommands();

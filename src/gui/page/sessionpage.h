@@ -163,7 +163,6 @@ private:
     Commands *m_commands = nullptr;
     Scenarios *m_scenarios = nullptr;
     Recordings *m_recordings = nullptr;
-    QObject m_guard; ///< see guarded()
 };
 
 Q_DECLARE_OPERATORS_FOR_FLAGS(SessionPage::Offers)

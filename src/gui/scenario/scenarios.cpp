@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/scenario/scenarios.h"
 
+#include "base/continuation.h"
 #include "gui/scenario/scenariodialog.h"
 #include "gui/scenario/scenariofile.h"
 #include "gui/widgets/noticebar.h"
@@ -84,12 +85,13 @@ void Scenarios::stop(const std::function<void()> &next)
     if (std::exchange(m_stopping, true))
         return;
     m_dialog->showState(State::Stopping, tr("Leaving..."));
-    m_runner->stop().then(&m_session.registry(), [self = QPointer(this)](const Result<void> &left) {
-        if (!self)
-            return;
-        self->stopped(left);
-        std::exchange(self->m_afterStop, {})();
-    });
+    m_runner->stop()
+        | then(&m_session.registry(), [self = QPointer(this)](const Result<void> &left) {
+              if (!self)
+                  return;
+              self->stopped(left);
+              std::exchange(self->m_afterStop, {})();
+          });
 }
 
 void Scenarios::stopped(const Result<void> &left)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/connections/sessionsecrets.h"
 
-#include "base/guarded.h"
+#include "base/continuation.h"
 #include "model/connections/keychain.h"
 
 #include <memory>
@@ -34,13 +34,12 @@ void SessionSecrets::find(Secret secret)
         Q_EMIT wanted(secret);
         return;
     }
-    guarded(Keychain::read(m_profile, secret), m_guard)
-        .then(this, [this, secret](const QString &text) {
-            if (text.isNull())
-                Q_EMIT wanted(secret);
-            else
-                answer(secret, text);
-        });
+    Keychain::read(m_profile, secret) | then(this, [this, secret](const QString &text) {
+        if (text.isNull())
+            Q_EMIT wanted(secret);
+        else
+            answer(secret, text);
+    });
 }
 
 void SessionSecrets::take(Credentials &known)

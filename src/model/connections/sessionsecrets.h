@@ -48,7 +48,6 @@ private:
 
     QString m_profile;
     std::array<Known, 2> m_known; ///< by Secret
-    QObject m_guard;              ///< see guarded()
 };
 
 } // namespace EtcdRegistry
