@@ -14,21 +14,16 @@ option(ETCD_REGISTRY_WARNINGS_AS_ERRORS "Treat compiler warnings as errors" OFF)
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/cmake)
 include(EtcdRegistryOptions)
+include(EtcdRegistryBuildSpeed)
 include(EtcdRegistryLibrary)
 
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
-find_program(CCACHE ccache)
-if(CCACHE)
-    # Without these it passes on all that has a precompiled header
-    set(CMAKE_CXX_COMPILER_LAUNCHER
-        ${CMAKE_COMMAND} -E env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
-    add_compile_options($<IF:$<CXX_COMPILER_ID:Clang>,SHELL:-Xclang$<SEMICOLON>-fno-pch-timestamp,-fpch-preprocess>)
-endif()
-
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Network)
 qt_standard_project_setup()
+set(CMAKE_AUTOUIC OFF) # only src/gui has forms
+etcd_registry_precompile(core HEADERS ${core_headers} LIBRARIES Qt6::Network)
 
 include(GNUInstallDirs)
 foreach(room client doctor scenario process model demo cli)
@@ -36,6 +31,8 @@ foreach(room client doctor scenario process model demo cli)
 endforeach()
 if(ETCD_REGISTRY_GUI)
     find_package(Qt6 6.4 REQUIRED COMPONENTS DBus Widgets)
+    etcd_registry_precompile(widgets HEADERS ${core_headers} ${widget_headers}
+        LIBRARIES Qt6::Network Qt6::Widgets)
     add_subdirectory(src/gui)
 endif()
 

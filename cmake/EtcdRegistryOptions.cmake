@@ -31,8 +31,4 @@ if(ETCD_REGISTRY_SANITIZE)
         -fno-sanitize=null,alignment,vptr -fno-sanitize-recover=all -fno-omit-frame-pointer)
     target_link_options(etcd-registry-options INTERFACE -fsanitize=address,undefined)
     target_compile_definitions(etcd-registry-options INTERFACE SANITIZED)
-    find_program(LLD ld.lld) # links a program in a quarter of the time
-    if(LLD)
-        target_link_options(etcd-registry-options INTERFACE -fuse-ld=lld)
-    endif()
 endif()

@@ -1,38 +1,48 @@
-# etcd_registry_test(NAME [LABEL label] [LIBRARIES ...]): NAME.cpp is a Qt Test with its own main; it
-# runs without a display. The target LABEL_tests builds all of a label.
-function(etcd_registry_test name)
-    cmake_parse_arguments(ARG "" "LABEL" "LIBRARIES" ${ARGN})
-    add_executable(${name} ${name}.cpp)
-    target_link_libraries(${name} PRIVATE Qt6::Test ${ARG_LIBRARIES})
-    if(test_pch) # of the first test in this folder: Qt Test defines something for each folder
-        target_precompile_headers(${name} REUSE_FROM ${test_pch})
-    else()
-        target_precompile_headers(${name} PRIVATE <QtCore> <QtNetwork> <QtTest>)
-        set(test_pch ${name} PARENT_SCOPE)
-    endif()
-    add_test(NAME ${name} COMMAND ${name})
-    if(NOT TARGET ${ARG_LABEL}_tests)
-        add_custom_target(${ARG_LABEL}_tests)
-    endif()
-    add_dependencies(${ARG_LABEL}_tests ${name})
-    # Against a test that hangs: a busy machine is no reason to fail
-    set_tests_properties(${name} PROPERTIES LABELS "${ARG_LABEL}" TIMEOUT 600 ENVIRONMENT
-        "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;XDG_CONFIG_HOME=${CMAKE_BINARY_DIR}/config")
+# Qt Test defines the source and build folder for each target, which would keep the targets from
+# sharing a precompiled header, and clones from sharing ccache. Tests use support/paths.h instead.
+set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
+
+link_libraries(EtcdRegistry::Options)
+if(ETCD_REGISTRY_SANITIZE OR NOT CMAKE_BUILD_TYPE STREQUAL Debug)
+    set(unoptimized -O0 -Wp,-U_FORTIFY_SOURCE) # optimising tests takes longer than running them
+endif()
+add_library(testoptions INTERFACE)
+target_compile_options(testoptions INTERFACE ${unoptimized})
+target_link_libraries(testoptions INTERFACE Qt6::Network Qt6::Test)
+etcd_registry_precompile(tests HEADERS ${core_headers} <QProcess> <QSignalSpy> <QTest>
+    LIBRARIES testoptions)
+
+# etcd_registry_tests(LABEL PRECOMPILED name CLASSES names [SOURCES files] [LIBRARIES libraries]):
+# the program LABEL_tests with the test class of each tst_NAME.cpp, and a ctest entry tst_NAME for
+# each. Files are compiled in batches, so each test file has a namespace of its own.
+function(etcd_registry_tests label)
+    cmake_parse_arguments(ARG "" "PRECOMPILED" "CLASSES;SOURCES;LIBRARIES" ${ARGN})
+    set(program ${label}_tests)
+    list(TRANSFORM ARG_CLASSES PREPEND tst_ OUTPUT_VARIABLE tests)
+    list(TRANSFORM tests APPEND .cpp OUTPUT_VARIABLE sources)
+    add_executable(${program} ${sources} ${ARG_SOURCES})
+    target_link_libraries(${program} PRIVATE testmain testoptions testsupport ${ARG_LIBRARIES})
+    target_precompile_headers(${program} REUSE_FROM pch-${ARG_PRECOMPILED})
+    set_target_properties(${program} PROPERTIES UNITY_BUILD_BATCH_SIZE 15)
+    foreach(test IN LISTS tests)
+        add_test(NAME ${test} COMMAND ${program} ${test})
+        # The timeout only ends a test that hangs: a busy machine is no reason to fail.
+        set_tests_properties(${test} PROPERTIES LABELS ${label} TIMEOUT 900)
+    endforeach()
 endfunction()
 
-# All that is built below here
-add_library(testoptions INTERFACE)
-target_compile_definitions(testoptions INTERFACE TESTS_DIR="${PROJECT_SOURCE_DIR}/tests")
-link_libraries(EtcdRegistry::Options testoptions)
+# etcd_registry_label(LABEL names...): a further label for the tests tst_NAME that exist
+function(etcd_registry_label label)
+    foreach(name IN LISTS ARGN)
+        if(TEST tst_${name})
+            set_property(TEST tst_${name} APPEND PROPERTY LABELS ${label})
+        endif()
+    endforeach()
+endfunction()
 
 add_subdirectory(support)
-if(ETCD_REGISTRY_SANITIZE)
-    # Optimising the tests themselves takes longer than running them.
-    add_library(unoptimized INTERFACE)
-    target_compile_options(unoptimized INTERFACE -O0)
-    link_libraries(unoptimized)
-else() # the sanitizers are too slow for what these measure
-    add_subdirectory(bench)
+if(NOT ETCD_REGISTRY_SANITIZE) # the sanitizers are too slow for what these measure
+    add_subdirectory(bench EXCLUDE_FROM_ALL)
     add_subdirectory(chaos)
 endif()
 add_subdirectory(unit)

@@ -1,6 +1,6 @@
 etcd_registry_library(cli
     ALIAS CommandLine
-    PRECOMPILED <QtCore> <QtNetwork>
+    PRECOMPILED core
     LIBRARIES EtcdRegistry::Model EtcdRegistry::Doctor EtcdRegistry::Scenario EtcdRegistry::Process
     SOURCES
         applycommand.cpp applycommand.h

@@ -1,6 +1,6 @@
 etcd_registry_library(client
     ALIAS Client
-    PRECOMPILED <QtCore> <QtNetwork>
+    PRECOMPILED core
     LIBRARIES Qt6::Core Qt6::Network
     SOURCES
         base/bootclock.h

@@ -1,6 +1,6 @@
 etcd_registry_library(demo
     ALIAS Demo
-    PRECOMPILED <QtCore> <QtNetwork>
+    PRECOMPILED core
     LIBRARIES EtcdRegistry::Client EtcdRegistry::Process EtcdRegistry::Scenario
     SOURCES
         democast.cpp democast.h

@@ -1,6 +1,6 @@
 etcd_registry_library(doctor
     ALIAS Doctor
-    PRECOMPILED <QtCore> <QtNetwork>
+    PRECOMPILED core
     LIBRARIES EtcdRegistry::Client
     SOURCES
         connectiontest.cpp connectiontest.h

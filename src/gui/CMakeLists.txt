@@ -1,8 +1,9 @@
+set(CMAKE_AUTOUIC ON)
 set(CMAKE_AUTOUIC_SEARCH_PATHS ${PROJECT_SOURCE_DIR}/ui)
 
 etcd_registry_library(gui
     ALIAS Gui
-    PRECOMPILED <QtCore> <QtNetwork> <QtWidgets>
+    PRECOMPILED widgets
     LIBRARIES EtcdRegistry::Model EtcdRegistry::Scenario EtcdRegistry::Demo EtcdRegistry::Doctor Qt6::DBus Qt6::Widgets
     SOURCES
         style/motion.cpp style/motion.h

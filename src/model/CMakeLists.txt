@@ -1,6 +1,6 @@
 etcd_registry_library(model
     ALIAS Model
-    PRECOMPILED <QtCore>
+    PRECOMPILED core
     LIBRARIES EtcdRegistry::Client
     SOURCES
         arrangement.cpp arrangement.h

@@ -1,6 +1,6 @@
 etcd_registry_library(process
     ALIAS Process
-    PRECOMPILED <QtCore> <QtNetwork>
+    PRECOMPILED core
     LIBRARIES Qt6::Core Qt6::Network
     SOURCES
         childprocess.cpp childprocess.h

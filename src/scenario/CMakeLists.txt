@@ -1,6 +1,6 @@
 etcd_registry_library(scenario
     ALIAS Scenario
-    PRECOMPILED <QtCore>
+    PRECOMPILED core
     LIBRARIES EtcdRegistry::Client
     SOURCES
         scenario.cpp scenario.h

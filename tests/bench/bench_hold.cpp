@@ -2,6 +2,7 @@
 #include "base/continuation.h"
 #include "etcdcluster.h"
 #include "measure.h"
+#include "paths.h"
 #include "peer.h"
 #include "registry.h"
 
@@ -125,7 +126,7 @@ int hold(const QString &bench, const QString &api, int instances)
         if (const QString why = NpmPeer::whyNot(); !why.isEmpty())
             return fail(why);
         const QJsonObject npm =
-            ask(u"node"_s, {QStringLiteral(TESTS_DIR "/interop/hold.js"),
+            ask(u"node"_s, {sourcePath("tests/interop/hold.js"),
                             etcd.endpoints().first().toString() + u"/npm"_s, count,
                             QString::number(settling.count()), QString::number(watched.count())});
         if (npm.isEmpty())

@@ -3,6 +3,7 @@
 #include "etcdcluster.h"
 #include "fill.h"
 #include "measure.h"
+#include "paths.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -33,7 +34,7 @@ struct Contender
 std::optional<double> measure(const Contender &contender)
 {
     QProcess process;
-    process.setWorkingDirectory(QStringLiteral(TESTS_DIR "/interop"));
+    process.setWorkingDirectory(sourcePath("tests/interop"));
     process.setStandardOutputFile(QProcess::nullDevice());
     process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     QElapsedTimer timer;
@@ -80,7 +81,7 @@ std::vector<Contender> contenders(Api api, const QString &cli, const EtcdCluster
                        u"etcdctl"_s,
                        {u"--endpoints"_s, endpoint, u"get"_s, u"--prefix"_s, u"services/load/"_s}});
     }
-    const bool npm = QFile::exists(QStringLiteral(TESTS_DIR "/interop/node_modules/etcd-registry"));
+    const bool npm = QFile::exists(sourcePath("tests/interop/node_modules/etcd-registry"));
     if (api == Api::V2 && npm && !QStandardPaths::findExecutable(u"node"_s).isEmpty()) {
         const QString script = u"require('etcd-registry')(process.argv[1]).list((error, all) => {"
                                "  if (error) throw error;"

@@ -11,18 +11,16 @@ target_link_libraries(chaospeer PRIVATE EtcdRegistry::Client)
 
 add_executable(chaos chaos.cpp chaosrun.cpp chaosrun.h)
 target_link_libraries(chaos PRIVATE chaostools)
-target_compile_definitions(chaos PRIVATE CHAOS_PEER="$<TARGET_FILE:chaospeer>")
 add_dependencies(chaos chaospeer)
 
-add_executable(soakpeer soakpeer.cpp)
+add_executable(soakpeer EXCLUDE_FROM_ALL soakpeer.cpp)
 target_link_libraries(soakpeer PRIVATE EtcdRegistry::Client measure)
 
-add_executable(soak soak.cpp)
+add_executable(soak EXCLUDE_FROM_ALL soak.cpp)
 target_link_libraries(soak PRIVATE testsupport)
-target_compile_definitions(soak PRIVATE SOAK_PEER="$<TARGET_FILE:soakpeer>")
 add_dependencies(soak soakpeer)
 
-etcd_registry_test(tst_chaostools LABEL chaos LIBRARIES chaostools)
+etcd_registry_tests(chaos PRECOMPILED tests CLASSES chaostools LIBRARIES chaostools)
 # Nodes are killed, hang, ... and a majority hangs: in v3 its leader may wake up, take all leases for
 # expired and revoke them. On a quiet machine all are back within 1 s, which tests/chaos.sh holds
 # it to; here other tests run as well.
@@ -30,6 +28,6 @@ add_test(NAME tst_chaos COMMAND chaos --seed 8 --back 3)
 set_tests_properties(tst_chaos PROPERTIES LABELS chaos TIMEOUT 400 COST 300
     PROCESSORS 2) # much else would be in its way, but the other tests mostly wait
 
-# Not by default: ctest -C soak -L soak
+# Not by default: build the target soak, then ctest -C soak -L soak
 add_test(NAME tst_soak CONFIGURATIONS soak COMMAND soak --seconds 90)
 set_tests_properties(tst_soak PROPERTIES LABELS soak TIMEOUT 300)

@@ -2,6 +2,7 @@
 #include "chaosrun.h"
 
 #include "layout/layouts.h"
+#include "paths.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -146,7 +147,7 @@ bool ChaosRun::begin(Side &side)
 {
     const QString text = connectionString(side);
     if (!side.client.npm) {
-        side.peer = std::make_unique<Peer>(QStringLiteral(CHAOS_PEER), QStringList{text});
+        side.peer = std::make_unique<Peer>(programPath("chaospeer"), QStringList{text});
     } else if (const QString why = NpmPeer::whyNot(); why.isEmpty()) {
         side.peer = std::make_unique<NpmPeer>(text);
     } else {

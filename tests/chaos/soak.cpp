@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // An hour of holding, see tests/soak.sh: it fails if the client grows, or loses or fails anything.
 #include "etcdcluster.h"
+#include "paths.h"
 #include "peer.h"
 
 #include <QCommandLineParser>
@@ -109,7 +110,7 @@ bool Soak::run()
         std::printf("%s\n", qPrintable(m_etcd.error()));
         return false;
     }
-    Peer peer(QStringLiteral(SOAK_PEER),
+    Peer peer(programPath("soakpeer"),
               {m_etcd.connectionString(u"/soak"_s), QString::number(m_registrations)});
     m_timer.start();
     std::printf("      s  after          held  ops failed lost missing unseen  RSS MiB  heap MiB  "

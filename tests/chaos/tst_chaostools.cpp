@@ -2,6 +2,7 @@
 #include "process/localetcd.h"
 #include "relay.h"
 #include "schedule.h"
+#include "testmain.h"
 
 #include <QElapsedTimer>
 #include <QSet>
@@ -12,6 +13,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace ChaosToolsTests {
 
 /// What the chaos is made by.
 class TestChaosTools : public QObject
@@ -229,4 +232,7 @@ void TestChaosTools::relayTroublesHttp2()
 }
 
 QTEST_GUILESS_MAIN(TestChaosTools)
+
+} // namespace ChaosToolsTests
+
 #include "tst_chaostools.moc"

@@ -13,10 +13,10 @@ foreach(name connectionstring documents linesplitter v2 v3)
     else()
         target_sources(${target} PRIVATE replay.cpp)
     endif()
+    target_precompile_headers(${target} REUSE_FROM pch-core)
     file(GLOB inputs RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */${name}) # of corpus and findings
     add_test(NAME ${target} COMMAND ${target} ${once} ${inputs}
         WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
     set_tests_properties(${target} PROPERTIES LABELS unit TIMEOUT 120 ENVIRONMENT "LC_ALL=C.UTF-8")
 endforeach()
 add_custom_target(fuzz DEPENDS ${targets})
-add_dependencies(unit_tests ${targets})

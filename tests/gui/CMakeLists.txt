@@ -1,45 +1,49 @@
-foreach(name browser dialogs documentview joindialog journalpanel measures noticearea scenariodialog settings shortcuts startpage
-             theme)
-    etcd_registry_test(tst_${name} LABEL gui LIBRARIES EtcdRegistry::Gui)
-endforeach()
-etcd_registry_test(tst_mainwindow LABEL gui LIBRARIES EtcdRegistry::Gui testsupport)
-etcd_registry_test(tst_keyboard LABEL gui LIBRARIES EtcdRegistry::Gui testsupport)
-etcd_registry_test(tst_connections LABEL gui LIBRARIES EtcdRegistry::Gui testsupport)
-etcd_registry_test(tst_scenarios LABEL gui LIBRARIES EtcdRegistry::Gui testsupport)
-etcd_registry_test(tst_program LABEL gui LIBRARIES EtcdRegistry::Gui testsupport)
-add_dependencies(tst_program etcd-registry-browser)
-set_source_files_properties(tst_program.cpp PROPERTIES
-    COMPILE_DEFINITIONS BROWSER="$<TARGET_FILE:etcd-registry-browser>")
-etcd_registry_test(tst_killeddemo LABEL gui LIBRARIES testsupport)
-set_tests_properties(tst_killeddemo PROPERTIES LABELS "gui;slow")
-add_dependencies(tst_killeddemo etcd-registry-browser)
-set_source_files_properties(tst_killeddemo.cpp PROPERTIES
-    COMPILE_DEFINITIONS BROWSER="$<TARGET_FILE:etcd-registry-browser>")
-etcd_registry_test(tst_tour LABEL gui LIBRARIES EtcdRegistry::Gui testsupport)
-set_tests_properties(tst_tour PROPERTIES LABELS "gui;slow")
-etcd_registry_test(tst_sessionpage LABEL gui LIBRARIES EtcdRegistry::Gui testsupport)
-etcd_registry_test(tst_start LABEL gui LIBRARIES EtcdRegistry::Gui)
-set_tests_properties(tst_start PROPERTIES LABELS "gui;debian")
-add_dependencies(tst_start etcd-registry etcd-registry-browser)
-set_source_files_properties(tst_start.cpp PROPERTIES COMPILE_DEFINITIONS
-    "CLI=\"$<TARGET_FILE:etcd-registry>\";BROWSER=\"$<TARGET_FILE:etcd-registry-browser>\"")
-# The list of all windows, for tests and pictures
-add_library(everywindow STATIC everywindow.cpp everywindow.h)
-target_link_libraries(everywindow PUBLIC EtcdRegistry::Gui testsupport Qt6::Test)
-etcd_registry_test(tst_everywindow LABEL gui LIBRARIES everywindow)
-add_executable(pictures pictures.cpp) # see tests/pictures.sh
-target_link_libraries(pictures PRIVATE everywindow)
-etcd_registry_test(tst_hostilewindow LABEL gui LIBRARIES EtcdRegistry::Gui)
-target_sources(tst_hostilewindow PRIVATE ../unit/hostiletexts.cpp ../unit/hostiletexts.h)
-target_include_directories(tst_hostilewindow PRIVATE ../unit)
-# The window with a demo session
-add_library(demowindow STATIC demowindow.cpp demowindow.h)
-target_link_libraries(demowindow PUBLIC EtcdRegistry::Gui testsupport Qt6::Test)
-etcd_registry_test(tst_demopanel LABEL gui LIBRARIES demowindow)
-etcd_registry_test(tst_demobuttons LABEL gui LIBRARIES demowindow)
-set_tests_properties(tst_demobuttons PROPERTIES COST 150 TIMEOUT 1800 LABELS "gui;slow")
-set_property(TEST tst_demobuttons APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
-etcd_registry_test(tst_recordings LABEL gui LIBRARIES EtcdRegistry::Gui)
-etcd_registry_test(tst_wall LABEL gui LIBRARIES EtcdRegistry::Gui testsupport)
-target_sources(tst_wall PRIVATE ../unit/hostiletexts.cpp ../unit/hostiletexts.h)
-target_include_directories(tst_wall PRIVATE ../unit)
+etcd_registry_precompile(guitests
+    HEADERS ${core_headers} ${widget_headers} <QProcess> <QSignalSpy> <QTest>
+    LIBRARIES testoptions Qt6::Widgets)
+etcd_registry_tests(gui
+    PRECOMPILED guitests
+    LIBRARIES EtcdRegistry::Gui
+    SOURCES
+        ../unit/hostiletexts.cpp ../unit/hostiletexts.h
+        demowindow.cpp demowindow.h
+        everywindow.cpp everywindow.h
+    CLASSES
+        browser
+        connections
+        demobuttons
+        demopanel
+        dialogs
+        documentview
+        everywindow
+        hostilewindow
+        joindialog
+        journalpanel
+        keyboard
+        killeddemo
+        mainwindow
+        measures
+        noticearea
+        program
+        recordings
+        scenariodialog
+        scenarios
+        sessionpage
+        settings
+        shortcuts
+        start
+        startpage
+        theme
+        tour
+        wall
+)
+target_include_directories(gui_tests PRIVATE ../unit)
+add_dependencies(gui_tests etcd-registry etcd-registry-browser)
+
+etcd_registry_label(slow demobuttons killeddemo tour)
+etcd_registry_label(debian start)
+# The longest start first
+set_tests_properties(tst_demobuttons tst_mainwindow tst_tour PROPERTIES COST 200)
+
+add_executable(pictures EXCLUDE_FROM_ALL pictures.cpp everywindow.cpp) # see tests/pictures.sh
+target_link_libraries(pictures PRIVATE EtcdRegistry::Gui testsupport)

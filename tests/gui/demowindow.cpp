@@ -23,7 +23,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int patience = 60000;
+constexpr int demoTimeoutMs = 60000;
 
 QString textOf(const QAbstractItemModel &model, const QModelIndex &parent = {})
 {
@@ -55,7 +55,7 @@ bool DemoWindow::start(const DemoOptions &options)
 {
     QSignalSpy connected(m_window.get(), &MainWindow::connected);
     m_window->startDemo(options);
-    return connected.wait(patience);
+    return connected.wait(demoTimeoutMs);
 }
 
 void DemoWindow::close()
@@ -96,7 +96,7 @@ QString DemoWindow::putRight() const
 {
     auto *button = child<QPushButton>(*m_window, u"demo-put-right"_s);
     button->click();
-    if (!QTest::qWaitFor([button] { return button->isEnabled(); }, patience))
+    if (!QTest::qWaitFor([button] { return button->isEnabled(); }, demoTimeoutMs))
         return u"It takes too long"_s;
     return child<SignLabel>(*m_window, u"demoWatch"_s)->text();
 }

@@ -20,6 +20,7 @@
 #include "model/connections/profiles.h"
 #include "model/session.h"
 #include "model/settings.h"
+#include "paths.h"
 #include "process/etcdpackage.h"
 #include "process/localetcd.h"
 #include "widgets.h"
@@ -218,7 +219,8 @@ QString EveryWindow::Look::name() const
 
 void EveryWindow::useLargeScreen()
 {
-    qputenv("QT_QPA_PLATFORM", "offscreen:configfile=" TESTS_DIR "/gui/screen.json");
+    qputenv("QT_QPA_PLATFORM",
+            "offscreen:configfile=" + sourcePath("tests/gui/screen.json").toUtf8());
 }
 
 EveryWindow::EveryWindow()

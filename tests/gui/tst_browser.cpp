@@ -20,6 +20,7 @@
 #include "model/settings.h"
 
 #include "../unit/modelfixture.h"
+#include "testmain.h"
 #include "widgets.h"
 
 #include <QAction>
@@ -41,6 +42,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace BrowserTests {
 
 namespace {
 
@@ -956,4 +959,7 @@ void TestBrowser::copiesNodes()
 }
 
 QTEST_MAIN(TestBrowser)
+
+} // namespace BrowserTests
+
 #include "tst_browser.moc"

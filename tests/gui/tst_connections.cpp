@@ -19,6 +19,7 @@
 #include "layout/nativelayout.h"
 #include "model/session.h"
 #include "model/settings.h"
+#include "testmain.h"
 #include "widgets.h"
 
 #include <QAction>
@@ -35,6 +36,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace ConnectionsTests {
 
 constexpr int patience = 15000;
 
@@ -474,4 +477,7 @@ void TestConnections::asksForWhatItShows()
 }
 
 QTEST_MAIN(TestConnections)
+
+} // namespace ConnectionsTests
+
 #include "tst_connections.moc"

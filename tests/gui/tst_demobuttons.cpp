@@ -2,6 +2,7 @@
 #include "demowindow.h"
 #include "model/session.h"
 #include "seededrandom.h"
+#include "testmain.h"
 
 #include <QElapsedTimer>
 #include <QRegularExpression>
@@ -9,6 +10,9 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace DemoButtonsTests {
+
 using Light = EffectButton::Light;
 
 /// Every button of a demo session, on three real nodes.
@@ -113,4 +117,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestDemoButtons)
+
+} // namespace DemoButtonsTests
+
 #include "tst_demobuttons.moc"

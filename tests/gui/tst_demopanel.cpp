@@ -6,6 +6,7 @@
 #include "gui/page/sessionpage.h"
 #include "gui/widgets/noticebar.h"
 #include "model/session.h"
+#include "testmain.h"
 #include "widgets.h"
 
 #include <QApplication>
@@ -16,6 +17,9 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace DemoPanelTests {
+
 using Light = EffectButton::Light;
 using enum DemoWindow::Place;
 
@@ -141,4 +145,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestDemoPanel)
+
+} // namespace DemoPanelTests
+
 #include "tst_demopanel.moc"

@@ -9,6 +9,7 @@
 #include "layout/nativelayout.h"
 #include "model/joinlike.h"
 #include "process/freeport.h"
+#include "testmain.h"
 #include "widgets.h"
 
 #include <QApplication>
@@ -22,6 +23,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace DialogsTests {
 
 namespace {
 
@@ -266,4 +269,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestDialogs)
+
+} // namespace DialogsTests
+
 #include "tst_dialogs.moc"

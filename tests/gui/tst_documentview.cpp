@@ -4,6 +4,7 @@
 #include "gui/widgets/documentview.h"
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/fieldmessage.h"
+#include "testmain.h"
 
 #include <QApplication>
 #include <QScrollBar>
@@ -13,6 +14,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace DocumentViewTests {
 
 class TestDocumentView : public QObject
 {
@@ -152,4 +155,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestDocumentView)
+
+} // namespace DocumentViewTests
+
 #include "tst_documentview.moc"

@@ -8,8 +8,10 @@
 #include "gui/widgets/tableview.h"
 #include "layout/layoutdescription.h"
 #include "layout/layouts.h"
+#include "paths.h"
 #include "process/etcdpackage.h"
 #include "scenario/scenario.h"
+#include "testmain.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>
@@ -32,6 +34,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace EveryWindowTests {
 
 namespace {
 
@@ -173,6 +177,9 @@ bool isNothing(QStringList found)
 class TestEveryWindow : public QObject
 {
     Q_OBJECT
+public:
+    static void initMain() { EveryWindow::useLargeScreen(); }
+
 private Q_SLOTS:
     void initTestCase() { QVERIFY(m_windows.start()); }
     void pseudoLanguageKeepsCode_data();
@@ -448,7 +455,7 @@ void TestEveryWindow::isEveryWindow()
 {
     QStringList missing;
     static const QRegularExpression dialog(u"class (\\w+) : public QDialog"_s);
-    QDirIterator headers(QStringLiteral(TESTS_DIR "/../src/gui"), {u"*.h"_s}, QDir::Files,
+    QDirIterator headers(sourcePath("src/gui"), {u"*.h"_s}, QDir::Files,
                          QDirIterator::Subdirectories);
     while (headers.hasNext()) {
         QFile header(headers.next());
@@ -464,12 +471,8 @@ void TestEveryWindow::isEveryWindow()
     QCOMPARE(missing, QStringList());
 }
 
-int main(int argc, char *argv[])
-{
-    EveryWindow::useLargeScreen();
-    QApplication application(argc, argv);
-    TestEveryWindow test;
-    return QTest::qExec(&test, argc, argv);
-}
+QTEST_MAIN(TestEveryWindow)
+
+} // namespace EveryWindowTests
 
 #include "tst_everywindow.moc"

@@ -14,6 +14,7 @@
 #include "model/instancemodel.h"
 #include "model/session.h"
 #include "model/settings.h"
+#include "testmain.h"
 
 #include <QApplication>
 #include <QDesktopServices>
@@ -29,6 +30,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace HostileWindowTests {
 
 namespace {
 
@@ -270,4 +273,7 @@ void TestHostileWindow::asksBeforeManyPages()
 }
 
 QTEST_MAIN(TestHostileWindow)
+
+} // namespace HostileWindowTests
+
 #include "tst_hostilewindow.moc"

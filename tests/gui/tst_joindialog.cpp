@@ -5,6 +5,7 @@
 #include "gui/widgets/documentview.h"
 #include "gui/widgets/fieldmessage.h"
 #include "layout/nativelayout.h"
+#include "testmain.h"
 #include "widgets.h"
 
 #include <QApplication>
@@ -17,6 +18,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace JoinDialogTests {
 
 class TestJoinDialog : public QObject
 {
@@ -380,4 +383,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestJoinDialog)
+
+} // namespace JoinDialogTests
+
 #include "tst_joindialog.moc"

@@ -11,6 +11,7 @@
 #include "model/journalmodel.h"
 #include "model/session.h"
 #include "model/settings.h"
+#include "testmain.h"
 #include "widgets.h"
 
 #include <QClipboard>
@@ -26,6 +27,9 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace JournalPanelTests {
+
 using Kind = JournalEntry::Kind;
 
 namespace {
@@ -381,4 +385,7 @@ void TestJournalPanel::stripTellsTimes()
 }
 
 QTEST_MAIN(TestJournalPanel)
+
+} // namespace JournalPanelTests
+
 #include "tst_journalpanel.moc"

@@ -9,6 +9,7 @@
 #include "model/settings.h"
 
 #include "etcdcluster.h"
+#include "testmain.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -21,6 +22,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace KeyboardTests {
 
 /// A day with the window and without a mouse. Every key goes to where the focus is.
 class TestKeyboard : public QObject
@@ -235,4 +238,7 @@ void TestKeyboard::walksTheWindow()
 }
 
 QTEST_MAIN(TestKeyboard)
+
+} // namespace KeyboardTests
+
 #include "tst_keyboard.moc"

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: MIT
+#include "paths.h"
 #include "seededrandom.h"
+#include "testmain.h"
 
 #include <QDirIterator>
 #include <QProcess>
@@ -8,6 +10,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace KilledDemoTests {
 
 /// A demo leaves nothing behind, whenever the program is killed.
 class TestKilledDemo : public QObject
@@ -60,7 +64,7 @@ private Q_SLOTS:
                                     u"XDG_CONFIG_HOME"_s, u"XDG_DATA_HOME"_s})
             environment.insert(name, m_folder.path());
         program.setProcessEnvironment(environment);
-        program.start(QStringLiteral(BROWSER), {u"--demo"_s});
+        program.start(programPath("etcd-registry-browser"), {u"--demo"_s});
         QVERIFY(program.waitForStarted());
         QTest::qWait(moment);
         m_most = std::max(m_most, processes().size());
@@ -77,4 +81,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestKilledDemo)
+
+} // namespace KilledDemoTests
+
 #include "tst_killeddemo.moc"

@@ -37,6 +37,7 @@
 #include "layout/nativelayout.h"
 #include "model/session.h"
 #include "model/settings.h"
+#include "testmain.h"
 
 #include <QAccessible>
 #include <QApplication>
@@ -65,6 +66,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace MainWindowTests {
 
 namespace {
 
@@ -1272,4 +1275,7 @@ void TestMainWindow::endsWhateverIsHeld()
 }
 
 QTEST_MAIN(TestMainWindow)
+
+} // namespace MainWindowTests
+
 #include "tst_mainwindow.moc"

@@ -10,6 +10,7 @@
 #include "gui/widgets/chip.h"
 #include "gui/widgets/rowdelegate.h"
 #include "gui/widgets/tableview.h"
+#include "testmain.h"
 #include "widgets.h"
 
 #include <QApplication>
@@ -21,6 +22,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace MeasuresTests {
 
 /// A larger font makes everything larger that has something to do with text, and cuts nothing off.
 class TestMeasures : public QObject
@@ -149,4 +152,7 @@ void TestMeasures::dialogsGrow()
 }
 
 QTEST_MAIN(TestMeasures)
+
+} // namespace MeasuresTests
+
 #include "tst_measures.moc"

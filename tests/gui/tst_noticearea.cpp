@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/page/noticearea.h"
 #include "gui/widgets/noticebar.h"
+#include "testmain.h"
 
 #include <QEnterEvent>
 #include <QLabel>
@@ -9,6 +10,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace NoticeAreaTests {
 
 class TestNoticeArea : public QObject
 {
@@ -63,4 +66,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestNoticeArea)
+
+} // namespace NoticeAreaTests
+
 #include "tst_noticearea.moc"

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
 #include "etcdcluster.h"
+#include "paths.h"
 #include "registry.h"
+#include "testmain.h"
 
 #include <QImage>
 #include <QProcess>
@@ -12,6 +14,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace ProgramTests {
 
 /// The program as a process, from its options to its end.
 class TestProgram : public QObject
@@ -29,7 +33,7 @@ class TestProgram : public QObject
         environment.insert(u"XDG_RUNTIME_DIR"_s, m_folder.path());
         environment.insert(u"QT_QPA_PLATFORM"_s, u"offscreen"_s);
         process->setProcessEnvironment(environment);
-        process->start(QStringLiteral(BROWSER), arguments);
+        process->start(programPath("etcd-registry-browser"), arguments);
         return process;
     }
 
@@ -107,4 +111,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestProgram)
+
+} // namespace ProgramTests
+
 #include "tst_program.moc"

@@ -6,6 +6,7 @@
 #include "gui/widgets/noticebar.h"
 #include "model/session.h"
 #include "model/settings.h"
+#include "testmain.h"
 #include "widgets.h"
 
 #include <QAction>
@@ -19,6 +20,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace RecordingsTests {
 
 constexpr int patience = 30000;
 
@@ -101,4 +104,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestRecordings)
+
+} // namespace RecordingsTests
+
 #include "tst_recordings.moc"

@@ -4,6 +4,7 @@
 #include "gui/scenario/scenarioeditor.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/fieldmessage.h"
+#include "testmain.h"
 #include "widgets.h"
 
 #include <QApplication>
@@ -15,6 +16,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace ScenarioDialogTests {
 
 class TestScenarioDialog : public QObject
 {
@@ -169,4 +172,7 @@ void TestScenarioDialog::asksAboutChanges()
 }
 
 QTEST_MAIN(TestScenarioDialog)
+
+} // namespace ScenarioDialogTests
+
 #include "tst_scenariodialog.moc"

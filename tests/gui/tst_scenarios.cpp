@@ -10,6 +10,7 @@
 #include "model/session.h"
 #include "model/settings.h"
 #include "scenario/scenario.h"
+#include "testmain.h"
 #include "widgets.h"
 
 #include <QAction>
@@ -23,6 +24,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace ScenariosTests {
 
 /// The menu Scenario of the window, on a real etcd.
 class TestScenarios : public QObject
@@ -203,4 +206,7 @@ void TestScenarios::asksAboutTheText()
 }
 
 QTEST_MAIN(TestScenarios)
+
+} // namespace ScenariosTests
+
 #include "tst_scenarios.moc"

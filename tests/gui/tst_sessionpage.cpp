@@ -13,6 +13,7 @@
 #include "model/batch.h"
 #include "model/session.h"
 #include "model/settings.h"
+#include "testmain.h"
 
 #include <QApplication>
 #include <QPointer>
@@ -22,6 +23,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace SessionPageTests {
 
 constexpr int patience = 15000;
 
@@ -165,4 +168,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestSessionPage)
+
+} // namespace SessionPageTests
+
 #include "tst_sessionpage.moc"

@@ -16,6 +16,7 @@
 #include "model/settings.h"
 #include "model/timetext.h"
 
+#include "testmain.h"
 #include "widgets.h"
 
 #include <QAction>
@@ -35,6 +36,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace SettingsTests {
 
 /// The settings dialog, and what the settings do to the window.
 class TestSettings : public QObject
@@ -386,4 +389,7 @@ void TestSettings::keepsViewsApart()
 }
 
 QTEST_MAIN(TestSettings)
+
+} // namespace SettingsTests
+
 #include "tst_settings.moc"

@@ -6,6 +6,7 @@
 #include "gui/style/theme.h"
 #include "model/settings.h"
 
+#include "testmain.h"
 #include "widgets.h"
 
 #include <QAction>
@@ -18,6 +19,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace ShortcutsTests {
 
 /// The dialog that changes keyboard shortcuts, without a mouse.
 class TestShortcuts : public QObject
@@ -220,4 +223,7 @@ void TestShortcuts::isFoundInTheSettings()
 }
 
 QTEST_MAIN(TestShortcuts)
+
+} // namespace ShortcutsTests
+
 #include "tst_shortcuts.moc"

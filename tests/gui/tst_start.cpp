@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: MIT
+#include "paths.h"
 #include "process/utf8locale.h"
+#include "testmain.h"
 
 #include <QProcess>
 #include <QTest>
@@ -11,6 +13,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace StartTests {
 
 /// Both programs as they start where there is next to nothing: no display, no UTF-8.
 class TestStart : public QObject
@@ -69,7 +73,7 @@ private Q_SLOTS:
         QFETCH(int, code);
         QFETCH(QByteArray, says);
         for (const QStringList &variables : {QStringList(), QStringList{u"DISPLAY=:9999"_s}}) {
-            const Ended ended = run(QStringLiteral(BROWSER), arguments, variables);
+            const Ended ended = run(programPath("etcd-registry-browser"), arguments, variables);
             QCOMPARE(ended.code, code);
             QCOMPARE(ended.errors.count('\n'), code == 0 ? 0 : 1);
             QVERIFY2((code == 0 ? ended.output : ended.errors).contains(says),
@@ -79,8 +83,8 @@ private Q_SLOTS:
 
     void optionsOfQtAreTaken()
     {
-        const Ended ended =
-            run(QStringLiteral(BROWSER), {u"-platform"_s, u"offscreen"_s, u"--nonsense"_s});
+        const Ended ended = run(programPath("etcd-registry-browser"),
+                                {u"-platform"_s, u"offscreen"_s, u"--nonsense"_s});
         QCOMPARE(ended.code, 2);
         QCOMPARE(ended.errors, "Unknown option 'nonsense'.\n");
     }
@@ -99,21 +103,23 @@ private Q_SLOTS:
     void anyLocale()
     {
         QFETCH(QStringList, variables);
-        Ended ended = run(QStringLiteral(CLI), {u"--version"_s}, variables);
+        Ended ended = run(programPath("etcd-registry"), {u"--version"_s}, variables);
         QCOMPARE(ended.errors, QByteArray());
         QCOMPARE(ended.code, 0);
 
-        ended = run(QStringLiteral(CLI), {u"lookup"_s, u"ü"_s, u"-e"_s, u"ü:x"_s}, variables);
+        ended =
+            run(programPath("etcd-registry"), {u"lookup"_s, u"ü"_s, u"-e"_s, u"ü:x"_s}, variables);
         QCOMPARE(ended.code, 2);
         QCOMPARE(ended.errors.count('\n'), 1);
         QVERIFY2(ended.errors.contains("ü"), ended.errors);
 
-        ended = run(QStringLiteral(BROWSER), {u"--version"_s}, variables);
+        ended = run(programPath("etcd-registry-browser"), {u"--version"_s}, variables);
         QCOMPARE(ended.errors, QByteArray());
         QCOMPARE(ended.code, 0);
 
         // With a window, which fails at once
-        ended = run(QStringLiteral(BROWSER), {u"ü:x"_s, u"--screenshot"_s, u"/nowhere/x.png"_s},
+        ended = run(programPath("etcd-registry-browser"),
+                    {u"ü:x"_s, u"--screenshot"_s, u"/nowhere/x.png"_s},
                     variables + QStringList{u"QT_QPA_PLATFORM=offscreen"_s, u"HOME=/nowhere"_s});
         QVERIFY(ended.code > 0);
         QCOMPARE(ended.errors.count('\n'), 1);
@@ -142,8 +148,8 @@ private Q_SLOTS:
     void linesAreWrittenAtOnce_data()
     {
         QTest::addColumn<QString>("program");
-        QTest::newRow("command") << QStringLiteral(CLI);
-        QTest::newRow("window") << QStringLiteral(BROWSER);
+        QTest::newRow("command") << programPath("etcd-registry");
+        QTest::newRow("window") << programPath("etcd-registry-browser");
     }
 
     void linesAreWrittenAtOnce()
@@ -165,4 +171,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestStart)
+
+} // namespace StartTests
+
 #include "tst_start.moc"

@@ -4,6 +4,7 @@
 #include "gui/style/theme.h"
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/fieldmessage.h"
+#include "testmain.h"
 #include "widgets.h"
 
 #include <QApplication>
@@ -15,6 +16,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace StartPageTests {
 
 namespace {
 
@@ -220,4 +223,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestStartPage)
+
+} // namespace StartPageTests
+
 #include "tst_startpage.moc"

@@ -2,6 +2,7 @@
 #include "gui/style/colors.h"
 #include "gui/style/painting.h"
 #include "gui/style/theme.h"
+#include "testmain.h"
 
 #include <QApplication>
 #include <QPainter>
@@ -11,6 +12,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace ThemeTests {
 
 namespace {
 
@@ -126,4 +129,7 @@ void TestTheme::drawsFiguresOfOneWidth()
 }
 
 QTEST_MAIN(TestTheme)
+
+} // namespace ThemeTests
+
 #include "tst_theme.moc"

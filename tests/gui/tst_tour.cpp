@@ -8,6 +8,7 @@
 #include "gui/tour/tourpointer.h"
 #include "model/session.h"
 #include "model/settings.h"
+#include "testmain.h"
 #include "widgets.h"
 
 #include <QAction>
@@ -23,6 +24,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace TourTests {
 
 namespace {
 
@@ -309,4 +312,7 @@ void TestTour::changesNothingOnARealCluster()
 }
 
 QTEST_MAIN(TestTour)
+
+} // namespace TourTests
+
 #include "tst_tour.moc"

@@ -10,6 +10,7 @@
 #include "hostiletexts.h"
 #include "model/session.h"
 #include "model/settings.h"
+#include "testmain.h"
 #include "widgets.h"
 
 #include <QApplication>
@@ -20,6 +21,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace WallTests {
 
 namespace {
 
@@ -345,4 +348,7 @@ void TestWall::comesAndGoesByItsKeys()
 }
 
 QTEST_MAIN(TestWall)
+
+} // namespace WallTests
+
 #include "tst_wall.moc"

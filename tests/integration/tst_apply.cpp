@@ -6,12 +6,15 @@
 #include "peer.h"
 #include "seen.h"
 #include "serverlist.h"
+#include "testmain.h"
 
 #include <QTemporaryDir>
 #include <QTest>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace ApplyTests {
 
 /// The command apply as a process: what it writes, and what others see of it meanwhile.
 class TestApply : public ApiTest
@@ -282,4 +285,7 @@ void TestApply::unreachable()
 }
 
 QTEST_GUILESS_MAIN(TestApply)
+
+} // namespace ApplyTests
+
 #include "tst_apply.moc"

@@ -3,12 +3,16 @@
 #include "await.h"
 #include "etcdcluster.h"
 #include "registry.h"
+#include "testmain.h"
 
 #include <QTest>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace ChangeTests {
+
 using State = Registration::State;
 
 /// A registration whose document changes while it is held: it is never taken for somebody else's.
@@ -170,4 +174,7 @@ void TestChange::doesNotTakeItselfForOthers()
 }
 
 QTEST_GUILESS_MAIN(TestChange)
+
+} // namespace ChangeTests
+
 #include "tst_change.moc"

@@ -5,6 +5,8 @@
 #include "etcdcluster.h"
 #include "fakeserver.h"
 #include "fill.h"
+#include "paths.h"
+#include "testmain.h"
 
 #include <QElapsedTimer>
 #include <QTemporaryFile>
@@ -17,6 +19,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace CliTests {
 
 namespace {
 
@@ -764,7 +768,7 @@ void TestCli::saysWhatTheOtherStoreHas()
         if (!output.open())
             return QByteArray("no file");
         terminal.start(u"script"_s, {u"-qec"_s,
-                                     u"'%1' '%2' >%3"_s.arg(QStringLiteral(CLI),
+                                     u"'%1' '%2' >%3"_s.arg(programPath("etcd-registry"),
                                                             list.join(u"' '"_s), output.fileName()),
                                      u"/dev/null"_s});
         const bool isDone = terminal.waitForFinished() && terminal.exitCode() == 0;
@@ -802,7 +806,7 @@ void TestCli::readerGoesAway()
     const auto connection = *ConnectionString::parse(m_etcd.connectionString(u"?api=v3"_s));
     QVERIFY(fill(connection, Api::V3, 2000)); // more than a pipe holds
     const QStringList script{u"-c"_s, u"{ \"$@\"; echo $? >&2; } | head -n 1"_s, u"sh"_s,
-                             QStringLiteral(CLI)};
+                             programPath("etcd-registry")};
     QProcess shell;
     shell.start(u"sh"_s, script + at(u"v3"_s, u"load"_s, {u"list"_s, u"-v"_s}));
     QVERIFY(shell.waitForFinished());
@@ -887,4 +891,7 @@ void TestCli::refused()
 }
 
 QTEST_GUILESS_MAIN(TestCli)
+
+} // namespace CliTests
+
 #include "tst_cli.moc"

@@ -2,6 +2,8 @@
 #include "apitest.h"
 #include "cli.h"
 #include "etcdcluster.h"
+#include "paths.h"
+#include "testmain.h"
 
 #include <QNetworkDatagram>
 #include <QTemporaryFile>
@@ -10,6 +12,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace CliConnectionTests {
 
 /// Where the command finds the cluster, its certificates and its login: --etcd, ETCD_REGISTRY and
 /// etcdctl's variables.
@@ -197,7 +201,8 @@ void TestCliConnection::asksForAPassword()
     const QString text = etcd.connectionString().replace(u"://"_s, u"://ops@"_s);
     QProcess terminal;
     terminal.start(u"script"_s,
-                   {u"-qec"_s, u"NO_COLOR=1 '%1' -e '%2' list"_s.arg(QStringLiteral(CLI), text),
+                   {u"-qec"_s,
+                    u"NO_COLOR=1 '%1' -e '%2' list"_s.arg(programPath("etcd-registry"), text),
                     QProcess::nullDevice()});
     QByteArray shown;
     QVERIFY(QTest::qWaitFor([&] { return (shown += terminal.readAll()).endsWith("ops: "); }));
@@ -256,7 +261,7 @@ void TestCliConnection::findsNodesInDns()
         auto cli = std::make_unique<Cli>(QStringList());
         cli->setProgram(u"unshare"_s);
         cli->setArguments(aside
-                          + QStringList{QStringLiteral(CLI), u"-e"_s,
+                          + QStringList{programPath("etcd-registry"), u"-e"_s,
                                         u"srv://example.com/shop?api=v3"_s, u"list"_s});
         cli->runAside();
         return cli;
@@ -271,4 +276,7 @@ void TestCliConnection::findsNodesInDns()
 }
 
 QTEST_GUILESS_MAIN(TestCliConnection)
+
+} // namespace CliConnectionTests
+
 #include "tst_cliconnection.moc"

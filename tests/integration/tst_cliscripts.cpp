@@ -2,7 +2,9 @@
 #include "apitest.h"
 #include "cli.h"
 #include "etcdcluster.h"
+#include "paths.h"
 #include "peer.h"
+#include "testmain.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -15,6 +17,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace CliScriptsTests {
 
 /// What scripts rely on: forms of output, waiting for a service, the environment, and moving
 /// registrations to and fro, against a real etcd and both of its stores.
@@ -197,7 +201,7 @@ void TestCliScripts::colors()
 static QByteArray shownOn(int columns, const QStringList &arguments, const QString &variables = {})
 {
     QStringList words;
-    for (const QString &argument : QStringList{QStringLiteral(CLI)} + arguments)
+    for (const QString &argument : QStringList{programPath("etcd-registry")} + arguments)
         words += u'\'' + argument + u'\'';
     QProcess terminal;
     terminal.start(u"script"_s, {u"-qec"_s,
@@ -381,8 +385,8 @@ void TestCliScripts::watchEndsWithItsReader()
     const QString connection = at(u"v3"_s);
     QProcess shell;
     shell.setProcessEnvironment(QProcessEnvironment::systemEnvironment());
-    shell.start(u"sh"_s, {u"-c"_s, u"\"$0\" -e \"$1\" watch | head -n 1"_s, QStringLiteral(CLI),
-                          connection});
+    shell.start(u"sh"_s, {u"-c"_s, u"\"$0\" -e \"$1\" watch | head -n 1"_s,
+                          programPath("etcd-registry"), connection});
     for (int i = 0; i < 20 && shell.state() != QProcess::NotRunning; ++i) {
         Held held(joinOf(connection));
         held.end(SIGTERM);
@@ -700,9 +704,9 @@ void TestCliScripts::copies()
 
     QProcess copy;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    environment.insert(u"PATH"_s,
-                       QFileInfo(QStringLiteral(CLI)).path() + u':' + environment.value(u"PATH"_s));
-    environment.insert(u"NODE_PATH"_s, QStringLiteral(TESTS_DIR "/interop/node_modules"));
+    environment.insert(u"PATH"_s, QFileInfo(programPath("etcd-registry")).path() + u':'
+                                      + environment.value(u"PATH"_s));
+    environment.insert(u"NODE_PATH"_s, sourcePath("tests/interop/node_modules"));
     copy.setProcessEnvironment(environment);
     copy.start(program == "node"_L1 ? u"node"_s : u"sh"_s,
                {program == "node"_L1 ? u"-e"_s : u"-c"_s, QString::fromUtf8(text)});
@@ -741,8 +745,8 @@ static QByteArray completionsIn(const QString &shell, const QString &line)
     QProcess process;
     process.setWorkingDirectory(folder.path());
     auto environment = QProcessEnvironment::systemEnvironment();
-    environment.insert(u"PATH"_s,
-                       QFileInfo(QStringLiteral(CLI)).path() + u':' + environment.value(u"PATH"_s));
+    environment.insert(u"PATH"_s, QFileInfo(programPath("etcd-registry")).path() + u':'
+                                      + environment.value(u"PATH"_s));
     environment.insert(u"HOME"_s, folder.path());
     process.setProcessEnvironment(environment);
     process.start(shell, {u"-c"_s, printCompletions[shell], line});
@@ -845,8 +849,8 @@ void TestCliScripts::needsNoTerminalNorInput()
     cli.setStandardInputFile(QProcess::nullDevice());
     QVERIFY(cli.startAndRead(1));
     QProcess shell;
-    shell.start(u"sh"_s,
-                {u"-c"_s, u"\"$0\" -e \"$1\" list <&- 2>&-"_s, QStringLiteral(CLI), connection});
+    shell.start(u"sh"_s, {u"-c"_s, u"\"$0\" -e \"$1\" list <&- 2>&-"_s,
+                          programPath("etcd-registry"), connection});
     QVERIFY(shell.waitForFinished(20000));
     QCOMPARE(shell.exitCode(), 0);
     QCOMPARE(shell.readAllStandardOutput(), "web\n");
@@ -855,4 +859,7 @@ void TestCliScripts::needsNoTerminalNorInput()
 }
 
 QTEST_GUILESS_MAIN(TestCliScripts)
+
+} // namespace CliScriptsTests
+
 #include "tst_cliscripts.moc"

@@ -3,6 +3,7 @@
 #include "demo/demosession.h"
 #include "seededrandom.h"
 #include "seen.h"
+#include "testmain.h"
 
 #include <QSignalSpy>
 #include <QTest>
@@ -10,6 +11,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace DemoEffectsTests {
 
 namespace {
 
@@ -349,4 +352,7 @@ private:
 };
 
 QTEST_GUILESS_MAIN(TestDemoEffects)
+
+} // namespace DemoEffectsTests
+
 #include "tst_demoeffects.moc"

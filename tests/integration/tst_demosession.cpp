@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
 #include "demo/demosession.h"
+#include "testmain.h"
 
 #include <QDir>
 #include <QSignalSpy>
@@ -10,6 +11,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace DemoSessionTests {
 
 namespace {
 
@@ -196,4 +199,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestDemoSession)
+
+} // namespace DemoSessionTests
+
 #include "tst_demosession.moc"

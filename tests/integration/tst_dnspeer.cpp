@@ -3,6 +3,7 @@
 #include "etcdcluster.h"
 #include "process/freeport.h"
 #include "registry.h"
+#include "testmain.h"
 
 #include <QProcess>
 #include <QStandardPaths>
@@ -11,6 +12,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace DnsPeerTests {
 
 /// What is registered for CoreDNS is found by who asks it for the service's name.
 class TestDnsPeer : public QObject
@@ -86,4 +89,7 @@ void TestDnsPeer::resolves()
 }
 
 QTEST_GUILESS_MAIN(TestDnsPeer)
+
+} // namespace DnsPeerTests
+
 #include "tst_dnspeer.moc"

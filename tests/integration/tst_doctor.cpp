@@ -7,6 +7,7 @@
 #include "layout/nativelayout.h"
 #include "nginx.h"
 #include "registry.h"
+#include "testmain.h"
 
 #include <QElapsedTimer>
 #include <QJsonDocument>
@@ -22,6 +23,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace DoctorTests {
 
 /// The command doctor as a process: it finds each fault that is planted in a real cluster, and
 /// nothing but that; and nothing on a healthy one.
@@ -513,4 +516,7 @@ void TestDoctor::clock()
 }
 
 QTEST_GUILESS_MAIN(TestDoctor)
+
+} // namespace DoctorTests
+
 #include "tst_doctor.moc"

@@ -2,6 +2,7 @@
 #include "await.h"
 #include "etcdcluster.h"
 #include "registry.h"
+#include "testmain.h"
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -9,6 +10,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace FailoverTests {
 
 /// Three real nodes, one of them in trouble: everything goes on, and no registration is lost.
 class TestFailover : public QObject
@@ -291,4 +294,7 @@ void TestFailover::knowsLeadersOfOtherClusters()
 }
 
 QTEST_GUILESS_MAIN(TestFailover)
+
+} // namespace FailoverTests
+
 #include "tst_failover.moc"

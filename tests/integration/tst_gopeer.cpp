@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
 #include "etcdcluster.h"
+#include "paths.h"
 #include "registry.h"
+#include "testmain.h"
 
 #include <QProcess>
 #include <QStandardPaths>
@@ -11,6 +13,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace GoPeerTests {
 
 /// A service's instances as the Go programs see them that use etcd's own naming for gRPC, and
 /// theirs as we do.
@@ -57,8 +61,7 @@ void TestGoPeer::initTestCase()
     environment.insert(u"GOCACHE"_s, m_folder.filePath(u"cache"_s));
     go.setProcessEnvironment(environment);
     go.setProcessChannelMode(QProcess::MergedChannels);
-    go.start(u"go"_s,
-             {u"build"_s, u"-o"_s, m_program, QStringLiteral(TESTS_DIR "/interop/naming/main.go")});
+    go.start(u"go"_s, {u"build"_s, u"-o"_s, m_program, sourcePath("tests/interop/naming/main.go")});
     QVERIFY(go.waitForFinished(280000));
     QVERIFY2(go.exitCode() == 0, go.readAll());
     QVERIFY2(m_etcd.start(), qPrintable(m_etcd.error()));
@@ -102,4 +105,7 @@ void TestGoPeer::isSeen()
 }
 
 QTEST_GUILESS_MAIN(TestGoPeer)
+
+} // namespace GoPeerTests
+
 #include "tst_gopeer.moc"

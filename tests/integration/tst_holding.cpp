@@ -6,6 +6,7 @@
 #include "layout/nativelayout.h"
 #include "registry.h"
 #include "scenario/scenarioinstance.h"
+#include "testmain.h"
 
 #include <QDeadlineTimer>
 #include <QDir>
@@ -15,6 +16,9 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace HoldingTests {
+
 using State = Registration::State;
 using Cause = Registration::Cause;
 
@@ -774,4 +778,7 @@ void TestHolding::doesNotStormAClusterInTrouble()
 }
 
 QTEST_GUILESS_MAIN(TestHolding)
+
+} // namespace HoldingTests
+
 #include "tst_holding.moc"

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "etcdcluster.h"
+#include "paths.h"
+#include "testmain.h"
 
 #include <QDirIterator>
 #include <QProcess>
@@ -8,6 +10,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace InstalledTests {
 
 /// The client as other programs get it: installed, found by CMake, included as <EtcdRegistry/...>.
 class TestInstalled : public QObject
@@ -33,10 +37,10 @@ private Q_SLOTS:
         QVERIFY(m_folder.isValid());
         const QString prefix = m_folder.filePath(u"usr"_s), build = m_folder.filePath(u"build"_s);
         for (const QStringList &arguments :
-             {QStringList{u"--install"_s, QStringLiteral(BUILD_DIR), u"--prefix"_s, prefix,
-                          u"--component"_s, u"dev"_s},
-              QStringList{u"-S"_s, QStringLiteral(TESTS_DIR "/../examples/service"), u"-B"_s, build,
-                          u"-G"_s, u"Ninja"_s, u"-DCMAKE_PREFIX_PATH="_s + prefix,
+             {QStringList{u"--install"_s, buildPath(), u"--prefix"_s, prefix, u"--component"_s,
+                          u"dev"_s},
+              QStringList{u"-S"_s, sourcePath("examples/service"), u"-B"_s, build, u"-G"_s,
+                          u"Ninja"_s, u"-DCMAKE_PREFIX_PATH="_s + prefix,
                           u"-DCMAKE_CXX_FLAGS=-Wall -Wextra -Werror"_s},
               QStringList{u"--build"_s, build}}) {
             const QString failure = failureOf(u"cmake"_s, arguments);
@@ -96,4 +100,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestInstalled)
+
+} // namespace InstalledTests
+
 #include "tst_installed.moc"

@@ -3,6 +3,7 @@
 #include "etcdcluster.h"
 #include "peer.h"
 #include "registry.h"
+#include "testmain.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -12,6 +13,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace InteropTests {
 
 namespace {
 
@@ -188,4 +191,7 @@ void TestInterop::weKeepItsAlive()
 }
 
 QTEST_GUILESS_MAIN(TestInterop)
+
+} // namespace InteropTests
+
 #include "tst_interop.moc"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
 #include "model/connections/keychain.h"
+#include "testmain.h"
 
 #include <QFile>
 #include <QProcess>
@@ -10,6 +11,9 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace KeychainTests {
+
 using Secret = Credentials::Secret;
 
 /// Secrets in a real keychain, GNOME's, on a bus of the test's own.
@@ -79,4 +83,7 @@ void TestKeychain::cleanupTestCase()
 }
 
 QTEST_GUILESS_MAIN(TestKeychain)
+
+} // namespace KeychainTests
+
 #include "tst_keychain.moc"

@@ -7,6 +7,7 @@
 #include "process/freeport.h"
 #include "registry.h"
 #include "seen.h"
+#include "testmain.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -15,6 +16,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace LiveTests {
 
 namespace {
 
@@ -455,4 +458,7 @@ void TestLive::comesBackAfterAHang()
 }
 
 QTEST_GUILESS_MAIN(TestLive)
+
+} // namespace LiveTests
+
 #include "tst_live.moc"

@@ -3,6 +3,7 @@
 #include "etcdcluster.h"
 #include "model/session.h"
 #include "serverlist.h"
+#include "testmain.h"
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -10,6 +11,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace LiveSoakTests {
 
 /// Three real nodes under churn, and in trouble one after the other: whenever it is quiet, the live
 /// session shows what the server has. One round of every trouble, in short; SOAK_MINUTES in the
@@ -225,4 +228,7 @@ void TestLiveSoak::allCrash()
 }
 
 QTEST_GUILESS_MAIN(TestLiveSoak)
+
+} // namespace LiveSoakTests
+
 #include "tst_livesoak.moc"

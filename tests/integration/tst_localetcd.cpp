@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "etcdcluster.h"
+#include "paths.h"
+#include "testmain.h"
 
 #include <QDir>
 #include <QFile>
@@ -12,6 +14,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace LocalEtcdTests {
 
 namespace {
 
@@ -61,7 +65,7 @@ private Q_SLOTS:
         QFETCH(int, signal);
         QProcess program;
         program.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-        program.start(QStringLiteral(HOLDER), QStringList{});
+        program.start(programPath("localetcdholder"), QStringList{});
         QTRY_VERIFY_WITH_TIMEOUT(program.canReadLine(), 30000);
         const QStringList words = QString::fromUtf8(program.readLine()).trimmed().split(u' ');
         const qint64 pid = words.value(0).toLongLong();
@@ -246,4 +250,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestLocalEtcd)
+
+} // namespace LocalEtcdTests
+
 #include "tst_localetcd.moc"

@@ -4,6 +4,7 @@
 #include "cli.h"
 #include "etcdcluster.h"
 #include "fakeserver.h"
+#include "testmain.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -14,6 +15,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace MembersTests {
 
 /// The command members as a process, against real clusters.
 class TestMembers : public ApiTest
@@ -350,4 +353,7 @@ void TestMembers::spareAddresses()
 }
 
 QTEST_GUILESS_MAIN(TestMembers)
+
+} // namespace MembersTests
+
 #include "tst_members.moc"

@@ -3,6 +3,7 @@
 #include "doctor/connectiontest.h"
 #include "etcdcluster.h"
 #include "fakeserver.h"
+#include "testmain.h"
 
 #include <QFile>
 #include <QProcess>
@@ -11,6 +12,9 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace MisconfiguredTests {
+
 using Step = ConnectionTest::Step;
 
 /// Ways to get a connection wrong: the test of it ends at the right step, and its message names the
@@ -197,4 +201,7 @@ void TestMisconfigured::endsWhereItIsTold()
 }
 
 QTEST_GUILESS_MAIN(TestMisconfigured)
+
+} // namespace MisconfiguredTests
+
 #include "tst_misconfigured.moc"

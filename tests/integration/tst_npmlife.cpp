@@ -2,6 +2,7 @@
 #include "etcdcluster.h"
 #include "model/session.h"
 #include "peer.h"
+#include "testmain.h"
 
 #include <QJsonObject>
 #include <QTest>
@@ -9,6 +10,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace NpmLifeTests {
 
 /// A registration of the npm package in the window's rows: as long as it beats it is one quiet row,
 /// and when it crashes it goes late, then expires, when its beat and its TTL say so.
@@ -73,4 +76,7 @@ void TestNpmLife::beatsQuietlyThenCrashes()
 }
 
 QTEST_GUILESS_MAIN(TestNpmLife)
+
+} // namespace NpmLifeTests
+
 #include "tst_npmlife.moc"

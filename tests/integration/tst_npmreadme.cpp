@@ -3,12 +3,15 @@
 #include "cli.h"
 #include "etcdcluster.h"
 #include "peer.h"
+#include "testmain.h"
 
 #include <QJsonDocument>
 #include <QTest>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace NpmReadmeTests {
 
 /// The README of the npm package etcd-registry 2.1.1, section by section, with our command line, on
 /// three nodes and over both stores; what it says is in quotes. The package itself, where node is
@@ -181,4 +184,7 @@ void TestNpmReadme::faultTolerance()
 }
 
 QTEST_GUILESS_MAIN(TestNpmReadme)
+
+} // namespace NpmReadmeTests
+
 #include "tst_npmreadme.moc"

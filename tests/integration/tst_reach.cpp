@@ -6,6 +6,7 @@
 #include "proxyserver.h"
 #include "registry.h"
 #include "seen.h"
+#include "testmain.h"
 
 #include <QDirIterator>
 #include <QProcess>
@@ -19,6 +20,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace ReachTests {
 
 /// Everything that the client does works by a proxy, and nothing goes another way: the nodes have
 /// names that only the proxy can look up.
@@ -219,4 +222,7 @@ void TestReach::tunnelFails()
 }
 
 QTEST_GUILESS_MAIN(TestReach)
+
+} // namespace ReachTests
+
 #include "tst_reach.moc"

@@ -5,7 +5,9 @@
 #include "etcd/apiv3.h"
 #include "etcd/keysapi.h"
 #include "etcdcluster.h"
+#include "paths.h"
 #include "registry.h"
+#include "testmain.h"
 
 #include <QFile>
 #include <QRegularExpression>
@@ -15,6 +17,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace ReadOnlyTests {
 
 /// A read-only connection changes nothing, whoever asks for it: the store refuses, and so does the
 /// transport below it.
@@ -67,7 +71,7 @@ void TestReadOnly::everyOperationIsKnown()
                               u"fingerprint"_s, u"pulse"_s, u"peek"_s, u"readable"_s};
     const QSet<QString> writes{u"grant"_s,     u"put"_s,    u"keepAlive"_s, u"remove"_s,
                                u"removeOwn"_s, u"revoke"_s, u"mayWrite"_s}; // all are in store()
-    QFile header(QStringLiteral(TESTS_DIR "/../src/client/etcd/store.h"));
+    QFile header(sourcePath("src/client/etcd/store.h"));
     QVERIFY(header.open(QFile::ReadOnly));
     static const QRegularExpression operation(u"virtual [^;(]*?(\\w+)\\("_s);
     QSet<QString> found;
@@ -138,4 +142,7 @@ void TestReadOnly::registry()
 }
 
 QTEST_GUILESS_MAIN(TestReadOnly)
+
+} // namespace ReadOnlyTests
+
 #include "tst_readonly.moc"

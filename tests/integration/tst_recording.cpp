@@ -2,6 +2,7 @@
 #include "await.h"
 #include "demo/demosession.h"
 #include "demo/recording.h"
+#include "testmain.h"
 
 #include <QElapsedTimer>
 #include <QSignalSpy>
@@ -10,6 +11,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace RecordingTests {
 
 constexpr int patience = 20000;
 
@@ -119,4 +122,7 @@ void TestRecording::canBeStopped()
 }
 
 QTEST_GUILESS_MAIN(TestRecording)
+
+} // namespace RecordingTests
+
 #include "tst_recording.moc"

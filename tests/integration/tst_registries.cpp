@@ -8,6 +8,7 @@
 #include "layout/nativelayout.h"
 #include "registry.h"
 #include "seen.h"
+#include "testmain.h"
 
 #include <QSignalSpy>
 #include <QTest>
@@ -15,6 +16,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace RegistriesTests {
 
 /// Other frameworks' registries on a real etcd: found, joined, watched and left.
 class TestRegistries : public ApiTest
@@ -372,4 +375,7 @@ void TestRegistries::findsWhatOneMayRead()
 }
 
 QTEST_GUILESS_MAIN(TestRegistries)
+
+} // namespace RegistriesTests
+
 #include "tst_registries.moc"

@@ -6,6 +6,7 @@
 #include "fakeserver.h"
 #include "fill.h"
 #include "registry.h"
+#include "testmain.h"
 
 #include <QTcpServer>
 #include <QTest>
@@ -13,6 +14,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace RegistryTests {
 
 using State = Registration::State;
 
@@ -516,4 +519,7 @@ void TestRegistry::listsAnewWhenCompacted()
 }
 
 QTEST_GUILESS_MAIN(TestRegistry)
+
+} // namespace RegistryTests
+
 #include "tst_registry.moc"

@@ -3,12 +3,15 @@
 #include "base/continuation.h"
 #include "etcdcluster.h"
 #include "registry.h"
+#include "testmain.h"
 
 #include <QTest>
 #include <QTimer>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace RotationTests {
 
 /// What happens to every cluster with certificates and logins sooner or later: all certificates are
 /// renewed, each node restarts, and tokens expire all the time. Nothing that is held is ever
@@ -70,4 +73,7 @@ void TestRotation::holdsThroughAll()
 }
 
 QTEST_GUILESS_MAIN(TestRotation)
+
+} // namespace RotationTests
+
 #include "tst_rotation.moc"

@@ -4,6 +4,7 @@
 #include "cli.h"
 #include "etcdcluster.h"
 #include "layout/nativelayout.h"
+#include "testmain.h"
 
 #include <QFile>
 #include <QStandardPaths>
@@ -18,6 +19,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace RunTests {
 
 namespace {
 
@@ -629,4 +632,7 @@ void TestRun::interruptFromTerminal()
 }
 
 QTEST_GUILESS_MAIN(TestRun)
+
+} // namespace RunTests
+
 #include "tst_run.moc"

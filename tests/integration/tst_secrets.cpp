@@ -2,6 +2,8 @@
 #include "cli.h"
 #include "etcdcluster.h"
 #include "model/connections/profiles.h"
+#include "paths.h"
+#include "testmain.h"
 
 #include <QDirIterator>
 #include <QTemporaryDir>
@@ -9,6 +11,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace SecretsTests {
 
 /// Wherever a password comes from, it gets to etcd and to nobody else: it is in no output, log or
 /// file, and no program that is started gets it.
@@ -171,7 +175,8 @@ void TestSecrets::warnsWhereOthersSeeIt()
         u"ops:"_s + QString::fromLatin1(m_password.toUtf8().toPercentEncoding()) + u'@';
     QProcess terminal;
     terminal.start(u"script"_s,
-                   {u"-qec"_s, u"'%1' -e '%2' list"_s.arg(QStringLiteral(CLI), connection(login)),
+                   {u"-qec"_s,
+                    u"'%1' -e '%2' list"_s.arg(programPath("etcd-registry"), connection(login)),
                     QProcess::nullDevice()});
     QVERIFY(terminal.waitForFinished());
     const QByteArray shown = terminal.readAll();
@@ -194,4 +199,7 @@ void TestSecrets::savedConnection()
 }
 
 QTEST_GUILESS_MAIN(TestSecrets)
+
+} // namespace SecretsTests
+
 #include "tst_secrets.moc"

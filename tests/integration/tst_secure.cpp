@@ -8,6 +8,7 @@
 #include "http/transport.h"
 #include "registry.h"
 #include "seen.h"
+#include "testmain.h"
 
 #include <QFile>
 #include <QSslKey>
@@ -18,6 +19,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace SecureTests {
 
 /// https with a private CA and required client certificates, and logins, against real etcd.
 class TestSecure : public ApiTest
@@ -601,4 +604,7 @@ void TestSecure::followsWhereLoginsAreOn()
 }
 
 QTEST_GUILESS_MAIN(TestSecure)
+
+} // namespace SecureTests
+
 #include "tst_secure.moc"

@@ -8,6 +8,7 @@
 #include "process/freeport.h"
 #include "registry.h"
 #include "seen.h"
+#include "testmain.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -16,6 +17,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace WiresTests {
 
 /// Real hosts that speak gRPC alone, or the JSON gateway alone: a connection takes the way that
 /// works, and says which one that is.
@@ -192,4 +195,7 @@ void TestWires::gatewayIsElsewhere()
 }
 
 QTEST_GUILESS_MAIN(TestWires)
+
+} // namespace WiresTests
+
 #include "tst_wires.moc"

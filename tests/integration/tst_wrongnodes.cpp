@@ -4,6 +4,7 @@
 #include "etcdcluster.h"
 #include "fakeserver.h"
 #include "registry.h"
+#include "testmain.h"
 
 #include <QElapsedTimer>
 #include <QSignalSpy>
@@ -12,6 +13,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace WrongNodesTests {
 
 /// Hosts that are not what they should be, in front of real etcd: who is named in a connection
 /// string may be a web server, a peer port, a node without the API, or one of another cluster.
@@ -297,4 +300,7 @@ void TestWrongNodes::joinsAClusterThatWasRebuilt()
 }
 
 QTEST_GUILESS_MAIN(TestWrongNodes)
+
+} // namespace WrongNodesTests
+
 #include "tst_wrongnodes.moc"

@@ -7,6 +7,7 @@ add_library(testsupport STATIC
     fakeserver.cpp fakeserver.h
     fill.cpp fill.h
     nginx.cpp nginx.h
+    paths.cpp paths.h
     peer.cpp peer.h
     plainhttp.cpp plainhttp.h
     proxyserver.cpp proxyserver.h
@@ -17,7 +18,14 @@ add_library(testsupport STATIC
 )
 target_include_directories(testsupport PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(testsupport PUBLIC EtcdRegistry::Demo EtcdRegistry::Scenario Qt6::Test)
-target_precompile_headers(testsupport PRIVATE <QtCore> <QtNetwork> <QtTest>)
+set_target_properties(testsupport PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+# The only source that names the checkout, and so the only one that ccache compiles in each clone
+set_source_files_properties(paths.cpp PROPERTIES COMPILE_DEFINITIONS
+    "SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\";BUILD_DIR=\"${PROJECT_BINARY_DIR}\"")
+
+add_library(testmain STATIC testmain.cpp testmain.h)
+target_link_libraries(testmain PRIVATE testoptions)
+target_precompile_headers(testmain REUSE_FROM pch-tests)
 
 # To be killed by tst_localetcd
 add_executable(localetcdholder localetcdholder.cpp)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "paths.h"
+
 #include <QDebug>
 #include <QEventLoop>
 #include <QProcess>
@@ -15,7 +17,7 @@ class Cli : public QProcess
 public:
     explicit Cli(const QStringList &arguments)
     {
-        setProgram(QStringLiteral(CLI));
+        setProgram(programPath("etcd-registry"));
         setArguments(arguments);
     }
     ~Cli() override

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "peer.h"
 
+#include "paths.h"
+
 #include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -23,14 +25,14 @@ Peer::~Peer()
 }
 
 NpmPeer::NpmPeer(const QString &connection)
-    : Peer(u"node"_s, {QStringLiteral(TESTS_DIR "/interop/peer.js"), connection})
+    : Peer(u"node"_s, {sourcePath("tests/interop/peer.js"), connection})
 {}
 
 QString NpmPeer::whyNot()
 {
     if (QStandardPaths::findExecutable(u"node"_s).isEmpty())
         return u"node is not installed"_s;
-    if (!QFile::exists(QStringLiteral(TESTS_DIR "/interop/node_modules/etcd-registry")))
+    if (!QFile::exists(sourcePath("tests/interop/node_modules/etcd-registry")))
         return u"the npm package is not installed: run npm ci in tests/interop"_s;
     return {};
 }

@@ -1,28 +1,52 @@
-foreach(name captures connectionstring endpointpool error json layout layouts linesplitter livestatus livetable
-            messages pacer registrationstate)
-    etcd_registry_test(tst_${name} LABEL unit LIBRARIES EtcdRegistry::Client)
-endforeach()
-etcd_registry_test(tst_demo LABEL unit LIBRARIES EtcdRegistry::Demo)
-etcd_registry_test(tst_diagnosis LABEL unit LIBRARIES EtcdRegistry::Doctor)
-etcd_registry_test(tst_scenario LABEL unit LIBRARIES EtcdRegistry::Scenario)
-foreach(name instancemodel journal journalentry journalmodel manyrows modelvalues presence
-            profiles rowkeeper servicemodel sessionmodels windowtexts)
-    etcd_registry_test(tst_${name} LABEL unit LIBRARIES EtcdRegistry::Model)
-endforeach()
-foreach(name hostile liveregistry pipeline stores testsupport tlsfiles transport watch)
-    etcd_registry_test(tst_${name} LABEL unit LIBRARIES testsupport)
-endforeach()
 if(ETCD_REGISTRY_GRPC)
-    etcd_registry_test(tst_grpcnodes LABEL unit LIBRARIES testsupport nghttp2)
-    target_sources(tst_grpcnodes PRIVATE http2server.cpp http2server.h)
+    set(grpc CLASSES grpcnodes SOURCES http2server.cpp http2server.h LIBRARIES nghttp2)
 endif()
-target_sources(tst_hostile PRIVATE hostile.h hostileanswers.cpp hostileoperations.cpp)
-etcd_registry_test(tst_hostilemodels LABEL unit LIBRARIES EtcdRegistry::Model)
-target_sources(tst_hostilemodels PRIVATE hostiletexts.cpp hostiletexts.h)
-etcd_registry_test(tst_hostileshells LABEL unit LIBRARIES EtcdRegistry::CommandLine)
-target_sources(tst_hostileshells PRIVATE hostiletexts.cpp hostiletexts.h)
-etcd_registry_test(tst_hostiletexts LABEL unit LIBRARIES EtcdRegistry::CommandLine)
-target_sources(tst_hostiletexts PRIVATE hostiletexts.cpp hostiletexts.h)
+etcd_registry_tests(unit
+    PRECOMPILED tests
+    LIBRARIES EtcdRegistry::CommandLine
+    SOURCES hostile.h hostileanswers.cpp hostileoperations.cpp hostiletexts.cpp hostiletexts.h
+    CLASSES
+        captures
+        connectionstring
+        demo
+        diagnosis
+        endpointpool
+        error
+        hostile
+        hostilemodels
+        hostileshells
+        hostiletexts
+        instancemodel
+        journal
+        journalentry
+        journalmodel
+        json
+        layout
+        layouts
+        linesplitter
+        liveregistry
+        livestatus
+        livetable
+        manyrows
+        messages
+        modelvalues
+        pacer
+        pipeline
+        presence
+        profiles
+        registrationstate
+        rowkeeper
+        scenario
+        servicemodel
+        sessionmodels
+        stores
+        testsupport
+        tlsfiles
+        transport
+        watch
+        windowtexts
+    ${grpc}
+)
 
 # Which room may include which; and that a wrong include is seen.
 set(layers ${PROJECT_SOURCE_DIR}/tests/layers.cmake)
@@ -39,5 +63,5 @@ add_test(NAME futures COMMAND ${CMAKE_COMMAND}
 add_test(NAME futures_wrong COMMAND
     ${CMAKE_COMMAND} -DSOURCES=${CMAKE_CURRENT_SOURCE_DIR}/data/futures -P ${futures})
 set_tests_properties(futures_wrong PROPERTIES PASS_REGULAR_EXPRESSION
-    "instead of .then...unwrap...cancel..QtFuture::whenAll")
+    "instead of .then...unwrap...cancel...QtFuture::whenAll")
 set_tests_properties(futures futures_wrong PROPERTIES LABELS unit)

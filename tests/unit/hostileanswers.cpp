@@ -5,26 +5,26 @@
 
 namespace EtcdRegistry {
 
-using Answer = FakeServer::Answer;
+using FakeAnswer = FakeServer::Answer;
 using Then = FakeServer::Then;
 
 namespace {
 
 constexpr qint64 MiB = 1024 * 1024;
 
-Answer ok(const QByteArray &body)
+FakeAnswer ok(const QByteArray &body)
 {
     return FakeServer::reply(200, body);
 }
 
-Answer raw(const QByteArray &bytes, Then then = Then::KeepOpen)
+FakeAnswer raw(const QByteArray &bytes, Then then = Then::KeepOpen)
 {
     return {bytes, then};
 }
 
 /// These bytes, and then the piece for ever, or so many times.
-Answer andThen(const QByteArray &bytes, const QByteArray &piece,
-               std::chrono::milliseconds every = 0ms, qint64 times = -1)
+FakeAnswer andThen(const QByteArray &bytes, const QByteArray &piece,
+                   std::chrono::milliseconds every = 0ms, qint64 times = -1)
 {
     return {.bytes = bytes,
             .then = Then::Close,
@@ -50,14 +50,14 @@ QByteArray filler(char c = 'x', qsizetype size = 64 * 1024)
     return QByteArray(size, c);
 }
 
-Answer announced(qint64 size, const QByteArray &status = "200 OK")
+FakeAnswer announced(qint64 size, const QByteArray &status = "200 OK")
 {
     return andThen("HTTP/1.1 " + status + "\r\nContent-Type: application/json\r\nContent-Length: "
                        + QByteArray::number(size) + "\r\n\r\n",
                    filler());
 }
 
-Answer announcedAndSent(qint64 size, char c)
+FakeAnswer announcedAndSent(qint64 size, char c)
 {
     return andThen(plainHead + "Content-Length: " + QByteArray::number(size) + "\r\n\r\n",
                    filler(c), 0ms, size / filler().size());
@@ -65,7 +65,7 @@ Answer announcedAndSent(qint64 size, char c)
 
 /// At a pace that a network has, 200 MB/s: Qt reads on as long as there is something to read, so
 /// one who is faster than it could make it read more than it is told to.
-Answer endless(const QByteArray &begin = {}, const QByteArray &piece = filler())
+FakeAnswer endless(const QByteArray &begin = {}, const QByteArray &piece = filler())
 {
     const QByteArray pieces = chunk(piece).repeated(200'000 / piece.size() + 1);
     return andThen(chunkedHead + (begin.isEmpty() ? begin : chunk(begin)), pieces, 1ms);
@@ -85,7 +85,7 @@ QByteArray v2Listing(const QByteArray &nodes)
     return R"({"action":"get","node":{"key":"/services","dir":true,"nodes":[)" + nodes + "]}}";
 }
 
-Answer v2Listed(const QByteArray &nodes, const QByteArray &index = "10")
+FakeAnswer v2Listed(const QByteArray &nodes, const QByteArray &index = "10")
 {
     return FakeServer::reply(200, v2Listing(nodes), "application/json",
                              "X-Etcd-Index: " + index + "\r\n");
@@ -97,7 +97,7 @@ QByteArray v3Page(const QByteArray &revision, const QByteArray &kvs, const QByte
            + more + "}";
 }
 
-Answer lines(const QByteArray &body)
+FakeAnswer lines(const QByteArray &body)
 {
     return FakeServer::stream(body);
 }
@@ -112,7 +112,7 @@ QByteArray v2Event(const QByteArray &node)
 
 static QList<HostileAnswer> answers;
 
-static void row(const QByteArray &operation, const QByteArray &tag, const Answer &answer,
+static void row(const QByteArray &operation, const QByteArray &tag, const FakeAnswer &answer,
                 const QByteArray &expected, int mostMiB = 64)
 {
     Q_ASSERT(operations().contains(operation));
@@ -130,7 +130,7 @@ static void rowsOfAnyOperation()
         const auto is = [&, name = name](const char *other) { return name == other; };
         // A service of discovery that names nobody, and peers that name no member.
         const QByteArray notEtcds = name.startsWith("discover") ? "Unreachable" : "Protocol";
-        const auto each = [&, name = name](const char *tag, const Answer &answer,
+        const auto each = [&, name = name](const char *tag, const FakeAnswer &answer,
                                            const QByteArray &expected) {
             // A renewal counts, whatever becomes of the look at the keys.
             row(name, tag, answer,
@@ -170,7 +170,7 @@ static void rowsOfAnyOperation()
 
 static void rowsOfHttp()
 {
-    const auto each = [](const char *tag, const Answer &answer, const QByteArray &expected) {
+    const auto each = [](const char *tag, const FakeAnswer &answer, const QByteArray &expected) {
         row("transport", tag, answer, expected);
     };
     each("endless", endless(), "Protocol");
@@ -241,7 +241,7 @@ static void rowsOfHttp()
 
 static void rowsOfV2()
 {
-    const auto list = [](const char *tag, const Answer &answer, const QByteArray &expected,
+    const auto list = [](const char *tag, const FakeAnswer &answer, const QByteArray &expected,
                          int mostMiB = 64) { row("v2 list", tag, answer, expected, mostMiB); };
     const QByteArray sound = R"({"key":"/services/web/a","value":"{}","modifiedIndex":5})";
     list("a node without a key", v2Listed(R"({"value":"{}"},)" + sound), "=1 instances");
@@ -308,7 +308,7 @@ static void rowsOfV2()
     row("v2 remove", "nothing there", FakeServer::reply(404, R"({"errorCode":100,"index":6})"),
         "=was not there");
 
-    const auto watch = [](const char *tag, const Answer &answer, const QByteArray &expected) {
+    const auto watch = [](const char *tag, const FakeAnswer &answer, const QByteArray &expected) {
         row("v2 watch", tag, answer, expected, 300);
     };
     const QByteArray good = FakeEtcd::putV2("web/b", 12);
@@ -349,7 +349,7 @@ static void rowsOfV2()
 
 static void rowsOfV3()
 {
-    const auto list = [](const char *tag, const Answer &answer, const QByteArray &expected,
+    const auto list = [](const char *tag, const FakeAnswer &answer, const QByteArray &expected,
                          int mostMiB = 64) { row("v3 list", tag, answer, expected, mostMiB); };
     const QByteArray sound = FakeEtcd::kv("web/a", 5, "{}");
     list("no revision", ok(R"({"header":{"cluster_id":"1"},"kvs":[]})"), "Protocol");
@@ -379,7 +379,7 @@ static void rowsOfV3()
     list("a byte a while", andThen(openHead, " ", 50ms), "Timeout");
     {
         // A page of its own each time, with keys that no one has had before.
-        Answer pages = ok("");
+        FakeAnswer pages = ok("");
         pages.bytes.clear();
         pages.more = [sent = 0, last = 0]() mutable {
             if (sent++ % 2 == 1)
@@ -427,7 +427,7 @@ static void rowsOfV3()
         FakeServer::reply(401, R"({"code":16,"message":"etcdserver: invalid auth token"})"),
         "LoginRefused");
 
-    const auto watch = [](const char *tag, const Answer &answer, const QByteArray &expected) {
+    const auto watch = [](const char *tag, const FakeAnswer &answer, const QByteArray &expected) {
         row("v3 watch", tag, answer, expected, 300);
     };
     const QByteArray begin = FakeEtcd::created(5);
@@ -477,7 +477,7 @@ static void rowsOfTheCluster()
         "Protocol");
     row("version", "a negative version", ok(R"({"etcdserver":"-3.4"})"), "Protocol");
 
-    const auto members = [](const char *tag, const Answer &answer) {
+    const auto members = [](const char *tag, const FakeAnswer &answer) {
         row("members", tag, answer, "=1 instances");
     };
     const auto with = [](const QByteArray &urls) {

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/candidates.h"
 #include "layout/layouts.h"
+#include "testmain.h"
 
 #include <QTest>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace CapturesTests {
 
 /// Entries as the frameworks' own code writes them, in all of their versions: each is found for
 /// what it is, and read.
@@ -250,4 +253,7 @@ void TestCaptures::isNobodys()
 }
 
 QTEST_GUILESS_MAIN(TestCaptures)
+
+} // namespace CapturesTests
+
 #include "tst_captures.moc"

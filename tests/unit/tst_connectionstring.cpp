@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "base/connectionstring.h"
+#include "testmain.h"
 
 #include <QTest>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace ConnectionStringTests {
 
 class TestConnectionString : public QObject
 {
@@ -459,4 +462,7 @@ void TestConnectionString::passwordIsNotShown()
 }
 
 QTEST_GUILESS_MAIN(TestConnectionString)
+
+} // namespace ConnectionStringTests
+
 #include "tst_connectionstring.moc"

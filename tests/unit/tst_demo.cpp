@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "demo/democluster.h"
 #include "process/etcdpackage.h"
+#include "testmain.h"
 
 #include <QTemporaryFile>
 #include <QTest>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace DemoTests {
 
 /// What a demo session takes from the system that it is on.
 class TestDemo : public QObject
@@ -72,4 +75,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestDemo)
+
+} // namespace DemoTests
+
 #include "tst_demo.moc"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/diagnosis.h"
 #include "layout/nativelayout.h"
+#include "testmain.h"
 
 #include <QTest>
 
@@ -9,6 +10,9 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace DiagnosisTests {
+
 using Code = Error::Code;
 
 /// What a doctor says of what it was told: one fault a row, and nothing but that is found.
@@ -427,4 +431,7 @@ void TestDiagnosis::saysWhatToDo()
 }
 
 QTEST_GUILESS_MAIN(TestDiagnosis)
+
+} // namespace DiagnosisTests
+
 #include "tst_diagnosis.moc"

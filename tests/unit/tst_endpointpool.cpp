@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "http/endpointpool.h"
+#include "testmain.h"
 
 #include <QTest>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace EndpointPoolTests {
 
 /// A script of one word per step drives a pool over the nodes a to f and a clock:
 ///   +a, -a   a answers, fails            @750    750 ms pass
@@ -271,4 +274,7 @@ void TestEndpointPool::whoBelongs()
 }
 
 QTEST_GUILESS_MAIN(TestEndpointPool)
+
+} // namespace EndpointPoolTests
+
 #include "tst_endpointpool.moc"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "base/error.h"
+#include "testmain.h"
 
 #include <QTest>
 
@@ -8,6 +9,8 @@ using namespace Qt::StringLiterals;
 using Code = Error::Code;
 
 Q_DECLARE_METATYPE(EtcdRegistry::Error)
+
+namespace ErrorTests {
 
 class TestError : public QObject
 {
@@ -170,4 +173,7 @@ void TestError::httpStatusWithoutDetail()
 }
 
 QTEST_GUILESS_MAIN(TestError)
+
+} // namespace ErrorTests
+
 #include "tst_error.moc"

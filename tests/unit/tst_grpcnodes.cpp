@@ -6,11 +6,15 @@
 #include "http/grpc.h"
 #include "http/transport.h"
 #include "http2server.h"
+#include "testmain.h"
 
 #include <QTest>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace GrpcNodesTests {
+
 using Kind = Http2Server::Answer::Kind;
 
 /// Requests by gRPC to servers that misbehave in ways that a real etcd can't be made to.
@@ -219,4 +223,7 @@ void TestGrpcNodes::saysThatThereIsNoOtherWay()
 }
 
 QTEST_GUILESS_MAIN(TestGrpcNodes)
+
+} // namespace GrpcNodesTests
+
 #include "tst_grpcnodes.moc"

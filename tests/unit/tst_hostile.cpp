@@ -2,12 +2,15 @@
 #include "hostile.h"
 #include "http/attempt.h"
 #include "http/replyexchange.h"
+#include "testmain.h"
 
 #include <QElapsedTimer>
 #include <QFile>
 #include <QNetworkAccessManager>
 
 using namespace EtcdRegistry;
+
+namespace HostileTests {
 
 using Answer = FakeServer::Answer;
 
@@ -172,4 +175,7 @@ void TestHostile::dripsForEver()
 }
 
 QTEST_GUILESS_MAIN(TestHostile)
+
+} // namespace HostileTests
+
 #include "tst_hostile.moc"

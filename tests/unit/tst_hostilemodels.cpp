@@ -13,6 +13,7 @@
 #include "model/registrationmodel.h"
 #include "model/servicemodel.h"
 #include "model/weburls.h"
+#include "testmain.h"
 
 #include <QJsonDocument>
 #include <QTemporaryDir>
@@ -20,6 +21,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace HostileModelsTests {
 
 namespace {
 
@@ -257,4 +260,7 @@ void TestHostileModels::exportIsOurs()
 }
 
 QTEST_GUILESS_MAIN(TestHostileModels)
+
+} // namespace HostileModelsTests
+
 #include "tst_hostilemodels.moc"

@@ -6,6 +6,7 @@
 #include "cli/output.h"
 #include "hostiletexts.h"
 #include "model/copyas.h"
+#include "testmain.h"
 
 #include <QDeadlineTimer>
 #include <QDir>
@@ -22,6 +23,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace HostileShellsTests {
 
 namespace Cli = EtcdRegistry::Cli;
 
@@ -345,4 +348,7 @@ void TestHostileShells::copiesNothingBroken()
 }
 
 QTEST_GUILESS_MAIN(TestHostileShells)
+
+} // namespace HostileShellsTests
+
 #include "tst_hostileshells.moc"

@@ -7,11 +7,14 @@
 #include "cli/table.h"
 #include "cli/transfer.h"
 #include "hostiletexts.h"
+#include "testmain.h"
 
 #include <QTest>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace HostileTextsTests {
 
 /// Text of a registry on its way to a person: what the command prints and what errors say shows
 /// nothing that it should not, in any of its forms; and JSON means what it meant.
@@ -187,4 +190,7 @@ void TestHostileTexts::alignsNothingLong()
 }
 
 QTEST_GUILESS_MAIN(TestHostileTexts)
+
+} // namespace HostileTextsTests
+
 #include "tst_hostiletexts.moc"

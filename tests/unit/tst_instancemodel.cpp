@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "shownrows.h"
+#include "testmain.h"
 
 #include <QRandomGenerator>
 #include <QSignalSpy>
@@ -8,6 +9,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace InstanceModelTests {
 
 namespace {
 
@@ -417,4 +420,7 @@ void TestInstanceModel::movesAtMostOnceASecond()
 }
 
 QTEST_GUILESS_MAIN(TestInstanceModel)
+
+} // namespace InstanceModelTests
+
 #include "tst_instancemodel.moc"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/journal.h"
+#include "testmain.h"
 
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -8,6 +9,9 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace JournalTests {
+
 using Kind = JournalEntry::Kind;
 using What = JournalEntry::What;
 using Clock = Instance::Clock;
@@ -541,4 +545,7 @@ void TestJournal::recordsFiftyThousand()
 }
 
 QTEST_GUILESS_MAIN(TestJournal)
+
+} // namespace JournalTests
+
 #include "tst_journal.moc"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/journalexport.h"
+#include "testmain.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -7,6 +8,9 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace JournalEntryTests {
+
 using Kind = JournalEntry::Kind;
 using What = JournalEntry::What;
 
@@ -156,4 +160,7 @@ void TestJournalEntry::exports()
 }
 
 QTEST_GUILESS_MAIN(TestJournalEntry)
+
+} // namespace JournalEntryTests
+
 #include "tst_journalentry.moc"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/journalmodel.h"
+#include "testmain.h"
 
 #include <QAbstractItemModelTester>
 #include <QPersistentModelIndex>
@@ -8,6 +9,9 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace JournalModelTests {
+
 using Kind = JournalEntry::Kind;
 
 namespace {
@@ -195,4 +199,7 @@ void TestJournalModel::changesByRanges()
 }
 
 QTEST_GUILESS_MAIN(TestJournalModel)
+
+} // namespace JournalModelTests
+
 #include "tst_journalmodel.moc"

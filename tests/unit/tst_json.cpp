@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "base/json.h"
+#include "testmain.h"
 
 #include <QTest>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace JsonTests {
 
 class TestJson : public QObject
 {
@@ -302,4 +305,7 @@ void TestJson::deepAndLong()
 }
 
 QTEST_GUILESS_MAIN(TestJson)
+
+} // namespace JsonTests
+
 #include "tst_json.moc"

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "base/localaddress.h"
 #include "layout/nativelayout.h"
+#include "paths.h"
+#include "testmain.h"
 
 #include <QHostAddress>
 #include <QJsonArray>
@@ -11,6 +13,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace LayoutTests {
 
 namespace {
 
@@ -28,7 +32,7 @@ struct Vector
 
 QList<Vector> vectors()
 {
-    QFile file(QStringLiteral(TESTS_DIR "/unit/data/vectors.json"));
+    QFile file(sourcePath("tests/unit/data/vectors.json"));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("%s", qPrintable(file.errorString()));
     QList<Vector> result;
@@ -360,4 +364,7 @@ void TestLayout::decodeIsQuick()
 }
 
 QTEST_GUILESS_MAIN(TestLayout)
+
+} // namespace LayoutTests
+
 #include "tst_layout.moc"

@@ -2,6 +2,8 @@
 #include "base/json.h"
 #include "layout/layouts.h"
 #include "layout/nativelayout.h"
+#include "paths.h"
+#include "testmain.h"
 
 #include <QDir>
 #include <QStandardPaths>
@@ -9,6 +11,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace LayoutsTests {
 
 /// Other frameworks' registries, by what stands in docs/layouts.md and resources/layouts.
 class TestLayouts : public QObject
@@ -44,11 +48,10 @@ private:
 void TestLayouts::initTestCase()
 {
     // Before anything reads them: the example of the manual is a layout of the user's own.
-    QStandardPaths::setTestModeEnabled(true);
     const QString folder = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation)
                            + u"/etcd-registry-browser/layouts"_s;
     QVERIFY(QDir().mkpath(folder));
-    QFile manual(QStringLiteral(TESTS_DIR "/../docs/layouts.md"));
+    QFile manual(sourcePath("docs/layouts.md"));
     QVERIFY(manual.open(QIODevice::ReadOnly));
     const QByteArray text = manual.readAll();
     const auto begin = text.indexOf("```json\n") + 8;
@@ -368,7 +371,7 @@ void TestLayouts::takesTheUsersOwn()
 /// Each field of our own descriptions stands in the schema, and nothing else does.
 void TestLayouts::schemaKnowsEachField()
 {
-    const QDir folder(QStringLiteral(TESTS_DIR "/../resources/layouts"));
+    const QDir folder(sourcePath("resources/layouts"));
     const auto read = [&](const QString &name) {
         QFile file(folder.filePath(name));
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
@@ -395,4 +398,7 @@ void TestLayouts::schemaKnowsEachField()
 }
 
 QTEST_GUILESS_MAIN(TestLayouts)
+
+} // namespace LayoutsTests
+
 #include "tst_layouts.moc"

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "http/linesplitter.h"
+#include "testmain.h"
 
 #include <QTest>
 
 using namespace EtcdRegistry;
+
+namespace LineSplitterTests {
 
 class TestLineSplitter : public QObject
 {
@@ -94,4 +97,7 @@ void TestLineSplitter::tellsWhatIsTooLong()
 }
 
 QTEST_APPLESS_MAIN(TestLineSplitter)
+
+} // namespace LineSplitterTests
+
 #include "tst_linesplitter.moc"

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "livefixture.h"
+#include "testmain.h"
 
 #include <QTest>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace LiveRegistryTests {
 
 using Freshness = LiveStatus::Freshness;
 using Means = LiveStatus::Means;
@@ -761,4 +764,7 @@ void TestLiveRegistry::goesAwayAtAnyTime()
 }
 
 QTEST_GUILESS_MAIN(TestLiveRegistry)
+
+} // namespace LiveRegistryTests
+
 #include "tst_liveregistry.moc"

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "live/livestatus.h"
+#include "testmain.h"
 
 #include <QTest>
 
 using namespace EtcdRegistry;
 using namespace std::chrono_literals;
+
+namespace LiveStatusTests {
+
 using Freshness = LiveStatus::Freshness;
 
 class TestLiveStatus : public QObject
@@ -53,4 +57,7 @@ void TestLiveStatus::standsStillWhileNothingIsHeard()
 }
 
 QTEST_GUILESS_MAIN(TestLiveStatus)
+
+} // namespace LiveStatusTests
+
 #include "tst_livestatus.moc"

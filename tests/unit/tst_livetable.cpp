@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "live/livetable.h"
+#include "testmain.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -10,6 +11,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace LiveTableTests {
 
 using Kind = Change::Kind;
 using Kinds = QList<Kind>;
@@ -640,4 +643,7 @@ void TestLiveTable::equalsTheTruth()
 }
 
 QTEST_APPLESS_MAIN(TestLiveTable)
+
+} // namespace LiveTableTests
+
 #include "tst_livetable.moc"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "shownrows.h"
+#include "testmain.h"
 
 #include <QRandomGenerator>
 #include <QSignalSpy>
@@ -12,6 +13,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace ManyRowsTests {
 
 namespace {
 
@@ -252,4 +255,7 @@ void TestManyRows::worksOnManyAsIfTheyWereFew()
 }
 
 QTEST_GUILESS_MAIN(TestManyRows)
+
+} // namespace ManyRowsTests
+
 #include "tst_manyrows.moc"

@@ -4,6 +4,7 @@
 #include "etcd/entriesv3.h"
 #include "etcd/protobuf.h"
 #include "http/grpc.h"
+#include "testmain.h"
 
 #include <QJsonDocument>
 #include <QTest>
@@ -12,6 +13,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace MessagesTests {
 
 /// The messages of the v3 API, in both of their forms, and the frames that gRPC puts them in.
 class TestMessages : public QObject
@@ -199,4 +202,7 @@ void TestMessages::tellsBrokenFrames()
 }
 
 QTEST_APPLESS_MAIN(TestMessages)
+
+} // namespace MessagesTests
+
 #include "tst_messages.moc"

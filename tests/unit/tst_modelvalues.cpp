@@ -6,12 +6,15 @@
 #include "model/instancefilter.h"
 #include "model/joinlike.h"
 #include "modelfixture.h"
+#include "testmain.h"
 
 #include <QTest>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace ModelValuesTests {
 
 namespace {
 
@@ -476,4 +479,7 @@ void TestModelValues::findsByAFewCharacters()
 }
 
 QTEST_GUILESS_MAIN(TestModelValues)
+
+} // namespace ModelValuesTests
+
 #include "tst_modelvalues.moc"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "holding/pacer.h"
+#include "testmain.h"
 
 #include <QTest>
 
@@ -7,6 +8,8 @@
 
 using namespace EtcdRegistry;
 using namespace std::chrono_literals;
+
+namespace PacerTests {
 
 class TestPacer : public QObject
 {
@@ -127,4 +130,7 @@ void TestPacer::forgets()
 }
 
 QTEST_APPLESS_MAIN(TestPacer)
+
+} // namespace PacerTests
+
 #include "tst_pacer.moc"

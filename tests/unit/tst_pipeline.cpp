@@ -3,6 +3,7 @@
 #include "fakeserver.h"
 #include "http/pipeline.h"
 #include "http/transport.h"
+#include "testmain.h"
 #include "timedout.h"
 
 #include <QElapsedTimer>
@@ -11,6 +12,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace PipelineTests {
 
 using Answer = FakeServer::Answer;
 using Then = FakeServer::Then;
@@ -306,4 +309,7 @@ void TestPipeline::endsWithATransportThatEndsAmidAnswers()
 }
 
 QTEST_GUILESS_MAIN(TestPipeline)
+
+} // namespace PipelineTests
+
 #include "tst_pipeline.moc"

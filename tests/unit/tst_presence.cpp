@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "model/presence.h"
+#include "testmain.h"
 
 #include <QTest>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace PresenceTests {
+
 using Clock = Instance::Clock;
 
 namespace {
@@ -155,4 +159,7 @@ private:
 };
 
 QTEST_GUILESS_MAIN(TestPresence)
+
+} // namespace PresenceTests
+
 #include "tst_presence.moc"

@@ -2,6 +2,7 @@
 #include "model/connections/etcdctlvariables.h"
 #include "model/connections/profiles.h"
 #include "model/connections/sessionsecrets.h"
+#include "testmain.h"
 
 #include <QFile>
 #include <QSignalSpy>
@@ -10,6 +11,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace ProfilesTests {
 
 /// Saved connections: what becomes of their file, and who knows their secrets.
 class TestProfiles : public QObject
@@ -208,4 +211,7 @@ void TestProfiles::asksAgainWhereRefused()
 }
 
 QTEST_GUILESS_MAIN(TestProfiles)
+
+} // namespace ProfilesTests
+
 #include "tst_profiles.moc"

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "holding/registrationstate.h"
+#include "testmain.h"
 
 #include <QTest>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace RegistrationStateTests {
+
 using State = Registration::State;
 using Cause = Registration::Cause;
 
@@ -96,4 +100,7 @@ void TestRegistrationState::saysWhy()
 }
 
 QTEST_APPLESS_MAIN(TestRegistrationState)
+
+} // namespace RegistrationStateTests
+
 #include "tst_registrationstate.moc"

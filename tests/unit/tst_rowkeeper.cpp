@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "layout/snapshot.h"
 #include "model/rowkeeper.h"
+#include "testmain.h"
 
 #include <QRandomGenerator>
 #include <QSignalSpy>
@@ -11,6 +12,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace RowKeeperTests {
 
 namespace {
 
@@ -261,4 +264,7 @@ void TestRowKeeper::followsRandomChanges()
 }
 
 QTEST_GUILESS_MAIN(TestRowKeeper)
+
+} // namespace RowKeeperTests
+
 #include "tst_rowkeeper.moc"

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "base/json.h"
 #include "layout/layouts.h"
+#include "paths.h"
 #include "scenario/scenario.h"
+#include "testmain.h"
 
 #include <QFile>
 #include <QJsonDocument>
@@ -12,6 +14,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace ScenarioTests {
 
 /// The text of a scenario and what it means.
 class TestScenario : public QObject
@@ -35,7 +39,7 @@ private Q_SLOTS:
 private:
     static QByteArray file(const QString &name)
     {
-        QFile file(QStringLiteral(TESTS_DIR "/../resources/") + name);
+        QFile file(sourcePath("resources/") + name);
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }
     static Scenario scenario(const QByteArray &text)
@@ -479,4 +483,7 @@ void TestScenario::theSchemaSaysTheSame()
 }
 
 QTEST_GUILESS_MAIN(TestScenario)
+
+} // namespace ScenarioTests
+
 #include "tst_scenario.moc"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/servicemodel.h"
 #include "modelfixture.h"
+#include "testmain.h"
 
 #include <QPersistentModelIndex>
 #include <QRandomGenerator>
@@ -9,6 +10,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace ServiceModelTests {
 
 namespace {
 
@@ -359,4 +362,7 @@ void TestServiceModel::mergesWhateverComes()
 }
 
 QTEST_GUILESS_MAIN(TestServiceModel)
+
+} // namespace ServiceModelTests
+
 #include "tst_servicemodel.moc"

@@ -3,6 +3,7 @@
 #include "model/registrationmodel.h"
 #include "model/session.h"
 #include "modelfixture.h"
+#include "testmain.h"
 
 #include <QSignalSpy>
 #include <QTest>
@@ -10,6 +11,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace SessionModelsTests {
 
 namespace {
 
@@ -123,4 +126,7 @@ void TestSessionModels::listsNodes()
 }
 
 QTEST_GUILESS_MAIN(TestSessionModels)
+
+} // namespace SessionModelsTests
+
 #include "tst_sessionmodels.moc"

@@ -4,6 +4,7 @@
 #include "etcd/storev2.h"
 #include "etcd/storev3.h"
 #include "http/transport.h"
+#include "testmain.h"
 
 #include <QDateTime>
 #include <QTest>
@@ -11,6 +12,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace StoresTests {
 
 /// What the stores make of recorded answers, among them those of etcd versions that are not
 /// installed here.
@@ -345,4 +348,7 @@ void TestStores::notJson()
 }
 
 QTEST_APPLESS_MAIN(TestStores)
+
+} // namespace StoresTests
+
 #include "tst_stores.moc"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
 #include "fakeserver.h"
+#include "testmain.h"
 
 #include <QNetworkAccessManager>
 #include <QNetworkReply>
@@ -12,6 +13,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace TestSupportTests {
 
 class TestTestSupport : public QObject
 {
@@ -123,4 +126,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestTestSupport)
+
+} // namespace TestSupportTests
+
 #include "tst_testsupport.moc"

@@ -2,6 +2,7 @@
 #include "certificates.h"
 #include "http/route.h"
 #include "http/tlsfiles.h"
+#include "testmain.h"
 
 #include <QFile>
 #include <QProcess>
@@ -10,6 +11,8 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+
+namespace TlsFilesTests {
 
 /// What is wrong with the files of a client certificate is told before anybody is connected to.
 class TestTlsFiles : public QObject
@@ -231,4 +234,7 @@ void TestTlsFiles::files()
 }
 
 QTEST_GUILESS_MAIN(TestTlsFiles)
+
+} // namespace TlsFilesTests
+
 #include "tst_tlsfiles.moc"

@@ -7,6 +7,7 @@
 #include "http/replyexchange.h"
 #include "http/stream.h"
 #include "http/transport.h"
+#include "testmain.h"
 #include "timedout.h"
 
 #include <QElapsedTimer>
@@ -17,6 +18,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace TransportTests {
 
 /// The attempt loop against servers that misbehave in ways that a real etcd can't be made to.
 class TestTransport : public QObject
@@ -796,4 +799,7 @@ void TestTransport::followsNoStreamOfAnotherCluster()
 }
 
 QTEST_GUILESS_MAIN(TestTransport)
+
+} // namespace TransportTests
+
 #include "tst_transport.moc"

@@ -5,6 +5,7 @@
 #include "fakeserver.h"
 #include "http/stream.h"
 #include "http/transport.h"
+#include "testmain.h"
 
 #include <QTest>
 
@@ -14,6 +15,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace WatchTests {
 
 using Then = FakeServer::Then;
 
@@ -482,4 +485,7 @@ void TestWatch::endsWhenItIsDeleted()
 }
 
 QTEST_GUILESS_MAIN(TestWatch)
+
+} // namespace WatchTests
+
 #include "tst_watch.moc"

@@ -8,6 +8,7 @@
 #include "model/savefile.h"
 #include "model/statustext.h"
 #include "model/timetext.h"
+#include "testmain.h"
 
 #include <QFile>
 #include <QTemporaryDir>
@@ -16,6 +17,8 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace WindowTextsTests {
 
 namespace {
 
@@ -393,4 +396,7 @@ void TestWindowTexts::tellsTimesInUtc()
 }
 
 QTEST_GUILESS_MAIN(TestWindowTexts)
+
+} // namespace WindowTextsTests
+
 #include "tst_windowtexts.moc"

@@ -24,14 +24,14 @@ namespace EtcdRegistry {
 
 using namespace KeysApi;
 
-static QByteArray seconds(std::chrono::milliseconds ttl)
+static QByteArray ttlSeconds(std::chrono::milliseconds ttl)
 {
     return QByteArray::number(qint64(std::chrono::ceil<std::chrono::seconds>(ttl).count()));
 }
 
 static QByteArray refreshForm(const Lease &lease)
 {
-    return "refresh=true&prevExist=true&noValueOnSuccess=true&ttl=" % seconds(lease.ttl);
+    return "refresh=true&prevExist=true&noValueOnSuccess=true&ttl=" % ttlSeconds(lease.ttl);
 }
 
 static QByteArray prevIndex(qint64 revision)
@@ -116,7 +116,7 @@ struct WritesV2::Put
         if (isThere)
             return formRequest(key, refreshForm(lease) % '&' % prevIndex(own.revision));
         return formRequest(key, "value=" % own.value.toPercentEncoding() % "&ttl="
-                                    % seconds(lease.ttl) % "&noValueOnSuccess=true&"
+                                    % ttlSeconds(lease.ttl) % "&noValueOnSuccess=true&"
                                     % (own.revision > 0 ? prevIndex(own.revision)
                                                         : QByteArray("prevExist=false")));
     }

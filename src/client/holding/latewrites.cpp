@@ -9,7 +9,7 @@ using namespace std::chrono_literals;
 namespace EtcdRegistry {
 
 constexpr auto expectedFor = 30s;
-constexpr auto interval = 2s;
+constexpr auto lateWriteInterval = 2s;
 
 LateWrites::LateWrites(QObject *parent)
     : QObject(parent)
@@ -24,7 +24,7 @@ void LateWrites::expect(Store &store, const Registration &left, const Lease &lea
 {
     m_keys[left.key] = {&store, left, lease, Instance::Clock::now() + expectedFor};
     if (!m_timer.isActive())
-        m_timer.start(interval);
+        m_timer.start(lateWriteInterval);
 }
 
 QFuture<void> LateWrites::undo()

@@ -8,13 +8,13 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
 
-constexpr auto interval = 3s; ///< while the former cluster may come back
+constexpr auto identityInterval = 3s; ///< while the former cluster may come back
 
 IdentityCheck::IdentityCheck(Transport &transport)
     : m_transport(transport)
 {
     m_timer.setSingleShot(true);
-    m_timer.setInterval(interval);
+    m_timer.setInterval(identityInterval);
     connect(&m_timer, &QTimer::timeout, this, &IdentityCheck::check);
 }
 

@@ -19,7 +19,7 @@ using namespace std::chrono_literals;
 namespace EtcdRegistry {
 
 /// Interval at which answers are read: to wake up for each would cost more than the answer.
-constexpr auto together = 10ms;
+constexpr auto batchDelay = 10ms;
 constexpr auto shortestRest = 1000ms;
 constexpr auto longestRest = 64000ms;
 
@@ -247,7 +247,7 @@ void Pipeline::work()
         lane = m_lanes.erase(lane);
     }
     if (isBusy)
-        m_timer.start(together);
+        m_timer.start(batchDelay);
     const QPointer self(this);
     for (Lane::Ended &each : ended) {
         if (!self) // whoever got an answer may delete the pipeline

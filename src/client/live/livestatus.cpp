@@ -32,7 +32,7 @@ static constexpr struct
     Freshness from;
     FreshnessEvent event;
     Freshness to;
-} life[] = {
+} statusTransitions[] = {
     // Before the first listing there is nothing that could be stale.
     {Freshness::Connecting, FreshnessEvent::Listed, Freshness::CatchingUp},
     {Freshness::Connecting, FreshnessEvent::CutOff, Freshness::Connecting},
@@ -52,9 +52,10 @@ static constexpr struct
 
 std::optional<Freshness> freshnessAfter(Freshness freshness, FreshnessEvent event)
 {
-    const auto *row = std::ranges::find_if(
-        life, [&](const auto &each) { return each.from == freshness && each.event == event; });
-    return row == std::end(life) ? std::nullopt : std::optional(row->to);
+    const auto *row = std::ranges::find_if(statusTransitions, [&](const auto &each) {
+        return each.from == freshness && each.event == event;
+    });
+    return row == std::end(statusTransitions) ? std::nullopt : std::optional(row->to);
 }
 
 } // namespace EtcdRegistry

@@ -8,7 +8,7 @@ using namespace std::chrono_literals;
 namespace EtcdRegistry {
 
 constexpr auto interval = 1s;
-constexpr auto slept = 5s;           ///< a pulse that is so late shows that the machine was asleep
+constexpr auto sleepThreshold = 5s;  ///< a pulse that is so late shows that the machine was asleep
 constexpr auto electionTime = 500ms; ///< a new leader is mostly found within it
 
 Pulse::Pulse(Connection &connection, Follower &follower)
@@ -23,7 +23,7 @@ Pulse::Pulse(Connection &connection, Follower &follower)
 
 void Pulse::beat()
 {
-    if (since(std::exchange(m_beaten, Clock::now())) < slept)
+    if (since(std::exchange(m_beaten, Clock::now())) < sleepThreshold)
         return ask();
     if (m_follower.isFollowing()) {
         m_follower.end({.code = Error::Code::Timeout,

@@ -13,7 +13,7 @@ using std::chrono::milliseconds;
 
 constexpr auto intervalV2 = 1000ms;
 constexpr auto intervalV3 = 2000ms;
-constexpr auto shortestInterval = 500ms;
+constexpr auto minRenewalInterval = 500ms;
 constexpr int leasesAtOnce = 64;
 
 Renewals::Renewals(Connection &connection, LiveTable &table, Lister &lister,
@@ -41,7 +41,7 @@ void Renewals::setOnScreen(const QStringList &keys)
         const LiveInstance *live = m_table.find(key);
         return live && live->instance->lease != 0 && !live->instance->expires;
     });
-    if (isAnyUnknown && since(m_asked) > shortestInterval)
+    if (isAnyUnknown && since(m_asked) > minRenewalInterval)
         ask();
 }
 
@@ -52,7 +52,7 @@ void Renewals::look()
     const LiveTable::Overdue overdue = m_table.overdue(Clock::now());
     const auto allowed = isV2()
                              ? m_lister.ended() + std::max<milliseconds>(1s, 10 * m_lister.took())
-                             : m_asked + shortestInterval;
+                             : m_asked + minRenewalInterval;
     if (!overdue.keys.isEmpty() && Clock::now() > allowed)
         return isV2() ? m_lister.list() : ask();
     const auto next = std::max(overdue.keys.isEmpty() ? overdue.next : allowed, allowed);

@@ -23,7 +23,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int mostCharactersWide = 132;
-constexpr int visibleRows = 8;
+constexpr int visibleKeys = 8;
 constexpr int longestName = 40; ///< on a button
 constexpr int mostNamed = 3;    ///< services that a warning is about
 
@@ -88,7 +88,7 @@ LeaveDialog::LeaveDialog(const QList<Instance> &instances, const QSet<QString> &
     list->ensurePolished(); // so that frameWidth() is right
     list->setFixedHeight(list->header()->sizeHint().height() + 2 * list->frameWidth()
                          + Measures::rowHeight()
-                               * std::min<int>(visibleRows, int(instances.size())));
+                               * std::min<int>(visibleKeys, int(instances.size())));
 
     auto *layout = new QVBoxLayout(this);
     Measures::fitDialog(*layout);

@@ -12,7 +12,7 @@
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
-using Kind = JournalEntry::Kind;
+using EntryKind = JournalEntry::Kind;
 using What = JournalEntry::What;
 
 namespace {
@@ -36,7 +36,7 @@ struct Sight
                    && test(entry);
         });
     }
-    bool has(std::initializer_list<Kind> kinds) const
+    bool has(std::initializer_list<EntryKind> kinds) const
     {
         return any([kinds](const JournalEntry &entry) {
             return std::ranges::find(kinds, entry.kind) != kinds.end();
@@ -47,7 +47,7 @@ struct Sight
         return any([what](const JournalEntry &entry) { return entry.what == what; });
     }
     /// Whether one of the instances had first the one and later the other.
-    bool inOrder(std::initializer_list<Kind> first, Kind then) const
+    bool inOrder(std::initializer_list<EntryKind> first, EntryKind then) const
     {
         QSet<QString> keys;
         return any([&](const JournalEntry &entry) {
@@ -64,7 +64,7 @@ struct Sight
         const Rows &rows = session.rows();
         return std::ranges::any_of(rows, [&](const Row &row) {
             return row.state == state && any([&](const JournalEntry &entry) {
-                       return entry.key == row.instance->key && entry.kind <= Kind::Changed;
+                       return entry.key == row.instance->key && entry.kind <= EntryKind::Changed;
                    });
         });
     }
@@ -80,13 +80,13 @@ bool changesAgainAndAgain(const Sight &sight)
 {
     QHash<QString, int> changes;
     return sight.any([&](const JournalEntry &entry) {
-        return entry.kind == Kind::Changed && ++changes[entry.key] >= 3;
+        return entry.kind == EntryKind::Changed && ++changes[entry.key] >= 3;
     });
 }
 
 bool hasTwenty(const Sight &sight)
 {
-    return sight.has({Kind::Joined})
+    return sight.has({EntryKind::Joined})
            && std::ranges::any_of(sight.session.services(), [](const ServiceCounts &service) {
                   return service.counts.total() >= 20;
               });
@@ -104,7 +104,7 @@ bool hasNewVersion(const Sight &sight)
 bool hasHostileName(const Sight &sight)
 {
     return sight.any([](const JournalEntry &entry) {
-        return entry.kind == Kind::Joined && plainText(entry.service) != entry.service;
+        return entry.kind == EntryKind::Joined && plainText(entry.service) != entry.service;
     });
 }
 
@@ -112,18 +112,18 @@ constexpr std::pair<QLatin1StringView, bool (*)(const Sight &)> rules[]{
     // The v3 store does not always tell which of them it was
     {"crash"_L1,
      [](const Sight &sight) {
-         return sight.has({Kind::Expired, Kind::Gone});
+         return sight.has({EntryKind::Expired, EntryKind::Gone});
      }},
     {"leave"_L1,
      [](const Sight &sight) {
-         return sight.has({Kind::Left, Kind::Gone});
+         return sight.has({EntryKind::Left, EntryKind::Gone});
      }},
     {"scale"_L1, hasTwenty},
     {"roll-out"_L1, hasNewVersion},
-    {"flap"_L1, [](const Sight &sight) { return sight.has({Kind::Flapping}); }},
+    {"flap"_L1, [](const Sight &sight) { return sight.has({EntryKind::Flapping}); }},
     {"put-back"_L1,
      [](const Sight &sight) {
-         return sight.inOrder({Kind::Left, Kind::Gone}, Kind::Joined);
+         return sight.inOrder({EntryKind::Left, EntryKind::Gone}, EntryKind::Joined);
      }},
     {"fight"_L1, changesAgainAndAgain},
     {"zombie"_L1, [](const Sight &sight) { return sight.touched(InstanceState::NoTtl); }},

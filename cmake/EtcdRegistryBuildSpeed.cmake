@@ -1,0 +1,41 @@
+# What keeps builds short: unity builds, shared precompiled headers, ccache and lld.
+option(CMAKE_UNITY_BUILD "Compile several sources as one" ON)
+set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF) # moc need not wait for the libraries that a target links
+
+# No object names the checkout, so that ccache can share it between clones.
+target_compile_options(etcd-registry-options INTERFACE -ffile-prefix-map=${PROJECT_SOURCE_DIR}=.)
+find_program(CCACHE ccache)
+if(CCACHE)
+    # Without the sloppiness and the option, ccache skips all that uses a precompiled header.
+    set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env
+        CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
+        CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
+    if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
+        add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
+    else()
+        add_compile_options(-fpch-preprocess)
+    endif()
+endif()
+
+find_program(LLD ld.lld)
+if(LLD AND CMAKE_BUILD_TYPE STREQUAL Debug)
+    target_link_options(etcd-registry-options INTERFACE -fuse-ld=lld)
+endif()
+
+# Only what most sources use: gcc instantiates a precompiled header's templates again for each one.
+set(core_headers <QCoreApplication> <QDateTime> <QDeadlineTimer> <QDir> <QFuture> <QJsonArray>
+    <QJsonDocument> <QJsonObject> <QLoggingCategory> <QNetworkReply> <QPointer> <QPromise>
+    <QRandomGenerator> <QRegularExpression> <QTimer> <QUrl> <algorithm> <deque> <ranges> <set>)
+set(widget_headers <QApplication> <QBoxLayout> <QComboBox> <QDialog> <QHeaderView> <QKeyEvent>
+    <QLabel> <QLineEdit> <QMenu> <QPainter> <QPushButton> <QStyledItemDelegate> <QTreeView>)
+
+# etcd_registry_precompile(NAME HEADERS files LIBRARIES libraries): a precompiled header that targets
+# share by target_precompile_headers(target REUSE_FROM pch-NAME). They must link the same libraries.
+function(etcd_registry_precompile name)
+    cmake_parse_arguments(ARG "" "" "HEADERS;LIBRARIES" ${ARGN})
+    file(CONFIGURE OUTPUT pch-${name}.cpp CONTENT "")
+    add_library(pch-${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/pch-${name}.cpp)
+    set_target_properties(pch-${name} PROPERTIES AUTOMOC OFF UNITY_BUILD OFF)
+    target_link_libraries(pch-${name} PRIVATE EtcdRegistry::Options ${ARG_LIBRARIES})
+    target_precompile_headers(pch-${name} PRIVATE ${ARG_HEADERS})
+endfunction()
