@@ -6,11 +6,13 @@ add_library(testsupport STATIC
     etcdcluster.cpp etcdcluster.h
     fakeserver.cpp fakeserver.h
     fill.cpp fill.h
+    leasekeeper.cpp leasekeeper.h
     nginx.cpp nginx.h
     paths.cpp paths.h
     peer.cpp peer.h
     plainhttp.cpp plainhttp.h
     proxyserver.cpp proxyserver.h
+    referencecluster.cpp referencecluster.h
     seededrandom.h
     seen.h
     serverlist.cpp serverlist.h
@@ -30,3 +32,6 @@ target_precompile_headers(testmain REUSE_FROM pch-tests)
 # To be killed by tst_localetcd
 add_executable(localetcdholder localetcdholder.cpp)
 target_link_libraries(localetcdholder PRIVATE EtcdRegistry::Demo)
+
+add_executable(reference-cluster referenceclustermain.cpp)
+target_link_libraries(reference-cluster PRIVATE testsupport)

@@ -29,6 +29,11 @@ QByteArray basic(const QString &user, const QString &password)
 
 } // namespace
 
+QString newestEtcd()
+{
+    return qEnvironmentVariable("ETCD_NEWEST_BINARY");
+}
+
 QJsonObject EtcdCluster::Reply::json() const
 {
     return QJsonDocument::fromJson(body).object();
@@ -61,14 +66,25 @@ bool EtcdCluster::start()
 bool EtcdCluster::startMembers()
 {
     std::vector<LocalEtcdOptions> all(size_t(m_options.members));
+    m_grpcEndpoints.clear();
     QStringList cluster; // members of one must know each other's ports before they start
     for (LocalEtcdOptions &options : all) {
         options.v2 = m_options.v2 && cluster.size() != m_options.memberWithoutV2;
         options.name = u"node%1"_s.arg(cluster.size() + 1);
+        options.program = m_options.program;
         options.arguments = m_options.arguments;
         options.clientPort = LocalEtcd::freePort();
         options.peerPort = LocalEtcd::freePort();
         cluster += u"%1=http://127.0.0.1:%2"_s.arg(options.name).arg(options.peerPort);
+        if (m_options.separateGrpcPort) {
+            const QString url =
+                m_options.tls ? u"https://127.0.0.1:%1"_s : u"http://127.0.0.1:%1"_s;
+            const QString grpc = url.arg(LocalEtcd::freePort());
+            m_grpcEndpoints += QUrl(grpc);
+            options.arguments += {u"--listen-client-urls"_s,      grpc,
+                                  u"--advertise-client-urls"_s,   grpc,
+                                  u"--listen-client-http-urls"_s, url.arg(options.clientPort)};
+        }
         if (m_options.tls) {
             options.tls = m_certificates.clientConfiguration();
             options.arguments += {u"--cert-file"_s,       m_certificates.path(u"server.pem"_s),
@@ -104,6 +120,8 @@ bool EtcdCluster::startMembers()
 
 QList<QUrl> EtcdCluster::endpoints() const
 {
+    if (m_options.separateGrpcPort)
+        return m_grpcEndpoints;
     QList<QUrl> list;
     for (const auto &member : m_members)
         list += member->clientUrl();
@@ -293,20 +311,36 @@ bool EtcdCluster::enableAuthV3(const QString &user, const QString &password, boo
         return post(u"/v3/auth/"_s + path, object).status == 200;
     };
     const QJsonObject root{{u"name"_s, u"root"_s}, {u"password"_s, u"root"_s}};
-    const QJsonObject permission{{u"permType"_s, readOnly ? u"READ"_s : u"READWRITE"_s},
-                                 {u"key"_s, base64(u"services/"_s)},
-                                 {u"range_end"_s, base64(u"services0"_s)}};
-    if (!done(u"user/add"_s, root) || !done(u"role/add"_s, {{u"name"_s, u"root"_s}})
-        || !done(u"user/grant"_s, {{u"user"_s, u"root"_s}, {u"role"_s, u"root"_s}})
-        || !done(u"role/add"_s, {{u"name"_s, u"services"_s}})
-        || !done(u"role/grant"_s, {{u"name"_s, u"services"_s}, {u"perm"_s, permission}})
-        || !done(u"user/add"_s, {{u"name"_s, user}, {u"password"_s, password}})
-        || !done(u"user/grant"_s, {{u"user"_s, user}, {u"role"_s, u"services"_s}})
-        || !done(u"enable"_s, {}))
-        return false;
-    m_authorizationV3 =
-        post(u"/v3/auth/authenticate"_s, root).json()["token"_L1].toString().toUtf8();
-    return !m_authorizationV3.isEmpty();
+    return done(u"user/add"_s, root) && done(u"role/add"_s, {{u"name"_s, u"root"_s}})
+           && done(u"user/grant"_s, {{u"user"_s, u"root"_s}, {u"role"_s, u"root"_s}})
+           && done(u"role/add"_s, {{u"name"_s, u"services"_s}})
+           && permit(readOnly ? Access::Read : Access::ReadWrite, u"services/"_s)
+           && done(u"user/add"_s, {{u"name"_s, user}, {u"password"_s, password}})
+           && done(u"user/grant"_s, {{u"user"_s, user}, {u"role"_s, u"services"_s}})
+           && done(u"enable"_s, {}) && authenticateAsRoot(0);
+}
+
+bool EtcdCluster::permit(Access access, const QString &prefix)
+{
+    const QString first = prefix.isEmpty() ? QString(QChar::Null) : prefix;
+    QString end = first;
+    if (!prefix.isEmpty())
+        ++end.back().unicode();
+    const QJsonObject permission{
+        {u"permType"_s, int(access)}, {u"key"_s, base64(first)}, {u"range_end"_s, base64(end)}};
+    return post(u"/v3/auth/role/grant"_s, {{u"name"_s, u"services"_s}, {u"perm"_s, permission}})
+               .status
+           == 200;
+}
+
+bool EtcdCluster::authenticateAsRoot(int member)
+{
+    const QByteArray former = std::exchange(m_authorizationV3, {});
+    const QJsonObject root{{u"name"_s, u"root"_s}, {u"password"_s, u"root"_s}};
+    const QString token =
+        post(u"/v3/auth/authenticate"_s, root, member).json()["token"_L1].toString();
+    m_authorizationV3 = token.isEmpty() ? former : token.toUtf8();
+    return !token.isEmpty();
 }
 
 bool EtcdCluster::put(Api api, const QString &key, const QByteArray &value, int ttl)
@@ -347,10 +381,13 @@ bool EtcdCluster::remove(Api api, const QString &key)
     return post(u"/v3/kv/deleterange"_s, {{u"key"_s, base64(key)}}).json().contains("deleted"_L1);
 }
 
-EtcdCluster::Reply EtcdCluster::post(const QString &path, const QJsonObject &object, int member)
+EtcdCluster::Reply EtcdCluster::post(const QString &path, const QJsonObject &object,
+                                     std::optional<int> member)
 {
-    return request(Api::V3, "POST", path, QJsonDocument(object).toJson(QJsonDocument::Compact),
-                   member);
+    const auto running = std::ranges::find_if(m_members, &LocalEtcd::isRunning);
+    return request(
+        Api::V3, "POST", path, QJsonDocument(object).toJson(QJsonDocument::Compact),
+        member.value_or(running == m_members.end() ? 0 : int(running - m_members.begin())));
 }
 
 EtcdCluster::Reply EtcdCluster::request(Api api, const QByteArray &method, const QString &path,
@@ -361,6 +398,7 @@ EtcdCluster::Reply EtcdCluster::request(Api api, const QByteArray &method, const
     url.setPath(path, QUrl::DecodedMode);
     QNetworkRequest request(url);
     request.setTransferTimeout(int(timeout.count()));
+    request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false); // adds 44 ms per call
     const bool form = api == Api::V2 && !body.startsWith('{');
     request.setHeader(QNetworkRequest::ContentTypeHeader,
                       form ? u"application/x-www-form-urlencoded"_s : u"application/json"_s);
@@ -372,6 +410,9 @@ EtcdCluster::Reply EtcdCluster::request(Api api, const QByteArray &method, const
     const std::unique_ptr<QNetworkReply> reply(m_network.sendCustomRequest(request, method, body));
     QSignalSpy(reply.get(), &QNetworkReply::finished).wait(2 * int(timeout.count()));
     const int status = reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
+    const bool isTokenExpired = api == Api::V3 && status == 401 && !authorization.isEmpty();
+    if (isTokenExpired && authenticateAsRoot(member))
+        return this->request(api, method, path, body, member, timeout);
     return {status, status ? reply->readAll() : QByteArray()};
 }
 

@@ -20,7 +20,13 @@ struct EtcdClusterOptions
     int memberWithoutV2 = -1;   ///< its index: a rolling upgrade has got as far as that
     bool tls = false;           ///< https with a private CA and a required client certificate
     QStringList arguments = {}; ///< further ones for each etcd
+    QString program = {};       ///< the etcd to run; empty: ETCD_BINARY, or else the one in PATH
+    /// endpoints() speak only gRPC, and HTTP has another port. Needs a recent etcd.
+    bool separateGrpcPort = false;
 };
+
+/// The newest etcd available, for EtcdClusterOptions::program: ETCD_NEWEST_BINARY, if that is set.
+QString newestEtcd();
 
 /// One or more real etcd processes for tests. Every call blocks, while the event loop runs, until
 /// it is done. What it asks etcd itself does not go through our client.
@@ -71,6 +77,9 @@ public:
     /// Logins are required from now on. The user may read and, unless readOnly, write below
     /// services/; root's password is "root". The helpers below use root.
     bool enableAuth(Api api, const QString &user, const QString &password, bool readOnly = false);
+    enum class Access { Read, Write, ReadWrite }; ///< numbered as in etcd's API
+    /// Sets the v3 permission of enableAuth()'s user on an ASCII key prefix; empty: on all keys.
+    bool permit(Access access, const QString &prefix);
 
     /// Keys without a leading slash; `ttl` in seconds, 0: none.
     bool put(Api api, const QString &key, const QByteArray &value, int ttl = 0);
@@ -81,11 +90,13 @@ public:
     Reply request(Api api, const QByteArray &method, const QString &path,
                   const QByteArray &body = {}, int member = 0,
                   std::chrono::milliseconds timeout = std::chrono::seconds(10));
+    /// A v3 call as root, on this member or else on the first one that is running.
+    Reply post(const QString &path, const QJsonObject &object, std::optional<int> member = {});
 
 private:
     bool startMembers();
     bool takeTheirPlace(int index, const QUrl &formerPeer);
-    Reply post(const QString &path, const QJsonObject &object, int member = 0);
+    bool authenticateAsRoot(int member);
     bool enableAuthV2(const QString &user, const QString &password, bool readOnly);
     bool enableAuthV3(const QString &user, const QString &password, bool readOnly);
 
@@ -93,6 +104,7 @@ private:
     Certificates m_certificates;
     std::vector<LocalEtcdOptions> m_memberOptions;
     std::vector<std::unique_ptr<LocalEtcd>> m_members;
+    QList<QUrl> m_grpcEndpoints; ///< with Options::separateGrpcPort
     QNetworkAccessManager m_network;
     QByteArray m_authorizationV2;
     QByteArray m_authorizationV3;
