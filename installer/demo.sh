@@ -8,6 +8,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 installer/setup.sh
+. installer/environment.sh
 cmake --preset release
 cmake --build --preset release
 

@@ -1,74 +1,97 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
-# Installs the Debian packages that building and the demo need, with --tests those of the tests too, and
-# with --peers also Go and dig, by which peers of other registries are tried: another 900 MB.
-# What is there already is left alone: a second run installs nothing.
+# Installs the Debian packages that the build and the demo need, and those of each option:
+#   --tests       tests/run.sh
+#   --sanitizers  the asan preset and the fuzzers
+#   --lint        tests/format.sh and tests/lint.sh
+#   --valgrind    tests/stress.sh
+#   --packaging   tests/package.sh and tests/debian.sh
+#   --peers       --tests, and Go and dig for the peers of other registries (900 MB)
+# It never enables or starts a service: servers are only unpacked, by installer/unpack.sh.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 packages=(
-    cmake dpkg-dev etcd-server file fonts-dejavu-core g++ libjemalloc-dev libnghttp2-dev ninja-build
-    qt6-base-dev qtkeychain-qt6-dev
+    cmake dpkg-dev file fonts-dejavu-core g++ libjemalloc-dev libnghttp2-dev ninja-build
+    qt6-base-dev qt6-qpa-plugins qtkeychain-qt6-dev
 )
-case "${1-}" in
-'') ;;
---tests | --peers)
-    packages+=(
-        appstream ccache clang clang-format clang-tidy clazy curl dbus-daemon debootstrap
-        desktop-file-utils etcd-client fish gnome-keyring libclang-rt-dev lintian lld nginx-light
-        openssh-server openssl zsh
-    )
-    command -v npm >/dev/null || packages+=(nodejs npm) # from wherever they are
-    [ "$1" = --tests ] || packages+=(bind9-dnsutils golang-etcd-server-dev golang-go)
-    ;;
-*)
-    echo "usage: installer/setup.sh [--tests|--peers]" >&2
-    exit 2
-    ;;
-esac
+declare -A servers=([etcd]=etcd-server) # the package of each program
+for option in "$@"; do
+    case $option in
+    --tests | --peers)
+        packages+=(
+            ccache curl dbus-daemon etcd-client fish libnss-wrapper lld openssh-client openssl zsh
+        )
+        servers+=([gnome-keyring-daemon]=gnome-keyring [nginx]=nginx [sshd]=openssh-server)
+        command -v npm >/dev/null || packages+=(nodejs npm)
+        [ "$option" = --tests ] || packages+=(bind9-dnsutils golang-etcd-server-dev golang-go)
+        ;;
+    --sanitizers) packages+=(clang libclang-rt-dev) ;;
+    --lint) packages+=(clang clang-format clang-tidy clazy git) ;;
+    --valgrind) packages+=(valgrind) ;;
+    --packaging) packages+=(appstream debootstrap desktop-file-utils lintian) ;;
+    *)
+        echo "usage: installer/setup.sh [--tests] [--sanitizers] [--lint] [--valgrind] [--packaging] [--peers]" >&2
+        exit 2
+        ;;
+    esac
+done
 
 if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
     cat <<END
-There is no apt here, so nothing is installed. What is needed, by the names of Debian's packages:
-    ${packages[*]}
-Of Qt 6.4 or later: Core, DBus, Network, Widgets and, for the tests, Test. What is missing of all
-that building needs, cmake says.
+This system has no apt, so nothing was installed. Install the equivalents of these Debian packages:
+    ${packages[*]} ${servers[*]}
+Qt must be 6.4 or later, with Core, DBus, Network, Widgets and, for the tests, Test.
 END
     exit 0
 fi
 
-missing=()
-for package in "${packages[@]}"; do
-    status=$(dpkg-query -W -f='${db:Status-Status}' "$package" 2>/dev/null || true)
-    [ "$status" = installed ] || missing+=("$package")
-done
-[ ${#missing[@]} -gt 0 ] || exit 0
+readonly lock_timeout=600 # s, for another apt that is running
 
-root=()
-if [ "$(id -u)" -ne 0 ]; then
-    command -v sudo >/dev/null || {
-        echo "These Debian packages are missing: ${missing[*]}. Install them as root." >&2
-        exit 1
-    }
-    root=(sudo)
-fi
-
-echo "Installing: ${missing[*]}"
-# Somebody else's apt is waited for: for its lists by us, for dpkg's lock by apt
-readonly patience=600 # s
-until errors=$("${root[@]}" env LC_ALL=C apt-get update 2>&1 >&3); do
-    if [[ "$errors" != *"Could not get lock"* ]] || [ "$SECONDS" -gt "$patience" ]; then
-        echo "$errors" >&2
-        exit 1
+as_root() {
+    if [ "$(id -u)" -eq 0 ]; then
+        "$@"
+    elif command -v sudo >/dev/null; then
+        sudo "$@"
+    else
+        echo "sudo is not installed. Run this as root, then try again: $*" >&2
+        return 1
     fi
-    sleep 2
-done 3>&1
-"${root[@]}" env DEBIAN_FRONTEND=noninteractive \
-    apt-get -o DPkg::Lock::Timeout=$patience install --yes --no-install-recommends "${missing[@]}"
+}
 
-# Only the programs are wanted: services that run for good were not asked for.
-for service in etcd-server:etcd nginx-light:nginx openssh-server:ssh; do
-    if [[ " ${missing[*]} " == *" ${service%:*} "* && -d /run/systemd/system ]]; then
-        "${root[@]}" systemctl disable --now "${service#*:}.service"
-    fi
+update_lists() {
+    [ -z "${updated-}" ] || return 0
+    until errors=$(as_root env LC_ALL=C apt-get update 2>&1 >&3); do
+        if [[ "$errors" != *"Could not get lock"* ]] || [ "$SECONDS" -gt "$lock_timeout" ]; then
+            echo "$errors" >&2
+            exit 1
+        fi
+        sleep 2
+    done 3>&1
+    updated=yes
+}
+
+install_missing() {
+    local package missing=()
+    for package in "$@"; do
+        [[ $'\n'$(dpkg-query -W -f='${db:Status-Status}\n' "$package" 2>/dev/null) == *$'\n'installed* ]] ||
+            missing+=("$package")
+    done
+    [ ${#missing[@]} -gt 0 ] || return 0
+    echo "Installing: ${missing[*]}"
+    update_lists
+    as_root env DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=$lock_timeout \
+        install --yes --no-install-recommends "${missing[@]}"
+}
+
+install_missing "${packages[@]}"
+
+. installer/environment.sh
+for program in "${!servers[@]}"; do
+    command -v "$program" >/dev/null && continue
+    update_lists
+    mapfile -t libraries < <(LC_ALL=C apt-cache depends "${servers[$program]}" |
+        awk '$1 == "Depends:" && $2 ~ /^z?lib/ { print $2 }')
+    install_missing "${libraries[@]}"
+    installer/unpack.sh "${servers[$program]}" "$program"
 done

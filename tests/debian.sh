@@ -19,6 +19,7 @@ cannot() {
     exit 77
 }
 [ "$(id -u)" -eq 0 ] || cannot "making a tree of it takes root."
+installer/setup.sh --packaging
 command -v debootstrap >/dev/null || cannot "debootstrap is not installed."
 unshare --mount true || cannot "nothing can be mounted here."
 
@@ -50,9 +51,9 @@ exec chroot "$0" env -i HOME=/root PATH="$PATH" LC_ALL=C.UTF-8 bash -euc '\''
     installer/setup.sh --tests
     . /etc/os-release
     echo "On $PRETTY_NAME: $(g++ --version | head -n 1), Qt $(qmake6 -query QT_VERSION)"
-    cmake -S . -B /build -G Ninja -DCMAKE_BUILD_TYPE=Debug -DETCD_REGISTRY_WARNINGS_AS_ERRORS=ON >/dev/null
-    cmake --build /build --target etcd-registry etcd-registry-browser tst_installed tst_start unit_tests
-    ctest --test-dir /build --output-on-failure -j3 "$@"
+    cmake -S . -B /build -G Ninja -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG= -DETCD_REGISTRY_WARNINGS_AS_ERRORS=ON >/dev/null
+    cmake --build /build
+    ctest --test-dir /build --output-on-failure -j6 "$@"
 '\'' test "$@"
 '
 exec unshare --mount --pid --fork --kill-child bash -euc "$in_tree" "$tree" "${options[@]}"

@@ -12,7 +12,7 @@ shift || true
 names=("$@")
 [ $# -gt 0 ] || names=(connectionstring documents linesplitter v2 v3)
 
-installer/setup.sh --tests
+installer/setup.sh --sanitizers
 cmake --preset asan
 cmake --build --preset asan --target fuzz
 

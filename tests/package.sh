@@ -6,6 +6,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
+installer/setup.sh --packaging
 build=$PWD/build/${1-ci}
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT

@@ -10,6 +10,10 @@ preset=${1-dev}
 shift || true
 
 installer/setup.sh --tests
+[ "$preset" != asan ] || installer/setup.sh --sanitizers
+. installer/environment.sh
+tests/etcds.sh sid >/dev/null ||
+    echo "The newest etcd could not be fetched: the reference cluster uses the one in PATH." >&2
 # The npm client that we share registries with; those tests are skipped where node is not present
 if command -v npm >/dev/null; then
     stamp=tests/interop/node_modules/.package-lock.json
@@ -23,4 +27,6 @@ cmake --build --preset "$preset"
 
 etcd=${ETCD_BINARY:-etcd}
 echo "Tests with $(command -v "$etcd" || echo "no etcd: $etcd"), $("$etcd" --version | head -n 1)"
+# Poisons freed memory, in glibc and jemalloc: the sanitizers cannot see a bad access inside Qt.
+export MALLOC_PERTURB_=165 GLIBC_TUNABLES=glibc.malloc.tcache_count=0 MALLOC_CONF=junk:true
 ctest --preset "$preset" "$@"

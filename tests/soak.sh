@@ -27,11 +27,11 @@ installer/setup.sh --tests
 cmake --preset ci >/dev/null
 case $mode in
 view)
-    cmake --build --preset ci --target tst_livesoak >/dev/null
+    cmake --build --preset ci --target integration_tests >/dev/null
     export SOAK_MINUTES=${1-10}
     # Qt Test ends a test function after five minutes otherwise
     export QTEST_FUNCTION_TIMEOUT=$(((SOAK_MINUTES + 5) * 60000))
-    build/ci/bin/tst_livesoak "staysEqual${2:+:$2}"
+    build/ci/bin/integration_tests tst_livesoak "staysEqual${2:+:$2}"
     ;;
 hold)
     cmake --build --preset ci --target soak >/dev/null

@@ -105,7 +105,7 @@ public:
     SshServer()
     {
         const QString ssh = QStandardPaths::findExecutable(u"ssh"_s);
-        const QString sshd = QStandardPaths::findExecutable(u"sshd"_s, {u"/usr/sbin"_s});
+        const QString sshd = QStandardPaths::findExecutable(u"sshd"_s);
         if (ssh.isEmpty() || sshd.isEmpty())
             return;
         for (const QString &key : {u"host"_s, u"user"_s}) {

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 # For scripts that need packages of another Debian than this machine's, without touching its apt.
 
-cache=${XDG_CACHE_HOME:-$HOME/.cache}/etcd-registry-browser
+. "$(dirname "${BASH_SOURCE[0]}")/../../installer/environment.sh"
 
 # The archive that this machine's apt is set up with: where its own release's packages come from
 debian_mirror() {

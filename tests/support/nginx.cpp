@@ -26,9 +26,7 @@ Nginx::~Nginx()
 
 bool Nginx::start()
 {
-    QString program = QStandardPaths::findExecutable(u"nginx"_s);
-    if (program.isEmpty())
-        program = QStandardPaths::findExecutable(u"nginx"_s, {u"/usr/sbin"_s});
+    const QString program = QStandardPaths::findExecutable(u"nginx"_s);
     if (program.isEmpty())
         return false;
     QFile file(m_folder.filePath(u"nginx.conf"_s));

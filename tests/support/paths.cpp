@@ -1,7 +1,22 @@
 // SPDX-License-Identifier: MIT
 #include "paths.h"
 
+#include <QFile>
+
 namespace EtcdRegistry {
+
+/// Lets every test, benchmark and tool find what installer/setup.sh and tests/etcds.sh unpacked.
+[[maybe_unused]] static const bool serversFound = [] {
+    QByteArray cache = qgetenv("XDG_CACHE_HOME");
+    if (cache.isEmpty())
+        cache = qgetenv("HOME") + "/.cache";
+    cache += "/etcd-registry-browser";
+    const QByteArray newest = cache + "/etcd-sid";
+    if (qEnvironmentVariableIsEmpty("ETCD_NEWEST_BINARY")
+        && QFile::exists(QFile::decodeName(newest)))
+        qputenv("ETCD_NEWEST_BINARY", newest);
+    return qputenv("PATH", qgetenv("PATH") + ":/usr/sbin:" + cache + "/bin");
+}();
 
 QString sourcePath(const char *relative)
 {

@@ -40,7 +40,8 @@ int main(int argc, char *argv[])
     qputenv("XDG_DATA_HOME", QFile::encodeName(home.path()) + "/data");
     qputenv("LC_ALL", "C.UTF-8");
     qputenv("QT_QPA_PLATFORM", "offscreen");
-    qputenv("QTEST_FUNCTION_TIMEOUT", "850000"); // ms; prints a stack before ctest's timeout
+    if (!qEnvironmentVariableIsSet("QTEST_FUNCTION_TIMEOUT"))
+        qputenv("QTEST_FUNCTION_TIMEOUT", "850000"); // ms; prints a stack before ctest's timeout
 
     argv[1] = argv[0];
     return found->second(argc - 1, argv + 1);
