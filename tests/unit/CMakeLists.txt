@@ -44,6 +44,7 @@ etcd_registry_tests(unit
         tlsfiles
         transport
         watch
+        continuation
         windowtexts
     ${grpc}
 )

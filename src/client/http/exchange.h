@@ -27,7 +27,7 @@ public:
     virtual qint64 bytesAvailable() const = 0;
     virtual qint64 read(char *to, qint64 most) = 0; ///< returns how many bytes it was
 
-    virtual void abort() = 0; ///< ends the request; nothing more is told
+    virtual void abort() = 0; ///< no signal or data follows; delete the exchange next
     virtual bool isFinished() const = 0;
     /// Why there is no whole answer; no value: there is one. `endpoint` is left empty.
     /// Precondition: isFinished().

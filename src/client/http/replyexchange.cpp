@@ -35,10 +35,10 @@ ReplyExchange::~ReplyExchange()
 
 void ReplyExchange::abort()
 {
-    m_reply->disconnect(this); // aborting it emits finished() at once
-    // Where the reply has failed, its finished() is still to come: Qt complains of an abort before.
-    if (m_reply->error() == QNetworkReply::NoError)
-        m_reply->abort();
+    m_reply->disconnect(this);
+    // Not abort(): it records an error, and Qt warns if its thread then delivers another. This only
+    // closes the device; deleting the reply ends the request.
+    m_reply->QNetworkReply::close();
 }
 
 int ReplyExchange::status() const

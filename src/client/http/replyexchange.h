@@ -30,7 +30,7 @@ public:
     qint64 bytesAvailable() const override;
     qint64 read(char *to, qint64 most) override;
     void abort() override;
-    bool isFinished() const override { return m_reply->isFinished(); }
+    bool isFinished() const override { return m_reply->isFinished() || !m_reply->isOpen(); }
     std::optional<Error> failure() const override;
 
 private:
