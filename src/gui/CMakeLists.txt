@@ -11,6 +11,7 @@ etcd_registry_library(gui
         style/fonts.cpp style/fonts.h
         style/measures.cpp style/measures.h
         style/painting.cpp style/painting.h
+        style/restyle.cpp style/restyle.h
         style/style.cpp style/style.h
         style/stylesheet.cpp style/stylesheet.h
         style/theme.cpp style/theme.h

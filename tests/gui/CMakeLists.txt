@@ -21,6 +21,7 @@ etcd_registry_tests(gui
         journalpanel
         keyboard
         killeddemo
+        lifetimes
         mainwindow
         measures
         noticearea

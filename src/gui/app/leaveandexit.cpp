@@ -32,15 +32,20 @@ void leaveAndExit(Session *session)
 {
     if (!session)
         return exitSaying({});
-    QObject::connect(session, &Session::leftAll, session, [] { exitSaying({}); });
-    QObject::connect(session, &Session::leavingFailed, session, &exitSaying);
-    QTimer::singleShot(longest, qApp, [session = QPointer(session)] {
+    // Ends with the event loop: a second exit() would end whichever loop runs by then.
+    auto *pending = new QObject(qApp);
+    const auto end = [pending](const QString &text) {
+        pending->deleteLater();
+        exitSaying(text);
+    };
+    QObject::connect(session, &Session::leftAll, pending, [end] { end({}); });
+    QObject::connect(session, &Session::leavingFailed, pending, end);
+    QTimer::singleShot(longest, pending, [end, session = QPointer(session)] {
         const auto held = session ? session->registry().registrations().size() : 0;
-        exitSaying(held == 0
-                       ? QString()
-                       : Session::tr("%n registrations could not be left in time. They expire "
-                                     "by themselves.",
-                                     nullptr, int(held)));
+        end(held == 0 ? QString()
+                      : Session::tr("%n registrations could not be left in time. They expire "
+                                    "by themselves.",
+                                    nullptr, int(held)));
     });
     session->leaveAll();
 }

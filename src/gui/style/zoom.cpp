@@ -2,6 +2,7 @@
 #include "gui/style/zoom.h"
 
 #include "gui/style/measures.h"
+#include "gui/style/restyle.h"
 #include "gui/style/stylesheet.h"
 
 #include <QAbstractScrollArea>
@@ -45,10 +46,10 @@ void zoom(QApplication &application, int percent)
     const auto all = widgets();
     const auto sizes = ownSizes(all);
     if (font != QApplication::font()) // else it goes on to follow the desktop's
-        QApplication::setFont(font);
+        restyle([&] { QApplication::setFont(font); });
     if (all.isEmpty())
         return;
-    application.setStyleSheet(styleSheet(application.palette()));
+    restyle([&] { application.setStyleSheet(styleSheet(application.palette())); });
     if (Measures::unit() == unit)
         return;
     for (const auto &[widget, ownSize] : sizes) {
