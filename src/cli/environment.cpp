@@ -2,6 +2,7 @@
 #include "cli/environment.h"
 
 #include "base/continuation.h"
+#include "base/readonlyspelling.h"
 #include "http/tlsfiles.h"
 #include "model/connections/etcdctlvariables.h"
 #include "model/connections/keychain.h"
@@ -10,6 +11,7 @@
 #include <QCoreApplication>
 #include <QEventLoop>
 #include <QFile>
+#include <QProcessEnvironment>
 #include <QRegularExpression>
 
 #include <unistd.h>
@@ -151,6 +153,31 @@ QString findPassphrase(const ConnectionString &connection, const ConnectionOptio
                                : passphrase;
 }
 
+/// Fails if a variable asks for a guard that the connection does not have.
+Result<void> checkGuardVariables(const ConnectionString &connection, const QStringList &unused)
+{
+    for (const QString &name : unused) {
+        if (EtcdctlVariables::isCertificate(name) && connection.isPlain())
+            return wrong(
+                CommandLineText::tr(
+                    "%1 needs https: write https:// before the host, or unset the variable.")
+                    .arg(name));
+    }
+    static const QRegularExpression ours(u"^(?:ETCD_REGISTRY|ETCDCTL)_(.+)"_s);
+    static const QRegularExpression off(u"^(|0|false)$"_s,
+                                        QRegularExpression::CaseInsensitiveOption);
+    const auto environment = QProcessEnvironment::systemEnvironment();
+    const QStringList names = environment.keys();
+    for (const QString &name : names) {
+        if (!connection.readOnly && resemblesReadOnly(ours.match(name).captured(1))
+            && !environment.value(name).contains(off))
+            return wrong(CommandLineText::tr("%1 is not supported: add the option readonly=true to "
+                                             "the connection string, or unset the variable.")
+                             .arg(name));
+    }
+    return {};
+}
+
 } // namespace
 
 Result<ConnectionString> connectionFrom(const ConnectionOptions &options)
@@ -171,6 +198,8 @@ Result<ConnectionString> connectionFrom(const ConnectionOptions &options)
                                 "ETCD_REGISTRY_PASSWORD instead, or use --password-file.");
     }
     variables.complete(connection);
+    if (const Result<void> guarded = checkGuardVariables(connection, variables.left()); !guarded)
+        return guarded.error();
     if (connection.certFile.isEmpty() != connection.keyFile.isEmpty()
         && !isPkcs12(connection.certFile))
         return wrong(CommandLineText::tr("ETCDCTL_CERT and ETCDCTL_KEY go together: set both."));
@@ -189,12 +218,8 @@ Result<ConnectionString> connectionFrom(const ConnectionOptions &options)
         if (const QString text = qEnvironmentVariable(name); text.contains(secret))
             qputenv(name, QString(text).replace(secret, u"@"_s).toLocal8Bit());
     }
-    for (const QString &name : variables.left()) {
-        connection.warnings +=
-            EtcdctlVariables::isCertificate(name) && connection.isPlain()
-                ? CommandLineText::tr("%1 is not used: it needs https.").arg(name)
-                : CommandLineText::tr("%1 is set and not used.").arg(name);
-    }
+    for (const QString &name : variables.left())
+        connection.warnings += CommandLineText::tr("%1 is set and not used.").arg(name);
     return connection;
 }
 

@@ -16,7 +16,8 @@ etcd_registry_library(client
         base/parallel.h
         base/percent.h
         base/plaintext.cpp base/plaintext.h
-        base/ready.h
+        base/readonlyspelling.cpp base/readonlyspelling.h
+    base/ready.h
         base/result.h
         base/waiters.h
         base/workers.h

@@ -139,10 +139,8 @@ void TestCliConnection::takesCertificates()
     QCOMPARE(half->status(), 2);
     QVERIFY2(half->error.contains("ETCDCTL_CERT and ETCDCTL_KEY"), half->error);
     const auto unused = ran(files, {u"-e"_s, u"http://"_s + host, u"list"_s});
-    QCOMPARE(unused->status(), 3);
-    for (const auto &[name, value] : files)
-        QVERIFY2(unused->error.contains(name.toUtf8() + " is not used: it needs https"),
-                 unused->error);
+    QCOMPARE(unused->status(), 2);
+    QVERIFY2(unused->error.contains("ETCDCTL_CACERT needs https"), unused->error);
 }
 
 void TestCliConnection::tellsWhatIsNotUsed()

@@ -46,6 +46,7 @@ etcd_registry_tests(unit
         watch
         continuation
         windowtexts
+        connectionguards
     ${grpc}
 )
 

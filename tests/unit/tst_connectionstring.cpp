@@ -207,23 +207,11 @@ void TestConnectionString::bad_data()
     row("a:1/, https://b:2/ns", "one protocol");
     row("https://a,HTTP://b", "one protocol");
     row("http://a/,ftp://b", "one protocol");
-    row("a/ns,b", "no comma");
-    row("a/ns,b:2379", "no comma");
-    row("a/ns/,", "no comma");
     row("http://a/ns,http://b", "only once");
     row("http://a:1/ns/,http://b:2/", "only once");
     row("http://a/ns,http://b/ns", "only once");
-    row("http://a/http://b", "protocol stands in the middle");
     row("http://a http://b", "protocol stands in the middle");
     row("http://http://b", "protocol stands in the middle");
-    row("a/10.0.0.1:2379", "host stands where");
-    row("a/10.0.0.1", "host stands where");
-    row("a:1/b:2", "host stands where");
-    row("a/ns/b:2/", "host stands where");
-    row("a/[::1]:2379", "host stands where");
-    row("a/[::1]", "host stands where");
-    row("a/::1", "host stands where");
-    row("a/fe80::1", "host stands where");
     row("root:hunter@a,eve:hunter@b", "only once");
     row("http://root:hunter@a/,http://eve:hunter@b/", "only once");
     row("a:2379,root:hunter@b:2379", "only once");
@@ -429,8 +417,6 @@ void TestConnectionString::warnings_data()
     QTest::newRow("unknown") << u"a?colour=red&x"_s << QStringList{u"colour"_s, u"x"_s};
     QTest::newRow("wrong case") << u"a?Refresh=true"_s << QStringList{u"Refresh"_s};
     QTest::newRow("cache") << u"a?cache=big"_s << QStringList{u"cache"_s};
-    QTest::newRow("ca") << u"http://a?ca=x"_s << QStringList{u"ca"_s};
-    QTest::newRow("cert alone") << u"http://a?cert=x"_s << QStringList{u"cert"_s};
     QTest::newRow("key") << u"a/services/shop"_s << QStringList{u"Write /shop behind"_s};
     QTest::newRow("all keys") << u"a/services/"_s << QStringList{u"Leave the namespace out"_s};
     QTest::newRow("v2's URL") << u"a//v2/keys/services/shop/eu"_s

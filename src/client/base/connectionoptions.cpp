@@ -2,6 +2,7 @@
 #include "base/connectionoptions.h"
 
 #include "base/percent.h"
+#include "base/readonlyspelling.h"
 
 #include <QCoreApplication>
 #include <QMap>
@@ -33,16 +34,22 @@ public:
         , m_result(result)
     {
         const auto items = query.split(u'&', Qt::SkipEmptyParts);
-        for (const auto &item : items)
-            m_options.insert(Percent::decoded(item.section(u'=', 0, 0)),
-                             Percent::decoded(item.section(u'=', 1)));
+        for (const auto &item : items) {
+            const QString name = Percent::decoded(item.section(u'=', 0, 0));
+            const QString value = Percent::decoded(item.section(u'=', 1));
+            if (spellsReadOnly(name))
+                m_readOnlyValues += value;
+            else
+                m_options.insert(name, value);
+            m_suggestsReadOnly |= hidesReadOnly(value);
+        }
     }
 
     bool read()
     {
-        if (!readFlag(u"refresh"_s, m_result.refresh) || !readFlag(u"readonly"_s, m_result.readOnly)
-            || !readApi() || !readWire() || !readTimes() || !readTls() || !readProxy()
-            || !readTunnel())
+        if (!readFlag(u"refresh"_s, m_options.take(u"refresh"_s), m_result.refresh)
+            || !readReadOnly() || !readApi() || !readWire() || !readTimes() || !readTls()
+            || !readProxy() || !readTunnel())
             return false;
         const auto cache = m_options.take(u"cache"_s);
         bool isNumber = false;
@@ -56,10 +63,7 @@ public:
         if (!m_result.root.isEmpty() && m_result.layout == "native"_L1)
             return fail(
                 tr("The option root needs a layout: the native one begins with services/."));
-
-        for (auto option = m_options.cbegin(); option != m_options.cend(); ++option)
-            m_result.warnings += tr("The option %1 is not known and is ignored.").arg(option.key());
-        return true;
+        return readUnknown();
     }
 
     QString error() const { return m_error; }
@@ -71,9 +75,44 @@ private:
         return false;
     }
 
-    bool readFlag(const QString &name, bool &flag)
+    /// Unknown options are ignored, unless they look like an attempt to set a guard.
+    bool readUnknown()
     {
-        const auto value = m_options.take(name).toLower();
+        static const QRegularExpression certificate(
+            uR"(^\W*(tls|ssl)?[-_]?(ca|cert|ca[-_]?cert)([-_]?file)?\s*$)"_s,
+            QRegularExpression::CaseInsensitiveOption);
+        for (auto option = m_options.cbegin(); option != m_options.cend(); ++option) {
+            const bool isEncrypted =
+                m_result.requiresTls() || m_result.endpoints.value(0).scheme() == "https"_L1;
+            if (!isEncrypted && option.key().contains(certificate))
+                return fail(
+                    tr("Unknown option %1: use ca, cert and key for TLS.").arg(option.key()));
+            if (resemblesReadOnly(option.key()) || resemblesReadOnly(option.value()))
+                m_suggestsReadOnly = true;
+            else
+                m_result.warnings +=
+                    tr("The option %1 is not known and is ignored.").arg(option.key());
+        }
+        if (m_suggestsReadOnly)
+            assumeReadOnly(m_result);
+        return true;
+    }
+
+    /// The option is on if it has no value, and a repetition cannot turn it off.
+    bool readReadOnly()
+    {
+        for (const QString &value : std::as_const(m_readOnlyValues)) {
+            bool isOn = true;
+            if (!value.isEmpty() && !readFlag(u"readonly"_s, value, isOn))
+                return false;
+            m_result.readOnly |= isOn;
+        }
+        return true;
+    }
+
+    bool readFlag(const QString &name, const QString &text, bool &flag)
+    {
+        const auto value = text.toLower();
         flag = value == "true"_L1 || value == "1"_L1;
         return flag || value.isEmpty() || value == "false"_L1 || value == "0"_L1
                || fail(tr("The option %1 must be true or false.").arg(name));
@@ -155,11 +194,11 @@ private:
              {std::pair(u"ca"_s, &m_result.caFile), std::pair(u"cert"_s, &m_result.certFile),
               std::pair(u"key"_s, &m_result.keyFile),
               std::pair(u"servername"_s, &m_result.serverName), std::pair(u"pin"_s, &pin)}) {
-            const auto value = m_options.take(name);
-            if (m_mayHaveTls)
-                *option = value;
-            else if (!value.isEmpty())
-                m_result.warnings += tr("The option %1 is ignored: it needs https.").arg(name);
+            *option = m_options.take(name);
+            if (!m_mayHaveTls && !option->isEmpty())
+                return fail(tr("The option %1 needs https: write https:// before the host, or "
+                               "remove the option.")
+                                .arg(name));
         }
         static const QRegularExpression fingerprint(u"^([0-9A-Fa-f]{2}:?){32}$"_s);
         if (!pin.isEmpty() && !pin.contains(fingerprint))
@@ -197,6 +236,8 @@ private:
     const bool m_mayHaveTls;
     ConnectionString &m_result;
     QMap<QString, QString> m_options; ///< those that have not been read yet
+    QStringList m_readOnlyValues;
+    bool m_suggestsReadOnly = false;
     QString m_error;
 };
 
@@ -207,6 +248,15 @@ QString readOptions(const QString &query, bool mayHaveTls, ConnectionString &con
     OptionsReader reader(query, mayHaveTls, connection);
     reader.read();
     return reader.error();
+}
+
+void assumeReadOnly(ConnectionString &connection)
+{
+    if (!std::exchange(connection.readOnly, true)) {
+        connection.warnings += OptionsReader::tr(
+            "The option readonly seems misspelt or misplaced, so the connection is read-only. "
+            "Write ?readonly=true after the namespace, or &readonly=true after another option.");
+    }
 }
 
 QString optionsOf(const ConnectionString &connection)

@@ -10,6 +10,9 @@ namespace EtcdRegistry {
 /// by https.
 QString readOptions(const QString &query, bool mayHaveTls, ConnectionString &connection);
 
+/// Makes the connection read-only, with a warning that the option is misspelt or misplaced.
+void assumeReadOnly(ConnectionString &connection);
+
 /// Those options of the connection that are no defaults, as readOptions() reads them.
 QString optionsOf(const ConnectionString &connection);
 

@@ -3,6 +3,7 @@
 
 #include "base/connectionoptions.h"
 #include "base/percent.h"
+#include "base/readonlyspelling.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -17,7 +18,7 @@ namespace {
 
 constexpr int defaultPort = 4001;
 
-/// True if the user probably meant a host. A namespace has such a segment only in escaped form.
+/// True if the user probably meant a host.
 bool looksLikeHost(const QString &segment)
 {
     static const QRegularExpression host(u"^(?:[^:]+:\\d{1,5}|\\d{1,3}(?:\\.\\d{1,3}){3}"
@@ -49,6 +50,10 @@ public:
             // A discovery service may name https nodes even if its own URL is http.
             const bool mayHaveTls = m_scheme == "https"_L1 || m_isDiscovery;
             m_error = readOptions(m_query, mayHaveTls, m_result);
+            const QString hosts = m_hosts.section(u'@', -1).section(u'/', 0, 0);
+            if (hidesReadOnly(hosts) || hidesReadOnly(m_result.nameSpace)
+                || hidesReadOnly(m_result.discovery.path()))
+                assumeReadOnly(m_result);
         }
         if (!m_error.isEmpty())
             return Error{.code = Error::Code::InvalidArgument, .detail = m_error};
@@ -187,20 +192,22 @@ private:
         if (!readUser(hosts))
             return false;
         static const QRegularExpression comma(u"[/\\s]*,\\s*"_s), open(u"/\\s*,\\s*$"_s);
-        const bool endsOpen = hosts.contains(open);
-        hosts.replace(comma, u","_s);
-        if (hosts.contains("://"_L1)) {
+        static const QRegularExpression pathStart(u"/(?![/\\s]*,)|$"_s);
+        QString authority = hosts.first(hosts.indexOf(pathStart));
+        m_path = hosts.sliced(authority.size());
+        const bool endsOpen = m_path.isEmpty() && authority.contains(open);
+        authority.replace(comma, u","_s);
+        if (authority.endsWith(u':') && m_path.startsWith("//"_L1)) {
             return fail(tr("A protocol stands in the middle: write it before a host, and commas "
                            "between hosts."));
         }
-        QString authority = hosts.section(u'/', 0, 0);
-        m_path = hosts.sliced(authority.size());
         if (endsOpen && authority.endsWith(u',')) // etcdctl takes "http://a:2379/,"
             authority.chop(1);
         static const QRegularExpression nothing(u"^[/\\s]*$"_s);
         if (m_path.contains(nothing))
             m_path.clear();
-        if (m_path.contains(u'@'))
+        // The @ may end a password, which must not be shown as a namespace.
+        if (m_path.contains(u'@') && (m_login.isEmpty() || m_path.contains(u':')))
             return fail(badLogin());
         if (authority.contains(u'@'))
             return fail(userInTheMiddle());
@@ -247,18 +254,22 @@ private:
 
     bool readNameSpace()
     {
-        if (m_path.contains(u','))
-            return fail(tr("A namespace has no comma. Hosts stand before it, with commas between "
-                           "them; write a comma that is meant as %2C."));
-        const auto written = m_path.split(u'/', Qt::SkipEmptyParts);
-        if (std::ranges::any_of(written, looksLikeHost))
-            return fail(tr("A host stands where the namespace belongs: write commas between hosts, "
-                           "and a : or . that is meant as %3A or %2E."));
         const auto segments = Percent::decoded(m_path).split(u'/', Qt::SkipEmptyParts);
         if (segments.contains("."_L1) || segments.contains(".."_L1))
             return fail(tr("A part of a namespace can't be . or .. alone."));
         m_result.nameSpace = segments.join(u'/');
-        hintAt(segments);
+        static const QRegularExpression ofHosts(u"[,@]|://"_s), option(u"[&;]\\w+="_s);
+        if (m_path.contains(ofHosts) || std::ranges::any_of(m_path.split(u'/'), looksLikeHost)) {
+            m_result.warnings +=
+                tr("The namespace looks like a host or a list of hosts. Hosts go before the first "
+                   "slash, separated by commas. If the namespace is correct, write it as /%1.")
+                    .arg(encodedNameSpace(m_result.nameSpace));
+        } else if (m_path.contains(option)) {
+            m_result.warnings +=
+                tr("The namespace seems to contain an option. Write ? before the first option.");
+        } else {
+            hintAt(segments);
+        }
         return true;
     }
 
@@ -311,6 +322,12 @@ Result<ConnectionString> ConnectionString::parse(const QString &text)
 bool ConnectionString::isPlain() const
 {
     return discovery.isEmpty() && endpoints.value(0).scheme() == "http"_L1;
+}
+
+bool ConnectionString::requiresTls() const
+{
+    return !caFile.isEmpty() || !certFile.isEmpty() || !keyFile.isEmpty() || !serverName.isEmpty()
+           || !pin.isEmpty();
 }
 
 QString ConnectionString::toString() const

@@ -24,7 +24,7 @@ bool isPkcs12(const QString &file);
 ///   protocol    http or https (http)
 ///   host        name, IPv4 or [IPv6], and :port (4001); blanks after a comma are allowed
 ///   namespace   any number of segments, with any number of slashes around them; a segment that
-///               looks like a host is refused, and a comma is written %2C
+///               looks like a host or an option gives a warning, unless it is percent-encoded
 ///   refresh     true/false: follow the cluster's membership
 ///   cache       a number, accepted and not used (as in the npm package)
 ///   api         auto, v2 or v3 (auto)
@@ -37,7 +37,8 @@ bool isPkcs12(const QString &file);
 ///   pin         SHA-256 fingerprint of a server certificate that is trusted without an authority
 ///   proxy       http://host:port, socks5://host:port, or system, for every connection (none)
 ///   tunnel      a host that ssh can log in to, [user@]host[:port]: all connections go through it
-///   readonly    true/false: refuse whatever would change the store
+///   readonly    true/false: refuse whatever would change the store; also true without a
+///               value, misspelt or misplaced
 ///   timeout     milliseconds an attempt on one node may take without an answer (1000)
 ///   deadline    milliseconds an operation may take with all its attempts (5000)
 ///   ttl         seconds, also fractions, that a registration lives without a heartbeat (10); at
@@ -84,6 +85,8 @@ struct ConnectionString
 
     /// Whether all nodes are asked by http, without TLS.
     bool isPlain() const;
+    /// Whether a TLS option is set: ca, cert, key, servername or pin. No http node is used then.
+    bool requiresTls() const;
 
     /// Fails with an error that tells the user what is wrong and where. Does not read the files
     /// that the text names.

@@ -4,6 +4,7 @@
 #include "base/ready.h"
 #include "http/tlsfiles.h"
 
+#include <QCoreApplication>
 #include <QFileInfo>
 #include <QNetworkAccessManager>
 #include <QNetworkProxyFactory>
@@ -32,7 +33,7 @@ static quint16 portOf(const QUrl &endpoint)
 
 Route::Route(const ConnectionString &connection)
     : m_connection(connection)
-    , m_isSecure(std::ranges::any_of(connection.endpoints, isSecure) || !connection.caFile.isEmpty()
+    , m_isSecure(std::ranges::any_of(connection.endpoints, isSecure) || connection.requiresTls()
                  || isSecure(connection.discovery) || connection.discovery.scheme() == "srv"_L1)
     , m_tunnel(connection.tunnel.isEmpty() ? nullptr : SshTunnel::through(connection.tunnel))
 {
@@ -69,6 +70,13 @@ void Route::unlock(const QString &passphrase)
 
 std::optional<Error> Route::fault() const
 {
+    // parse() rejects this, but a program may have set the fields itself.
+    if (m_connection.requiresTls() && !std::ranges::all_of(m_connection.endpoints, isSecure)) {
+        return Error{
+            .code = Error::Code::InvalidArgument,
+            .detail = QCoreApplication::translate(
+                "Route", "TLS options need https: use it for every host, or remove them.")};
+    }
     return m_tls && !*m_tls ? std::optional(m_tls->error()) : std::nullopt;
 }
 
