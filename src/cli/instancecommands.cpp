@@ -4,6 +4,7 @@
 #include "base/continuation.h"
 #include "base/plaintext.h"
 #include "cli/output.h"
+#include "layout/layouts.h"
 
 #include <QLocale>
 #include <QTimer>
@@ -115,6 +116,8 @@ void LeaveCommand::start()
         });
         if (instances.isEmpty())
             finishEmpty(withAnyUrl);
+        else if (const Result<void> writable = checkWritable(m_options.connection); !writable)
+            fail(writable.error());
         else if (m_options.yes || confirm(instances))
             leave(std::move(instances));
         else

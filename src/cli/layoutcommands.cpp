@@ -39,7 +39,7 @@ Message listLayouts(const Options &options)
                                    : u"v3"_s,
             each.root, !each.written.isEmpty());
     }
-    return {Done, QString::fromUtf8(listed(table, objects, names, options))};
+    return {Done, QString::fromUtf8(listed(table, objects, names, options)), layoutFileErrors()};
 }
 
 void DetectCommand::start()

@@ -24,13 +24,16 @@ int main(int argc, char *argv[])
     QLoggingCategory::setFilterRules(QStringLiteral("etcdregistry.*=false"));
     const auto parsed = parseCommandLine(QCoreApplication::arguments());
     if (const auto *message = std::get_if<Message>(&parsed)) {
+        for (const QString &warning : message->warnings)
+            complain(warning);
         if (message->status == Done)
             return print(message->text.toUtf8()) ? Done : Failed;
         complain(message->text);
         return message->status;
     }
     const Options &options = std::get<Options>(parsed);
-    for (const QString &warning : options.connection.warnings)
+    const QStringList warnings = options.connection.warnings + options.warnings;
+    for (const QString &warning : warnings)
         complain(warning);
     const std::unique_ptr<Command> command = Command::make(options);
     QObject::connect(command.get(), &Command::finished, &application, &QCoreApplication::exit,

@@ -262,6 +262,8 @@ private:
         if (const Result<void> known = checkLayout(connection); !known)
             return fail(known.error().detail);
         connection = withLayout(connection);
+        if (descriptionOf(connection) || m_result.command == "detect"_L1)
+            m_result.warnings += layoutFileErrors();
         return true;
     }
 
@@ -381,6 +383,19 @@ private:
         return true;
     }
 
+    /// What the text would be as JSON, such as "a number"; empty: a string, or not valid JSON.
+    static QString jsonKindOf(const QString &text)
+    {
+        const QByteArray json = text.toUtf8().trimmed();
+        if (json.isEmpty() || json.startsWith('"') || Json::fault(json))
+            return {};
+        return json.startsWith('{')                ? tr("an object")
+               : json.startsWith('[')              ? tr("an array")
+               : json == "null"                    ? tr("null")
+               : json == "true" || json == "false" ? tr("a boolean")
+                                                   : tr("a number");
+    }
+
     bool readDocument(QByteArray &document)
     {
         if (m_parser.isSet(u"doc"_s)) {
@@ -399,6 +414,11 @@ private:
                                  field.section(u'=', 1));
             if (!typed)
                 return fail(tr("--field %1: %2").arg(field, typed.error().message()));
+            if (const QString kind = jsonKindOf(field.section(u'=', 1));
+                !kind.isEmpty() && typed->value.startsWith('"')) {
+                m_result.warnings += tr("--field %1=%2 is stored as text. Write %1:=%2 for %3.")
+                                         .arg(typed->name, quotable(field.section(u'=', 1)), kind);
+            }
             all.removeIf([&](const Json::Field &old) { return old.name == typed->name; });
             all.append(*typed);
         }

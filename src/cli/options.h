@@ -49,6 +49,7 @@ struct Options
     std::chrono::milliseconds slack{5000};
     QList<Service> services; ///< join, import: what is to be registered
     Scenario scenario;       ///< apply: what is to be registered, and its behaviour
+    QStringList warnings;    ///< for standard error, in addition to those of the connection
 
     QString name() const { return arguments.value(0); } ///< name of the service; empty: none given
 };
@@ -58,6 +59,7 @@ struct Message
 {
     ExitStatus status = WrongUsage; ///< Done: to standard output, else to standard error
     QString text;
+    QStringList warnings{}; ///< for standard error
 };
 
 /// Reads the command line (with the program's name in front), the environment and the files that

@@ -108,7 +108,9 @@ QString Error::message() const
         return ErrorText::tr("This user may not do that on %1%2. Ask for the right on %3.")
             .arg(where, because, keys);
     case Code::ReadOnly:
-        return ErrorText::tr("This connection is read-only: nothing was changed.");
+        return detail.isEmpty()
+                   ? ErrorText::tr("This connection is read-only: nothing was changed.")
+                   : detail;
     case Code::Unreachable:
         return ErrorText::tr(
                    "Can't connect to %1%2. Check address and port, and that etcd runs there.")

@@ -269,8 +269,7 @@ Instance DescribedLayout::decode(const Entry &entry, Api api,
 Result<Layout::Record> DescribedLayout::encode(const Service &service) const
 {
     if (m_about.written.isEmpty())
-        return refusal(DescribedLayoutText::tr("%1 is read only: its services register themselves.")
-                           .arg(m_about.title));
+        return refusal(m_about.readOnlyReason());
     if (service.name.isEmpty())
         return refusal(DescribedLayoutText::tr("The service has no name: give it one."));
     if (!service.nameSpace.isEmpty() && m_nameSpace < 0)

@@ -232,6 +232,13 @@ private:
 
 } // namespace
 
+QString LayoutDescription::readOnlyReason() const
+{
+    return DescriptionParser::tr("The layout %1 is read only: nothing was changed. Use the tools "
+                                 "of the program that owns these keys.")
+        .arg(name);
+}
+
 Result<LayoutDescription> LayoutDescription::parse(const QByteArray &json)
 {
     return DescriptionParser(json).parse();

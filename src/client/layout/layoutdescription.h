@@ -86,6 +86,9 @@ struct LayoutDescription
         return root.isEmpty() ? formerRoots : QStringList{root} + formerRoots;
     }
 
+    /// The message for an attempt to write or delete where `written` is empty.
+    QString readOnlyReason() const;
+
     /// The error says line and column.
     static Result<LayoutDescription> parse(const QByteArray &json);
 };

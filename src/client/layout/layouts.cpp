@@ -7,6 +7,7 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QMutex>
+#include <QRegularExpression>
 #include <QStandardPaths>
 
 #include <algorithm>
@@ -30,10 +31,24 @@ static const auto nativeName = "native"_L1;
 
 namespace {
 
+/// The layouts that an invalid file may be meant to define: by the file's name, and by what looks
+/// like the field "name" in it.
+QStringList intendedNames(const QFileInfo &file, QByteArray text)
+{
+    static const QRegularExpression field(uR"((?<![\w/])name["']?\s*[:=]?\s*["']?([\w.-]+))"_s,
+                                          QRegularExpression::CaseInsensitiveOption);
+    QStringList names{file.completeBaseName()};
+    const QString content = QString::fromUtf8(text.replace('\0', "")); // it may be UTF-16
+    for (const QRegularExpressionMatch &match : field.globalMatch(content))
+        names += match.captured(1);
+    return names;
+}
+
 struct Descriptions
 {
     QList<LayoutDescription> all;
-    QHash<QString, QString> faults; ///< by the name of the file, without its suffix
+    QHash<QString, QString> faults; ///< by intendedNames()
+    QStringList errors;             ///< the same messages, each once
 
     Descriptions()
     {
@@ -43,27 +58,46 @@ struct Descriptions
                                                         QStandardPaths::LocateDirectory);
         std::ranges::reverse(folders); // the user's own comes last, and counts
         folders.prepend(u":/etcd-registry/layouts"_s);
-        for (const QString &folder : std::as_const(folders)) {
-            for (const QFileInfo &file : QDir(folder).entryInfoList({u"*.json"_s}, QDir::Files))
-                read(file);
-        }
+        for (const QString &folder : std::as_const(folders))
+            readFolder(folder);
         std::ranges::sort(all, {}, &LayoutDescription::name);
     }
 
-    void read(const QFileInfo &info)
+    void readFolder(const QDir &folder)
     {
-        QFile file(info.filePath());
-        if (!file.open(QIODevice::ReadOnly)) {
-            faults.insert(info.baseName(), info.filePath() + ": "_L1 + file.errorString());
-            return;
+        QStringList unusable;
+        // QDir::System includes dangling links
+        const QFileInfoList files = folder.entryInfoList({u"*.json"_s}, QDir::Files | QDir::System);
+        for (const QFileInfo &info : files) {
+            QFile file(info.filePath());
+            const bool isOpen = info.isFile() && file.open(QIODevice::ReadOnly);
+            const QByteArray text = isOpen ? file.readAll() : QByteArray();
+            const QString reason = isOpen          ? add(text)
+                                   : info.isFile() ? file.errorString()
+                                                   : LayoutsText::tr("not a regular file");
+            if (reason.isEmpty())
+                continue;
+            errors += LayoutsText::tr("%1: %2. Fix or remove this layout file.")
+                          .arg(info.filePath(), reason.chopped(reason.endsWith(u'.') ? 1 : 0));
+            const QStringList names = intendedNames(info, text);
+            for (const QString &name : names)
+                faults.insert(name, errors.constLast());
+            unusable += names;
         }
-        const Result<LayoutDescription> description = LayoutDescription::parse(file.readAll());
-        if (!description) {
-            faults.insert(info.baseName(), info.filePath() + ": "_L1 + description.error().detail);
-            return;
-        }
+        all.removeIf([&](const LayoutDescription &each) { return unusable.contains(each.name); });
+    }
+
+    /// Returns why the text is not a usable layout; empty: it was added.
+    QString add(const QByteArray &text)
+    {
+        const Result<LayoutDescription> description = LayoutDescription::parse(text);
+        if (!description)
+            return description.error().detail;
+        if (description->name == nativeName)
+            return LayoutsText::tr("the native layout cannot be replaced");
         all.removeIf([&](const LayoutDescription &each) { return each.name == description->name; });
         all.append(*description);
+        return {};
     }
 };
 
@@ -87,6 +121,11 @@ const LayoutDescription *find(const QString &name)
 const QList<LayoutDescription> &describedLayouts()
 {
     return descriptions().all;
+}
+
+QStringList layoutFileErrors()
+{
+    return descriptions().errors;
 }
 
 const LayoutDescription *descriptionOf(const ConnectionString &connection)
@@ -135,9 +174,20 @@ Result<void> checkLayout(const ConnectionString &connection)
     QStringList names{nativeName};
     for (const LayoutDescription &each : descriptions().all)
         names.append(each.name);
-    return Error{.code = Error::Code::InvalidArgument,
-                 .detail = LayoutsText::tr("There is no layout %1. There are %2.")
-                               .arg(connection.layout, names.join(u", "_s))};
+    QStringList sentences = layoutFileErrors(); // one of these files may be the layout
+    sentences.prepend(LayoutsText::tr("There is no layout %1. There are %2.")
+                          .arg(connection.layout, names.join(u", "_s)));
+    return Error{.code = Error::Code::InvalidArgument, .detail = sentences.join(u' ')};
+}
+
+Result<void> checkWritable(const ConnectionString &connection)
+{
+    if (connection.readOnly)
+        return Error{.code = Error::Code::ReadOnly};
+    const LayoutDescription *description = find(connection.layout);
+    if (description && description->written.isEmpty())
+        return Error{.code = Error::Code::ReadOnly, .detail = description->readOnlyReason()};
+    return {};
 }
 
 ConnectionString withLayout(ConnectionString connection)

@@ -20,6 +20,10 @@ const LayoutDescription *descriptionOf(const ConnectionString &connection);
 /// wrong with its file.
 Result<void> checkLayout(const ConnectionString &connection);
 
+/// Fails with ReadOnly if the connection is read-only, or its layout is. Connection enforces this;
+/// call it to find out in advance.
+Result<void> checkWritable(const ConnectionString &connection);
+
 /// The connection, with the API and the TTL of its layout where it says nothing else.
 ConnectionString withLayout(ConnectionString connection);
 
@@ -30,6 +34,10 @@ ConnectionString connectionFor(const Service &service, const ConnectionString &c
 /// All described layouts: our own, and those in the user's folder `etcd-registry-browser/layouts`
 /// below the system's folders for data (~/.local/share), which may replace ours. Read once.
 const QList<LayoutDescription> &describedLayouts();
+
+/// One message for each layout file that cannot be used, with its path, line and column. A layout
+/// that such a file would replace is not available either.
+QStringList layoutFileErrors();
 
 /// Beginnings of keys that belong to well-known programs and are no registries, by their names.
 const QMap<QString, QString> &knownPrefixes();
