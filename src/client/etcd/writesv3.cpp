@@ -8,10 +8,7 @@
 
 #include <QSet>
 
-#include <algorithm>
-
 using namespace Qt::StringLiterals;
-using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
 
@@ -73,9 +70,7 @@ struct WritesV3::Write
 
 WritesV3::WritesV3(CallsV3 &calls)
     : m_calls(calls)
-{
-    connect(&m_calls, &CallsV3::loggingIn, this, [this] { m_unguarded = {}; });
-}
+{}
 
 WritesV3::~WritesV3()
 {
@@ -108,12 +103,6 @@ QFuture<Result<Written>> WritesV3::write(Write &&write)
     return future;
 }
 
-/// Whether one of these must not replace or delete somebody else's key.
-bool WritesV3::isRefusing(const std::vector<Write> &writes)
-{
-    return std::ranges::find(writes, WhenThere::Refuse, &Write::whenThere) != writes.end();
-}
-
 void WritesV3::send()
 {
     constexpr size_t atMost = 100;          // etcd takes 128
@@ -129,7 +118,7 @@ void WritesV3::send()
             keys.insert(next->key);
             together->push_back(std::move(*next));
         }
-        sendTogether(together, m_unguarded.hasExpired() || isRefusing(*together));
+        sendTogether(together, true);
     }
 }
 
@@ -150,8 +139,6 @@ void WritesV3::sendTogether(const Writes &writes, bool guarded)
             return failed(writes, answer.error(), guarded);
         if (answer->integer(V3::Txn::succeeded) == 0)
             return lookAndSend(writes, reply->uncertain);
-        if (!guarded) // elsewhere it may read, and rights change
-            m_unguarded.setRemainingTime(1min);
         const qint64 revision = answer->message(V3::header).integer(V3::Header::revision);
         for (Write &write : *writes) {
             // An attempt that was given up may still be carried out once the key has gone again,
@@ -167,7 +154,9 @@ void WritesV3::sendTogether(const Writes &writes, bool guarded)
 
 void WritesV3::failed(const Writes &writes, const Error &error, bool guarded)
 {
-    if (error.code == Error::Code::PermissionDenied && guarded && !isRefusing(*writes))
+    // Permissions differ from key to key, so only a refusal of this very key drops its guard.
+    if (error.code == Error::Code::PermissionDenied && guarded && writes->size() == 1
+        && writes->front().whenThere != WhenThere::Refuse)
         return sendTogether(writes, false); // the right to read may be what is missing
     if (writes->size() > 1 && !error.retryable() && error.code != Error::Code::OutOfSpace) {
         for (Write &write : *writes) { // one of them may be at fault

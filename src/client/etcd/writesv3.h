@@ -5,7 +5,6 @@
 #include "etcd/values.h"
 #include "etcd/whenthere.h"
 
-#include <QDeadlineTimer>
 #include <QPromise>
 
 #include <memory>
@@ -19,8 +18,8 @@ namespace EtcdRegistry {
 ///
 /// A write that is carried out late must change nothing, so each has a guard: a condition that the
 /// key is still as we saw it. If one guard fails, etcd carries out none of the writes; then the
-/// keys are read, and the writes sent again. Guards and reading need the right to read: for a user
-/// who may only write there are no guards, but where somebody else's key must not be replaced.
+/// keys are read, and the writes sent again. Guards and reading need the right to read: a key that
+/// the user may only write is sent alone and unguarded, unless it must not replace another's.
 class WritesV3 : public QObject
 {
     Q_OBJECT
@@ -38,7 +37,6 @@ private:
     using Writes = std::shared_ptr<std::vector<Write>>;
 
     QFuture<Result<Written>> write(Write &&write);
-    static bool isRefusing(const std::vector<Write> &writes);
     void send();
     void sendTogether(const Writes &writes, bool guarded);
     void failed(const Writes &writes, const Error &error, bool guarded);
@@ -46,7 +44,6 @@ private:
 
     CallsV3 &m_calls;
     std::vector<Write> m_waiting; ///< to be sent in the next turn of the event loop
-    QDeadlineTimer m_unguarded;   ///< until then: our user had no right to read, so no guards
 };
 
 } // namespace EtcdRegistry
