@@ -410,7 +410,7 @@ QFuture<Result<QList<Node>>> Registry::members()
     return d->connection.withStore<QList<Node>>([this] {
         if (connection().user.isEmpty())
             return d->nodes.members().survey();
-        // From 3.4.42 on the member list needs a login, and only a store's operations log in.
+        // Reports a wrong password even where the member list needs none, as before 3.4.42.
         return d->connection.store().fingerprint(
                    layoutOf(connection()).prefix(connection().nameSpace), 0)
                | then(this, [this](const Result<Fingerprint> &fingerprint) {

@@ -110,7 +110,7 @@ void ConnectionTest::begin(Step step)
     case Step::Watch:
         return tryToWatch();
     case Step::Write:
-        if (text.readOnly)
+        if (!checkWritable(text))
             return pass(tr("not asked: the connection is read-only"));
         return take(m_connection.store().mayWrite(prefix));
     }

@@ -46,14 +46,15 @@ public:
             conclude(Check::Leader, leader(m_seen), tr("There is a leader."), leaderUnseen(m_seen));
             conclude(Check::Alarm, alarms(m_seen), tr("There are no alarms."),
                      alarmsUnseen(m_seen));
-            conclude(Check::Api, api(), whyApi() + wires());
+            if (!isRefused())
+                conclude(Check::Api, api(), whyApi() + wires());
         }
-        if (m_seen.opened) {
-            concludeRight(Check::Read, m_seen.registry, tr("The registry may be read."),
-                          tr("The registry can't be read: %1."));
+        if (m_seen.opened || isRefused()) {
+            concludeRight(Check::Read, m_seen.opened ? m_seen.registry : m_seen.opened.error(),
+                          tr("The registry may be read."), tr("The registry can't be read: %1."));
         }
         if (m_seen.opened && m_seen.registry) {
-            if (m_seen.connection.readOnly)
+            if (!checkWritable(m_seen.connection))
                 m_all += Finding{.check = Check::Write,
                                  .severity = Severity::Unknown,
                                  .what = tr("Whether the registry may be written was not asked: "
@@ -73,6 +74,14 @@ public:
     }
 
 private:
+    /// With several hosts, authentication may fail before the connection is open.
+    bool isRefused() const
+    {
+        return !m_seen.opened
+               && (m_seen.opened.error().code == Code::LoginRequired
+                   || m_seen.opened.error().code == Code::LoginRefused);
+    }
+
     /// Adds what a check has found. If that is nothing, and any node answers, adds `fine`, or
     /// instead `unseen`, which says why the check could not tell, if that is not empty.
     void conclude(Check check, const Findings &found, const QString &fine,

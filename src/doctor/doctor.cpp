@@ -38,7 +38,10 @@ QFuture<Doctor::Report> Doctor::examine()
             && (opened.error().endpoint.isEmpty()
                 || m_connection.transport().pool().order().isEmpty()))
             return;
-        if (!opened && opened.error().code == Error::Code::Timeout) // nor would the members be told
+        // The member list would time out too, or might come from another cluster.
+        const EndpointPool &pool = m_connection.transport().pool();
+        const bool isUndecided = pool.order().size() > 1 && pool.clusterId() == 0;
+        if (!opened && (opened.error().code == Error::Code::Timeout || isUndecided))
             return askHosts(opened.error());
         if (!opened)
             return askNodes();
@@ -93,10 +96,10 @@ void Doctor::askStore()
 {
     const QString prefix = layoutOf(m_seen.connection).prefix(m_seen.connection.nameSpace);
     question(m_connection.store().list(prefix), [this](const Result<Listing> &listing) {
-        askNodes(); // only now: the listing has logged in, as nodes from 3.4.42 on want
+        askNodes(); // only now, so that they share the token of the listing
         take(listing);
     });
-    if (!m_seen.connection.readOnly) {
+    if (checkWritable(m_seen.connection)) {
         question(m_connection.store().mayWrite(prefix),
                  [this](const Result<void> &may) { m_seen.write = may; });
     }

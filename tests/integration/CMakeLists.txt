@@ -43,6 +43,9 @@ etcd_registry_tests(integration
         secure
         wrongnodes
         ${optional}
+        authenticatednodes
+        cliguards
+        referencecli
 )
 add_dependencies(integration_tests documentation etcd-registry localetcdholder)
 

@@ -25,9 +25,17 @@ namespace EtcdRegistry {
 /// A v2 request that needs no login, and whose answer names the node's cluster.
 static const HttpRequest askForMembers{.path = "/v2/members", .effect = Effect::Read};
 
+/// A read-only layout locks the transport too. text() stays as it is, as connections to the
+/// cluster's other registries are derived from it.
+static ConnectionString forTransport(ConnectionString text)
+{
+    text.readOnly = !checkWritable(text);
+    return text;
+}
+
 Connection::Connection(const ConnectionString &text)
     : m_text(withLayout(text))
-    , m_transport(m_text)
+    , m_transport(forTransport(m_text))
 {
     m_transport.setClassifier(etcdClassifier());
 }
@@ -43,13 +51,13 @@ QFuture<Result<Cluster>> Connection::open()
         reach() | then(this, [this](const Result<void> &reached) {
             return reached ? findNodes() : ready(reached);
         }) | then(this, [this](const Result<void> &found) {
-            if (!found)
-                return ready(Result<HttpReply>(found.error()));
-            return chooseCluster() | then(this, [this](bool) {
-                       return m_transport.send({.path = "/version", .effect = Effect::Read});
-                   });
-        }) | then(this, [this](const Result<HttpReply> &reply) {
-            return detectApi(reply);
+            return found ? chooseCluster() : ready(found);
+        }) | then(this, [this](const Result<void> &chosen) {
+            if (!chosen)
+                return ready(Result<Cluster>(chosen.error()));
+            return m_transport.send({.path = "/version", .effect = Effect::Read})
+                   | then(this,
+                          [this](const Result<HttpReply> &reply) { return detectApi(reply); });
         }) | then(this, [this](const Result<Cluster> &cluster) { m_waiters.tell(cluster); });
     });
 }
@@ -58,6 +66,7 @@ void Connection::close()
 {
     m_transport.cancelAll();
     m_waiters.cancelAll();
+    m_calls = nullptr;
     m_store.reset();
 }
 
@@ -87,13 +96,12 @@ QFuture<Result<void>> Connection::findNodes()
 {
     if (!m_transport.pool().order().isEmpty())
         return m_text.user.isEmpty() || m_text.api == Api::V3 ? ready(Result<void>()) : logIn();
-    return discover(m_transport, m_text.discovery, QDeadlineTimer(m_text.deadline))
-           | then(this, [this](const Result<QList<QUrl>> &nodes) {
-                 if (!nodes)
-                     return ready(Result<void>(nodes.error()));
-                 m_transport.pool().setMembers(*nodes);
-                 return findNodes();
-             });
+    return discover(m_transport, m_text) | then(this, [this](const Result<QList<QUrl>> &nodes) {
+               if (!nodes)
+                   return ready(Result<void>(nodes.error()));
+               m_transport.pool().setMembers(*nodes);
+               return findNodes();
+           });
 }
 
 /// Sets the login of v2, which each request has with it.
@@ -110,13 +118,18 @@ QFuture<Result<void>> Connection::logIn()
            });
 }
 
-QFuture<bool> Connection::chooseCluster()
+QFuture<Result<void>> Connection::chooseCluster()
 {
     if (m_transport.pool().order().size() < 2 || m_transport.pool().clusterId() != 0)
-        return ready(true);
-    auto *choice = new ClusterChoice(m_transport);
+        return ready(Result<void>());
+    auto *choice = new ClusterChoice(m_transport, m_text);
     connect(choice, &ClusterChoice::passedOver, this, &Connection::hostPassedOver);
-    return choice->choose();
+    return choice->choose() | then(this, [this](const Result<QByteArray> &token) -> Result<void> {
+               if (!token)
+                   return token.error();
+               m_firstToken = *token;
+               return {};
+           });
 }
 
 QFuture<Result<Cluster>> Connection::detectApi(const Result<HttpReply> &versionReply)
@@ -233,14 +246,17 @@ Cluster Connection::use(Api api, const QVersionNumber &version)
         m_store = std::make_unique<StoreV2>(m_transport);
         m_transport.setIdentification(askForMembers);
     } else {
-        m_transport.setAuthorization({}); // v3 has tokens instead
+        m_transport.setAuthorization(std::exchange(m_firstToken, {})); // never that of v2
         const QByteArray path = version >= QVersionNumber(3, 4) ? "/v3" : "/v3beta";
-        m_store = std::make_unique<StoreV3>(m_transport, path, m_text);
+        auto store = std::make_unique<StoreV3>(m_transport, path, m_text);
+        m_calls = &store->calls();
+        m_store = std::move(store);
         HttpRequest members = ApiV3::requestOf(ApiV3::memberList, {}, path);
         m_transport.setIdentification(members);
     }
-    if (m_text.readOnly)
-        m_store = std::make_unique<ReadOnlyStore>(m_transport, std::move(m_store));
+    if (const Result<void> writable = checkWritable(m_text); !writable)
+        m_store =
+            std::make_unique<ReadOnlyStore>(m_transport, std::move(m_store), writable.error());
     return m_cluster;
 }
 

@@ -18,6 +18,8 @@ class QVersionNumber;
 
 namespace EtcdRegistry {
 
+class CallsV3;
+
 /// Finds the store that a connection string names: asks discovery for nodes if the string has none,
 /// logs in, and finds out which API the nodes serve. A failure is not remembered: the next
 /// operation tries again.
@@ -41,6 +43,8 @@ public:
     /// Precondition: open() has succeeded.
     Store &store() { return *m_store; }
     const Cluster &cluster() const { return m_cluster; }
+    /// Makes authenticated v3 calls; null unless the connection is open and uses v3.
+    CallsV3 *calls() const { return m_calls; }
 
     /// Calls the operation when the store is known, and returns its result, or the error that
     /// prevents it. If the store is known already the operation is called at once, so its future
@@ -63,7 +67,7 @@ private:
     QFuture<Result<void>> unlock();
     QFuture<Result<void>> findNodes();
     QFuture<Result<void>> logIn();
-    QFuture<bool> chooseCluster(); ///< that of the first host, if there are several
+    QFuture<Result<void>> chooseCluster(); ///< that of the first host, if there are several
     QFuture<Result<void>> servesV2(const QUrl &first, QDeadlineTimer deadline);
     QFuture<Result<Cluster>> openByGrpc(const Error &error);
     QFuture<Result<Cluster>> detectApi(const Result<HttpReply> &versionReply);
@@ -72,6 +76,8 @@ private:
     ConnectionString m_text;
     Transport m_transport;
     std::unique_ptr<Store> m_store;
+    CallsV3 *m_calls = nullptr; ///< owned by the store
+    QByteArray m_firstToken;    ///< from chooseCluster(); saves a second authentication
     Cluster m_cluster;
     Waiters<Result<Cluster>> m_waiters;
 };

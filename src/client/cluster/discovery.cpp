@@ -8,6 +8,7 @@
 #include "http/transport.h"
 
 #include <QCoreApplication>
+#include <QDeadlineTimer>
 #include <QDnsLookup>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -100,10 +101,14 @@ static QFuture<Result<QList<QUrl>>> askPeers(Transport &transport, const QUrl &d
                   });
 }
 
-/// The nodes in a domain's records of this service, as URLs with this scheme. None is an error.
-static QFuture<Result<QList<QUrl>>> askDns(Transport &transport, const QString &scheme,
-                                           const QString &service, QDeadlineTimer deadline)
+/// The nodes in a domain's SRV records for the first of these schemes that has any. A failed
+/// lookup is an error: it does not show that there are no records.
+static QFuture<Result<QList<QUrl>>> askDns(Transport &transport, const QString &domain,
+                                           QStringList schemes, QDeadlineTimer deadline)
 {
+    const QString scheme = schemes.takeFirst();
+    const QString service =
+        (scheme == "https"_L1 ? "_etcd-client-ssl._tcp."_L1 : "_etcd-client._tcp."_L1) + domain;
     auto *lookup = new QDnsLookup(QDnsLookup::SRV, service, &transport);
     auto promise = std::make_shared<QPromise<Result<QList<QUrl>>>>();
     promise->start();
@@ -114,7 +119,11 @@ static QFuture<Result<QList<QUrl>>> askDns(Transport &transport, const QString &
             texts.append(
                 "%1://%2:%3"_L1.arg(scheme, record.target(), QString::number(record.port())));
         const QList<QUrl> nodes = nodesIn(texts);
-        if (nodes.isEmpty()) {
+        // Qt 6.4 reports an existing name without SRV records as an invalid reply.
+        const bool isAnswered = lookup->error() == QDnsLookup::NoError
+                                || lookup->error() == QDnsLookup::NotFoundError
+                                || lookup->error() == QDnsLookup::InvalidReplyError;
+        if (nodes.isEmpty() && (!isAnswered || schemes.isEmpty())) {
             promise->addResult(Error{
                 .code = Error::Code::Unreachable,
                 .endpoint = service,
@@ -129,25 +138,15 @@ static QFuture<Result<QList<QUrl>>> askDns(Transport &transport, const QString &
     QTimer::singleShot(std::chrono::milliseconds(deadline.remainingTime()), lookup,
                        &QDnsLookup::abort);
     lookup->lookup();
-    return promise->future();
+    return promise->future() | then(&transport, [=, &transport](const Result<QList<QUrl>> &nodes) {
+               return nodes && nodes->isEmpty() ? askDns(transport, domain, schemes, deadline)
+                                                : ready(nodes);
+           });
 }
 
-static QFuture<Result<QList<QUrl>>> discoverInDns(Transport &transport, const QString &domain,
-                                                  QDeadlineTimer deadline)
+static QFuture<Result<QList<QUrl>>> askDiscoveryService(Transport &transport, const QUrl &discovery,
+                                                        QDeadlineTimer deadline)
 {
-    return askDns(transport, u"https"_s, "_etcd-client-ssl._tcp."_L1 + domain, deadline)
-           | then(&transport, [&transport, domain, deadline](const Result<QList<QUrl>> &secure) {
-                 return secure ? ready(secure)
-                               : askDns(transport, u"http"_s, "_etcd-client._tcp."_L1 + domain,
-                                        deadline);
-             });
-}
-
-QFuture<Result<QList<QUrl>>> discover(Transport &transport, const QUrl &discovery,
-                                      QDeadlineTimer deadline)
-{
-    if (discovery.scheme() == "srv"_L1)
-        return discoverInDns(transport, discovery.host(), deadline);
     return transport.ask(discovery, {.path = pathOf(discovery)})
            | then(&transport, [&transport, discovery, deadline](const Result<HttpReply> &reply) {
                  if (!reply)
@@ -156,6 +155,30 @@ QFuture<Result<QList<QUrl>>> discover(Transport &transport, const QUrl &discover
                      return ready(Result<QList<QUrl>>(errorFromReply(*reply)));
                  return askPeers(transport, discovery, peersIn(reply->body), deadline);
              });
+}
+
+QFuture<Result<QList<QUrl>>> discover(Transport &transport, const ConnectionString &connection)
+{
+    const QUrl discovery = connection.discovery;
+    const QDeadlineTimer deadline(connection.deadline);
+    QStringList schemes{u"https"_s};
+    if (!connection.requiresTls())
+        schemes += u"http"_s;
+    if (discovery.scheme() == "srv"_L1)
+        return askDns(transport, discovery.host(), schemes, deadline);
+    const auto usable = [=](const Result<QList<QUrl>> &found) -> Result<QList<QUrl>> {
+        if (!found)
+            return found;
+        QList<QUrl> nodes = *found;
+        nodes.removeIf([&](const QUrl &node) { return !schemes.contains(node.scheme()); });
+        if (!nodes.isEmpty())
+            return nodes;
+        return Error{.code = Error::Code::Tls,
+                     .endpoint = found->first().toString(),
+                     .detail = QCoreApplication::translate(
+                         "Discovery", "TLS options are set, but the cluster has no https address")};
+    };
+    return askDiscoveryService(transport, discovery, deadline) | then(&transport, usable);
 }
 
 /// Whether the node is asked at its peer port: that tells the members of the cluster as an array,

@@ -8,11 +8,11 @@
 #include "cluster/nodeprobe.h"
 #include "etcd/answer.h"
 #include "etcd/apiv3.h"
+#include "etcd/callsv3.h"
 #include "etcd/etcderror.h"
 #include "http/transport.h"
 
 #include <QJsonDocument>
-#include <QPromise>
 #include <QVersionNumber>
 
 #include <algorithm>
@@ -47,24 +47,17 @@ Members::~Members()
     qDeleteAll(probes);
 }
 
-/// Whether the login that requests carry is a v3 token.
-bool Members::hasToken() const
+/// For v3 calls that bypass CallsV3: the transport may have v2's credentials, which v3 rejects.
+static HttpRequest anonymous(HttpRequest request)
 {
-    const Cluster &cluster = m_connection.cluster();
-    return !cluster.version.isEmpty() && cluster.api == Api::V3;
-}
-
-static HttpRequest ofV3(const ApiV3::Method &method, bool withLogin)
-{
-    HttpRequest request = ApiV3::requestOf(method);
-    request.withLogin = withLogin;
+    request.withLogin = false;
     return request;
 }
 
-HttpRequest Members::listRequest(bool v2) const
+static HttpRequest memberListRequest(Api api)
 {
-    return v2 ? HttpRequest{.path = "/v2/members", .effect = Effect::Read}
-              : ofV3(ApiV3::memberList, hasToken());
+    return api == Api::V2 ? HttpRequest{.path = "/v2/members", .effect = Effect::Read}
+                          : anonymous(ApiV3::requestOf(ApiV3::memberList));
 }
 
 bool Members::isKnown(const QUrl &endpoint) const
@@ -74,46 +67,86 @@ bool Members::isKnown(const QUrl &endpoint) const
 
 HttpRequest Members::to(const QUrl &endpoint, HttpRequest request) const
 {
-    request.withLogin = endpoint.scheme() == "https"_L1 || isKnown(endpoint);
+    request.withLogin =
+        endpoint.scheme() == "https"_L1 || isKnown(endpoint) || m_verified.contains(endpoint);
     return request;
+}
+
+QFuture<Result<HttpReply>> Members::askV3(const QUrl &endpoint, const HttpRequest &request)
+{
+    CallsV3 *calls = m_connection.calls();
+    return calls && to(endpoint, request).withLogin ? calls->ask(endpoint, request)
+                                                    : m_transport.ask(endpoint, anonymous(request));
 }
 
 QFuture<Result<QList<Member>>> Members::list()
 {
-    const bool v2First = !hasToken() && !m_connection.cluster().version.isEmpty();
-    return m_transport.send(listRequest(v2First))
-           | then(this, [=, this](const Result<HttpReply> &reply) {
-                 const Result<QList<Member>> told = membersIn(reply, v2First ? Api::V2 : Api::V3);
-                 if (told || (!reply && told.error().code != Error::Code::NotServed))
-                     return ready(told);
-                 // This API is not served, or wants a login: the other one may tell the members.
-                 return m_transport.send(listRequest(!v2First))
-                        | then(this, [told, v2First](const Result<HttpReply> &reply) {
-                              const Result<QList<Member>> other =
-                                  membersIn(reply, v2First ? Api::V3 : Api::V2);
-                              return other ? other : told;
-                          });
-             });
+    const Api api = m_connection.cluster().api;
+    const Api otherApi = api == Api::V2 ? Api::V3 : Api::V2;
+    const auto take = [=, this](const Result<HttpReply> &reply) {
+        const Result<QList<Member>> members = membersIn(reply, api);
+        if (members || (!reply && members.error().code != Error::Code::NotServed))
+            return ready(members);
+        // The other API may list them. send() would mark a working node as unfit for lacking it.
+        const HttpRequest request = memberListRequest(otherApi);
+        return (reply ? m_transport.ask(reply->endpoint, request) : m_transport.send(request))
+               | then(this, [=](const Result<HttpReply> &second) {
+                     const Result<QList<Member>> other = membersIn(second, otherApi);
+                     return other ? other : members;
+                 });
+    };
+    CallsV3 *calls = m_connection.calls();
+    return (calls ? calls->send(ApiV3::requestOf(ApiV3::memberList))
+                  : m_transport.send(memberListRequest(api)))
+           | then(this, take);
 }
 
 QFuture<bool> Members::isOneOf(const QUrl &endpoint, const QSet<QString> &ids)
 {
-    return m_transport.ask(endpoint, {.path = "/metrics", .withLogin = false})
-           | then(this, [=, this](const Result<HttpReply> &reply) {
-                 Node node;
-                 if (reply && reply->status == 200)
-                     readMetrics(node, reply->body);
-                 if (!node.id.isEmpty())
-                     return ready(ids.contains(node.id));
-                 // Its clients' address speaks gRPC only, as with --listen-client-http-urls.
-                 return m_transport.ask(endpoint, ofV3(ApiV3::status, false))
-                        | then(this, [ids](const Result<HttpReply> &reply) {
-                              Node node;
-                              if (const Result<Answer> status = Answer::of(reply))
-                                  readStatus(node, *status);
-                              return ids.contains(node.id);
-                          });
+    m_verified.remove(endpoint);
+    const auto findId = [=, this](const Result<HttpReply> &reply) {
+        Node node;
+        if (reply && reply->status == 200)
+            readMetrics(node, reply->body);
+        return node.id.isEmpty() ? memberIdByV3(endpoint) : ready(node.id);
+    };
+    return m_transport.ask(endpoint, {.path = "/metrics", .withLogin = false}) | then(this, findId)
+           | then(this, [=, this](const QString &id) {
+                 if (ids.contains(id))
+                     m_verified.insert(endpoint);
+                 return ids.contains(id);
              });
+}
+
+/// For an address without /metrics, as with --listen-client-http-urls. Empty: unknown.
+QFuture<QString> Members::memberIdByV3(const QUrl &endpoint)
+{
+    const auto watchIfRefused = [=, this](const Result<HttpReply> &reply) {
+        if (!reply || reply->grpcStatus.value_or(0) == 0)
+            return ready(reply);
+        // The refusal of a watch, unlike that of other calls, names the member.
+        const Message watch{{ApiV3::Watch::create, Message{{ApiV3::Watch::key, "services/"_ba}}}};
+        return m_transport.ask(endpoint, anonymous(ApiV3::requestOf(ApiV3::watch, watch)));
+    };
+    return askV3(endpoint, ApiV3::requestOf(ApiV3::memberList)) | then(this, watchIfRefused)
+           | then(this, &memberIdIn);
+}
+
+/// Checks the addresses that would not get the token otherwise.
+QFuture<QList<bool>> Members::verify(const QList<Member> &members)
+{
+    QList<QFuture<bool>> checks;
+    // A token that was obtained over TLS is never sent in the clear.
+    const bool mayUseHttp = m_connection.calls() && m_transport.hasAuthorization()
+                            && m_transport.pool().first().scheme() == "http"_L1;
+    m_verified.clear();
+    for (const Member &member : members) {
+        for (const QUrl &endpoint : member.endpoints) {
+            if (mayUseHttp && !to(endpoint, {}).withLogin)
+                checks += isOneOf(endpoint, {member.id});
+        }
+    }
+    return whenAll(checks, this);
 }
 
 QFuture<Node> Members::askVersion(const QUrl &endpoint)
@@ -141,9 +174,7 @@ QFuture<Node> Members::askVersion(const QUrl &endpoint)
 QFuture<Node> Members::askStatus(const Node &node)
 {
     const auto sent = BootClock::now();
-    HttpRequest request = to(node.endpoint, ofV3(ApiV3::status, true));
-    request.withLogin &= hasToken();
-    return m_transport.ask(node.endpoint, request)
+    return askV3(node.endpoint, ApiV3::requestOf(ApiV3::status))
            | then(this, [this, sent, node = node](const Result<HttpReply> &reply) mutable {
                  const bool isGrpc = reply && reply->grpcStatus;
                  const bool isGrpcOnly = !node.reachable; // or it is no node
@@ -216,6 +247,12 @@ QFuture<Node> Members::askV2(const Node &node)
 
 QFuture<Node> Members::ask(const QUrl &endpoint)
 {
+    if (m_connection.text().requiresTls() && endpoint.scheme() == "http"_L1) {
+        Node node{.endpoint = endpoint, .asked = true};
+        node.kind = Node::Kind::WantsHttp;
+        node.lastError = odd(node, tr("not queried: the connection requires https"));
+        return m_transport.later(node);
+    }
     return askVersion(endpoint)
            | then(this,
                   [this](const Node &node) {
@@ -306,23 +343,10 @@ QFuture<Error> Members::explained(const Error &error)
 
 QFuture<QList<Node>> Members::askAll(const QList<QUrl> &endpoints)
 {
-    struct Asking
-    {
-        QPromise<QList<Node>> promise;
-        QList<Node> nodes;
-    };
-    auto asking = std::make_shared<Asking>();
-    asking->promise.start();
-    for (const QUrl &endpoint : endpoints) {
-        ask(endpoint) | then(this, [asking, count = endpoints.size()](const Node &node) {
-            asking->nodes += node;
-            if (asking->nodes.size() == count) {
-                asking->promise.addResult(asking->nodes);
-                asking->promise.finish();
-            }
-        });
-    }
-    return asking->promise.future();
+    QList<QFuture<Node>> nodes;
+    for (const QUrl &endpoint : endpoints)
+        nodes += ask(endpoint);
+    return whenAll(nodes, this);
 }
 
 bool Members::isForeign(const Node &node) const
@@ -381,7 +405,8 @@ static void removeSpare(QList<Node> &nodes, const QList<Member> &members, const 
     };
     for (qsizetype i = 0; i < nodes.size();) {
         const Node &node = nodes.at(i);
-        const bool isOther = node.reachable || node.kind == Node::Kind::GrpcOnly;
+        const bool isOther = node.reachable || node.kind == Node::Kind::GrpcOnly
+                             || node.kind == Node::Kind::WantsHttp;
         const QString id = memberAt(node);
         const bool isSpare =
             isOther && !id.isEmpty() && !pool.contains(node.endpoint)
@@ -404,15 +429,17 @@ QFuture<Result<QList<Node>>> Members::survey()
                QList<QUrl> endpoints = endpointsOf(members);
                endpoints.removeIf([this](const QUrl &endpoint) { return isKnown(endpoint); });
                endpoints += m_transport.pool().order();
-               return askAll(endpoints) | then(this, [this, members](QList<Node> nodes) {
-                          removeSpare(nodes, members, m_transport.pool().order());
-                          nodes = introduced(nodes, members);
-                          for (Node &node : nodes) {
-                              if (isForeign(node))
-                                  beForeign(node);
-                          }
-                          return Result<QList<Node>>(nodes);
-                      });
+               const auto askThem = [=, this](const QList<bool> &) { return askAll(endpoints); };
+               return verify(members) | then(this, askThem)
+                      | then(this, [this, members](QList<Node> nodes) {
+                            removeSpare(nodes, members, m_transport.pool().order());
+                            nodes = introduced(nodes, members);
+                            for (Node &node : nodes) {
+                                if (isForeign(node))
+                                    beForeign(node);
+                            }
+                            return Result<QList<Node>>(nodes);
+                        });
            });
 }
 

@@ -16,9 +16,9 @@ class Transport;
 
 /// Asks the nodes of a cluster who its members are, and in which state each node is.
 ///
-/// v3 requests carry a login only if it is a v3 token, and never the Basic one of v2; v2 needs no
-/// login for its members. As a member may advertise any address, one that is not in the transport's
-/// pool gets our login over https only, and has to show without a login that it is a member.
+/// On a v3 connection these calls authenticate like all others; v2 needs no credentials for its
+/// members. A member may advertise any address, so one outside the transport's pool gets
+/// credentials only over https, or after it has shown without them that it is a member.
 /// Transport::cancelAll() has to be called before this object is destroyed.
 class Members : public QObject
 {
@@ -29,7 +29,7 @@ public:
 
     /// The members, as told by the first node that answers; never an empty list.
     QFuture<Result<QList<Member>>> list();
-    /// Whether a member with one of these ids answers at the endpoint; asked without a login.
+    /// Whether a member with one of these ids answers at the endpoint.
     QFuture<bool> isOneOf(const QUrl &endpoint, const QSet<QString> &ids);
 
     /// The state of one node: whether it is reachable (by GET /version, the cheapest answer etcd
@@ -56,8 +56,9 @@ public:
     static void beForeign(Node &node);
 
 private:
-    bool hasToken() const;
-    HttpRequest listRequest(bool v2) const;
+    QFuture<Result<HttpReply>> askV3(const QUrl &endpoint, const HttpRequest &request);
+    QFuture<QString> memberIdByV3(const QUrl &endpoint);
+    QFuture<QList<bool>> verify(const QList<Member> &members);
     bool isKnown(const QUrl &endpoint) const;
     HttpRequest to(const QUrl &endpoint, HttpRequest request) const;
     QFuture<Node> askVersion(const QUrl &endpoint);
@@ -69,6 +70,7 @@ private:
 
     Connection &m_connection;
     Transport &m_transport;
+    QSet<QUrl> m_verified; ///< addresses at which isOneOf() last found a member
 };
 
 } // namespace EtcdRegistry

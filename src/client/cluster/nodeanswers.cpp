@@ -104,6 +104,12 @@ std::optional<std::chrono::milliseconds> clockAhead(const HttpReply &reply,
     return std::chrono::milliseconds(QDateTime::currentDateTimeUtc().msecsTo(told)) + since + 500ms;
 }
 
+QString memberIdIn(const Result<HttpReply> &reply)
+{
+    const Result<Answer> answer = Answer::of(reply);
+    return idText(answer ? answer->message(ApiV3::header).id(ApiV3::Header::memberId) : 0);
+}
+
 void readStatus(Node &node, const Answer &status)
 {
     const Answer header = status.message(ApiV3::header);

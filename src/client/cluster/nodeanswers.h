@@ -33,6 +33,9 @@ QList<QUrl> endpointsOf(const QList<Member> &members); ///< each once
 /// The members in the answer to a request of this API for them; never an empty list.
 Result<QList<Member>> membersIn(const Result<HttpReply> &reply, Api api);
 
+/// The id of the member that sent a v3 response; empty: unknown.
+QString memberIdIn(const Result<HttpReply> &reply);
+
 /// How far the node's clock is ahead of ours, by the Date of an answer. That has whole seconds, so
 /// it is half a second too early on average. No value: the answer has no date.
 std::optional<std::chrono::milliseconds> clockAhead(const HttpReply &reply,

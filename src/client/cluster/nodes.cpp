@@ -20,6 +20,7 @@ constexpr auto doubtInterval = 500ms;
 
 Nodes::Nodes(Connection &connection, QObject *parent)
     : QObject(parent)
+    , m_connection(connection)
     , m_transport(connection.transport())
     , m_members(connection)
 {
@@ -116,7 +117,7 @@ void Nodes::askDoubted()
 {
     for (const Node &node : std::as_const(m_nodes)) {
         if (node.reachable && !m_asking.contains(node.endpoint)
-            && !m_transport.pool().isHealthy(node.endpoint))
+            && m_transport.pool().isDoubted(node.endpoint))
             askNode(node.endpoint);
     }
 }
@@ -158,9 +159,15 @@ void Nodes::followLeader(const Node &leader, bool asksFormer)
     }
 }
 
+/// Opens the connection first, or else any host that responds would decide on the cluster.
+QFuture<Result<QList<Member>>> Nodes::listMembers()
+{
+    return m_connection.withStore<QList<Member>>([this] { return m_members.list(); });
+}
+
 void Nodes::askNames()
 {
-    m_members.list() | then(this, [this](const Result<QList<Member>> &members) {
+    listMembers() | then(this, [this](const Result<QList<Member>> &members) {
         if (!members)
             return;
         for (Node &known : m_nodes) {
@@ -187,7 +194,7 @@ void Nodes::followMembership()
                                                     : membershipInterval);
     if (std::exchange(m_following, true))
         return;
-    m_members.list() | then(this, [this](const Result<QList<Member>> &members) {
+    listMembers() | then(this, [this](const Result<QList<Member>> &members) {
         if (!members) {
             m_following = false;
             return;

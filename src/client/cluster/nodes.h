@@ -44,6 +44,7 @@ private:
     void askDoubted();
     void askNode(const QUrl &endpoint, bool asksFormerLeader = true);
     void followLeader(const Node &leader, bool asksFormer);
+    QFuture<Result<QList<Member>>> listMembers();
     void askNames();
     void followMembership();
     void adopt(const QList<Member> &members);
@@ -51,6 +52,7 @@ private:
     void failed(Node &node, const Error &error);
     void expectChange();
 
+    Connection &m_connection;
     Transport &m_transport;
     Members m_members;
     QList<Node> m_nodes;

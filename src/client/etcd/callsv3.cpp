@@ -23,38 +23,47 @@ CallsV3::CallsV3(Transport &transport, const QByteArray &path, const ConnectionS
     , m_credentials(connection.credentials)
 {}
 
-HttpRequest CallsV3::requestOf(const ApiV3::Method &method, const Message &message) const
+static HttpRequest requiringLeader(HttpRequest request)
 {
-    HttpRequest request = ApiV3::requestOf(method, message, m_path);
     // With this header a node without a leader says so at once, instead of after 7 s.
     request.header = "Grpc-Metadata-hasleader: true";
     return request;
+}
+
+HttpRequest CallsV3::requestOf(const ApiV3::Method &method, const Message &message) const
+{
+    return requiringLeader(ApiV3::requestOf(method, message, m_path));
+}
+
+HttpRequest CallsV3::authentication(const QString &user, const QString &password,
+                                    const QByteArray &path)
+{
+    const Message credentials{{ApiV3::Authenticate::name, user},
+                              {ApiV3::Authenticate::password, password}};
+    HttpRequest request = ApiV3::requestOf(ApiV3::authenticate, credentials, path);
+    request.withLogin = false; // an expired token would make it fail
+    return requiringLeader(request);
 }
 
 QFuture<Result<HttpReply>> CallsV3::call(const HttpRequest &request)
 {
     // By gRPC etcd takes a request without a token for one of the client certificate's user, who
     // may have more rights than ours.
-    if (!m_user.isEmpty() && !m_isLoginKnown && m_transport.route().hasCertificate()) {
-        return logIn() | then(this, [=, this](const Result<void> &loggedIn) {
-                   const bool isWithoutLogins =
-                       !loggedIn && loggedIn.error().detail.contains("is not enabled"_L1);
-                   m_isLoginKnown = loggedIn || isWithoutLogins;
-                   return m_isLoginKnown ? call(request)
-                                         : ready(Result<HttpReply>(loggedIn.error()));
-               });
-    }
+    if (m_user.isEmpty() || m_isAuthDisabled || m_transport.hasAuthorization()
+        || !m_transport.route().hasCertificate())
+        return send(request);
+    return logIn() | then(this, [=, this](const Result<void> &loggedIn) {
+               m_isAuthDisabled =
+                   !loggedIn && loggedIn.error().detail.contains("is not enabled"_L1);
+               return loggedIn || m_isAuthDisabled ? send(request)
+                                                   : ready(Result<HttpReply>(loggedIn.error()));
+           });
+}
+
+QFuture<Result<HttpReply>> CallsV3::send(const HttpRequest &request)
+{
     return m_transport.send(request) | then(this, [=, this](const Result<HttpReply> &reply) {
-               if (m_user.isEmpty() || !reply || reply->status < 400)
-                   return ready(reply);
-               const Error error = errorFromReply(*reply);
-               // etcd takes a request without a token for one of the client certificate's user,
-               // who may have no right to it.
-               const bool isOfNobody =
-                   error.code == Error::Code::PermissionDenied && !m_transport.hasAuthorization();
-               if (!isOfNobody && error.code != Error::Code::LoginRequired
-                   && error.code != Error::Code::LoginRefused
-                   && !error.detail.contains("auth store is old"_L1))
+               if (!needsNewToken(reply))
                    return ready(reply);
                return logIn() | then(this, [=, this](const Result<void> &loggedIn) {
                           return loggedIn ? m_transport.send(request)
@@ -63,9 +72,34 @@ QFuture<Result<HttpReply>> CallsV3::call(const HttpRequest &request)
            });
 }
 
-/// The token in the answer to a login. It becomes part of a header of our requests, so nothing in
-/// it may end a line.
-static Result<QByteArray> tokenIn(const Result<HttpReply> &reply)
+QFuture<Result<HttpReply>> CallsV3::ask(const QUrl &endpoint, const HttpRequest &request)
+{
+    // A node of another cluster rejects every token, and must not cause a login each time.
+    const bool mayLogIn =
+        !m_transport.hasAuthorization() || m_transport.pool().hasBelonged(endpoint);
+    return m_transport.ask(endpoint, request)
+           | then(this, [=, this](const Result<HttpReply> &reply) {
+                 if (!mayLogIn || !needsNewToken(reply))
+                     return ready(reply);
+                 return logIn() | then(this, [=, this](const Result<void> &loggedIn) {
+                            return loggedIn ? m_transport.ask(endpoint, request) : ready(reply);
+                        });
+             });
+}
+
+bool CallsV3::needsNewToken(const Result<HttpReply> &reply) const
+{
+    if (m_user.isEmpty() || !reply || reply->status < 400)
+        return false;
+    const Error error = errorFromReply(*reply);
+    // etcd takes a request without a token for one of the client certificate's user, who may have
+    // no right to it.
+    return (error.code == Error::Code::PermissionDenied && !m_transport.hasAuthorization())
+           || error.code == Error::Code::LoginRequired || error.code == Error::Code::LoginRefused
+           || error.detail.contains("auth store is old"_L1);
+}
+
+Result<QByteArray> CallsV3::tokenIn(const Result<HttpReply> &reply)
 {
     constexpr qsizetype longest = 16 * 1024; // a signed token (JWT) has 1 or 2 KB
     const Result<Answer> answer = Answer::of(reply);
@@ -84,7 +118,6 @@ static Result<QByteArray> tokenIn(const Result<HttpReply> &reply)
 QFuture<Result<void>> CallsV3::logIn()
 {
     return m_loginWaiters.wait([this] { // one login for all who wait: each takes etcd 78 ms
-        Q_EMIT loggingIn();
         if (!m_credentials)
             return logIn(QString());
         m_credentials->ask(Credentials::Secret::Password)
@@ -99,9 +132,7 @@ QFuture<Result<void>> CallsV3::logIn()
 
 void CallsV3::logIn(const QString &password)
 {
-    HttpRequest login = requestOf(ApiV3::authenticate, {{ApiV3::Authenticate::name, m_user},
-                                                        {ApiV3::Authenticate::password, password}});
-    login.withLogin = false; // an expired token would make it fail
+    const HttpRequest login = authentication(m_user, password, m_path);
     m_transport.send(login) | then(this, [this](const Result<HttpReply> &reply) {
         const Result<QByteArray> token = tokenIn(reply);
         if (token)

@@ -26,13 +26,22 @@ public:
     HttpRequest requestOf(const ApiV3::Method &method, const Message &message = {}) const;
     /// Sends the request. If etcd wants a login for it, logs in and sends it again.
     QFuture<Result<HttpReply>> call(const HttpRequest &request);
+    /// Like call(), for a request that reads no keys. It never authenticates in advance, which
+    /// would need a leader.
+    QFuture<Result<HttpReply>> send(const HttpRequest &request);
+    /// Like send(), to one node: see Transport::ask(). If authentication fails, the result is the
+    /// node's refusal.
+    QFuture<Result<HttpReply>> ask(const QUrl &endpoint, const HttpRequest &request);
+
+    static HttpRequest authentication(const QString &user, const QString &password,
+                                      const QByteArray &path = "/v3");
+    /// The token in the response to authentication(), checked to be safe in a header.
+    static Result<QByteArray> tokenIn(const Result<HttpReply> &reply);
 
     Transport &transport() { return m_transport; }
 
-Q_SIGNALS:
-    void loggingIn(); ///< our rights may be different from now on
-
 private:
+    bool needsNewToken(const Result<HttpReply> &reply) const;
     QFuture<Result<void>> logIn();
     void logIn(const QString &password);
 
@@ -40,7 +49,7 @@ private:
     QByteArray m_path;
     QString m_user;
     std::shared_ptr<Credentials> m_credentials;
-    bool m_isLoginKnown = false; ///< we have logged in, or etcd has no logins
+    bool m_isAuthDisabled = false;
     Waiters<Result<void>> m_loginWaiters;
 };
 

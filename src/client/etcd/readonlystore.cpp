@@ -5,9 +5,10 @@
 
 namespace EtcdRegistry {
 
-ReadOnlyStore::ReadOnlyStore(Transport &transport, std::unique_ptr<Store> store)
+ReadOnlyStore::ReadOnlyStore(Transport &transport, std::unique_ptr<Store> store, Error refusal)
     : m_transport(transport)
     , m_store(std::move(store))
+    , m_refusal(std::move(refusal))
 {}
 
 QFuture<Result<Lease>> ReadOnlyStore::grant(std::chrono::milliseconds)

@@ -13,7 +13,7 @@ class ReadOnlyStore : public Store
 {
     Q_OBJECT
 public:
-    ReadOnlyStore(Transport &transport, std::unique_ptr<Store> store);
+    ReadOnlyStore(Transport &transport, std::unique_ptr<Store> store, Error refusal);
 
     Api api() const override { return m_store->api(); }
     QFuture<Result<Listing>> list(const QString &prefix) override { return m_store->list(prefix); }
@@ -56,11 +56,12 @@ private:
     template <typename T>
     QFuture<Result<T>> refuse()
     {
-        return m_transport.later(Result<T>(Error{.code = Error::Code::ReadOnly}));
+        return m_transport.later(Result<T>(m_refusal));
     }
 
     Transport &m_transport;
     std::unique_ptr<Store> m_store;
+    const Error m_refusal;
 };
 
 } // namespace EtcdRegistry

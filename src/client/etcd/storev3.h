@@ -17,6 +17,8 @@ public:
     StoreV3(Transport &transport, const QByteArray &path, const ConnectionString &connection,
             QObject *parent = nullptr);
 
+    CallsV3 &calls() { return m_calls; }
+
     Api api() const override { return Api::V3; }
     QFuture<Result<Listing>> list(const QString &prefix) override;
     QFuture<Result<Lease>> grant(std::chrono::milliseconds ttl) override;

@@ -95,6 +95,8 @@ public:
 
     /// Whether the node's last attempt succeeded and was not overtaken.
     bool isHealthy(const QUrl &endpoint) const;
+    /// Whether its last attempt was overtaken or got no response. False for an unused node.
+    bool isDoubted(const QUrl &endpoint) const { return isToPing(m_nodes.value(endpoint)); }
 
 private:
     struct Node

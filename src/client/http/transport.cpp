@@ -307,8 +307,13 @@ void Transport::identified(const QUrl &endpoint, const std::shared_ptr<Operation
                            Result<HttpReply> result)
 {
     if (result) {
-        if (const auto objection = m_judge.identify(m_identification, *result))
+        if (const auto objection = m_judge.identify(m_identification, *result)) {
+            // If no other node responds, the caller gets this refusal and can renew its token.
+            const Error::Code code = m_judge.classifier().errorOf(*result).code;
+            if (code == Error::Code::LoginRequired || code == Error::Code::LoginRefused)
+                operation->doubtful = *result;
             result = *objection;
+        }
     }
     if (!result)
         return finished(endpoint, operation, std::move(result));
