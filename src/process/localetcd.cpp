@@ -182,9 +182,9 @@ void LocalEtcd::startGuard()
     m_guard = std::make_unique<QProcess>();
     m_guard->setProcessEnvironment(environment);
     m_guard->setStandardErrorFile(QProcess::nullDevice());
-    // The guard has a session of its own: Ctrl-C in a terminal ends our program, which then can
-    // still leave its registrations in etcd
-    m_guard->setChildProcessModifier([] { ::setsid(); });
+    // The guard has its own process group, so that after Ctrl-C our program can still deregister.
+    // Not its own session: Linux would give each etcd as much CPU as all of our session together.
+    m_guard->setChildProcessModifier([] { ::setpgid(0, 0); });
     connect(m_guard.get(), &QProcess::readyReadStandardOutput, this, &LocalEtcd::readGuard);
     connect(m_guard.get(), &QProcess::errorOccurred, this,
             [this] { fail(tr("The shell /bin/sh can't be run: %1").arg(m_guard->errorString())); });
