@@ -3,6 +3,7 @@
 #include "relay.h"
 #include "schedule.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QElapsedTimer>
 #include <QSet>
@@ -151,7 +152,7 @@ void TestChaosTools::relayRefusesAsTheNodeDoes()
     const auto refused = [&relay] {
         QTcpSocket client;
         client.connectToHost(QHostAddress::LocalHost, relay.port());
-        (void)QTest::qWaitFor([&] { return client.state() != QTcpSocket::ConnectingState; });
+        (void)eventually([&] { return client.state() != QTcpSocket::ConnectingState; });
         return client.error() == QTcpSocket::ConnectionRefusedError;
     };
     QTRY_VERIFY(refused());
@@ -205,7 +206,7 @@ void TestChaosTools::relayTroublesHttp2()
     const auto connected = [&](QTcpSocket &client) {
         client.connectToHost(QHostAddress::LocalHost, relay.port());
         client.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
-        return QTest::qWaitFor([&] { return node.hasPendingConnections(); })
+        return eventually([&] { return node.hasPendingConnections(); })
                    ? node.nextPendingConnection()
                    : nullptr;
     };

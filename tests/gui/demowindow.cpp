@@ -9,6 +9,7 @@
 #include "gui/widgets/signlabel.h"
 #include "gui/widgets/tableview.h"
 #include "model/session.h"
+#include "waiting.h"
 #include "widgets.h"
 
 #include <QApplication>
@@ -22,8 +23,6 @@ namespace EtcdRegistry {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int demoTimeoutMs = 60000;
 
 QString textOf(const QAbstractItemModel &model, const QModelIndex &parent = {})
 {
@@ -55,7 +54,7 @@ bool DemoWindow::start(const DemoOptions &options)
 {
     QSignalSpy connected(m_window.get(), &MainWindow::connected);
     m_window->startDemo(options);
-    return connected.wait(demoTimeoutMs);
+    return connected.wait(hangLimit);
 }
 
 void DemoWindow::close()
@@ -96,7 +95,7 @@ QString DemoWindow::putRight() const
 {
     auto *button = child<QPushButton>(*m_window, u"demo-put-right"_s);
     button->click();
-    if (!QTest::qWaitFor([button] { return button->isEnabled(); }, demoTimeoutMs))
+    if (!eventually([button] { return button->isEnabled(); }))
         return u"It takes too long"_s;
     return child<SignLabel>(*m_window, u"demoWatch"_s)->text();
 }

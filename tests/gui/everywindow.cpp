@@ -23,6 +23,7 @@
 #include "paths.h"
 #include "process/etcdpackage.h"
 #include "process/localetcd.h"
+#include "waiting.h"
 #include "widgets.h"
 
 #include <QAction>
@@ -40,8 +41,6 @@ namespace EtcdRegistry {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int patience = 20000;
 
 /// The dialog or box that was opened last, be it by another dialog.
 QWidget *openDialog(const QWidget &window)
@@ -113,7 +112,7 @@ const QList<Step> &firstSteps()
          [](MainWindow &window) {
              QSignalSpy failed(&window, &MainWindow::connectingFailed);
              window.connectTo(u"127.0.0.1:1"_s);
-             failed.wait(patience);
+             failed.wait(hangLimit);
          }},
         {"profile",
          [](MainWindow &window) {
@@ -141,7 +140,7 @@ const QList<Step> &firstSteps()
          [](MainWindow &window) {
              QSignalSpy connected(&window, &MainWindow::connected);
              window.startDemo();
-             if (!connected.wait(patience))
+             if (!connected.wait(hangLimit))
                  qFatal("no demo session");
          }},
     };
@@ -240,7 +239,7 @@ bool EveryWindow::start()
     QObject::connect(&m_demo, &DemoSession::ready, &m_demo,
                      [this](const QString &connection) { m_connection = connection; });
     m_demo.start();
-    return QTest::qWaitFor([this] { return !m_connection.isEmpty(); }, patience);
+    return eventually([this] { return !m_connection.isEmpty(); });
 }
 
 void EveryWindow::apply(const Look &look)
@@ -270,8 +269,7 @@ void EveryWindow::visit(const Look &look, const Visit &visit)
     const auto take = [&](const Step &step) {
         step.open(window);
         QWidget *dialog = openDialog(window);
-        if (step.waitsForList
-            && !QTest::qWaitFor([&] { return !listFilledIn(*dialog).isEmpty(); }, patience))
+        if (step.waitsForList && !eventually([&] { return !listFilledIn(*dialog).isEmpty(); }))
             qFatal("nothing in %s", step.name);
         QWidget &shown = dialog ? *dialog : window;
         shown.resize(shown.size().boundedTo(room));
@@ -290,7 +288,7 @@ void EveryWindow::visit(const Look &look, const Visit &visit)
 
     QSignalSpy connected(&window, &MainWindow::connected);
     window.connectTo(m_connection);
-    if (!connected.wait(patience))
+    if (!connected.wait(hangLimit))
         qFatal("no connection");
     const auto join = [&](const QString &name, int port) {
         return Service{
@@ -301,7 +299,7 @@ void EveryWindow::visit(const Look &look, const Visit &visit)
     const auto isThere = [&] {
         return window.session()->ourKeys().size() == 2 && table->model()->rowCount() > 10;
     };
-    if (!QTest::qWaitFor(isThere, patience))
+    if (!eventually(isThere))
         qFatal("no instances");
     table->setCurrentIndex(table->model()->index(0, 0));
     for (const Step &step : laterSteps())

@@ -21,6 +21,7 @@
 
 #include "../unit/modelfixture.h"
 #include "testmain.h"
+#include "waiting.h"
 #include "widgets.h"
 
 #include <QAction>
@@ -152,7 +153,7 @@ private:
     bool settles() const
     {
         const auto *model = static_cast<const InstanceModel *>(m_table->model());
-        return QTest::qWaitFor([model] { return !model->isWorking(); });
+        return eventually([model] { return !model->isWorking(); });
     }
     QString keyAt(const QModelIndex &index) const
     {
@@ -341,7 +342,7 @@ void TestBrowser::paintsOnlyWhatChanged()
     show(rows);                              // and nothing has changed
     rows.last().state = InstanceState::Late; // out of sight
     show(rows);
-    QTest::qWait(50);
+    drainEvents();
     QCOMPARE(watch.paints, 0);
 
     const QModelIndex third = m_table->model()->index(3, 0);
@@ -730,7 +731,7 @@ void TestBrowser::fitsItsColumns()
     const auto resize = [this](int width) {
         m_browser->resize(width, 700);
         m_browser->show();
-        QTest::qWait(0);
+        drainEvents();
         const TableView *table = m_browser->instances()->table();
         QList<int> widths;
         for (int column = 0; column < InstanceModel::FixedColumns; ++column)
@@ -777,7 +778,7 @@ void TestBrowser::widthsFollowTheZoom()
     show(makeRows(pathsOf(2)));
     m_browser->resize(3000, 700);
     m_browser->show();
-    QTest::qWait(0);
+    drainEvents();
     const int width = m_browser->instances()->table()->columnWidth(InstanceModel::Host);
     m_settings->zoom.set(100);
     applyAppearance(*m_settings);

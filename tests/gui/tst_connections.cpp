@@ -20,11 +20,13 @@
 #include "model/session.h"
 #include "model/settings.h"
 #include "testmain.h"
+#include "waiting.h"
 #include "widgets.h"
 
 #include <QAction>
 #include <QApplication>
 #include <QComboBox>
+#include <QElapsedTimer>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -38,8 +40,6 @@ using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 
 namespace ConnectionsTests {
-
-constexpr int patience = 15000;
 
 /// Saved connections, from the first page to a cluster that wants a password, is in production or
 /// is only for reading.
@@ -110,7 +110,7 @@ void TestConnections::connectTo(const QString &connection, const Profile &profil
 {
     QSignalSpy connected(m_window.get(), &MainWindow::connected);
     m_window->connectTo(connection, profile);
-    QVERIFY(connected.wait(patience));
+    QVERIFY(connected.wait(hangLimit));
 }
 
 void TestConnections::savesWhatIsTyped()
@@ -133,7 +133,7 @@ void TestConnections::savesWhatIsTyped()
     QSignalSpy connected(m_window.get(), &MainWindow::connected);
     saved->setCurrentItem(saved->topLevelItem(0));
     QTest::keyClick(saved, Qt::Key_Return);
-    QVERIFY(connected.wait(patience));
+    QVERIFY(connected.wait(hangLimit));
     QCOMPARE(the<SessionPage>()->title(), u"My shop"_s);
     QVERIFY(m_settings->recent.value().isEmpty());
 }
@@ -206,16 +206,16 @@ void TestConnections::testsAConnection()
         return dialog.findChild<FieldMessage *>()->text();
     };
     const auto good = run(m_open.connectionString(u"?api=v3"_s));
-    QTRY_VERIFY_WITH_TIMEOUT(result(*good).contains("The connection works"_L1), patience);
+    QTRY_VERIFY(result(*good).contains("The connection works"_L1));
     QCOMPARE(steps(*good), 7); // there are no certificates to agree on
 
     const auto dead = run(u"http://127.0.0.1:1"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(result(*dead).contains("Can't connect"_L1), patience);
+    QTRY_VERIFY(result(*dead).contains("Can't connect"_L1));
     QCOMPARE(steps(*dead), 2);
 
     const auto login =
         run(m_locked.connectionString(u"?api=v3"_s).replace(u"://"_s, u"://ops:x@"_s));
-    QTRY_VERIFY_WITH_TIMEOUT(result(*login).contains("password"_L1), patience);
+    QTRY_VERIFY(result(*login).contains("password"_L1));
 }
 
 /// From an empty page to another framework's services, and one more joined there.
@@ -232,7 +232,7 @@ void TestConnections::showsOtherRegistries()
     QCOMPARE(list->currentItem()->text(1), u"/microservices"_s);
     QSignalSpy connected(m_window.get(), &MainWindow::connected);
     QTest::mouseClick(button(*the<RegistriesDialog>(), u"Show"_s), Qt::LeftButton);
-    QVERIFY(connected.wait(patience));
+    QVERIFY(connected.wait(hangLimit));
     QTRY_VERIFY(the<SessionPage>()->title().endsWith(u"(Kratos)"_s)); // the former page has gone
     auto *page = the<SessionPage>();
     QVERIFY2(page->identity().endsWith(u"?api=v3&layout=kratos"_s), qPrintable(page->identity()));
@@ -320,7 +320,7 @@ void TestConnections::showsRegistriesSideBySide()
     dead.title = u"Dead"_s;
     QSignalSpy failed(session, &Session::addingFailed);
     session->add(dead);
-    QVERIFY(failed.wait(patience));
+    QVERIFY(failed.wait(hangLimit));
     QVERIFY(session->isHidden(u"Dead"_s)); // and not tried for ever
     QCOMPARE(session->added().size(), 1);  // but when the connection is opened again
     QCOMPARE(session->added().first().title, u"Dead"_s);
@@ -334,12 +334,12 @@ void TestConnections::asksForThePassword()
     m_window->connectTo(m_locked.connectionString(u"?api=v3"_s).replace(u"://"_s, u"://ops@"_s));
     for (const QString &text : {u"wrong"_s, u"hunter2"_s}) {
         QPointer<SecretDialog> dialog;
-        QTRY_VERIFY_WITH_TIMEOUT((dialog = the<SecretDialog>()), patience);
+        QTRY_VERIFY((dialog = the<SecretDialog>()));
         QTest::keyClicks(dialog->findChild<QLineEdit *>(), text);
         QTest::mouseClick(button(*dialog, u"Connect"_s), Qt::LeftButton);
         QTRY_VERIFY(!dialog);
     }
-    QVERIFY(!connected.isEmpty() || connected.wait(patience));
+    QVERIFY(!connected.isEmpty() || connected.wait(hangLimit));
     QVERIFY(!the<SecretDialog>());
     QTRY_COMPARE(the<InstancePanel>()->model().rowCount(), 1);
     the<SessionPage>()->browser()->setFilter(InstanceFilter::parse(u"nowhere"_s).value());
@@ -349,7 +349,7 @@ void TestConnections::asksForThePassword()
 void TestConnections::select(int rows)
 {
     auto *table = the<SessionPage>()->browser()->instances()->table();
-    QTRY_COMPARE_WITH_TIMEOUT(table->model()->rowCount(), rows, patience);
+    QTRY_COMPARE(table->model()->rowCount(), rows);
     table->selectAll();
 }
 
@@ -402,12 +402,12 @@ void TestConnections::production()
     QTest::mouseClick(button(*m_window, u"Undo"_s), Qt::LeftButton);
     QTest::qWait(5500);
     QVERIFY(m_open.get(Api::V3, u"services/pay/1"_s));
+    QElapsedTimer undoPeriod;
+    undoPeriod.start();
     leave();
-    QTest::qWait(3000);
-    QVERIFY(m_open.get(Api::V3, u"services/pay/1"_s));
-    QTRY_VERIFY_WITH_TIMEOUT(!m_open.get(Api::V3, u"services/pay/1"_s)
-                                 && !m_open.get(Api::V3, u"services/pay/2"_s),
-                             patience);
+    QTRY_VERIFY(!m_open.get(Api::V3, u"services/pay/1"_s));
+    QVERIFY(undoPeriod.elapsed() >= 4500); // a lower bound holds under any load
+    QTRY_VERIFY(!m_open.get(Api::V3, u"services/pay/2"_s));
 }
 
 void TestConnections::closesWhileKeysAreToBeDeleted_data()
@@ -440,7 +440,7 @@ void TestConnections::closesWhileKeysAreToBeDeleted()
     m_window->close();
     QVERIFY(m_window->isVisible());
     QTest::mouseClick(button(*m_window, answer), Qt::LeftButton);
-    QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible(), patience);
+    QTRY_VERIFY(!m_window->isVisible());
     int there = 0;
     for (const QString &key : std::as_const(keys)) {
         there += m_open.get(Api::V3, key).has_value();

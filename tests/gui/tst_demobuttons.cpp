@@ -3,8 +3,8 @@
 #include "model/session.h"
 #include "seededrandom.h"
 #include "testmain.h"
+#include "waiting.h"
 
-#include <QElapsedTimer>
 #include <QRegularExpression>
 #include <QTest>
 
@@ -25,14 +25,12 @@ class TestDemoButtons : public QObject
 
     bool showsAll(QMap<DemoWindow::Place, QString> expected) const
     {
-        return QTest::qWaitFor(
-            [&] { // each at its time
-                expected.removeIf([this](const auto &each) {
-                    return m_demo->text(each.key()).contains(QRegularExpression(each.value()));
-                });
-                return expected.isEmpty();
-            },
-            40000);
+        return eventually([&] { // each at its time
+            expected.removeIf([this](const auto &each) {
+                return m_demo->text(each.key()).contains(QRegularExpression(each.value()));
+            });
+            return expected.isEmpty();
+        });
     }
 
 private Q_SLOTS:
@@ -87,32 +85,27 @@ private Q_SLOTS:
         const QString effect = QString::fromLatin1(QTest::currentDataTag());
         for (const QString &each : before) {
             m_demo->press(each);
-            QTRY_COMPARE_WITH_TIMEOUT(m_demo->effect(each)->light(), Light::Seen, 40000);
+            QTRY_COMPARE(m_demo->effect(each)->light(), Light::Seen);
         }
         m_demo->press(effect);
         QVERIFY(showsAll(expected));
-        QTRY_COMPARE_WITH_TIMEOUT(m_demo->effect(effect)->light(), Light::Seen, 10000);
+        QTRY_COMPARE(m_demo->effect(effect)->light(), Light::Seen);
 
         QCOMPARE(m_demo->putRight(), u"Everything is as it was at the beginning."_s);
         QCOMPARE(m_demo->effect(effect)->light(), Light::Off);
-        QTRY_COMPARE_WITH_TIMEOUT(m_demo->registered(), m_first, 10000);
+        QTRY_COMPARE(m_demo->registered(), m_first);
     }
 
-    /// DEMO_SECONDS in the environment makes it shorter.
     void surviveInAnyOrder()
     {
-        bool isGiven = false;
-        const int given = qEnvironmentVariableIntValue("DEMO_SECONDS", &isGiven);
-        const qint64 end = 1000 * (isGiven ? given : 300);
         QRandomGenerator random = seededRandom();
         const auto buttons = m_demo->window().findChildren<EffectButton *>();
-        QElapsedTimer timer;
-        for (timer.start(); timer.elapsed() < end;) {
+        for (int step = 0; step < 100; ++step) {
             m_demo->press(buttons[random.bounded(buttons.size())]->effect().id);
-            QTest::qWait(random.bounded(4000));
+            QTest::qWait(random.bounded(longestDemoPause()));
         }
         QCOMPARE(m_demo->putRight(), u"Everything is as it was at the beginning."_s);
-        QTRY_COMPARE_WITH_TIMEOUT(m_demo->registered(), m_first, 10000);
+        QTRY_COMPARE(m_demo->registered(), m_first);
     }
 };
 

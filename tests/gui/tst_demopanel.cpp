@@ -7,6 +7,7 @@
 #include "gui/widgets/noticebar.h"
 #include "model/session.h"
 #include "testmain.h"
+#include "waiting.h"
 #include "widgets.h"
 
 #include <QApplication>
@@ -23,8 +24,6 @@ namespace DemoPanelTests {
 using Light = EffectButton::Light;
 using enum DemoWindow::Place;
 
-constexpr int patience = 30000;
-
 /// What a presenter does in a demo session. Each button is in tst_demobuttons.
 class TestDemoPanel : public QObject
 {
@@ -32,7 +31,7 @@ class TestDemoPanel : public QObject
 
     static bool shows(const DemoWindow &demo, DemoWindow::Place place, const QString &text)
     {
-        return QTest::qWaitFor([&] { return demo.text(place).contains(text); }, patience);
+        return eventually([&] { return demo.text(place).contains(text); });
     }
 
 private Q_SLOTS:
@@ -65,7 +64,7 @@ private Q_SLOTS:
         QCOMPARE(demo.putRight(), u"Everything is as it was at the beginning."_s);
         for (const char *effect : {"crash", "leave", "no-majority"})
             QCOMPARE(demo.effect(QString::fromLatin1(effect))->light(), Light::Off);
-        QTRY_COMPARE_WITH_TIMEOUT(demo.registered(), first, patience);
+        QTRY_COMPARE(demo.registered(), first);
         QTRY_COMPARE(demo.text(Banner), QString());
     }
 
@@ -113,7 +112,7 @@ private Q_SLOTS:
         QVERIFY(!demo.window().findChild<DemoPanel *>()->isEnabled());
         QSignalSpy connected(&demo.window(), &MainWindow::connected);
         button(demo.window(), u"Begin anew"_s)->click();
-        QVERIFY(connected.wait(patience));
+        QVERIFY(connected.wait(hangLimit));
         QVERIFY(demo.window().findChild<DemoPanel *>()->isEnabled());
     }
 
@@ -127,7 +126,7 @@ private Q_SLOTS:
         QCOMPARE(demo.settings().demoEtcd.value(), u"/nowhere/etcd"_s);
         QSignalSpy failed(&demo.window(), &MainWindow::connectingFailed);
         child<QPushButton>(demo.window(), u"demoButton"_s)->click();
-        QVERIFY(failed.wait(patience));
+        QVERIFY(failed.wait(hangLimit));
         QVERIFY(missing->isVisible());
         const QString message = missing->findChild<QLabel *>()->text();
         if (QPushButton *copy = button(*missing, u"Copy"_s); copy->isVisible()) {
@@ -138,7 +137,7 @@ private Q_SLOTS:
         path->clear(); // the one that is installed
         QSignalSpy connected(&demo.window(), &MainWindow::connected);
         QTest::keyClick(path, Qt::Key_Return);
-        QVERIFY(connected.wait(patience));
+        QVERIFY(connected.wait(hangLimit));
         QCOMPARE(demo.settings().demoEtcd.value(), QString());
         QCOMPARE(demo.window().session()->nodes().size(), 1);
     }

@@ -9,7 +9,9 @@
 #include "layout/nativelayout.h"
 #include "model/joinlike.h"
 #include "process/freeport.h"
+#include "testclock.h"
 #include "testmain.h"
+#include "waiting.h"
 #include "widgets.h"
 
 #include <QApplication>
@@ -260,10 +262,17 @@ private Q_SLOTS:
         dialog.setAttribute(Qt::WA_DeleteOnClose, false);
         dialog.show();
         const auto *facts = child<FactsView>(dialog, u"facts"_s);
-        QTRY_VERIFY(facts->toPlainText().contains(u"Lives on\n8."));
+        advanceBootClock(1s);
+        static const QRegularExpression lessThanNine(u"Lives on\n[0-8]\\."_s);
+        QTRY_VERIFY(facts->toPlainText().contains(lessThanNine));
         dialog.setRow({});
         const QString before = facts->toPlainText();
-        QTest::qWait(500);
+        // A second dialog shows when the first would have been refreshed.
+        InspectDialog running(rowOf(instanceOf(u"web"_s, 8082)));
+        running.setAttribute(Qt::WA_DeleteOnClose, false);
+        running.show();
+        advanceBootClock(1s);
+        QTRY_VERIFY(child<FactsView>(running, u"facts"_s)->toPlainText().contains(lessThanNine));
         QCOMPARE(facts->toPlainText(), before);
     }
 };

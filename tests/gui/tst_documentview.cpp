@@ -5,6 +5,7 @@
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/fieldmessage.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QApplication>
 #include <QScrollBar>

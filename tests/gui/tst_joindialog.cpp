@@ -6,6 +6,7 @@
 #include "gui/widgets/fieldmessage.h"
 #include "layout/nativelayout.h"
 #include "testmain.h"
+#include "waiting.h"
 #include "widgets.h"
 
 #include <QApplication>

@@ -12,6 +12,7 @@
 #include "model/session.h"
 #include "model/settings.h"
 #include "testmain.h"
+#include "waiting.h"
 #include "widgets.h"
 
 #include <QClipboard>
@@ -255,7 +256,7 @@ void TestJournalPanel::choosesOnlyForTheUser()
     fixture.model.setFilter(JournalFilter(u"h48"_s, 0));
     fixture.panel.findChild<QLineEdit *>()->setFocus();
     fixture.table().setFocus();
-    QTest::qWait(10);
+    drainEvents();
     QCOMPARE(chosen.size(), 0);
 
     QTest::keyClick(&fixture.table(), Qt::Key_Escape);

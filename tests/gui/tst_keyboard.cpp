@@ -10,6 +10,7 @@
 
 #include "etcdcluster.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -34,8 +35,6 @@ private Q_SLOTS:
     void walksTheWindow();
 
 private:
-    static constexpr int patience = 10000;
-
     static QWidget *focus()
     {
         QWidget *popup = QApplication::activePopupWidget();
@@ -130,7 +129,7 @@ void TestKeyboard::walksTheWindow()
     QCOMPARE(focus()->objectName(), u"connectionField"_s);
     type(m_cluster.connectionString(u"/shop?api=v3"_s));
     press(Qt::Key_Return);
-    QTRY_VERIFY_WITH_TIMEOUT(m_window->session() && focus() == table(), patience);
+    QTRY_VERIFY(m_window->session() && focus() == table());
     QTRY_COMPARE(rows(), u"cart orders search"_s);
 
     // Go round by Tab, as one reads
@@ -183,8 +182,8 @@ void TestKeyboard::walksTheWindow()
     fill(u"3"_s);
     QVERIFY(tabToButton(u"Join 3"_s));
     press(Qt::Key_Return);
-    QTRY_VERIFY_WITH_TIMEOUT(isBack(), patience);
-    QTRY_COMPARE_WITH_TIMEOUT(rows(), u"cart mine mine mine orders search"_s, patience);
+    QTRY_VERIFY(isBack());
+    QTRY_COMPARE(rows(), u"cart mine mine mine orders search"_s);
 
     // Pause the one that is chosen, from its menu, and see it expire
     QVERIFY(tabTo<QWidget>([this](const QWidget *each) { return each == table(); }));
@@ -193,7 +192,7 @@ void TestKeyboard::walksTheWindow()
     QTRY_VERIFY(QApplication::activePopupWidget());
     press(Qt::Key_B);
     QTRY_VERIFY(isBack());
-    QTRY_COMPARE_WITH_TIMEOUT(rows(), u"cart mine mine orders search"_s, patience);
+    QTRY_COMPARE(rows(), u"cart mine mine orders search"_s);
 
     // Filter, and leave what is found
     press(Qt::Key_Slash);
@@ -205,7 +204,7 @@ void TestKeyboard::walksTheWindow()
     QVERIFY(tabToButton(u"Leave"_s));
     press(Qt::Key_Return);
     QTRY_VERIFY(isBack());
-    QTRY_COMPARE_WITH_TIMEOUT(rows(), QString(), patience);
+    QTRY_COMPARE(rows(), QString());
     press(Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier);
     QTRY_COMPARE(rows(), u"cart mine orders search"_s);
 
@@ -233,7 +232,7 @@ void TestKeyboard::walksTheWindow()
     QTRY_VERIFY(isInDialog());
     QVERIFY(tabToButton(u"Leave"_s));
     press(Qt::Key_Return);
-    QTRY_VERIFY_WITH_TIMEOUT(!m_window->session() && isBack(), patience);
+    QTRY_VERIFY(!m_window->session() && isBack());
     QCOMPARE(focus()->objectName(), u"connectionField"_s);
 }
 

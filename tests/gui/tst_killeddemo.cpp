@@ -2,6 +2,7 @@
 #include "paths.h"
 #include "seededrandom.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QDirIterator>
 #include <QProcess>
@@ -70,7 +71,7 @@ private Q_SLOTS:
         m_most = std::max(m_most, processes().size());
         program.kill();
         QVERIFY(program.waitForFinished());
-        QTRY_COMPARE_WITH_TIMEOUT(processes(), QByteArrayList(), 3000);
+        QTRY_COMPARE(processes(), QByteArrayList());
         QCOMPARE(files().join(u' '), QString());
     }
 

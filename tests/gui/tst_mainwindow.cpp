@@ -3,6 +3,7 @@
 #include "gui/app/mainwindow.h"
 
 #include "await.h"
+#include "conditions.h"
 #include "etcdcluster.h"
 #include "fill.h"
 #include "gui/app/connectionbutton.h"
@@ -38,6 +39,7 @@
 #include "model/session.h"
 #include "model/settings.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QAccessible>
 #include <QApplication>
@@ -70,8 +72,6 @@ using namespace std::chrono_literals;
 namespace MainWindowTests {
 
 namespace {
-
-constexpr int patience = 10000;
 
 QPushButton *buttonIn(const QWidget *widget, const QString &text)
 {
@@ -176,8 +176,7 @@ private:
     }
     bool waitForRows(int rows)
     {
-        return QTest::qWaitFor([=, this] { return table()->model()->rowCount() == rows; },
-                               patience);
+        return eventually([=, this] { return table()->model()->rowCount() == rows; });
     }
     void choose(const QString &nameSpace, const QString &service)
     {
@@ -228,7 +227,7 @@ void TestMainWindow::connectTo(const QString &connection)
 {
     QSignalSpy connected(m_window.get(), &MainWindow::connected);
     Q_EMIT the<StartPage>()->connectRequested(connection);
-    QVERIFY(connected.wait(patience));
+    QVERIFY(connected.wait(hangLimit));
     const auto views = m_window->findChildren<QTreeView *>();
     for (const QTreeView *view : views) {
         if (view->model() && view->isVisible())
@@ -264,7 +263,7 @@ void TestMainWindow::join(const QString &nameSpace, const QString &name, int por
     QPushButton *button = buttonIn(dialog, u"Join"_s);
     QVERIFY(button && button->isEnabled());
     QTest::mouseClick(button, Qt::LeftButton);
-    QVERIFY2(QTest::qWaitFor([&] { return !open || !open->isVisible(); }, patience),
+    QVERIFY2(eventually([&] { return !open || !open->isVisible(); }),
              qPrintable(open ? textIn(open) : QString()));
 }
 
@@ -272,7 +271,7 @@ void TestMainWindow::saysThatNobodyAnswers()
 {
     QSignalSpy failed(m_window.get(), &MainWindow::connectingFailed);
     Q_EMIT the<StartPage>()->connectRequested(u"http://127.0.0.1:1"_s);
-    QVERIFY(failed.wait(6000));
+    QVERIFY(failed.wait(hangLimit));
     QVERIFY(!m_window->session());
     QVERIFY2(textIn(the<StartPage>()).contains(u"127.0.0.1:1"_s),
              qPrintable(textIn(the<StartPage>())));
@@ -289,8 +288,8 @@ void TestMainWindow::livesALife()
     QFETCH(QString, api);
     connectTo(m_cluster.connectionString(u"/life?api="_s + api));
     QVERIFY(buttonIn(the<InstancePanel>(), u"Join the first service"_s)->isVisible());
-    join(u"life/eu"_s, u"web"_s, 8080, u"2"_s);
-    join(u"life/eu"_s, u"web"_s, 8081, u"2"_s);
+    join(u"life/eu"_s, u"web"_s, 8080, u"4"_s);
+    join(u"life/eu"_s, u"web"_s, 8081, u"4"_s);
 
     // In the tree, and in the table
     QVERIFY(waitForRows(2));
@@ -304,7 +303,7 @@ void TestMainWindow::livesALife()
     QTRY_VERIFY(textAt(0, InstanceModel::LastBeat).endsWith(u" s"_s));
 
     // Its heartbeat keeps it for longer than its TTL
-    QTest::qWait(3000);
+    QVERIFY(waitForTtl(m_cluster, api == "v2"_L1 ? Api::V2 : Api::V3, 4s));
     QCOMPARE(table()->model()->rowCount(), 2);
 
     // Inspect it
@@ -324,7 +323,7 @@ void TestMainWindow::livesALife()
     QTest::mouseClick(buttonIn(held, u"Pause beat"_s), Qt::LeftButton);
     QTRY_COMPARE(heldTable->model()->index(0, 0).data().toString(), u"Paused"_s);
     QVERIFY(waitForRows(1));
-    QVERIFY(textIn(inspector).contains(u"gone"_s, Qt::CaseInsensitive));
+    QTRY_VERIFY(textIn(inspector).contains(u"gone"_s, Qt::CaseInsensitive));
     QVERIFY(the<InstancePanel>()->selectedRows().isEmpty()); // no other in its place
     QCOMPARE(heldTable->model()->rowCount(), 2);
 
@@ -366,7 +365,7 @@ void TestMainWindow::followsTheUserOnly()
     QVERIFY(waitForRows(0));
     QCOMPARE(tree->scope(), (Scope{u"a"_s, u"one"_s}));
     QVERIFY(textIn(the<InstancePanel>()).contains(u"No instance of a / one"_s));
-    QTRY_VERIFY_WITH_TIMEOUT(!tree->selectionModel()->hasSelection(), patience);
+    QTRY_VERIFY(!tree->selectionModel()->hasSelection());
 
     QVERIFY(m_cluster.put(Api::V3, u"services/a/one/1"_s, "{}"));
     QVERIFY(waitForRows(1));
@@ -592,7 +591,7 @@ void TestMainWindow::goesStaleAndRecovers()
     const auto state = [this] {
         return textIn(the<DetailsPanel>()->findChild<QWidget *>(u"details"_s));
     };
-    QTRY_VERIFY_WITH_TIMEOUT(textIn(line).contains(u"Live"_s), patience);
+    QTRY_VERIFY(textIn(line).contains(u"Live"_s));
     QVERIFY(!state().contains(u"Unknown"_s));
     const auto placeOfTable = [this] { return table()->mapTo(m_window.get(), QPoint()).y(); };
     const int place = placeOfTable();
@@ -601,28 +600,27 @@ void TestMainWindow::goesStaleAndRecovers()
         cluster.suspend(0);
     else
         QVERIFY(cluster.kill(0));
-    QTRY_VERIFY_WITH_TIMEOUT(state().contains(u"Unknown since"_s), 4000);
+    QTRY_VERIFY(state().contains(u"Unknown since"_s));
     QVERIFY(!textIn(line).contains(u"Live"_s));
     QVERIFY2(textIn(line).contains(u"answered last"_s), qPrintable(textIn(line)));
     QCOMPARE(table()->model()->rowCount(), 1);
     QCOMPARE(textAt(0, InstanceModel::LivesOn), u"–"_s);
     const auto *trouble = the<NoticeBar>(u"trouble"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(trouble->isVisible(), patience);
+    QTRY_VERIFY(trouble->isVisible());
     QCOMPARE(placeOfTable(), place); // not while the user is pointing there
     QTest::mouseMove(line);
     QTRY_VERIFY(placeOfTable() > place);
-    QTRY_VERIFY_WITH_TIMEOUT(textIn(line).contains(u"Stale since"_s), patience);
+    QTRY_VERIFY(textIn(line).contains(u"Stale since"_s));
     const QString told = cause + cluster.endpoints().first().authority();
-    QTRY_VERIFY2_WITH_TIMEOUT(textIn(trouble).contains(told), qPrintable(textIn(trouble)),
-                              patience);
+    QTRY_VERIFY2(textIn(trouble).contains(told), qPrintable(textIn(trouble)));
     if (hangs)
         cluster.resume(0);
     else
         QVERIFY(cluster.restart(0));
     if (QPushButton *retry = buttonIn(trouble, u"Retry now"_s)) // else the node is heard already
         QTest::mouseClick(retry, Qt::LeftButton);
-    QTRY_VERIFY_WITH_TIMEOUT(textIn(line).contains(u"Live"_s), patience);
-    QTRY_VERIFY_WITH_TIMEOUT(!trouble->isVisible(), patience);
+    QTRY_VERIFY(textIn(line).contains(u"Live"_s));
+    QTRY_VERIFY(!trouble->isVisible());
     QTRY_VERIFY(!state().contains(u"Unknown"_s));
     QTRY_COMPARE(placeOfTable(), place);
     QVERIFY(!buttonIn(line, u"Retry"_s)->isVisible());
@@ -637,7 +635,7 @@ void TestMainWindow::pausesWithABacklog()
     for (int i = 1; i <= 3; ++i)
         QVERIFY(m_cluster.put(Api::V3, u"services/paused/web/%1"_s.arg(i), "{}"));
     const auto *page = the<SessionPage>();
-    QTRY_VERIFY_WITH_TIMEOUT(textIn(page).contains(u"Paused: 3 changes wait."_s), patience);
+    QTRY_VERIFY(textIn(page).contains(u"Paused: 3 changes wait."_s));
     QCOMPARE(action("pauseAction")->iconText(), u"&Resume view"_s);
     QCOMPARE(table()->model()->rowCount(), 0);
     QTest::mouseClick(buttonIn(page, u"Resume view"_s), Qt::LeftButton);
@@ -797,7 +795,7 @@ void TestMainWindow::returnsWhileItConnects()
     action("connectAction")->trigger();
     QSignalSpy connected(m_window.get(), &MainWindow::connected);
     Q_EMIT the<StartPage>()->connectRequested(slow.connectionString(u"/?api=v3"_s));
-    QTest::qWait(100);
+    drainEvents();
     Q_EMIT the<StartPage>()->backRequested();
     QVERIFY(the<InstancePanel>()->isVisible());
     slow.resume(0);
@@ -842,7 +840,7 @@ void TestMainWindow::staysUntilAnotherIsThere()
     action("connectAction")->trigger();
     QSignalSpy failed(m_window.get(), &MainWindow::connectingFailed);
     Q_EMIT the<StartPage>()->connectRequested(u"http://127.0.0.1:1"_s);
-    QVERIFY(failed.wait(patience));
+    QVERIFY(failed.wait(hangLimit));
     QCOMPARE(m_window->session(), first.data());
     auto *back = m_window->findChild<QPushButton *>(u"backButton"_s);
     QVERIFY(back->isVisible());
@@ -900,7 +898,7 @@ void TestMainWindow::asksBeforeItTakesAKey()
     type(u"port"_s, u"80"_s);
     QTest::mouseClick(buttonIn(dialog, u"Join 1"_s), Qt::LeftButton);
     auto *takeOver = buttonIn(dialog, u"Take over"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(takeOver->isVisible(), patience);
+    QTRY_VERIFY(takeOver->isVisible());
     QVERIFY2(textIn(dialog).contains(said), qPrintable(textIn(dialog)));
     QCOMPARE(m_cluster.get(api, record.key), record.value);
     QVERIFY(m_window->session()->registry().registrations().isEmpty());
@@ -908,7 +906,7 @@ void TestMainWindow::asksBeforeItTakesAKey()
     auto *elsewhere = buttonIn(dialog, u"Join on port 81"_s);
     QVERIFY(elsewhere && elsewhere->isVisible());
     QTest::mouseClick(elsewhere, Qt::LeftButton);
-    QTRY_VERIFY_WITH_TIMEOUT(!dialog, patience);
+    QTRY_VERIFY(!dialog);
     QCOMPARE(m_cluster.get(api, record.key), record.value);
     QVERIFY(m_cluster.remove(api, record.key));
 }
@@ -951,7 +949,7 @@ void TestMainWindow::cancelsConnecting()
         QVERIFY(field->isEnabled());
         QCOMPARE(m_window->focusWidget(), field);
     }
-    QTest::qWait(300);
+    drainEvents();
     QCOMPARE(m_window->findChildren<InstancePanel *>().size(), 0);
     QCOMPARE(failed.size() + connected.size(), 0);
 }
@@ -974,7 +972,7 @@ void TestMainWindow::hasRoomForLongNames()
     m_window->resize(1024, 700);
     connectTo(m_cluster.connectionString(
         u"/production/eu-central-1/shop/a-rather-long-name-of-a-namespace?api=v3"_s));
-    QTest::qWait(50);
+    drainEvents();
     auto *bar = m_window->findChild<QToolBar *>();
     QVERIFY(m_window->findChild<FilterField *>()->isVisible());
     QVERIFY(m_window->findChild<StateChips *>()->isVisible());
@@ -1155,7 +1153,7 @@ void TestMainWindow::namesANodeOfAnotherCluster()
     connectTo(m_cluster.endpoints().first().toString() + u',' + stranger.toString()
               + u"/?api=v3"_s);
     auto *notice = the<NoticeBar>(u"trouble"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(notice->isVisible(), patience);
+    QTRY_VERIFY(notice->isVisible());
     QVERIFY2(textIn(notice).contains(stranger.authority() + u" belongs to another cluster"_s),
              qPrintable(textIn(notice)));
     QPushButton *show = buttonIn(notice, u"Show the nodes"_s);
@@ -1163,7 +1161,11 @@ void TestMainWindow::namesANodeOfAnotherCluster()
     QTest::mouseClick(show, Qt::LeftButton);
     QVERIFY2(!notice->isVisible(), qPrintable(textIn(notice)));
     QVERIFY(the<NodesPanel>()->isVisible());
-    QTest::qWait(6000); // it is told once
+    // It is reported once, however often the nodes are queried.
+    Registry &registry = m_window->session()->registry();
+    const QSignalSpy queried(&registry, &Registry::nodesChanged);
+    registry.setNodesInterval(100ms);
+    QTRY_VERIFY(queried.size() >= 10);
     QVERIFY2(!notice->isVisible(), qPrintable(textIn(notice)));
 }
 
@@ -1172,8 +1174,8 @@ void TestMainWindow::saysWhereElseSomethingIs()
     const QString key = u"/services/hidden/web/1"_s;
     QVERIFY(m_cluster.put(Api::V3, key, R"({"name":"web"})"));
     connectTo(m_cluster.connectionString(u"/hidden?api=v3"_s));
-    QTRY_VERIFY2_WITH_TIMEOUT(textIn(the<InstancePanel>()).contains(u"with a slash before it"_s),
-                              qPrintable(textIn(the<InstancePanel>())), patience);
+    QTRY_VERIFY2(textIn(the<InstancePanel>()).contains(u"with a slash before it"_s),
+                 qPrintable(textIn(the<InstancePanel>())));
     QVERIFY(m_cluster.remove(Api::V3, key));
 }
 
@@ -1190,14 +1192,14 @@ void TestMainWindow::saysWhatTheOtherStoreHas()
     QVERIFY(m_cluster.put(other, key + u'2', R"({"name":"web"})"));
     connectTo(m_cluster.connectionString(u"/%1?api=%2"_s.arg(nameSpace, api)));
     const auto *notice = the<OtherStoreNotice>();
-    QTRY_VERIFY_WITH_TIMEOUT(notice->isVisible(), patience);
+    QTRY_VERIFY(notice->isVisible());
     QVERIFY(textIn(notice).contains(isV2 ? u"only in the cluster's v3 store"_s
                                          : u"only in the cluster's v2 store"_s));
     QSignalSpy connected(m_window.get(), &MainWindow::connected);
     QTest::mouseClick(buttonIn(notice, u"Show them"_s), Qt::LeftButton);
-    QVERIFY(connected.wait(patience));
+    QVERIFY(connected.wait(hangLimit));
     QCOMPARE(m_window->session()->cluster()->api, other);
-    QTRY_VERIFY_WITH_TIMEOUT(shows(key + u'2'), patience);
+    QTRY_VERIFY(shows(key + u'2'));
 }
 
 /// An alarm stands above the rows for as long as it is raised.
@@ -1213,10 +1215,10 @@ void TestMainWindow::tellsAnAlarm()
     };
     QVERIFY(alarm("ACTIVATE"));
     auto *notice = the<NoticeBar>(u"trouble"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(notice->isVisible(), 2 * patience);
+    QTRY_VERIFY(notice->isVisible());
     QVERIFY2(textIn(notice).contains(u"is full"_s), qPrintable(textIn(notice)));
     QVERIFY(alarm("DEACTIVATE"));
-    QTRY_VERIFY_WITH_TIMEOUT(!notice->isVisible(), 2 * patience);
+    QTRY_VERIFY(!notice->isVisible());
 }
 
 void TestMainWindow::tellsOfTwoOwners()
@@ -1230,13 +1232,13 @@ void TestMainWindow::tellsOfTwoOwners()
                        .heartbeat = 500ms};
     const Layout::Record record = nativeLayout().encode(ours).value();
     m_window->session()->join({ours});
-    QTRY_COMPARE_WITH_TIMEOUT(m_cluster.get(Api::V3, record.key), record.value, patience);
+    QTRY_COMPARE(m_cluster.get(Api::V3, record.key), record.value);
     auto *notice = the<NoticeBar>(u"trouble"_s);
     for (int turn = 0; turn < 5 && !notice->isVisible(); ++turn) {
         QVERIFY(m_cluster.put(Api::V3, record.key, R"({"owner":"prod"})"));
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster.get(Api::V3, record.key), record.value, patience);
+        QTRY_COMPARE(m_cluster.get(Api::V3, record.key), record.value);
     }
-    QTRY_VERIFY_WITH_TIMEOUT(notice->isVisible(), patience);
+    QTRY_VERIFY(notice->isVisible());
     QVERIFY2(textIn(notice).contains(u"Two owners fight over web"_s), qPrintable(textIn(notice)));
     QTest::mouseClick(buttonIn(notice, u"Show the journal"_s), Qt::LeftButton);
     QVERIFY(the<JournalPanel>()->isVisible());
@@ -1244,7 +1246,7 @@ void TestMainWindow::tellsOfTwoOwners()
 
     for (int turn = 0; turn < 2; ++turn) { // it goes on, and is told already
         QVERIFY(m_cluster.put(Api::V3, record.key, R"({"owner":"prod"})"));
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster.get(Api::V3, record.key), record.value, patience);
+        QTRY_COMPARE(m_cluster.get(Api::V3, record.key), record.value);
     }
     QVERIFY(!notice->isVisible());
 }

@@ -2,6 +2,7 @@
 #include "gui/page/noticearea.h"
 #include "gui/widgets/noticebar.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QEnterEvent>
 #include <QLabel>

@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
+#include "conditions.h"
 #include "etcdcluster.h"
 #include "paths.h"
 #include "registry.h"
+#include "seededrandom.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QImage>
 #include <QProcess>
 #include <QTemporaryDir>
 #include <QTest>
+
+#include <csignal>
 
 #include <memory>
 
@@ -55,7 +60,7 @@ private Q_SLOTS:
         const auto process =
             started({m_cluster.connectionString(u"?api=v3"_s), u"--screenshot"_s, picture,
                      u"--select"_s, u"shop/mail"_s, u"--scheme"_s, u"dark"_s});
-        QVERIFY(process->waitForFinished(30000));
+        QVERIFY(process->waitForFinished(hangLimit));
         QCOMPARE(process->readAllStandardError(), QByteArray());
         QCOMPARE(process->exitCode(), 0);
         const QByteArray table = process->readAllStandardOutput();
@@ -82,9 +87,9 @@ private Q_SLOTS:
         qunsetenv("QT_LOGGING_RULES");
         QVERIFY(process->waitForStarted());
         process->closeReadChannel(QProcess::StandardError);
-        QVERIFY(!process->waitForFinished(3000));
+        QTRY_VERIFY(catchesSignal(*process, SIGTERM)); // the window is shown, and logs, after that
         process->terminate();
-        QVERIFY(process->waitForFinished(10000));
+        QVERIFY(process->waitForFinished(hangLimit));
         QCOMPARE(process->exitStatus(), QProcess::NormalExit);
     }
 
@@ -101,9 +106,10 @@ private Q_SLOTS:
         QFETCH(QStringList, arguments);
         const auto process = started(arguments);
         QVERIFY(process->waitForStarted());
-        QTest::qWait(1500); // wherever it is by then
+        QTRY_VERIFY(catchesSignal(*process, SIGTERM));
+        QTest::qWait(seededRandom().bounded(1500)); // any moment must do
         process->terminate();
-        QVERIFY(process->waitForFinished(10000));
+        QVERIFY(process->waitForFinished(hangLimit));
         QCOMPARE(process->exitStatus(), QProcess::NormalExit);
         QCOMPARE(process->exitCode(), 0);
         QCOMPARE(process->readAllStandardError(), QByteArray());

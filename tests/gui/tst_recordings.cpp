@@ -7,6 +7,7 @@
 #include "model/session.h"
 #include "model/settings.h"
 #include "testmain.h"
+#include "waiting.h"
 #include "widgets.h"
 
 #include <QAction>
@@ -22,8 +23,6 @@ using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 
 namespace RecordingsTests {
-
-constexpr int patience = 30000;
 
 /// The menu Demo of the window, in a demo session.
 class TestRecordings : public QObject
@@ -59,7 +58,7 @@ private Q_SLOTS:
         QVERIFY(!action("recordDemoAction")->isEnabled() && !action("playDemoAction")->isEnabled());
         QSignalSpy connected(m_window.get(), &MainWindow::connected);
         m_window->startDemo();
-        QVERIFY(connected.wait(patience));
+        QVERIFY(connected.wait(hangLimit));
     }
 
     void cleanupTestCase() { m_window.reset(); }
@@ -72,17 +71,17 @@ private Q_SLOTS:
         action("recordDemoAction")->trigger();
         QVERIFY(action("saveDemoAction")->isEnabled());
         m_window->session()->join({{.name = u"mine"_s, .hostname = u"h"_s, .port = 80}});
-        QTRY_COMPARE_WITH_TIMEOUT(m_window->session()->ourKeys().size(), 1, patience);
+        QTRY_COMPARE(m_window->session()->ourKeys().size(), 1);
         choose("saveDemoAction", file);
         QVERIFY(!action("saveDemoAction")->isEnabled());
         QVERIFY(QFile::exists(file));
         registry.leaveAll();
-        QTRY_VERIFY_WITH_TIMEOUT(registry.registrations().isEmpty(), patience);
+        QTRY_VERIFY(registry.registrations().isEmpty());
 
         choose("playDemoTenfoldAction", file);
         QVERIFY(action("stopDemoAction")->isEnabled());
-        QTRY_COMPARE_WITH_TIMEOUT(registry.registrations().size(), 1, patience);
-        QTRY_VERIFY_WITH_TIMEOUT(!action("stopDemoAction")->isEnabled(), patience);
+        QTRY_COMPARE(registry.registrations().size(), 1);
+        QTRY_VERIFY(!action("stopDemoAction")->isEnabled());
     }
 
     void saysWhatIsWrongWithAFile()

@@ -5,6 +5,7 @@
 #include "gui/style/theme.h"
 #include "gui/widgets/fieldmessage.h"
 #include "testmain.h"
+#include "waiting.h"
 #include "widgets.h"
 
 #include <QApplication>

@@ -11,6 +11,7 @@
 #include "model/settings.h"
 #include "scenario/scenario.h"
 #include "testmain.h"
+#include "waiting.h"
 #include "widgets.h"
 
 #include <QAction>
@@ -80,7 +81,7 @@ void TestScenarios::init()
     m_window->show();
     QSignalSpy connected(m_window.get(), &MainWindow::connected);
     m_window->connectTo(m_cluster.connectionString(u"/base?api=v3&ttl=3"_s));
-    QVERIFY(connected.wait(10000));
+    QVERIFY(connected.wait(hangLimit));
 }
 
 void TestScenarios::cleanup()
@@ -120,8 +121,7 @@ void TestScenarios::opensAndRuns()
     QCOMPARE(registry().registrations().size(), 3); // which is what the held panel shows
     QTRY_VERIFY(progress().contains(u"2 away now. 3 of 3 joined; crashes: 1"_s));
     QTRY_VERIFY(!shown().contains(u"crashing"_s));
-    QTRY_VERIFY_WITH_TIMEOUT(
-        progress().contains(u"2 alive now"_s) && progress().contains(u"flaps: "_s), 10000);
+    QTRY_VERIFY(progress().contains(u"2 alive now"_s) && progress().contains(u"flaps: "_s));
     QTest::mouseClick(button(*dialog(), u"&Stop"_s), Qt::LeftButton);
     QTRY_VERIFY(progress().startsWith(u"Stopped. 3 of 3 joined; crashes: 1, flaps: "_s));
     QVERIFY(!action("stopScenarioAction")->isEnabled());

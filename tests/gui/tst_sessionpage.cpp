@@ -14,6 +14,7 @@
 #include "model/session.h"
 #include "model/settings.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QApplication>
 #include <QPointer>
@@ -25,8 +26,6 @@ using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 
 namespace SessionPageTests {
-
-constexpr int patience = 15000;
 
 /// Two connections in one program: each page works, fails and ends for itself.
 class TestSessionPage : public QObject
@@ -48,7 +47,7 @@ class TestSessionPage : public QObject
         auto *page = new SessionPage(*m_settings);
         QSignalSpy listed(page, &SessionPage::listed);
         page->open(*ConnectionString::parse(connection(cluster)));
-        if (!listed.wait(patience))
+        if (!listed.wait(hangLimit))
             qFatal("nothing is listed");
         page->resize(1000, 600);
         page->show();
@@ -64,7 +63,7 @@ class TestSessionPage : public QObject
     {
         Batch *batch = page->session()->join({{.name = name, .port = 80}});
         QSignalSpy done(batch, &Batch::finished);
-        QVERIFY(done.wait(patience));
+        QVERIFY(done.wait(hangLimit));
     }
 
 private Q_SLOTS:
@@ -88,8 +87,8 @@ private Q_SLOTS:
         join(a, u"of-a"_s);
         join(a, u"of-a-too"_s);
         join(b, u"of-b"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(rowsIn(a), 2, patience);
-        QTRY_COMPARE_WITH_TIMEOUT(rowsIn(b), 1, patience);
+        QTRY_COMPARE(rowsIn(a), 2);
+        QTRY_COMPARE(rowsIn(b), 1);
 
         // The filter, the pause and what is chosen are each page's own.
         a->tools()->findChild<FilterField *>()->setText(u"too"_s);
@@ -116,7 +115,7 @@ private Q_SLOTS:
         // The other works on.
         QCOMPARE(b->session()->registry().registrations().size(), 1);
         QVERIFY(m_clusters[1].put(Api::V3, u"services/other/1"_s, "{}"));
-        QTRY_COMPARE_WITH_TIMEOUT(rowsIn(b), 2, patience);
+        QTRY_COMPARE(rowsIn(b), 2);
         b->tools()->findChild<FilterField *>()->setText(u"of-b"_s);
         QTRY_COMPARE(rowsIn(b), 1);
         b->end();
@@ -135,7 +134,7 @@ private Q_SLOTS:
         auto *question = a->findChild<CloseDialog *>();
         QVERIFY(question && !b->findChild<CloseDialog *>());
         Q_EMIT question->leaveChosen();
-        QTRY_VERIFY_WITH_TIMEOUT(closed[0], patience);
+        QTRY_VERIFY(closed[0]);
         QVERIFY(a->session()->registry().registrations().isEmpty());
         a->end();
         b->end();

@@ -17,6 +17,7 @@
 #include "model/timetext.h"
 
 #include "testmain.h"
+#include "waiting.h"
 #include "widgets.h"
 
 #include <QAction>

@@ -7,6 +7,7 @@
 #include "model/settings.h"
 
 #include "testmain.h"
+#include "waiting.h"
 #include "widgets.h"
 
 #include <QAction>

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "hanglimit.h"
 #include "paths.h"
 #include "process/utf8locale.h"
 #include "testmain.h"
@@ -33,7 +34,7 @@ class TestStart : public QObject
         QProcess process;
         process.setEnvironment(variables + QStringList{u"PATH="_s + qEnvironmentVariable("PATH")});
         process.start(program, arguments);
-        if (!process.waitForFinished(30000))
+        if (!process.waitForFinished(hangLimit))
             return {};
         return {process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1,
                 process.readAllStandardOutput(), process.readAllStandardError()};

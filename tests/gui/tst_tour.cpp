@@ -9,6 +9,7 @@
 #include "model/session.h"
 #include "model/settings.h"
 #include "testmain.h"
+#include "waiting.h"
 #include "widgets.h"
 
 #include <QAction>
@@ -28,8 +29,6 @@ using namespace Qt::StringLiterals;
 namespace TourTests {
 
 namespace {
-
-constexpr int patience = 40'000;
 
 /// What can be read on menus, buttons and tabs.
 QStringList controlsOf(const QWidget &window)
@@ -227,7 +226,7 @@ void TestTour::doStep(MainWindow &window, Tour &tour, Hand hand)
     const auto follow = [&] {
         // The bubble follows a moment after a banner has moved all else
         QString fault;
-        if (!QTest::qWaitFor([&] { return (fault = misplaced(window, tour)).isEmpty(); }, 1000))
+        if (!eventually([&] { return (fault = misplaced(window, tour)).isEmpty(); }))
             qFatal("%s: %s", qPrintable(tour.place().text), qPrintable(fault));
         if (!tour.isDone() && tour.target() && !tour.place().isWaiting
             && tour.place().text != acted) {
@@ -239,7 +238,7 @@ void TestTour::doStep(MainWindow &window, Tour &tour, Hand hand)
         }
         return tour.isDone();
     };
-    const bool isDone = QTest::qWaitFor(follow, patience);
+    const bool isDone = eventually(follow);
     QVERIFY2(isDone, qPrintable(tour.place().text));
 }
 
@@ -258,7 +257,7 @@ void TestTour::isWalked()
     window.show();
     QSignalSpy connected(&window, &MainWindow::connected);
     child<QAction>(window, u"tourAction"_s)->trigger(); // starts a demo session first
-    QVERIFY(connected.wait(patience));
+    QVERIFY(connected.wait(hangLimit));
     auto *tour = window.findChild<Tour *>();
     QVERIFY(tour && tour->isRunning());
     QCOMPARE(tour->steps().size(), 8);
@@ -292,7 +291,7 @@ void TestTour::changesNothingOnARealCluster()
     window.show();
     QSignalSpy connected(&window, &MainWindow::connected);
     window.connectTo(cluster.connectionString(u"?api=v3"_s));
-    QVERIFY(connected.wait(patience));
+    QVERIFY(connected.wait(hangLimit));
     window.startTour();
     auto *tour = window.findChild<Tour *>();
     QStringList names;

@@ -11,13 +11,15 @@
 #include "model/session.h"
 #include "model/settings.h"
 #include "testmain.h"
+#include "waiting.h"
 #include "widgets.h"
 
 #include <QApplication>
-#include <QElapsedTimer>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
+
+#include <ctime>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -26,7 +28,6 @@ namespace WallTests {
 
 namespace {
 
-constexpr int patience = 15000;
 constexpr QSize projector(1280, 720);
 
 ServiceCounts service(const QString &name, InstanceState worst = InstanceState::Alive)
@@ -106,7 +107,7 @@ void TestWall::init()
     m_session = std::make_unique<Session>(connectionTo(
         m_cluster.connectionString(u'/' + m_nameSpace + u"?api=v3&ttl=5&heartbeat=1"_s)));
     m_session->start();
-    QTRY_COMPARE_WITH_TIMEOUT(m_session->freshness(), Session::Freshness::Live, patience);
+    QTRY_COMPARE(m_session->freshness(), Session::Freshness::Live);
 }
 
 bool TestWall::put(const QStringList &services, int ttl)
@@ -116,7 +117,7 @@ bool TestWall::put(const QStringList &services, int ttl)
         records.append(nativeLayout().encode({.name = each, .nameSpace = m_nameSpace}).value());
     const qsizetype all = m_session->services().size() + services.size();
     return fill(m_session->connection(), Api::V3, records, ttl)
-           && QTest::qWaitFor([&] { return m_session->services().size() == all; }, patience);
+           && eventually([&] { return m_session->services().size() == all; });
 }
 
 std::unique_ptr<Wall> TestWall::wall(const QSize &size)
@@ -179,15 +180,14 @@ void TestWall::hasTimeForManyServices()
                                 i % 100 ? InstanceState::Alive : InstanceState::Late);
         qint64 shortest = std::numeric_limits<qint64>::max();
         for (int i = 0; i < 5; ++i) {
-            QElapsedTimer time;
-            time.start();
+            const std::clock_t start = std::clock(); // processor time, which load does not stretch
             [&] { QCOMPARE(wallPage(services, 0, 16, i % 2).others, count - 15); }();
-            shortest = std::min(shortest, time.nsecsElapsed());
+            shortest = std::min<qint64>(shortest, std::clock() - start);
         }
         return shortest;
     };
     const qint64 few = timeFor(1000), many = timeFor(10'000);
-    QVERIFY2(many < 40 * few, qPrintable(u"%1 ns after %2 ns"_s.arg(many).arg(few)));
+    QVERIFY2(many < 40 * few, qPrintable(u"%1 ticks after %2"_s.arg(many).arg(few)));
 }
 
 void TestWall::masksAddresses_data()
@@ -278,11 +278,11 @@ void TestWall::tellsWhatHappens()
                       .document = R"({"password":"first"})",
                       .hostname = u"10.0.0.7"_s,
                       .port = 8080}});
-    QTRY_VERIFY_WITH_TIMEOUT(says(u"/orders: 10.0.0.7:8080 joined"_s), patience);
+    QTRY_VERIFY(says(u"/orders: 10.0.0.7:8080 joined"_s));
     QTRY_VERIFY(says(u"joined just now"_s));
     const Registration held = m_session->registry().registrations().first();
     m_session->registry().change(held.id, R"({"password":"second"})");
-    QTRY_VERIFY_WITH_TIMEOUT(says(u"second"_s), patience);
+    QTRY_VERIFY(says(u"second"_s));
 
     // One key, and strangers see no address and no document
     QTest::keyClick(wall.get(), Qt::Key_M);
@@ -291,13 +291,13 @@ void TestWall::tellsWhatHappens()
     for (const char *secret : {"second", "10.0.0.7", "127.0.0.1", "8080"})
         QVERIFY2(!says(QString::fromLatin1(secret)), secret);
     m_session->leave({Instance{.key = held.key}});
-    QTRY_VERIFY_WITH_TIMEOUT(says(u"an instance left"_s), patience);
+    QTRY_VERIFY(says(u"an instance left"_s));
     QVERIFY(!says(u"10.0.0.7"_s));
 
     m_cluster.suspend(0);
-    QTRY_VERIFY_WITH_TIMEOUT(says(u"Cut off"_s), patience);
+    QTRY_VERIFY(says(u"Cut off"_s));
     m_cluster.resume(0);
-    QTRY_VERIFY_WITH_TIMEOUT(says(u"Live"_s), patience);
+    QTRY_VERIFY(says(u"Live"_s));
 }
 
 void TestWall::staysPlain()
@@ -307,7 +307,7 @@ void TestWall::staysPlain()
         services.append({.name = text.left(500), .nameSpace = m_nameSpace, .port = 80});
     const auto wall = this->wall(projector * 2);
     m_session->join(services);
-    QTRY_VERIFY_WITH_TIMEOUT(m_session->services().size() > services.size() / 2, patience);
+    QTRY_VERIFY(m_session->services().size() > services.size() / 2);
     for (int page = 0; page < 10; ++page) {
         QTest::keyClick(wall.get(), Qt::Key_Right);
         QTest::keyClick(wall.get(), Qt::Key_M);
@@ -325,7 +325,7 @@ void TestWall::comesAndGoesByItsKeys()
     window.show();
     QSignalSpy connected(&window, &MainWindow::connected);
     window.connectTo(m_session->connection().toString());
-    QVERIFY(connected.wait(patience));
+    QVERIFY(connected.wait(hangLimit));
 
     for (const Qt::Key leaves : {Qt::Key_Escape, Qt::Key_F5}) {
         window.activateWindow();

@@ -10,7 +10,7 @@ endif()
 etcd_registry_tests(integration
     PRECOMPILED tests
     LIBRARIES EtcdRegistry::Doctor EtcdRegistry::Model
-    SOURCES churn.cpp churn.h
+    SOURCES churn.cpp churn.h holdingfixture.h
     CLASSES
         apply
         change
@@ -18,18 +18,22 @@ etcd_registry_tests(integration
         cliconnection
         cliscripts
         demoeffects
+        demonodes
+        demooutages
         demosession
         dnspeer
         doctor
         failover
         gopeer
         holding
+        holdingfaults
         interop
         live
         livesoak
         localetcd
         members
         misconfigured
+        nodechanges
         npmlife
         npmreadme
         reach
@@ -49,11 +53,13 @@ etcd_registry_tests(integration
 )
 add_dependencies(integration_tests documentation etcd-registry localetcdholder)
 
-etcd_registry_label(slow demoeffects failover installed livesoak rotation)
+etcd_registry_label(slow demoeffects demonodes demooutages failover installed livesoak nodechanges
+    rotation)
 etcd_registry_label(peers dnspeer gopeer) # they need what tests/long.sh installs
 etcd_registry_label(debian installed)
 # tests/lateretcds.sh repeats these with each later etcd
-etcd_registry_label(etcds cli doctor holding live members registry secure wires wrongnodes)
+etcd_registry_label(etcds
+    cli doctor holding holdingfaults live members registry secure wires wrongnodes)
 
 # The longest start first
 set_tests_properties(tst_demoeffects tst_failover tst_holding tst_livesoak PROPERTIES COST 200)

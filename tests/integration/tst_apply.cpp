@@ -7,6 +7,7 @@
 #include "seen.h"
 #include "serverlist.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -153,16 +154,16 @@ void TestApply::isSeenAsDescribed()
     if (api == Api::V2 && NpmPeer::whyNot().isEmpty())
         peer = std::make_unique<NpmPeer>(m_etcd.connectionString(u"/apply"_s));
 
-    QTRY_VERIFY_WITH_TIMEOUT(documents(api, u"flapping"_s).size() < 50, 30000); // away
-    QTRY_COMPARE_WITH_TIMEOUT(documents(api, u"crashing"_s).size(), 0, 30000);
-    QTRY_COMPARE_WITH_TIMEOUT(documents(api, u"flapping"_s).size(), 100, 30000); // back
-    QTRY_VERIFY_WITH_TIMEOUT(documents(api, u"flapping"_s).size() < 50, 30000);  // and again
+    QTRY_VERIFY(documents(api, u"flapping"_s).size() < 50); // away
+    QTRY_COMPARE(documents(api, u"crashing"_s).size(), 0);
+    QTRY_COMPARE(documents(api, u"flapping"_s).size(), 100); // back
+    QTRY_VERIFY(documents(api, u"flapping"_s).size() < 50);  // and again
     QCOMPARE(documents(api, u"steady"_s).size(), 300);
     if (peer) {
         const QMap<QString, int> seen = ask(*peer);
         QCOMPARE(seen[u"steady"_s], 300);
         QCOMPARE(seen[u"crashing"_s], 0);
-        QTRY_COMPARE_WITH_TIMEOUT(ask(*peer)[u"flapping"_s], 100, 30000);
+        QTRY_COMPARE(ask(*peer)[u"flapping"_s], 100);
     }
 
     const auto told = [&](const QString &name, QList<Change::Kind> kinds) {
@@ -204,7 +205,7 @@ void TestApply::behaves()
         return kinds;
     };
     using Kind = Change::Kind;
-    QTRY_COMPARE_WITH_TIMEOUT(kinds(u"pausing"_s).size(), 3, 30000);
+    QTRY_COMPARE(kinds(u"pausing"_s).size(), 3);
     QCOMPARE(kinds(u"pausing"_s).first(), Kind::Joined);
     QVERIFY(isGone(kinds(u"pausing"_s)[1]));
     QCOMPARE(kinds(u"pausing"_s).last(), Kind::Joined);
@@ -263,7 +264,7 @@ void TestApply::isStoppedWhileItJoins()
     Cli cli({u"-e"_s, connection(api), u"apply"_s,
              file(R"({"registrations": [{"name": "many", "count": 5000, "port": 1}]})")});
     cli.start();
-    QTRY_VERIFY_WITH_TIMEOUT(!documents(api).isEmpty(), 20000);
+    QTRY_VERIFY(!documents(api).isEmpty());
     cli.terminate();
     cli.end();
     QVERIFY(cli.output.isEmpty()); // it had not joined all
@@ -271,7 +272,7 @@ void TestApply::isStoppedWhileItJoins()
         QCOMPARE(documents(api), QByteArrayList());
     else // three seconds were not enough, and it said so
         QVERIFY2(cli.error.contains("could not be left, and expires"), cli.error.left(300));
-    QTRY_COMPARE_WITH_TIMEOUT(documents(api), QByteArrayList(), 20000);
+    QTRY_COMPARE(documents(api), QByteArrayList());
 }
 
 void TestApply::unreachable()

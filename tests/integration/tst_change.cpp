@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "apitest.h"
 #include "await.h"
+#include "conditions.h"
 #include "etcdcluster.h"
 #include "registry.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QTest>
 
@@ -100,7 +102,7 @@ void TestChange::writesIt()
     QCOMPARE(held.service.document, document(2));
     QCOMPARE(held.document, written(2));
     QCOMPARE(held.lease, m_joined.lease);
-    QTest::qWait(3000); // it is kept alive as it is now
+    QVERIFY(waitForHeartbeats(*m_registry, 6)); // longer than its TTL
     QCOMPARE(value(), written(2));
     QCOMPARE(m_registry->registrations().first().rejoins, 0);
     QVERIFY(await(m_registry->leaveAll()));

@@ -2,13 +2,14 @@
 #include "apitest.h"
 #include "base/connectionstring.h"
 #include "cli.h"
+#include "conditions.h"
 #include "etcdcluster.h"
 #include "fakeserver.h"
 #include "fill.h"
 #include "paths.h"
 #include "testmain.h"
+#include "waiting.h"
 
-#include <QElapsedTimer>
 #include <QTemporaryFile>
 #include <QTest>
 
@@ -19,6 +20,7 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
 
 namespace CliTests {
 
@@ -317,7 +319,7 @@ void TestCli::joinsDocuments()
     join.start();
     join.write(input);
     join.closeWriteChannel();
-    QVERIFY(join.waitForReadyRead(20000));
+    QVERIFY(join.waitForReadyRead(hangLimit));
     join.output = join.readAllStandardOutput();
     QTEST(join.output.mid(1).chopped(2), "document");
     Cli list(at(u"v3"_s, u"documents"_s, {u"list"_s, u"--json"_s}));
@@ -331,7 +333,7 @@ void TestCli::keepsAlive()
     QFETCH(QString, store);
     Cli join(at(store, u"alive"_s, {u"join"_s, u"web"_s}, u"&ttl=2"_s));
     QVERIFY(join.startAndRead(1));
-    QTest::qSleep(4500);
+    QVERIFY(waitForTtl(m_etcd, store == "v2"_L1 ? Api::V2 : Api::V3, 3s));
     QCOMPARE(Cli(at(store, u"alive"_s, {u"list"_s})).run().status(), 0);
     join.terminate();
     QCOMPARE(join.end().status(), 0);
@@ -374,7 +376,9 @@ void TestCli::takesOver()
     QVERIFY2(refused.error.contains("prod") && refused.error.count('\n') == 1, refused.error);
     Cli second(join({}));
     QVERIFY(second.startAndRead(1));
-    QTest::qSleep(8000);
+    for (Cli *each : {&first, &second})
+        QTRY_VERIFY(each->errorSoFar().contains("two owners fight"));
+    QVERIFY(waitForTtl(m_etcd, Api::V3, 3s)); // both go on writing
     for (Cli *each : {&first, &second}) {
         each->terminate();
         QCOMPARE(each->end().status(), 0);
@@ -403,9 +407,9 @@ void TestCli::saysOnceThatThereIsNoRoom()
     Cli leave(
         {u"-e"_s, etcd.connectionString(u"/full?api=v3"_s), u"leave"_s, u"web"_s, u"--yes"_s});
     QCOMPARE(leave.run().status(), 0);
-    QTest::qSleep(5000); // five beats
+    QTRY_VERIFY(callsEndedWith(etcd, "ResourceExhausted") >= 5);
     QVERIFY(alarm("DEACTIVATE"));
-    QTest::qSleep(2500);
+    QTRY_VERIFY(join.errorSoFar().contains("is alive again"));
     join.terminate();
     QCOMPARE(join.end().status(), 0);
     QVERIFY2(join.error.count("is being joined again") == 1
@@ -430,7 +434,7 @@ void TestCli::holdsInV2WhereV3IsFull()
     QVERIFY2(refused.error.contains("has no room for it"), refused.error);
     Held held(join(u"v2"_s));
     QVERIFY(held.joined);
-    QTest::qSleep(3000); // longer than its TTL
+    QVERIFY(waitForTtl(etcd, Api::V2, 2s));
     QCOMPARE(Cli({u"-e"_s, etcd.connectionString(u"?api=v2"_s), u"list"_s}).run().status(), 0);
     QCOMPARE(held.end(SIGTERM), 0);
     QCOMPARE(held.cli.error, "");
@@ -447,13 +451,10 @@ void TestCli::signalsLeave_data()
 void TestCli::signalsLeave()
 {
     QFETCH(int, signal);
-    Cli join(at(u"v3"_s, u"signals"_s, {u"join"_s, u"web"_s}));
+    Cli join(at(u"v3"_s, u"signals"_s, {u"join"_s, u"web"_s}, u"&ttl=3600"_s));
     QVERIFY(join.startAndRead(1));
-    QElapsedTimer timer;
-    timer.start();
     QCOMPARE(::kill(pid_t(join.processId()), signal), 0);
-    QCOMPARE(join.end().status(), 0);
-    QVERIFY(timer.elapsed() < 3000);
+    QCOMPARE(join.end().status(), 0); // 3 if the shutdown limit had ended it
     QCOMPARE(Cli(at(u"v3"_s, u"signals"_s, {u"list"_s})).run().status(), 1);
 }
 
@@ -465,33 +466,31 @@ void TestCli::expiresAfterSigkill()
     join.kill();
     QCOMPARE(join.end().status(), -SIGKILL);
     QCOMPARE(Cli(at(store, u"killed"_s, {u"list"_s})).run().status(), 0);
-    QTRY_COMPARE_WITH_TIMEOUT(Cli(at(store, u"killed"_s, {u"list"_s})).run().status(), 1, 10000);
+    QVERIFY(waitForTtl(m_etcd, store == "v2"_L1 ? Api::V2 : Api::V3, 4s));
+    QCOMPARE(Cli(at(store, u"killed"_s, {u"list"_s})).run().status(), 1);
 }
 
 /// Also when nobody answers; and whoever can't wait sends a second signal.
 void TestCli::leavesInBoundedTime()
 {
     QFETCH(QString, store);
-    const auto options = u"&timeout=500&deadline=2000&ttl=3"_s;
+    const auto options = u"&timeout=600000&deadline=600000&ttl=3"_s;
     Cli patient(at(store, u"bounded"_s, {u"join"_s, u"web"_s, u"-p1"_s}, options));
     Cli impatient(at(store, u"bounded"_s, {u"join"_s, u"web"_s, u"-p2"_s}, options));
     QVERIFY(patient.startAndRead(1));
     QVERIFY(impatient.startAndRead(1));
     m_etcd.suspend(0);
-    QElapsedTimer timer;
-    timer.start();
     patient.terminate();
     impatient.terminate();
-    QTest::qSleep(200);
+    QTRY_VERIFY(!catchesSignal(impatient, SIGTERM)); // it has received the first
     impatient.terminate();
     QCOMPARE(impatient.end().status(), -SIGTERM);
     QCOMPARE(patient.state(), QProcess::Running);
     patient.end();
     m_etcd.resume(0);
     QCOMPARE(patient.status(), 3);
-    QVERIFY2(timer.elapsed() < 8000, qPrintable(QString::number(timer.elapsed())));
     QVERIFY2(patient.error.size() > 20, patient.error);
-    QTRY_COMPARE_WITH_TIMEOUT(Cli(at(store, u"bounded"_s, {u"list"_s})).run().status(), 1, 10000);
+    QTRY_COMPARE(Cli(at(store, u"bounded"_s, {u"list"_s})).run().status(), 1);
 }
 
 // ---- leave
@@ -786,10 +785,10 @@ void TestCli::saysWhatTheOtherStoreHas()
     hung.on("/version", FakeServer::reply(200, R"({"etcdserver":"3.4.23"})"));
     hung.on("/v2/members", FakeServer::reply(200, R"({"members":[]})"));
     hung.on("/v2/keys", FakeServer::reply(404, R"({"errorCode":100,"index":6})"));
-    QElapsedTimer timer;
-    timer.start();
-    QCOMPARE(Cli({u"-e"_s, hung.url().toString(), u"list"_s}).runAside().status(), 1);
-    QVERIFY2(timer.elapsed() < 5000, qPrintable(QString::number(timer.elapsed())));
+    QCOMPARE(Cli({u"-e"_s, hung.url().toString() + u"?deadline=600000"_s, u"list"_s})
+                 .runAside()
+                 .status(),
+             1);
 }
 
 void TestCli::watchesNobody()
@@ -840,11 +839,9 @@ void TestCli::unreachable()
 {
     QFETCH(QStringList, arguments);
     const auto port = LocalEtcd::freePort();
-    Cli cli(QStringList{u"-e"_s, u"root:secret@127.0.0.1:%1"_s.arg(port)} + arguments);
-    QElapsedTimer timer;
-    timer.start();
+    Cli cli(QStringList{u"-e"_s, u"root:secret@127.0.0.1:%1?deadline=600000"_s.arg(port)}
+            + arguments);
     cli.run();
-    QVERIFY2(timer.elapsed() < 6000, qPrintable(QString::number(timer.elapsed())));
     QCOMPARE(cli.status(), 3);
     QCOMPARE(cli.output, QByteArray());
     QVERIFY2(isOneLine(cli.error) && cli.error.contains(QByteArray::number(port)), cli.error);
@@ -854,13 +851,10 @@ void TestCli::unreachable()
 void TestCli::hangs()
 {
     m_etcd.suspend(0);
-    Cli cli(at(u"v3"_s, u"x"_s, {u"list"_s}));
-    QElapsedTimer timer;
-    timer.start();
+    Cli cli(at(u"v3"_s, u"x"_s, {u"list"_s}, u"&deadline=2000"_s));
     cli.run();
     m_etcd.resume(0);
     QCOMPARE(cli.status(), 3);
-    QVERIFY2(timer.elapsed() < 6000, qPrintable(QString::number(timer.elapsed())));
     QVERIFY2(isOneLine(cli.error) && cli.error.contains("No answer in time"), cli.error);
 }
 

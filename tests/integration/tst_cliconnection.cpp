@@ -4,6 +4,7 @@
 #include "etcdcluster.h"
 #include "paths.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QNetworkDatagram>
 #include <QTemporaryFile>
@@ -203,7 +204,7 @@ void TestCliConnection::asksForAPassword()
                     u"NO_COLOR=1 '%1' -e '%2' list"_s.arg(programPath("etcd-registry"), text),
                     QProcess::nullDevice()});
     QByteArray shown;
-    QVERIFY(QTest::qWaitFor([&] { return (shown += terminal.readAll()).endsWith("ops: "); }));
+    QVERIFY(eventually([&] { return (shown += terminal.readAll()).endsWith("ops: "); }));
     terminal.write("hunter2\n");
     QVERIFY(terminal.waitForFinished());
     shown += terminal.readAll();

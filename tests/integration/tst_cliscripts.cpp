@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "apitest.h"
 #include "cli.h"
+#include "conditions.h"
 #include "etcdcluster.h"
 #include "paths.h"
 #include "peer.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -17,6 +19,7 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
 
 namespace CliScriptsTests {
 
@@ -208,7 +211,7 @@ static QByteArray shownOn(int columns, const QStringList &arguments, const QStri
                                  u"stty cols %1; TERM=xterm %2 %3"_s.arg(columns).arg(
                                      variables, words.join(u' ')),
                                  QProcess::nullDevice()});
-    if (!terminal.waitForFinished(20000) || terminal.exitCode() != 0)
+    if (!terminal.waitForFinished(hangLimit) || terminal.exitCode() != 0)
         qWarning() << terminal.errorString() << terminal.exitCode();
     return terminal.readAll().replace("\r\n", "\n");
 }
@@ -318,11 +321,11 @@ void TestCliScripts::watches()
     Held first(joinOf(connection));
     QVERIFY(first.joined);
     first.end(SIGKILL);
-    while (!watch.output.contains("expired") && watch.waitForReadyRead(20000))
+    while (!watch.output.contains("expired") && watch.waitForReadyRead(hangLimit))
         watch.output += watch.readAllStandardOutput();
     Held second(joinOf(connection));
     second.end(SIGTERM);
-    while (watch.output.count('\n') < 5 && watch.waitForReadyRead(20000))
+    while (watch.output.count('\n') < 5 && watch.waitForReadyRead(hangLimit))
         watch.output += watch.readAllStandardOutput();
     watch.terminate();
     watch.end();
@@ -421,7 +424,7 @@ void TestCliScripts::watchBeginsAnew()
     etcd.wipe(0, u"new"_s);
     QVERIFY(etcd.restart(0));
     QVERIFY(etcd.put(api, u"services/mail/1"_s, other));
-    while (!watch.output.contains("joined") && watch.waitForReadyRead(10000))
+    while (!watch.output.contains("joined") && watch.waitForReadyRead(hangLimit))
         watch.output += watch.readAllStandardOutput();
     watch.terminate();
     QCOMPARE(watch.end().status(), 0);
@@ -520,7 +523,7 @@ void TestCliScripts::exportsWholeTtls()
     const QString key = u"services/exportsWholeTtls-%1/web/1"_s.arg(store);
     const QByteArray value = R"({"name":"web","url":"http://h"})";
     QVERIFY(m_etcd.put(api, key, value, 9));
-    QTest::qWait(1500);
+    QTRY_VERIFY(remainingTtl(m_etcd, api, key) < 9s);
     const QStringList e{u"-e"_s, at(store, u"&ttl=9"_s)};
     const QByteArray exported = ask(e + QStringList{u"export"_s});
     QVERIFY2(exported.contains("\"ttl\":9,"), exported);
@@ -529,7 +532,7 @@ void TestCliScripts::exportsWholeTtls()
     QVERIFY(ask(e + QStringList{u"copy-as"_s, u"etcd-registry"_s, u"web"_s}).contains("ttl=9"));
 
     QVERIFY(m_etcd.put(api, key, value, 3600)); // an hour, and the connection grants less
-    QTest::qWait(1500);
+    QTRY_VERIFY(remainingTtl(m_etcd, api, key) < 3600s);
     const QByteArray hour = ask(e + QStringList{u"export"_s});
     QVERIFY2(hour.contains("\"ttl\":3600,"), hour);
     QVERIFY(m_etcd.remove(api, key));
@@ -710,11 +713,11 @@ void TestCliScripts::copies()
     copy.setProcessEnvironment(environment);
     copy.start(program == "node"_L1 ? u"node"_s : u"sh"_s,
                {program == "node"_L1 ? u"-e"_s : u"-c"_s, QString::fromUtf8(text)});
-    QTRY_COMPARE_WITH_TIMEOUT(ask(e + QStringList{u"list"_s, u"--json"_s}), documents, 20000);
+    QTRY_COMPARE(ask(e + QStringList{u"list"_s, u"--json"_s}), documents);
     if (copy.state() != QProcess::NotRunning && !copy.waitForFinished(1000)) {
         QProcess::execute(u"pkill"_s, {u"-TERM"_s, u"-P"_s, QString::number(copy.processId())});
         copy.terminate(); // it holds it
-        QVERIFY(copy.waitForFinished(20000));
+        QVERIFY(copy.waitForFinished(hangLimit));
     }
 }
 
@@ -750,7 +753,7 @@ static QByteArray completionsIn(const QString &shell, const QString &line)
     environment.insert(u"HOME"_s, folder.path());
     process.setProcessEnvironment(environment);
     process.start(shell, {u"-c"_s, printCompletions[shell], line});
-    if (!process.waitForFinished(20000))
+    if (!process.waitForFinished(hangLimit))
         qWarning() << process.errorString();
     if (const QByteArray error = process.readAllStandardError(); !error.isEmpty())
         qWarning() << error;
@@ -851,7 +854,7 @@ void TestCliScripts::needsNoTerminalNorInput()
     QProcess shell;
     shell.start(u"sh"_s, {u"-c"_s, u"\"$0\" -e \"$1\" list <&- 2>&-"_s,
                           programPath("etcd-registry"), connection});
-    QVERIFY(shell.waitForFinished(20000));
+    QVERIFY(shell.waitForFinished(hangLimit));
     QCOMPARE(shell.exitCode(), 0);
     QCOMPARE(shell.readAllStandardOutput(), "web\n");
     cli.terminate();

@@ -2,6 +2,7 @@
 #include "await.h"
 #include "demo/demosession.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QDir>
 #include <QSignalSpy>
@@ -27,7 +28,7 @@ struct Running
         demo.start();
     }
 
-    bool isReady() { return !readies.isEmpty() || readies.wait(30000); }
+    bool isReady() { return !readies.isEmpty() || readies.wait(hangLimit); }
     ConnectionString connection() const
     {
         return ConnectionString::parse(readies[0][0].toString()).value();
@@ -70,7 +71,7 @@ private Q_SLOTS:
         QSignalSpy ready(&demo, &DemoSession::ready);
         QSignalSpy failed(&demo, &DemoSession::failed);
         demo.start();
-        QVERIFY2(ready.wait(30000), qPrintable(failed.value(0).value(0).toString()));
+        QVERIFY2(ready.wait(hangLimit), qPrintable(failed.value(0).value(0).toString()));
 
         const auto connection = ConnectionString::parse(ready[0][0].toString());
         QVERIFY(connection);
@@ -120,7 +121,7 @@ private Q_SLOTS:
         QTRY_COMPARE(listing().size(), first.size() + 17);
         QSignalSpy righted(&running.demo, &DemoSession::righted);
         running.demo.putRight();
-        QVERIFY(righted.wait(30000));
+        QVERIFY(righted.wait(hangLimit));
         QCOMPARE(listing(), first);
     }
 
@@ -131,7 +132,7 @@ private Q_SLOTS:
         QSignalSpy righted(&running.demo, &DemoSession::righted);
         running.demo.perform(u"kill-leader"_s);
         running.demo.putRight();
-        QVERIFY(righted.wait(30000));
+        QVERIFY(righted.wait(hangLimit));
         QCOMPARE(running.nodes().size(), 3);
     }
 
@@ -151,7 +152,7 @@ private Q_SLOTS:
         QCOMPARE(pids.size(), nodes);
         for (const pid_t pid : pids)
             ::kill(pid, SIGKILL);
-        QVERIFY(running.failures.wait());
+        QVERIFY(running.failures.wait(hangLimit));
         QVERIFY(running.failures[0][0].toString().contains(u"Start the demo again"_s));
         QTest::qWait(500);
         QCOMPARE(running.failures.count(), 1);
@@ -163,10 +164,10 @@ private Q_SLOTS:
         Running running({.nodes = 3});
         QVERIFY(running.isReady());
         ::kill(running.nodes().value(0), SIGKILL);
-        QVERIFY(running.notes.wait());
+        QVERIFY(running.notes.wait(hangLimit));
         QVERIFY(running.notes[0][0].toString().contains(u"Restart the nodes"_s));
         running.demo.perform(u"restart-node"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(running.nodes().size(), 3, 10000);
+        QTRY_COMPARE(running.nodes().size(), 3);
         QCOMPARE(running.notes.count(), 1);
         QCOMPARE(running.failures.count(), 0);
     }
@@ -193,7 +194,7 @@ private Q_SLOTS:
         QSignalSpy failed(&demo, &DemoSession::failed);
         demo.start();
         qputenv("ETCD_BINARY", named);
-        QVERIFY(failed.wait());
+        QVERIFY(failed.wait(hangLimit));
         QVERIFY(failed[0][0].toString().contains(u"etcd-server"_s));
     }
 };

@@ -8,6 +8,7 @@
 #include "nginx.h"
 #include "registry.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QElapsedTimer>
 #include <QJsonDocument>
@@ -237,7 +238,7 @@ void TestDoctor::deadAndHungNodes()
     m_cluster.resume(2);
     QCOMPARE(visit.outcome, u"1 reach"_s);
     QCOMPARE(visit.where, QStringList{endpoint});
-    QTRY_VERIFY_WITH_TIMEOUT(m_cluster.isHealthy(2), 20000);
+    QTRY_VERIFY(m_cluster.isHealthy(2));
 }
 
 /// Started again by itself, it is a cluster of its own, in which it has the ID that it had.
@@ -252,7 +253,7 @@ void TestDoctor::memberWithoutItsData()
                      .peerPort = quint16(cluster.member(2).peerUrl().port())});
     QSignalSpy started(&empty, &LocalEtcd::started);
     empty.start();
-    QVERIFY(started.wait(20000));
+    QVERIFY(started.wait(hangLimit));
     const Visit visit(cluster.connectionString());
     QCOMPARE(visit.outcome, u"1 membership"_s);
     QCOMPARE(visit.where, QStringList{lost.toString()});
@@ -269,7 +270,7 @@ void TestDoctor::noMajority()
     QFETCH(Api, api);
     QVERIFY(m_cluster.kill(1));
     QVERIFY(m_cluster.kill(2));
-    QTRY_VERIFY_WITH_TIMEOUT(!m_cluster.isHealthy(0), 20000);
+    QTRY_VERIFY(!m_cluster.isHealthy(0));
     const Visit visit(
         m_cluster.connectionString((api == Api::V2 ? u"/shop-v2"_s : u"/shop-v3"_s) + option(api)));
     QVERIFY(m_cluster.restart(1));
@@ -289,8 +290,9 @@ void TestDoctor::nobody()
     hung.on("/", FakeServer::hang());
     QElapsedTimer timer;
     timer.start();
-    QCOMPARE(Visit(hung.url().toString() + u"/?deadline=4000"_s).outcome, u"3 reach"_s);
-    QVERIFY2(timer.elapsed() < 7000, qPrintable(QString::number(timer.elapsed())));
+    QCOMPARE(Visit(hung.url().toString() + u"/?deadline=8000"_s).outcome, u"3 reach"_s);
+    // It waits for one deadline, not for one per check. Only the time shows that.
+    QVERIFY2(timer.elapsed() < 2 * 8000, qPrintable(QString::number(timer.elapsed())));
 }
 
 void TestDoctor::alarm()

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
+#include "conditions.h"
 #include "etcdcluster.h"
 #include "registry.h"
 #include "testmain.h"
+#include "waiting.h"
 
-#include <QElapsedTimer>
 #include <QTest>
 
 using namespace EtcdRegistry;
@@ -24,12 +25,8 @@ private Q_SLOTS:
     void oneNodeInTrouble();
     void noMajority_data();
     void noMajority();
-    void followsTheMembership();
-    void followsQuickReplacements();
     void showsTheNodes();
     void showsOneLeader();
-    void knowsLeadersOfOtherClusters();
-    void showsAFailureAtOnce();
 
 private:
     ConnectionString connection(Api api, const QString &options = {}) const
@@ -75,10 +72,14 @@ void TestFailover::oneNodeInTrouble()
     const int leading = m_etcd.waitForLeader();
     QVERIFY(leading >= 0);
 
-    Registry registry(connection(api, u"&ttl=6"_s));
+    Registry registry(connection(api, u"&ttl=6&heartbeat=1"_s));
     constexpr int held = 10;
-    for (int port = 0; port < held; ++port)
-        QVERIFY(await(registry.join(service(8000 + port))));
+    for (int port = 0; port < held; ++port) {
+        Service each = service(8000 + port);
+        each.ttl = 6s;
+        each.heartbeat = 1s;
+        QVERIFY(await(registry.join(each)));
+    }
 
     const int victim = leader ? leading : (leading + 1) % 3;
     if (hang)
@@ -86,26 +87,20 @@ void TestFailover::oneNodeInTrouble()
     else
         QVERIFY(m_etcd.kill(victim));
 
-    // Longer than the TTL: every beat, and all else, has to get by without the victim.
-    QElapsedTimer trouble;
-    trouble.start();
-    qint64 longest = 0;
-    for (int port = 9000; trouble.elapsed() < 8000; ++port) {
-        QElapsedTimer operation;
-        operation.start();
-        const auto joined = await(registry.join(service(port)));
-        longest = std::max(longest, operation.restart());
+    // For a whole TTL, heartbeats and operations meet their deadlines without the victim.
+    int port = 9000;
+    const auto joinListLeave = [&] {
+        const auto joined = await(registry.join(service(port++)));
         QVERIFY2(joined, qPrintable(joined ? QString() : joined.error().message()));
         const auto listed = await(registry.list());
-        longest = std::max(longest, operation.restart());
         QVERIFY2(listed, qPrintable(listed ? QString() : listed.error().message()));
         QCOMPARE(listed->instances.size(), held + 1);
         QVERIFY(await(registry.leave(joined->id)));
-        longest = std::max(longest, operation.restart());
-        QTest::qWait(100);
-    }
-    qInfo("longest operation: %lld ms", longest);
-    QVERIFY2(longest < 5000, qPrintable(QString::number(longest)));
+    };
+    QVERIFY(waitForTtl(m_etcd, api, 6s, (victim + 1) % 3, [&] {
+        joinListLeave();
+        return !QTest::currentTestFailed();
+    }));
     for (const Registration &registration : registry.registrations()) {
         QCOMPARE(registration.rejoins, 0); // never found missing
         QCOMPARE(registration.state, Registration::State::Alive);
@@ -133,100 +128,19 @@ void TestFailover::noMajority()
     QVERIFY(joined);
     m_etcd.suspend(0);
     m_etcd.suspend(1);
-    QTRY_COMPARE_WITH_TIMEOUT(registry.registrations().first().state, Registration::State::Lost,
-                              25000);
+    QTRY_COMPARE(registry.registrations().first().state, Registration::State::Lost);
     QVERIFY(registry.registrations().first().lastError.has_value());
 
-    QElapsedTimer timer;
-    timer.start();
     const auto refused = await(registry.join(service(81)));
-    QVERIFY(!refused); // clearly, and in time
-    QVERIFY2(timer.elapsed() < 6000, qPrintable(QString::number(timer.elapsed())));
+    QVERIFY(!refused); // by its deadline: the nodes still hang
     QVERIFY(refused.error().retryable());
     QCOMPARE(registry.registrations().size(), 1);
 
     m_etcd.resume(0);
     m_etcd.resume(1);
-    QTRY_COMPARE_WITH_TIMEOUT(registry.registrations().first().state, Registration::State::Alive,
-                              15000);
+    QTRY_COMPARE(registry.registrations().first().state, Registration::State::Alive);
     QTRY_VERIFY(m_etcd.get(api, joined->key).has_value());
     QVERIFY(await(registry.leaveAll()));
-}
-
-/// All three nodes are replaced, one after the other, by others at other addresses.
-void TestFailover::followsTheMembership()
-{
-    EtcdCluster etcd({.members = 3});
-    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    const QList<QUrl> before = etcd.endpoints();
-    Registry v3(
-        *ConnectionString::parse(etcd.connectionString(u"/failover?refresh=true&api=v3"_s)));
-    Registry v2(
-        *ConnectionString::parse(etcd.connectionString(u"/failover?refresh=true&api=v2"_s)));
-    int lost = 0;
-    for (Registry *registry : {&v3, &v2}) {
-        QVERIFY(await(registry->join(service(80))));
-        connect(registry, &Registry::registrationsChanged, this,
-                [&](const QList<Registration> &all) {
-                    lost += all.first().state == Registration::State::Lost;
-                });
-    }
-    for (Registry *registry : {&v3, &v2})
-        registry->setNodesInterval(500ms);
-    for (int member = 0; member < 3; ++member) {
-        QVERIFY(etcd.replace(member));
-        const auto knows = [&](const Registry &registry) {
-            return std::ranges::find(registry.nodes(), etcd.endpoints().at(member), &Node::endpoint)
-                   != registry.nodes().end();
-        };
-        QTRY_VERIFY_WITH_TIMEOUT(knows(v3) && knows(v2), 40000);
-    }
-    for (const QUrl &gone : before)
-        QVERIFY(!etcd.endpoints().contains(gone));
-    for (Registry *registry : {&v3, &v2}) {
-        const auto listed = await(registry->list());
-        QVERIFY2(listed, qPrintable(listed ? QString() : listed.error().message()));
-        QCOMPARE(listed->instances.size(), 1);
-        QCOMPARE(registry->registrations().first().state, Registration::State::Alive);
-        QVERIFY(await(registry->leaveAll()));
-    }
-    QCOMPARE(lost, 0);
-}
-
-/// All three are replaced one right after the other, and nobody asks for anything meanwhile.
-void TestFailover::followsQuickReplacements()
-{
-    EtcdCluster etcd({.members = 3});
-    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    Registry registry(
-        *ConnectionString::parse(etcd.connectionString(u"/failover?refresh=true&api=v3&ttl=60"_s)));
-    QVERIFY(await(registry.join(service(80))));
-    QTest::qWait(1500);
-    for (int member = 0; member < 3; ++member) {
-        QVERIFY(etcd.replace(member));
-        QTest::qWait(4000);
-    }
-    const auto listed = await(registry.list());
-    QVERIFY2(listed, qPrintable(listed ? QString() : listed.error().message()));
-    QCOMPARE(listed->instances.size(), 1);
-    QVERIFY(await(registry.leaveAll()));
-}
-
-/// Not only when the nodes are asked next.
-void TestFailover::showsAFailureAtOnce()
-{
-    EtcdCluster etcd({.members = 3});
-    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    Registry registry(*ConnectionString::parse(etcd.connectionString(u"?api=v3"_s)));
-    QVERIFY(await(registry.list()));
-    registry.setNodesInterval(60s);
-    const auto isReachable = [&registry](int node) { return registry.nodes().at(node).reachable; };
-    QTRY_VERIFY(isReachable(0) && isReachable(1) && isReachable(2));
-    QVERIFY(etcd.kill(0));
-    QVERIFY(await(registry.list()));
-    QVERIFY(!isReachable(0));
-    QVERIFY(isReachable(1));
-    QVERIFY(etcd.restart(0));
 }
 
 void TestFailover::showsTheNodes()
@@ -271,26 +185,9 @@ void TestFailover::showsOneLeader()
     registry.setNodesInterval(100ms);
     QTRY_VERIFY(registry.nodes().value(leader).leader);
     m_etcd.suspend(leader);
-    QTRY_VERIFY_WITH_TIMEOUT(leaders() == 1 && !registry.nodes().at(leader).leader, 10000);
+    QTRY_VERIFY(leaders() == 1 && !registry.nodes().at(leader).leader);
     m_etcd.resume(leader);
     QCOMPARE(most, 1);
-}
-
-/// Each leads its own cluster, and none is asked again for that.
-void TestFailover::knowsLeadersOfOtherClusters()
-{
-    EtcdCluster one, other;
-    QVERIFY2(one.start() && other.start(), qPrintable(one.error() + other.error()));
-    Registry registry(*ConnectionString::parse(one.endpoints().first().toString() + u','
-                                               + other.endpoints().first().toString()
-                                               + u"/?api=v3"_s));
-    QVERIFY(await(registry.list()));
-    QSignalSpy changes(&registry, &Registry::nodesChanged);
-    registry.setNodesInterval(60s);
-    QTRY_COMPARE(std::ranges::count_if(registry.nodes(), &Node::leader), 2);
-    QTest::qWait(1000);
-    QVERIFY2(changes.size() < 10, qPrintable(QString::number(changes.size())));
-    QCOMPARE(std::ranges::count_if(registry.nodes(), &Node::leader), 2);
 }
 
 QTEST_GUILESS_MAIN(TestFailover)

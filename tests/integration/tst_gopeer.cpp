@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
+#include "conditions.h"
 #include "etcdcluster.h"
 #include "paths.h"
 #include "registry.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QProcess>
 #include <QStandardPaths>
@@ -93,7 +95,7 @@ void TestGoPeer::isSeen()
     QVERIFY(peer.waitForReadyRead());
     Registry *ours = registry();
     const auto seen = [ours] { return await(ours->list(u"hello"_s))->instances; };
-    QTest::qWait(5000); // longer than its TTL
+    QVERIFY(waitForTtl(m_etcd, Api::V3, 5s)); // longer than its TTL
     QCOMPARE(seen().size(), 1);
     const Instance instance = seen().first();
     QCOMPARE(instance.problem, Instance::Problem::None);
@@ -101,7 +103,7 @@ void TestGoPeer::isSeen()
     QVERIFY(instance.hasTtl);
     peer.kill();
     QVERIFY(peer.waitForFinished());
-    QTRY_VERIFY_WITH_TIMEOUT(seen().isEmpty(), 20000);
+    QTRY_VERIFY(seen().isEmpty());
 }
 
 QTEST_GUILESS_MAIN(TestGoPeer)

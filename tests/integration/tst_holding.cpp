@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "apitest.h"
 #include "await.h"
+#include "conditions.h"
 #include "etcdcluster.h"
 #include "fakeserver.h"
-#include "layout/nativelayout.h"
+#include "holdingfixture.h"
 #include "registry.h"
 #include "scenario/scenarioinstance.h"
 #include "testmain.h"
+#include "waiting.h"
 
-#include <QDeadlineTimer>
-#include <QDir>
-#include <QElapsedTimer>
 #include <QTest>
 
 using namespace EtcdRegistry;
@@ -19,8 +18,7 @@ using namespace std::chrono_literals;
 
 namespace HoldingTests {
 
-using State = Registration::State;
-using Cause = Registration::Cause;
+using namespace HoldingFixture;
 
 /// What becomes of a registration that somebody interferes with, and of many at the end.
 class TestHolding : public ApiTest
@@ -33,24 +31,12 @@ private Q_SLOTS:
     void isTaken();
     void joinsALeaseThatHasGone();
     void letsGoWhatIsTakenMeanwhile();
-    void leavesTheLeaseOfAFormerLeader();
-    void joinsAClusterThatBeganAnew_data() { stores(); }
-    void joinsAClusterThatBeganAnew();
-    void outlivesALeaderThatHangs_data() { onlyV2(); }
-    void outlivesALeaderThatHangs();
     void refusesToTakeOver_data() { stores(); }
     void refusesToTakeOver();
     void tellsOfTwoOwners_data() { stores(); }
     void tellsOfTwoOwners();
-    void holdsWithTheRightToWriteOnly();
-    void leavesWithTheRightToWriteOnly();
-    void seesWhatItMayRead();
-    void pausesWhileTheClusterIsAway();
-    void leavesOthersKeysBeforeItHasALease();
     void beatsAtLeastTwiceInItsTtl();
     void flapsOnAfterAFailure();
-    void tellsEachTransition_data() { stores(); }
-    void tellsEachTransition();
     void beatsWhileThousandsAreLeft_data() { stores(); }
     void beatsWhileThousandsAreLeft();
     void leavesThousandsAtTheEnd_data() { stores(); }
@@ -70,14 +56,6 @@ private:
         return *ConnectionString::parse(
             m_etcd.connectionString((api == Api::V2 ? u"/?api=v2"_s : u"/?api=v3"_s) + options));
     }
-    static Service service(const QString &name, int port = 80)
-    {
-        return {.name = name,
-                .hostname = u"10.0.0.1"_s,
-                .port = port,
-                .ttl = 2000ms,
-                .heartbeat = 1000ms};
-    }
     /// As somebody with etcdctl would: without our lease, or with another value.
     bool replace(Api api, const QString &key)
     {
@@ -93,22 +71,6 @@ private:
     }
 
     EtcdCluster m_etcd;
-};
-
-/// The states of the first registration, as they are told.
-struct States
-{
-    QList<std::pair<State, Cause>> told;
-
-    explicit States(Registry &registry)
-    {
-        QObject::connect(&registry, &Registry::registrationsChanged, &registry,
-                         [this](const QList<Registration> &all) {
-                             const std::pair now(all.first().state, all.first().cause);
-                             if (told.isEmpty() || told.last().first != now.first)
-                                 told.append(now);
-                         });
-    }
 };
 
 void TestHolding::initTestCase()
@@ -148,15 +110,15 @@ void TestHolding::isTaken()
     if (letGo) {
         QTRY_COMPARE(registry.registrations().size(), 0);
         QCOMPARE(states.told.last(), std::pair(State::Left, Cause::KeyGone));
-        QTest::qWait(1500); // nobody puts it again, or deletes what is there
+        QVERIFY(waitForTtl(m_etcd, api, 2s)); // nobody puts it again, or deletes what is there
         QCOMPARE(m_etcd.get(api, joined->key).has_value(), !deleted);
         m_etcd.remove(api, joined->key);
     } else {
         QTRY_COMPARE(states.told.last().first, State::Alive);
         QTRY_COMPARE(m_etcd.get(api, joined->key).value_or(QByteArray()), joined->document);
         QVERIFY(states.told.contains(std::pair(State::Rejoining, Cause::KeyGone)));
-        QCOMPARE(registry.registrations().first().rejoins, 1);
-        QTest::qWait(2500); // it is as mortal as before, and lives
+        QTRY_COMPARE(registry.registrations().first().rejoins, 1);
+        QVERIFY(waitForTtl(m_etcd, api, 2s));
         QVERIFY(m_etcd.get(api, joined->key).has_value());
         QCOMPARE(registry.registrations().first().rejoins, 1);
         QVERIFY(await(registry.leaveAll()));
@@ -198,113 +160,6 @@ void TestHolding::letsGoWhatIsTakenMeanwhile()
     QVERIFY(m_etcd.remove(Api::V3, joined->key));
 }
 
-/// Who was the leader before, hung meanwhile and goes on, revokes the leases that it has not seen
-/// renewed; nothing is lost by that, or told of it.
-void TestHolding::leavesTheLeaseOfAFormerLeader()
-{
-    EtcdCluster etcd({.members = 3});
-    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    Registry registry(*ConnectionString::parse(etcd.connectionString(u"/?api=v3&heartbeat=1"_s)));
-    States states(registry);
-    QStringList keys;
-    for (int port = 1; port <= 150; ++port) { // on one lease, and more than go into a transaction
-        Service kept = service(u"kept"_s, port);
-        kept.ttl = 10000ms;
-        kept.whenTaken = Service::WhenTaken::LetGo;
-        const auto joined = await(registry.join(kept));
-        QVERIFY(joined);
-        keys.append(joined->key);
-    }
-    const auto lease = [&registry] { return registry.registrations().first().lease; };
-    const qint64 before = lease();
-    QCOMPARE(registry.registrations().last().lease, before);
-    const int leader = etcd.waitForLeader();
-    QVERIFY(etcd.moveLeader(leader, (leader + 1) % 3));
-    QTRY_VERIFY(lease() != before);
-    // When all are on the other one it is revoked, as the former leader would: no late write either
-    // is to bring a key back onto it.
-    const auto isRevoked = [&](qint64 id) {
-        const QByteArray question = "{\"ID\":\"" + QByteArray::number(id) + "\"}";
-        return etcd.request(Api::V3, "POST", u"/v3/lease/timetolive"_s, question)
-            .body.contains("\"TTL\":\"-1\"");
-    };
-    QTRY_VERIFY(isRevoked(before));
-    for (const QString &key : keys)
-        QVERIFY2(etcd.get(Api::V3, key).has_value(), qPrintable(key));
-    QCOMPARE(registry.registrations().size(), keys.size());
-    for (const Registration &registration : registry.registrations())
-        QCOMPARE(registration.rejoins, 0);
-    QVERIFY(!states.told.contains(std::pair(State::Rejoining, Cause::LeaseGone)));
-    QTRY_COMPARE(states.told.last().first, State::Alive);
-    QVERIFY(await(registry.leaveAll()));
-    for (const QString &key : keys)
-        QVERIFY(!etcd.get(Api::V3, key).has_value());
-}
-
-/// All its data are lost, and raft's terms begin at the first again.
-void TestHolding::joinsAClusterThatBeganAnew()
-{
-    EtcdCluster etcd;
-    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    for (int term = 0; term < 2; ++term)
-        QVERIFY(etcd.kill(0) && etcd.restart(0));
-    QFETCH(Api, api);
-    for (int i = 0; i < 50; ++i)
-        QVERIFY(etcd.put(api, u"config/%1"_s.arg(i), "{}"));
-    Registry registry(*ConnectionString::parse(
-        etcd.connectionString(api == Api::V2 ? u"/?api=v2"_s : u"/?api=v3"_s)));
-    Service kept = service(u"kept"_s);
-    kept.ttl = 20s;
-    kept.whenTaken = Service::WhenTaken::LetGo; // which nobody does
-    const auto joined = await(registry.join(kept));
-    kept.port = 81;
-    QVERIFY(joined && await(registry.join(kept)));
-    QVERIFY(etcd.kill(0));
-    QVERIFY(QDir(etcd.member(0).folder() + u"/data"_s).removeRecursively());
-    QVERIFY(etcd.restart(0));
-    QTRY_VERIFY(etcd.get(api, joined->key).has_value());
-    QTRY_COMPARE(registry.registrations().size(), 2);
-    QTRY_COMPARE(registry.registrations().first().state, State::Alive);
-    QTRY_COMPARE(registry.registrations().last().state, State::Alive);
-    QVERIFY(await(registry.leaveAll()));
-}
-
-/// v2: what was sent on to it is carried out when it wakes, with an expiry that has passed.
-void TestHolding::outlivesALeaderThatHangs()
-{
-    EtcdCluster etcd({.members = 3});
-    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    constexpr int many = 40;
-    Registry registry(*ConnectionString::parse(etcd.connectionString(u"/?api=v2"_s)));
-    for (int port = 1; port <= many; ++port) {
-        Service kept = service(u"kept"_s, port);
-        kept.ttl = 6000ms;
-        kept.heartbeat = 1000ms;
-        QVERIFY(await(registry.join(kept)));
-    }
-    int leader = etcd.waitForLeader();
-    for (int round = 0; round < 2; ++round) {
-        QTest::qWait(1500);
-        etcd.suspend(leader);
-        QElapsedTimer hung;
-        hung.start();
-        QVERIFY(etcd.waitForLeader(leader) >= 0);
-        QTest::qWait(8000 - int(hung.elapsed()));
-        etcd.resume(leader);
-        for (QElapsedTimer woken; !woken.isValid() || woken.elapsed() < 3000;) {
-            if (!woken.isValid())
-                woken.start();
-            const auto all = await(registry.list(u"kept"_s));
-            QVERIFY(all);
-            QCOMPARE(all->instances.size(), many);
-            QTest::qWait(20);
-        }
-        leader = etcd.waitForLeader();
-    }
-    for (const Registration &registration : registry.registrations())
-        QCOMPARE(registration.rejoins, 0);
-}
-
 void TestHolding::refusesToTakeOver()
 {
     QFETCH(Api, api);
@@ -342,6 +197,7 @@ void TestHolding::tellsOfTwoOwners()
     QFETCH(Api, api);
     Registry first(connection(api)), second(connection(api));
     Service theirs = service(u"fight"_s), ours = theirs;
+    ours.heartbeat = 700ms; // in step, one document would be there for moments only
     theirs.document = R"({"owner":"prod"})";
     const auto joined = await(first.join(theirs));
     QVERIFY(joined);
@@ -350,159 +206,13 @@ void TestHolding::tellsOfTwoOwners()
     QVERIFY(over->found);
     QCOMPARE(over->found->document, joined->document);
     for (Registry *each : {&first, &second})
-        QTRY_VERIFY_WITH_TIMEOUT(each->registrations().first().contested, 60000);
+        QTRY_VERIFY(each->registrations().first().contested);
     // What the other has written last is his, and comes back if our last write has met his.
-    QTRY_COMPARE_WITH_TIMEOUT(m_etcd.get(api, joined->key).value_or(QByteArray()), joined->document,
-                              60000);
+    QTRY_COMPARE(m_etcd.get(api, joined->key).value_or(QByteArray()), joined->document);
     QVERIFY(await(second.leaveAll()));
-    QTRY_COMPARE_WITH_TIMEOUT(m_etcd.get(api, joined->key).value_or(QByteArray()), joined->document,
-                              60000);
+    QTRY_COMPARE(m_etcd.get(api, joined->key).value_or(QByteArray()), joined->document);
     QVERIFY(await(first.leaveAll()));
     QVERIFY(!m_etcd.get(api, joined->key).has_value());
-}
-
-/// It can't be looked which keys are there, and need not be.
-/// Gives the role of EtcdCluster::enableAuth() this right to the keys below a prefix.
-static bool permit(EtcdCluster &etcd, const QByteArray &right, const QByteArray &prefix)
-{
-    return etcd.request(Api::V3, "POST", u"/v3/auth/role/grant"_s,
-                        R"({"name":"services","perm":{"permType":")" + right + R"(","key":")"
-                            + (prefix + '/').toBase64() + R"(","range_end":")"
-                            + (prefix + '0').toBase64() + "\"}}")
-               .status
-           == 200;
-}
-
-void TestHolding::holdsWithTheRightToWriteOnly()
-{
-    EtcdCluster etcd;
-    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    QVERIFY(etcd.enableAuth(Api::V3, u"writer"_s, u"word"_s));
-    QVERIFY(permit(etcd, "WRITE", "services"));
-    Registry registry(*ConnectionString::parse(
-        u"http://writer:word@"_s + etcd.endpoints().first().authority() + u"/?api=v3"_s));
-    States states(registry);
-    QStringList keys;
-    for (int port = 1; port <= 3; ++port) {
-        const auto joined = await(registry.join(service(u"blind"_s, port)));
-        QVERIFY2(joined, qPrintable(joined ? QString() : joined.error().message()));
-        keys.append(joined->key);
-    }
-    // Nor does it replace somebody else's key unasked, though it can't see what is there.
-    Service others = service(u"blind"_s, 9);
-    others.whenThere = WhenThere::Refuse;
-    const QString key = nativeLayout().encode(others)->key;
-    QVERIFY(etcd.put(Api::V3, key, R"({"somebody":"else"})"));
-    QVERIFY(!await(registry.join(others)));
-    QCOMPARE(etcd.get(Api::V3, key).value_or(QByteArray()), R"({"somebody":"else"})");
-
-    QTest::qWait(4000); // twice its TTL
-    QCOMPARE(states.told.last().first, State::Alive);
-    QVERIFY(!states.told.contains(std::pair(State::Late, Cause::BeatFailed)));
-    for (const QString &key : keys)
-        QVERIFY(etcd.get(Api::V3, key).has_value());
-    QVERIFY(await(registry.leaveAll()));
-    for (const QString &key : keys)
-        QVERIFY(!etcd.get(Api::V3, key).has_value());
-}
-
-/// A write may still come late and bring the key back, but who may not see it does not delete it:
-/// it may be somebody else's.
-void TestHolding::leavesWithTheRightToWriteOnly()
-{
-    EtcdCluster etcd;
-    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    QVERIFY(etcd.enableAuth(Api::V3, u"writer"_s, u"word"_s));
-    QVERIFY(permit(etcd, "WRITE", "services"));
-    Registry registry(*ConnectionString::parse(u"http://writer:word@"_s
-                                               + etcd.endpoints().first().authority()
-                                               + u"/?api=v3&timeout=1000&deadline=3000"_s));
-    const auto stays = await(registry.join({.name = u"blind"_s, .port = 1}));
-    const auto left = await(registry.join({.name = u"blind"_s, .port = 2}));
-    QVERIFY2(stays && left, qPrintable(stays ? QString() : stays.error().message()));
-    QCOMPARE(stays->lease, left->lease);
-    etcd.suspend(0);
-    QVERIFY(!await(registry.change(left->id, R"({"version":2})")));
-    etcd.resume(0);
-    QVERIFY(await(registry.leave(left->id)));
-    QVERIFY(etcd.put(Api::V3, left->key, R"({"somebody":"else"})"));
-    QTRY_VERIFY_WITH_TIMEOUT(registry.registrations().first().lease != stays->lease, 15000);
-    QTest::qWait(2500);
-    QCOMPARE(etcd.get(Api::V3, left->key).value_or(QByteArray()), R"({"somebody":"else"})");
-    QVERIFY(etcd.get(Api::V3, stays->key).has_value());
-    QVERIFY(await(registry.leaveAll()));
-}
-
-/// One key that it may not read does not hide what becomes of those that it may.
-void TestHolding::seesWhatItMayRead()
-{
-    EtcdCluster etcd;
-    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    QVERIFY(etcd.enableAuth(Api::V3, u"writer"_s, u"word"_s));
-    QVERIFY(permit(etcd, "WRITE", "services"));
-    QVERIFY(permit(etcd, "READWRITE", "services/open"));
-    Registry registry(*ConnectionString::parse(u"http://writer:word@"_s
-                                               + etcd.endpoints().first().authority()
-                                               + u"/?api=v3&ttl=4&heartbeat=1"_s));
-    const auto join = [&registry](const QString &nameSpace) {
-        return await(registry.join(
-            {.name = u"web"_s, .nameSpace = nameSpace, .port = 1, .ttl = 4s, .heartbeat = 1s}));
-    };
-    const auto open = join(u"open"_s);
-    QVERIFY(open && join(u"closed"_s));
-    QTest::qWait(1500);
-    QVERIFY(etcd.remove(Api::V3, open->key));
-    QTRY_VERIFY(etcd.get(Api::V3, open->key).has_value());
-    QVERIFY(await(registry.leaveAll()));
-}
-
-/// On the lease that it shares it would live as long as the others.
-void TestHolding::pausesWhileTheClusterIsAway()
-{
-    EtcdCluster etcd;
-    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    Registry registry(*ConnectionString::parse(
-        etcd.connectionString(u"/?api=v3&ttl=12&heartbeat=1&timeout=1000&deadline=5000"_s)));
-    const auto join = [&registry](int port) {
-        return await(registry.join({.name = u"shared"_s,
-                                    .hostname = u"10.0.0.1"_s,
-                                    .port = port,
-                                    .ttl = 12s,
-                                    .heartbeat = 1s}));
-    };
-    const auto stays = join(1);
-    const auto paused = join(2);
-    QVERIFY(stays && paused);
-    QCOMPARE(stays->lease, paused->lease);
-    etcd.suspend(0);
-    registry.pause(paused->id);
-    QTest::qWait(5500); // longer than the deadline
-    etcd.resume(0);
-    QTRY_VERIFY_WITH_TIMEOUT(!etcd.get(Api::V3, paused->key).has_value(), 30000);
-    QTRY_COMPARE(registry.registrations().first().state, State::Alive);
-    QVERIFY(etcd.get(Api::V3, stays->key).has_value());
-    QVERIFY(await(registry.leaveAll()));
-}
-
-/// Lease 0 is that of all keys without one.
-void TestHolding::leavesOthersKeysBeforeItHasALease()
-{
-    EtcdCluster etcd;
-    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    Registry registry(*ConnectionString::parse(etcd.connectionString(u"/?api=v3"_s)));
-    const Service early = service(u"early"_s);
-    const QString key = nativeLayout().encode(early)->key;
-    QVERIFY(etcd.put(Api::V3, key, "{}"));
-    QVERIFY(await(registry.list()));
-    etcd.suspend(0);
-    registry.join(early);
-    QTest::qWait(300);
-    const auto left = registry.leaveAll();
-    QTest::qWait(300);
-    etcd.resume(0);
-    QVERIFY(await(left));
-    QTest::qWait(3000);
-    QVERIFY(etcd.get(Api::V3, key).has_value());
 }
 
 void TestHolding::beatsAtLeastTwiceInItsTtl()
@@ -532,45 +242,15 @@ void TestHolding::flapsOnAfterAFailure()
     instance.begin();
     QTRY_COMPARE(report.away, 1);
     qint64 inItsWay = 0;
-    for (const QDeadlineTimer back(800ms); !inItsWay && !back.hasExpired();) {
+    QVERIFY(eventually([&] {
         if (const auto other = await(registry.join(service(u"flaps"_s))))
             inItsWay = other->id;
-    }
+        return inItsWay != 0;
+    }));
     QTRY_COMPARE(report.failures, 1);
     QVERIFY(await(registry.leave(inItsWay)));
     QTRY_VERIFY(instance.registration() != 0);
     QVERIFY(await(registry.leaveAll()));
-}
-
-void TestHolding::tellsEachTransition()
-{
-    QFETCH(Api, api);
-    EtcdCluster etcd;
-    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    Registry registry(*ConnectionString::parse(
-        etcd.connectionString(api == Api::V2 ? u"/?api=v2"_s : u"/?api=v3"_s)));
-    States states(registry);
-    QVERIFY(await(registry.join(service(u"told"_s))));
-    etcd.suspend(0);
-    QTRY_COMPARE(states.told.last().first, State::Lost);
-    QVERIFY(registry.registrations().first().lastError);
-    QTest::qWait(500);
-    etcd.resume(0);
-    QTRY_COMPARE(states.told.last().first, State::Alive);
-    const qint64 id = registry.registrations().first().id;
-    registry.pause(id);
-    registry.resume(id);
-    QTRY_COMPARE(states.told.last().first, State::Alive);
-    QVERIFY(await(registry.leaveAll()));
-    QList<State> told;
-    for (const auto &[state, cause] : std::as_const(states.told)) {
-        if (state != State::Rejoining) // or it was not yet gone
-            told.append(state);
-    }
-    QCOMPARE(told, (QList{State::Joining, State::Alive, State::Late, State::Lost, State::Alive,
-                          State::Paused, State::Late, State::Alive, State::Leaving, State::Left}));
-    QCOMPARE(states.told.at(2).second, Cause::BeatFailed);
-    QCOMPARE(states.told.at(3).second, Cause::Expired);
 }
 
 /// Leaves nearly all of thousands of registrations, and returns how often one of the others was not
@@ -584,8 +264,9 @@ int TestHolding::lateWhileThousandsAreLeft(Api api)
     QList<QFuture<Result<Registration>>> joins;
     for (int port = 1; port <= many; ++port) {
         Service each = service(u"half"_s, port);
-        each.ttl = 4s;
-        each.heartbeat = api == Api::V2 && port > staying ? 2000ms : 500ms;
+        const bool isIdle = api == Api::V2 && port > staying;
+        each.ttl = isIdle ? 60s : 4s;
+        each.heartbeat = isIdle ? 30s : 500ms;
         joins.append(registry.join(each));
     }
     for (const auto &join : joins) {
@@ -603,8 +284,7 @@ int TestHolding::lateWhileThousandsAreLeft(Api api)
                     return !gone.contains(each.id) && each.state != State::Alive;
                 }));
             });
-    const bool areLeft = bool(await(registry.leave(going)));
-    QTest::qWait(1000);
+    const bool areLeft = await(registry.leave(going)) && waitForHeartbeats(registry, 2);
     registry.disconnect(this);
     const bool isWell = areLeft && await(registry.list(u"half"_s))->instances.size() == staying
                         && await(registry.shutDown()).isEmpty();
@@ -664,15 +344,12 @@ void TestHolding::saysWhatItCouldNotLeave()
     QFETCH(Api, api);
     EtcdCluster etcd;
     QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    Registry registry(*ConnectionString::parse(
-        etcd.connectionString(api == Api::V2 ? u"/?api=v2"_s : u"/?api=v3"_s)));
+    Registry registry(*ConnectionString::parse(etcd.connectionString(
+        u"/?timeout=600000&deadline=600000&api="_s + (api == Api::V2 ? u"v2"_s : u"v3"_s))));
     for (int port = 1; port <= 3; ++port)
         QVERIFY(await(registry.join(service(u"stays"_s, port))));
     etcd.suspend(0);
-    QElapsedTimer timer;
-    timer.start();
-    const QList<Registration> left = await(registry.shutDown());
-    QVERIFY2(timer.elapsed() < 3500, qPrintable(QString::number(timer.elapsed())));
+    const QList<Registration> left = await(registry.shutDown()); // only its own limit can end it
     QCOMPARE(left.size(), 3);
     for (const Registration &registration : left)
         QVERIFY(registration.state == State::Leaving || registration.state == State::Failed);

@@ -4,6 +4,7 @@
 #include "peer.h"
 #include "registry.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -166,7 +167,7 @@ void TestInterop::itLeavesOurs()
     const auto mine = peer.ask({u"join"_s, u"web"_s, QJsonObject{{u"port"_s, 8080}}}).toObject();
     QCOMPARE(peer.ask({u"leave"_s, u"web"_s}), QJsonValue(QJsonValue::Null));
     QCOMPARE(peer.ask({u"list"_s}).toArray().size(), 0);
-    QTRY_COMPARE_WITH_TIMEOUT(peer.ask({u"list"_s}).toArray(), QJsonArray{mine}, 5000);
+    QTRY_COMPARE(peer.ask({u"list"_s}).toArray(), QJsonArray{mine});
     QTRY_COMPARE(registry.registrations().front().rejoins, 1);
     QVERIFY(await(registry.leaveAll()));
 }
@@ -185,7 +186,7 @@ void TestInterop::weKeepItsAlive()
         QVERIFY(await(registry.join(service)));
     }
     QCOMPARE(await(registry.list())->instances.size(), 2);
-    QTRY_COMPARE_WITH_TIMEOUT(await(registry.list())->instances.size(), 1, 15000);
+    QTRY_COMPARE(await(registry.list())->instances.size(), 1);
     QCOMPARE(await(registry.list())->instances.front().service, u"web"_s);
     QVERIFY(await(registry.leaveAll()));
 }

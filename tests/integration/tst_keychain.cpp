@@ -2,6 +2,7 @@
 #include "await.h"
 #include "model/connections/keychain.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QFile>
 #include <QProcess>

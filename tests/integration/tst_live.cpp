@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: MIT
 #include "apitest.h"
 #include "await.h"
+#include "conditions.h"
 #include "etcdcluster.h"
 #include "layout/nativelayout.h"
 #include "nginx.h"
 #include "process/freeport.h"
 #include "registry.h"
 #include "seen.h"
+#include "testclock.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -45,7 +48,7 @@ QByteArray documentOf(const QString &name, int port, const QByteArray &document 
 
 } // namespace
 
-/// The live registry against real etcd: what is written there is told here, within a second.
+/// The live registry against real etcd: what is written there is reported here.
 class TestLive : public ApiTest
 {
     Q_OBJECT
@@ -103,20 +106,20 @@ void TestLive::tellsWhatHappens()
     QVERIFY(seen.now[was].older);
 
     QVERIFY(m_etcd.put(api, comes, documentOf(u"comes"_s, 2)));
-    QTRY_VERIFY_WITH_TIMEOUT(seen.last(comes, Kind::Joined), 1000);
+    QTRY_VERIFY(seen.last(comes, Kind::Joined));
     QVERIFY(!seen.now[comes].older);
     QVERIFY(m_etcd.put(api, was, documentOf(u"was"_s, 1, R"({"weight":2})")));
-    QTRY_VERIFY_WITH_TIMEOUT(seen.last(was, Kind::Changed), 1000);
+    QTRY_VERIFY(seen.last(was, Kind::Changed));
     QVERIFY(seen.last(was, Kind::Changed)->before->document == documentOf(u"was"_s, 1));
     QVERIFY(m_etcd.put(api, dies, documentOf(u"dies"_s, 3), 2));
-    QTRY_VERIFY_WITH_TIMEOUT(seen.last(dies, Kind::Joined), 1000);
+    QTRY_VERIFY(seen.last(dies, Kind::Joined));
     seen.live.setOnScreen({dies});
     QVERIFY(m_etcd.remove(api, comes));
-    QTRY_VERIFY_WITH_TIMEOUT(seen.last(comes, Kind::Left), 1000);
+    QTRY_VERIFY(seen.last(comes, Kind::Left));
     // Nobody beats it, and so it expires: told by v2, and concluded from its deadline in v3.
-    QTRY_VERIFY_WITH_TIMEOUT(seen.last(dies, Kind::Expired), 5000);
+    QTRY_VERIFY(seen.last(dies, Kind::Expired));
     QVERIFY(m_etcd.remove(api, was));
-    QTRY_VERIFY_WITH_TIMEOUT(seen.now.empty(), 1000);
+    QTRY_VERIFY(seen.now.empty());
     QCOMPARE(seen.events, QList{LiveEvent::Kind::Connected});
 }
 
@@ -125,20 +128,24 @@ void TestLive::aBeatIsNoChange()
 {
     const QString key = keyOf(u"beats"_s, 1);
     const QByteArray document = documentOf(u"beats"_s, 1);
+    Clock::time_point written = Clock::now();
     QVERIFY(m_etcd.put(Api::V2, key, document, 2));
     Seen seen(m_etcd.connectionString(suffix(Api::V2)));
     QVERIFY(seen.start());
+    Clock::duration longestGap{};
     for (int beat = 0; beat < 6; ++beat) {
+        QTest::qWait(500); // the cadence to be detected
+        const auto previous = std::exchange(written, Clock::now());
         QVERIFY(m_etcd.put(Api::V2, key, document, 2));
-        QTest::qWait(500);
+        longestGap = std::max(longestGap, Clock::now() - previous);
     }
+    QTRY_VERIFY(*seen.now[key].instance->expires > written + 1500ms);
     QVERIFY(seen.changes.isEmpty());
     const LiveInstance live = seen.now[key];
     QVERIFY2(live.beats >= 5, qPrintable(QString::number(live.beats)));
-    QVERIFY2(std::chrono::abs(live.cadence - 500ms) < 250ms,
+    QVERIFY2(live.cadence > 250ms && live.cadence < longestGap + 250ms,
              qPrintable(QString::number(live.cadence.count())));
-    QVERIFY(*live.instance->expires > Clock::now() + 1s);
-    QTRY_VERIFY_WITH_TIMEOUT(seen.last(key, Kind::Expired), 4000);
+    QTRY_VERIFY(seen.last(key, Kind::Expired));
 }
 
 /// v3: renewals are no events, so who is on screen is asked.
@@ -158,11 +165,12 @@ void TestLive::asksWhatIsOnScreen()
     seen.live.setOnScreen({joined->key});
     QTRY_VERIFY(seen.now[joined->key].instance->expires);
     QCOMPARE(*seen.now[joined->key].instance->ttl, 6000ms);
-    QTRY_VERIFY_WITH_TIMEOUT(seen.now[joined->key].beats >= 2, 12000);
+    QTRY_VERIFY(seen.now[joined->key].beats >= 2);
     const auto cadence = seen.now[joined->key].cadence;
     QVERIFY2(std::chrono::abs(cadence - 3s) < 1100ms, qPrintable(QString::number(cadence.count())));
     QVERIFY(await(owner.leaveAll()));
-    QTRY_VERIFY_WITH_TIMEOUT(seen.last(joined->key, Kind::Left), 1000);
+    QTRY_VERIFY(seen.last(joined->key, Kind::Left));
+    QVERIFY(!seen.events.contains(LiveEvent::Kind::Repaired)); // the watch reported it
 }
 
 /// v2: our own beats refresh a key without telling any watcher.
@@ -178,12 +186,12 @@ void TestLive::seesSilentRefreshes()
     QVERIFY(joined);
     Seen seen(m_etcd.connectionString(suffix(Api::V2)));
     QVERIFY(seen.start());
-    QTest::qWait(6000);
+    QVERIFY(waitForTtl(m_etcd, Api::V2, 4s));
+    QTRY_VERIFY(seen.now[joined->key].beats >= 1);
     QVERIFY(seen.changes.isEmpty());
     QVERIFY(*seen.now[joined->key].instance->expires > Clock::now());
-    QVERIFY(seen.now[joined->key].beats >= 1);
     QVERIFY(await(owner.leaveAll()));
-    QTRY_VERIFY_WITH_TIMEOUT(seen.last(joined->key, Kind::Left), 1000);
+    QTRY_VERIFY(seen.last(joined->key, Kind::Left));
 }
 
 /// v2 drops a stream with 100 events undelivered, without a word.
@@ -202,17 +210,18 @@ void TestLive::followsManyBeatsByListings()
     Seen seen(m_etcd.connectionString(suffix(Api::V2)));
     QVERIFY(seen.start());
     QCOMPARE(seen.status.means, LiveStatus::Means::Stream);
-    QVERIFY(beatAll("{}"));
-    QTRY_COMPARE(seen.status.means, LiveStatus::Means::Listings);
+    // A round on a busy machine may be too slow to count as a flood.
+    QTRY_VERIFY(!beatAll("{}") || seen.status.means == LiveStatus::Means::Listings);
+    QCOMPARE(seen.status.means, LiveStatus::Means::Listings);
     QVERIFY(seen.changes.isEmpty());
     QVERIFY(beatAll(R"({"changed":true})"));
-    QTRY_COMPARE_WITH_TIMEOUT(int(seen.changes.size()), many, 2000);
-    QTRY_COMPARE_WITH_TIMEOUT(seen.status.means, LiveStatus::Means::Stream, 20000);
+    QTRY_COMPARE(int(seen.changes.size()), many);
+    QTRY_COMPARE(seen.status.means, LiveStatus::Means::Stream);
     QVERIFY(m_etcd.put(Api::V2, keyOf(u"many"_s, many), documentOf(u"many"_s, many), 60));
-    QTRY_VERIFY_WITH_TIMEOUT(int(seen.changes.size()) == many + 1, 1000);
+    QTRY_VERIFY(int(seen.changes.size()) == many + 1);
     for (int port = 1; port <= many; ++port)
         QVERIFY(m_etcd.remove(Api::V2, keyOf(u"many"_s, port)));
-    QTRY_VERIFY_WITH_TIMEOUT(seen.now.empty(), 3000);
+    QTRY_VERIFY(seen.now.empty());
 }
 
 void TestLive::survivesItsNodes_data()
@@ -252,7 +261,7 @@ void TestLive::survivesItsNodes()
     QTRY_VERIFY(m_etcd.request(api, api == Api::V2 ? "PUT" : "POST", path, body, other, 3s).status
                     / 100
                 == 2);
-    QTRY_VERIFY_WITH_TIMEOUT(seen.last(key, Kind::Joined), 8000);
+    QTRY_VERIFY(seen.last(key, Kind::Joined));
     QTRY_COMPARE(seen.status.freshness, Freshness::Live);
     QVERIFY(seen.events.contains(LiveEvent::Kind::Moved));
     QVERIFY(!seen.events.contains(LiveEvent::Kind::Repaired));
@@ -262,7 +271,7 @@ void TestLive::survivesItsNodes()
         QVERIFY(m_etcd.restart(node));
     QVERIFY(m_etcd.waitForLeader() >= 0);
     QVERIFY(m_etcd.remove(api, key));
-    QTRY_VERIFY_WITH_TIMEOUT(!seen.now.contains(key), 2000);
+    QTRY_VERIFY(!seen.now.contains(key));
 }
 
 /// What came while it was cut off has been compacted away.
@@ -273,7 +282,7 @@ void TestLive::listsAgainAfterACompaction()
     Seen seen(m_etcd.endpoints()[0].toString() + suffix(Api::V3));
     QVERIFY(seen.start());
     QVERIFY(m_etcd.kill(0));
-    QTRY_COMPARE_WITH_TIMEOUT(seen.status.freshness, Freshness::Stale, 8000);
+    QTRY_COMPARE(seen.status.freshness, Freshness::Stale);
     QVERIFY(m_etcd.waitForLeader(0) >= 0);
     const auto post = [this](const QByteArray &method, const QByteArray &body) {
         return m_etcd.request(Api::V3, "POST", u"/v3/kv/"_s + QLatin1StringView(method), body, 1);
@@ -285,10 +294,10 @@ void TestLive::listsAgainAfterACompaction()
     const QByteArray revision = put.json()["header"_L1]["revision"_L1].toString().toLatin1();
     QCOMPARE(post("compaction", "{\"revision\":\"" + revision + "\"}").status, 200);
     QVERIFY(m_etcd.restart(0));
-    QTRY_COMPARE_WITH_TIMEOUT(seen.status.freshness, Freshness::Live, 10000);
-    QTRY_COMPARE_WITH_TIMEOUT(seen.keys(), QStringList{comes}, 2000);
+    QTRY_COMPARE(seen.status.freshness, Freshness::Live);
+    QTRY_COMPARE(seen.keys(), QStringList{comes});
     QVERIFY(m_etcd.remove(Api::V3, comes));
-    QTRY_VERIFY_WITH_TIMEOUT(seen.now.empty(), 1000);
+    QTRY_VERIFY(seen.now.empty());
 }
 
 /// A machine that was asleep: whatever its connections were, it does not wait for them.
@@ -300,14 +309,15 @@ void TestLive::wakesUp()
     int lost = 0;
     connect(&seen.live, &LiveRegistry::statusChanged, this,
             [&](const LiveStatus &status) { lost += status.freshness == Freshness::CatchingUp; });
-    QThread::sleep(6); // nothing runs meanwhile
-    QTRY_VERIFY_WITH_TIMEOUT(lost > 0, 2000);
-    QTRY_COMPARE_WITH_TIMEOUT(seen.status.freshness, Freshness::Live, 2000);
+    advanceBootClock(6s);
+    QTRY_VERIFY(lost > 0);
+    QTRY_COMPARE(seen.status.freshness, Freshness::Live);
     const QString key = keyOf(u"woken"_s, 1);
     QVERIFY(m_etcd.put(api, key, "{}"));
-    QTRY_VERIFY_WITH_TIMEOUT(seen.last(key, Kind::Joined), 1000);
+    QTRY_VERIFY(seen.last(key, Kind::Joined));
     QVERIFY(m_etcd.remove(api, key));
-    QTRY_VERIFY_WITH_TIMEOUT(seen.now.empty(), 1000);
+    QTRY_VERIFY(seen.now.empty());
+    QVERIFY(!seen.events.contains(LiveEvent::Kind::Repaired)); // the watch reported both
 }
 
 /// Two of three are killed. Nothing expires, and nothing is said to.
@@ -322,7 +332,7 @@ void TestLive::tellsThatTheMajorityIsAway()
     const int living = int(m_etcd.endpoints().indexOf(QUrl(seen.status.endpoint)));
     QVERIFY(m_etcd.kill((living + 1) % 3));
     QVERIFY(m_etcd.kill((living + 2) % 3));
-    QTRY_COMPARE_WITH_TIMEOUT(seen.status.freshness, Freshness::Stale, 8000);
+    QTRY_COMPARE(seen.status.freshness, Freshness::Stale);
     QCOMPARE(seen.status.error->code, Error::Code::NoLeader);
     QVERIFY(seen.events.contains(LiveEvent::Kind::NoLeader));
     QTest::qWait(5000);
@@ -341,10 +351,10 @@ void TestLive::tellsThatTheMajorityIsAway()
     QCOMPARE(noLeader->code, Error::Code::NoLeader);
 
     QVERIFY(m_etcd.restart((living + 1) % 3));
-    QTRY_COMPARE_WITH_TIMEOUT(seen.status.freshness, Freshness::Live, 8000);
+    QTRY_COMPARE(seen.status.freshness, Freshness::Live);
     QVERIFY(seen.events.contains(LiveEvent::Kind::Led));
     QCOMPARE(seen.events.count(LiveEvent::Kind::NoLeader), 1);
-    QTRY_VERIFY_WITH_TIMEOUT(!seen.now.contains(key), 8000); // now it does
+    QTRY_VERIFY(!seen.now.contains(key)); // now it does
     QVERIFY(m_etcd.restart((living + 2) % 3));
     QVERIFY(m_etcd.waitForLeader() >= 0);
 }
@@ -357,9 +367,10 @@ void TestLive::leavesANodeThatEnds()
     QVERIFY(seen.start());
     const int node = int(m_etcd.endpoints().indexOf(QUrl(seen.status.endpoint)));
     m_etcd.member(node).terminate();
-    QTRY_VERIFY_WITH_TIMEOUT(seen.events.contains(LiveEvent::Kind::Moved), 3000);
-    QTRY_COMPARE_WITH_TIMEOUT(seen.status.freshness, Freshness::Live, 3000);
-    QTRY_VERIFY_WITH_TIMEOUT(!m_etcd.member(node).isRunning(), 10000);
+    QTRY_VERIFY_WITH_TIMEOUT(seen.events.contains(LiveEvent::Kind::Moved),
+                             6000); // before those 7 s
+    QTRY_COMPARE(seen.status.freshness, Freshness::Live);
+    QTRY_VERIFY(!m_etcd.member(node).isRunning());
     QVERIFY(m_etcd.restart(node));
     QVERIFY(m_etcd.waitForLeader() >= 0);
 }
@@ -401,13 +412,13 @@ void TestLive::looksThroughAProxyThatBuffers()
     }
     Seen seen(host + suffix(api));
     seen.live.start();
-    QTRY_VERIFY_WITH_TIMEOUT(seen.began && seen.status.freshness == Freshness::Live, 15000);
+    QTRY_VERIFY(seen.began && seen.status.freshness == Freshness::Live);
     QCOMPARE(seen.status.means, LiveStatus::Means::Polls);
     QCOMPARE(seen.keys(), QStringList{key});
     QVERIFY(etcd.put(api, later, "{}"));
-    QTRY_VERIFY_WITH_TIMEOUT(seen.last(later, Kind::Joined), 5000);
+    QTRY_VERIFY(seen.last(later, Kind::Joined));
     QVERIFY(etcd.remove(api, key));
-    QTRY_VERIFY_WITH_TIMEOUT(!seen.now.contains(key), 5000);
+    QTRY_VERIFY(!seen.now.contains(key));
     QCOMPARE(seen.status.freshness, Freshness::Live);
     QVERIFY(seen.events.contains(LiveEvent::Kind::HeldBack));
     etcdsOwn.kill();
@@ -425,12 +436,12 @@ void TestLive::comesBackAfterARestart()
     Seen seen(etcd.connectionString(suffix(api)));
     QVERIFY(seen.start());
     QVERIFY(etcd.kill(0));
-    QTRY_COMPARE_WITH_TIMEOUT(seen.status.freshness, Freshness::Stale, 5000);
+    QTRY_COMPARE(seen.status.freshness, Freshness::Stale);
     QVERIFY(seen.status.error);
     QVERIFY(seen.now.contains(key)); // what was seen stays
     QVERIFY(etcd.restart(0));
     QVERIFY(etcd.put(api, later, "{}"));
-    QTRY_VERIFY_WITH_TIMEOUT(seen.last(later, Kind::Joined), 8000);
+    QTRY_VERIFY(seen.last(later, Kind::Joined));
     QTRY_COMPARE(seen.status.freshness, Freshness::Live);
     QCOMPARE(seen.keys().size(), 2);
     QVERIFY(seen.events.contains(LiveEvent::Kind::CutOff));
@@ -446,10 +457,10 @@ void TestLive::comesBackAfterAHang()
     Seen seen(etcd.connectionString(suffix(api)));
     QVERIFY(seen.start());
     etcd.suspend(0);
-    QTRY_COMPARE_WITH_TIMEOUT(seen.status.freshness, Freshness::Stale, 15000);
+    QTRY_COMPARE(seen.status.freshness, Freshness::Stale);
     QTest::qWait(4000);
     etcd.resume(0);
-    QTRY_COMPARE_WITH_TIMEOUT(seen.status.freshness, Freshness::Live, 8000);
+    QTRY_COMPARE(seen.status.freshness, Freshness::Live);
     const QString key = keyOf(u"web"_s, 1);
     QVERIFY(etcd.put(api, key, "{}"));
     QTRY_VERIFY(seen.last(key, Kind::Joined));

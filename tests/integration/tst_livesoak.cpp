@@ -4,6 +4,7 @@
 #include "model/session.h"
 #include "serverlist.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -113,21 +114,19 @@ void TestLiveSoak::quiet(int node)
         return serverList(m_etcd->endpoints()[node], m_api, "services/soak/");
     };
     m_churn->setPaused(true);
-    QVERIFY(QTest::qWaitFor([&] { return listed().has_value(); }, 20000)); // it is well again
+    QVERIFY(eventually([&] { return listed().has_value(); })); // it is well again
     ServerList wanted;
     QString difference;
     QElapsedTimer timer;
     timer.start();
-    const bool equal = QTest::qWaitFor(
-        [&] {
-            wanted = listed().value_or(wanted);
-            ServerList got;
-            for (const Row &row : m_session->rows())
-                got.insert(row.instance->key, row.instance->document);
-            difference = differences(wanted, got);
-            return difference.isEmpty() && m_session->freshness() == Session::Freshness::Live;
-        },
-        5000);
+    const bool equal = eventually([&] {
+        wanted = listed().value_or(wanted);
+        ServerList got;
+        for (const Row &row : m_session->rows())
+            got.insert(row.instance->key, row.instance->document);
+        difference = differences(wanted, got);
+        return difference.isEmpty() && m_session->freshness() == Session::Freshness::Live;
+    });
     m_slowest = std::max(m_slowest, timer.elapsed());
     ++m_quietPoints;
     m_churn->setPaused(false);

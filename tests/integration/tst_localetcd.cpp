@@ -2,6 +2,7 @@
 #include "etcdcluster.h"
 #include "paths.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QDir>
 #include <QFile>
@@ -42,7 +43,7 @@ private Q_SLOTS:
             QSignalSpy started(&etcd, &LocalEtcd::started);
             etcd.start();
             QCOMPARE(started.count(), 0); // never from inside the call
-            QVERIFY(started.wait(30000));
+            QVERIFY(started.wait(hangLimit));
             pid = etcd.pid();
             folder = etcd.folder();
             QVERIFY(etcd.isRunning());
@@ -66,7 +67,7 @@ private Q_SLOTS:
         QProcess program;
         program.setProcessChannelMode(QProcess::ForwardedErrorChannel);
         program.start(programPath("localetcdholder"), QStringList{});
-        QTRY_VERIFY_WITH_TIMEOUT(program.canReadLine(), 30000);
+        QTRY_VERIFY(program.canReadLine());
         const QStringList words = QString::fromUtf8(program.readLine()).trimmed().split(u' ');
         const qint64 pid = words.value(0).toLongLong();
         const QString folder = words.value(1);
@@ -74,8 +75,8 @@ private Q_SLOTS:
         QVERIFY(QDir(folder).exists());
 
         ::kill(pid_t(program.processId()), signal);
-        QTRY_VERIFY_WITH_TIMEOUT(!exists(pid), 5000);
-        QTRY_VERIFY_WITH_TIMEOUT(!QDir(folder).exists(), 5000);
+        QTRY_VERIFY(!exists(pid));
+        QTRY_VERIFY(!QDir(folder).exists());
     }
 
     void goesWhileSuspended()
@@ -84,10 +85,10 @@ private Q_SLOTS:
         QSignalSpy started(&etcd, &LocalEtcd::started);
         QSignalSpy ended(&etcd, &LocalEtcd::ended);
         etcd.start();
-        QVERIFY(started.wait(30000));
+        QVERIFY(started.wait(hangLimit));
         etcd.suspend();
         etcd.kill();
-        QVERIFY(ended.wait());
+        QVERIFY(ended.wait(hangLimit));
         QVERIFY(!etcd.isRunning());
     }
 
@@ -114,9 +115,9 @@ private Q_SLOTS:
         QSignalSpy failed(&etcd, &LocalEtcd::failed);
         QSignalSpy ended(&etcd, &LocalEtcd::ended);
         etcd.start();
-        QVERIFY(started.wait(30000));
+        QVERIFY(started.wait(hangLimit));
         etcd.terminate();
-        QVERIFY(ended.wait());
+        QVERIFY(ended.wait(hangLimit));
         QCOMPARE(failed.count(), 0);
     }
 
@@ -129,7 +130,7 @@ private Q_SLOTS:
         LocalEtcd etcd(options);
         QSignalSpy failed(&etcd, &LocalEtcd::failed);
         etcd.start();
-        QVERIFY(failed.wait(30000));
+        QVERIFY(failed.wait(hangLimit));
         const QString message = failed[0][0].toString();
         QVERIFY2(message.contains(u"address already in use"_s), qPrintable(message));
         QVERIFY2(message.contains(QString::number(other.serverPort())), qPrintable(message));
@@ -145,7 +146,7 @@ private Q_SLOTS:
         etcd.start();
         qputenv("ETCD_BINARY", named);
         QCOMPARE(failed.count(), 0);
-        QVERIFY(failed.wait());
+        QVERIFY(failed.wait(hangLimit));
         const QString message = failed[0][0].toString();
         QVERIFY2(message.contains(u"etcd-server"_s), qPrintable(message));
     }

@@ -3,6 +3,7 @@
 #include "doctor/connectiontest.h"
 #include "etcdcluster.h"
 #include "fakeserver.h"
+#include "hanglimit.h"
 #include "testmain.h"
 
 #include <QFile>
@@ -77,7 +78,7 @@ TestMisconfigured::Run TestMisconfigured::run(const ConnectionString &connection
     });
     QSignalSpy finished(&test, &ConnectionTest::finished);
     test.start(last);
-    if (!finished.wait(20000))
+    if (!finished.wait(hangLimit))
         qWarning("the test does not end");
     return run;
 }

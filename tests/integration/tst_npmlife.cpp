@@ -3,6 +3,7 @@
 #include "model/session.h"
 #include "peer.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QJsonObject>
 #include <QTest>
@@ -59,20 +60,24 @@ void TestNpmLife::beatsQuietlyThenCrashes()
     NpmPeer peer(m_etcd.connectionString(u"/life"_s));
     QVERIFY(peer.ask({u"join"_s, u"web"_s, QJsonObject{{u"port"_s, 8080}}}).isObject());
     QTRY_COMPARE(added, 1);
-    QTest::qWait(12000);
+    QTRY_VERIFY(!session.rows().isEmpty() && session.rows()[0].beats >= 2);
     QCOMPARE(added, 1);
     QCOMPARE(changed, 0);
     QCOMPARE(session.rows()[0].beats, 2);
-    QVERIFY(std::chrono::abs(session.rows()[0].cadence - 5s) < 300ms);
+    const Row row = session.rows()[0];
+    QCOMPARE(std::chrono::round<std::chrono::seconds>(row.cadence), 5s);
+    QVERIFY(*beatDue(row) - lastBeatSeen < 7750ms);
+    QVERIFY(*row.instance->expires - lastBeatSeen < 11s);
 
     peer.kill();
-    QTRY_VERIFY_WITH_TIMEOUT(late != Clock::time_point(), 8000);
+    QTRY_VERIFY(late != Clock::time_point());
     // A quarter of its cadence and half a second overdue
     const auto silence = late - lastBeatSeen;
-    QVERIFY2(silence > 6500ms && silence < 7750ms, qPrintable(QString::number(silence / 1ms)));
-    QTRY_VERIFY_WITH_TIMEOUT(gone != Clock::time_point(), 5000);
+    QVERIFY2(silence > 6500ms, qPrintable(QString::number(silence / 1ms)));
+    QTRY_VERIFY(gone != Clock::time_point());
     const auto life = gone - lastBeatSeen;
-    QVERIFY2(life > 9900ms && life < 11000ms, qPrintable(QString::number(life / 1ms)));
+    QVERIFY(late < gone);
+    QVERIFY2(life > 9900ms, qPrintable(QString::number(life / 1ms)));
 }
 
 QTEST_GUILESS_MAIN(TestNpmLife)

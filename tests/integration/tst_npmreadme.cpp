@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: MIT
 #include "apitest.h"
 #include "cli.h"
+#include "conditions.h"
 #include "etcdcluster.h"
 #include "peer.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QJsonDocument>
 #include <QTest>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
 
 namespace NpmReadmeTests {
 
@@ -156,13 +159,13 @@ void TestNpmReadme::services()
     QCOMPARE(document.size(), 5);
     QCOMPARE(document["host"_L1].toString(), host);
     QCOMPARE(document["url"_L1].toString(), u"http://"_s + host);
-    QTest::qWait(11500); // without a heartbeat it would be gone
+    QVERIFY(waitForTtl(m_etcd, store, 10s));
     QCOMPARE(exported()["document"_L1].toObject(), document);
 
     QCOMPARE(held.end(SIGKILL), -SIGKILL);
     QCOMPARE(ask(connection, {u"list"_s}), "my-service\n");
     // Without a new leader meanwhile, for which all leases begin anew, after 10.5 s at most
-    QTRY_COMPARE_WITH_TIMEOUT(ask(connection, {u"list"_s}), QByteArray(), 25000);
+    QTRY_COMPARE(ask(connection, {u"list"_s}), QByteArray());
 }
 
 /// "If a operation fails will try another node in the cluster until it has tried everyone", "will
@@ -176,7 +179,7 @@ void TestNpmReadme::faultTolerance()
     QVERIFY(held.joined);
     QTest::qWait(3000);
     QVERIFY(m_etcd.kill(0));
-    QTest::qWait(11500);
+    QVERIFY(waitForTtl(m_etcd, store, 10s, 1));
     QCOMPARE(ask(all, {u"list"_s}), "web\n"); // it is held by nodes that it was not told
     QVERIFY(m_etcd.restart(0));
     QCOMPARE(held.end(SIGTERM), 0);

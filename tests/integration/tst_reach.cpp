@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "apitest.h"
 #include "await.h"
+#include "conditions.h"
 #include "etcdcluster.h"
 #include "process/freeport.h"
 #include "proxyserver.h"
 #include "registry.h"
 #include "seen.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QDirIterator>
 #include <QProcess>
@@ -69,7 +71,7 @@ void TestReach::byProxy()
     const auto joined = await(registry.join(service));
     QVERIFY2(joined, qPrintable(joined ? QString() : joined.error().message()));
     QTRY_VERIFY(seen.last(joined->key, Change::Kind::Joined));
-    QTest::qWait(3000); // some beats
+    QVERIFY(waitForHeartbeats(registry, 3));
     QCOMPARE(registry.registrations().first().state, Registration::State::Alive);
     QCOMPARE(await(registry.list())->instances.size(), 1);
     QVERIFY(await(registry.leaveAll()));
@@ -123,7 +125,8 @@ public:
                               QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
         qputenv("PATH", m_folder.path().toLocal8Bit() + ':' + m_path);
         m_sshd.start(sshd, {u"-D"_s, u"-e"_s, u"-f"_s, path(u"sshd"_s)});
-        isThere = m_sshd.waitForStarted() && QTest::qWaitFor([this] { return isPortTaken(port); });
+        isThere =
+            m_sshd.waitForStarted() && eventually([this] { return acceptsConnections(port); });
     }
     ~SshServer()
     {
@@ -197,8 +200,8 @@ void TestReach::byTunnel()
         const QList<pid_t> former = ourSsh();
         QCOMPARE(former.size(), 1);
         ::kill(former.first(), SIGKILL);
-        QTRY_VERIFY_WITH_TIMEOUT(ourSsh().size() == 1 && ourSsh() != former, 30000);
-        QTest::qWait(8000); // longer than the TTL
+        QTRY_VERIFY(ourSsh().size() == 1 && ourSsh() != former);
+        QVERIFY(waitForTtl(m_etcd, options == "api=v2"_L1 ? Api::V2 : Api::V3, 6s));
         QVERIFY(m_etcd.get(options == "api=v2"_L1 ? Api::V2 : Api::V3, joined->key));
         QCOMPARE(registry.registrations().first().state, Registration::State::Alive);
         QVERIFY(await(registry.leaveAll()));

@@ -8,6 +8,7 @@
 #include "paths.h"
 #include "registry.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QFile>
 #include <QRegularExpression>

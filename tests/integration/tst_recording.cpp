@@ -3,6 +3,7 @@
 #include "demo/demosession.h"
 #include "demo/recording.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QElapsedTimer>
 #include <QSignalSpy>
@@ -13,8 +14,6 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace RecordingTests {
-
-constexpr int patience = 20000;
 
 /// A demo on real nodes is recorded, and played again.
 class TestRecording : public QObject
@@ -42,7 +41,7 @@ void TestRecording::initTestCase()
 {
     QSignalSpy ready(&m_demo, &DemoSession::ready);
     m_demo.start();
-    QVERIFY(ready.wait(patience));
+    QVERIFY(ready.wait(hangLimit));
     m_registry = std::make_unique<Registry>(
         ConnectionString::parse(ready[0][0].toString() + u"?ttl=5&heartbeat=1"_s).value());
 }
@@ -92,16 +91,21 @@ void TestRecording::playsWhatItRecorded()
     performed.clear();
     DemoPlayer player(m_demo, *m_registry);
     QSignalSpy finished(&player, &DemoPlayer::finished);
-    connect(&m_demo, &DemoSession::righted, this, [&time] { time.start(); });
+    connect(&m_demo, &DemoSession::righted, &player, [&time] { time.start(); });
     player.play(recording, 10);
     QVERIFY(player.isPlaying());
-    QVERIFY(finished.wait(patience));
-    QVERIFY2(time.elapsed() >= took / 10 - 50 && time.elapsed() < took / 2, // machines are busy
+    QVERIFY(finished.wait(hangLimit));
+    QVERIFY2(time.elapsed() >= took / 10 - 50,
              qPrintable(u"%1 ms after %2 ms"_s.arg(time.elapsed()).arg(took)));
     QCOMPARE(righted.size(), 1);
     QCOMPARE(performed, before);
     QVERIFY(!player.isPlaying());
-    QTRY_VERIFY_WITH_TIMEOUT(!services().contains(u"web"_s), patience); // it left, too
+    QTRY_VERIFY(!services().contains(u"web"_s)); // it left, too
+
+    // At the recorded speed this would not finish.
+    player.play({.marks = {{1h, u"leave"_s}}}, 36'000);
+    QVERIFY(finished.wait(hangLimit));
+    QCOMPARE(performed.size(), before.size() + 1);
 }
 
 void TestRecording::canBeStopped()
@@ -113,12 +117,12 @@ void TestRecording::canBeStopped()
     DemoPlayer player(m_demo, *m_registry);
     QSignalSpy finished(&player, &DemoPlayer::finished);
     player.play(recording, 1);
-    QTRY_COMPARE_WITH_TIMEOUT(performed.size(), 1, patience);
+    QTRY_COMPARE(performed.size(), 1);
     QCOMPARE(performed[0][0].toString(), u"zombie"_s);
     QVERIFY(services().contains(u"web"_s));
     player.stop();
     QCOMPARE(finished.size(), 1);
-    QTRY_VERIFY_WITH_TIMEOUT(!services().contains(u"web"_s), patience);
+    QTRY_VERIFY(!services().contains(u"web"_s));
 }
 
 QTEST_GUILESS_MAIN(TestRecording)

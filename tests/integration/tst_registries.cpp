@@ -3,12 +3,14 @@
 #include "await.h"
 #include "base/ready.h"
 #include "cluster/detection.h"
+#include "conditions.h"
 #include "etcdcluster.h"
 #include "layout/layouts.h"
 #include "layout/nativelayout.h"
 #include "registry.h"
 #include "seen.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QSignalSpy>
 #include <QTest>
@@ -52,7 +54,7 @@ private:
         connect(detection, &Detection::failed, detection,
                 [&](const Error &error) { told = error; });
         detection->start();
-        return QTest::qWaitFor([&] { return told.has_value(); }, 10000)
+        return eventually([&] { return told.has_value(); })
                    ? *told
                    : Result<Detection::Found>(Error{.code = Error::Code::Timeout});
     }
@@ -74,19 +76,22 @@ void TestRegistries::joinsAndLeaves_data()
 void TestRegistries::joinsAndLeaves()
 {
     QFETCH(QString, options);
-    const QString text = m_etcd.connectionString(u"?ttl=4&heartbeat=1&"_s + options);
+    const QString text = m_etcd.connectionString(u"?ttl=3&heartbeat=1&"_s + options);
     Registry registry(*ConnectionString::parse(text));
     Seen seen(text);
     QVERIFY(seen.start());
     QStringList keys;
     for (int port = 1; port <= 2; ++port) {
-        const auto joined =
-            await(registry.join({.name = u"hello"_s, .hostname = u"10.0.0.1"_s, .port = port}));
+        const auto joined = await(registry.join({.name = u"hello"_s,
+                                                 .hostname = u"10.0.0.1"_s,
+                                                 .port = port,
+                                                 .ttl = 3s,
+                                                 .heartbeat = 1s}));
         QVERIFY2(joined, qPrintable(joined ? QString() : joined.error().message()));
         keys.append(joined->key);
     }
     QTRY_VERIFY(seen.now.contains(keys[0]) && seen.now.contains(keys[1]));
-    QTest::qWait(5000); // longer than its TTL
+    QVERIFY(waitForTtl(m_etcd, await(registry.open())->api, 3s));
     for (const QString &name : {QString(), u"hello"_s}) {
         const auto listed = await(registry.list(name));
         QVERIFY(listed);

@@ -2,11 +2,13 @@
 #include "apitest.h"
 #include "await.h"
 #include "base/continuation.h"
+#include "conditions.h"
 #include "etcdcluster.h"
 #include "fakeserver.h"
 #include "fill.h"
 #include "registry.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QTcpServer>
 #include <QTest>
@@ -218,7 +220,8 @@ void TestRegistry::expiresAfterACrash()
     crashing.reset();
 
     QVERIFY(m_etcd.get(api, joined->key).has_value()); // destroying it leaves nothing
-    QTRY_VERIFY_WITH_TIMEOUT(!m_etcd.get(api, joined->key).has_value(), 5000);
+    QVERIFY(waitForTtl(m_etcd, api, 3s));
+    QVERIFY(!m_etcd.get(api, joined->key).has_value());
     Registry registry(connection(api));
     QCOMPARE(await(registry.list())->instances.size(), 0);
 }
@@ -229,11 +232,8 @@ void TestRegistry::heartbeatOutlivesTheTtl()
     Registry registry(connection(api));
     const auto joined = await(registry.join(service(u"alive"_s, 80, 2s)));
     QVERIFY(joined);
-    for (int i = 0; i < 25; ++i) {
-        QTest::qWait(200);
-        QVERIFY(m_etcd.get(api, joined->key).has_value());
-    }
-    QVERIFY(only(registry).beatsSent >= 4);
+    QVERIFY(
+        waitForHeartbeats(registry, 4, [&] { return m_etcd.get(api, joined->key).has_value(); }));
     QCOMPARE(only(registry).beatsMissed, 0);
     QCOMPARE(only(registry).rejoins, 0);
     QVERIFY(await(registry.leaveAll()));
@@ -246,8 +246,8 @@ void TestRegistry::rejoinsAfterADelete()
     const auto joined = await(registry.join(service(u"deleted"_s, 80, 2s)));
     QVERIFY(joined);
     QVERIFY(m_etcd.remove(api, joined->key));
-    QTRY_COMPARE_WITH_TIMEOUT(m_etcd.get(api, joined->key).value_or(QByteArray()), joined->document,
-                              2500);
+    QTRY_COMPARE(m_etcd.get(api, joined->key).value_or(QByteArray()), joined->document);
+    QVERIFY(only(registry).beatsSent <= 3); // the next heartbeat noticed
     QTRY_COMPARE(only(registry).rejoins, 1);
     QVERIFY(await(registry.leaveAll()));
     QVERIFY(!m_etcd.get(api, joined->key).has_value());
@@ -265,14 +265,14 @@ void TestRegistry::pauseAndResume()
 
     registry.pause(paused->id);
     QCOMPARE(only(registry).state, State::Paused);
-    QTRY_VERIFY_WITH_TIMEOUT(!m_etcd.get(api, paused->key).has_value(), 5000);
+    QTRY_VERIFY(!m_etcd.get(api, paused->key).has_value());
     QVERIFY(m_etcd.get(api, other->key).has_value());
     QCOMPARE(only(registry).state, State::Paused);
 
     registry.resume(paused->id);
     QTRY_VERIFY(m_etcd.get(api, paused->key).has_value());
     QTRY_COMPARE(only(registry).state, State::Alive);
-    QTest::qWait(3000);
+    QVERIFY(waitForTtl(m_etcd, api, 2s));
     QVERIFY(m_etcd.get(api, paused->key).has_value());
     QVERIFY(m_etcd.get(api, other->key).has_value());
     QVERIFY(await(registry.leaveAll()));
@@ -321,7 +321,7 @@ void TestRegistry::removesOnlyWhatWasSeen()
     QVERIFY(m_etcd.get(api, joined->key));
 
     const Instance changed = await(other.list())->instances.first();
-    QTest::qWait(1200); // beats change nothing that anybody sees
+    QVERIFY(waitForHeartbeats(owner, 2)); // they change nothing that anybody sees
     QCOMPARE(*await(other.remove(changed)), true);
     QVERIFY(await(owner.leaveAll()));
 }
@@ -394,10 +394,10 @@ void TestRegistry::joinsInFewTurns()
     QFETCH(Api, api);
     Registry registry(connection(api));
     QVERIFY(await(registry.join({.name = u"warm"_s, .port = 1})));
-    QTest::qWait(50);
+    drainEvents();
     TurnCounter counter;
     QVERIFY(await(registry.join({.name = u"counted"_s, .port = 2})));
-    QTest::qWait(50);
+    drainEvents();
     qInfo("%d turns", counter.turns);
     QVERIFY2(counter.turns <= 4, qPrintable(QString::number(counter.turns)));
     QVERIFY(await(registry.leaveAll()));
@@ -411,7 +411,8 @@ void TestRegistry::grantsALostLeaseAgain()
     const QByteArray body = "{\"ID\":\"" + QByteArray::number(joined->lease) + "\"}";
     QCOMPARE(m_etcd.request(Api::V3, "POST", u"/v3/lease/revoke"_s, body).status, 200);
     QVERIFY(!m_etcd.get(Api::V3, joined->key).has_value());
-    QTRY_VERIFY_WITH_TIMEOUT(m_etcd.get(Api::V3, joined->key).has_value(), 2500);
+    QTRY_VERIFY(m_etcd.get(Api::V3, joined->key).has_value());
+    QVERIFY(only(registry).beatsSent <= 3); // the next heartbeat noticed
     QTRY_COMPARE(only(registry).rejoins, 1);
     QVERIFY(only(registry).lease != joined->lease);
     QVERIFY(await(registry.leaveAll()));
@@ -459,16 +460,10 @@ void TestRegistry::findsNodesByDiscovery()
 
 void TestRegistry::saysThatNobodyAnswers()
 {
-    QTcpServer closed;
-    QVERIFY(closed.listen(QHostAddress::LocalHost));
-    const quint16 port = closed.serverPort();
-    closed.close();
-    QElapsedTimer timer;
-    timer.start();
-    Registry registry(*ConnectionString::parse(u"127.0.0.1:%1"_s.arg(port)));
+    const quint16 port = freePort();
+    Registry registry(*ConnectionString::parse(u"127.0.0.1:%1?deadline=600000"_s.arg(port)));
     const auto listed = await(registry.list());
     QVERIFY(!listed);
-    QVERIFY(timer.elapsed() < 5000);
     QCOMPARE(listed.error().code, Error::Code::Unreachable);
     QVERIFY(listed.error().message().contains(u"127.0.0.1:%1"_s.arg(port)));
 }

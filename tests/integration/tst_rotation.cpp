@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
 #include "base/continuation.h"
+#include "conditions.h"
 #include "etcdcluster.h"
 #include "registry.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QTest>
 #include <QTimer>
@@ -59,13 +61,14 @@ void TestRotation::holdsThroughAll()
         QVERIFY(etcd.certificates().sign(u"server"_s,
                                          u"subjectAltName=DNS:localhost,IP:127.0.0.1,IP:::1"_s));
         QVERIFY(etcd.kill(member));
-        QTest::qWait(2000);
+        const int before = looks;
+        QTRY_VERIFY(looks >= before + 6);
         QVERIFY2(etcd.restart(member), qPrintable(etcd.error()));
-        QTest::qWait(4000);
+        QVERIFY(waitForHeartbeats(registry, 1));
     }
-    QTest::qWait(6000); // a token's time
+    QVERIFY(waitForHeartbeats(registry, 2)); // longer than a token lasts
+    QTRY_VERIFY(looks > 30);
     look.stop();
-    QVERIFY2(looks > 30, qPrintable(QString::number(looks)));
     QCOMPARE(fewest, held);
     for (const Registration &each : registry.registrations())
         QCOMPARE(each.rejoins, 0);

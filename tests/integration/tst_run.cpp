@@ -5,6 +5,7 @@
 #include "etcdcluster.h"
 #include "layout/nativelayout.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QFile>
 #include <QStandardPaths>
@@ -239,16 +240,13 @@ void TestRun::life()
     REQUIRE_SERVER(command, kind);
     Cli cli(join(store, {u"--wait"_s, u"3000"_s}, command));
     cli.start();
-    while (!isRegistered(store)) {
-        QVERIFY2(cli.state() != QProcess::NotRunning, cli.readAllStandardError());
-        QTest::qWait(10);
-    }
+    QTRY_VERIFY(isRegistered(store) || cli.state() == QProcess::NotRunning);
+    QVERIFY2(cli.state() != QProcess::NotRunning, cli.readAllStandardError());
     QVERIFY2(loggedAt("listens") != 0, log());
 
     const qint64 told = QDateTime::currentMSecsSinceEpoch();
     cli.terminate();
-    while (isRegistered(store))
-        QTest::qWait(10);
+    QTRY_VERIFY(!isRegistered(store));
     QCOMPARE(loggedAt("SIGTERM"), 0);
     QCOMPARE(cli.end().status(), 7);
     QVERIFY2(loggedAt("SIGTERM") >= told + 3000, log());
@@ -276,10 +274,10 @@ void TestRun::listensOnOneAddress()
     cli.start();
     qunsetenv("ADDRESS");
     cli.setReadChannel(QProcess::StandardError);
-    QVERIFY(cli.waitForReadyRead(20000));
+    QVERIFY(cli.waitForReadyRead(hangLimit));
     QVERIFY(cli.readLine().endsWith(" is registered.\n"));
     if (QHostAddress(address).isLoopback() && !QHostAddress(localAddress()).isLoopback()) {
-        QVERIFY(cli.canReadLine() || cli.waitForReadyRead(20000));
+        QVERIFY(cli.canReadLine() || cli.waitForReadyRead(hangLimit));
         QVERIFY(cli.readLine().contains("from this machine only"));
     }
     ::kill(pid_t(cli.processId()), SIGINT);
@@ -292,7 +290,7 @@ void TestRun::interrupt()
     REQUIRE_SERVER(command, u"python"_s);
     Cli cli(join(u"v3"_s, {u"--wait"_s, u"600000"_s}, command));
     cli.start();
-    QTRY_VERIFY_WITH_TIMEOUT(isRegistered(u"v3"_s), 20000);
+    QTRY_VERIFY(isRegistered(u"v3"_s));
     ::kill(pid_t(cli.processId()), SIGINT);
     QCOMPARE(cli.end().status(), 7);
     QVERIFY(!isRegistered(u"v3"_s));
@@ -306,7 +304,7 @@ void TestRun::secondSignal()
     Cli cli(join(u"v3"_s, {u"--wait"_s, u"600000"_s, u"--slack"_s, u"600000"_s}, command));
     cli.start();
     qunsetenv("STUBBORN");
-    QTRY_VERIFY_WITH_TIMEOUT(isRegistered(u"v3"_s), 20000);
+    QTRY_VERIFY(isRegistered(u"v3"_s));
     ::kill(pid_t(cli.processId()), SIGHUP);
     QTRY_VERIFY(!isRegistered(u"v3"_s));
     QCOMPARE(loggedAt("SIGTERM"), 0);
@@ -324,7 +322,7 @@ void TestRun::ignoresTermination()
     Cli cli(join(u"v3"_s, {u"--wait"_s, u"0"_s, u"--slack"_s, u"1000"_s}, command));
     cli.start();
     qunsetenv("STUBBORN");
-    QTRY_VERIFY_WITH_TIMEOUT(isRegistered(u"v3"_s), 20000);
+    QTRY_VERIFY(isRegistered(u"v3"_s));
     const qint64 told = QDateTime::currentMSecsSinceEpoch();
     cli.terminate();
     QCOMPARE(cli.end().status(), 128 + SIGKILL);
@@ -359,7 +357,7 @@ void TestRun::diesWhileRegistered()
     REQUIRE_SERVER(command, u"python"_s);
     Cli cli(join(store, {u"--wait"_s, u"600000"_s}, command));
     cli.start();
-    QTRY_VERIFY_WITH_TIMEOUT(isRegistered(store), 20000);
+    QTRY_VERIFY(isRegistered(store));
     ::kill(serverPid(), SIGKILL);
     QCOMPARE(cli.end().status(), 128 + SIGKILL);
     QVERIFY(!isRegistered(store));
@@ -373,7 +371,7 @@ void TestRun::diesWithUs()
     REQUIRE_SERVER(command, u"python"_s);
     Cli cli(join(u"v3"_s, {}, command));
     cli.start();
-    QTRY_VERIFY_WITH_TIMEOUT(isRegistered(u"v3"_s), 20000);
+    QTRY_VERIFY(isRegistered(u"v3"_s));
     cli.kill();
     QTRY_VERIFY(loggedAt("SIGTERM") != 0);
 }
@@ -386,7 +384,7 @@ void TestRun::leftoversEnd()
     Cli cli(join(u"v3"_s, {}, QStringList{u"sh"_s, u"-c"_s, script} + command));
     cli.setWorkingDirectory(m_folder->path());
     cli.start();
-    QTRY_VERIFY_WITH_TIMEOUT(isRegistered(u"v3"_s), 20000);
+    QTRY_VERIFY(isRegistered(u"v3"_s));
     write(u"go"_s, {});
     QCOMPARE(cli.end().status(), 0);
     QVERIFY(!isRegistered(u"v3"_s));
@@ -401,11 +399,11 @@ void TestRun::check()
     REQUIRE_SERVER(command, u"python"_s);
     Cli cli(join(store, {u"--check"_s}, command));
     cli.start();
-    QTRY_VERIFY_WITH_TIMEOUT(isRegistered(store), 20000);
+    QTRY_VERIFY(isRegistered(store));
     ::kill(serverPid(), SIGUSR1);
-    QTRY_VERIFY_WITH_TIMEOUT(!isRegistered(store), 20000);
+    QTRY_VERIFY(!isRegistered(store));
     ::kill(serverPid(), SIGUSR2);
-    QTRY_VERIFY_WITH_TIMEOUT(isRegistered(store), 20000);
+    QTRY_VERIFY(isRegistered(store));
     ::kill(pid_t(cli.processId()), SIGINT);
     QCOMPARE(cli.end().status(), 7);
     QVERIFY2(cli.error.contains("is left: ") && cli.error.endsWith(" is registered.\n"), cli.error);
@@ -419,10 +417,10 @@ void TestRun::diesWhileLeaving()
     Cli cli(join(u"v3"_s, {u"--check"_s}, command));
     cli.setReadChannel(QProcess::StandardError);
     cli.start();
-    QTRY_VERIFY_WITH_TIMEOUT(isRegistered(u"v3"_s), 20000);
+    QTRY_VERIFY(isRegistered(u"v3"_s));
     m_etcd.suspend(0);
     ::kill(serverPid(), SIGUSR1);
-    const bool told = cli.waitForReadyRead(20000);
+    const bool told = cli.waitForReadyRead(hangLimit);
     ::kill(serverPid(), SIGKILL);
     const bool ended = cli.waitForFinished(500);
     m_etcd.resume(0);
@@ -437,7 +435,7 @@ void TestRun::withoutCheck()
     REQUIRE_SERVER(command, u"python"_s);
     Cli cli(join(u"v3"_s, {}, command));
     cli.start();
-    QTRY_VERIFY_WITH_TIMEOUT(isRegistered(u"v3"_s), 20000);
+    QTRY_VERIFY(isRegistered(u"v3"_s));
     ::kill(serverPid(), SIGUSR1);
     QTRY_VERIFY(loggedAt("closed") != 0);
     QTest::qWait(2500); // longer than --check takes to see it
@@ -451,7 +449,7 @@ void TestRun::neverListens()
     Cli cli(join(u"v3"_s, {}, {u"sleep"_s, u"600"_s}));
     cli.setReadChannel(QProcess::StandardError);
     cli.start();
-    QVERIFY(cli.waitForReadyRead(20000));
+    QVERIFY(cli.waitForReadyRead(hangLimit));
     const QByteArray told = cli.readAll();
     QVERIFY2(told.contains("not registered yet") && told.contains(QByteArray::number(m_port)),
              told);
@@ -473,7 +471,7 @@ void TestRun::registryIsDown()
     Cli cli(join(store, {u"-e"_s, etcd.connectionString(options)}, command));
     cli.setReadChannel(QProcess::StandardError);
     cli.start();
-    QVERIFY(cli.waitForReadyRead(20000));
+    QVERIFY(cli.waitForReadyRead(hangLimit));
     const QByteArray told = cli.readAll();
     QVERIFY2(told.contains("could not be registered"), told);
     QVERIFY2(etcd.restart(0), qPrintable(etcd.error()));
@@ -494,7 +492,7 @@ void TestRun::runsServerJs()
     arguments.removeLast(); // the dashes
     Cli cli(arguments);
     cli.start();
-    QTRY_VERIFY_WITH_TIMEOUT(isRegistered(u"v3"_s), 20000);
+    QTRY_VERIFY(isRegistered(u"v3"_s));
     ::kill(pid_t(cli.processId()), SIGINT);
     QCOMPARE(cli.end().status(), 7);
 }
@@ -624,7 +622,7 @@ void TestRun::interruptFromTerminal()
     Cli cli(join(u"v3"_s, {}, command));
     Terminal terminal(cli);
     cli.start();
-    QTRY_VERIFY_WITH_TIMEOUT(isRegistered(u"v3"_s), 20000);
+    QTRY_VERIFY(isRegistered(u"v3"_s));
     QVERIFY(terminal.type("\x03"));
     QCOMPARE(cli.end().status(), 7);
     QVERIFY(!isRegistered(u"v3"_s));

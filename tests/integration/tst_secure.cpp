@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "apitest.h"
 #include "await.h"
+#include "conditions.h"
 #include "etcdcluster.h"
 #include "fakeserver.h"
 #include "http/pipeline.h"
@@ -9,6 +10,7 @@
 #include "registry.h"
 #include "seen.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QFile>
 #include <QSslKey>
@@ -74,14 +76,16 @@ private:
 
 static void joinListLeave(const QString &text)
 {
-    Registry registry(*ConnectionString::parse(text));
+    ConnectionString connection = *ConnectionString::parse(text);
+    connection.timeout = connection.deadline = 20s; // v2 hashes the password for each request
+    Registry registry(connection);
     Service service{
         .name = u"web"_s, .nameSpace = u"safe"_s, .hostname = u"10.0.0.1"_s, .port = 80};
-    service.ttl = 2s;
+    service.ttl = 3s;
     service.heartbeat = 1s;
     const auto joined = await(registry.join(service));
     QVERIFY2(joined, qPrintable(joined ? QString() : joined.error().message()));
-    QTest::qWait(3000); // some beats
+    QVERIFY(waitForHeartbeats(registry, 4));
     QCOMPARE(await(registry.list())->instances.size(), 1);
     QCOMPARE(registry.registrations().first().beatsMissed, 0);
     QVERIFY(await(registry.leaveAll()));
@@ -206,8 +210,8 @@ void TestSecure::showsARenewedCertificate()
     QCOMPARE(shown, QStringList{u"client"_s});
     replace(u"next.pem"_s, u"now.pem"_s);
     replace(u"next.key"_s, u"now.key"_s);
-    QTest::qWait(1100); // the files are looked at each second
-    QVERIFY(await(transport.ask(node, {.path = "/version"})));
+    // The files are looked at each second.
+    QTRY_VERIFY(!await(transport.ask(node, {.path = "/version"})) || shown.last() != "client"_L1);
     QCOMPARE(shown.last(), u"next"_s);
 }
 
@@ -458,7 +462,7 @@ void TestSecure::saysOnceThatARightIsGone()
     told.clear();
     using State = Registration::State;
     QVERIFY(grant("READ"));
-    QTest::qWait(8000); // twice its TTL
+    QVERIFY(waitForTtl(etcd, Api::V3, 2 * 4s));
     QList<State> states;
     for (const Registration &each : std::as_const(told)) {
         if (each.state == State::Alive) // a beat that was under way
@@ -480,9 +484,9 @@ static void joinsAndLeaves(EtcdCluster &etcd, Seen &seen, Api api)
     QVERIFY(seen.start());
     const QString key = u"services/safe/web/1"_s;
     QVERIFY(etcd.put(api, key, "{}"));
-    QTRY_VERIFY_WITH_TIMEOUT(seen.now.contains(key), 1500); // a login takes etcd 80 ms
+    QTRY_VERIFY(seen.now.contains(key));
     QVERIFY(etcd.remove(api, key));
-    QTRY_VERIFY_WITH_TIMEOUT(!seen.now.contains(key), 1500);
+    QTRY_VERIFY(!seen.now.contains(key));
     QCOMPARE(seen.events, QList{LiveEvent::Kind::Connected});
 }
 
@@ -506,9 +510,9 @@ void TestSecure::livesWithALogin()
     joinsAndLeaves(etcd, seen, api);
     QTest::qWait(3000);
     QVERIFY(etcd.kill(0));
-    QTRY_COMPARE_WITH_TIMEOUT(seen.status.freshness, LiveStatus::Freshness::Stale, 8000);
+    QTRY_COMPARE(seen.status.freshness, LiveStatus::Freshness::Stale);
     QVERIFY(etcd.restart(0));
-    QTRY_COMPARE_WITH_TIMEOUT(seen.status.freshness, LiveStatus::Freshness::Live, 10000);
+    QTRY_COMPARE(seen.status.freshness, LiveStatus::Freshness::Live);
     QCOMPARE(seen.events.count(LiveEvent::Kind::Recovered), 1);
 }
 
@@ -520,7 +524,7 @@ void TestSecure::saysWhyItMayNotLook()
     QVERIFY2(etcd.enableAuth(api, u"ops"_s, u"hunter2"_s), qPrintable(etcd.error()));
     Seen seen(withUser(etcd.connectionString(u"/safe?"_s + option(api)), u"ops:hunter3"_s));
     seen.live.start();
-    QTRY_VERIFY_WITH_TIMEOUT(seen.status.error, 6000);
+    QTRY_VERIFY(seen.status.error);
     QCOMPARE(seen.status.error->code, Error::Code::LoginRefused);
     QVERIFY(!seen.status.error->message().contains(u"hunter"_s));
     QVERIFY(!seen.began);
@@ -589,7 +593,7 @@ void TestSecure::followsWhereLoginsAreOn()
     Registry registry(*ConnectionString::parse(u"http://ops:hunter2@"_s + first.url().authority()
                                                + u"?api=v3&refresh=true"_s));
     QVERIFY(await(registry.list()));
-    QTRY_VERIFY_WITH_TIMEOUT(!stranger.requests().isEmpty() && !second.requests().isEmpty(), 5000);
+    QTRY_VERIFY(!stranger.requests().isEmpty() && !second.requests().isEmpty());
     QTest::qWait(200);
     for (const FakeServer *node : {&second, &stranger}) {
         for (const FakeServer::Request &request : node->requests())

@@ -3,12 +3,15 @@
 #include "certificates.h"
 #include "cluster/connection.h"
 #include "cluster/members.h"
+#include "conditions.h"
 #include "etcdcluster.h"
 #include "nginx.h"
+#include "plainhttp.h"
 #include "process/freeport.h"
 #include "registry.h"
 #include "seen.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -86,7 +89,7 @@ void TestWires::worksBy(const QString &host, Wire wire)
     const auto joined = await(registry.join(service));
     QVERIFY2(joined, qPrintable(joined ? QString() : joined.error().message()));
     QTRY_VERIFY(seen.last(joined->key, Change::Kind::Joined));
-    QTest::qWait(4500);
+    QVERIFY(waitForHeartbeats(registry, 4)); // longer than its TTL
     QVERIFY(seen.now.contains(joined->key));
     QCOMPARE(registry.registrations().first().state, Registration::State::Alive);
     QCOMPARE(await(registry.list())->instances.size(), 1);
@@ -148,14 +151,15 @@ void TestWires::behindNginxWithTls()
 /// It cancels streams whose client has said that it sends no more.
 void TestWires::behindEtcdsGrpcProxy()
 {
-    const QString host = u"127.0.0.1:%1"_s.arg(freePort());
+    const quint16 port = freePort();
+    const QString host = u"127.0.0.1:%1"_s.arg(port);
     QProcess proxy;
     proxy.setProcessChannelMode(QProcess::MergedChannels);
     proxy.start(qEnvironmentVariable("ETCD_BINARY", u"etcd"_s),
                 {u"grpc-proxy"_s, u"start"_s, u"--endpoints"_s, m_etcd.endpoints()[0].authority(),
                  u"--listen-addr"_s, host, u"--advertise-client-url"_s, host});
     QVERIFY(proxy.waitForStarted());
-    QTest::qWait(1000);
+    QTRY_VERIFY(acceptsConnections(port));
     worksBy(host, Wire::Grpc);
     proxy.kill();
     proxy.waitForFinished();
@@ -188,7 +192,7 @@ void TestWires::gatewayIsElsewhere()
                          u"--listen-peer-urls"_s, peer, u"--initial-advertise-peer-urls"_s, peer,
                          u"--initial-cluster"_s, u"default="_s + peer});
     QVERIFY(etcd.waitForStarted());
-    QTest::qWait(2000);
+    QTRY_COMPARE(PlainHttp(QUrl(http)).ask({"GET", "/health", {}}).status, 200);
     worksBy(QUrl(grpc).authority(), Wire::Grpc);
     etcd.kill();
     etcd.waitForFinished();

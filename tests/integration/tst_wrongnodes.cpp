@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "apitest.h"
 #include "await.h"
+#include "conditions.h"
 #include "etcdcluster.h"
 #include "fakeserver.h"
 #include "registry.h"
 #include "testmain.h"
+#include "waiting.h"
 
-#include <QElapsedTimer>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -160,9 +161,7 @@ void TestWrongNodes::holdsWhereANodeHasNoV2()
     QVERIFY(await(registry.join(service(u"orders"_s))));
     QTRY_COMPARE(countIn({all[2]}, Api::V2), 1); // a follower lags behind for a moment
     QVERIFY(mixed.kill(1));
-    QElapsedTimer time;
-    for (time.start(); time.elapsed() < 8000; QTest::qWait(200))
-        QCOMPARE(countIn({all[2]}, Api::V2), 1);
+    QVERIFY(waitForTtl(mixed, Api::V2, 6s, 2, [&] { return countIn({all[2]}, Api::V2) == 1; }));
     QVERIFY(await(registry.leaveAll()));
 }
 
@@ -176,15 +175,14 @@ void TestWrongNodes::writesIntoOneClusterOnly()
     QSignalSpy strangers(&registry, &Registry::strangerFound);
     QVERIFY(await(registry.join(service(u"orders"_s))));
     m_etcd.suspend(0);
-    QElapsedTimer time;
-    for (time.start(); time.elapsed() < 5000; QTest::qWait(200))
-        QCOMPARE(countIn({theirs}, api), 0);
+    QVERIFY(waitForTtl(other, api, 4s, 0, [&] { return countIn({theirs}, api) == 0; }));
+    QTRY_VERIFY(registry.registrations().first().beatsMissed > 0);
     QVERIFY(!await(registry.join(service(u"mail"_s))));
     QVERIFY(!await(registry.list()));
     QCOMPARE(strangers.size(), 1);
     QCOMPARE(strangers.first().first().value<Error>().endpoint, theirs.toString());
     m_etcd.resume(0);
-    QTRY_COMPARE_WITH_TIMEOUT(countIn({ours}, api), 1, 10000);
+    QTRY_COMPARE(countIn({ours}, api), 1);
     QCOMPARE(countIn({theirs}, api), 0);
     QVERIFY(await(registry.leaveAll()));
 }
@@ -258,12 +256,12 @@ void TestWrongNodes::staysWithTheMajority()
     LocalEtcd wiped({.clientPort = quint16(nodes[0].port()), .peerPort = LocalEtcd::freePort()});
     QSignalSpy started(&wiped, &LocalEtcd::started);
     wiped.start();
-    QVERIFY(started.wait(20000));
+    QVERIFY(started.wait(hangLimit));
     QVERIFY(cluster.kill(1));
     QTest::qWait(5000); // more than it takes to believe in a cluster that was rebuilt
     QCOMPARE(countIn({wiped.clientUrl()}, api), 0);
     QVERIFY(cluster.restart(1));
-    QTRY_COMPARE_WITH_TIMEOUT(countIn({nodes[1], nodes[2]}, api), 1, 10000);
+    QTRY_COMPARE(countIn({nodes[1], nodes[2]}, api), 1);
     QCOMPARE(countIn({wiped.clientUrl()}, api), 0);
     QVERIFY(replaced.isEmpty());
     QVERIFY(await(registry.leaveAll()));
@@ -278,23 +276,23 @@ void TestWrongNodes::joinsAClusterThatWasRebuilt()
     auto etcd = std::make_unique<LocalEtcd>(options);
     QSignalSpy started(etcd.get(), &LocalEtcd::started);
     etcd->start();
-    QVERIFY(started.wait(20000));
+    QVERIFY(started.wait(hangLimit));
     const QUrl node = etcd->clientUrl();
     Registry registry(connection({node}, named(api)));
     QSignalSpy replaced(&registry, &Registry::clusterReplaced);
     Service lasting = service(u"orders"_s);
-    lasting.ttl = 20s; // a beat in time would be no proof
-    lasting.heartbeat = 10s;
+    lasting.ttl = 1200s; // a beat in time would be no proof
+    lasting.heartbeat = 600s;
     QVERIFY(await(registry.join(lasting)));
 
     options.arguments = {u"--initial-cluster-token"_s, u"rebuilt"_s};
     etcd = std::make_unique<LocalEtcd>(options);
     QSignalSpy startedAgain(etcd.get(), &LocalEtcd::started);
     etcd->start();
-    QVERIFY(startedAgain.wait(20000));
-    QTRY_VERIFY_WITH_TIMEOUT(!await(registry.list()) || !replaced.isEmpty(), 10000);
-    QTRY_COMPARE_WITH_TIMEOUT(replaced.size(), 1, 10000);
-    QTRY_COMPARE_WITH_TIMEOUT(countIn({node}, api), 1, 3000);
+    QVERIFY(startedAgain.wait(hangLimit));
+    QTRY_VERIFY(!await(registry.list()) || !replaced.isEmpty());
+    QTRY_COMPARE(replaced.size(), 1);
+    QTRY_COMPARE(countIn({node}, api), 1);
     QVERIFY(await(registry.leaveAll()));
     QCOMPARE(countIn({node}, api), 0);
 }

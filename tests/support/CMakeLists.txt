@@ -3,9 +3,12 @@ add_library(testsupport STATIC
     await.h
     certificates.cpp certificates.h
     cli.h
+    conditions.cpp conditions.h
+    demoshow.cpp demoshow.h
     etcdcluster.cpp etcdcluster.h
     fakeserver.cpp fakeserver.h
     fill.cpp fill.h
+    hanglimit.h
     leasekeeper.cpp leasekeeper.h
     nginx.cpp nginx.h
     paths.cpp paths.h
@@ -16,10 +19,15 @@ add_library(testsupport STATIC
     seededrandom.h
     seen.h
     serverlist.cpp serverlist.h
+    testclock.cpp testclock.h
     timedout.h
+    waiting.h
 )
 target_include_directories(testsupport PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(testsupport PUBLIC EtcdRegistry::Demo EtcdRegistry::Scenario Qt6::Test)
+# For advanceBootClock()
+target_link_options(testsupport INTERFACE
+    LINKER:--wrap=clock_gettime,--undefined=__wrap_clock_gettime)
 set_target_properties(testsupport PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 # The only source that names the checkout, and so the only one that ccache compiles in each clone
 set_source_files_properties(paths.cpp PROPERTIES COMPILE_DEFINITIONS

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "hanglimit.h"
+
 #include <QEventLoop>
 #include <QFutureWatcher>
 #include <QTimer>
@@ -12,7 +14,8 @@ namespace EtcdRegistry {
 /// The result of a future, which is waited for while the event loop runs. A future that does not
 /// finish in time ends the test program: what follows could not be trusted.
 template <typename T>
-T await(const QFuture<T> &future, std::chrono::milliseconds timeout = std::chrono::seconds(20))
+T await(const QFuture<T> &future,
+        std::chrono::milliseconds timeout = std::chrono::milliseconds(hangLimit))
 {
     QEventLoop loop;
     QFutureWatcher<T> watcher;

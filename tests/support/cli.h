@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "hanglimit.h"
 #include "paths.h"
 
 #include <QDebug>
 #include <QEventLoop>
 #include <QProcess>
+#include <QTimer>
 
 #include <csignal>
 
@@ -40,6 +42,7 @@ public:
     {
         QEventLoop loop;
         connect(this, &QProcess::finished, &loop, &QEventLoop::quit);
+        QTimer::singleShot(hangLimit, &loop, [this] { kill(); });
         start();
         loop.exec();
         return end();
@@ -47,8 +50,11 @@ public:
 
     Cli &end()
     {
-        if (state() != NotRunning && !waitForFinished(20000))
+        if (state() != NotRunning && !waitForFinished(hangLimit)) {
             qWarning() << "still running:" << arguments();
+            kill(); // or status() would be 0
+            waitForFinished();
+        }
         error = readAllStandardError();
         output += readAllStandardOutput();
         return *this;
@@ -59,7 +65,7 @@ public:
     {
         start();
         while (output.count('\n') < lines) {
-            if (!waitForReadyRead(20000)) {
+            if (!waitForReadyRead(hangLimit)) {
                 qWarning() << arguments() << readAllStandardError();
                 return false;
             }
@@ -73,9 +79,18 @@ public:
     {
         setReadChannel(StandardError);
         start();
-        const bool said = waitForReadyRead(20000);
+        const bool said = waitForReadyRead(hangLimit);
         setReadChannel(StandardOutput);
         return said;
+    }
+
+    /// What it has written to standard error; end() still collects all of it.
+    QByteArray errorSoFar()
+    {
+        setReadChannel(StandardError);
+        QByteArray text = peek(bytesAvailable());
+        setReadChannel(StandardOutput);
+        return text;
     }
 
     /// Its exit status; of a process that a signal ended, minus that.

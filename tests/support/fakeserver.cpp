@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "fakeserver.h"
 
+#include "process/freeport.h"
+#include "waiting.h"
+
 #include <QTcpSocket>
 #include <QTimer>
 
@@ -62,7 +65,7 @@ static QByteArray inChunks(const QByteArray &body, int size)
 FakeServer::FakeServer()
 {
     connect(&m_server, &QTcpServer::newConnection, this, &FakeServer::accept);
-    if (!m_server.listen(QHostAddress::LocalHost))
+    if (!m_server.listen(QHostAddress::LocalHost, freePort()))
         qFatal("No free port on loopback");
 }
 
@@ -116,6 +119,15 @@ QList<QTcpSocket *> FakeServer::socketsAt(const QByteArray &path) const
     return sockets;
 }
 
+bool FakeServer::waitForRequests(int count, const QByteArray &path) const
+{
+    const qsizetype before = m_requests.size();
+    const auto matches = [&path](const Request &request) { return request.path.startsWith(path); };
+    return eventually([&] {
+        return std::count_if(m_requests.begin() + before, m_requests.end(), matches) >= count;
+    });
+}
+
 void FakeServer::stop()
 {
     m_server.close();
@@ -127,6 +139,7 @@ void FakeServer::stop()
 void FakeServer::accept()
 {
     while (QTcpSocket *socket = m_server.nextPendingConnection()) {
+        ++m_accepted;
         socket->setParent(this); // outlives stop()
         socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
         m_buffers.insert(socket, {});

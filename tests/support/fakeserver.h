@@ -70,6 +70,10 @@ public:
     void stop();
 
     const QList<Request> &requests() const { return m_requests; }
+    /// Runs the event loop until `count` more requests below the path arrive; false after
+    /// hangLimit.
+    [[nodiscard]] bool waitForRequests(int count, const QByteArray &path = "/") const;
+    int connectionsAccepted() const { return m_accepted; }
 
 Q_SIGNALS:
     void requested();
@@ -87,6 +91,7 @@ private:
     QHash<QTcpSocket *, QByteArray> m_buffers;
     QHash<QTcpSocket *, QByteArray> m_paths; ///< last asked for
     QList<Request> m_requests;
+    int m_accepted = 0;
 };
 
 } // namespace EtcdRegistry

@@ -2,6 +2,7 @@
 #include "nginx.h"
 
 #include "process/freeport.h"
+#include "waiting.h"
 
 #include <QFile>
 #include <QStandardPaths>
@@ -39,7 +40,7 @@ bool Nginx::start()
     file.write(text.replace(u" D/"_s, u' ' + m_folder.path() + u'/').toUtf8());
     file.close();
     m_process.start(program, {u"-c"_s, file.fileName(), u"-e"_s, m_folder.filePath(u"error"_s)});
-    return QTest::qWaitFor([this] {
+    return eventually([this] {
         QTcpSocket socket;
         socket.connectToHost(u"127.0.0.1"_s, m_port);
         return socket.waitForConnected(1000);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "peer.h"
 
+#include "hanglimit.h"
 #include "paths.h"
 
 #include <QFile>
@@ -41,7 +42,7 @@ QJsonValue Peer::ask(const QJsonArray &command)
 {
     m_process.write(QJsonDocument(command).toJson(QJsonDocument::Compact) + '\n');
     while (!m_process.canReadLine()) {
-        if (!m_process.waitForReadyRead(20000)) {
+        if (!m_process.waitForReadyRead(hangLimit)) {
             qWarning() << "no answer to" << command << m_process.errorString();
             return QJsonValue::Undefined;
         }

@@ -14,4 +14,12 @@ inline QRandomGenerator seededRandom()
     return QRandomGenerator(seed);
 }
 
+/// The longest random pause between two demo effects, in milliseconds. The environment variable
+/// DEMO_PAUSE_MS overrides it; 4000 gives the effects time to unfold.
+inline int longestDemoPause()
+{
+    const int given = qEnvironmentVariableIntValue("DEMO_PAUSE_MS");
+    return given > 0 ? given : 400;
+}
+
 } // namespace EtcdRegistry

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "live/liveregistry.h"
+#include "waiting.h"
 
 #include <QTest>
 
@@ -40,8 +41,8 @@ struct Seen
     bool start()
     {
         live.start();
-        return QTest::qWaitFor(
-            [this] { return began && status.freshness == LiveStatus::Freshness::Live; }, 10000);
+        return eventually(
+            [this] { return began && status.freshness == LiveStatus::Freshness::Live; });
     }
 
     QStringList keys() const

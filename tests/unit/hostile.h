@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "hanglimit.h"
 #include "livefixture.h"
 #include "registry.h"
 
@@ -59,9 +60,9 @@ struct Scene
     FakeEtcd node;
     QString version;
     QString options;
-    std::chrono::milliseconds within{10000};
-    QByteArray hostilePath; ///< see ClientOperation
-    bool fails = false;     ///< it has to, in the end
+    std::chrono::milliseconds within{3 * hangLimit}; ///< some answers have a million keys
+    QByteArray hostilePath;                          ///< see ClientOperation
+    bool fails = false;                              ///< it has to, in the end
     std::unique_ptr<Registry> registry;
 };
 

@@ -60,7 +60,7 @@ Outcome beat(Scene &scene)
 {
     scene.connect();
     Service service = web();
-    service.ttl = 2000ms;
+    service.ttl = std::max(2000ms, scene.registry->connection().deadline / 2);
     service.heartbeat = 100ms;
     const Outcome joined = scene.outcomeOf(scene.registry->join(service), constant(u"joined"_s));
     if (joined.error)
@@ -83,11 +83,11 @@ Outcome beat(Scene &scene)
 Outcome look(Scene &scene)
 {
     Outcome outcome = beat(scene);
-    scene.within = 1500ms;
-    const bool again = !outcome.error && scene.waitFor([&] {
-        return scene.registry->registrations().first().rejoins > 0;
-    });
-    return again ? Outcome{u"put again"_s, {}} : outcome;
+    if (outcome.error)
+        return outcome;
+    const auto held = [&] { return scene.registry->registrations().value(0); };
+    scene.waitFor([&] { return held().rejoins > 0 || held().beatsSent > 15; });
+    return held().rejoins > 0 ? Outcome{u"put again"_s, {}} : outcome;
 }
 
 Outcome leave(Scene &scene)

@@ -3,6 +3,7 @@
 #include "http/attempt.h"
 #include "http/replyexchange.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QElapsedTimer>
 #include <QFile>
@@ -114,6 +115,8 @@ void TestHostile::answers()
     const bool waits = expected.contains("Timeout"_L1) || expected.contains("Unreachable"_L1)
                        || expected.contains("Unavailable"_L1);
     scene.options = waits ? u"&timeout=250&deadline=300"_s : u"&timeout=2000&deadline=4000"_s;
+    if (!waits && (answer.more || answer.bytes.size() > MiB)) // only a size limit may end these
+        scene.options = u"&timeout=100000&deadline=100000"_s;
     answerSoundly(scene.node, what.api);
     if (what.second)
         scene.node.on(what.path, answer);
@@ -169,7 +172,7 @@ void TestHostile::dripsForEver()
         node.url(), 100ms, [&](Result<HttpReply> reply) { result = std::move(reply); }, this);
     attempt->beLarge(QDeadlineTimer(500), QDeadlineTimer(QDeadlineTimer::Forever),
                      [](const auto &tell) { tell(true); });
-    QTRY_VERIFY_WITH_TIMEOUT(result, 3000);
+    QTRY_VERIFY(result);
     QCOMPARE(result->error().code, Error::Code::Timeout);
     QVERIFY2(timer.elapsed() >= 500, qPrintable(QString::number(timer.elapsed())));
 }

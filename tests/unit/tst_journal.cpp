@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "hanglimit.h"
 #include "model/journal.h"
 #include "testmain.h"
 
@@ -311,7 +312,7 @@ void TestJournal::comesInBatches()
     for (int i = 0; i < 100; ++i)
         fixture.journal.recordChanges({change(Change::Kind::Joined, Clock::now())});
     QCOMPARE(spy.size(), 0);
-    QVERIFY(spy.wait(1000));
+    QVERIFY(spy.wait(hangLimit));
     QCOMPARE(spy.size(), 1);
     QCOMPARE(fixture.recorded.size(), 100);
 }
@@ -327,10 +328,10 @@ void TestJournal::livesInAThread()
     thread.start();
     const QList<Change> changes{change(Change::Kind::Joined, Clock::now())};
     QMetaObject::invokeMethod(journal, [=] { journal->recordChanges(changes); });
-    QVERIFY(recorded.wait(5000));
+    QVERIFY(recorded.wait(hangLimit));
     QMetaObject::invokeMethod(journal, [=] { journal->recordChanges(changes); });
     QMetaObject::invokeMethod(journal, [&thread] { thread.quit(); }); // after that
-    QVERIFY(thread.wait(5000));
+    QVERIFY(thread.wait(hangLimit));
     QCOMPARE(JournalFile(folder.path(), cluster, 1000).lastLines(9).size(), 2);
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "livefixture.h"
+#include "testclock.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QTest>
 
@@ -260,7 +262,7 @@ void TestLiveRegistry::logsInAgainHoweverLate()
     node.set(watchV3, FakeServer::reset());
     node.end(watchV3, Then::Reset);
     QTRY_COMPARE(listener.status.freshness, Freshness::Stale); // for a while
-    QTest::qWait(700);
+    QVERIFY(node.waitForRequests(3, watchV3));
     const auto listings = node.requestsTo(rangeV3).size();
     node.set(watchV3, FakeServer::stream(FakeEtcd::refusal("etcdserver: invalid auth token")));
     node.set(rangeV3, FakeServer::reply(200, FakeEtcd::rangeOf(10, one)));
@@ -290,8 +292,8 @@ void TestLiveRegistry::repairsWhatEventsDidNotTell()
     if (api == Api::V2) // as many as it has room for, and then silence
         node.push(path, FakeEtcd::putV2("web/a", 11) + FakeEtcd::putV2("web/b", 12));
     has(20, {{"web/b", {15, "[]"}}});
-    QTRY_COMPARE_WITH_TIMEOUT(listener.has, QStringList{u"web/b=[]"_s}, 10000);
-    QTRY_VERIFY_WITH_TIMEOUT(listener.events.contains(Kind::Repaired), 10000);
+    QTRY_COMPARE(listener.has, QStringList{u"web/b=[]"_s});
+    QTRY_VERIFY(listener.events.contains(Kind::Repaired));
     QCOMPARE(listener.counts.at(listener.events.indexOf(Kind::Repaired)), 2);
     QTRY_COMPARE(node.requestsTo(path).size(), 2); // on another stream
     QTRY_VERIFY(listener.isLive());
@@ -350,7 +352,7 @@ void TestLiveRegistry::staysAndRecovers()
     QTRY_COMPARE(listener.status.freshness, Freshness::Stale);
     QVERIFY(listener.status.error);
     const auto heard = listener.status.heard;
-    QTest::qWait(500);
+    QVERIFY(node.waitForRequests(2, path));
     QCOMPARE(listener.has, QStringList{u"web/a={}"_s});
     QCOMPARE(listener.status.heard, heard);
 
@@ -484,7 +486,7 @@ void TestLiveRegistry::isNotFooledByALaggingNode()
                             "application/json", "X-Etcd-Index: 101\r\n"));
     a.stop();
     QTRY_VERIFY(listener.isLiveOn(b));
-    QTest::qWait(700);
+    QVERIFY(b.waitForRequests(3, checkV2));
     QCOMPARE(listener.has, QStringList{u"web/a={}"_s});
     QVERIFY(listener.told.isEmpty());
 
@@ -496,7 +498,7 @@ void TestLiveRegistry::isNotFooledByALaggingNode()
     d.set(watchV3, FakeServer::stream(FakeEtcd::created(90)));
     c.stop();
     QTRY_VERIFY(other.isLiveOn(d));
-    QTest::qWait(700);
+    QVERIFY(d.waitForRequests(3, rangeV3));
     QVERIFY(other.told.isEmpty());
     QCOMPARE(d.requestsTo(watchV3).size(), 1);
     QVERIFY(!other.events.contains(Kind::Resynchronised));
@@ -526,7 +528,7 @@ void TestLiveRegistry::listsWhereThereIsTooMuch()
     QTRY_VERIFY(listener.isLive());
     QCOMPARE(listener.has, QStringList{u"web/c={}"_s});
     // It is calm.
-    QTRY_COMPARE_WITH_TIMEOUT(listener.status.means, Means::Stream, 15000);
+    QTRY_COMPARE(listener.status.means, Means::Stream);
     QTRY_VERIFY(listener.isLive() && node.streams(watchV2) == 1);
     node.push(watchV2, FakeEtcd::putV2("web/d", 103));
     QTRY_COMPARE(listener.has.size(), 2);
@@ -549,7 +551,7 @@ void TestLiveRegistry::saysThatThereIsNoLeader()
     QCOMPARE(listener.status.error->code, Error::Code::NoLeader);
     QCOMPARE(listener.events, (QList{Kind::Connected, Kind::NoLeader}));
     const auto heard = listener.status.heard;
-    QTest::qWait(2500);
+    QVERIFY(node.waitForRequests(4));
     QCOMPARE(listener.status.heard, heard); // time stands still
     QVERIFY(listener.status.time(heard + 1min) < heard + 3s);
     QCOMPARE(listener.has, QStringList{u"web/a={}"_s});
@@ -633,7 +635,7 @@ void TestLiveRegistry::takesNoDeadNodeForAProxy()
         node.set(path, FakeServer::hang());
     node.end(watchOf(api), Then::Reset);
     QTRY_COMPARE(listener.status.freshness, Freshness::Stale);
-    QTest::qWait(1500);
+    QVERIFY(node.waitForRequests(5));
     QCOMPARE(listener.status.freshness, Freshness::Stale);
     QVERIFY(!listener.events.contains(Kind::HeldBack));
 }
@@ -648,7 +650,7 @@ void TestLiveRegistry::bearsNoGrudge()
     a.set(watchOf(api), FakeServer::hang());
     LiveListener listener({&a, &b});
     QTRY_VERIFY(listener.isLiveOn(b));
-    QTest::qWait(1100); // until its watch has worked for a while
+    advanceBootClock(2s); // its watch has worked for a while
     for (FakeEtcd *node : {&a, &b})
         node->set(watchOf(api), FakeServer::reset());
     b.end(watchOf(api), Then::Reset);
@@ -672,7 +674,7 @@ void TestLiveRegistry::beginsAnewInAnotherCluster()
     node.hasV3(20, {{"web/b", {6, "{}"}}, {"web/c", {20, "{}"}}});
     node.end(watchV3, Then::Reset);
     // It is waited whether a node of the former one comes back.
-    QTRY_COMPARE_WITH_TIMEOUT(listener.has, (QStringList{u"web/b={}"_s, u"web/c={}"_s}), 15000);
+    QTRY_COMPARE(listener.has, (QStringList{u"web/b={}"_s, u"web/c={}"_s}));
     QTRY_VERIFY(listener.isLive());
     QVERIFY(listener.events.contains(Kind::Replaced));
     QCOMPARE(listener.gone.size(), 1);
@@ -690,9 +692,8 @@ void TestLiveRegistry::looksWhereWatchesLie()
     for (int revision = 11; revision < 14 && listener.status.means == Means::Watch; ++revision) {
         const auto watches = node.requestsTo(watchV3).size();
         node.hasV3(revision, {{"web/a", {revision, QByteArray::number(revision)}}});
-        QTRY_VERIFY_WITH_TIMEOUT(node.requestsTo(watchV3).size() > watches
-                                     || listener.status.means == Means::Polls,
-                                 15000);
+        QTRY_VERIFY(node.requestsTo(watchV3).size() > watches
+                    || listener.status.means == Means::Polls);
     }
     QTRY_COMPARE(listener.status.means, Means::Polls);
     QTRY_VERIFY(listener.isLive());
@@ -754,7 +755,7 @@ void TestLiveRegistry::goesAwayAtAnyTime()
         if (answered)
             QTest::qWait(until.isEmpty() ? 120 : 0); // amid a check, or as the answer comes
         listener.registry.reset();
-        QTest::qWait(20);
+        drainEvents();
         node.set(version, FakeServer::reply(200, R"({"etcdserver":"3.4.23"})"));
         if (api == Api::V2)
             node.set("/v2/members", FakeServer::reply(200, R"({"members":[]})"));

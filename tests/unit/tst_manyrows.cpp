@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "shownrows.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QRandomGenerator>
 #include <QSignalSpy>

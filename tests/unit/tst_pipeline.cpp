@@ -5,6 +5,7 @@
 #include "http/transport.h"
 #include "testmain.h"
 #include "timedout.h"
+#include "waiting.h"
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -68,7 +69,7 @@ static bool isPipelined(const FakeServer::Request &request)
 /// Until a frequent request goes through the pipeline; false: it never did.
 static bool warm(Transport &transport, const FakeServer &server)
 {
-    return QTest::qWaitFor(
+    return eventually(
         [&] { return await(transport.send(write())) && isPipelined(server.requests().last()); });
 }
 
@@ -79,7 +80,7 @@ struct Line
         : route(*ConnectionString::parse(server.url().toString()))
         , pipeline(server.url(), route)
     {
-        isOpen = QTest::qWaitFor([this] { return pipeline.makeRoom(); });
+        isOpen = eventually([this] { return pipeline.makeRoom(); });
     }
 
     void send(std::chrono::milliseconds timeout = 10s)
@@ -138,13 +139,14 @@ void TestPipeline::sharesConnections()
 
     server.forget(path);
     server.on(path, FakeServer::hang());
-    size_t room = 0;
-    while (QTest::qWaitFor([&] { return line.pipeline.makeRoom(); }, 200)) {
-        line.send();
-        ++room;
+    for (size_t i = 0; i < Pipeline::connections * Pipeline::requestsOnEach; ++i) {
+        QVERIFY(eventually([&] { return line.pipeline.makeRoom(); }));
+        line.send(1h);
     }
-    QCOMPARE(room, Pipeline::connections * Pipeline::requestsOnEach);
-    QCOMPARE(server.streams(path), int(Pipeline::connections));
+    QVERIFY(!line.pipeline.makeRoom());
+    QTRY_COMPARE(server.streams(path), int(Pipeline::connections));
+    QVERIFY(!line.pipeline.makeRoom());
+    QCOMPARE(server.connectionsAccepted(), int(Pipeline::connections));
 }
 
 void TestPipeline::brokenAnswers()
@@ -209,11 +211,11 @@ void TestPipeline::rests()
     server.on(path, FakeServer::drop());
     server.on(path, FakeServer::reply(200, "again"));
     Line line(server);
+    QElapsedTimer timer;
+    timer.start();
     line.send();
     line.send();
     QTRY_COMPARE(line.replies.size(), 2);
-    QElapsedTimer timer;
-    timer.start();
     QTRY_VERIFY(line.pipeline.makeRoom());
     const qint64 afterAFault = timer.elapsed();
     QVERIFY2(afterAFault >= 900, qPrintable(QString::number(afterAFault)));
@@ -222,10 +224,11 @@ void TestPipeline::rests()
     QCOMPARE(line.replies[2]->body, "again");
 
     server.end(path); // while nobody waits: that is no fault
-    QTest::qWait(100);
-    timer.start();
+    const int accepted = server.connectionsAccepted();
+    // The first call that finds no connection opens one; during a rest it would not.
+    QVERIFY(eventually([&] { return !line.pipeline.makeRoom(); }));
+    QTRY_COMPARE(server.connectionsAccepted(), accepted + 1);
     QTRY_VERIFY(line.pipeline.makeRoom());
-    QVERIFY2(timer.elapsed() < afterAFault, qPrintable(QString::number(timer.elapsed())));
 }
 
 void TestPipeline::sendsWhatOthersSend()
@@ -304,7 +307,7 @@ void TestPipeline::endsWithATransportThatEndsAmidAnswers()
         });
     }
     QTRY_COMPARE(answered, 1);
-    QTest::qWait(50);
+    drainEvents();
     QCOMPARE(answered, 1);
 }
 

@@ -3,6 +3,7 @@
 #include "model/connections/profiles.h"
 #include "model/connections/sessionsecrets.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QFile>
 #include <QSignalSpy>

@@ -2,6 +2,7 @@
 #include "layout/snapshot.h"
 #include "model/rowkeeper.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QRandomGenerator>
 #include <QSignalSpy>

@@ -3,7 +3,9 @@
 #include "model/registrationmodel.h"
 #include "model/session.h"
 #include "modelfixture.h"
+#include "testclock.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QSignalSpy>
 #include <QTest>
@@ -48,11 +50,11 @@ void TestSessionModels::saysWhyItCantConnect()
     QCOMPARE(session.freshness(), Session::Freshness::Connecting);
     QSignalSpy changed(&session, &Session::freshnessChanged);
     session.start();
-    QTRY_VERIFY_WITH_TIMEOUT(session.status().error, 6000);
+    QTRY_VERIFY(session.status().error);
     QCOMPARE(session.freshness(), Session::Freshness::Connecting);
     QCOMPARE(session.status().error->code, Error::Code::Unreachable);
     changed.clear();
-    QVERIFY(changed.wait(8000)); // it tries again by itself
+    QVERIFY(changed.wait(hangLimit)); // it tries again by itself
 }
 
 void TestSessionModels::standsStillWhilePaused()
@@ -60,7 +62,7 @@ void TestSessionModels::standsStillWhilePaused()
     Session session(nobody());
     session.setPaused(true);
     const auto stopped = session.now();
-    QTest::qWait(20);
+    advanceBootClock(1s);
     QCOMPARE(session.now(), stopped);
 }
 

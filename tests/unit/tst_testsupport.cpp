@@ -2,6 +2,7 @@
 #include "await.h"
 #include "fakeserver.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QNetworkAccessManager>
 #include <QNetworkReply>
@@ -28,7 +29,7 @@ class TestTestSupport : public QObject
         QNetworkRequest request(server.url().resolved(QUrl(path)));
         request.setTransferTimeout(timeout);
         std::unique_ptr<QNetworkReply> reply(m_network.get(request));
-        QSignalSpy(reply.get(), &QNetworkReply::finished).wait();
+        QSignalSpy(reply.get(), &QNetworkReply::finished).wait(hangLimit);
         return reply;
     }
 

@@ -3,6 +3,7 @@
 #include "http/route.h"
 #include "http/tlsfiles.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QFile>
 #include <QProcess>

@@ -7,8 +7,10 @@
 #include "http/replyexchange.h"
 #include "http/stream.h"
 #include "http/transport.h"
+#include "testclock.h"
 #include "testmain.h"
 #include "timedout.h"
+#include "waiting.h"
 
 #include <QElapsedTimer>
 #include <QRegularExpression>
@@ -297,12 +299,18 @@ void TestTransport::neverMoreThanItsConnectionsCarry()
 {
     FakeServer hung;
     hung.on(path, FakeServer::hang());
+    hung.on("/beat", FakeServer::reply(200, "{}"));
+    Transport patient(nodes({&hung}, u"timeout=600000&deadline=600000"_s));
+    for (int i = 0; i < 36; ++i)
+        patient.send({.path = path});
+    QTRY_VERIFY(requestsTo(hung) >= 30);
+    QVERIFY(await(patient.send({.path = "/beat", .within = 10min}))); // sent after all of them
+    QCOMPARE(requestsTo(hung), 30); // five on each of its networks
+
     Transport transport(nodes({&hung}, u"timeout=400&deadline=500"_s));
     QList<QFuture<Result<HttpReply>>> replies;
     for (int i = 0; i < 36; ++i)
         replies.append(transport.send({.path = path}));
-    QTest::qWait(300);
-    QCOMPARE(requestsTo(hung), 30);   // five on each of its networks
     for (const auto &reply : replies) // the time that they queue is not theirs
         QCOMPARE(await(reply).error().code, Error::Code::Timeout);
 }
@@ -313,20 +321,20 @@ void TestTransport::heartbeatsDoNotQueue()
     FakeServer node;
     node.on(path, FakeServer::hang());
     node.on("/beat", FakeServer::reply(200, "{}"));
-    Transport transport(nodes({&node}, u"timeout=2000&deadline=3000"_s));
+    Transport transport(nodes({&node}, u"timeout=600000&deadline=600000"_s));
     for (int i = 0; i < 100; ++i)
         transport.send({.path = path});
-    QTest::qWait(200);
-    QVERIFY(await(transport.send({.path = "/beat", .within = 1000ms})));
+    QTRY_COMPARE(requestsTo(node), 30);
+    QVERIFY(await(transport.send({.path = "/beat", .within = 10min})));
 }
 
 void TestTransport::hedgesReads()
 {
     FakeServer slow, good;
-    slow.on(path, after(800ms));
+    slow.on(path, FakeServer::hang());
     slow.on("/version", FakeServer::reply(200, "{}"));
     good.on(path, FakeServer::reply(200, "soon"));
-    Transport transport(nodes({&slow, &good}));
+    Transport transport(nodes({&slow, &good}, u"timeout=600000&deadline=600000"_s));
     QElapsedTimer timer;
     timer.start();
     QCOMPARE(await(transport.send({.path = path, .effect = Effect::Read}))->body, "soon");
@@ -509,7 +517,8 @@ void TestTransport::pingsWhoeverDoesNotAnswer()
     QVERIFY(!transport.pool().isHealthy(hung.url()));
     QTest::qWait(1500);
     const auto pings = hung.requests().size() - 1;
-    QVERIFY2(pings >= 2 && pings <= 5, qPrintable(QString::number(pings))); // ever more seldom
+    QVERIFY2(pings <= 5, qPrintable(QString::number(pings))); // ever more seldom
+    QTRY_VERIFY(hung.requests().size() - 1 >= 2);
     hung.on("/version", FakeServer::reply(200, "{}"));
     QTRY_VERIFY(transport.pool().isHealthy(hung.url()));
     QCOMPARE(transport.pool().order().first(), good.url());
@@ -554,7 +563,7 @@ void TestTransport::skipsContinuationsWhenItGoesAway()
     const auto last = transport->send({.path = path});
     transport.reset();
     QVERIFY(last.isCanceled());
-    QTest::qWait(50);
+    drainEvents();
     QVERIFY(!called);
 }
 
@@ -682,7 +691,7 @@ void TestTransport::usesNoNodeOfAnotherCluster()
         QVERIFY(!reply);
         QCOMPARE(reply.error().code, Error::Code::OtherCluster);
         QCOMPARE(reply.error().endpoint, other.url().toString());
-        QTest::qWait(800); // more than it takes to believe in a cluster that was rebuilt
+        advanceBootClock(2s); // more than it takes to believe in a cluster that was rebuilt
     }
     QVERIFY(replaced.isEmpty());
 }
@@ -773,7 +782,7 @@ void TestTransport::followsNoNodeThatWasWiped()
     QVERIFY(await(transport.send({.path = path})));
     wiped.forget(path);
     wiped.on(path, fromCluster("b2"));
-    QTest::qWait(2200); // nothing was heard of the others for longer than they are waited for
+    advanceBootClock(3s); // nothing was heard of the others for longer than they are waited for
     const auto reply = await(transport.send({.path = path}));
     QVERIFY(reply);
     QCOMPARE(reply->endpoint, healthy.url());
@@ -793,7 +802,7 @@ void TestTransport::followsNoStreamOfAnotherCluster()
     const auto followed = transport.stream(other.url(), {.path = path});
     QSignalSpy opened(followed.get(), &Stream::opened);
     QSignalSpy ended(followed.get(), &Stream::ended);
-    QVERIFY(ended.wait());
+    QVERIFY(ended.wait(hangLimit));
     QVERIFY(opened.isEmpty());
     QCOMPARE(ended.first().first().value<Error>().code, Error::Code::OtherCluster);
 }

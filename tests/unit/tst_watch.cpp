@@ -6,6 +6,7 @@
 #include "http/stream.h"
 #include "http/transport.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QTest>
 
@@ -49,9 +50,10 @@ private:
     static void listen(Told &told, Transport &transport, const FakeServer &server, Api api);
     static void compareInAllPieces(Api api, const QByteArray &body, Then then,
                                    const QStringList &expected);
-    static ConnectionString to(const FakeServer &server)
+    static ConnectionString to(const FakeServer &server, int timeoutMs = 500)
     {
-        return *ConnectionString::parse(server.url().authority() + "/?timeout=500"_L1);
+        return *ConnectionString::parse(server.url().authority()
+                                        + u"/?timeout=%1"_s.arg(timeoutMs));
     }
 };
 
@@ -114,6 +116,7 @@ void TestWatch::compareInAllPieces(Api api, const QByteArray &body, Then then,
     // Bytes in a write, and in an HTTP chunk.
     constexpr std::pair<int, int> pieces[] = {{0, 0}, {0, 1}, {0, 100000}, {1, 0},
                                               {2, 3}, {3, 7}, {7, 100000}, {64, 100}};
+    const bool timesOut = expected.join(u' ').contains("no answer in time"_L1);
     std::vector<std::unique_ptr<Run>> runs;
     for (const auto &[written, chunk] : pieces) {
         auto &run = *runs.emplace_back(std::make_unique<Run>());
@@ -124,7 +127,7 @@ void TestWatch::compareInAllPieces(Api api, const QByteArray &body, Then then,
             answer.bytes += FakeServer::streamEnd;
         answer.chunk = written;
         run.server.on("/watch", answer);
-        run.transport = std::make_unique<Transport>(to(run.server));
+        run.transport = std::make_unique<Transport>(to(run.server, timesOut ? 2000 : hangLimit));
         run.transport->setClassifier(etcdClassifier());
         listen(run.told, *run.transport, run.server, api);
     }
@@ -138,7 +141,7 @@ void TestWatch::compareInAllPieces(Api api, const QByteArray &body, Then then,
     };
     for (const auto &run : runs)
         QTRY_COMPARE(told(*run), expected.join(u'\n'));
-    QTest::qWait(10); // and nothing after it
+    drainEvents(); // and nothing after it
     for (const auto &run : runs) {
         QCOMPARE(told(*run), expected.join(u'\n'));
         run->told.watch.reset();
@@ -465,7 +468,7 @@ void TestWatch::endlessLine()
     transport.setClassifier(etcdClassifier());
     Told told;
     listen(told, transport, server, api);
-    QTRY_VERIFY_WITH_TIMEOUT(told.lines.join(u'\n').contains("has no end"_L1), 30000);
+    QTRY_VERIFY(told.lines.join(u'\n').contains("has no end"_L1));
     QVERIFY(told.lines.last().startsWith("broken Protocol"_L1));
 }
 

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: MIT
+#include "await.h"
+#include "etcdcluster.h"
+#include "registry.h"
+#include "testmain.h"
+#include "waiting.h"
+
+#include <QSignalSpy>
+#include <QTest>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace NodeChangesTests {
+
+/// The list of nodes follows members that are replaced, fail or belong to another cluster.
+class TestNodeChanges : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void followsTheMembership();
+    void followsQuickReplacements();
+    void showsAFailureAtOnce();
+    void knowsLeadersOfOtherClusters();
+};
+
+/// All three nodes are replaced, one after the other, by others at other addresses.
+void TestNodeChanges::followsTheMembership()
+{
+    EtcdCluster etcd({.members = 3});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    const QList<QUrl> before = etcd.endpoints();
+    Registry v3(
+        *ConnectionString::parse(etcd.connectionString(u"/failover?refresh=true&api=v3"_s)));
+    Registry v2(
+        *ConnectionString::parse(etcd.connectionString(u"/failover?refresh=true&api=v2"_s)));
+    int lost = 0;
+    for (Registry *registry : {&v3, &v2}) {
+        QVERIFY(await(registry->join({.name = u"web"_s, .nameSpace = u"failover"_s})));
+        connect(registry, &Registry::registrationsChanged, this,
+                [&](const QList<Registration> &all) {
+                    lost += all.first().state == Registration::State::Lost;
+                });
+    }
+    for (Registry *registry : {&v3, &v2})
+        registry->setNodesInterval(500ms);
+    for (int member = 0; member < 3; ++member) {
+        QVERIFY(etcd.replace(member));
+        const auto knows = [&](const Registry &registry) {
+            return std::ranges::find(registry.nodes(), etcd.endpoints().at(member), &Node::endpoint)
+                   != registry.nodes().end();
+        };
+        QTRY_VERIFY(knows(v3) && knows(v2));
+    }
+    for (const QUrl &gone : before)
+        QVERIFY(!etcd.endpoints().contains(gone));
+    for (Registry *registry : {&v3, &v2}) {
+        const auto listed = await(registry->list());
+        QVERIFY2(listed, qPrintable(listed ? QString() : listed.error().message()));
+        QCOMPARE(listed->instances.size(), 1);
+        QCOMPARE(registry->registrations().first().state, Registration::State::Alive);
+        QVERIFY(await(registry->leaveAll()));
+    }
+    QCOMPARE(lost, 0);
+}
+
+/// All three are replaced one right after the other, and nobody asks for anything meanwhile.
+void TestNodeChanges::followsQuickReplacements()
+{
+    EtcdCluster etcd({.members = 3});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    Registry registry(
+        *ConnectionString::parse(etcd.connectionString(u"/failover?refresh=true&api=v3&ttl=60"_s)));
+    QVERIFY(await(registry.join({.name = u"web"_s, .nameSpace = u"failover"_s})));
+    QTest::qWait(1500);
+    for (int member = 0; member < 3; ++member) {
+        QVERIFY(etcd.replace(member));
+        QTest::qWait(4000);
+    }
+    const auto listed = await(registry.list());
+    QVERIFY2(listed, qPrintable(listed ? QString() : listed.error().message()));
+    QCOMPARE(listed->instances.size(), 1);
+    QVERIFY(await(registry.leaveAll()));
+}
+
+/// Not only when the nodes are asked next.
+void TestNodeChanges::showsAFailureAtOnce()
+{
+    EtcdCluster etcd({.members = 3});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    Registry registry(*ConnectionString::parse(etcd.connectionString(u"?api=v3"_s)));
+    QVERIFY(await(registry.list()));
+    registry.setNodesInterval(60s);
+    const auto isReachable = [&registry](int node) { return registry.nodes().at(node).reachable; };
+    QTRY_VERIFY(isReachable(0) && isReachable(1) && isReachable(2));
+    QVERIFY(etcd.kill(0));
+    QVERIFY(await(registry.list()));
+    QVERIFY(!isReachable(0));
+    QVERIFY(isReachable(1));
+    QVERIFY(etcd.restart(0));
+}
+
+/// Each leads its own cluster, and none is asked again for that.
+void TestNodeChanges::knowsLeadersOfOtherClusters()
+{
+    EtcdCluster one, other;
+    QVERIFY2(one.start() && other.start(), qPrintable(one.error() + other.error()));
+    Registry registry(*ConnectionString::parse(one.endpoints().first().toString() + u','
+                                               + other.endpoints().first().toString()
+                                               + u"/?api=v3"_s));
+    QVERIFY(await(registry.list()));
+    QSignalSpy changes(&registry, &Registry::nodesChanged);
+    registry.setNodesInterval(60s);
+    QTRY_COMPARE(std::ranges::count_if(registry.nodes(), &Node::leader), 2);
+    QTest::qWait(1000);
+    QVERIFY2(changes.size() < 10, qPrintable(QString::number(changes.size())));
+    QCOMPARE(std::ranges::count_if(registry.nodes(), &Node::leader), 2);
+}
+
+QTEST_GUILESS_MAIN(TestNodeChanges)
+
+} // namespace NodeChangesTests
+
+#include "tst_nodechanges.moc"
