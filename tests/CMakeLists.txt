@@ -47,6 +47,7 @@ if(NOT ETCD_REGISTRY_SANITIZE) # the sanitizers are too slow for what these meas
 endif()
 add_subdirectory(unit)
 add_subdirectory(integration)
+add_subdirectory(compat)
 add_subdirectory(fuzz)
 if(ETCD_REGISTRY_GUI)
     add_subdirectory(gui)

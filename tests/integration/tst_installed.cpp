@@ -2,6 +2,7 @@
 #include "etcdcluster.h"
 #include "paths.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QDirIterator>
 #include <QProcess>
@@ -23,7 +24,7 @@ class TestInstalled : public QObject
         QProcess process;
         process.setProcessChannelMode(QProcess::MergedChannels);
         process.start(program, arguments);
-        const bool done = process.waitForFinished(120'000)
+        const bool done = process.waitForFinished(600'000)
                           && process.exitStatus() == QProcess::NormalExit
                           && process.exitCode() == 0;
         return done ? QString() : program + ": "_L1 + QString::fromLocal8Bit(process.readAll());
@@ -39,7 +40,7 @@ private Q_SLOTS:
         for (const QStringList &arguments :
              {QStringList{u"--install"_s, buildPath(), u"--prefix"_s, prefix, u"--component"_s,
                           u"dev"_s},
-              QStringList{u"-S"_s, sourcePath("examples/service"), u"-B"_s, build, u"-G"_s,
+              QStringList{u"-S"_s, sourcePath("tests/compat/library"), u"-B"_s, build, u"-G"_s,
                           u"Ninja"_s, u"-DCMAKE_PREFIX_PATH="_s + prefix,
                           u"-DCMAKE_CXX_FLAGS=-Wall -Wextra -Werror"_s},
               QStringList{u"--build"_s, build}}) {
@@ -68,6 +69,22 @@ private Q_SLOTS:
         QVERIFY(count > 10);
     }
 
+    void runsAProgramOfTheLastRelease()
+    {
+        EtcdCluster cluster;
+        QVERIFY2(cluster.start(), qPrintable(cluster.error()));
+        QProcess frozen;
+        frozen.start(m_folder.filePath(u"build/frozen"_s),
+                     {cluster.connectionString(u"?api=v3"_s)});
+        QVERIFY(frozen.waitForFinished(hangLimit));
+        QCOMPARE(frozen.readAllStandardError(),
+                 "joined {\"port\":80,\"name\":\"frozen\",\"hostname\":\"10.0.0.1\","
+                 "\"host\":\"10.0.0.1:80\",\"url\":\"http://10.0.0.1:80\"}"
+                 "\nfound http://10.0.0.1:80\nwatching 1\nremaining 0\n");
+        QCOMPARE(frozen.exitStatus(), QProcess::NormalExit);
+        QCOMPARE(frozen.exitCode(), 0);
+    }
+
     void registersAndIsLeft_data()
     {
         QTest::addColumn<Api>("api");
@@ -84,15 +101,15 @@ private Q_SLOTS:
             QSKIP("this etcd has no v2");
         QProcess service;
         service.setProcessChannelMode(QProcess::MergedChannels);
-        service.start(m_folder.filePath(u"build/service"_s),
+        service.start(m_folder.filePath(u"build/example/service"_s),
                       {cluster.connectionString(api == Api::V2 ? u"?api=v2"_s : u"?api=v3"_s)});
-        QTRY_VERIFY_WITH_TIMEOUT(service.canReadLine(), 10000);
+        QTRY_VERIFY(service.canReadLine());
         const QString key = QString::fromLocal8Bit(service.readLine().trimmed());
         QVERIFY2(key.startsWith("services/example/"_L1), qPrintable(key));
         const auto document = cluster.get(api, key);
         QVERIFY(document && document->contains(R"("name":"example")"));
         service.terminate();
-        QVERIFY(service.waitForFinished(5000));
+        QVERIFY(service.waitForFinished(hangLimit));
         QCOMPARE(service.exitStatus(), QProcess::NormalExit);
         QCOMPARE(service.exitCode(), 0);
         QCOMPARE(cluster.get(api, key), std::nullopt);

@@ -1,0 +1,13 @@
+etcd_registry_tests(compat
+    PRECOMPILED tests
+    LIBRARIES EtcdRegistry::Model
+    SOURCES released.h
+    CLASSES
+        releasedcommands
+        releasedfiles
+)
+add_dependencies(compat_tests etcd-registry)
+if(ETCD_REGISTRY_GUI)
+    add_dependencies(compat_tests etcd-registry-browser)
+    target_compile_definitions(compat_tests PRIVATE WITH_WINDOW)
+endif()

@@ -1,0 +1,12 @@
+# Programs that tst_installed builds against the installed library.
+cmake_minimum_required(VERSION 3.21)
+project(compat LANGUAGES CXX)
+
+# First, so that the example has to find the package by itself.
+add_subdirectory(../../../examples/service example)
+
+find_package(EtcdRegistryClient 0.1 REQUIRED)
+add_executable(frozen frozen.cpp)
+target_link_libraries(frozen PRIVATE EtcdRegistry::Client)
+# Deprecating a name or adding a field keeps the promise.
+target_compile_options(frozen PRIVATE -Wno-deprecated-declarations -Wno-missing-field-initializers)
