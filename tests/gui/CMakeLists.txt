@@ -37,6 +37,7 @@ etcd_registry_tests(gui
         theme
         tour
         wall
+        referencewindow
 )
 target_include_directories(gui_tests PRIVATE ../unit)
 add_dependencies(gui_tests etcd-registry etcd-registry-browser)
