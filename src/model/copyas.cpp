@@ -283,22 +283,24 @@ QString urlToCopy(const Instance &instance)
         const QString text = url.sliced(i, size);
         result += isPlain(character) ? text : QString::fromLatin1(QUrl::toPercentEncoding(text));
     }
-    return result;
+    return clipboardValue(result);
 }
 
 QString keyToCopy(const Instance &instance)
 {
-    return plainText(instance.key);
+    return clipboardValue(instance.key);
 }
 
-/// As its owner wrote it, but in one line: a terminal may carry out each line that is pasted.
+/// As its owner wrote it, but in one line: a terminal may carry out each line that is pasted,
+/// and a tab begins a new cell in a spreadsheet.
 QString documentToCopy(const Instance &instance)
 {
-    const bool isLine = !instance.document.contains('\n') && !instance.document.contains('\r');
+    const bool isLine = !instance.document.contains('\n') && !instance.document.contains('\r')
+                        && !instance.document.contains('\t');
     if (instance.isObject())
         return QString::fromUtf8(isLine ? plainJson(instance.document) : document(instance));
     const QString text = QString::fromUtf8(instance.document);
-    return isLine ? plainLines(text) : QString::fromUtf8(plainJson(Json::quoted(text)));
+    return clipboardValue(isLine ? text : QString::fromUtf8(plainJson(Json::quoted(text))));
 }
 
 QList<CopyFormat> copyFormats()

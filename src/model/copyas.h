@@ -26,7 +26,8 @@ struct CopyFormat
 };
 
 // Texts of an instance for the clipboard, from where they may be pasted into a terminal: nothing in
-// them controls it. Documents mean the same, URLs lead to the same place.
+// them controls it. Documents mean the same, URLs lead to the same place. See clipboardValue() for
+// formulas.
 QString urlToCopy(const Instance &instance);
 QString keyToCopy(const Instance &instance);
 QString documentToCopy(const Instance &instance);

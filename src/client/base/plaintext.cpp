@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "base/plaintext.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <array>
 
@@ -49,6 +51,18 @@ QString plain(const QString &text, qsizetype most, bool ofLines)
     return isCut ? result + u'\u2026' : result;
 }
 
+QString quotedCell(QString cell)
+{
+    return u'"' + cell.replace(u'"', u"\"\""_s) + u'"';
+}
+
+/// Spreadsheets skip leading white space.
+bool isFormula(QStringView text)
+{
+    text = text.trimmed();
+    return !text.isEmpty() && QStringView(u"=+-@").contains(text[0]);
+}
+
 } // namespace
 
 char32_t characterAt(QStringView text, qsizetype i)
@@ -76,23 +90,38 @@ QString plainText(const QString &text, qsizetype most)
 
 QString plainCell(const QString &text)
 {
-    const bool isFormula = !text.isEmpty() && QStringView(u"=+-@").contains(text[0]);
-    return isFormula ? u'\'' + plainText(text) : plainText(text);
+    const QString cell = plainText(text);
+    return isFormula(cell) ? u'\'' + cell : cell;
+}
+
+QString clipboardValue(const QString &text)
+{
+    const QString value = plainText(text);
+    bool isNumber = false;
+    value.toDouble(&isNumber);
+    const bool opensQuote = QStringView(value).trimmed().startsWith(u'"') && value.count(u'"') == 1;
+    return opensQuote || (!isNumber && isFormula(QString(value).remove(u'"'))) ? u'\'' + value
+                                                                               : value;
 }
 
 QString csvLine(const QStringList &cells)
 {
     QStringList quoted;
     for (const QString &cell : cells)
-        quoted.append(u'"' + plainCell(cell).replace(u'"', u"\"\""_s) + u'"');
+        quoted.append(quotedCell(plainCell(cell)));
     return quoted.join(u',') + "\r\n"_L1;
 }
 
 QString tsvLine(const QStringList &cells)
 {
+    // Spreadsheets interpret a leading quote in TSV too, and may split at commas and semicolons.
+    static const QRegularExpression needsQuotes(uR"(^\s*"|[,;][\s"]*[-=+@])"_s,
+                                                QRegularExpression::UseUnicodePropertiesOption);
     QStringList plain;
-    for (const QString &cell : cells)
-        plain.append(plainCell(cell));
+    for (const QString &text : cells) {
+        const QString cell = plainCell(text);
+        plain.append(cell.contains(needsQuotes) ? quotedCell(cell) : cell);
+    }
     return plain.join(u'\t') + u'\n';
 }
 

@@ -35,8 +35,11 @@ inline QString plainLine(const QString &text)
 /// plainText() for a cell of a spreadsheet, which would carry out what it takes for a formula: such
 /// a text has an apostrophe before it.
 QString plainCell(const QString &text);
+/// plainText() for one value on the clipboard, which may be pasted anywhere. It is never quoted,
+/// and gets an apostrophe only if a spreadsheet would see a formula or an unclosed quote.
+QString clipboardValue(const QString &text);
 /// A line of a file for spreadsheets, with its end, by RFC 4180 or with tabs between the cells,
-/// each of which goes through plainCell().
+/// each of which goes through plainCell(). TSV quotes only the cells that could be misread.
 QString csvLine(const QStringList &cells);
 QString tsvLine(const QStringList &cells);
 

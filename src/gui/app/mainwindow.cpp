@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/app/mainwindow.h"
 
+#include "base/plaintext.h"
 #include "demo/demosession.h"
 #include "gui/app/aboutbox.h"
 #include "gui/app/actions.h"
@@ -27,6 +28,7 @@
 #include "ui_mainwindow.h"
 
 #include <QAbstractButton>
+#include <QClipboard>
 #include <QCloseEvent>
 #include <QStackedWidget>
 
@@ -483,11 +485,19 @@ void MainWindow::fitWidth()
     fitToolBars(*this, *m_ui);
 }
 
-/// Lets Enter press the button that has the focus, as in dialogs.
+/// Lets Enter press the button that has the focus, as in dialogs. Replaces the Copy of all item
+/// views, which would put a cell on the clipboard unchecked.
 bool MainWindow::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::KeyPress) {
-        const int key = static_cast<QKeyEvent *>(event)->key();
+        const auto *press = static_cast<QKeyEvent *>(event);
+        if (const auto *view = qobject_cast<QAbstractItemView *>(watched);
+            view && view->currentIndex().isValid() && press->matches(QKeySequence::Copy)) {
+            QGuiApplication::clipboard()->setText(
+                clipboardValue(view->currentIndex().data().toString()));
+            return true;
+        }
+        const int key = press->key();
         auto *button = qobject_cast<QAbstractButton *>(watched);
         if (button && (key == Qt::Key_Return || key == Qt::Key_Enter)
             && (button->window() == this || button->inherits("QPushButton"))) {
