@@ -98,6 +98,7 @@ etcd_registry_library(gui
         app/profiledialog.cpp app/profiledialog.h
         app/pseudolanguage.cpp app/pseudolanguage.h
         app/savedconnections.cpp app/savedconnections.h
+        app/savepicture.cpp app/savepicture.h
         app/screenshot.cpp app/screenshot.h
         app/settingsdialog.cpp app/settingsdialog.h
         app/shortcutsdialog.cpp app/shortcutsdialog.h

@@ -41,6 +41,7 @@ etcd_registry_library(model
         servicemodel.cpp servicemodel.h
         session.cpp session.h
         settings.cpp settings.h
+        settingsstore.cpp settingsstore.h
         statustext.cpp statustext.h
         timetext.cpp timetext.h
         weburls.cpp weburls.h

@@ -36,6 +36,8 @@ public:
     static QString defaultFolder();
 
     QString path() const { return m_file.path(); }
+    /// See JournalFile::setLegacyName(). Call it before load().
+    void setLegacyName(const QString &cluster) { m_file.setLegacyName(cluster); }
 
 public Q_SLOTS:
     /// See JournalFile::moveTo().

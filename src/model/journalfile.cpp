@@ -1,16 +1,22 @@
 // SPDX-License-Identifier: MIT
 #include "model/journalfile.h"
 
+#include "model/journalentry.h"
+#include "model/savefile.h"
+
 #include <QCoreApplication>
 #include <QCryptographicHash>
 #include <QDir>
 #include <QRegularExpression>
-#include <QSaveFile>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+#include <tuple>
 
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
-using namespace std::chrono_literals;
 
 namespace {
 
@@ -54,9 +60,20 @@ void forgetBefore(const QDateTime &oldest, const QString &path)
     if (from == 0)
         return;
     file.seek(from);
-    QSaveFile rest(path);
-    if (rest.open(QIODevice::WriteOnly) && rest.write(file.readAll()) >= 0)
-        rest.commit();
+    std::ignore = saveFile(path, file.readAll()); // on failure the lines stay until the next open()
+}
+
+/// Whether this program wrote the file, judged by its name and its first line. The folder may be
+/// shared with other files, including exports and renamed copies of journals.
+bool isJournal(const QFileInfo &info)
+{
+    static const QRegularExpression name(
+        uR"(^(https?|discovery|srv)_[\w.-]*-[0-9a-f]{10}\.jsonl(\.1)?$)"_s);
+    constexpr qint64 maxLine = 1 << 20;
+    QFile file(info.filePath());
+    return info.isFile() && !info.isSymLink() && name.match(info.fileName()).hasMatch()
+           && file.open(QIODevice::ReadOnly)
+           && (file.atEnd() || JournalEntry::fromJson(file.readLine(maxLine)));
 }
 
 } // namespace
@@ -94,10 +111,21 @@ QList<QByteArray> JournalFile::lastLines(int count) const
     QList<QByteArray> lines;
     if (m_folder.isEmpty())
         return lines;
-    prependLines(path(), count, lines);
-    if (lines.size() < count)
-        prependLines(previousPath(), count, lines);
+    for (const QString &file : files()) {
+        if (lines.size() < count)
+            prependLines(file, count, lines);
+    }
     return lines;
+}
+
+/// The newest first.
+QStringList JournalFile::files() const
+{
+    QStringList files{path(), previousPath()};
+    if (const QString legacy = QDir(m_folder).filePath(m_legacyName);
+        !m_legacyName.isEmpty() && legacy != path())
+        files += {legacy, legacy + ".1"_L1};
+    return files;
 }
 
 QString JournalFile::append(const QByteArray &lines)
@@ -128,15 +156,21 @@ QString JournalFile::appendPart(const QByteArray &lines)
     }
     if (m_file.size() > 0 && m_file.size() + lines.size() > m_limit / 2) {
         m_file.close();
-        QFile::remove(previousPath());
-        QFile::rename(path(), previousPath());
+        // Unlike QFile::rename(), this replaces the target atomically.
+        if (std::rename(QFile::encodeName(path()).constData(),
+                        QFile::encodeName(previousPath()).constData())
+                != 0
+            && errno != ENOENT)
+            return errorText(previousPath(), qt_error_string(errno));
         if (const QString error = open(); !error.isEmpty())
             return error;
     }
+    const qint64 intact = m_file.size();
     if (m_file.write(lines) == lines.size() && m_file.flush())
         return {};
     const QString error = errorText(path(), m_file.errorString());
     m_file.close();
+    QFile::resize(path(), intact); // removes a partial line
     return error;
 }
 
@@ -151,17 +185,25 @@ QString JournalFile::open()
         if (!QDir().mkpath(above) || !QDir().mkdir(folder.absolutePath(), ours | QFile::ExeOwner))
             return errorText(m_folder, JournalFileText::tr("the folder can't be made"));
     }
-    QFile::setPermissions(m_folder, ours | QFile::ExeOwner);
-    for (const QFileInfo &old :
-         folder.entryInfoList({u"*.jsonl*"_s}, QDir::Files | QDir::NoSymLinks))
-        QFile::setPermissions(old.filePath(), ours);
+    bool isShared = false;
+    const QFileInfoList entries = folder.entryInfoList(QDir::AllEntries | QDir::NoDotAndDotDot);
+    for (const QFileInfo &entry : entries) {
+        if (isJournal(entry))
+            QFile::setPermissions(entry.filePath(), ours);
+        else if (entry.suffix() != "lock"_L1)
+            isShared = true;
+    }
+    if (!isShared)
+        QFile::setPermissions(m_folder, ours | QFile::ExeOwner);
     if (!m_lock) {
         auto lock = std::make_unique<QLockFile>(path() + ".lock"_L1);
-        lock->setStaleLockTime(0ms); // a lock is never too old: a window is open for days
+        lock->setStaleLockTime(staleLockAge);
         if (!lock->tryLock()) {
             return lock->error() == QLockFile::LockFailedError
                        ? JournalFileText::tr("another window writes the journal of this cluster.")
-                       : errorText(m_folder, JournalFileText::tr("the folder can't be written to"));
+                       : errorText(m_folder,
+                                   JournalFileText::tr(
+                                       "the folder can't be written to, or the disk is full"));
         }
         m_lock = std::move(lock);
     }
@@ -180,17 +222,18 @@ QString JournalFile::open()
 void JournalFile::forgetOld() const
 {
     const QDateTime oldest = QDateTime::currentDateTime().addDays(-m_days);
-    for (const QString &file : {previousPath(), path()})
+    for (const QString &file : files())
         forgetBefore(oldest, file);
-    const auto files = QDir(m_folder).entryInfoList({u"*.jsonl"_s, u"*.jsonl.1"_s},
-                                                    QDir::Files | QDir::NoSymLinks);
-    for (const QFileInfo &file : files) {
+    const QFileInfoList entries = QDir(m_folder).entryInfoList(QDir::Files);
+    for (const QFileInfo &file : entries) {
+        if (file.lastModified() >= oldest || !isJournal(file))
+            continue;
         QString journal = file.filePath();
         if (journal.endsWith(".1"_L1))
             journal.chop(2);
         QLockFile lock(journal + ".lock"_L1);
-        lock.setStaleLockTime(0ms);
-        if (file.lastModified() < oldest && lock.tryLock(0))
+        lock.setStaleLockTime(staleLockAge);
+        if (lock.tryLock(0))
             QFile::remove(file.filePath());
     }
 }

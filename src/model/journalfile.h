@@ -24,6 +24,9 @@ public:
     /// The name of a cluster's file. People can tell it from others, and any file system takes it.
     static QString nameOf(const QString &cluster);
 
+    /// Continues the journal that an earlier release kept under another name for the cluster.
+    void setLegacyName(const QString &cluster) { m_legacyName = nameOf(cluster); }
+
     QString path() const { return m_file.fileName(); }
     /// What is appended from now on goes to this folder; what was written before stays where it is.
     /// `days`: lines that are older go, from the journals of other clusters, too; 0: none.
@@ -37,10 +40,12 @@ public:
 private:
     QString appendPart(const QByteArray &lines);
     QString open();
+    QStringList files() const;
     void forgetOld() const;
     QString previousPath() const { return path() + QLatin1StringView(".1"); }
 
     QString m_folder;
+    QString m_legacyName;
     QFile m_file;
     qint64 m_limit;
     int m_days = 0;

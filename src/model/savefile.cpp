@@ -3,7 +3,11 @@
 
 #include <QCoreApplication>
 #include <QDir>
+#include <QLockFile>
 #include <QSaveFile>
+
+#include <cerrno>
+#include <unistd.h>
 
 namespace EtcdRegistry {
 
@@ -18,16 +22,36 @@ struct SaveFileText
 
 QString saveFile(const QString &path, const QByteArray &content)
 {
+    const auto failure = [&path](const QString &reason) {
+        return SaveFileText::tr("%1 can't be written: %2. Nothing was overwritten. Check the "
+                                "folder, its permissions and the free space.")
+            .arg(QDir::toNativeSeparators(path), reason);
+    };
     QSaveFile file(path);
-    if (file.open(QIODevice::WriteOnly)) {
-        if (!QFile::exists(path)) // the user decides who else may read it
-            file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
-        file.write(content);
-        if (file.commit())
-            return {};
+    if (!file.open(QIODevice::WriteOnly))
+        return failure(file.errorString());
+    if (!QFile::exists(path)) // the user decides who else may read it
+        file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
+    // commit() flushes and syncs too, but replaces the file even if that fails.
+    if (file.write(content) != content.size() || !file.flush())
+        return failure(file.errorString());
+    if (::fsync(file.handle()) != 0 && errno != EINVAL) // EINVAL: the file system has no sync
+        return failure(qt_error_string(errno));
+    return file.commit() ? QString() : failure(file.errorString());
+}
+
+QString withFileLock(const QString &path, const std::function<QString()> &change)
+{
+    constexpr std::chrono::seconds maxWait{5};
+    QDir().mkpath(QFileInfo(path).path());
+    QLockFile lock(path + QLatin1StringView(".lock"));
+    lock.setStaleLockTime(staleLockAge);
+    // If the lock can't be created, neither can the file, and saveFile() reports the cause.
+    if (!lock.tryLock(maxWait) && lock.error() == QLockFile::LockFailedError) {
+        return SaveFileText::tr("%1 is locked by another process. Nothing was saved. Try again.")
+            .arg(QDir::toNativeSeparators(path));
     }
-    return SaveFileText::tr("%1 can't be written: %2. Choose another file.")
-        .arg(QDir::toNativeSeparators(path), file.errorString());
+    return change();
 }
 
 } // namespace EtcdRegistry

@@ -2,6 +2,7 @@
 #include "model/session.h"
 
 #include "base/continuation.h"
+#include "base/percent.h"
 #include "layout/layouts.h"
 #include "layout/titledlayout.h"
 #include "model/batch.h"
@@ -27,6 +28,17 @@ QString journalName(ConnectionString connection)
     connection.user.clear();
     connection.readOnly = false;
     return connection.toString();
+}
+
+/// The name that the first release used: with the user, and fewer escapes in the namespace.
+QString legacyJournalName(ConnectionString connection)
+{
+    connection.readOnly = false;
+    const QString nameSpace = std::exchange(connection.nameSpace, {});
+    QString name = connection.toString();
+    if (!nameSpace.isEmpty())
+        name.insert(name.section(u'?', 0, 0).size(), u'/' + Percent::encoded(nameSpace, u"?@"));
+    return name;
 }
 
 /// The object lives in the thread from now on, and as long as that runs.
@@ -60,6 +72,7 @@ Session::Session(const ConnectionString &connection, const QString &journalFolde
     , m_keeper(new RowKeeper)
     , m_journal(new Journal(journalFolder, journalName(connection)))
 {
+    m_journal->setLegacyName(legacyJournalName(connection));
     startLiveThread();
 
     m_registrationsTimer.setSingleShot(true);

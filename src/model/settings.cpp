@@ -4,12 +4,15 @@
 #include "model/journal.h"
 
 #include <QCryptographicHash>
+#include <QSettings>
 
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-ViewSettings::ViewSettings(QSettings &store, const QString &group, const ViewSettings *model)
+constexpr auto recentKey = "recent"_L1;
+
+ViewSettings::ViewSettings(SettingsStore &store, const QString &group, const ViewSettings *model)
     : columns(store, group + "columns"_L1, model ? model->columns.value() : QByteArray())
     , stack(store, group + "stack"_L1, model ? model->stack.value() : QByteArray())
     , side(store, group + "side"_L1, model ? model->side.value() : QByteArray())
@@ -34,8 +37,8 @@ Settings::Settings()
 {}
 
 Settings::Settings(const QString &file)
-    : m_store(file, QSettings::IniFormat)
-    , recent(m_store, "recent"_L1)
+    : m_store(file)
+    , recent(m_store, recentKey)
     , scheme(m_store, "scheme"_L1, u"system"_s)
     , language(m_store, "language"_L1, u"system"_s)
     , worstFirst(m_store, "view/worstFirst"_L1, false)
@@ -56,7 +59,47 @@ Settings::Settings(const QString &file)
     , demoEtcd(m_store, "demo/etcd"_L1)
     , windowGeometry(m_store, "window/geometry"_L1)
     , lastView(m_store, "views/last/"_L1)
-{}
+{
+    // The first release had one view for all connections.
+    for (const auto &[legacy, key] :
+         {std::pair("browser/columns"_L1, "views/last/columns"_L1),
+          std::pair("browser/stack"_L1, "views/last/stack"_L1),
+          std::pair("browser/details"_L1, "views/last/details"_L1),
+          std::pair("instances/columns"_L1, "views/last/instanceColumns"_L1),
+          std::pair("instances/fields"_L1, "views/last/instanceFields"_L1)}) {
+        if (m_store.values().contains(legacy) && !m_store.values().contains(key))
+            m_store.set(key, m_store.values().value(legacy));
+    }
+}
+
+/// Puts an item first in a stored list, and returns the items that no longer fit.
+static QStringList moveToFront(QVariant &stored, const QString &item, qsizetype maxSize)
+{
+    QStringList list = stored.toStringList();
+    list.removeAll(item);
+    list.prepend(item);
+    stored = list.mid(0, maxSize);
+    return list.mid(maxSize);
+}
+
+void Settings::addRecent(const QString &connection)
+{
+    constexpr qsizetype maxRecent = 10;
+    m_store.change([connection](QVariantMap &values) {
+        moveToFront(values[recentKey], connection, maxRecent);
+    });
+    m_store.save();
+    m_store.reload(recentKey);
+}
+
+void Settings::removeRecent(const QString &connection)
+{
+    m_store.change([connection](QVariantMap &values) {
+        QStringList list = values.value(recentKey).toStringList();
+        list.removeAll(connection);
+        values.insert(recentKey, list);
+    });
+}
 
 ViewSettings Settings::view(const QString &connection)
 {
@@ -65,30 +108,32 @@ ViewSettings Settings::view(const QString &connection)
     constexpr qsizetype mostKept = 50;
     const QString id = QString::fromLatin1(
         QCryptographicHash::hash(connection.toUtf8(), QCryptographicHash::Sha1).toHex().first(12));
-    QStringList kept = m_store.value("views/kept"_L1).toStringList();
-    kept.removeAll(id);
-    kept.prepend(id);
-    while (kept.size() > mostKept)
-        m_store.remove("views/"_L1 + kept.takeLast());
-    m_store.setValue("views/kept"_L1, kept);
+    m_store.change([id](QVariantMap &values) {
+        const QStringList dropped = moveToFront(values["views/kept"_L1], id, mostKept);
+        for (const QString &each : dropped) {
+            values.removeIf([group = u"views/%1/"_s.arg(each)](QVariantMap::iterator entry) {
+                return entry.key().startsWith(group);
+            });
+        }
+    });
     const QString group = u"views/%1/"_s.arg(id);
-    const bool isNew = !m_store.contains(group + "columns"_L1);
+    const bool isNew = !m_store.values().contains(group + "columns"_L1);
     return {m_store, group, isNew ? &lastView : nullptr};
 }
 
 QStringList Settings::shortcuts(const QString &action, const QStringList &byDefault) const
 {
-    return m_store.value("shortcuts/"_L1 + action, byDefault).toStringList();
+    return m_store.values().value("shortcuts/"_L1 + action, byDefault).toStringList();
 }
 
 void Settings::setShortcuts(const QString &action, const QStringList &shortcuts)
 {
-    m_store.setValue("shortcuts/"_L1 + action, shortcuts);
+    m_store.set("shortcuts/"_L1 + action, shortcuts);
 }
 
 void Settings::resetShortcuts(const QString &action)
 {
-    m_store.remove("shortcuts/"_L1 + action);
+    m_store.change([action](QVariantMap &values) { values.remove("shortcuts/"_L1 + action); });
 }
 
 } // namespace EtcdRegistry

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/settingsstore.h"
+
 #include <QByteArray>
-#include <QSettings>
 #include <QStringList>
 
 namespace EtcdRegistry {
@@ -13,7 +14,7 @@ template <typename T>
 class Setting
 {
 public:
-    Setting(QSettings &store, QString key, T byDefault = {})
+    Setting(SettingsStore &store, QString key, T byDefault = {})
         : m_store(store)
         , m_key(std::move(key))
         , m_byDefault(std::move(byDefault))
@@ -22,15 +23,15 @@ public:
     /// The default where the file has nothing, or something of another type.
     T value() const
     {
-        QVariant value = m_store.value(m_key);
+        QVariant value = m_store.values().value(m_key);
         return value.isValid() && value.convert(QMetaType::fromType<T>()) ? value.value<T>()
                                                                           : m_byDefault;
     }
-    bool isSet() const { return m_store.contains(m_key); }
-    void set(const T &value) { m_store.setValue(m_key, QVariant::fromValue(value)); }
+    bool isSet() const { return m_store.values().contains(m_key); }
+    void set(const T &value) { m_store.set(m_key, QVariant::fromValue(value)); }
 
 private:
-    QSettings &m_store;
+    SettingsStore &m_store;
     QString m_key;
     T m_byDefault;
 };
@@ -39,7 +40,7 @@ private:
 struct ViewSettings
 {
     /// `group`: that of its keys. `model`: where it has nothing, its sizes and columns are those.
-    ViewSettings(QSettings &store, const QString &group, const ViewSettings *model = nullptr);
+    ViewSettings(SettingsStore &store, const QString &group, const ViewSettings *model = nullptr);
 
     Setting<QByteArray> columns; ///< this and the next four: as Qt saves them
     Setting<QByteArray> stack;
@@ -63,11 +64,17 @@ struct ViewSettings
 class Settings
 {
     Q_DISABLE_COPY_MOVE(Settings)
-    QSettings m_store;
+    SettingsStore m_store;
 
 public:
     Settings(); ///< in the user's own file
     explicit Settings(const QString &file);
+
+    SettingsStore &store() { return m_store; }
+
+    /// These change `recent`, and keep the entries that other windows have added.
+    void addRecent(const QString &connection);
+    void removeRecent(const QString &connection);
 
     Setting<QStringList> recent; ///< recent connections, the latest first
     Setting<QString> scheme;     ///< system, light or dark

@@ -470,10 +470,10 @@ void TestJournal::forgetsWhatIsOld()
         return JournalEntry{.time = QDateTime::currentDateTimeUtc().addDays(-daysAgo)}.toJson()
                + '\n';
     };
-    const QString other = folder.filePath(u"other.jsonl.1"_s);
+    const QString other = folder.filePath(JournalFile::nameOf(u"http://other:2379"_s) + u".1"_s);
     const auto write = [&](int daysAgo) {
         QFile file(other);
-        return file.open(QIODevice::ReadWrite) && file.write("{}\n") == 3 && file.flush()
+        return file.open(QIODevice::ReadWrite) && file.write(line(daysAgo)) > 0 && file.flush()
                && file.setFileTime(QDateTime::currentDateTime().addDays(-daysAgo),
                                    QFileDevice::FileModificationTime);
     };

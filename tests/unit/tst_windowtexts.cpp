@@ -308,7 +308,7 @@ void TestWindowTexts::saysWhyItCannotSave()
     const QString path = folder.filePath(u"none/scenario.json"_s);
     const QString why = saveFile(path, "one");
     QVERIFY2(why.startsWith(path + u" can't be written: "_s), qPrintable(why));
-    QVERIFY(why.endsWith(u"Choose another file."));
+    QVERIFY(why.endsWith(u"the free space."));
 }
 
 /// The columns in the order of the table, with words and numbers that are the same everywhere.

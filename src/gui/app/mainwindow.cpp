@@ -22,6 +22,7 @@
 #include "gui/style/measures.h"
 #include "gui/tour/tour.h"
 #include "gui/wall/wall.h"
+#include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
 #include "model/session.h"
 #include "model/settings.h"
@@ -39,8 +40,6 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr int mostRecent = 10;
-
 /// In a window that is narrower, the texts in the tool bar are shorter.
 int narrow()
 {
@@ -56,6 +55,7 @@ MainWindow::MainWindow(Settings &settings, QWidget *parent)
 {
     m_speakTimer.setSingleShot(true);
     connect(&m_speakTimer, &QTimer::timeout, this, &MainWindow::speakAnew);
+    connect(&settings.store(), &SettingsStore::errorChanged, this, &MainWindow::showSettingsError);
     setMinimumSize(Measures::units(800), Measures::units(500));
     resize(Measures::units(1280), Measures::units(800));
     setUp();
@@ -66,7 +66,7 @@ MainWindow::MainWindow(Settings &settings, QWidget *parent)
 
 MainWindow::~MainWindow()
 {
-    // Not when it closes, as a signal ends the program without that.
+    // A signal ends the program without a close event.
     m_settings.windowGeometry.set(saveGeometry());
 }
 
@@ -77,6 +77,22 @@ void MainWindow::setUp()
     setUpToolBar();
     setUpActions();
     setUpStartPage();
+    showSettingsError();
+}
+
+void MainWindow::showSettingsError()
+{
+    if (m_settingsNotice)
+        std::exchange(m_settingsNotice, nullptr)->deleteLater();
+    if (m_settings.store().error().isEmpty())
+        return;
+    m_settingsNotice = new NoticeBar;
+    m_ui->centralLayout->addWidget(m_settingsNotice);
+    m_ui->centralLayout->setStretch(0, 1);
+    m_settingsNotice->show(m_settings.store().error(), tr("Save again"), [this] {
+        m_settings.store().save();
+        showSettingsError();
+    });
 }
 
 /// Makes everything but the pages' sessions anew, as nearly all texts are set when their widgets
@@ -132,11 +148,8 @@ void MainWindow::setUpStartPage()
         cancelConnecting(); // else it would take the place of the page that is returned to
         showPage();
     });
-    connect(page, &StartPage::recentRemoved, this, [this](const QString &connection) {
-        QStringList recent = m_settings.recent.value();
-        recent.removeAll(connection);
-        m_settings.recent.set(recent);
-    });
+    connect(page, &StartPage::recentRemoved, this,
+            [this](const QString &connection) { m_settings.removeRecent(connection); });
     page->setRecent(m_settings.recent.value());
     page->setDemoSettings(m_settings);
 }
@@ -341,8 +354,10 @@ void MainWindow::pageListed()
     endPage();
     m_page = std::exchange(m_attempt, nullptr);
     followPage();
-    if (!m_page->isDemo() && m_page->profile().name.isEmpty())
-        rememberConnection();
+    if (!m_page->isDemo() && m_page->profile().name.isEmpty()) {
+        m_settings.addRecent(m_page->identity());
+        m_ui->startPage->setRecent(m_settings.recent.value());
+    }
     m_ui->startPage->setConnected();
     showPage();
     if (const QString choice = std::exchange(m_choice, {}); !choice.isEmpty()) {
@@ -407,17 +422,6 @@ void MainWindow::showStartPage()
     updateActions();
 }
 
-void MainWindow::rememberConnection()
-{
-    const QString connection = m_page->identity();
-    QStringList recent = m_settings.recent.value();
-    recent.removeAll(connection);
-    recent.prepend(connection);
-    recent = recent.mid(0, mostRecent);
-    m_settings.recent.set(recent);
-    m_ui->startPage->setRecent(recent);
-}
-
 /// Ends the page without leaving the registrations that it holds: closePage() asks first.
 void MainWindow::endPage()
 {
@@ -460,6 +464,12 @@ void MainWindow::closeEvent(QCloseEvent *event)
     if (m_attempt)
         std::exchange(m_attempt, nullptr)->end();
     endPage();
+    m_settings.windowGeometry.set(saveGeometry());
+    if (SettingsStore &store = m_settings.store(); store.error().isEmpty() && !store.save()) {
+        event->ignore(); // once, so that the error can be read
+        showStartPage();
+        return m_settingsNotice->show(store.error(), tr("&Quit anyway"), [this] { close(); });
+    }
     QMainWindow::closeEvent(event);
 }
 

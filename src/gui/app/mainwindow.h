@@ -6,6 +6,7 @@
 #include "model/connections/profile.h"
 
 #include <QMainWindow>
+#include <QPointer>
 #include <QTimer>
 
 #include <functional>
@@ -20,6 +21,7 @@ class MainWindow;
 }
 class Actions;
 class ConnectionButton;
+class NoticeBar;
 class PageActions;
 class Session;
 class SessionPage;
@@ -63,6 +65,7 @@ private:
     void setUpActions();
     void setUpToolBar();
     void setUpStartPage();
+    void showSettingsError();
     void fitWidth();
 
     SessionPage *newPage();
@@ -75,7 +78,6 @@ private:
     bool isPageShown() const;
     void showPage();
     void showStartPage();
-    void rememberConnection();
     void endPage();
     void whenFree(const std::function<void()> &next);
     void closePage(bool closing, const std::function<void()> &next);
@@ -90,6 +92,7 @@ private:
     Settings &m_settings;
     ConnectionButton *m_connectionButton = nullptr;
     QStackedWidget *m_pageTools = nullptr; ///< in a tool bar: the tools of the current page
+    QPointer<NoticeBar> m_settingsNotice;  ///< null: the settings are saved
     Actions *m_actions = nullptr;
     PageActions *m_pageActions = nullptr;
     QTimer m_speakTimer;              ///< runs while another language has to wait

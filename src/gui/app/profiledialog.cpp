@@ -40,7 +40,6 @@ ProfileDialog::ProfileDialog(const Profile &profile, const QStringList &folders,
     QPushButton *cancel = buttons->addButton(tr("&Cancel"), QDialogButtonBox::RejectRole);
     QPushButton *save = buttons->addButton(tr("&Save"), QDialogButtonBox::ActionRole);
     save->setProperty("primary", true);
-    save->setDefault(true);
     connect(test, &QPushButton::clicked, this, &ProfileDialog::test);
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(save, &QPushButton::clicked, this, &ProfileDialog::save);
@@ -55,6 +54,7 @@ ProfileDialog::ProfileDialog(const Profile &profile, const QStringList &folders,
     layout->addWidget(view);
     layout->addWidget(m_outcome);
     layout->addWidget(buttons);
+    save->setDefault(true); // only works once the button is in the dialog
     Measures::resizeOnScreen(*this, layout->totalSizeHint());
     readConnection();
     takeSecretsApart();

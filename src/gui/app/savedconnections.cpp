@@ -254,7 +254,7 @@ void SavedConnections::edit(const Profile &profile, const QString &formerName)
             });
     connect(dialog, &ProfileDialog::saveRequested, this,
             [=, this](const Profile &saved, const ProfileDialog::Secrets &secrets) {
-                const QString fault = m_profiles.save(saved, formerName);
+                const QString fault = m_profiles.save(saved, formerName, profile);
                 if (!fault.isEmpty())
                     return dialog->fail(fault);
                 dialog->accept();

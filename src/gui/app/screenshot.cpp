@@ -2,6 +2,7 @@
 #include "gui/app/screenshot.h"
 
 #include "base/plaintext.h"
+#include "gui/app/savepicture.h"
 #include "model/session.h"
 
 #include <QCoreApplication>
@@ -54,11 +55,9 @@ void Screenshot::take()
 {
     QTextStream out(stdout);
     printTable(out, m_window.session()->rows());
-    if (!m_window.grab().save(m_file)) {
+    if (const QString error = savePicture(m_file, m_window.grab()); !error.isEmpty()) {
         out.flush();
-        return fail(tr("Cannot write a picture to %1. Its name must end in .png or .jpg, and its "
-                       "folder must be writable.")
-                        .arg(m_file));
+        return fail(tr("Cannot write a picture. %1").arg(error));
     }
     out << tr("The picture is in %1.").arg(m_file) << '\n';
     QCoreApplication::exit(0);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/app/tourpictures.h"
 
+#include "gui/app/savepicture.h"
 #include "gui/app/screenshot.h"
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
@@ -130,10 +131,11 @@ bool TourPictures::take(const QString &suffix)
     const QString file = u"%1/%2-%3%4.png"_s.arg(m_folder)
                              .arg(m_tour->at() + 1, 2, 10, QChar(u'0'))
                              .arg(m_tour->steps()[m_tour->at()].name, suffix);
-    if (QDir().mkpath(m_folder) && picture.save(file))
-        return true;
-    fail(tr("Cannot write a picture to %1.").arg(QDir::toNativeSeparators(file)));
-    return false;
+    QDir().mkpath(m_folder);
+    const QString error = savePicture(file, picture);
+    if (!error.isEmpty())
+        fail(tr("Cannot write a picture. %1").arg(error));
+    return error.isEmpty();
 }
 
 void TourPictures::fail(const QString &message)

@@ -113,7 +113,8 @@ bool ScenarioDialog::load(const QString &path)
 {
     QFile file(path);
     if (file.open(QIODevice::ReadOnly)) {
-        setText(QString::fromUtf8(file.readAll()), path);
+        m_fileContent = file.readAll();
+        setText(QString::fromUtf8(m_fileContent), path);
         return true;
     }
     m_ui->message->say(Kind::Error, tr("%1 can't be read: %2. Choose another file.")
@@ -133,8 +134,15 @@ void ScenarioDialog::openFile()
 void ScenarioDialog::save(const std::function<void()> &next)
 {
     if (m_path.isEmpty())
-        saveAs(next);
-    else if (write(m_path))
+        return saveAs(next);
+    if (QFile file(m_path); file.open(QIODevice::ReadOnly) && file.readAll() != m_fileContent) {
+        m_ui->goButton->hide();
+        return m_ui->message->say(Kind::Error,
+                                  tr("%1 was changed by another window or program. Use Save as to "
+                                     "replace it or to keep both versions.")
+                                      .arg(QDir::toNativeSeparators(m_path)));
+    }
+    if (write(m_path))
         next();
 }
 
@@ -154,6 +162,7 @@ bool ScenarioDialog::write(const QString &path)
         m_ui->goButton->hide();
         return false;
     }
+    m_fileContent = m_ui->editor->text();
     m_savedText = m_ui->editor->toPlainText();
     m_ui->editor->document()->setModified(false);
     setPath(path);

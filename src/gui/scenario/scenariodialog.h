@@ -55,9 +55,10 @@ private:
     bool write(const QString &path);
 
     std::unique_ptr<Ui::ScenarioDialog> m_ui;
-    const QString m_cluster; ///< as its name stands in a button
-    QString m_path;          ///< empty: the text has no file yet
-    QString m_savedText;     ///< the text as it was loaded or saved last
+    const QString m_cluster;  ///< as its name stands in a button
+    QString m_path;           ///< empty: the text has no file yet
+    QString m_savedText;      ///< the text as it was loaded or saved last
+    QByteArray m_fileContent; ///< the same, byte for byte
     State m_state = State::Idle;
 };
 

@@ -2,16 +2,16 @@
 #include "model/connections/profiles.h"
 
 #include "base/connectionstring.h"
+#include "base/json.h"
+#include "base/plaintext.h"
 #include "model/savefile.h"
 
 #include <QCoreApplication>
 #include <QDir>
 #include <QFile>
-#include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QLockFile>
 #include <QStandardPaths>
 
 #include <algorithm>
@@ -28,7 +28,6 @@ struct ProfilesText
 };
 
 constexpr int version = 1;
-constexpr int longestWait = 2000; ///< in ms, for another program that changes the file
 
 QJsonObject toJson(const Profile &profile)
 {
@@ -41,21 +40,81 @@ QJsonObject toJson(const Profile &profile)
     return object;
 }
 
-/// Whether it is a profile that this program could have written.
-std::optional<Profile> fromJson(const QJsonObject &object)
+/// Any unknown or repeated field could be meant as a guard, so none is skipped. Returns an empty
+/// text, or the first error.
+QString checkFieldNames(const Json::Fields &fields, const QStringList &known)
 {
-    Profile profile{.name = object["name"_L1].toString(),
-                    .folder = object["folder"_L1].toString(),
-                    .color = object["color"_L1].toString(),
-                    .connection = object["connection"_L1].toString()};
-    const QString keyword = object["environment"_L1].toString(keywordOf(profile.environment));
-    const auto environment = std::ranges::find(allEnvironments(), keyword, &keywordOf);
+    QStringList seen;
+    for (const Json::Field &field : fields) {
+        if (seen.contains(field.name))
+            return ProfilesText::tr("the field \"%1\" appears twice").arg(field.name);
+        if (!known.contains(field.name) && field.name != "comment"_L1) {
+            return ProfilesText::tr("unknown field \"%1\" (use %2; for read-only, add "
+                                    "?readonly=true to the connection)")
+                .arg(plainLine(field.name), known.join(", "_L1));
+        }
+        seen.append(field.name);
+    }
+    return {};
+}
+
+/// The warning about an option that the canonical text would drop silently; empty: none.
+QString droppedOption(const QString &text, const ConnectionString &connection)
+{
+    QStringList warnings = connection.warnings;
+    for (const QString &without : {connection.toString(), text.section(u'?', 0, 0)}) {
+        if (const auto other = ConnectionString::parse(without))
+            warnings.removeIf([&](const QString &each) { return other->warnings.contains(each); });
+    }
+    return warnings.value(0);
+}
+
+/// Returns an empty text, or why the JSON is not a valid profile.
+QString readProfile(const QByteArray &json, Profile &profile)
+{
+    const auto fields = Json::fields(json);
+    if (!fields)
+        return ProfilesText::tr("it is not a JSON object");
+    if (QString error = checkFieldNames(
+            *fields, {u"name"_s, u"connection"_s, u"environment"_s, u"folder"_s, u"color"_s});
+        !error.isEmpty())
+        return error;
+    const QJsonObject object = QJsonDocument::fromJson(json).object();
+    profile = {.name = object["name"_L1].toString(),
+               .folder = object["folder"_L1].toString(),
+               .color = object["color"_L1].toString(),
+               .connection = object["connection"_L1].toString()};
+    if (profile.name.isEmpty())
+        return ProfilesText::tr("it has no name");
+    if (const QJsonValue value = object["environment"_L1]; !value.isUndefined()) {
+        const auto environment =
+            std::ranges::find(allEnvironments(), value.toString().trimmed().toLower(), &keywordOf);
+        if (environment == allEnvironments().end())
+            return ProfilesText::tr(
+                R"("environment" must be "development", "staging" or "production")");
+        profile.environment = *environment;
+    }
     const auto connection = ConnectionString::parse(profile.connection);
-    if (profile.name.isEmpty() || environment == allEnvironments().end() || !connection)
-        return {};
-    profile.environment = *environment;
+    if (!connection)
+        return connection.error().message();
+    if (QString warning = droppedOption(profile.connection, *connection);
+        !warning.isEmpty() && !connection->readOnly)
+        return warning;
     profile.connection = connection->toString(); // without the password that somebody wrote there
-    return profile;
+    return {};
+}
+
+/// Applies the differences between `before` and `after` to `stored`. False: one of these fields
+/// has a third value there.
+bool mergeProfile(Profile &stored, const Profile &before, const Profile &after)
+{
+    const auto merge = [&](auto field) {
+        if (stored.*field == before.*field)
+            stored.*field = after.*field;
+        return stored.*field == after.*field || after.*field == before.*field;
+    };
+    return merge(&Profile::name) && merge(&Profile::folder) && merge(&Profile::color)
+           && merge(&Profile::environment) && merge(&Profile::connection);
 }
 
 /// Reads the profiles of a file into `all`. Returns an empty text, or why that is not possible.
@@ -73,14 +132,24 @@ QString parse(const QByteArray &json, QList<Profile> &all)
     const QJsonValue profiles = document["profiles"_L1];
     if (!profiles.isArray())
         return ProfilesText::tr("it has no saved connections");
-    const QJsonArray array = profiles.toArray();
-    for (qsizetype i = 0; i < array.size(); ++i) {
-        const auto profile = fromJson(array[i].toObject());
-        if (!profile)
-            return ProfilesText::tr("connection %1 in it is not valid").arg(i + 1);
-        all.append(*profile);
-    }
-    return {};
+    // QJsonObject hides repeated fields. A byte order mark may precede the brace.
+    const auto fields = Json::fields(json.sliced(json.indexOf('{')));
+    if (!fields)
+        return fields.error().message();
+    QString error = checkFieldNames(*fields, {u"version"_s, u"profiles"_s});
+    if (!error.isEmpty())
+        return error;
+    const auto array = std::ranges::find(*fields, u"profiles"_s, &Json::Field::name);
+    Json::forEachElement(array->value, [&](QByteArrayView element) {
+        if (error.isEmpty())
+            error = readProfile(element.toByteArray(), all.emplace_back());
+    });
+    if (error.endsWith(u'.'))
+        error.chop(1);
+    return error.isEmpty() ? error
+                           : ProfilesText::tr("connection %1 in it is not valid: %2")
+                                 .arg(all.size())
+                                 .arg(error);
 }
 
 } // namespace
@@ -137,8 +206,10 @@ QString Profiles::load()
     QString fault;
     if (!file.open(QFile::ReadOnly))
         fault = file.errorString();
-    else
-        fault = parse(file.readAll(), m_all);
+    else if (const QByteArray json = file.readAll(); file.error() != QFile::NoError)
+        fault = file.errorString();
+    else if (!json.trimmed().isEmpty()) // earlier releases left an empty file on a full disk
+        fault = parse(json, m_all);
     if (fault.isEmpty())
         return {};
     m_all.clear();
@@ -164,22 +235,23 @@ QString Profiles::freeName(const QString &wanted) const
 /// Changes what the file has now: another program may have changed it since load().
 QString Profiles::change(const std::function<QString(QList<Profile> &)> &how)
 {
-    QDir().mkpath(QFileInfo(m_file).path());
-    QLockFile lock(m_file + ".lock"_L1);
-    lock.tryLock(longestWait); // without a lock one of two changes of this moment may be lost
-    if (const QString fault = load(); !fault.isEmpty())
+    return withFileLock(m_file, [&] {
+        if (QString fault = load(); !fault.isEmpty())
+            return fault;
+        const QList<Profile> stored = m_all;
+        QString fault = how(m_all);
+        if (fault.isEmpty())
+            fault = saveFile(m_file, exported(m_all));
+        if (fault.isEmpty())
+            QFile::setPermissions(m_file, QFile::ReadOwner | QFile::WriteOwner);
+        else
+            m_all = stored;
         return fault;
-    QList<Profile> changed = m_all;
-    if (const QString fault = how(changed); !fault.isEmpty())
-        return fault;
-    if (const QString fault = saveFile(m_file, exported(changed)); !fault.isEmpty())
-        return fault;
-    QFile::setPermissions(m_file, QFile::ReadOwner | QFile::WriteOwner);
-    m_all = changed;
-    return {};
+    });
 }
 
-QString Profiles::save(const Profile &profile, const QString &formerName)
+QString Profiles::save(const Profile &profile, const QString &formerName,
+                       const std::optional<Profile> &before)
 {
     return change([&](QList<Profile> &all) {
         const auto former = std::ranges::find(all, formerName, &Profile::name);
@@ -187,10 +259,11 @@ QString Profiles::save(const Profile &profile, const QString &formerName)
         if (same != all.end() && same != former)
             return ProfilesText::tr("There is a connection named %1 already: choose another name.")
                 .arg(profile.name);
-        if (former != all.end())
-            *former = profile;
-        else
+        if (former == all.end())
             all.append(profile);
+        else if (!mergeProfile(*former, before.value_or(*former), profile))
+            return ProfilesText::tr("%1 was changed in another window. Cancel, and edit it again.")
+                .arg(formerName);
         return QString();
     });
 }
@@ -212,7 +285,6 @@ QString Profiles::import(const QByteArray &json)
         for (Profile &profile : imported) {
             profile.name = freeName(profile.name);
             all.append(profile);
-            m_all = all; // for the next freeName()
         }
         return QString();
     });

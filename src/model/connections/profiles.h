@@ -26,8 +26,11 @@ public:
 
     // These return an empty text, or a sentence that says why nothing was changed.
 
-    /// Adds a profile, or replaces the one that has the name `formerName`.
-    QString save(const Profile &profile, const QString &formerName = {});
+    /// Adds a profile, or replaces the one that has the name `formerName`. With `before`, the
+    /// profile as the user began to edit it, only the edited fields are replaced; it is an error if
+    /// another process has changed one of these.
+    QString save(const Profile &profile, const QString &formerName = {},
+                 const std::optional<Profile> &before = {});
     QString remove(const QString &name);
     /// Adds those of another file, which may come from save() or exported(). A profile whose name
     /// is taken gets a number behind it.
