@@ -34,6 +34,7 @@ etcd_registry_library(gui
         widgets/signdelegate.cpp widgets/signdelegate.h
         widgets/signlabel.cpp widgets/signlabel.h
         widgets/tableview.cpp widgets/tableview.h
+        widgets/writeguards.cpp widgets/writeguards.h
         wall/captions.cpp wall/captions.h
         wall/clickrings.cpp wall/clickrings.h
         wall/wall.cpp wall/wall.h

@@ -5,8 +5,10 @@ etcd_registry_library(model
     SOURCES
         arrangement.cpp arrangement.h
         batch.cpp batch.h
+        clusteridentity.cpp clusteridentity.h
         comparerows.cpp comparerows.h
         connectionfacts.cpp connectionfacts.h
+        connections/clusterguard.cpp connections/clusterguard.h
         connections/etcdctlvariables.cpp connections/etcdctlvariables.h
         connections/keychain.h
         connections/profile.h
@@ -16,6 +18,7 @@ etcd_registry_library(model
         documentdifference.cpp documentdifference.h
         durationtext.cpp durationtext.h
         fuzzymatch.cpp fuzzymatch.h
+        guards.h
         instancecolumn.h
         instanceexport.cpp instanceexport.h
         instancefacts.cpp instancefacts.h
@@ -40,6 +43,7 @@ etcd_registry_library(model
         savefile.cpp savefile.h
         servicemodel.cpp servicemodel.h
         session.cpp session.h
+        sessionwrites.cpp
         settings.cpp settings.h
         settingsstore.cpp settingsstore.h
         statustext.cpp statustext.h

@@ -5,7 +5,6 @@
 #include "base/percent.h"
 #include "layout/layouts.h"
 #include "layout/titledlayout.h"
-#include "model/batch.h"
 #include "model/journal.h"
 #include "model/rowkeeper.h"
 
@@ -46,12 +45,6 @@ void moveTo(QThread &thread, QObject &object)
 {
     object.moveToThread(&thread);
     QObject::connect(&thread, &QThread::finished, &object, &QObject::deleteLater);
-}
-
-template <typename T>
-Result<void> withoutValue(const Result<T> &result)
-{
-    return result ? Result<void>() : Result<void>(result.error());
 }
 
 } // namespace
@@ -320,15 +313,6 @@ bool Session::isAnyBeatPaused(const QStringList &keys) const
     });
 }
 
-void Session::toggleBeats(const QStringList &keys)
-{
-    const bool isPaused = isAnyBeatPaused(keys);
-    for (const QString &key : keys) {
-        if (const auto id = m_ours.constFind(key); id != m_ours.cend())
-            isPaused ? m_registry.resume(*id) : m_registry.pause(*id);
-    }
-}
-
 Instance Session::instanceOf(const Registration &registration) const
 {
     const Entry entry{.key = registration.key,
@@ -429,8 +413,11 @@ void Session::updateRegistrations()
 {
     m_ours.clear();
     const QList<Registration> all = m_registry.registrations();
-    for (const Registration &registration : all)
+    for (const Registration &registration : all) {
         m_ours.insert(registration.key, registration.id);
+        if (isReadOnly() && registration.state != Registration::State::Paused)
+            m_registry.pause(registration.id);
+    }
     QMetaObject::invokeMethod(m_keeper, [this, all] { m_keeper->setOurs(all); });
     Q_EMIT registrationsChanged();
 }
@@ -445,56 +432,6 @@ void Session::setVisibleKeys(const QStringList &keys)
         if (added->live)
             tell(added->live);
     }
-}
-
-Batch *Session::join(QList<Service> services, const QString &title)
-{
-    const Added *added = addedWith(title);
-    if (added) {
-        for (Service &service : services) {
-            service.layout = added->connection.layout;
-            service.root = added->connection.root;
-            service.api = added->connection.api;
-        }
-    }
-    Registry &registry = added ? m_registry.beside(added->connection) : m_registry;
-    const auto step = [this, services, &registry](int i) {
-        return registry.join(services[i]) | then(this, &withoutValue<Registration>);
-    };
-    return new Batch(int(services.size()), step, this);
-}
-
-Batch *Session::leave(const QList<Instance> &instances)
-{
-    const auto step = [this, instances](int i) {
-        const Instance &instance = instances[i];
-        QMetaObject::invokeMethod(
-            m_journal, [journal = m_journal, key = instance.key] { journal->expectLeave(key); });
-        const ConnectionString &its = connectionOf(instance.nameSpace);
-        const bool isOwn = its.title.isEmpty() || m_ours.contains(instance.key);
-        return (isOwn ? m_registry : m_registry.beside(its)).remove(instance)
-               | then(this, &withoutValue<bool>);
-    };
-    return new Batch(int(instances.size()), step, this);
-}
-
-void Session::leaveAll()
-{
-    Q_EMIT leaving();
-    m_registry.shutDown() | then(this, [this](const QList<Registration> &notLeft) {
-        if (notLeft.isEmpty()) {
-            Q_EMIT leftAll();
-            return;
-        }
-        QStringList names;
-        for (const Registration &registration : notLeft)
-            names.append(registration.service.name);
-        names.removeDuplicates();
-        const std::optional<Error> &error = notLeft.first().lastError;
-        Q_EMIT leavingFailed(
-            tr("Could not be left: %1. %2 What remains expires by itself.")
-                .arg(names.join(tr(", ")), error ? error->message() : tr("No answer in time.")));
-    });
 }
 
 } // namespace EtcdRegistry

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "live/liveregistry.h"
+#include "model/guards.h"
 #include "model/journalmodel.h"
 #include "model/presence.h"
 #include "model/row.h"
@@ -101,16 +102,27 @@ public:
     /// The keys of the instances on screen: see LiveRegistry::setOnScreen().
     void setVisibleKeys(const QStringList &keys);
 
+    const Guards &guards() const { return m_guards; }
+    /// Read-only pauses the heartbeats of our registrations, which then expire.
+    void setGuards(const Guards &guards);
+    bool isReadOnly() const; ///< by its connection or by its guards
+    /// Why the registry that has this namespace can't be changed, for the user; empty: it can.
+    QString writeRefusal(const QString &nameSpace = {}) const;
+    /// The same as an error, after aboutToWrite(). join() and leave() call it for each key.
+    Result<void> checkWrite(const QString &nameSpace = {});
+
     /// `title`: of the registry, if it is an added one.
     Batch *join(QList<Service> services, const QString &title = {});
     /// Leaves those instances that are our registrations, and deletes the others as they were seen.
     Batch *leave(const QList<Instance> &instances);
-    /// Leaves all our registrations. Within about three seconds it emits leftAll() or
-    /// leavingFailed().
+    /// Leaves all our registrations, unless it is read-only. Within about three seconds it emits
+    /// leftAll() or leavingFailed().
     void leaveAll();
 
 Q_SIGNALS:
-    void leaving(); ///< leaveAll() begins: join nothing from now on
+    void leaving();      ///< leaveAll() begins: join nothing from now on
+    void aboutToWrite(); ///< the last moment for setGuards()
+    void guardsChanged();
     void leftAll();
     void leavingFailed(const QString &message); ///< which services remain, and what becomes of them
     void addingFailed(const EtcdRegistry::ConnectionString &registry, const QString &message);
@@ -148,6 +160,7 @@ private:
     Journal *m_journal;
 
     RowsUpdatePtr m_update = std::make_shared<const RowsUpdate>();
+    Guards m_guards;
     LiveStatus m_status;
     QHash<QString, Change::Kind> m_gone; ///< how keys went last; some may be back
     QString m_elsewhere;

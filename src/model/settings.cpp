@@ -101,13 +101,28 @@ void Settings::removeRecent(const QString &connection)
     });
 }
 
+static QString hashedKey(const QString &text)
+{
+    return QString::fromLatin1(
+        QCryptographicHash::hash(text.toUtf8(), QCryptographicHash::Sha1).toHex().first(12));
+}
+
+Setting<quint64> Settings::clusterId(const QString &addresses)
+{
+    return {m_store, "clusters/id/"_L1 + hashedKey(addresses)};
+}
+
+Setting<bool> Settings::isOtherCluster(const QString &pairing)
+{
+    return {m_store, "clusters/other/"_L1 + hashedKey(pairing)};
+}
+
 ViewSettings Settings::view(const QString &connection)
 {
     if (connection.isEmpty())
         return lastView;
     constexpr qsizetype mostKept = 50;
-    const QString id = QString::fromLatin1(
-        QCryptographicHash::hash(connection.toUtf8(), QCryptographicHash::Sha1).toHex().first(12));
+    const QString id = hashedKey(connection);
     m_store.change([id](QVariantMap &values) {
         const QStringList dropped = moveToFront(values["views/kept"_L1], id, mostKept);
         for (const QString &each : dropped) {

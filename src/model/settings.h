@@ -106,6 +106,12 @@ public:
     /// unless it is set.
     ViewSettings view(const QString &connection);
 
+    /// The cluster ID that was last seen at the addresses of a saved connection; 0: none.
+    Setting<quint64> clusterId(const QString &addresses);
+    /// Whether the user said that two connections, which `pairing` names, lead to different
+    /// clusters.
+    Setting<bool> isOtherCluster(const QString &pairing);
+
     /// The shortcuts ("Ctrl+J", as QKeySequence::PortableText) of the action with this id ("join").
     QStringList shortcuts(const QString &action, const QStringList &byDefault) const;
     void setShortcuts(const QString &action, const QStringList &shortcuts);

@@ -225,7 +225,7 @@ struct Fixture
     Settings settings{QString()};
     QWidget window;
     NoticeBar notice;
-    Commands commands{session, settings, {u"cluster"_s}, &notice, &window};
+    Commands commands{session, settings, u"cluster"_s, &notice, &window};
 
     QList<Row> rows(int count) const
     {

@@ -58,9 +58,15 @@ constexpr std::pair<QLatin1StringView, SessionPage::Offer> needs[]{
     {"clearFilter"_L1, SessionPage::Offer::Page},
 };
 
-/// Actions that change the cluster: a read-only connection has none of them.
-constexpr std::array writing{"join"_L1, "joinLike"_L1, "leave"_L1, "openScenario"_L1,
-                             "editScenario"_L1};
+/// Why an action that changes the cluster is disabled; empty for all others.
+QString writeRefusalOf(const QString &id, const SessionPage::Refusals &refusals)
+{
+    if (id == "join"_L1)
+        return refusals.scope;
+    if (id == "joinLike"_L1 || id == "leave"_L1 || id == "beat"_L1)
+        return refusals.selection;
+    return id == "openScenario"_L1 || id == "editScenario"_L1 ? refusals.connection : QString();
+}
 
 /// Actions whose keys mean something else in a text field, and so act in the table only.
 constexpr std::array inTableOnly{"inspect"_L1,      "leave"_L1,    "copyUrl"_L1, "copyKey"_L1,
@@ -162,7 +168,7 @@ void Actions::setShortcuts(QAction *action, const QList<QKeySequence> &shortcuts
         keepShortcuts(other, left);
     }
     keepShortcuts(action, shortcuts);
-    enable(m_offers); // the tool tips have the keys
+    enable(m_offers, m_refusals); // the tool tips have the keys
 }
 
 void Actions::keepShortcuts(QAction *action, const QList<QKeySequence> &shortcuts)
@@ -183,7 +189,7 @@ void Actions::resetShortcuts()
 {
     for (QAction *action : std::as_const(m_actions))
         keepShortcuts(action, defaultShortcuts(action));
-    enable(m_offers);
+    enable(m_offers, m_refusals);
 }
 
 QList<QAction *> Actions::othersWith(const QList<QKeySequence> &shortcuts,
@@ -216,21 +222,19 @@ QString Actions::refusal(const QKeySequence &keys, const QAction *action)
     return {};
 }
 
-void Actions::enable(SessionPage::Offers offers)
+void Actions::enable(SessionPage::Offers offers, const SessionPage::Refusals &refusals)
 {
+    m_refusals = refusals;
     m_offers = offers;
     for (QAction *action : std::as_const(m_actions)) {
         const SessionPage::Offer need = needOf(action);
-        const bool isRefused =
-            offers != SessionPage::Offers() && !offers.testFlag(SessionPage::Offer::Writing)
-            && std::ranges::any_of(writing,
-                                   [id = idOf(action)](const auto &each) { return each == id; });
-        action->setEnabled(!isRefused
+        const QString refusal = writeRefusalOf(idOf(action), refusals);
+        action->setEnabled(refusal.isEmpty()
                            && (need == SessionPage::Offer::None || offers.testFlag(need)));
         QString toolTip = m_toolTips[action];
         if (const QKeySequence keys = action->shortcut(); !keys.isEmpty())
             toolTip += u'\n' + keys.toString(QKeySequence::NativeText);
-        action->setToolTip(isRefused ? tr("This connection is read-only.") : toolTip);
+        action->setToolTip(refusal.isEmpty() ? toolTip : refusal);
     }
 }
 

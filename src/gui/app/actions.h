@@ -24,7 +24,7 @@ public:
 
     const QList<QAction *> &all() const { return m_actions; }
 
-    void enable(SessionPage::Offers offers);
+    void enable(SessionPage::Offers offers, const SessionPage::Refusals &refusals);
 
     /// Gives the action these shortcuts, and takes them from the others that have them.
     void setShortcuts(QAction *action, const QList<QKeySequence> &shortcuts);
@@ -48,6 +48,7 @@ private:
     QHash<const QAction *, QString> m_toolTips; ///< of those that are not refused, without the keys
     QHash<const QAction *, QList<QKeySequence>> m_defaultShortcuts;
     SessionPage::Offers m_offers;
+    SessionPage::Refusals m_refusals;
 };
 
 } // namespace EtcdRegistry

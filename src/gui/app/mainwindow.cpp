@@ -32,6 +32,7 @@
 #include <QClipboard>
 #include <QCloseEvent>
 #include <QStackedWidget>
+#include <QStyle>
 
 namespace EtcdRegistry {
 
@@ -162,7 +163,6 @@ void MainWindow::setUpToolBar()
     QAction *first = m_ui->joinAction;
     bar->insertWidget(first, m_connectionButton);
     m_connectionButton->setMenu(m_ui->connectionMenu);
-    bar->widgetForAction(m_ui->joinAction)->setProperty("primary", true);
     for (QAction *action :
          {m_ui->joinAction, m_ui->inspectAction, m_ui->leaveAction, m_ui->pauseAction})
         bar->widgetForAction(action)->setFocusPolicy(Qt::TabFocus);
@@ -200,7 +200,11 @@ void MainWindow::setUpActions()
 void MainWindow::updateActions()
 {
     const SessionPage::Offers offers = isPageShown() ? m_page->offers() : SessionPage::Offers();
-    m_actions->enable(offers);
+    const auto refusals = isPageShown() ? m_page->refusals() : SessionPage::Refusals();
+    m_actions->enable(offers, refusals);
+    m_ui->instanceMenu->setToolTipsVisible(!refusals.scope.isEmpty()
+                                           || !refusals.selection.isEmpty());
+    m_ui->scenarioMenu->setToolTipsVisible(!refusals.connection.isEmpty());
     m_ui->statusLine->setScenarioRunning(offers.testFlag(SessionPage::Offer::RunningScenario));
     const bool paused = m_page && session()->isPaused();
     m_ui->pauseAction->setChecked(paused);
@@ -377,6 +381,7 @@ void MainWindow::followPage()
     m_ui->pages->addWidget(m_page);
     m_pageTools->addWidget(m_page->tools());
     connect(m_page, &SessionPage::offersChanged, this, &MainWindow::updateActions);
+    connect(m_page, &SessionPage::titleChanged, this, &MainWindow::showTitle);
     connect(m_page, &SessionPage::done, m_ui->statusLine, &StatusLine::tell);
     connect(m_page, &SessionPage::demoRequested, this, qOverload<>(&MainWindow::startDemo));
     connect(m_page, &SessionPage::registryRequested, this, [this](const auto &registry) {
@@ -392,17 +397,27 @@ bool MainWindow::isPageShown() const
     return m_page && m_ui->pages->currentWidget() == m_page;
 }
 
-void MainWindow::showPage()
+void MainWindow::showTitle()
 {
-    m_ui->pages->setCurrentWidget(m_page);
-    m_pageTools->setCurrentWidget(m_page->tools());
-    m_page->browser()->instances()->table()->setFocus();
+    if (!isPageShown())
+        return m_ui->startPage->setBack(m_page->title());
     const Profile &profile = m_page->profile();
     m_connectionButton->setConnection(m_page->title(), m_page->identity(),
                                       profile.name.isEmpty() ? m_page->identity()
                                                              : profile.colorKey());
     setWindowTitle(
         tr("%1 — etcd registry browser").arg(m_page->title())); // the dash of Qt's own titles
+    QWidget *join = m_ui->toolBar->widgetForAction(m_ui->joinAction);
+    join->setProperty("primary", !m_page->isProduction());
+    join->style()->polish(join); // for the style sheet to see the property
+}
+
+void MainWindow::showPage()
+{
+    m_ui->pages->setCurrentWidget(m_page);
+    m_pageTools->setCurrentWidget(m_page->tools());
+    m_page->browser()->instances()->table()->setFocus();
+    showTitle();
     m_ui->toolBar->show();
     m_ui->toolsBar->show();
     m_ui->statusLine->QWidget::show();

@@ -76,6 +76,7 @@ private:
     void failConnecting(const QString &message);
     void cancelConnecting();
     bool isPageShown() const;
+    void showTitle();
     void showPage();
     void showStartPage();
     void endPage();

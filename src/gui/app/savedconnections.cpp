@@ -259,6 +259,7 @@ void SavedConnections::edit(const Profile &profile, const QString &formerName)
                     return dialog->fail(fault);
                 dialog->accept();
                 load();
+                Q_EMIT profileSaved(saved, profile.connection);
                 keep(Credentials::Secret::Password, secrets.password, saved.name, formerName);
                 keep(Credentials::Secret::Passphrase, secrets.passphrase, saved.name, formerName);
             });

@@ -31,6 +31,8 @@ public:
 
 Q_SIGNALS:
     void openRequested(const EtcdRegistry::Profile &profile);
+    /// `from`: the connection string that the editor was opened with.
+    void profileSaved(const EtcdRegistry::Profile &profile, const QString &from);
 
 protected:
     void showEvent(QShowEvent *event) override;

@@ -82,6 +82,13 @@ StartPage::StartPage(QWidget *parent)
     connect(m_ui->connectionField, &QLineEdit::textChanged, this, [this] { m_profile = {}; });
     connect(m_ui->saveButton, &QPushButton::clicked, this,
             [this] { m_ui->saved->create(m_ui->connectionField->text().trimmed()); });
+    connect(m_ui->saved, &SavedConnections::profileSaved, this,
+            [this](const Profile &profile, const QString &from) {
+                if (from.isEmpty() || from != typed().trimmed())
+                    return;
+                setTyped(profile.connection);
+                m_profile = profile; // Connect opens what was just saved
+            });
     connect(m_ui->saved, &SavedConnections::openRequested, this, &StartPage::requestProfile);
     connect(m_ui->connectionField, &QLineEdit::returnPressed, this, &StartPage::requestConnection);
     connect(m_ui->connectButton, &QPushButton::clicked, this, &StartPage::requestConnection);

@@ -13,6 +13,7 @@
 #include "gui/style/measures.h"
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/tableview.h"
+#include "gui/widgets/writeguards.h"
 #include "layout/layouts.h"
 #include "model/session.h"
 
@@ -44,6 +45,7 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     , m_panels(new Panels(this))
     , m_tabs(m_panels->tabs())
     , m_tree(new ServiceTree)
+    , m_join(new QAction(tr("&Join here..."), m_tree))
     , m_leaveAll(new QAction(tr("&Leave all that are shown..."), m_tree))
     , m_hide(new QAction(tr("&Hide this registry"), m_tree))
     , m_instances(new InstancePanel(session))
@@ -99,6 +101,8 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     connect(m_held, &HeldPanel::joinRequested, this, &Browser::joinRequested);
     connect(m_held, &HeldPanel::leaveRequested, this, &Browser::leaveRequested);
     connect(m_details, &DetailsPanel::leaveRequested, this, &Browser::leaveRequested);
+    connect(&session, &Session::guardsChanged, this, &Browser::showRefusals);
+    showRefusals();
     restore();
 }
 
@@ -152,12 +156,9 @@ bool Browser::eventFilter(QObject *watched, QEvent *event)
 
 void Browser::setUpTreeMenu()
 {
-    auto *join = new QAction(tr("&Join here..."), m_tree);
-    join->setEnabled(!m_session.connection().readOnly);
-    connect(join, &QAction::triggered, this, &Browser::joinRequested);
+    connect(m_join, &QAction::triggered, this, &Browser::joinRequested);
     m_leaveAll->setShortcut(Qt::Key_Delete);
     m_leaveAll->setShortcutContext(Qt::WidgetShortcut);
-    m_leaveAll->setEnabled(false); // not all of the registry at once
     connect(m_leaveAll, &QAction::triggered, this, [this] {
         const InstanceModel &shown = m_instances->model(); // those that a filter hides stay
         QList<Instance> instances;
@@ -176,7 +177,7 @@ void Browser::setUpTreeMenu()
         m_tree->setScope({});
     });
     m_hide->setVisible(false);
-    m_tree->addActions({join, m_leaveAll, m_hide});
+    m_tree->addActions({m_join, m_leaveAll, m_hide});
     m_tree->setContextMenuPolicy(Qt::ActionsContextMenu);
 }
 
@@ -324,11 +325,27 @@ void Browser::applyScope(const Scope &scope)
             m_visited.removeFirst();
         m_at = m_visited.size() - 1;
     }
-    m_leaveAll->setEnabled(scope.nameSpace && !m_session.connection().readOnly);
+    showRefusals();
     m_hide->setVisible(scope.nameSpace
                        && !m_session.connectionOf(*scope.nameSpace).title.isEmpty());
     m_instances->setScope(scope);
     m_details->setRow(m_instances->currentRow());
+    Q_EMIT selectionChanged();
+}
+
+QString Browser::writeRefusal() const
+{
+    return m_session.writeRefusal(m_tree->scope().nameSpace.value_or(QString()));
+}
+
+void Browser::showRefusals()
+{
+    const QString refusal = writeRefusal();
+    m_held->setJoinRefusal(refusal);
+    showRefusal(m_join, refusal);
+    showRefusal(m_leaveAll, refusal);
+    if (!m_tree->scope().nameSpace) // not all of the registry at once
+        m_leaveAll->setEnabled(false);
 }
 
 /// Shows the instance that an entry of the journal is about. If the instance has gone, only the
@@ -382,6 +399,7 @@ void Browser::showAdded()
         registry.title = text.section(u'#', 1);
         m_session.add(withLayout(registry));
     }
+    showRefusals(); // the restored scope may be in one of them
 }
 
 void Browser::showJournal()

@@ -60,6 +60,7 @@ public:
     void setWorstFirst(bool worstFirst); ///< in the tree
     void setFlashing(bool flashing);     ///< of rows that have changed
     Service joinTemplate() const;        ///< with the name and namespace of the chosen service
+    QString writeRefusal() const;        ///< Session::writeRefusal() for the scope
 
 Q_SIGNALS:
     void selectionChanged();
@@ -76,6 +77,7 @@ private:
     void saveAdded();
     void setUpTabs();
     void placeTools();
+    void showRefusals();
     void setUpTreeMenu();
     void applyScope(const Scope &scope);
     void restore();
@@ -90,6 +92,7 @@ private:
     Panels *m_panels;
     QTabWidget *m_tabs;
     ServiceTree *m_tree;
+    QAction *m_join;
     QAction *m_leaveAll;
     QAction *m_hide; ///< visible in a registry that was added
     InstancePanel *m_instances;

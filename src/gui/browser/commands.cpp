@@ -32,12 +32,12 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-Commands::Commands(Session &session, const Settings &settings, const Place &place,
+Commands::Commands(Session &session, const Settings &settings, const QString &clusterName,
                    NoticeBar *notice, QWidget *window)
     : QObject(window)
     , m_session(session)
     , m_settings(settings)
-    , m_place(place)
+    , m_clusterName(clusterName)
     , m_notice(notice)
     , m_window(window)
     , m_undo(new NoticeBar(window))
@@ -67,8 +67,11 @@ void Commands::join(const Service &prefilled, int port)
     if (const auto &cluster = m_session.cluster(); cluster && connection.title.isEmpty())
         connection.api = cluster->api;
     auto *dialog = new JoinDialog(connection, m_window);
-    dialog->setWindowTitle(tr("Join on %1").arg(m_place.name));
+    dialog->setWindowTitle(tr("Join on %1").arg(m_clusterName));
     dialog->setTemplate(prefilled, port);
+    const auto guard = [this, dialog] { dialog->setProduction(m_session.guards().isProduction); };
+    connect(&m_session, &Session::guardsChanged, dialog, guard);
+    guard();
     connect(dialog, &JoinDialog::joinRequested, this,
             [=, this](const QList<Service> &services, bool takeOver) {
                 join(dialog, connection, services, takeOver);
@@ -163,7 +166,7 @@ void Commands::inspectAll(const QList<Row> &rows)
 
 void Commands::leave(const QList<Instance> &instances)
 {
-    const bool isProduction = m_place.environment == Environment::Production;
+    const bool isProduction = m_session.guards().isProduction;
     const QSet<QString> ours = m_session.ourKeys();
     const auto isOurs = [&](const Instance &instance) { return ours.contains(instance.key); };
     const auto others = instances.size() - std::ranges::count_if(instances, isOurs);
@@ -173,9 +176,11 @@ void Commands::leave(const QList<Instance> &instances)
         const LayoutDescription *layout = descriptionOf(m_session.connectionOf(instance.nameSpace));
         return layout ? layout->ifLeft : QString();
     };
-    auto *dialog = new LeaveDialog(instances, ours, m_place.name, m_window, ifLeft);
+    auto *dialog = new LeaveDialog(instances, ours, m_clusterName, m_window, ifLeft);
     if (isProduction && others > 1)
         dialog->askForName();
+    connect(&m_session, &Session::guardsChanged, dialog,
+            &QDialog::reject); // it asks by the old ones
     connect(dialog, &LeaveDialog::leaveRequested, this,
             isProduction && others > 0 ? &Commands::leaveSoon : &Commands::leaveNow);
     dialog->open();
@@ -189,9 +194,9 @@ void Commands::leaveSoon(const QList<Instance> &instances)
     m_leaveTimer.start(timeToThink);
     m_undo->show(
         m_soonLeft.size() == 1
-            ? tr("1 key will be deleted on %1 in 5 seconds.").arg(m_place.name)
+            ? tr("1 key will be deleted on %1 in 5 seconds.").arg(m_clusterName)
             : tr("%n keys will be deleted on %1 in 5 seconds.", nullptr, int(m_soonLeft.size()))
-                  .arg(m_place.name),
+                  .arg(m_clusterName),
         tr("&Undo"), [this] {
             m_leaveTimer.stop();
             m_soonLeft.clear();
@@ -206,7 +211,7 @@ void Commands::leaveNow(const QList<Instance> &instances)
     const auto tell = [this, of = instances.size()](int done) {
         if (of < many || m_leaveTimer.isActive()) // whose notice has the button that matters more
             return;
-        m_undo->show(tr("%1 of %2 keys are deleted on %3.").arg(done).arg(of).arg(m_place.name),
+        m_undo->show(tr("%1 of %2 keys are deleted on %3.").arg(done).arg(of).arg(m_clusterName),
                      tr("&Stop"), [this] { keepTheRest(); });
     };
     const auto end = [this, batch](bool isDone) {
@@ -249,7 +254,7 @@ void Commands::whenLeft(const std::function<void()> &next)
     if (!isLeaving())
         return next();
     auto *box = new QMessageBox(QMessageBox::NoIcon, tr("Leave"),
-                                tr("Keys are still to be deleted on %1.").arg(m_place.name),
+                                tr("Keys are still to be deleted on %1.").arg(m_clusterName),
                                 QMessageBox::NoButton, m_window);
     box->setAttribute(Qt::WA_DeleteOnClose);
     const QPushButton *all = box->addButton(tr("&Delete them"), QMessageBox::AcceptRole);

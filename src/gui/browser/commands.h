@@ -3,7 +3,6 @@
 
 #include "base/workers.h"
 #include "layout/service.h"
-#include "model/connections/profile.h"
 #include "model/instanceexport.h"
 #include "model/row.h"
 
@@ -32,17 +31,11 @@ class Commands : public QObject
 {
     Q_OBJECT
 public:
-    /// The cluster, as users know it.
-    struct Place
-    {
-        QString name;
-        Environment environment = Environment::Development;
-    };
     /// `notice` shows errors for which no dialog is open.
-    Commands(Session &session, const Settings &settings, const Place &place, NoticeBar *notice,
-             QWidget *window);
+    Commands(Session &session, const Settings &settings, const QString &clusterName,
+             NoticeBar *notice, QWidget *window);
 
-    void setPlace(const Place &place) { m_place = place; }
+    void setClusterName(const QString &name) { m_clusterName = name; } ///< as users know it
 
     void join(const Service &prefilled, int port = 0); ///< see JoinDialog::setTemplate()
     void joinLike(const Instance &instance);           ///< on a free port
@@ -78,7 +71,7 @@ private:
 
     Session &m_session;
     const Settings &m_settings;
-    Place m_place;
+    QString m_clusterName;
     NoticeBar *m_notice;
     QWidget *m_window;
     NoticeBar *m_undo;          ///< of its own, so that no other notice takes the button away

@@ -178,6 +178,8 @@ void DetailsPanel::showButtons()
         m_row->ours && (m_here || m_session.ourKeys().contains(m_row->instance->key));
     m_beat->setVisible(isHeld);
     m_leave->setVisible(isHeld);
+    m_beat->setEnabled(!m_session.isReadOnly());
+    m_leave->setEnabled(!m_session.isReadOnly());
     const bool isPaused = m_row->state == InstanceState::Paused;
     const QString text = isPaused ? tr("Resume beat") : tr("Pause beat");
     if (m_beat->text() == text)

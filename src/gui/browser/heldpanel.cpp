@@ -7,6 +7,7 @@
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/signdelegate.h"
 #include "gui/widgets/tableview.h"
+#include "gui/widgets/writeguards.h"
 #include "model/session.h"
 
 #include <QAction>
@@ -100,12 +101,11 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
     empty->setText(tr("Nothing is held here"),
                    tr("What you join is kept alive as long as this window is open. Its beat can be "
                       "paused, to see how clients take a crash."));
-    auto *join = empty->addButton(tr("J&oin a service..."));
-    join->setEnabled(!m_session.connection().readOnly);
+    m_join = empty->addButton(tr("J&oin a service..."));
     m_stack->addWidget(empty);
     m_stack->addWidget(filled);
 
-    connect(join, &QPushButton::clicked, this, &HeldPanel::joinRequested);
+    connect(m_join, &QPushButton::clicked, this, &HeldPanel::joinRequested);
     connect(m_beat, &QPushButton::clicked, this, [this] { m_session.toggleBeats(selectedKeys()); });
     connect(m_leave, &QPushButton::clicked, this, [this] {
         QList<Instance> instances;
@@ -120,6 +120,11 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
     connect(&session, &Session::ticked, &m_model, &RegistrationModel::tick);
     connect(&session, &Session::updated, &m_model, &RegistrationModel::tick);
     showRegistrations();
+}
+
+void HeldPanel::setJoinRefusal(const QString &reason)
+{
+    showRefusal(m_join, reason);
 }
 
 void HeldPanel::showRegistrations()
@@ -153,8 +158,8 @@ void HeldPanel::updateButtons()
                               : tr("Let the chosen registrations expire, as if they had crashed"));
     for (const auto &[button, action] :
          {std::pair(m_beat, m_beatAction), std::pair(m_leave, m_leaveAction)}) {
-        button->setEnabled(!keys.isEmpty());
-        action->setEnabled(!keys.isEmpty());
+        button->setEnabled(!keys.isEmpty() && !m_session.isReadOnly());
+        action->setEnabled(!keys.isEmpty() && !m_session.isReadOnly());
         action->setText(button->text());
     }
 }

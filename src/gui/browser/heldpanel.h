@@ -23,7 +23,8 @@ class HeldPanel : public QWidget
 public:
     explicit HeldPanel(Session &session, QWidget *parent = nullptr);
 
-    QString countText() const; ///< how many there are; empty: none
+    QString countText() const;                  ///< how many there are; empty: none
+    void setJoinRefusal(const QString &reason); ///< see showRefusal()
 
 Q_SIGNALS:
     void countChanged();
@@ -39,6 +40,7 @@ private:
     RegistrationModel m_model;
     TableView *m_table;
     QStackedLayout *m_stack;
+    QPushButton *m_join = nullptr;
     QPushButton *m_beat;
     QPushButton *m_leave;
     QAction *m_beatAction; ///< the same as the button, in the table's menu, like the next one

@@ -11,6 +11,7 @@
 #include "gui/widgets/linklabel.h"
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/tableview.h"
+#include "gui/widgets/writeguards.h"
 #include "model/session.h"
 
 #include <QHeaderView>
@@ -78,7 +79,9 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     m_times = new InstanceTimes(*m_table, m_model, *delegate, session, this);
 
     auto *join = m_nothingJoined->addButton(tr("Join the &first service..."));
-    join->setEnabled(!session.connection().readOnly);
+    const auto guard = [this, join] { showRefusal(join, m_session.writeRefusal()); };
+    connect(&session, &Session::guardsChanged, join, guard);
+    guard();
     const auto *others = m_nothingJoined->addButton(tr("Other &registries..."));
     connect(others, &QPushButton::clicked, this, &InstancePanel::registriesRequested);
     const auto *clear = m_nothingMatches->addButton(tr("Clear the &filter"));
@@ -330,7 +333,7 @@ QString InstancePanel::selectedText() const
     return m_table->selectedText(m_columns->wanted());
 }
 
-bool InstancePanel::isAnySelected(bool (*is)(const Row &)) const
+bool InstancePanel::isAnySelected(const std::function<bool(const Row &)> &is) const
 {
     const QItemSelection selection = m_table->selectionModel()->selection();
     for (const QItemSelectionRange &range : selection) {

@@ -6,6 +6,7 @@
 
 #include <QTimer>
 #include <QWidget>
+#include <functional>
 
 class QLabel;
 class QStackedLayout;
@@ -33,7 +34,7 @@ public:
     QList<Row> selectedRows() const;
     InstanceTable shown() const;  ///< what the table shows now, or would if it had more room
     QString selectedText() const; ///< the selected rows of it, for a spreadsheet
-    bool isAnySelected(bool (*is)(const Row &)) const;
+    bool isAnySelected(const std::function<bool(const Row &)> &is) const;
     std::optional<Row> currentRow() const;
     void select(const QString &key); ///< if it is shown
     void enter(); ///< gives the keyboard to the table, in which a row is then selected

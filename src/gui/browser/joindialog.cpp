@@ -2,10 +2,12 @@
 #include "gui/browser/joindialog.h"
 
 #include "base/localaddress.h"
+#include "base/plaintext.h"
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/jsonhighlighter.h"
 #include "gui/widgets/scrollview.h"
+#include "gui/widgets/writeguards.h"
 #include "layout/layouts.h"
 #include "ui_joindialog.h"
 
@@ -97,6 +99,19 @@ void JoinDialog::setTemplate(const Service &service, int port)
         form.port = QString::number(port);
     setForm(form);
     m_given = form;
+}
+
+void JoinDialog::setProduction(bool isProduction)
+{
+    if (std::exchange(m_isProduction, isProduction) != isProduction)
+        refresh();
+}
+
+/// The first instance as clients will read it. Precondition: the plan has a record.
+Instance JoinDialog::planned() const
+{
+    return layoutOf(m_connection)
+        .decode({.key = m_plan.record->key, .value = m_plan.record->value}, Api::V3, {});
 }
 
 void JoinDialog::reject()
@@ -200,6 +215,9 @@ QList<std::pair<JoinPlan::Field, FieldMessage *>> JoinDialog::messages() const
 void JoinDialog::refresh()
 {
     m_plan = JoinPlan::make(form(), m_connection);
+    if (m_isProduction && !m_plan.services.isEmpty() && m_plan.services.constFirst().port == 0
+        && planned().port.toInt() <= 0 && QUrl(planned().url).port() <= 0)
+        m_plan.remarks.insert(JoinPlan::Field::Port, {.text = tr("Required in production.")});
     m_takeOver->hide(); // both buttons are about the key before this change
     m_elsewhere->hide();
     showRemarks();
@@ -275,6 +293,24 @@ void JoinDialog::join(bool takeOver)
             return;
         }
     }
+    if (!m_isProduction)
+        return request(takeOver);
+    const Instance first = planned();
+    const QString name = plainLine(first.service);
+    const QString address = plainLine(first.url.isEmpty() ? first.host : first.url);
+    const int count = int(missing().size());
+    confirmInProduction(this,
+                        (m_plan.services.size() == 1
+                             ? tr("Register %1 at %2 in production?")
+                             : tr("Register %1 at %2 and the following ports in production?"))
+                            .arg(name, address),
+                        count == 1 ? tr("&Register 1 instance")
+                                   : tr("&Register %n instances", nullptr, count),
+                        [this, takeOver] { request(takeOver); });
+}
+
+void JoinDialog::request(bool takeOver)
+{
     m_asked = missing();
     m_done = 0;
     m_ui->outcome->clear();

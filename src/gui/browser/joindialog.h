@@ -32,6 +32,9 @@ public:
     /// Fills the form with this service. `port` takes the place of its own port, unless it is 0.
     void setTemplate(const Service &service, int port = 0);
 
+    /// In production the address needs a port, and joining is confirmed.
+    void setProduction(bool isProduction);
+
     void reject() override; ///< asks first where something was typed
 
 public Q_SLOTS:
@@ -59,6 +62,8 @@ private:
     void setBusy(bool busy);
     void showButtons();
     void join(bool takeOver = false);
+    void request(bool takeOver);
+    Instance planned() const;
     void joinElsewhere();
     QList<Service> missing() const;
     void discard();
@@ -75,6 +80,7 @@ private:
     QList<Service> m_asked;  ///< the services of the last request
     int m_done = 0;          ///< how many of those are joined
     QList<Service> m_joined; ///< by earlier attempts of this dialog
+    bool m_isProduction = false;
     bool m_busy = false;
 };
 

@@ -21,6 +21,7 @@
 #include "gui/widgets/tableview.h"
 #include "layout/layouts.h"
 #include "model/connectionfacts.h"
+#include "model/connections/clusterguard.h"
 #include "model/connections/keychain.h"
 #include "model/connections/sessionsecrets.h"
 #include "model/session.h"
@@ -44,6 +45,7 @@ SessionPage::SessionPage(Settings &settings, QWidget *parent)
     , m_notice(new NoticeBar(this))
     , m_trouble(new NoticeBar(this))
     , m_paused(new NoticeBar(this, InstanceState::Paused))
+    , m_guardNotice(new NoticeBar(this, InstanceState::Late))
     , m_tools(new QWidget(this))
 {
     hide(); // else it would be shown as soon as its parent is
@@ -55,6 +57,7 @@ SessionPage::SessionPage(Settings &settings, QWidget *parent)
     area->add(m_trouble);
     layout->addWidget(area);
     layout->addWidget(m_notice);
+    layout->addWidget(m_guardNotice);
     m_trouble->setObjectName(u"trouble"_s);
     m_paused->setProperty("top", true);
     setUpTools();
@@ -107,10 +110,6 @@ void SessionPage::open(const ConnectionString &connection, const Profile &profil
             m_secrets->take(*complete.credentials);
         complete.credentials = m_secrets;
     }
-    if (profile.environment == Environment::Production) {
-        const int frame = Measures::hairGap() + 1;
-        layout()->setContentsMargins(frame, frame, frame, frame);
-    }
     openAs(complete);
 }
 
@@ -125,9 +124,9 @@ void SessionPage::nameIt()
     m_title = isSaved ? m_profile.name : clusterName(m_connection);
     if (layout && isSaved)
         m_title = tr("%1 (%2)").arg(m_title, layout->title);
-    if (m_connection.readOnly)
+    if (m_session->isReadOnly())
         m_title = tr("%1 (read-only)").arg(m_title);
-    if (m_profile.environment == Environment::Production)
+    if (isProduction())
         m_title = tr("%1 (production)").arg(m_title);
 }
 
@@ -135,7 +134,7 @@ void SessionPage::nameIt()
 void SessionPage::paintEvent(QPaintEvent *event)
 {
     QWidget::paintEvent(event);
-    if (m_profile.environment != Environment::Production)
+    if (!isProduction())
         return;
     QPainter painter(this);
     const int width = 2 * layout()->contentsMargins().left(); // half of it is outside
@@ -194,7 +193,6 @@ void SessionPage::openDemo(const DemoOptions &options)
 void SessionPage::openAs(const ConnectionString &connection)
 {
     m_connection = connection;
-    nameIt();
     startSession(connection);
 }
 
@@ -206,6 +204,7 @@ void SessionPage::startSession(const ConnectionString &connection)
         m_session.release()->deleteLater(); // a signal of it may have led to this call
     }
     m_session = std::make_unique<Session>(connection, journalFolder());
+    nameIt();
     moveJournal();
     connect(m_session.get(), &Session::freshnessChanged, this, &SessionPage::follow);
     m_session->start();
@@ -243,6 +242,7 @@ void SessionPage::follow()
         return;
     } else if (!m_browser && (m_session->cluster() || !connecting)) {
         makeCommands();
+        makeGuard();
         makeBrowser();
         restoreFilter();
     }
@@ -256,8 +256,7 @@ void SessionPage::follow()
 
 void SessionPage::makeCommands()
 {
-    m_commands =
-        new Commands(*m_session, m_settings, {m_title, m_profile.environment}, m_notice, this);
+    m_commands = new Commands(*m_session, m_settings, m_title, m_notice, this);
     m_scenarios = new Scenarios(*m_session, m_notice, this);
     if (m_demo) {
         m_recordings = new Recordings(*m_demo, *m_session, m_notice, this);
@@ -274,6 +273,38 @@ void SessionPage::makeCommands()
     });
     for (const auto signal : {&Session::ticked, &Session::nodesChanged, &Session::freshnessChanged})
         connect(m_session.get(), signal, this, &SessionPage::statusChanged);
+}
+
+void SessionPage::makeGuard()
+{
+    if (m_demo) // a private cluster, which no saved connection leads to
+        return;
+    connect(m_session.get(), &Session::guardsChanged, this, &SessionPage::showGuards);
+    m_clusterGuard = std::make_unique<ClusterGuard>(*m_session, m_profile, m_settings);
+    const auto explain = [this] {
+        m_guardNotice->setNextStep(m_clusterGuard->notice().waiver,
+                                   [this] { m_clusterGuard->waive(); });
+        m_guardNotice->setState(m_clusterGuard->notice().text);
+    };
+    connect(m_clusterGuard.get(), &ClusterGuard::noticeChanged, this, explain);
+    explain();
+}
+
+void SessionPage::showGuards()
+{
+    nameIt();
+    m_commands->setClusterName(m_title);
+    const int frame = isProduction() ? Measures::hairGap() + 1 : 0;
+    layout()->setContentsMargins(frame, frame, frame, frame);
+    update();
+    Q_EMIT titleChanged();
+    Q_EMIT offersChanged();
+}
+
+bool SessionPage::isProduction() const
+{
+    return m_profile.environment == Environment::Production
+           || (m_session && m_session->guards().isProduction);
 }
 
 void SessionPage::tellPaused()
@@ -340,7 +371,7 @@ void SessionPage::chooseState(std::optional<InstanceState> state)
 void SessionPage::speakAnew()
 {
     nameIt();
-    m_commands->setPlace({m_title, m_profile.environment});
+    m_commands->setClusterName(m_title);
     const QString filter = m_filter->text();
     const auto state = m_chips->chosen();
     saveView();
@@ -367,6 +398,7 @@ void SessionPage::saveView()
 void SessionPage::deleteBrowser()
 {
     saveView();
+    m_clusterGuard.reset();
     delete std::exchange(m_browser, nullptr);
     delete std::exchange(m_commands, nullptr);
     delete std::exchange(m_scenarios, nullptr);
@@ -408,9 +440,9 @@ void SessionPage::whenClosable(bool closing, const std::function<void()> &next)
         return m_commands->whenLeft(again);
     if (m_scenarios && m_scenarios->isUnsaved())
         return m_scenarios->whenSaved(again);
-    const auto held = m_session ? m_session->registry().registrations().size() : 0;
-    const bool asks =
-        m_settings.confirmClosing.value() || m_profile.environment == Environment::Production;
+    const auto held =
+        m_session && !m_session->isReadOnly() ? m_session->registry().registrations().size() : 0;
+    const bool asks = m_settings.confirmClosing.value() || isProduction();
     if (held == 0 && (closing || !asks || m_state != State::Open))
         return next();
     const auto leave = [this, closing, next] {
@@ -467,9 +499,21 @@ SessionPage::Offers SessionPage::offers() const
     offers.setFlag(Offer::Demo, isDemo());
     offers.setFlag(Offer::Recording, isDemo() && m_recordings->isRecording());
     offers.setFlag(Offer::Playing, isDemo() && m_recordings->isPlaying());
-    offers.setFlag(Offer::Writing, !m_session->connection().readOnly);
     offers.setFlag(Offer::Registration, !m_session->registry().registrations().isEmpty());
     return offers;
+}
+
+SessionPage::Refusals SessionPage::refusals() const
+{
+    if (m_state != State::Open)
+        return {};
+    Refusals refusals{.scope = m_browser->writeRefusal(), .connection = m_session->writeRefusal()};
+    refusals.selection = refusals.scope; // if nothing is selected
+    m_browser->instances()->isAnySelected([&](const Row &row) {
+        refusals.selection = m_session->writeRefusal(row.instance->nameSpace);
+        return !refusals.selection.isEmpty();
+    });
+    return refusals;
 }
 
 QList<Row> SessionPage::selectedRows() const

@@ -13,6 +13,7 @@
 namespace EtcdRegistry {
 
 class Browser;
+class ClusterGuard;
 class Commands;
 class DemoPanel;
 class DemoSession;
@@ -52,13 +53,20 @@ public:
         WebUrl = 1 << 3,   ///< a chosen instance has a URL that a web browser can open
         RunningScenario = 1 << 4,
         Registration = 1 << 5, ///< the page holds one or more
-        Writing = 1 << 6,      ///< the connection is not read-only
-        Held = 1 << 7,         ///< a chosen instance is held by the page
-        Demo = 1 << 8,         ///< it is a demo session
-        Recording = 1 << 9,    ///< the demo is recorded
-        Playing = 1 << 10,     ///< a recorded demo is played
+        Held = 1 << 6,         ///< a chosen instance is held by the page
+        Demo = 1 << 7,         ///< it is a demo session
+        Recording = 1 << 8,    ///< the demo is recorded
+        Playing = 1 << 9,      ///< a recorded demo is played
     };
     Q_DECLARE_FLAGS(Offers, Offer)
+
+    /// Why nothing can be written, for the user; empty: it can.
+    struct Refusals
+    {
+        QString scope;      ///< to the registry that is selected in the tree
+        QString selection;  ///< to those of the selected instances
+        QString connection; ///< to the connection's own
+    };
 
     explicit SessionPage(Settings &settings, QWidget *parent = nullptr);
     ~SessionPage() override;
@@ -90,6 +98,8 @@ public:
     DemoSession *demo() const { return m_demo.get(); } ///< null: a real cluster
     DemoPanel *demoPanel() const;                      ///< null: there is none
     Offers offers() const;
+    Refusals refusals() const;
+    bool isProduction() const;
     QList<Row> selectedRows() const;
 
     Session *session() const { return m_session.get(); } ///< null while the demo cluster starts
@@ -117,7 +127,8 @@ Q_SIGNALS:
     /// The cluster can't be connected to, or the demo not be started. `message` says why in the
     /// user's language.
     void failed(const QString &message);
-    void offersChanged();
+    void offersChanged(); ///< or refusals()
+    void titleChanged();
     void done(const QString &message); ///< see Commands::done()
     void statusChanged();              ///< the session's status, which the status line shows
     void joinRequested();
@@ -133,6 +144,8 @@ private:
     void keepSecrets();
     void follow();
     void makeCommands();
+    void makeGuard();
+    void showGuards();
     void makeBrowser();
     void restoreFilter();
     void chooseState(std::optional<InstanceState> state);
@@ -153,9 +166,11 @@ private:
     bool m_isRefused = false; ///< the cluster has refused the password
     std::unique_ptr<DemoSession> m_demo;
     std::unique_ptr<Session> m_session;
-    NoticeBar *m_notice;  ///< of what was done here
-    NoticeBar *m_trouble; ///< of the cluster
+    std::unique_ptr<ClusterGuard> m_clusterGuard; ///< null: a demo, or no browser yet
+    NoticeBar *m_notice;                          ///< of what was done here
+    NoticeBar *m_trouble;                         ///< of the cluster
     NoticeBar *m_paused;
+    NoticeBar *m_guardNotice;
     QWidget *m_tools;
     StateChips *m_chips = nullptr;
     FilterField *m_filter = nullptr;

@@ -5,6 +5,7 @@
 #include "gui/scenario/scenariodialog.h"
 #include "gui/scenario/scenariofile.h"
 #include "gui/widgets/noticebar.h"
+#include "gui/widgets/writeguards.h"
 #include "layout/titledlayout.h"
 #include "model/savefile.h"
 #include "model/session.h"
@@ -25,11 +26,14 @@ Scenarios::Scenarios(Session &session, NoticeBar *notice, QWidget *window)
     , m_window(window)
     , m_dialog(new ScenarioDialog(session.connection(), window))
 {
-    connect(m_dialog, &ScenarioDialog::runRequested, this,
-            [this](const Scenario &scenario) { stop([this, scenario] { run(scenario); }); });
+    connect(m_dialog, &ScenarioDialog::runRequested, this, &Scenarios::confirmRun);
     connect(m_dialog, &ScenarioDialog::stopRequested, this, [this] { stop(); });
     connect(&session, &Session::ticked, this, &Scenarios::showRunning);
     connect(&session, &Session::leaving, this, &Scenarios::halt);
+    connect(&session, &Session::guardsChanged, this, [this] {
+        if (m_session.isReadOnly())
+            halt();
+    });
 }
 
 Scenarios::~Scenarios() = default;
@@ -52,8 +56,20 @@ void Scenarios::openAndRun()
     });
 }
 
+void Scenarios::confirmRun(const Scenario &scenario)
+{
+    const auto restart = [this, scenario] { stop([this, scenario] { run(scenario); }); };
+    if (m_session.checkWrite() && m_session.guards().isProduction)
+        confirmInProduction(m_dialog, tr("Run this scenario in production?"), tr("&Run scenario"),
+                            restart);
+    else
+        restart();
+}
+
 void Scenarios::run(const Scenario &scenario)
 {
+    if (const Result<void> allowed = m_session.checkWrite(); !allowed)
+        return m_dialog->showState(State::Idle, allowed.error().message());
     m_error.clear();
     m_runner = std::make_unique<ScenarioRunner>(m_session.registry(), scenario);
     connect(m_runner.get(), &ScenarioRunner::failed, this,
@@ -108,7 +124,7 @@ void Scenarios::stopped(const Result<void> &left)
     Q_EMIT runningChanged();
 }
 
-/// Called when the session leaves everything: no instance of the scenario must be joined again.
+/// Called when the session leaves everything or becomes read-only: nothing may join again.
 void Scenarios::halt()
 {
     if (m_runner && !m_stopping) {

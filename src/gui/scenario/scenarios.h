@@ -44,6 +44,7 @@ Q_SIGNALS:
     void runningChanged();
 
 private:
+    void confirmRun(const Scenario &scenario);
     void run(const Scenario &scenario);
     void stopped(const Result<void> &left);
     void halt();

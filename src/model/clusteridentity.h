@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "base/connectionstring.h"
+#include "cluster/node.h"
+
+#include <QSet>
+
+namespace EtcdRegistry {
+
+/// The addresses of a connection, in a form for comparing: without protocol, user, namespace and
+/// options, but with the proxy or tunnel, behind which an address can be another cluster's.
+QSet<QString> addressesOf(const ConnectionString &connection);
+
+/// What a cluster reports about itself. Neither field is unique: clusters that are deployed alike
+/// have the same ID and advertise the same addresses. A plain value.
+struct ClusterIdentity
+{
+    quint64 id = 0;        ///< 0: unknown
+    QSet<QString> members; ///< host:port
+
+    static ClusterIdentity of(const Result<QList<Node>> &nodes); ///< from Registry::members()
+    bool hasMemberIn(const ConnectionString &connection) const;
+};
+
+} // namespace EtcdRegistry
