@@ -38,6 +38,8 @@ etcd_registry_tests(gui
         tour
         wall
         referencewindow
+        windowfiles
+        windowguards
 )
 target_include_directories(gui_tests PRIVATE ../unit)
 add_dependencies(gui_tests etcd-registry etcd-registry-browser)

@@ -45,6 +45,7 @@ DemoWindow::DemoWindow()
     Theme::apply(*qApp, Theme::Scheme::Light);
     m_settings = std::make_unique<Settings>(settingsFile());
     m_settings->journalFolder.set(journalFolder());
+    m_settings->store().save();
     m_window = std::make_unique<MainWindow>(*m_settings);
     m_window->resize(1024, 700);
     m_window->show();

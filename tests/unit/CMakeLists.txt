@@ -47,6 +47,8 @@ etcd_registry_tests(unit
         continuation
         windowtexts
         connectionguards
+        spreadsheettext
+        storedfiles
     ${grpc}
 )
 

@@ -232,20 +232,22 @@ void TestHostileModels::opensEachOnce()
 void TestHostileModels::journalIsOurs()
 {
     constexpr auto ours = QFile::ReadOwner | QFile::WriteOwner | QFile::ReadUser | QFile::WriteUser;
+    const QString cluster = u"http://cluster:2379"_s;
+    const QByteArray line = JournalEntry{.time = QDateTime::currentDateTimeUtc()}.toJson() + '\n';
     QTemporaryDir folder;
     const QString path = folder.filePath(u"a/journal"_s);
     const auto permissionsOf = [](const QString &file) { return QFile::permissions(file); };
-    QVERIFY(JournalFile(path, u"cluster"_s, 1000).append("{}\n").isEmpty());
-    const QString file = path + u'/' + JournalFile::nameOf(u"cluster"_s);
+    QVERIFY(JournalFile(path, cluster, 1000).append(line).isEmpty());
+    const QString file = path + u'/' + JournalFile::nameOf(cluster);
     QCOMPARE(permissionsOf(file), ours);
     QCOMPARE(permissionsOf(path), ours | QFile::ExeOwner | QFile::ExeUser);
 
     // Those that a former version left.
-    const QString other = path + u"/other.jsonl.1"_s;
+    const QString other = path + u'/' + JournalFile::nameOf(u"http://other:2379"_s) + u".1"_s;
     QVERIFY(QFile::copy(file, other));
     for (const QString &each : {file, other, path})
         QVERIFY(QFile::setPermissions(each, QFile::Permissions(0x7755)));
-    QVERIFY(JournalFile(path, u"cluster"_s, 1000).append("{}\n").isEmpty());
+    QVERIFY(JournalFile(path, cluster, 1000).append(line).isEmpty());
     QCOMPARE(permissionsOf(file), ours);
     QCOMPARE(permissionsOf(other), ours);
     QCOMPARE(permissionsOf(path), ours | QFile::ExeOwner | QFile::ExeUser);
