@@ -10,6 +10,7 @@
 #include "testmain.h"
 
 #include <QRegularExpression>
+#include <QSettings>
 #include <QTemporaryDir>
 #include <QTest>
 
