@@ -171,17 +171,26 @@ void DemoFaults::waitForLeader()
 {
     m_cluster.findLeader([this](int leader) {
         if (leader < 0)
-            QTimer::singleShot(200ms, this, &DemoFaults::waitForLeader);
+            retryReset();
         else
             makeSpace();
     });
 }
 
+void DemoFaults::retryReset()
+{
+    if (m_isRighting)
+        QTimer::singleShot(200ms, this, &DemoFaults::waitForLeader);
+}
+
 void DemoFaults::makeSpace()
 {
     const QJsonObject all{{u"key"_s, base64("demo/fill/")}, {u"range_end"_s, base64("demo/fill0")}};
-    m_cluster.ask(0, u"kv/deleterange"_s, all,
-                  [this](const Answer &) { compact([this] { defragment(0); }); });
+    m_cluster.ask(0, u"kv/deleterange"_s, all, [this](const Answer &deleted) {
+        if (!deleted)
+            return retryReset();
+        compact([this] { defragment(0); });
+    });
 }
 
 void DemoFaults::defragment(int node)
@@ -206,6 +215,18 @@ void DemoFaults::endAlarms()
         }
         if (!alarms.isEmpty())
             return makeSpace();
+        confirmSpace(0);
+    });
+}
+
+/// A full node raises its alarm only at the next write. Granting a lease is one that leaves no key.
+void DemoFaults::confirmSpace(int node)
+{
+    m_cluster.ask(node, u"lease/grant"_s, {{u"TTL"_s, 1}}, [this, node](const Answer &granted) {
+        if (!granted)
+            return retryReset();
+        if (node + 1 < m_cluster.size())
+            return confirmSpace(node + 1);
         m_isRighting = false;
         Q_EMIT righted();
     });

@@ -40,6 +40,8 @@ private:
     void makeSpace();
     void defragment(int node);
     void endAlarms();
+    void confirmSpace(int node);
+    void retryReset();
 
     DemoCluster &m_cluster;
     QTimer m_wakeTimer; ///< ends what compactUnseen() began
