@@ -238,6 +238,8 @@ QStringList LocalEtcd::arguments() const
         list += {u"--logger"_s, u"zap"_s};
     if (m_help.contains("--unsafe-no-fsync")) // the data need not survive a crash
         list += u"--unsafe-no-fsync"_s;
+    if (m_help.contains("--bcrypt-cost")) // its passwords protect nothing
+        list += {u"--bcrypt-cost"_s, u"4"_s};
     if (servesV2())
         list += u"--enable-v2"_s;
     return list + m_options.arguments;

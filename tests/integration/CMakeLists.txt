@@ -62,5 +62,6 @@ etcd_registry_label(etcds
     cli doctor holding holdingfaults live members registry secure wires wrongnodes)
 
 # The longest start first
-set_tests_properties(tst_demoeffects tst_failover tst_holding tst_livesoak PROPERTIES COST 200)
+set_tests_properties(tst_cli tst_demoeffects tst_demonodes tst_demooutages tst_failover tst_holding
+    tst_holdingfaults tst_live tst_livesoak tst_registries tst_secure PROPERTIES COST 200)
 set_tests_properties(tst_holding PROPERTIES PROCESSORS 2) # thousands of heartbeats

@@ -354,7 +354,7 @@ void TestDoctor::logins()
     QVERIFY2(etcd.start(), qPrintable(etcd.error()));
     QVERIFY(registered(etcd, api, record(u"safe"_s, u"web"_s)));
     QVERIFY2(etcd.enableAuth(api, u"ops"_s, u"hunter2"_s, readOnly), qPrintable(etcd.error()));
-    QString connection = etcd.connectionString(u"/safe"_s + option(api));
+    QString connection = etcd.connectionString(u"/safe"_s + option(api) + u"&timeout=20000"_s);
     if (!login.isEmpty())
         connection = withLogin(connection, login);
     const Visit visit(connection);

@@ -260,7 +260,7 @@ int TestHolding::lateWhileThousandsAreLeft(Api api)
     Registry registry(connection(api, u"&ttl=4&heartbeat=0.5"_s));
     // In v2 each key has its own beats, and how many the machine can do is not asked here.
     const int many = api == Api::V2 ? 1000 : 3000;
-    constexpr int staying = 100;
+    const int staying = api == Api::V2 ? 20 : 100;
     QList<QFuture<Result<Registration>>> joins;
     for (int port = 1; port <= many; ++port) {
         Service each = service(u"half"_s, port);

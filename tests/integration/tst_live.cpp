@@ -5,6 +5,7 @@
 #include "etcdcluster.h"
 #include "layout/nativelayout.h"
 #include "nginx.h"
+#include "plainhttp.h"
 #include "process/freeport.h"
 #include "registry.h"
 #include "seen.h"
@@ -198,10 +199,13 @@ void TestLive::seesSilentRefreshes()
 void TestLive::followsManyBeatsByListings()
 {
     constexpr int many = 150;
+    // Blocks the event loop, so that the events arrive together however slowly etcd writes.
     const auto beatAll = [&](const QByteArray &document) {
+        PlainHttp node(m_etcd.endpoints().constFirst());
         for (int port = 1; port <= many; ++port) {
-            if (!m_etcd.put(Api::V2, keyOf(u"many"_s, port), documentOf(u"many"_s, port, document),
-                            60))
+            const QByteArray path = "/v2/keys/" + keyOf(u"many"_s, port).toUtf8();
+            const QByteArray value = documentOf(u"many"_s, port, document).toPercentEncoding();
+            if (node.ask({"PUT", path, "ttl=600&value=" + value}).status / 100 != 2)
                 return false;
         }
         return true;
@@ -210,9 +214,8 @@ void TestLive::followsManyBeatsByListings()
     Seen seen(m_etcd.connectionString(suffix(Api::V2)));
     QVERIFY(seen.start());
     QCOMPARE(seen.status.means, LiveStatus::Means::Stream);
-    // A round on a busy machine may be too slow to count as a flood.
-    QTRY_VERIFY(!beatAll("{}") || seen.status.means == LiveStatus::Means::Listings);
-    QCOMPARE(seen.status.means, LiveStatus::Means::Listings);
+    QVERIFY(beatAll("{}"));
+    QTRY_COMPARE(seen.status.means, LiveStatus::Means::Listings);
     QVERIFY(seen.changes.isEmpty());
     QVERIFY(beatAll(R"({"changed":true})"));
     QTRY_COMPARE(int(seen.changes.size()), many);

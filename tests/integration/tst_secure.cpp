@@ -70,19 +70,20 @@ private:
     }
     static QString withUser(QString text, const QString &login)
     {
+        if (text.contains("api=v2"_L1)) // etcd hashes the password for each request, at full cost
+            text += "&timeout=10000"_L1;
         return text.replace(u"://"_s, u"://"_s + login + u'@');
     }
 };
 
 static void joinListLeave(const QString &text)
 {
-    ConnectionString connection = *ConnectionString::parse(text);
-    connection.timeout = connection.deadline = 20s; // v2 hashes the password for each request
+    const ConnectionString connection = *ConnectionString::parse(text);
     Registry registry(connection);
     Service service{
         .name = u"web"_s, .nameSpace = u"safe"_s, .hostname = u"10.0.0.1"_s, .port = 80};
-    service.ttl = 3s;
-    service.heartbeat = 1s;
+    service.ttl = connection.api == Api::V2 && !connection.user.isEmpty() ? 9s : 3s;
+    service.heartbeat = service.ttl / 3;
     const auto joined = await(registry.join(service));
     QVERIFY2(joined, qPrintable(joined ? QString() : joined.error().message()));
     QVERIFY(waitForHeartbeats(registry, 4));

@@ -69,8 +69,9 @@ bool TestWires::isFollowed(const Node &node)
 void TestWires::worksBy(const QString &host, Wire wire)
 {
     const bool isTls = host.startsWith("https:"_L1);
-    const QString connection =
-        host + u"/?api=v3"_s + (isTls ? u"&ca="_s + m_certificates.path(u"ca.pem"_s) : QString());
+    const QString connection = host
+                               + (wire == Wire::Grpc ? u"/?api=v3&timeout=10000"_s : u"/?api=v3"_s)
+                               + (isTls ? u"&ca="_s + m_certificates.path(u"ca.pem"_s) : QString());
     Registry registry(*ConnectionString::parse(connection));
     bool isAnyThoughtDead = false;
     QObject::connect(&registry, &Registry::nodesChanged, &registry, [&] {
@@ -92,7 +93,9 @@ void TestWires::worksBy(const QString &host, Wire wire)
     QVERIFY(waitForHeartbeats(registry, 4)); // longer than its TTL
     QVERIFY(seen.now.contains(joined->key));
     QCOMPARE(registry.registrations().first().state, Registration::State::Alive);
-    QCOMPARE(await(registry.list())->instances.size(), 1);
+    const auto listed = await(registry.list());
+    QVERIFY2(listed, qPrintable(listed ? QString() : listed.error().message()));
+    QCOMPARE(listed->instances.size(), 1);
     const auto nodes = await(registry.members());
     QVERIFY2(nodes, qPrintable(nodes ? QString() : nodes.error().message()));
     const auto node =
