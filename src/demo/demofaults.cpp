@@ -110,12 +110,16 @@ void DemoFaults::write(int number)
     static const QString megabyte = base64(QByteArray(1 << 20, ' '));
     const QJsonObject request{{u"key"_s, base64("demo/fill/" + QByteArray::number(number))},
                               {u"value"_s, megabyte}};
-    m_cluster.ask(nodes.first(), u"kv/put"_s, request, [this, number](const Answer &written) {
-        if (written)
-            write(number + 1);
-        else if (number == 1)
-            Q_EMIT noted(tr("The store takes nothing: it is full, or has no leader."));
-    });
+    m_cluster.ask(nodes.first(), u"kv/put"_s, request,
+                  [this, number, resets = m_resets](const Answer &written) {
+                      if (resets != m_resets) // a write can wait for a leader until a reset is over
+                          return;
+                      if (written)
+                          write(number + 1);
+                      else if (number == 1)
+                          Q_EMIT noted(
+                              tr("The store takes nothing: it is full, or has no leader."));
+                  });
 }
 
 void DemoFaults::cutOffWatches(const std::function<void()> &done)
@@ -163,6 +167,7 @@ void DemoFaults::compact(const std::function<void()> &done)
 void DemoFaults::putRight()
 {
     m_isRighting = true;
+    ++m_resets;
     m_wakeTimer.stop();
     m_cluster.restore();
 }

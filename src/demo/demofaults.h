@@ -46,6 +46,7 @@ private:
     DemoCluster &m_cluster;
     QTimer m_wakeTimer; ///< ends what compactUnseen() began
     bool m_isRighting = false;
+    int m_resets = 0; ///< calls of putRight()
 };
 
 } // namespace EtcdRegistry
