@@ -12,9 +12,13 @@ function(etcd_registry_library name)
         PRIVATE $<BUILD_INTERFACE:EtcdRegistry::Options>)
     target_precompile_headers(${name} REUSE_FROM pch-${ARG_PRECOMPILED})
 
-    # A folder is compiled as one source, so a file-static name must be unique in its folder. The
-    # group is assigned last, to include sources that are added under a condition.
-    cmake_language(EVAL CODE "cmake_language(DEFER CALL etcd_registry_group_by_folder ${name})")
+    # A library is compiled as one source, so a file-static name must be unique in its library. In
+    # the dev preset each folder is one source instead, which is faster after an edit. The groups
+    # are assigned last, to include sources that are added under a condition.
+    set_target_properties(${name} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+    if(CMAKE_BUILD_TYPE STREQUAL Debug AND NOT ETCD_REGISTRY_SANITIZE)
+        cmake_language(EVAL CODE "cmake_language(DEFER CALL etcd_registry_group_by_folder ${name})")
+    endif()
 endfunction()
 
 function(etcd_registry_group_by_folder target)
@@ -25,6 +29,4 @@ function(etcd_registry_group_by_folder target)
         cmake_path(GET source PARENT_PATH folder)
         set_source_files_properties(${source} PROPERTIES UNITY_GROUP "all_${folder}")
     endforeach()
-    set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp
-        PROPERTIES UNITY_GROUP all_)
 endfunction()
