@@ -1,17 +1,28 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
-# Runs tests of the asan preset, which has been built, with the etcds of later Debians: with the first
-# of them by v3's JSON gateway, with the others by gRPC.
+# Runs tests of the dev preset, which must be built, with the etcds of later Debians: the first
+# through v3's JSON gateway, the others through gRPC. The runs mostly wait, so they overlap.
 #   tests/lateretcds.sh [options for ctest, -L etcds]
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-options=("$@")
-[ $# -gt 0 ] || options=(-L etcds)
+[ $# -gt 0 ] || set -- -L etcds
 wire=gateway
 etcds=$(tests/etcds.sh)
-for etcd in $etcds; do
-    echo "Tests with $etcd, wire=$wire"
-    ETCD_BINARY=$etcd ETCD_WIRE=$wire ctest --preset asan "${options[@]}"
+declare -A logs
+while read -r etcd; do
+    folder=build/dev/${etcd##*/}-$wire # each ctest needs a folder of its own
+    mkdir -p "$folder"
+    echo 'subdirs(../tests)' >"$folder/CTestTestfile.cmake"
+    ETCD_BINARY=$etcd ETCD_WIRE=$wire ctest --test-dir "$folder" --output-on-failure \
+        --no-tests=error -j4 "$@" &>"$folder/log" &
+    logs[$!]=$folder/log
     wire=auto
+done <<<"$etcds"
+
+status=0
+for pid in "${!logs[@]}"; do
+    wait "$pid" || status=1
+    cat "${logs[$pid]}"
 done
+exit $status

@@ -1,47 +1,79 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
-# Holds src against .clang-tidy and clazy's level 1, by the compile commands of the asan preset, which
-# has been built with clang:
-#   tests/lint.sh [--only clang-tidy|clazy]
-# Built with CMAKE_UNITY_BUILD=ON, as .ci/run does, it takes half as long: each header is read once.
+# Runs clang-tidy and clazy's level 1 on the lines of src and tests that changed since a commit, by
+# default the last one before these checks. The dev preset must be built.
+#   tests/lint.sh [commit]
+# A file that has passed is remembered by its content, in the cache, and is not checked again.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+installer/setup.sh --lint
+. installer/environment.sh
 
-checks=(clang-tidy clazy)
-if [ "${1-}" = --only ]; then
-    checks=("$2")
-fi
-commands=build/asan/compile_commands.json
-[ -f "$commands" ] || {
-    echo "There are no compile commands: build the asan preset first." >&2
+base=$(git rev-parse --verify "${1-056c473}^{commit}")
+commands=build/dev/compile_commands.json
+[ -f $commands ] || {
+    echo "$commands is missing: build the dev preset first." >&2
     exit 2
 }
-for each in "${checks[@]}"; do
-    case $each in
-    clang-tidy) command -v clang-tidy ;;
-    clazy) command -v clazy-standalone ;;
-    *) false ;;
-    esac >/dev/null || {
-        echo "There is no $each: tests/lint.sh knows clang-tidy and clazy, which installer/setup.sh --tests installs." >&2
-        exit 2
-    }
+work=build/lint
+rm -rf $work
+mkdir -p $work "$cache/lint"
+
+# "FILE FIRST LAST" for each range of new lines. Test data and the frozen program are not our style.
+paths=(src/\*.{cpp,h} tests/\*.{cpp,h} ':!tests/unit/data' ':!tests/compat/*/*')
+{
+    git diff -M -U0 --no-prefix "$base" -- "${paths[@]}" | awk '
+        /^\+\+\+ / { file = $2 }
+        /^@@ / { count = split($3, new, ",") > 1 ? new[2] : 1
+                 if (count > 0) print file, new[1] + 0, new[1] + count - 1 }'
+    git ls-files --others --exclude-standard -- "${paths[@]}" | sed 's/$/ 1 999999/'
+} >$work/changed
+
+# Most of the time goes into Qt's headers, so the files of a library or test folder share a unit.
+salt=$({ echo "$base" && cat .clang-tidy tests/lint.sh && clang-tidy --version; } | sha1sum)
+for file in $(cut -d' ' -f1 $work/changed | uniq); do
+    stamp=$cache/lint/$({ echo "$salt $file" && cat "$file"; } | sha1sum | cut -d' ' -f1)
+    [ ! -e "$stamp" ] || continue
+    unit=$(cut -d/ -f1,2 <<<"$file")
+    if [[ $file == *_none.cpp ]] || grep -qE '^int main\(|int LLVMFuzzerTestOneInput' "$file"; then
+        unit=${file%.*}
+    fi
+    echo "#include \"$PWD/$file\"" >>"$work/${unit//\//-}.cpp"
+    echo "$file $stamp" >>"$work/${unit//\//-}.stamps"
 done
 
+# The include paths and definitions of all targets together, one word a line
+{
+    printf '%s\n' -std=c++20 -fPIC -Wall -Wextra -Wno-missing-field-initializers -Wno-unused-const-variable
+    grep -oE ' -(I|D|isystem )[^ ]+' $commands | grep -vE 'QT_(GUI|WIDGETS)_LIB' |
+        sed 's/ //g; s/\\//g' | sort -u
+} >$work/flags
+
 check() {
-    case $1 in
-    clang-tidy) clang-tidy --quiet -p build/asan "$2" ;;
-    clazy)
-        CLAZY_IGNORE_DIRS='(.*_autogen|/usr)/.*' \
-            clazy-standalone -p build/asan -header-filter='/src/.*' -checks=level1 "$2"
-        ;;
-    esac 2>&1 | grep -E '(warning|error):' | grep -vE 'internal error|_autogen/' | sort -u
+    local unit=${1%.cpp} flags status=0 file stamp
+    mapfile -t flags <"$work/flags"
+    [[ $unit != *-gui* && $unit != *-bench* ]] || flags+=(-DQT_GUI_LIB -DQT_WIDGETS_LIB)
+    clang-tidy --quiet --warnings-as-errors='-*' "$1" -- "${flags[@]}" &>"$unit.log" || status=1
+    clazy-standalone -checks=level1 -ignore-dirs='(.*_autogen|/usr)/.*' "$1" -- "${flags[@]}" \
+        &>>"$unit.log" || status=1
+    if [ $status -ne 0 ]; then
+        echo "$1 could not be checked; see $unit.log"
+        grep -m 10 'error:' "$unit.log"
+        return 1
+    fi
+    sed "s|^$PWD/||" "$unit.log" | awk -F '[: ]' '
+        NR == FNR { n = ++ranges[$1]; first[$1, n] = $2; last[$1, n] = $3; next }
+        / warning: / { for (i = 1; i <= ranges[$1]; ++i)
+                           if ($2 >= first[$1, i] && $2 <= last[$1, i]) print }' "$work/changed" - |
+        sort -u | tee "$unit.found"
+    while read -r file stamp; do
+        # A finding in a header may depend on the source that instantiates it
+        grep -qE "^($file|[^:]*\.h):" "$unit.found" || touch "$stamp"
+    done <"$unit.stamps"
+    [ ! -s "$unit.found" ]
 }
 export -f check
-found=$(for each in "${checks[@]}"; do
-    sed -nE "s|^ *\"file\": \"(.*)\",?$|\1|p" "$commands" | grep "$PWD/\(build/asan/\)\?src/" | grep -vE '_autogen/|/qrc_' \
-        | xargs -P "$(nproc)" -d '\n' -I{} bash -c "check $each '{}' || true"
-done | sort -u)
-[ -z "$found" ] || {
-    echo "$found"
-    exit 1
-}
+export work
+find $work -name '*.cpp' -printf '%s %p\n' | sort -rn | cut -d' ' -f2 |
+    xargs -r -n1 -P "$(nproc)" bash -c 'check "$1"' check
+echo "No findings in the $(cut -d' ' -f1 $work/changed | uniq | wc -l) files changed since ${base:0:7}."

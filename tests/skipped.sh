@@ -15,7 +15,7 @@ if [ -z "$skipped" ]; then
 fi
 echo "$(wc -l <<<"$skipped") tests were skipped:"
 sed 's/^/  /' <<<"$skipped"
-if missing=$(grep -E 'is not installed|There is no dbus-daemon' <<<"$skipped"); then
+if missing=$(grep -E 'is not installed|There is no dbus-daemon|there is no ssh' <<<"$skipped"); then
     echo "These need not have been: installer/setup.sh --peers installs what they miss." >&2
     echo "$missing" >&2
     exit 1

@@ -45,6 +45,7 @@ etcd_registry_tests(integration
         run
         secrets
         secure
+        stress
         wrongnodes
         ${optional}
         authenticatednodes

@@ -1,0 +1,24 @@
+#!/bin/bash
+# SPDX-License-Identifier: MIT
+# Looks for crashes and hangs in the optimised programs, on the reference cluster: every command on
+# its found, not-found, refused and unreachable paths, with freed memory poisoned and under valgrind.
+#   tests/stress.sh [--short]
+# tst_stress does the work. It reads STRESS_PROGRAMS (their folder), STRESS_RUNS (of the command),
+# STRESS_STARTS (of the window) and STRESS_WRAPPER. A count of 0 runs each case once.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+runs=2000 starts=100 checked_runs=0 checked_starts=0
+[ "${1-}" != --short ] || runs=110 starts=8 checked_runs=2 checked_starts=
+
+installer/setup.sh --tests --valgrind
+cmake --preset ci >/dev/null
+cmake --build --preset ci --target etcd-registry etcd-registry-browser
+cmake --preset dev >/dev/null
+cmake --build --preset dev --target integration_tests
+
+export STRESS_PROGRAMS=$PWD/build/ci/bin QTEST_FUNCTION_TIMEOUT=3600000
+STRESS_RUNS=$runs STRESS_STARTS=$starts build/dev/bin/integration_tests tst_stress
+# valgrind cannot follow the code that PCRE2 generates
+export STRESS_WRAPPER="valgrind --quiet --error-exitcode=99" QT_ENABLE_REGEXP_JIT=0
+STRESS_RUNS=$checked_runs build/dev/bin/integration_tests tst_stress command ${checked_starts:+window}
