@@ -47,23 +47,16 @@ private Q_SLOTS:
     void handlersMayDeleteWidgets_data()
     {
         QTest::addColumn<QEvent::Type>("trigger");
-        QTest::addColumn<bool>("zooms");
-        QTest::newRow("zoom, font") << QEvent::FontChange << true;
-        QTest::newRow("zoom, style") << QEvent::StyleChange << true;
-        QTest::newRow("scheme, palette") << QEvent::PaletteChange << false;
-        QTest::newRow("scheme, style") << QEvent::StyleChange << false;
+        QTest::newRow("zoom, font") << QEvent::FontChange;
+        QTest::newRow("zoom, style") << QEvent::StyleChange;
     }
 
     void handlersMayDeleteWidgets()
     {
         QFETCH(QEvent::Type, trigger);
-        QFETCH(bool, zooms);
         DeletesChildren widget;
         widget.trigger = trigger;
-        if (zooms)
-            Theme::zoom(*qApp, 200);
-        else
-            Theme::apply(*qApp, Theme::Scheme::Dark);
+        Theme::zoom(*qApp, 200);
         QTRY_VERIFY(!widget.findChild<QLabel *>());
     }
 

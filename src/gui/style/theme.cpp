@@ -2,7 +2,6 @@
 #include "gui/style/theme.h"
 
 #include "gui/style/colors.h"
-#include "gui/style/restyle.h"
 #include "gui/style/style.h"
 #include "gui/style/stylesheet.h"
 
@@ -41,15 +40,13 @@ Q_COREAPP_STARTUP_FUNCTION(keepLabelsPlain) // before there is any window
 
 void apply(QApplication &application, Scheme scheme)
 {
-    restyle([&] {
-        application.setStyle(new Style);
-        application.setPalette(QPalette()); // the system's, which tells whether the desktop is dark
-        const bool dark =
-            scheme == Scheme::Dark || (scheme == Scheme::System && isDark(application.palette()));
-        const QPalette colors = palette(dark);
-        application.setPalette(colors);
-        application.setStyleSheet(styleSheet(colors));
-    });
+    application.setStyle(new Style);
+    application.setPalette(QPalette()); // the system's, which tells whether the desktop is dark
+    const bool dark =
+        scheme == Scheme::Dark || (scheme == Scheme::System && isDark(application.palette()));
+    const QPalette colors = palette(dark);
+    application.setPalette(colors);
+    application.setStyleSheet(styleSheet(colors));
 }
 
 } // namespace EtcdRegistry::Theme
