@@ -10,7 +10,7 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
 
-constexpr auto longestGreeting = 250ms; ///< a node on loopback takes 4 to 8
+constexpr auto longestGreeting = 2500ms; ///< reached with timeout=10000; 250 ms by default
 constexpr auto untilAskedAgain = 60s;
 constexpr auto untilTriedAgain = 1s; ///< a node that did not answer at all
 
