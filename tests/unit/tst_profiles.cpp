@@ -168,6 +168,8 @@ void TestProfiles::readsEtcdctlsVariables()
     qputenv("ETCDCTL_CACERT", "/ca.pem");
     qputenv("ETCDCTL_USER", "ops:hunter2");
     const auto connection = EtcdctlVariables::connection();
+    qputenv("ETCDCTL_ENDPOINTS", "http://a:2379");
+    QVERIFY(!EtcdctlVariables::connection()); // a CA certificate never ends in plain http
     for (const char *name : {"ETCDCTL_ENDPOINTS", "ETCDCTL_CACERT", "ETCDCTL_USER"})
         qunsetenv(name);
     QVERIFY(connection);

@@ -40,6 +40,13 @@ Result<ConnectionString> EtcdctlVariables::connection()
     if (!parsed)
         return parsed;
     ConnectionString connection = *parsed;
+    if (connection.isPlain() && std::ranges::any_of(variables.left(), &isCertificate)) {
+        return Error{.code = Error::Code::InvalidArgument,
+                     .detail = QCoreApplication::translate(
+                         "EtcdRegistry::EtcdctlVariables",
+                         "ETCDCTL_ENDPOINTS uses http://, but certificates are set. Use https://, "
+                         "or unset ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY.")};
+    }
     variables.complete(connection);
     return connection;
 }
