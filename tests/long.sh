@@ -13,7 +13,7 @@ if command -v micromamba >/dev/null; then # Debian has no CoreDNS
 fi
 
 phase "every test with sanitizers, peers included"
-./tests/run.sh asan -L .
+DEMO_PAUSE_MS=4000 ./tests/run.sh asan -L .
 ./tests/skipped.sh asan
 
 phase "fuzzers"

@@ -3,6 +3,7 @@ add_library(chaostools STATIC
     relay.cpp relay.h
     schedule.cpp schedule.h
 )
+set_target_properties(chaostools PROPERTIES UNITY_BUILD OFF) # gcc would warn of subobject linkage
 target_include_directories(chaostools PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(chaostools PUBLIC testsupport)
 
@@ -23,10 +24,10 @@ add_dependencies(soak soakpeer)
 etcd_registry_tests(chaos PRECOMPILED tests CLASSES chaostools LIBRARIES chaostools)
 # Nodes are killed, hang, ... and a majority hangs: in v3 its leader may wake up, take all leases for
 # expired and revoke them. On a quiet machine all are back within 1 s, which tests/chaos.sh holds
-# it to; here other tests run as well.
+# it to.
 add_test(NAME tst_chaos COMMAND chaos --seed 8 --back 3)
-set_tests_properties(tst_chaos PROPERTIES LABELS chaos TIMEOUT 400 COST 300
-    PROCESSORS 2) # much else would be in its way, but the other tests mostly wait
+set_tests_properties(tst_chaos PROPERTIES LABELS chaos TIMEOUT 400
+    RUN_SERIAL ON) # it judges how soon registrations are back
 
 # Not by default: build the target soak, then ctest -C soak -L soak
 add_test(NAME tst_soak CONFIGURATIONS soak COMMAND soak --seconds 90)
