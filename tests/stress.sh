@@ -8,8 +8,8 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-runs=2000 starts=100 checked_runs=0 checked_starts=0
-[ "${1-}" != --short ] || runs=110 starts=8 checked_runs=2 checked_starts=
+runs=2000 starts=100 checked_runs=0
+[ "${1-}" != --short ] || runs=110 starts=8 checked_runs=2
 
 installer/setup.sh --tests --valgrind
 cmake --preset ci >/dev/null
@@ -21,4 +21,4 @@ export STRESS_PROGRAMS=$PWD/build/ci/bin QTEST_FUNCTION_TIMEOUT=3600000
 STRESS_RUNS=$runs STRESS_STARTS=$starts build/dev/bin/integration_tests tst_stress
 # valgrind cannot follow the code that PCRE2 generates
 export STRESS_WRAPPER="valgrind --quiet --error-exitcode=99" QT_ENABLE_REGEXP_JIT=0
-STRESS_RUNS=$checked_runs build/dev/bin/integration_tests tst_stress command ${checked_starts:+window}
+STRESS_RUNS=$checked_runs build/dev/bin/integration_tests tst_stress command

@@ -148,7 +148,7 @@ private:
     {
         ++m_pending;
         ++m_operations;
-        future | then(this, [this, what, then](const Result<T> &result) {
+        future | EtcdRegistry::then(this, [this, what, then](const Result<T> &result) {
             --m_pending;
             if (!result) {
                 ++m_failed;

@@ -66,8 +66,8 @@ private Q_SLOTS:
         QTest::addColumn<QJsonValue>("released");
         const QJsonArray all = Released::values(Released::read(u"commands.jsonl"_s));
         QVERIFY(!all.isEmpty());
-        for (const QJsonValue each : all)
-            QTest::newRow(qPrintable(each["run"_L1].toString())) << each;
+        for (const auto &each : all)
+            QTest::newRow(qPrintable(each.toObject()["run"_L1].toString())) << QJsonValue(each);
     }
 
     void command()

@@ -163,7 +163,7 @@ void TestApply::isSeenAsDescribed()
         const QMap<QString, int> seen = ask(*peer);
         QCOMPARE(seen[u"steady"_s], 300);
         QCOMPARE(seen[u"crashing"_s], 0);
-        QTRY_COMPARE(ask(*peer)[u"flapping"_s], 100);
+        QTRY_COMPARE(ask(*peer).value(u"flapping"_s), 100);
     }
 
     const auto told = [&](const QString &name, QList<Change::Kind> kinds) {

@@ -128,7 +128,7 @@ void TestFailover::noMajority()
     QVERIFY(joined);
     m_etcd.suspend(0);
     m_etcd.suspend(1);
-    QTRY_COMPARE(registry.registrations().first().state, Registration::State::Lost);
+    QTRY_COMPARE(registry.registrations().constFirst().state, Registration::State::Lost);
     QVERIFY(registry.registrations().first().lastError.has_value());
 
     const auto refused = await(registry.join(service(81)));
@@ -138,7 +138,7 @@ void TestFailover::noMajority()
 
     m_etcd.resume(0);
     m_etcd.resume(1);
-    QTRY_COMPARE(registry.registrations().first().state, Registration::State::Alive);
+    QTRY_COMPARE(registry.registrations().constFirst().state, Registration::State::Alive);
     QTRY_VERIFY(m_etcd.get(api, joined->key).has_value());
     QVERIFY(await(registry.leaveAll()));
 }

@@ -117,7 +117,7 @@ void TestHolding::isTaken()
         QTRY_COMPARE(states.told.last().first, State::Alive);
         QTRY_COMPARE(m_etcd.get(api, joined->key).value_or(QByteArray()), joined->document);
         QVERIFY(states.told.contains(std::pair(State::Rejoining, Cause::KeyGone)));
-        QTRY_COMPARE(registry.registrations().first().rejoins, 1);
+        QTRY_COMPARE(registry.registrations().constFirst().rejoins, 1);
         QVERIFY(waitForTtl(m_etcd, api, 2s));
         QVERIFY(m_etcd.get(api, joined->key).has_value());
         QCOMPARE(registry.registrations().first().rejoins, 1);
@@ -206,7 +206,7 @@ void TestHolding::tellsOfTwoOwners()
     QVERIFY(over->found);
     QCOMPARE(over->found->document, joined->document);
     for (Registry *each : {&first, &second})
-        QTRY_VERIFY(each->registrations().first().contested);
+        QTRY_VERIFY(each->registrations().constFirst().contested);
     // What the other has written last is his, and comes back if our last write has met his.
     QTRY_COMPARE(m_etcd.get(api, joined->key).value_or(QByteArray()), joined->document);
     QVERIFY(await(second.leaveAll()));

@@ -56,9 +56,9 @@ void TestHoldingFaults::leavesTheLeaseOfAFormerLeader()
         QVERIFY(joined);
         keys.append(joined->key);
     }
-    const auto lease = [&registry] { return registry.registrations().first().lease; };
+    const auto lease = [&registry] { return registry.registrations().constFirst().lease; };
     const qint64 before = lease();
-    QCOMPARE(registry.registrations().last().lease, before);
+    QCOMPARE(registry.registrations().constLast().lease, before);
     const int leader = etcd.waitForLeader();
     QVERIFY(etcd.moveLeader(leader, (leader + 1) % 3));
     QTRY_VERIFY(lease() != before);
@@ -105,8 +105,8 @@ void TestHoldingFaults::joinsAClusterThatBeganAnew()
     QVERIFY(etcd.restart(0));
     QTRY_VERIFY(etcd.get(api, joined->key).has_value());
     QTRY_COMPARE(registry.registrations().size(), 2);
-    QTRY_COMPARE(registry.registrations().first().state, State::Alive);
-    QTRY_COMPARE(registry.registrations().last().state, State::Alive);
+    QTRY_COMPARE(registry.registrations().constFirst().state, State::Alive);
+    QTRY_COMPARE(registry.registrations().constLast().state, State::Alive);
     QVERIFY(await(registry.leaveAll()));
 }
 
@@ -160,7 +160,7 @@ void TestHoldingFaults::holdsWithTheRightToWriteOnly()
     QVERIFY(etcd.enableAuth(Api::V3, u"writer"_s, u"word"_s));
     QVERIFY(permit(etcd, "WRITE", "services"));
     Registry registry(*ConnectionString::parse(
-        u"http://writer:word@"_s + etcd.endpoints().first().authority() + u"/?api=v3"_s));
+        u"http://writer:word@"_s + etcd.endpoints().constFirst().authority() + u"/?api=v3"_s));
     States states(registry);
     QStringList keys;
     for (int port = 1; port <= 3; ++port) {
@@ -195,7 +195,7 @@ void TestHoldingFaults::leavesWithTheRightToWriteOnly()
     QVERIFY(etcd.enableAuth(Api::V3, u"writer"_s, u"word"_s));
     QVERIFY(permit(etcd, "WRITE", "services"));
     Registry registry(*ConnectionString::parse(u"http://writer:word@"_s
-                                               + etcd.endpoints().first().authority()
+                                               + etcd.endpoints().constFirst().authority()
                                                + u"/?api=v3&timeout=1000&deadline=3000"_s));
     const auto stays = await(registry.join({.name = u"blind"_s, .port = 1}));
     const auto left = await(registry.join({.name = u"blind"_s, .port = 2}));
@@ -206,7 +206,7 @@ void TestHoldingFaults::leavesWithTheRightToWriteOnly()
     etcd.resume(0);
     QVERIFY(await(registry.leave(left->id)));
     QVERIFY(etcd.put(Api::V3, left->key, R"({"somebody":"else"})"));
-    QTRY_VERIFY(registry.registrations().first().lease != stays->lease);
+    QTRY_VERIFY(registry.registrations().constFirst().lease != stays->lease);
     QTest::qWait(2500);
     QCOMPARE(etcd.get(Api::V3, left->key).value_or(QByteArray()), R"({"somebody":"else"})");
     QVERIFY(etcd.get(Api::V3, stays->key).has_value());
@@ -222,7 +222,7 @@ void TestHoldingFaults::seesWhatItMayRead()
     QVERIFY(permit(etcd, "WRITE", "services"));
     QVERIFY(permit(etcd, "READWRITE", "services/open"));
     Registry registry(*ConnectionString::parse(u"http://writer:word@"_s
-                                               + etcd.endpoints().first().authority()
+                                               + etcd.endpoints().constFirst().authority()
                                                + u"/?api=v3&ttl=4&heartbeat=1"_s));
     const auto join = [&registry](const QString &nameSpace) {
         return await(registry.join(
@@ -259,7 +259,7 @@ void TestHoldingFaults::pausesWhileTheClusterIsAway()
     QTest::qWait(5500); // longer than the deadline
     etcd.resume(0);
     QTRY_VERIFY(!etcd.get(Api::V3, paused->key).has_value());
-    QTRY_COMPARE(registry.registrations().first().state, State::Alive);
+    QTRY_COMPARE(registry.registrations().constFirst().state, State::Alive);
     QVERIFY(etcd.get(Api::V3, stays->key).has_value());
     QVERIFY(await(registry.leaveAll()));
 }
@@ -296,11 +296,11 @@ void TestHoldingFaults::tellsEachTransition()
     QVERIFY(await(registry.join(service(u"told"_s))));
     etcd.suspend(0);
     QTRY_COMPARE(states.told.last().first, State::Lost);
-    QVERIFY(registry.registrations().first().lastError);
+    QVERIFY(registry.registrations().constFirst().lastError);
     QVERIFY(waitForHeartbeats(registry, 1));
     etcd.resume(0);
     QTRY_COMPARE(states.told.last().first, State::Alive);
-    const qint64 id = registry.registrations().first().id;
+    const qint64 id = registry.registrations().constFirst().id;
     registry.pause(id);
     registry.resume(id);
     QTRY_COMPARE(states.told.last().first, State::Alive);

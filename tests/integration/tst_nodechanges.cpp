@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: MIT
+// The lambdas end with a local sender or context, before the variables that they capture.
+// clazy:excludeall=lambda-in-connect
 #include "await.h"
 #include "etcdcluster.h"
 #include "registry.h"
@@ -32,11 +34,11 @@ void TestNodeChanges::followsTheMembership()
     EtcdCluster etcd({.members = 3});
     QVERIFY2(etcd.start(), qPrintable(etcd.error()));
     const QList<QUrl> before = etcd.endpoints();
+    int lost = 0;
     Registry v3(
         *ConnectionString::parse(etcd.connectionString(u"/failover?refresh=true&api=v3"_s)));
     Registry v2(
         *ConnectionString::parse(etcd.connectionString(u"/failover?refresh=true&api=v2"_s)));
-    int lost = 0;
     for (Registry *registry : {&v3, &v2}) {
         QVERIFY(await(registry->join({.name = u"web"_s, .nameSpace = u"failover"_s})));
         connect(registry, &Registry::registrationsChanged, this,
@@ -60,7 +62,7 @@ void TestNodeChanges::followsTheMembership()
         const auto listed = await(registry->list());
         QVERIFY2(listed, qPrintable(listed ? QString() : listed.error().message()));
         QCOMPARE(listed->instances.size(), 1);
-        QCOMPARE(registry->registrations().first().state, Registration::State::Alive);
+        QCOMPARE(registry->registrations().constFirst().state, Registration::State::Alive);
         QVERIFY(await(registry->leaveAll()));
     }
     QCOMPARE(lost, 0);
@@ -107,8 +109,8 @@ void TestNodeChanges::knowsLeadersOfOtherClusters()
 {
     EtcdCluster one, other;
     QVERIFY2(one.start() && other.start(), qPrintable(one.error() + other.error()));
-    Registry registry(*ConnectionString::parse(one.endpoints().first().toString() + u','
-                                               + other.endpoints().first().toString()
+    Registry registry(*ConnectionString::parse(one.endpoints().constFirst().toString() + u','
+                                               + other.endpoints().constFirst().toString()
                                                + u"/?api=v3"_s));
     QVERIFY(await(registry.list()));
     QSignalSpy changes(&registry, &Registry::nodesChanged);

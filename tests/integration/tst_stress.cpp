@@ -3,6 +3,8 @@
 #include "referencecluster.h"
 #include "testmain.h"
 
+#include <QCryptographicHash>
+#include <QJsonDocument>
 #include <QProcess>
 #include <QTemporaryDir>
 #include <QTimer>
@@ -71,9 +73,10 @@ void TestStress::start(const QString &program, const Case &each)
 {
     const QString number = QString::number(++m_number);
     if (each.needsKey) {
+        const QJsonObject document{{u"name"_s, u"victim"_s + number},
+                                   {u"url"_s, u"http://127.0.0.1:1"_s}};
         QVERIFY(m_cluster.etcd().put(Api::V3, u"services/victim%1/0"_s.arg(number),
-                                     R"({"name":"victim)" + number.toLatin1()
-                                         + R"(","url":"http://127.0.0.1:1"})"));
+                                     QJsonDocument(document).toJson()));
     }
     QStringList words = QProcess::splitCommand(qEnvironmentVariable("STRESS_WRAPPER"));
     words << program << QString(each.arguments).replace(u'#', number).split(u' ');
@@ -101,7 +104,9 @@ void TestStress::start(const QString &program, const Case &each)
     process->start(words.first(), words.mid(1));
     QVERIFY2(process->waitForStarted(), qPrintable(words.first()));
     ++m_running;
-    process->write(QByteArray(each.input).replace('#', number.toLatin1()));
+    const QByteArray identity = "imported" + number.toLatin1() + "-http://127.0.0.1:1";
+    const QByteArray hash = QCryptographicHash::hash(identity, QCryptographicHash::Sha1).toHex();
+    process->write(QByteArray(each.input).replace('#', number.toLatin1()).replace("HASH", hash));
     process->closeWriteChannel();
 }
 
@@ -141,7 +146,7 @@ void TestStress::command()
     add({m_empty, u"doctor"_s, {0, 1}});
 
     const QByteArray exported =
-        R"({"key":"services/imported#/0000000000000000000000000000000000000000","ttl":60,"document":{"name":"imported#","hostname":"127.0.0.1","port":1}})";
+        R"({"key":"services/imported#/HASH","ttl":60,"document":{"name":"imported#","hostname":"127.0.0.1","port":1}})";
     const QByteArray scenario =
         R"({"registrations":[{"name":"applied#","hostname":"127.0.0.1","port":1}]})";
     const QList<Case> found{
@@ -180,12 +185,14 @@ void TestStress::window()
     if (!QFile::exists(pathOf("etcd-registry-browser")))
         QSKIP("This build has no window");
     const QString arguments = u"CONNECTION --screenshot #.png"_s;
-    runAll("etcd-registry-browser",
-           {{m_empty, arguments, {0}},
-            {m_found, arguments, {0}},
-            {m_refused, arguments, {3}},
-            {m_unreachable, arguments, {3}}},
-           qEnvironmentVariableIntValue("STRESS_STARTS"));
+    runAll(
+        "etcd-registry-browser",
+        {{m_empty, arguments, {0}},
+         {m_found, arguments, {0}},
+         {m_cluster.etcd().endpoints().constFirst().toString(), arguments, {3}}, // no certificates
+
+         {m_unreachable, arguments, {3}}},
+        qEnvironmentVariableIntValue("STRESS_STARTS"));
 }
 
 QTEST_GUILESS_MAIN(TestStress)

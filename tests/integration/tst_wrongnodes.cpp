@@ -176,7 +176,7 @@ void TestWrongNodes::writesIntoOneClusterOnly()
     QVERIFY(await(registry.join(service(u"orders"_s))));
     m_etcd.suspend(0);
     QVERIFY(waitForTtl(other, api, 4s, 0, [&] { return countIn({theirs}, api) == 0; }));
-    QTRY_VERIFY(registry.registrations().first().beatsMissed > 0);
+    QTRY_VERIFY(registry.registrations().constFirst().beatsMissed > 0);
     QVERIFY(!await(registry.join(service(u"mail"_s))));
     QVERIFY(!await(registry.list()));
     QCOMPARE(strangers.size(), 1);

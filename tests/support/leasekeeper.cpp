@@ -14,9 +14,9 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
 
-LeaseKeeper::LeaseKeeper(QList<QUrl> nodes, QSslConfiguration tls, const QString &user,
+LeaseKeeper::LeaseKeeper(QList<QUrl> nodes, const QSslConfiguration &tls, const QString &user,
                          const QString &password)
-    : m_tls(std::move(tls))
+    : m_tls(tls)
     , m_credentials{{u"name"_s, user}, {u"password"_s, password}}
     , m_nodes(std::move(nodes))
 {

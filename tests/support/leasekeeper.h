@@ -22,7 +22,7 @@ namespace EtcdRegistry {
 class LeaseKeeper : private QThread
 {
 public:
-    LeaseKeeper(QList<QUrl> nodes, QSslConfiguration tls, const QString &user,
+    LeaseKeeper(QList<QUrl> nodes, const QSslConfiguration &tls, const QString &user,
                 const QString &password);
     ~LeaseKeeper() override;
 

@@ -6,6 +6,7 @@
 #include "registry.h"
 
 #include <QTest>
+#include <QTimer>
 
 #include <map>
 

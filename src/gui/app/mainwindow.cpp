@@ -31,6 +31,7 @@
 #include <QAbstractButton>
 #include <QClipboard>
 #include <QCloseEvent>
+#include <QComboBox>
 #include <QStackedWidget>
 #include <QStyle>
 

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: MIT
+// A Setting is a handle, so set() on a temporary does write.
+// clazy:excludeall=writing-to-temporary
 #include "model/connections/clusterguard.h"
 
 #include "base/continuation.h"
