@@ -11,7 +11,8 @@ if(CCACHE)
         CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
         CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
     if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
-        add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
+        # clang's precompiled headers name files in the clone that built them, which may be gone
+        set(CMAKE_DISABLE_PRECOMPILE_HEADERS ON)
     else()
         add_compile_options(-fpch-preprocess)
     endif()
