@@ -46,7 +46,7 @@ DemoSession::DemoSession(const DemoOptions &options, QObject *parent)
     connect(&m_cluster, &DemoCluster::died, &m_lossTimer, qOverload<>(&QTimer::start));
     connect(&m_lossTimer, &QTimer::timeout, this, &DemoSession::judgeLoss);
     connect(&m_cluster, &DemoCluster::failed, this, &DemoSession::giveUp);
-    connect(&m_faults, &DemoFaults::noted, this, &DemoSession::noted);
+    connect(&m_faults, &DemoFaults::noted, this, &DemoSession::noteEffect);
 }
 
 void DemoSession::start()
@@ -65,7 +65,7 @@ void DemoSession::populate()
         Q_EMIT ready(m_cluster.connectionString());
     });
     connect(m_cast.get(), &DemoCast::failed, this, &DemoSession::giveUp);
-    connect(m_cast.get(), &DemoCast::noted, this, &DemoSession::noted);
+    connect(m_cast.get(), &DemoCast::noted, this, &DemoSession::noteEffect);
     connect(m_cast.get(), &DemoCast::righted, this, [this] {
         m_isRighting = false;
         Q_EMIT righted();
@@ -84,6 +84,13 @@ void DemoSession::judgeLoss()
         Q_EMIT noted(
             tr("A node of the demo session has ended by itself. Restart the nodes to bring it "
                "back."));
+}
+
+/// An effect can fail after a reset has begun. Its message would read as the result of the reset.
+void DemoSession::noteEffect(const QString &message)
+{
+    if (m_hasEffects)
+        Q_EMIT noted(message);
 }
 
 void DemoSession::fail(const QString &message)
@@ -113,6 +120,7 @@ void DemoSession::perform(const QString &effect)
         Q_EMIT noted(tr("The demo session is being prepared. Try it again in a moment."));
         return;
     }
+    m_hasEffects = true;
     Q_EMIT performed(effect);
     if (const auto act = std::ranges::find(withServices, effect, &Act<DemoCast>::effect);
         act != std::end(withServices))
@@ -131,6 +139,7 @@ void DemoSession::putRight()
 {
     if (!m_isReady || std::exchange(m_isRighting, true))
         return;
+    m_hasEffects = false;
     Q_EMIT righting();
     m_faults.putRight();
 }

@@ -41,6 +41,7 @@ private:
     void populate();
     void fail(const QString &message);
     void giveUp(const QString &message);
+    void noteEffect(const QString &message);
     void judgeLoss();
 
     DemoCluster m_cluster;
@@ -48,6 +49,7 @@ private:
     std::unique_ptr<DemoCast> m_cast; ///< null until the nodes run
     QTimer m_lossTimer;               ///< nodes that end together are told of once
     bool m_isReady = false;
+    bool m_hasEffects = false; ///< since the start or the last reset
     bool m_isRighting = false;
     bool m_hasFailed = false;
 };
