@@ -301,13 +301,16 @@ void TestHoldingFaults::tellsEachTransition()
     etcd.resume(0);
     QTRY_COMPARE(states.told.last().first, State::Alive);
     const qint64 id = registry.registrations().constFirst().id;
+    const qint64 shared = registry.registrations().constFirst().lease;
     registry.pause(id);
+    QTRY_VERIFY(api == Api::V2 || registry.registrations().constFirst().lease != shared);
     registry.resume(id);
     QTRY_COMPARE(states.told.last().first, State::Alive);
     QVERIFY(await(registry.leaveAll()));
     QList<State> told;
     for (const auto &[state, cause] : std::as_const(states.told)) {
-        if (state != State::Rejoining) // or it was not yet gone
+        // etcd decides whether and when the key expires, so Rejoining may interrupt a state.
+        if (state != State::Rejoining && !told.endsWith(state))
             told.append(state);
     }
     QCOMPARE(told, (QList{State::Joining, State::Alive, State::Late, State::Lost, State::Alive,
