@@ -1,6 +1,6 @@
 # etcd_registry_library(NAME ALIAS alias PRECOMPILED name LIBRARIES libraries SOURCES files): a
 # room of src, or several that are one library: the target etcd-registry-NAME, for others
-# EtcdRegistry::ALIAS. Includes name the room: #include "model/session.h", and in the client
+# EtcdRegistry::ALIAS. Includes name the room: #include "model/session/session.h", and in the client
 # "http/transport.h".
 function(etcd_registry_library name)
     cmake_parse_arguments(ARG "" "ALIAS;PRECOMPILED" "LIBRARIES;SOURCES" ${ARGN})

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/commandtable.h"
 
-#include "model/copyas.h"
+#include "model/join/copyas.h"
 
 #include <QCoreApplication>
 

@@ -4,8 +4,8 @@
 #include "base/json.h"
 #include "base/plaintext.h"
 #include "cli/table.h"
-#include "model/comparerows.h"
-#include "model/instancefilter.h"
+#include "model/rows/comparerows.h"
+#include "model/rows/instancefilter.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>

@@ -6,7 +6,7 @@
 #include "cli/output.h"
 #include "cli/registrationreporter.h"
 #include "cli/transfer.h"
-#include "model/copyas.h"
+#include "model/join/copyas.h"
 
 #include <algorithm>
 

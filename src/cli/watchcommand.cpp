@@ -6,7 +6,7 @@
 #include "cli/output.h"
 #include "cli/table.h"
 #include "layout/layouts.h"
-#include "model/documentdifference.h"
+#include "model/base/documentdifference.h"
 #include "process/terminationsignals.h"
 
 #include <QDateTime>

@@ -3,52 +3,52 @@ etcd_registry_library(model
     PRECOMPILED core
     LIBRARIES EtcdRegistry::Client
     SOURCES
-        arrangement.cpp arrangement.h
-        batch.cpp batch.h
-        clusteridentity.cpp clusteridentity.h
-        comparerows.cpp comparerows.h
-        connectionfacts.cpp connectionfacts.h
-        connections/clusterguard.cpp connections/clusterguard.h
+        base/documentdifference.cpp base/documentdifference.h
+        base/durationtext.cpp base/durationtext.h
+        base/fuzzymatch.cpp base/fuzzymatch.h
+        base/mergesorted.h
+        base/naturalorder.cpp base/naturalorder.h
+        base/savefile.cpp base/savefile.h
+        base/timetext.cpp base/timetext.h
         connections/etcdctlvariables.cpp connections/etcdctlvariables.h
         connections/keychain.h
         connections/profile.h
         connections/profiles.cpp connections/profiles.h
         connections/sessionsecrets.cpp connections/sessionsecrets.h
-        copyas.cpp copyas.h
-        documentdifference.cpp documentdifference.h
-        durationtext.cpp durationtext.h
-        fuzzymatch.cpp fuzzymatch.h
-        guards.h
-        instancecolumn.h
-        instanceexport.cpp instanceexport.h
-        instancefacts.cpp instancefacts.h
-        instancefilter.cpp instancefilter.h
-        instancemodel.cpp instancemodel.h
-        instancestate.cpp instancestate.h
-        joinlike.cpp joinlike.h
-        joinplan.cpp joinplan.h
-        journal.cpp journal.h
-        journalentry.cpp journalentry.h
-        journalexport.cpp journalexport.h
-        journalfile.cpp journalfile.h
-        journaljson.cpp
-        journalmodel.cpp journalmodel.h
-        mergesorted.h
-        naturalorder.cpp naturalorder.h
-        nodemodel.cpp nodemodel.h
-        presence.cpp presence.h
-        registrationmodel.cpp registrationmodel.h
-        row.cpp row.h
-        rowkeeper.cpp rowkeeper.h
-        savefile.cpp savefile.h
-        servicemodel.cpp servicemodel.h
-        session.cpp session.h
-        sessionwrites.cpp
-        settings.cpp settings.h
-        settingsstore.cpp settingsstore.h
-        statustext.cpp statustext.h
-        timetext.cpp timetext.h
-        weburls.cpp weburls.h
+        facts/connectionfacts.cpp facts/connectionfacts.h
+        facts/instancefacts.cpp facts/instancefacts.h
+        facts/statustext.cpp facts/statustext.h
+        items/instanceexport.cpp items/instanceexport.h
+        items/instancemodel.cpp items/instancemodel.h
+        items/nodemodel.cpp items/nodemodel.h
+        items/registrationmodel.cpp items/registrationmodel.h
+        items/servicemodel.cpp items/servicemodel.h
+        join/copyas.cpp join/copyas.h
+        join/joinlike.cpp join/joinlike.h
+        join/joinplan.cpp join/joinplan.h
+        journal/journal.cpp journal/journal.h
+        journal/journalentry.cpp journal/journalentry.h
+        journal/journalexport.cpp journal/journalexport.h
+        journal/journalfile.cpp journal/journalfile.h
+        journal/journaljson.cpp
+        journal/journalmodel.cpp journal/journalmodel.h
+        journal/presence.cpp journal/presence.h
+        rows/arrangement.cpp rows/arrangement.h
+        rows/comparerows.cpp rows/comparerows.h
+        rows/instancecolumn.h
+        rows/instancefilter.cpp rows/instancefilter.h
+        rows/instancestate.cpp rows/instancestate.h
+        rows/row.cpp rows/row.h
+        rows/rowkeeper.cpp rows/rowkeeper.h
+        rows/weburls.cpp rows/weburls.h
+        session/batch.cpp session/batch.h
+        session/clusterguard.cpp session/clusterguard.h
+        session/clusteridentity.cpp session/clusteridentity.h
+        session/guards.h
+        session/session.cpp session/session.h
+        session/sessionwrites.cpp
+        session/settings.cpp session/settings.h
+        session/settingsstore.cpp session/settingsstore.h
 )
 
 # Secrets are kept in the system's keychain; without QtKeychain they are asked for in each session.

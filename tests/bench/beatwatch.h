@@ -2,7 +2,7 @@
 #pragma once
 
 #include "beatrecord.h"
-#include "model/session.h"
+#include "model/session/session.h"
 
 #include <QBasicTimer>
 

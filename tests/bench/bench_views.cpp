@@ -8,8 +8,8 @@
 #include "gui/widgets/tableview.h"
 #include "layout/nativelayout.h"
 #include "measure.h"
-#include "model/session.h"
-#include "model/settings.h"
+#include "model/session/session.h"
+#include "model/session/settings.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

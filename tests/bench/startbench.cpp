@@ -6,7 +6,7 @@
 #include "gui/browser/instancepanel.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/tableview.h"
-#include "model/settings.h"
+#include "model/session/settings.h"
 
 #include <QApplication>
 #include <QTemporaryDir>

@@ -4,8 +4,8 @@
 #include "beatwatch.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/widgets/tableview.h"
-#include "model/instancemodel.h"
-#include "model/session.h"
+#include "model/items/instancemodel.h"
+#include "model/session/session.h"
 #include "serverlist.h"
 
 #include <QElapsedTimer>

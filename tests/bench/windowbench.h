@@ -3,7 +3,7 @@
 
 #include "gui/app/mainwindow.h"
 #include "measure.h"
-#include "model/settings.h"
+#include "model/session/settings.h"
 
 #include <QTemporaryDir>
 

@@ -8,7 +8,7 @@
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/signlabel.h"
 #include "gui/widgets/tableview.h"
-#include "model/session.h"
+#include "model/session/session.h"
 #include "waiting.h"
 #include "widgets.h"
 

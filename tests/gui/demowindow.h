@@ -4,7 +4,7 @@
 #include "gui/app/mainwindow.h"
 #include "gui/demo/demochoice.h"
 #include "gui/demo/effectbutton.h"
-#include "model/settings.h"
+#include "model/session/settings.h"
 
 #include <QSignalSpy>
 #include <QTemporaryDir>

@@ -16,8 +16,8 @@
 #include "gui/style/theme.h"
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/tableview.h"
-#include "model/session.h"
-#include "model/settings.h"
+#include "model/session/session.h"
+#include "model/session/settings.h"
 
 #include "../unit/modelfixture.h"
 #include "testmain.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "demowindow.h"
-#include "model/session.h"
+#include "model/session/session.h"
 #include "seededrandom.h"
 #include "testmain.h"
 #include "waiting.h"

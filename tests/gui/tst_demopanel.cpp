@@ -5,7 +5,7 @@
 #include "gui/demo/missingetcd.h"
 #include "gui/page/sessionpage.h"
 #include "gui/widgets/noticebar.h"
-#include "model/session.h"
+#include "model/session/session.h"
 #include "testmain.h"
 #include "waiting.h"
 #include "widgets.h"

@@ -7,7 +7,7 @@
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/fieldmessage.h"
 #include "layout/nativelayout.h"
-#include "model/joinlike.h"
+#include "model/join/joinlike.h"
 #include "process/freeport.h"
 #include "testclock.h"
 #include "testmain.h"

@@ -11,9 +11,9 @@
 #include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/noticebar.h"
 #include "hostiletexts.h"
-#include "model/instancemodel.h"
-#include "model/session.h"
-#include "model/settings.h"
+#include "model/items/instancemodel.h"
+#include "model/session/session.h"
+#include "model/session/settings.h"
 #include "testmain.h"
 
 #include <QApplication>

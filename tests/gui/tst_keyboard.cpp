@@ -5,8 +5,8 @@
 #include "gui/style/theme.h"
 #include "gui/widgets/tableview.h"
 #include "layout/nativelayout.h"
-#include "model/session.h"
-#include "model/settings.h"
+#include "model/session/session.h"
+#include "model/session/settings.h"
 
 #include "etcdcluster.h"
 #include "testmain.h"

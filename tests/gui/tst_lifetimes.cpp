@@ -2,7 +2,7 @@
 #include "gui/app/leaveandexit.h"
 #include "gui/style/theme.h"
 #include "gui/style/zoom.h"
-#include "model/session.h"
+#include "model/session/session.h"
 #include "testmain.h"
 
 #include <QApplication>

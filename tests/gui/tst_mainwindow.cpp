@@ -36,8 +36,8 @@
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
 #include "layout/nativelayout.h"
-#include "model/session.h"
-#include "model/settings.h"
+#include "model/session/session.h"
+#include "model/session/settings.h"
 #include "testmain.h"
 #include "waiting.h"
 

@@ -10,9 +10,9 @@
 #include "gui/page/sessionpage.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/tableview.h"
-#include "model/batch.h"
-#include "model/session.h"
-#include "model/settings.h"
+#include "model/session/batch.h"
+#include "model/session/session.h"
+#include "model/session/settings.h"
 #include "testmain.h"
 #include "waiting.h"
 

@@ -13,8 +13,8 @@
 #include "gui/style/theme.h"
 #include "gui/widgets/documentview.h"
 #include "gui/widgets/tableview.h"
-#include "model/settings.h"
-#include "model/timetext.h"
+#include "model/base/timetext.h"
+#include "model/session/settings.h"
 
 #include "testmain.h"
 #include "waiting.h"

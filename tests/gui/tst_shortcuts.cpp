@@ -4,7 +4,7 @@
 #include "gui/app/settingsdialog.h"
 #include "gui/app/shortcutsdialog.h"
 #include "gui/style/theme.h"
-#include "model/settings.h"
+#include "model/session/settings.h"
 
 #include "testmain.h"
 #include "waiting.h"

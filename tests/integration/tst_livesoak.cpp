@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "churn.h"
 #include "etcdcluster.h"
-#include "model/session.h"
+#include "model/session/session.h"
 #include "serverlist.h"
 #include "testmain.h"
 #include "waiting.h"

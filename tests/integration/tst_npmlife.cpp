@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "etcdcluster.h"
-#include "model/session.h"
+#include "model/session/session.h"
 #include "peer.h"
 #include "testmain.h"
 #include "waiting.h"

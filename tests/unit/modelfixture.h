@@ -2,7 +2,7 @@
 #pragma once
 
 #include "layout/snapshot.h"
-#include "model/row.h"
+#include "model/rows/row.h"
 
 #include <QAbstractItemModel>
 #include <QAbstractItemModelTester>

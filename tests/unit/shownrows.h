@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/instancemodel.h"
+#include "model/items/instancemodel.h"
 #include "modelfixture.h"
 
 namespace EtcdRegistry {

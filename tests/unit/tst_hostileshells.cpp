@@ -5,7 +5,7 @@
 #include "cli/options.h"
 #include "cli/output.h"
 #include "hostiletexts.h"
-#include "model/copyas.h"
+#include "model/join/copyas.h"
 #include "testmain.h"
 
 #include <QDeadlineTimer>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "hanglimit.h"
-#include "model/journal.h"
+#include "model/journal/journal.h"
 #include "testmain.h"
 
 #include <QSignalSpy>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/journalexport.h"
+#include "model/journal/journalexport.h"
 #include "testmain.h"
 
 #include <QTemporaryDir>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/journalmodel.h"
+#include "model/journal/journalmodel.h"
 #include "testmain.h"
 
 #include <QAbstractItemModelTester>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "layout/layouts.h"
-#include "model/copyas.h"
-#include "model/durationtext.h"
-#include "model/fuzzymatch.h"
-#include "model/instancefilter.h"
-#include "model/joinlike.h"
+#include "model/base/durationtext.h"
+#include "model/base/fuzzymatch.h"
+#include "model/join/copyas.h"
+#include "model/join/joinlike.h"
+#include "model/rows/instancefilter.h"
 #include "modelfixture.h"
 #include "testmain.h"
 

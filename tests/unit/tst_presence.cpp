@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/presence.h"
+#include "model/journal/presence.h"
 #include "testmain.h"
 
 #include <QTest>

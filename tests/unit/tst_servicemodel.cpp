@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/servicemodel.h"
+#include "model/items/servicemodel.h"
 #include "modelfixture.h"
 #include "testmain.h"
 

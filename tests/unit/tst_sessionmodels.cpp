@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "model/nodemodel.h"
-#include "model/registrationmodel.h"
-#include "model/session.h"
+#include "model/items/nodemodel.h"
+#include "model/items/registrationmodel.h"
+#include "model/session/session.h"
 #include "modelfixture.h"
 #include "testclock.h"
 #include "testmain.h"

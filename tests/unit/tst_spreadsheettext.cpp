@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "base/plaintext.h"
 #include "layout/nativelayout.h"
-#include "model/copyas.h"
+#include "model/join/copyas.h"
 
 #include <QTest>
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "files.h"
+#include "model/base/savefile.h"
 #include "model/connections/profiles.h"
-#include "model/instancecolumn.h"
-#include "model/instanceexport.h"
-#include "model/journalexport.h"
-#include "model/journalfile.h"
-#include "model/savefile.h"
-#include "model/settings.h"
+#include "model/items/instanceexport.h"
+#include "model/journal/journalexport.h"
+#include "model/journal/journalfile.h"
+#include "model/rows/instancecolumn.h"
+#include "model/session/settings.h"
 #include "testmain.h"
 
 #include <QSettings>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
-#include "model/arrangement.h"
-#include "model/instanceexport.h"
-#include "model/instancefacts.h"
-#include "model/journalexport.h"
-#include "model/journalmodel.h"
-#include "model/nodemodel.h"
-#include "model/savefile.h"
-#include "model/statustext.h"
-#include "model/timetext.h"
+#include "model/base/savefile.h"
+#include "model/base/timetext.h"
+#include "model/facts/instancefacts.h"
+#include "model/facts/statustext.h"
+#include "model/items/instanceexport.h"
+#include "model/items/nodemodel.h"
+#include "model/journal/journalexport.h"
+#include "model/journal/journalmodel.h"
+#include "model/rows/arrangement.h"
 #include "testmain.h"
 
 #include <QFile>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/app/actions.h"
 
-#include "model/settings.h"
+#include "model/session/settings.h"
 
 #include <QAction>
 #include <QMenu>

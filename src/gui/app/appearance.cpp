@@ -5,8 +5,8 @@
 #include "gui/style/motion.h"
 #include "gui/style/theme.h"
 #include "gui/style/zoom.h"
-#include "model/settings.h"
-#include "model/timetext.h"
+#include "model/base/timetext.h"
+#include "model/session/settings.h"
 #include "ui_mainwindow.h"
 
 #include <QActionGroup>

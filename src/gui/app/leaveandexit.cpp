@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/app/leaveandexit.h"
 
-#include "model/session.h"
+#include "model/session/session.h"
 
 #include <QCoreApplication>
 #include <QPointer>

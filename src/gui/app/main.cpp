@@ -8,7 +8,7 @@
 #include "gui/app/tourpictures.h"
 #include "gui/demo/demochoice.h"
 #include "gui/style/theme.h"
-#include "model/settings.h"
+#include "model/session/settings.h"
 #include "process/terminationsignals.h"
 #include "process/utf8locale.h"
 

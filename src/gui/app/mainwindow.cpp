@@ -24,8 +24,8 @@
 #include "gui/wall/wall.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
-#include "model/session.h"
-#include "model/settings.h"
+#include "model/session/session.h"
+#include "model/session/settings.h"
 #include "ui_mainwindow.h"
 
 #include <QAbstractButton>

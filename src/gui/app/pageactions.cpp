@@ -10,9 +10,9 @@
 #include "gui/scenario/scenarios.h"
 #include "gui/wall/wall.h"
 #include "gui/widgets/tableview.h"
-#include "model/copyas.h"
-#include "model/session.h"
-#include "model/settings.h"
+#include "model/join/copyas.h"
+#include "model/session/session.h"
+#include "model/session/settings.h"
 #include "ui_mainwindow.h"
 
 #include <QClipboard>

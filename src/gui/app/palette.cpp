@@ -4,7 +4,7 @@
 #include "base/plaintext.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/rowdelegate.h"
-#include "model/fuzzymatch.h"
+#include "model/base/fuzzymatch.h"
 
 #include <QCoreApplication>
 #include <QHeaderView>

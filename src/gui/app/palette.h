@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/arrangement.h"
 #include "model/connections/profile.h"
+#include "model/rows/arrangement.h"
 
 #include <QDialog>
 

@@ -3,8 +3,8 @@
 
 #include "gui/app/actions.h"
 #include "model/connections/profiles.h"
-#include "model/session.h"
-#include "model/settings.h"
+#include "model/session/session.h"
+#include "model/session/settings.h"
 
 #include <QAction>
 

@@ -6,7 +6,7 @@
 #include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/rowdelegate.h"
 #include "layout/layouts.h"
-#include "model/connectionfacts.h"
+#include "model/facts/connectionfacts.h"
 
 #include <QDialogButtonBox>
 #include <QHeaderView>

@@ -9,10 +9,10 @@
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/rowdelegate.h"
+#include "model/base/savefile.h"
 #include "model/connections/etcdctlvariables.h"
 #include "model/connections/keychain.h"
 #include "model/connections/sessionsecrets.h"
-#include "model/savefile.h"
 
 #include <QFileDialog>
 #include <QHBoxLayout>

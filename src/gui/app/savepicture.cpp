@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/app/savepicture.h"
 
-#include "model/savefile.h"
+#include "model/base/savefile.h"
 
 #include <QBuffer>
 #include <QCoreApplication>

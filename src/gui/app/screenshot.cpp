@@ -3,7 +3,7 @@
 
 #include "base/plaintext.h"
 #include "gui/app/savepicture.h"
-#include "model/session.h"
+#include "model/session/session.h"
 
 #include <QCoreApplication>
 #include <QPixmap>

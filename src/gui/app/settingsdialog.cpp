@@ -8,8 +8,8 @@
 #include "gui/browser/instancecolumns.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
-#include "model/journal.h"
-#include "model/settings.h"
+#include "model/journal/journal.h"
+#include "model/session/settings.h"
 #include "ui_mainwindow.h"
 
 #include <QCheckBox>

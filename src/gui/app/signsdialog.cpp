@@ -4,8 +4,8 @@
 #include "gui/style/measures.h"
 #include "gui/widgets/scrollview.h"
 #include "gui/widgets/signlabel.h"
-#include "model/instancefacts.h"
-#include "model/instancemodel.h"
+#include "model/facts/instancefacts.h"
+#include "model/items/instancemodel.h"
 
 #include <QDialogButtonBox>
 #include <QGridLayout>

@@ -8,7 +8,7 @@
 #include "gui/style/measures.h"
 #include "gui/widgets/rowdelegate.h"
 #include "gui/widgets/scrollview.h"
-#include "model/connectionfacts.h"
+#include "model/facts/connectionfacts.h"
 #include "ui_startpage.h"
 
 #include <QHeaderView>

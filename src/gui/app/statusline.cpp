@@ -5,8 +5,8 @@
 #include "gui/style/measures.h"
 #include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/signlabel.h"
-#include "model/session.h"
-#include "model/statustext.h"
+#include "model/facts/statustext.h"
+#include "model/session/session.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>

@@ -5,7 +5,7 @@
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/rowdelegate.h"
-#include "model/connectionfacts.h"
+#include "model/facts/connectionfacts.h"
 
 #include <QDialogButtonBox>
 #include <QHeaderView>

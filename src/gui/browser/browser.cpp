@@ -15,7 +15,7 @@
 #include "gui/widgets/tableview.h"
 #include "gui/widgets/writeguards.h"
 #include "layout/layouts.h"
-#include "model/session.h"
+#include "model/session/session.h"
 
 #include <QAction>
 #include <QApplication>

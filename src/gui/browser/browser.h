@@ -2,8 +2,8 @@
 #pragma once
 
 #include "layout/service.h"
-#include "model/arrangement.h"
-#include "model/settings.h"
+#include "model/rows/arrangement.h"
+#include "model/session/settings.h"
 
 #include <QWidget>
 

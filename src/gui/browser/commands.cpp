@@ -10,12 +10,12 @@
 #include "gui/widgets/noticebar.h"
 #include "layout/layouts.h"
 #include "layout/titledlayout.h"
-#include "model/batch.h"
-#include "model/copyas.h"
-#include "model/joinlike.h"
-#include "model/session.h"
-#include "model/settings.h"
-#include "model/weburls.h"
+#include "model/join/copyas.h"
+#include "model/join/joinlike.h"
+#include "model/rows/weburls.h"
+#include "model/session/batch.h"
+#include "model/session/session.h"
+#include "model/session/settings.h"
 #include "process/freeport.h"
 
 #include <QClipboard>

@@ -3,8 +3,8 @@
 
 #include "base/workers.h"
 #include "layout/service.h"
-#include "model/instanceexport.h"
-#include "model/row.h"
+#include "model/items/instanceexport.h"
+#include "model/rows/row.h"
 
 #include <QObject>
 #include <QTimer>

@@ -7,7 +7,7 @@
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/signlabel.h"
-#include "model/session.h"
+#include "model/session/session.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QHBoxLayout>

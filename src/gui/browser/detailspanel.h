@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/instancefacts.h"
+#include "model/facts/instancefacts.h"
 
 #include <QSplitter>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/instancefilter.h"
+#include "model/rows/instancefilter.h"
 
 #include <QLineEdit>
 #include <QTimer>

@@ -8,7 +8,7 @@
 #include "gui/widgets/signdelegate.h"
 #include "gui/widgets/tableview.h"
 #include "gui/widgets/writeguards.h"
-#include "model/session.h"
+#include "model/session/session.h"
 
 #include <QAction>
 #include <QHBoxLayout>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "layout/instance.h"
-#include "model/registrationmodel.h"
+#include "model/items/registrationmodel.h"
 
 #include <QWidget>
 

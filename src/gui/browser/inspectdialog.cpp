@@ -3,9 +3,9 @@
 
 #include "base/plaintext.h"
 #include "gui/style/measures.h"
-#include "model/copyas.h"
-#include "model/instancefacts.h"
-#include "model/timetext.h"
+#include "model/base/timetext.h"
+#include "model/facts/instancefacts.h"
+#include "model/join/copyas.h"
 #include "ui_inspectdialog.h"
 
 #include <QAbstractTextDocumentLayout>

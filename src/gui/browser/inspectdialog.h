@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/row.h"
+#include "model/rows/row.h"
 
 #include <QDialog>
 #include <QTimer>

@@ -6,9 +6,9 @@
 #include "gui/style/measures.h"
 #include "gui/widgets/columnfitter.h"
 #include "gui/widgets/tableview.h"
-#include "model/instancefilter.h"
-#include "model/instancemodel.h"
-#include "model/settings.h"
+#include "model/items/instancemodel.h"
+#include "model/rows/instancefilter.h"
+#include "model/session/settings.h"
 
 #include <QHeaderView>
 #include <QMenu>

@@ -4,7 +4,7 @@
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
-#include "model/instancemodel.h"
+#include "model/items/instancemodel.h"
 
 #include <QPainter>
 

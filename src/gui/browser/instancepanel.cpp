@@ -12,7 +12,7 @@
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/tableview.h"
 #include "gui/widgets/writeguards.h"
-#include "model/session.h"
+#include "model/session/session.h"
 
 #include <QHeaderView>
 #include <QLabel>

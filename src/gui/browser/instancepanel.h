@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/instanceexport.h"
-#include "model/instancemodel.h"
+#include "model/items/instanceexport.h"
+#include "model/items/instancemodel.h"
 
 #include <QTimer>
 #include <QWidget>

@@ -4,8 +4,8 @@
 #include "gui/browser/instancedelegate.h"
 #include "gui/style/motion.h"
 #include "gui/widgets/tableview.h"
-#include "model/instancemodel.h"
-#include "model/session.h"
+#include "model/items/instancemodel.h"
+#include "model/session/session.h"
 
 namespace EtcdRegistry {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/joinplan.h"
+#include "model/join/joinplan.h"
 
 #include <QDialog>
 

@@ -4,7 +4,7 @@
 #include "gui/widgets/columnfitter.h"
 #include "gui/widgets/signdelegate.h"
 #include "gui/widgets/tableview.h"
-#include "model/session.h"
+#include "model/session/session.h"
 
 #include <QAction>
 #include <QClipboard>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/nodemodel.h"
+#include "model/items/nodemodel.h"
 
 #include <QWidget>
 

@@ -2,7 +2,7 @@
 #include "gui/browser/otherstorenotice.h"
 
 #include "base/continuation.h"
-#include "model/session.h"
+#include "model/session/session.h"
 
 #include <QPointer>
 

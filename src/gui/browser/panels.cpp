@@ -2,7 +2,7 @@
 #include "gui/browser/panels.h"
 
 #include "gui/style/measures.h"
-#include "model/settings.h"
+#include "model/session/settings.h"
 
 #include <QAction>
 #include <QScopedValueRollback>

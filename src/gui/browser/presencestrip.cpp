@@ -3,7 +3,7 @@
 
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
-#include "model/timetext.h"
+#include "model/base/timetext.h"
 
 #include <QHelpEvent>
 #include <QLocale>

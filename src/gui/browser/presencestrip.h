@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/presence.h"
+#include "model/journal/presence.h"
 
 #include <QDateTime>
 #include <QWidget>

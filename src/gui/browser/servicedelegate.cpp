@@ -5,7 +5,7 @@
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
-#include "model/servicemodel.h"
+#include "model/items/servicemodel.h"
 
 #include <QPainter>
 

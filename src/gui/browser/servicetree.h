@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/instancemodel.h"
-#include "model/servicemodel.h"
+#include "model/items/instancemodel.h"
+#include "model/items/servicemodel.h"
 
 #include <QSet>
 #include <QTimer>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "demo/democluster.h"
-#include "model/settings.h"
+#include "model/session/settings.h"
 
 #include <QPushButton>
 

@@ -9,7 +9,7 @@
 #include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/scrollview.h"
 #include "gui/widgets/signlabel.h"
-#include "model/session.h"
+#include "model/session/session.h"
 
 #include <QEvent>
 #include <QLabel>

@@ -3,7 +3,7 @@
 
 #include "gui/style/measures.h"
 #include "gui/widgets/signlabel.h"
-#include "model/settings.h"
+#include "model/session/settings.h"
 #include "process/etcdpackage.h"
 
 #include <QClipboard>

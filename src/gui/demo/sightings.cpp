@@ -2,7 +2,7 @@
 #include "gui/demo/sightings.h"
 
 #include "base/plaintext.h"
-#include "model/session.h"
+#include "model/session/session.h"
 
 #include <QSet>
 

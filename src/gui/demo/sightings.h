@@ -2,7 +2,7 @@
 #pragma once
 
 #include "demo/demoeffect.h"
-#include "model/journalentry.h"
+#include "model/journal/journalentry.h"
 
 #include <QHash>
 #include <QObject>

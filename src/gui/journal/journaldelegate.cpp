@@ -2,7 +2,7 @@
 #include "gui/journal/journaldelegate.h"
 
 #include "gui/style/colors.h"
-#include "model/journalmodel.h"
+#include "model/journal/journalmodel.h"
 
 #include <QPainter>
 

@@ -11,8 +11,8 @@
 #include "gui/widgets/newbutton.h"
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/tableview.h"
-#include "model/journalexport.h"
-#include "model/journalmodel.h"
+#include "model/journal/journalexport.h"
+#include "model/journal/journalmodel.h"
 
 #include <QAction>
 #include <QClipboard>

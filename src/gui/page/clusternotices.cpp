@@ -2,8 +2,8 @@
 #include "gui/page/clusternotices.h"
 
 #include "base/plaintext.h"
-#include "model/session.h"
-#include "model/statustext.h"
+#include "model/facts/statustext.h"
+#include "model/session/session.h"
 
 namespace EtcdRegistry {
 

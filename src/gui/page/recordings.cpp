@@ -5,8 +5,8 @@
 #include "demo/recording.h"
 #include "gui/scenario/scenariofile.h"
 #include "gui/widgets/noticebar.h"
-#include "model/savefile.h"
-#include "model/session.h"
+#include "model/base/savefile.h"
+#include "model/session/session.h"
 
 #include <QFile>
 

@@ -20,14 +20,14 @@
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
 #include "layout/layouts.h"
-#include "model/connectionfacts.h"
-#include "model/connections/clusterguard.h"
 #include "model/connections/keychain.h"
 #include "model/connections/sessionsecrets.h"
-#include "model/session.h"
-#include "model/settings.h"
-#include "model/statustext.h"
-#include "model/weburls.h"
+#include "model/facts/connectionfacts.h"
+#include "model/facts/statustext.h"
+#include "model/rows/weburls.h"
+#include "model/session/clusterguard.h"
+#include "model/session/session.h"
+#include "model/session/settings.h"
 
 #include <QBoxLayout>
 #include <QDialog>

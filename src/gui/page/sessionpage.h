@@ -3,7 +3,7 @@
 
 #include "base/connectionstring.h"
 #include "model/connections/profile.h"
-#include "model/row.h"
+#include "model/rows/row.h"
 
 #include <QWidget>
 

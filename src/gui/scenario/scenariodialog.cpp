@@ -4,8 +4,8 @@
 #include "base/plaintext.h"
 #include "gui/scenario/scenariofile.h"
 #include "gui/style/measures.h"
-#include "model/connectionfacts.h"
-#include "model/savefile.h"
+#include "model/base/savefile.h"
+#include "model/facts/connectionfacts.h"
 #include "ui_scenariodialog.h"
 
 #include <QDir>

@@ -7,8 +7,8 @@
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/writeguards.h"
 #include "layout/titledlayout.h"
-#include "model/savefile.h"
-#include "model/session.h"
+#include "model/base/savefile.h"
+#include "model/session/session.h"
 #include "scenario/scenariorunner.h"
 
 #include <QPointer>

@@ -5,8 +5,8 @@
 #include "gui/browser/filterfield.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/page/sessionpage.h"
-#include "model/instancefilter.h"
-#include "model/session.h"
+#include "model/rows/instancefilter.h"
+#include "model/session/session.h"
 
 #include <QAbstractItemView>
 #include <QJsonDocument>

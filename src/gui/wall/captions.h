@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/journalentry.h"
+#include "model/journal/journalentry.h"
 
 #include <QElapsedTimer>
 #include <QTimer>

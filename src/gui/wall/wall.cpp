@@ -10,9 +10,9 @@
 #include "gui/wall/walltexts.h"
 #include "gui/wall/walltiles.h"
 #include "gui/widgets/elidedlabel.h"
-#include "model/session.h"
-#include "model/settings.h"
-#include "model/statustext.h"
+#include "model/facts/statustext.h"
+#include "model/session/session.h"
+#include "model/session/settings.h"
 
 #include <QBoxLayout>
 #include <QGuiApplication>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/wall/wallpage.h"
 
-#include "model/naturalorder.h"
+#include "model/base/naturalorder.h"
 
 #include <algorithm>
 #include <numeric>

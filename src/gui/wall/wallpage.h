@@ -2,7 +2,7 @@
 // Which services the wall shows, and how their tiles are laid out. Pure functions.
 #pragma once
 
-#include "model/row.h"
+#include "model/rows/row.h"
 
 #include <QSize>
 

@@ -2,7 +2,7 @@
 #include "gui/wall/walltexts.h"
 
 #include "base/plaintext.h"
-#include "model/durationtext.h"
+#include "model/base/durationtext.h"
 
 #include <QCoreApplication>
 #include <QLocale>

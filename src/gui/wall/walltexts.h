@@ -3,8 +3,8 @@
 // addresses, documents and what else a stranger must not read. Pure functions.
 #pragma once
 
-#include "model/journalentry.h"
-#include "model/row.h"
+#include "model/journal/journalentry.h"
+#include "model/rows/row.h"
 
 namespace EtcdRegistry {
 

@@ -4,7 +4,7 @@
 #include "base/plaintext.h"
 #include "gui/style/measures.h"
 #include "gui/wall/walltexts.h"
-#include "model/session.h"
+#include "model/session/session.h"
 
 #include <QMouseEvent>
 

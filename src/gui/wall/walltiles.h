@@ -3,7 +3,7 @@
 
 #include "gui/wall/wallpage.h"
 #include "gui/wall/walltile.h"
-#include "model/journalentry.h"
+#include "model/journal/journalentry.h"
 
 #include <QHash>
 #include <QTimer>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/instancestate.h"
+#include "model/rows/instancestate.h"
 
 #include <QAbstractButton>
 

@@ -4,7 +4,7 @@
 #include "base/connectionstring.h"
 #include "base/json.h"
 #include "base/plaintext.h"
-#include "model/savefile.h"
+#include "model/base/savefile.h"
 
 #include <QCoreApplication>
 #include <QDir>

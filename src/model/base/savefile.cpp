@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: MIT
+#include "model/base/savefile.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QLockFile>
+#include <QSaveFile>
+
+#include <cerrno>
+#include <unistd.h>
+
+namespace EtcdRegistry {
+
+namespace {
+
+struct SaveFileText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::SaveFile)
+};
+
+} // namespace
+
+QString saveFile(const QString &path, const QByteArray &content)
+{
+    const auto failure = [&path](const QString &reason) {
+        return SaveFileText::tr("%1 can't be written: %2. Nothing was overwritten. Check the "
+                                "folder, its permissions and the free space.")
+            .arg(QDir::toNativeSeparators(path), reason);
+    };
+    QSaveFile file(path);
+    if (!file.open(QIODevice::WriteOnly))
+        return failure(file.errorString());
+    if (!QFile::exists(path)) // the user decides who else may read it
+        file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
+    // commit() flushes and syncs too, but replaces the file even if that fails.
+    if (file.write(content) != content.size() || !file.flush())
+        return failure(file.errorString());
+    if (::fsync(file.handle()) != 0 && errno != EINVAL) // EINVAL: the file system has no sync
+        return failure(qt_error_string(errno));
+    return file.commit() ? QString() : failure(file.errorString());
+}
+
+QString withFileLock(const QString &path, const std::function<QString()> &change)
+{
+    constexpr std::chrono::seconds maxWait{5};
+    QDir().mkpath(QFileInfo(path).path());
+    QLockFile lock(path + QLatin1StringView(".lock"));
+    lock.setStaleLockTime(staleLockAge);
+    // If the lock can't be created, neither can the file, and saveFile() reports the cause.
+    if (!lock.tryLock(maxWait) && lock.error() == QLockFile::LockFailedError) {
+        return SaveFileText::tr("%1 is locked by another process. Nothing was saved. Try again.")
+            .arg(QDir::toNativeSeparators(path));
+    }
+    return change();
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: MIT
+#include "model/facts/connectionfacts.h"
+
+#include "layout/layouts.h"
+
+#include <QCoreApplication>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct ConnectionFactsText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::ConnectionFacts)
+};
+
+} // namespace
+
+QString clusterName(const ConnectionString &connection)
+{
+    const QUrl url =
+        connection.endpoints.isEmpty() ? connection.discovery : connection.endpoints.first();
+    const QString place =
+        connection.nameSpace.isEmpty()
+            ? url.authority()
+            : ConnectionFactsText::tr("%1 / %2").arg(url.authority(), connection.nameSpace);
+    const LayoutDescription *layout = descriptionOf(connection);
+    return layout ? ConnectionFactsText::tr("%1 (%2)").arg(place, layout->title) : place;
+}
+
+QList<Fact> connectionFacts(const ConnectionString &connection, const QString &typed)
+{
+    constexpr int defaultPort = 4001;
+    QStringList nodes;
+    bool portsAreTyped = true;
+    for (const QUrl &endpoint : connection.endpoints) {
+        nodes.append(endpoint.toString());
+        portsAreTyped = portsAreTyped
+                        && (endpoint.port() != defaultPort
+                            || typed.contains(u':' + QString::number(defaultPort)));
+    }
+    const QString api = connection.api == Api::V2 ? u"v2"_s
+                        : connection.api == Api::V3
+                            ? u"v3"_s
+                            : ConnectionFactsText::tr("v2 where the cluster serves it, else v3");
+    const QString login = connection.user.isEmpty() ? ConnectionFactsText::tr("none")
+                          : !connection.credentials
+                              ? ConnectionFactsText::tr("%1, without a password")
+                              : ConnectionFactsText::tr("%1, with a password");
+    QList<Fact> facts{
+        {ConnectionFactsText::tr("Nodes"),
+         connection.discovery.isEmpty()
+             ? nodes.join(u", "_s)
+             : ConnectionFactsText::tr("those that %1 names").arg(connection.discovery.toString())},
+        {ConnectionFactsText::tr("Namespace"),
+         connection.nameSpace.isEmpty() ? ConnectionFactsText::tr("none, the whole registry")
+                                        : connection.nameSpace},
+        {ConnectionFactsText::tr("API"), api},
+        {ConnectionFactsText::tr("Login"),
+         login.contains(u"%1"_s) ? login.arg(connection.user) : login},
+    };
+    if (const LayoutDescription *layout = descriptionOf(connection)) {
+        const QString &root = connection.root.isEmpty() ? layout->root : connection.root;
+        facts.append({ConnectionFactsText::tr("Registry"),
+                      root.isEmpty()
+                          ? layout->title
+                          : ConnectionFactsText::tr("%1, below %2").arg(layout->title, root)});
+    }
+    if (!portsAreTyped)
+        facts.insert(1,
+                     {ConnectionFactsText::tr("Port"),
+                      ConnectionFactsText::tr("%1 where none is given; etcd itself listens on 2379")
+                          .arg(defaultPort)});
+    return facts;
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: MIT
+#include "model/facts/instancefacts.h"
+
+#include "base/json.h"
+#include "layout/nativelayout.h"
+#include "model/base/durationtext.h"
+#include "model/base/timetext.h"
+#include "model/items/instancemodel.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+using std::chrono::duration_cast;
+using std::chrono::milliseconds;
+
+namespace {
+
+struct InstanceFactsText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::InstanceFacts)
+};
+
+/// The key at which a broken instance belongs by its document, if the document says so.
+QString expectedKey(const Instance &instance)
+{
+    const auto fields = Json::fields(instance.document);
+    if (!fields || instance.problem == Instance::Problem::None
+        || instance.problem == Instance::Problem::Unfit)
+        return {};
+    Service service;
+    for (const Json::Field &field : *fields) {
+        if (field.name == u"name")
+            service.name = Json::text(field.value);
+    }
+    service.nameSpace = instance.nameSpace;
+    service.document = instance.document;
+    const auto record = nativeLayout().encode(service);
+    return record ? record->key : QString();
+}
+
+QString leaseText(const Instance &instance)
+{
+    if (instance.api == Api::V2 && instance.hasTtl)
+        return InstanceFactsText::tr("none, the v2 store has a TTL for each key");
+    return instance.lease == 0 ? InstanceFactsText::tr("none")
+                               : InstanceFactsText::tr("%1 (%2 in etcdctl)")
+                                     .arg(instance.lease)
+                                     .arg(QString::number(quint64(instance.lease), 16));
+}
+
+QString revisionText(const Instance &instance)
+{
+    return InstanceFactsText::tr("created %1, changed %2")
+        .arg(instance.createRevision)
+        .arg(instance.modRevision);
+}
+
+QString ttlText(const Instance &instance)
+{
+    return !instance.hasTtl ? InstanceFactsText::tr("none")
+           : instance.ttl   ? durationText(*instance.ttl)
+                            : InstanceFactsText::tr("not known yet");
+}
+
+QString timeLeftText(const Instance &instance, Instance::Clock::time_point now)
+{
+    return !instance.hasTtl   ? InstanceFactsText::tr("it never expires by itself")
+           : instance.expires ? durationText(duration_cast<milliseconds>(*instance.expires - now))
+                              : InstanceFactsText::tr("not known yet");
+}
+
+QString nameSpaceText(const Instance &instance)
+{
+    return instance.nameSpace.isEmpty() ? InstanceFactsText::tr("none") : instance.nameSpace;
+}
+
+QString timeText(const QDateTime &time, const QDateTime &now)
+{
+    return shownTime(time).date() == shownTime(now).date()
+               ? InstanceFactsText::tr("today %1").arg(clockText(time))
+               : QLocale().toString(shownTime(time), QLocale::ShortFormat);
+}
+
+QString beatsText(const LiveInstance &live)
+{
+    if (!live.instance->hasTtl)
+        return InstanceFactsText::tr("none, as it has no TTL");
+    const QString note =
+        live.instance->api == Api::V3
+            ? InstanceFactsText::tr("; v3 tells of beats only while it is in sight")
+            : QString();
+    if (!hasCadence(live))
+        return InstanceFactsText::tr("not known yet") + note;
+    const double perMinute = 60'000.0 / double(live.cadence.count());
+    return InstanceFactsText::tr("%1 a minute, every %2")
+               .arg(QLocale().toString(perMinute, 'f', perMinute < 9.95 ? 1 : 0),
+                    durationText(live.cadence))
+           + note;
+}
+
+} // namespace
+
+QList<Fact> instanceFacts(const Instance &instance, Instance::Clock::time_point now, bool isSilent)
+{
+    QList<Fact> facts{
+        {InstanceFactsText::tr("Key"), instance.key},
+        {InstanceFactsText::tr("Expected key"), expectedKey(instance)},
+        {InstanceFactsText::tr("Namespace"), nameSpaceText(instance)},
+        {InstanceFactsText::tr("Service"), instance.service},
+        {InstanceFactsText::tr("Host"), instance.hostname},
+        {InstanceFactsText::tr("Port"), instance.port},
+        {InstanceFactsText::tr("URL"), instance.url},
+        {InstanceFactsText::tr("Store"), instance.api == Api::V2 ? u"v2"_s : u"v3"_s},
+        {InstanceFactsText::tr("Revision"), revisionText(instance)},
+        {InstanceFactsText::tr("Lease"), leaseText(instance)},
+        {InstanceFactsText::tr("TTL"), ttlText(instance)},
+        {InstanceFactsText::tr("Lives on"),
+         isSilent ? InstanceFactsText::tr("not known now") : timeLeftText(instance, now)},
+        {InstanceFactsText::tr("Listed"),
+         InstanceFactsText::tr("%1 ago").arg(
+             durationText(duration_cast<milliseconds>(now - instance.observed)))},
+    };
+    facts.removeIf([](const Fact &fact) { return fact.second.isEmpty(); });
+    return facts;
+}
+
+QList<Fact> placeFacts(const Instance &instance)
+{
+    return {{InstanceFactsText::tr("Key"), instance.key},
+            {InstanceFactsText::tr("Namespace"), nameSpaceText(instance)},
+            {InstanceFactsText::tr("Service"), instance.service}};
+}
+
+SeenTimes seenTimes(const LiveInstance &live, Instance::Clock::time_point now,
+                    const QDateTime &wallTime)
+{
+    const auto text = [&](Instance::Clock::time_point when) {
+        const auto ago = duration_cast<milliseconds>(now - when);
+        return timeText(wallTime.addMSecs(-ago.count()), wallTime);
+    };
+    const QString first = text(live.firstSeen);
+    const bool hasChanged =
+        live.changed != Instance::Clock::time_point() && live.changed > live.firstSeen;
+    return {live.older ? InstanceFactsText::tr("%1, when this window connected").arg(first) : first,
+            hasChanged   ? text(live.changed)
+            : live.older ? InstanceFactsText::tr("not since this window connected")
+                         : InstanceFactsText::tr("not since it joined")};
+}
+
+QList<Fact> shortFacts(const Row &row, const SeenTimes &times)
+{
+    const Instance &instance = *row.instance;
+    return {{InstanceFactsText::tr("Key"), instance.key},
+            {InstanceFactsText::tr("Owner"), row.ours ? InstanceFactsText::tr("this window")
+                                                      : InstanceFactsText::tr("someone else")},
+            {InstanceFactsText::tr("First seen"), times.first},
+            {InstanceFactsText::tr("Last changed"), times.changed},
+            {InstanceFactsText::tr("Beats"), beatsText(row)},
+            {InstanceFactsText::tr("Revision"), revisionText(instance)},
+            {InstanceFactsText::tr("Lease"), leaseText(instance)}};
+}
+
+QList<Fact> explainedWords()
+{
+    return {{InstanceFactsText::tr("TTL"),
+             InstanceFactsText::tr(
+                 "Time to live: without a beat, etcd deletes the key after that time.")},
+            {InstanceFactsText::tr("Beats"),
+             InstanceFactsText::tr("Whoever registered the instance renews its TTL again and "
+                                   "again: its heartbeat.")},
+            {InstanceFactsText::tr("Lease"),
+             InstanceFactsText::tr("With the v3 API, the TTL that one or more keys share.")}};
+}
+
+QString meaningOfLabel(const QString &label)
+{
+    const QList<Fact> columns{
+        {InstanceFactsText::tr("Lives on"), InstanceModel::meaningOf(InstanceModel::LivesOn)},
+        {InstanceFactsText::tr("Store"), InstanceModel::meaningOf(InstanceModel::Store)}};
+    for (const auto &[word, meaning] : explainedWords() + columns) {
+        if (word == label)
+            return meaning;
+    }
+    return {};
+}
+
+QString goneText(std::optional<Change::Kind> how)
+{
+    return how == Change::Kind::Left      ? InstanceFactsText::tr("Gone: it has left.")
+           : how == Change::Kind::Expired ? InstanceFactsText::tr("Gone: it has expired.")
+                                          : InstanceFactsText::tr("Gone: it has left or expired.");
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/rows/row.h"
+
+#include <QDateTime>
+#include <QList>
+
+#include <utility>
+
+namespace EtcdRegistry {
+
+/// A label and the text that belongs to it.
+using Fact = std::pair<QString, QString>;
+
+/// All that is known of an instance and its key, in the user's language and in a fixed order,
+/// except its state (see stateSentence()) and its document. Facts without a text are left out.
+QList<Fact> instanceFacts(const Instance &instance, Instance::Clock::time_point now,
+                          bool isSilent = false);
+
+/// Where an instance belongs. This is known even if the instance has gone.
+QList<Fact> placeFacts(const Instance &instance);
+
+/// When an instance was seen first, and when it changed last, as texts.
+struct SeenTimes
+{
+    QString first;
+    QString changed;
+};
+
+/// `now` and `wallTime` must be the same moment on two clocks.
+SeenTimes seenTimes(const LiveInstance &live, Instance::Clock::time_point now,
+                    const QDateTime &wallTime);
+
+/// The facts to show beside the document of an instance: who keeps it alive, and how.
+QList<Fact> shortFacts(const Row &row, const SeenTimes &times);
+
+/// Words that newcomers may not know, each with a sentence that explains it.
+QList<Fact> explainedWords();
+/// The sentence that explains the label of a fact; empty: it needs none.
+QString meaningOfLabel(const QString &label);
+
+/// That an instance has gone, and how, if that is known.
+QString goneText(std::optional<Change::Kind> how);
+
+} // namespace EtcdRegistry

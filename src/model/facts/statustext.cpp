@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: MIT
+#include "model/facts/statustext.h"
+
+#include "base/plaintext.h"
+#include "model/base/durationtext.h"
+#include "model/base/timetext.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+#include <QUrl>
+
+#include <algorithm>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct StatusTexts
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::StatusText)
+};
+
+/// How fresh a live view is. Listings are named, as they are always a little behind.
+QString liveText(const LiveStatus &status, Instance::Clock::time_point now)
+{
+    if (status.means == LiveStatus::Means::Polls) {
+        return StatusTexts::tr("Live by looking each 2 s: something between here and etcd holds "
+                               "back events (a proxy that buffers?)");
+    }
+    const QString text = status.means == LiveStatus::Means::Listings
+                             ? StatusTexts::tr("Live by listings, %1 behind")
+                             : StatusTexts::tr("Live, heard %1 ago");
+    return text.arg(
+        durationText(std::chrono::duration_cast<std::chrono::milliseconds>(now - status.heard)));
+}
+
+} // namespace
+
+StatusText statusText(const LiveStatus &status, bool isPaused, Instance::Clock::time_point now)
+{
+    const QString why = status.error ? status.error->message() : QString();
+    if (status.freshness == LiveStatus::Freshness::Connecting)
+        return {{}, StatusTexts::tr("Connecting...")};
+    if (status.isSilent(now)) {
+        const QString since = clockText(status.heardAt);
+        return {InstanceState::Late, why.isEmpty()
+                                         ? StatusTexts::tr("Nothing heard since %1").arg(since)
+                                         : StatusTexts::tr("Stale since %1: %2").arg(since, why)};
+    }
+    if (status.freshness == LiveStatus::Freshness::CatchingUp)
+        return {InstanceState::Expiring, why.isEmpty()
+                                             ? StatusTexts::tr("Catching up...")
+                                             : StatusTexts::tr("Catching up: %1").arg(why)};
+    if (isPaused)
+        return {InstanceState::Paused, StatusTexts::tr("Paused")};
+    return {InstanceState::Alive, liveText(status, now)};
+}
+
+QString pausedText(int waiting)
+{
+    return waiting == 0   ? StatusTexts::tr("Paused: nothing has changed since.")
+           : waiting == 1 ? StatusTexts::tr("Paused: 1 change waits.")
+                          : StatusTexts::tr("Paused: %Ln changes wait.", nullptr, waiting);
+}
+
+QString clusterText(const LiveStatus &status, qsizetype nodeCount, Instance::Clock::time_point now)
+{
+    QStringList parts;
+    if (!status.endpoint.isEmpty()) {
+        parts << (status.isSilent(now) ? StatusTexts::tr("%1 answered last")
+                                       : StatusTexts::tr("%1 answers"))
+                     .arg(QUrl(status.endpoint).authority());
+    }
+    parts << (nodeCount == 1 ? StatusTexts::tr("1 node")
+                             : StatusTexts::tr("%n nodes", nullptr, int(nodeCount)));
+    if (status.cluster) {
+        parts << StatusTexts::tr("etcd %1").arg(status.cluster->version);
+        parts << (status.cluster->api == Api::V2 ? StatusTexts::tr("v2 store")
+                                                 : StatusTexts::tr("v3 store"));
+    }
+    return parts.join(u" · ");
+}
+
+/// The first alarm that a node reports, and the node; null: there is none.
+static std::pair<const Node *, QString> alarmOf(const LiveStatus &status, const QList<Node> &nodes)
+{
+    const bool isV2 = status.cluster && status.cluster->api == Api::V2;
+    const auto isAlarm = [isV2](const QString &trouble) { // the v2 store is never full
+        return !tellsNoLeader(trouble) && !(isV2 && tellsNoSpace(trouble));
+    };
+    for (const Node &node : nodes) {
+        const auto alarm = std::ranges::find_if(node.troubles, isAlarm);
+        if (node.reachable && alarm != node.troubles.end())
+            return {&node, *alarm};
+    }
+    return {};
+}
+
+static bool hasNoLeader(const LiveStatus &status)
+{
+    return status.freshness == LiveStatus::Freshness::Stale && status.error
+           && status.error->code == Error::Code::NoLeader;
+}
+
+static bool isStranger(const Node &node) ///< and not used
+{
+    return node.lastError && node.lastError->code == Error::Code::OtherCluster;
+}
+
+static QList<Node> awayOf(QList<Node> nodes)
+{
+    nodes.removeIf([](const Node &node) {
+        return !node.asked || node.reachable || !node.lastError || isStranger(node);
+    });
+    return nodes;
+}
+
+bool isNoneThere(const QList<Node> &nodes)
+{
+    return !awayOf(nodes).isEmpty() && std::ranges::none_of(nodes, [](const Node &node) {
+        return node.reachable && !isStranger(node);
+    });
+}
+
+/// Why these nodes do not answer, and what to do about it: a message for each kind of failure.
+static QString failureText(const QList<Node> &away)
+{
+    QList<Error> failures;
+    for (const Node &node : away) {
+        const QString where = node.endpoint.authority();
+        const auto same = std::ranges::find(failures, node.lastError->code, &Error::code);
+        if (same != failures.end()) {
+            same->endpoint += StatusTexts::tr(", ") + where;
+        } else {
+            failures.append(*node.lastError);
+            failures.last().endpoint = where;
+        }
+    }
+    QStringList messages;
+    for (const Error &failure : std::as_const(failures))
+        messages.append(failure.message());
+    return messages.join(u' ');
+}
+
+/// Which nodes do not answer, and why; empty: all answer. Whether the others have a majority is not
+/// known as soon.
+static QString awayText(const LiveStatus &status, const QList<Node> &nodes)
+{
+    const QList<Node> away = awayOf(nodes);
+    if (away.isEmpty())
+        return {};
+    if (isNoneThere(nodes))
+        return StatusTexts::tr("No node answers. %1 What is shown is from %2.")
+            .arg(failureText(away), clockText(status.heardAt));
+    QStringList names;
+    for (const Node &node : away)
+        names.append(node.endpoint.authority());
+    const QString reason = away.first().lastError->reason();
+    return names.size() == 1
+               ? StatusTexts::tr("%1 does not answer%2. Other nodes do.")
+                     .arg(names.first(), reason.isEmpty() ? QString() : u" (%1)"_s.arg(reason))
+               : StatusTexts::tr("%1 do not answer. Other nodes do.")
+                     .arg(names.join(StatusTexts::tr(", ")));
+}
+
+QString troubleText(const LiveStatus &status, const QList<Node> &nodes)
+{
+    if (hasNoLeader(status))
+        return StatusTexts::tr(
+                   "No leader: most nodes of this cluster are away. Nothing expires, and nothing "
+                   "can be joined or left, until they are back. What is shown is from %1.")
+            .arg(clockText(status.heardAt));
+    const auto [node, alarm] = alarmOf(status, nodes);
+    if (!node)
+        return awayText(status, nodes);
+    return tellsNoSpace(alarm)
+               ? StatusTexts::tr("The store of %1 is full: nothing can be joined. Compact and "
+                                 "defragment etcd, then disarm its alarm.")
+                     .arg(node->endpoint.authority())
+               : StatusTexts::tr("%1 has raised an alarm: %2. See etcdctl alarm list.")
+                     .arg(node->endpoint.authority(), plainLine(alarm));
+}
+
+StatusText farText(const LiveStatus &status, const QList<Node> &nodes, bool isPaused, int waiting,
+                   Instance::Clock::time_point now)
+{
+    if (hasNoLeader(status))
+        return {InstanceState::Broken,
+                StatusTexts::tr("No leader: nothing expires, nothing can be joined or left")};
+    if (status.isSilent(now))
+        return {
+            InstanceState::Broken,
+            StatusTexts::tr("Cut off: this is how it was at %1").arg(clockText(status.heardAt))};
+    if (const auto [node, alarm] = alarmOf(status, nodes); node)
+        return {InstanceState::Broken,
+                tellsNoSpace(alarm) ? StatusTexts::tr("The store is full: nothing can be joined")
+                                    : StatusTexts::tr("A node has raised an alarm")};
+    if (isPaused)
+        return {InstanceState::Paused, pausedText(waiting)};
+    if (status.freshness != LiveStatus::Freshness::Live)
+        return {InstanceState::Expiring, StatusTexts::tr("Catching up...")};
+    const auto answering = std::ranges::count_if(
+        nodes, [](const Node &node) { return node.reachable || !node.asked; });
+    if (answering < nodes.size())
+        return {InstanceState::Late,
+                StatusTexts::tr("%1 of %2 nodes answer").arg(answering).arg(nodes.size())};
+    return {InstanceState::Alive, nodes.size() == 1 ? StatusTexts::tr("Live, its node answers")
+                                                    : StatusTexts::tr("Live, %n nodes answer",
+                                                                      nullptr, int(nodes.size()))};
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: MIT
+#include "model/items/instanceexport.h"
+
+#include "base/json.h"
+#include "base/plaintext.h"
+#include "model/base/savefile.h"
+#include "model/rows/arrangement.h"
+
+#include <QFileInfo>
+#include <QRegularExpression>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr char unknown[] = "null";
+
+QByteArray seconds(Instance::Clock::duration duration)
+{
+    const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(duration).count();
+    return QByteArray::number(double(std::max<qint64>(ms, 0)) / 1000, 'f', 1);
+}
+
+/// What the table shows of a document's field, as its owner wrote it: a number stays a number.
+QByteArray valueOf(const Row &row, const QString &field)
+{
+    const QString text = fieldText(row, field);
+    if (text.isNull())
+        return unknown;
+    if (const auto fields = Json::fields(row.instance->document)) {
+        for (const Json::Field &each : *fields) {
+            if (each.name == field && Json::text(each.value) == text)
+                return each.value;
+        }
+    }
+    return Json::quoted(text);
+}
+
+/// The cells of a row: names, which are the same for all rows, and values.
+Json::Fields cellsOf(const Row &row, const InstanceTable &table)
+{
+    const Instance &instance = *row.instance;
+    Json::Fields cells;
+    for (const int column : table.columns) {
+        switch (column) {
+        case InstanceColumn::State:
+            cells.append({u"state"_s, Json::quoted(stateWord(row.state))});
+            break;
+        case InstanceColumn::Service:
+            cells.append({u"namespace"_s, Json::quoted(instance.nameSpace)});
+            cells.append({u"service"_s, Json::quoted(instance.service)});
+            break;
+        case InstanceColumn::Host:
+            cells.append({u"hostname"_s, Json::quoted(instance.hostname)});
+            break;
+        case InstanceColumn::Port:
+            cells.append({u"port"_s, Json::fault(instance.port.toUtf8())
+                                         ? Json::quoted(instance.port)
+                                         : instance.port.toUtf8()});
+            break;
+        case InstanceColumn::Url:
+            cells.append({u"url"_s, Json::quoted(instance.url)});
+            break;
+        case InstanceColumn::UpFor:
+            cells.append({u"seenForSeconds"_s, seconds(table.now - row.firstSeen)});
+            break;
+        case InstanceColumn::LivesOn:
+            cells.append({u"expiresInSeconds"_s, !instance.hasTtl ? "\"never\""
+                                                 : instance.expires
+                                                     ? seconds(*instance.expires - table.now)
+                                                     : unknown});
+            break;
+        case InstanceColumn::LastBeat: {
+            const auto beat = lastBeat(instance);
+            cells.append({u"lastBeatSecondsAgo"_s, beat ? seconds(table.now - *beat) : unknown});
+            break;
+        }
+        case InstanceColumn::Store:
+            cells.append({u"store"_s, instance.api == Api::V2 ? "\"v2\"" : "\"v3\""});
+            break;
+        default:
+            const QString &field = table.fields[column - InstanceColumn::FixedColumns];
+            cells.append({field, valueOf(row, field)});
+        }
+    }
+    return cells;
+}
+
+QByteArray jsonOf(const InstanceTable &table)
+{
+    QByteArray text;
+    for (const Row &row : table.rows) {
+        Json::Fields fields;
+        for (const Json::Field &each : cellsOf(row, table)) {
+            Json::Field cell = each;
+            const auto hasItsName = [&](const Json::Field &other) {
+                return other.name == cell.name;
+            };
+            while (std::ranges::any_of(fields, hasItsName)) // an object has each name once
+                cell.name.prepend("document."_L1);
+            fields.append(cell);
+        }
+        text += (text.isEmpty() ? "\n" : ",\n") + plainJson(Json::object(fields));
+    }
+    return '[' + text + "\n]\n";
+}
+
+} // namespace
+
+QByteArray instancesAs(const QString &suffix, const InstanceTable &table)
+{
+    if (suffix.compare("json"_L1, Qt::CaseInsensitive) == 0)
+        return jsonOf(table);
+    const auto line = suffix.compare("tsv"_L1, Qt::CaseInsensitive) == 0 ? &tsvLine : &csvLine;
+    QStringList titles;
+    Row none;
+    none.instance = std::make_shared<const Instance>();
+    for (const Json::Field &cell : cellsOf(none, table))
+        titles.append(cell.name);
+    QByteArray text = line(titles).toUtf8();
+    for (const Row &row : table.rows) {
+        QStringList values;
+        for (const Json::Field &cell : cellsOf(row, table))
+            values.append(cell.value == unknown ? QString() : Json::text(cell.value));
+        text += line(values).toUtf8();
+    }
+    return text;
+}
+
+QString exportInstances(const QString &path, const InstanceTable &table)
+{
+    return saveFile(path, instancesAs(QFileInfo(path).suffix(), table));
+}
+
+QString exportName(const Scope &scope)
+{
+    static const QRegularExpression unsafe(u"[^\\w.-]+"_s,
+                                           QRegularExpression::UseUnicodePropertiesOption);
+    constexpr qsizetype longest = 60; // file systems take 255 bytes
+    QStringList parts{u"instances"_s, scope.nameSpace.value_or(QString()), scope.service};
+    parts.removeAll(QString());
+    return parts.join(u'-').replace(unsafe, u"-"_s).left(longest);
+}
+
+} // namespace EtcdRegistry

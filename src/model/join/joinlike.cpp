@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: MIT
+#include "model/join/joinlike.h"
+
+#include "base/localaddress.h"
+#include "base/plaintext.h"
+#include "layout/layouts.h"
+#include "model/base/documentdifference.h"
+#include "model/base/timetext.h"
+#include "model/join/copyas.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
+#include <QHostAddress>
+#include <QJsonDocument>
+#include <QSet>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct JoinLikeText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::JoinLike)
+};
+
+} // namespace
+
+Service serviceLike(const Instance &instance, const ConnectionString &connection)
+{
+    Service service{.name = instance.service,
+                    .nameSpace = instance.nameSpace,
+                    .document = layoutOf(connection).furtherFields(instance),
+                    .ttl = ttlOf(instance, connection)};
+    if (descriptionOf(connection)) { // else these stand in the document
+        service.hostname = instance.hostname;
+        service.port = instance.port.toInt();
+        const auto scheme = instance.url.indexOf("://"_L1);
+        service.protocol = instance.url.first(std::max<qsizetype>(scheme, 0));
+    }
+    return service;
+}
+
+int freePortLike(const Instance &instance, const Rows &rows, bool (*isTakenHere)(quint16 port))
+{
+    constexpr int maxPort = 65535;
+    QSet<int> taken;
+    for (const Row &row : rows) {
+        if (row.instance->hostname == instance.hostname)
+            taken.insert(row.instance->port.toInt());
+    }
+    const bool here =
+        instance.hostname == localAddress() || QHostAddress(instance.hostname).isLoopback();
+    const int own = instance.port.toInt();
+    for (int port = own + 1; own > 0 && port <= maxPort; ++port) {
+        if (!taken.contains(port) && !(here && isTakenHere(quint16(port))))
+            return port;
+    }
+    return 0;
+}
+
+QString takenText(const Layout::Record &ours, const QByteArray &theirs, const Row *row)
+{
+    QString since;
+    if (row) {
+        const auto ago = std::chrono::duration_cast<std::chrono::milliseconds>(
+            Instance::Clock::now() - row->firstSeen);
+        since = clockText(QDateTime::currentDateTime().addMSecs(-ago.count()));
+        since = row->older
+                    ? JoinLikeText::tr(", since before this window connected at %1").arg(since)
+                    : JoinLikeText::tr(", since %1").arg(since);
+    }
+    // An error quotes only the beginning of a document, which can't be compared with ours.
+    const bool isWhole = QJsonDocument::fromJson(theirs).isObject();
+    const QString difference = isWhole ? JoinLikeText::tr(" (%1)").arg(plainLine(
+                                   differenceText(documentDifference(theirs, ours.value))))
+                                       : QString();
+    return JoinLikeText::tr(
+               "Somebody else has registered this name and URL already%1, with another "
+               "document%2. Taking it over replaces that; its owner may write it again.")
+        .arg(since, difference);
+}
+
+} // namespace EtcdRegistry

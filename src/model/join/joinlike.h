@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: MIT
+// What a window proposes where one more instance is to join like one that is there. Pure functions.
+#pragma once
+
+#include "layout/layout.h"
+#include "model/rows/row.h"
+
+namespace EtcdRegistry {
+
+struct ConnectionString;
+
+/// A service like this instance: same name, namespace, document and TTL (see ttlOf()).
+Service serviceLike(const Instance &instance, const ConnectionString &connection);
+
+/// Returns the next free port on the host of the instance: no instance of any service is registered
+/// with it and, if the host is this machine, `isTakenHere` says that no program listens on it. 0:
+/// there is none, or the instance has no port.
+int freePortLike(const Instance &instance, const Rows &rows, bool (*isTakenHere)(quint16 port));
+
+/// Says that a key is taken, since when, and how the document there differs from ours. `row` is the
+/// instance that has the key; null if it is not listed.
+QString takenText(const Layout::Record &ours, const QByteArray &theirs, const Row *row);
+
+} // namespace EtcdRegistry

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: MIT
+#include "model/rows/comparerows.h"
+
+#include "base/parallel.h"
+#include "model/base/naturalorder.h"
+#include "model/rows/instancefilter.h"
+
+#include <algorithm>
+
+namespace EtcdRegistry {
+
+namespace {
+
+template <typename T>
+int compareValues(const T &a, const T &b)
+{
+    return a < b ? -1 : b < a ? 1 : 0;
+}
+
+/// Values that are not known come last.
+template <typename T>
+int compareValues(const std::optional<T> &a, const std::optional<T> &b)
+{
+    if (a && b)
+        return compareValues(*a, *b);
+    return a ? -1 : b ? 1 : 0;
+}
+
+int compareRows(const Row &a, const Row &b, int column, const QString &field)
+{
+    const Instance &left = *a.instance, &right = *b.instance;
+    switch (column) {
+    case InstanceColumn::State:
+        return compareValues(a.state, b.state);
+    case InstanceColumn::Service:
+        if (left.nameSpace.isEmpty() != right.nameSpace.isEmpty())
+            return left.nameSpace.isEmpty() ? 1 : -1; // last, as in the tree
+        if (const int c = compareNames(left.nameSpace, right.nameSpace))
+            return c;
+        return compareNames(left.service, right.service);
+    case InstanceColumn::Host:
+        return compareNatural(left.hostname, right.hostname);
+    case InstanceColumn::Port:
+        return compareNatural(left.port, right.port);
+    case InstanceColumn::Url:
+        return compareNatural(left.url, right.url);
+    case InstanceColumn::UpFor:
+        return compareValues(b.firstSeen, a.firstSeen);
+    case InstanceColumn::LivesOn:
+        return compareValues(left.expires, right.expires);
+    case InstanceColumn::LastBeat:
+        return compareValues(lastBeat(right), lastBeat(left));
+    case InstanceColumn::Store:
+        return compareValues(left.api, right.api);
+    default:
+        return compareNatural(fieldText(a, field), fieldText(b, field));
+    }
+}
+
+/// Whether row `a` comes before row `b`. `c`: the result of comparing them by the order's column.
+bool lessBy(int c, const RowOrder &order, const Rows &rows, int a, int b)
+{
+    if (c)
+        return order.order == Qt::AscendingOrder ? c < 0 : c > 0;
+    for (int column : {InstanceColumn::Service, InstanceColumn::Host, InstanceColumn::Port}) {
+        if ((c = compareRows(rows[a], rows[b], column, {})))
+            return c < 0;
+    }
+    return a < b;
+}
+
+/// Each core sorts a part, then neighbouring parts are merged.
+template <typename Less>
+void sortInParallel(std::vector<int> &indexes, const Less &less, const std::stop_token &stop)
+{
+    constexpr size_t worthAThread = 10000;
+    if (std::is_sorted(indexes.begin(), indexes.end(), less))
+        return;
+    const auto parts =
+        std::clamp<size_t>(indexes.size() / worthAThread, 1, size_t(QThread::idealThreadCount()));
+    const auto at = [&](size_t part) {
+        return indexes.begin() + qptrdiff(indexes.size() * std::min(part, parts) / parts);
+    };
+    {
+        std::vector<std::jthread> others;
+        for (size_t part = 1; part < parts; ++part)
+            others.emplace_back([&, part] { std::sort(at(part), at(part + 1), less); });
+        std::sort(at(0), at(1), less);
+    }
+    for (size_t step = 1; step < parts && !stop.stop_requested(); step *= 2) {
+        for (size_t part = 0; part + step < parts; part += 2 * step)
+            std::inplace_merge(at(part), at(part + step), at(part + 2 * step), less);
+    }
+}
+
+} // namespace
+
+bool RowOrder::less(const Rows &rows, int a, int b) const
+{
+    return lessBy(compareRows(rows[a], rows[b], column, field), *this, rows, a, b);
+}
+
+std::vector<int> RowOrder::sorted(const Rows &rows, std::vector<int> indexes,
+                                  const std::stop_token &stop) const
+{
+    if (column < InstanceColumn::FixedColumns) {
+        sortInParallel(
+            indexes, [&](int a, int b) { return less(rows, a, b); }, stop);
+        return indexes;
+    }
+    // Reading a field means parsing a document: once for each row, not for each comparison.
+    std::vector<QString> texts(rows.size());
+    inParallel(rows.size(), [&](qsizetype i) {
+        if (!stop.stop_requested())
+            texts[i] = fieldText(rows[i], field);
+    });
+    const auto byText = [&](int a, int b) {
+        return lessBy(compareNatural(texts[a], texts[b]), *this, rows, a, b);
+    };
+    sortInParallel(indexes, byText, stop);
+    return indexes;
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "base/connectionstring.h"
+#include "base/result.h"
+#include "model/rows/row.h"
+
+#include <QRegularExpression>
+#include <QString>
+
+namespace EtcdRegistry {
+
+/// Selects rows by what the user has typed into the filter field: terms separated by blanks, all of
+/// which must match. Case does not matter.
+///
+///   text          is found in namespace, service, key, host, URL or document
+///   /regex/       the same, as a regular expression, which may contain blanks
+///   field:value   this field of the document (or state, held, store, service, namespace,
+///                 key, host, port, url) contains the value; or the whole term is found like a
+///                 text. A port must be the same number; held is yes or no
+///   field:"value" this field is exactly the value, which may contain blanks; "text" alone: as text
+///   field:/regex/ this field matches the regular expression
+///   !term         the term does not match
+///
+/// A value; any thread.
+class InstanceFilter
+{
+public:
+    /// Fails if a regular expression is invalid; the error says why.
+    static Result<InstanceFilter> parse(const QString &text);
+
+    bool isEmpty() const { return m_terms.isEmpty(); }
+    bool matches(const Row &row) const;
+    /// Fields that the terms ask for, except those with a !, and that none of these rows has.
+    QStringList unknownFields(const Rows &rows) const;
+
+    /// Has the processor load the data of the rows that come after row `i`, as filtering many rows
+    /// mostly waits for memory. Call it before matches() of row `i`.
+    static void fetchAhead(const Rows &rows, qsizetype i);
+
+    bool operator==(const InstanceFilter &) const = default;
+
+private:
+    /// A text to search for, whatever its case. If it is ASCII, as most are, UTF-8 need not be
+    /// decoded to search it. Else its longest ASCII part is searched for first: mostly that is
+    /// missing already.
+    class Needle
+    {
+    public:
+        Needle() = default;
+        explicit Needle(const QString &text);
+
+        bool isIn(QStringView text) const;
+        bool isIn(QByteArrayView utf8) const;
+        bool is(const QString &text) const;
+
+        bool operator==(const Needle &) const = default;
+
+    private:
+        QString m_text;
+        QByteArray m_ascii; ///< the text's longest ASCII part, in lower case
+        bool m_isAscii = true;
+    };
+    struct Term
+    {
+        bool negated = false;
+        Needle text;
+        QString field; ///< empty: anywhere
+        Needle value;
+        bool isWhole = false;     ///< the field must equal the value, not just contain it
+        QRegularExpression regex; ///< empty pattern: none
+
+        bool isIn(const QString &fieldText) const;
+        bool operator==(const Term &) const = default;
+    };
+
+    static bool matches(const Term &term, const Row &row);
+
+    QList<Term> m_terms;
+};
+
+/// The text of a document's field, empty for JSON's null; null: it has none of that name.
+QString documentText(const Instance &instance, const QString &field);
+
+/// The fields of the connection's layout that tell more than where an instance is: its version,
+/// weight, metadata and tags. The native layout has none, as its documents have what their owners
+/// want.
+QStringList notableFields(const ConnectionString &connection);
+
+/// The text of a document's field, or of one of the facts that instances have without a document
+/// (state, held, store, service, namespace, key, host, port, url); null where there is none.
+QString fieldText(const Row &row, const QString &field);
+
+} // namespace EtcdRegistry

@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: MIT
+#include "model/rows/instancestate.h"
+
+#include "base/plaintext.h"
+#include "model/base/durationtext.h"
+#include "model/base/timetext.h"
+#include "model/rows/row.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+
+#include <array>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace {
+
+using std::chrono::duration_cast;
+using std::chrono::milliseconds;
+
+struct InstanceStateText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::InstanceState)
+};
+
+QString problemSentence(Instance::Problem problem)
+{
+    switch (problem) {
+    case Instance::Problem::None:
+        break;
+    case Instance::Problem::NotAnObject:
+        return InstanceStateText::tr(
+            "its value is not a JSON object, or is nested too deeply, so clients can't read it.");
+    case Instance::Problem::KeyShape:
+        return InstanceStateText::tr("its key is not <namespace>/<service>/<sha1>.");
+    case Instance::Problem::Unfit:
+        return InstanceStateText::tr(
+            "clients of its registry can't read it: a field is missing, is "
+            "of another type, or says something else than the key.");
+    case Instance::Problem::KeyMismatch:
+        return InstanceStateText::tr("its key is not the one that its name and URL give.");
+    }
+    return {};
+}
+
+/// v2: whether the instance expires soon with a directory above it, whatever its owner does.
+bool endsWithItsDirectory(const Instance &instance, Instance::Clock::time_point now)
+{
+    return instance.cutShort.count() > 0 && now >= directoryEndsSoon(instance);
+}
+
+} // namespace
+
+Instance::Clock::time_point directoryEndsSoon(const Instance &instance)
+{
+    constexpr std::chrono::seconds longest(10);
+    const milliseconds fifth = instance.ttl.value_or(longest) / 5;
+    return *instance.expires - std::min<milliseconds>(fifth, longest);
+}
+
+InstanceState stateOf(const LiveInstance &live, Instance::Clock::time_point now,
+                      Instance::Clock::time_point looked, bool paused)
+{
+    const Instance &instance = *live.instance;
+    if (instance.problem != Instance::Problem::None)
+        return InstanceState::Broken;
+    if (paused)
+        return InstanceState::Paused;
+    if (!instance.hasTtl)
+        return InstanceState::NoTtl;
+    if (endsWithItsDirectory(instance, now))
+        return InstanceState::Expiring;
+    const auto due = beatDue(live);
+    if (!due || looked < *due)
+        return InstanceState::Alive; // as far as is known
+    return (*instance.expires - now) * 5 < *instance.ttl ? InstanceState::Expiring
+                                                         : InstanceState::Late;
+}
+
+QString stateName(InstanceState state)
+{
+    switch (state) {
+    case InstanceState::Alive:
+        return InstanceStateText::tr("Alive");
+    case InstanceState::Paused:
+        return InstanceStateText::tr("Paused");
+    case InstanceState::NoTtl:
+        return InstanceStateText::tr("No TTL");
+    case InstanceState::Late:
+        return InstanceStateText::tr("Late");
+    case InstanceState::Expiring:
+        return InstanceStateText::tr("Expiring");
+    case InstanceState::Broken:
+        return InstanceStateText::tr("Broken");
+    }
+    Q_UNREACHABLE();
+}
+
+QString stateWord(InstanceState state)
+{
+    static constexpr std::array words{"alive"_L1, "paused"_L1,   "no TTL"_L1,
+                                      "late"_L1,  "expiring"_L1, "broken"_L1};
+    return words[size_t(state)];
+}
+
+QString stateMeaning(InstanceState state)
+{
+    switch (state) {
+    case InstanceState::Alive:
+        return InstanceStateText::tr("Its owner renews it in time.");
+    case InstanceState::Paused:
+        return InstanceStateText::tr(
+            "This window holds it and has paused its heartbeat: it will expire.");
+    case InstanceState::NoTtl:
+        return InstanceStateText::tr("It never expires by itself, even if its owner has crashed.");
+    case InstanceState::Late:
+        return InstanceStateText::tr("Its next beat is overdue, by its own usual pace.");
+    case InstanceState::Expiring:
+        return InstanceStateText::tr(
+            "Its beat is overdue, and less than a fifth of its time is left.");
+    case InstanceState::Broken:
+        return InstanceStateText::tr("Clients can't read it, or look for it under another key.");
+    }
+    Q_UNREACHABLE();
+}
+
+QString stateSentence(const Row &row, Instance::Clock::time_point now,
+                      const std::optional<QDateTime> &silentSince)
+{
+    if (silentSince)
+        return InstanceStateText::tr("Unknown since %1. Last seen: %2.")
+            .arg(clockText(*silentSince), stateName(row.state));
+    const Instance &instance = *row.instance;
+    const auto sentence = [&row](const QString &rest) {
+        return InstanceStateText::tr("%1: %2").arg(stateName(row.state), rest);
+    };
+    if (row.state == InstanceState::Broken)
+        return sentence(problemSentence(instance.problem));
+    if (instance.cutShort.count() > 0) {
+        const auto left = duration_cast<milliseconds>(*instance.expires - now);
+        return sentence(
+            InstanceStateText::tr("a directory above it expires in %1, and takes it along whatever "
+                                  "its owner does.")
+                .arg(durationText(left)));
+    }
+    if (row.state == InstanceState::NoTtl)
+        return sentence(InstanceStateText::tr(
+            "it never expires by itself; it stays until someone deletes it."));
+    if (!instance.expires || !instance.ttl) {
+        return row.state == InstanceState::Paused
+                   ? sentence(InstanceStateText::tr("we hold it and do not beat; it will expire."))
+                   : sentence(
+                       InstanceStateText::tr("it has a TTL; the time left is not known yet."));
+    }
+
+    const auto left = duration_cast<milliseconds>(*instance.expires - now);
+    const QString leftText = durationText(left);
+    const bool isGuessed = instance.api == Api::V2 && !instance.ttlTold;
+    const QString ttlText = durationText(*instance.ttl);
+    switch (row.state) {
+    case InstanceState::Paused:
+        return sentence(
+            (isGuessed
+                 ? InstanceStateText::tr("we hold it and do not beat; %1 of about %2 are left.")
+                 : InstanceStateText::tr("we hold it and do not beat; %1 of its %2 are left."))
+                .arg(leftText, ttlText));
+    case InstanceState::Late:
+    case InstanceState::Expiring: {
+        const auto overdue = *instance.ttl - left - beatInterval(row);
+        return left.count() > 0
+                   ? sentence(InstanceStateText::tr("its beat is %1 overdue; it expires in %2.")
+                                  .arg(durationText(overdue), leftText))
+                   : sentence(InstanceStateText::tr("its beat is %1 overdue, and its time is up.")
+                                  .arg(durationText(overdue)));
+    }
+    default:
+        return sentence((isGuessed ? InstanceStateText::tr("%1 of about %2 are left.")
+                                   : InstanceStateText::tr("%1 of its %2 are left."))
+                            .arg(leftText, ttlText));
+    }
+}
+
+QString spokenRow(const Row &row, Instance::Clock::time_point now,
+                  const std::optional<QDateTime> &silentSince)
+{
+    const Instance &instance = *row.instance;
+    QStringList parts{plainLine(instance.service), plainLine(instance.host),
+                      silentSince ? InstanceStateText::tr("unknown since %1, last seen: %2")
+                                        .arg(clockText(*silentSince), stateName(row.state))
+                                  : stateName(row.state)};
+    if (row.ours)
+        parts.append(InstanceStateText::tr("held by this window"));
+    if (instance.expires && !silentSince) {
+        const auto left = duration_cast<milliseconds>(*instance.expires - now);
+        const double seconds = std::max(0.0, double(left.count()) / 1000);
+        parts.append(
+            left < 1min
+                ? InstanceStateText::tr("%1 seconds left").arg(QLocale().toString(seconds, 'f', 1))
+                : InstanceStateText::tr("%1 left").arg(durationText(left)));
+    }
+    return parts.join(u", "_s);
+}
+
+QString instancesText(int count)
+{
+    return count == 1 ? InstanceStateText::tr("1 instance")
+                      : InstanceStateText::tr("%Ln instances", nullptr, count);
+}
+
+QString countsText(const StateCounts &counts)
+{
+    QStringList parts{instancesText(counts.total())};
+    const auto add = [&](InstanceState state, const QString &phrase) {
+        if (counts[state])
+            parts.append(phrase.arg(QLocale().toString(counts[state])));
+    };
+    add(InstanceState::Late, InstanceStateText::tr("%1 late"));
+    add(InstanceState::Expiring, InstanceStateText::tr("%1 expiring"));
+    add(InstanceState::NoTtl, InstanceStateText::tr("%1 without TTL"));
+    add(InstanceState::Broken, InstanceStateText::tr("%1 broken"));
+    add(InstanceState::Paused, InstanceStateText::tr("%1 paused"));
+    return parts.join(u" · ");
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: MIT
+#include "model/session/clusteridentity.h"
+
+#include <algorithm>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+static QString canonicalAddress(const QUrl &url)
+{
+    QString host = url.host();
+    if (host.endsWith(u'.'))
+        host.chop(1);
+    if (host == "127.0.0.1"_L1 || host == "::1"_L1)
+        host = u"localhost"_s;
+    return host + u':' + QString::number(url.port());
+}
+
+QSet<QString> addressesOf(const ConnectionString &connection)
+{
+    const QString route = u' ' + connection.proxy + u' ' + connection.tunnel;
+    QSet<QString> addresses;
+    for (const QUrl &endpoint : connection.endpoints)
+        addresses.insert(canonicalAddress(endpoint) + route);
+    if (connection.discovery.isValid())
+        addresses.insert(canonicalAddress(connection.discovery) + connection.discovery.path()
+                         + route);
+    return addresses;
+}
+
+ClusterIdentity ClusterIdentity::of(const Result<QList<Node>> &nodes)
+{
+    ClusterIdentity identity;
+    if (!nodes)
+        return identity;
+    for (const Node &node : *nodes) {
+        if (node.kind == Node::Kind::Foreign)
+            continue;
+        if (node.clusterId != 0)
+            identity.id = node.clusterId;
+        identity.members.insert(canonicalAddress(node.endpoint));
+    }
+    return identity;
+}
+
+bool ClusterIdentity::hasMemberIn(const ConnectionString &connection) const
+{
+    return std::ranges::any_of(connection.endpoints, [this](const QUrl &endpoint) {
+        return members.contains(canonicalAddress(endpoint));
+    });
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: MIT
+// The members of Session that change the cluster, and the guards that they check.
+#include "base/continuation.h"
+#include "layout/layouts.h"
+#include "model/journal/journal.h"
+#include "model/session/batch.h"
+#include "model/session/session.h"
+
+namespace EtcdRegistry {
+
+namespace {
+
+template <typename T>
+Result<void> withoutValue(const Result<T> &result)
+{
+    return result ? Result<void>() : Result<void>(result.error());
+}
+
+} // namespace
+
+void Session::setGuards(const Guards &guards)
+{
+    if (std::exchange(m_guards, guards) == guards)
+        return;
+    Q_EMIT guardsChanged();
+    updateRegistrations();
+}
+
+bool Session::isReadOnly() const
+{
+    return connection().readOnly || m_guards.access == Guards::Access::ReadOnly;
+}
+
+QString Session::writeRefusal(const QString &nameSpace) const
+{
+    if (isReadOnly())
+        return tr("This connection is read-only.");
+    if (const LayoutDescription *layout = descriptionOf(connectionOf(nameSpace));
+        layout && layout->written.isEmpty())
+        return tr("The %1 layout is read-only.").arg(layout->title);
+    if (m_guards.access == Guards::Access::Undecided)
+        return tr("Changes are blocked until it is known whether this cluster is saved as "
+                  "production or read-only.");
+    return {};
+}
+
+Result<void> Session::checkWrite(const QString &nameSpace)
+{
+    Q_EMIT aboutToWrite();
+    if (const QString refusal = writeRefusal(nameSpace); !refusal.isEmpty())
+        return Error{.code = Error::Code::InvalidArgument, .detail = refusal};
+    return {};
+}
+
+void Session::toggleBeats(const QStringList &keys)
+{
+    Q_EMIT aboutToWrite();
+    if (isReadOnly())
+        return;
+    const bool isPaused = isAnyBeatPaused(keys);
+    for (const QString &key : keys) {
+        if (const auto id = m_ours.constFind(key); id != m_ours.cend())
+            isPaused ? m_registry.resume(*id) : m_registry.pause(*id);
+    }
+}
+
+Batch *Session::join(QList<Service> services, const QString &title)
+{
+    const ConnectionString &target = connectionOf(title);
+    const bool isAdded = !target.title.isEmpty();
+    if (isAdded) {
+        for (Service &service : services) {
+            service.layout = target.layout;
+            service.root = target.root;
+            service.api = target.api;
+        }
+    }
+    Registry &registry = isAdded ? m_registry.beside(target) : m_registry;
+    const auto step = [this, services, title, &registry](int i) {
+        if (const Result<void> allowed = checkWrite(title); !allowed)
+            return ready(allowed);
+        return registry.join(services[i]) | then(this, &withoutValue<Registration>);
+    };
+    return new Batch(int(services.size()), step, this);
+}
+
+Batch *Session::leave(const QList<Instance> &instances)
+{
+    const auto step = [this, instances](int i) {
+        const Instance &instance = instances[i];
+        if (const Result<void> allowed = checkWrite(instance.nameSpace); !allowed)
+            return ready(allowed);
+        QMetaObject::invokeMethod(
+            m_journal, [journal = m_journal, key = instance.key] { journal->expectLeave(key); });
+        const ConnectionString &its = connectionOf(instance.nameSpace);
+        const bool isOwn = its.title.isEmpty() || m_ours.contains(instance.key);
+        return (isOwn ? m_registry : m_registry.beside(its)).remove(instance)
+               | then(this, &withoutValue<bool>);
+    };
+    return new Batch(int(instances.size()), step, this);
+}
+
+void Session::leaveAll()
+{
+    Q_EMIT leaving();
+    Q_EMIT aboutToWrite();
+    if (isReadOnly())
+        return QTimer::singleShot(0, this, &Session::leftAll);
+    m_registry.shutDown() | then(this, [this](const QList<Registration> &notLeft) {
+        if (notLeft.isEmpty()) {
+            Q_EMIT leftAll();
+            return;
+        }
+        QStringList names;
+        for (const Registration &registration : notLeft)
+            names.append(registration.service.name);
+        names.removeDuplicates();
+        const std::optional<Error> &error = notLeft.first().lastError;
+        Q_EMIT leavingFailed(
+            tr("Could not be left: %1. %2 What remains expires by itself.")
+                .arg(names.join(tr(", ")), error ? error->message() : tr("No answer in time.")));
+    });
+}
+
+} // namespace EtcdRegistry

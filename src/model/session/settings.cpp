@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: MIT
+#include "model/session/settings.h"
+
+#include "model/journal/journal.h"
+
+#include <QCryptographicHash>
+#include <QSettings>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+constexpr auto recentKey = "recent"_L1;
+
+ViewSettings::ViewSettings(SettingsStore &store, const QString &group, const ViewSettings *model)
+    : columns(store, group + "columns"_L1, model ? model->columns.value() : QByteArray())
+    , stack(store, group + "stack"_L1, model ? model->stack.value() : QByteArray())
+    , side(store, group + "side"_L1, model ? model->side.value() : QByteArray())
+    , details(store, group + "details"_L1, model ? model->details.value() : QByteArray())
+    , instanceColumns(store, group + "instanceColumns"_L1,
+                      model ? model->instanceColumns.value() : QByteArray())
+    , columnUnit(store, group + "columnUnit"_L1, model ? model->columnUnit.value() : 0)
+    , hiddenColumns(store, group + "hiddenColumns"_L1, model ? model->hiddenColumns.value() : 0)
+    , panels(store, group + "panels"_L1,
+             model ? model->panels.value() : QStringList{u"services"_s, u"details"_s, u"tabs"_s})
+    , instanceFields(store, group + "instanceFields"_L1,
+                     model ? model->instanceFields.value() : QStringList())
+    , scope(store, group + "scope"_L1)
+    , added(store, group + "added"_L1)
+    , filter(store, group + "filter"_L1)
+    , state(store, group + "state"_L1, -1)
+    , tab(store, group + "tab"_L1)
+{}
+
+Settings::Settings()
+    : Settings(QSettings().fileName())
+{}
+
+Settings::Settings(const QString &file)
+    : m_store(file)
+    , recent(m_store, recentKey)
+    , scheme(m_store, "scheme"_L1, u"system"_s)
+    , language(m_store, "language"_L1, u"system"_s)
+    , worstFirst(m_store, "view/worstFirst"_L1, false)
+    , flash(m_store, "view/flash"_L1, true)
+    , motion(m_store, "view/motion"_L1, true)
+    , zoom(m_store, "view/zoom"_L1, 100)
+    , compact(m_store, "view/compact"_L1, false)
+    , utc(m_store, "view/utc"_L1, false)
+    , masked(m_store, "view/masked"_L1, false)
+    , journalIsKept(m_store, "journal/kept"_L1, true)
+    , journalFolder(m_store, "journal/folder"_L1, Journal::defaultFolder())
+    , journalSize(m_store, "journal/megabytes"_L1, int(Journal::defaultLimit >> 20))
+    , journalDays(m_store, "journal/days"_L1, 0)
+    , confirmLeaving(m_store, "confirm/leaving"_L1, true)
+    , confirmClosing(m_store, "confirm/closing"_L1, true)
+    , demoNodes(m_store, "demo/nodes"_L1)
+    , demoApi(m_store, "demo/api"_L1, u"auto"_s)
+    , demoEtcd(m_store, "demo/etcd"_L1)
+    , windowGeometry(m_store, "window/geometry"_L1)
+    , lastView(m_store, "views/last/"_L1)
+{
+    // The first release had one view for all connections.
+    for (const auto &[legacy, key] :
+         {std::pair("browser/columns"_L1, "views/last/columns"_L1),
+          std::pair("browser/stack"_L1, "views/last/stack"_L1),
+          std::pair("browser/details"_L1, "views/last/details"_L1),
+          std::pair("instances/columns"_L1, "views/last/instanceColumns"_L1),
+          std::pair("instances/fields"_L1, "views/last/instanceFields"_L1)}) {
+        if (m_store.values().contains(legacy) && !m_store.values().contains(key))
+            m_store.set(key, m_store.values().value(legacy));
+    }
+}
+
+/// Puts an item first in a stored list, and returns the items that no longer fit.
+static QStringList moveToFront(QVariant &stored, const QString &item, qsizetype maxSize)
+{
+    QStringList list = stored.toStringList();
+    list.removeAll(item);
+    list.prepend(item);
+    stored = list.mid(0, maxSize);
+    return list.mid(maxSize);
+}
+
+void Settings::addRecent(const QString &connection)
+{
+    constexpr qsizetype maxRecent = 10;
+    m_store.change([connection](QVariantMap &values) {
+        moveToFront(values[recentKey], connection, maxRecent);
+    });
+    m_store.save();
+    m_store.reload(recentKey);
+}
+
+void Settings::removeRecent(const QString &connection)
+{
+    m_store.change([connection](QVariantMap &values) {
+        QStringList list = values.value(recentKey).toStringList();
+        list.removeAll(connection);
+        values.insert(recentKey, list);
+    });
+}
+
+static QString hashedKey(const QString &text)
+{
+    return QString::fromLatin1(
+        QCryptographicHash::hash(text.toUtf8(), QCryptographicHash::Sha1).toHex().first(12));
+}
+
+Setting<quint64> Settings::clusterId(const QString &addresses)
+{
+    return {m_store, "clusters/id/"_L1 + hashedKey(addresses)};
+}
+
+Setting<bool> Settings::isOtherCluster(const QString &pairing)
+{
+    return {m_store, "clusters/other/"_L1 + hashedKey(pairing)};
+}
+
+ViewSettings Settings::view(const QString &connection)
+{
+    if (connection.isEmpty())
+        return lastView;
+    constexpr qsizetype mostKept = 50;
+    const QString id = hashedKey(connection);
+    m_store.change([id](QVariantMap &values) {
+        const QStringList dropped = moveToFront(values["views/kept"_L1], id, mostKept);
+        for (const QString &each : dropped) {
+            values.removeIf([group = u"views/%1/"_s.arg(each)](QVariantMap::iterator entry) {
+                return entry.key().startsWith(group);
+            });
+        }
+    });
+    const QString group = u"views/%1/"_s.arg(id);
+    const bool isNew = !m_store.values().contains(group + "columns"_L1);
+    return {m_store, group, isNew ? &lastView : nullptr};
+}
+
+QStringList Settings::shortcuts(const QString &action, const QStringList &byDefault) const
+{
+    return m_store.values().value("shortcuts/"_L1 + action, byDefault).toStringList();
+}
+
+void Settings::setShortcuts(const QString &action, const QStringList &shortcuts)
+{
+    m_store.set("shortcuts/"_L1 + action, shortcuts);
+}
+
+void Settings::resetShortcuts(const QString &action)
+{
+    m_store.change([action](QVariantMap &values) { values.remove("shortcuts/"_L1 + action); });
+}
+
+} // namespace EtcdRegistry

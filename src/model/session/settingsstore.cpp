@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: MIT
+#include "model/session/settingsstore.h"
+
+#include "model/base/savefile.h"
+
+#include <QDateTime>
+#include <QDir>
+#include <QRegularExpression>
+#include <QSettings>
+
+#include <optional>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// No value: the file exists and can't be read.
+std::optional<QVariantMap> readIni(const QString &file)
+{
+    const QSettings ini(file, QSettings::IniFormat);
+    if (ini.status() == QSettings::AccessError)
+        return {};
+    QVariantMap values;
+    const QStringList keys = ini.allKeys();
+    for (const QString &key : keys) {
+        const QVariant value = ini.value(key);
+        values.insert(key, value.isValid() ? value : QStringList()); // see iniValue()
+    }
+    return values;
+}
+
+QString iniQuoted(const QString &text)
+{
+    static const QRegularExpression simple(uR"(\A[\w./:-]*\z)"_s);
+    if (simple.match(text).hasMatch())
+        return text;
+    QString escaped;
+    bool isHex = false;
+    for (const QChar c : text) {
+        // A hexadecimal escape has no fixed length, so it would absorb a following digit.
+        isHex = c.category() == QChar::Other_Control
+                || (isHex && "0123456789abcdefABCDEF"_L1.contains(c));
+        if (isHex || c == u'"' || c == u'\\')
+            escaped += u'\\';
+        if (isHex)
+            escaped += u'x' + QString::number(c.unicode(), 16);
+        else
+            escaped += c;
+    }
+    return u'"' + escaped + u'"';
+}
+
+QString iniValue(const QVariant &value)
+{
+    if (value.typeId() == QMetaType::QByteArray)
+        return iniQuoted(u"@ByteArray(%1)"_s.arg(QString::fromLatin1(value.toByteArray())));
+    QStringList items = value.typeId() == QMetaType::QStringList ? value.toStringList()
+                                                                 : QStringList{value.toString()};
+    for (QString &item : items)
+        item = iniQuoted(item.startsWith(u'@') ? u'@' + item : item);
+    return items.isEmpty() ? u"@Invalid()"_s : items.join(", "_L1);
+}
+
+QByteArray iniText(const QVariantMap &values)
+{
+    QMap<QByteArray, QByteArray> sections;
+    for (const auto &[key, value] : values.asKeyValueRange()) {
+        const QByteArray path = key.toLatin1().toPercentEncoding("/");
+        const qsizetype slash = path.indexOf('/');
+        sections[slash < 0 ? "General"_ba : path.first(slash)] +=
+            path.sliced(slash + 1).replace('/', '\\') + '=' + iniValue(value).toUtf8() + '\n';
+    }
+    QByteArrayList texts;
+    for (const auto &[name, lines] : sections.asKeyValueRange())
+        texts.append('[' + name + "]\n" + lines);
+    return texts.join('\n');
+}
+
+} // namespace
+
+SettingsStore::SettingsStore(const QString &file)
+    : m_file(file)
+    , m_values(readIni(file).value_or(QVariantMap()))
+{
+    m_saveTimer.setSingleShot(true);
+    connect(&m_saveTimer, &QTimer::timeout, this, &SettingsStore::save);
+}
+
+SettingsStore::~SettingsStore()
+{
+    blockSignals(true);
+    if (!save())
+        qWarning("%s", qUtf8Printable(m_error));
+}
+
+void SettingsStore::set(const QString &key, const QVariant &value)
+{
+    if (!m_values.contains(key) || iniValue(m_values.value(key)) != iniValue(value))
+        change([key, value](QVariantMap &values) { values.insert(key, value); });
+}
+
+void SettingsStore::change(const Edit &edit)
+{
+    edit(m_values);
+    m_unsaved.append(edit);
+    m_saveTimer.start();
+}
+
+void SettingsStore::reload(const QString &key)
+{
+    if (const auto stored = readIni(m_file); m_unsaved.isEmpty() && stored && stored->contains(key))
+        m_values.insert(key, stored->value(key));
+}
+
+bool SettingsStore::save()
+{
+    if (m_unsaved.isEmpty())
+        return true;
+    QString error = withFileLock(m_file, [this] { return write(); });
+    if (error.isEmpty())
+        m_unsaved.clear();
+    else
+        error = tr("Settings were not saved. %1").arg(error);
+    if (std::exchange(m_error, error) != error)
+        Q_EMIT errorChanged();
+    return error.isEmpty();
+}
+
+QString SettingsStore::write() const
+{
+    const auto stored = readIni(m_file);
+    if (!stored)
+        return tr("%1 can't be read. Check its permissions.").arg(QDir::toNativeSeparators(m_file));
+    QVariantMap values = *stored;
+    for (const Edit &edit : m_unsaved)
+        edit(values);
+    const QByteArray text = iniText(values);
+    if (text == iniText(*stored))
+        return {};
+    const QDateTime before = QFileInfo(m_file).lastModified();
+    if (QString error = saveFile(m_file, text); !error.isEmpty())
+        return error;
+    // QSettings caches a file by size and time, so two versions must not share a clock tick.
+    if (QFile file(m_file); before.isValid() && QFileInfo(m_file).lastModified() <= before
+                            && file.open(QFile::ReadOnly))
+        file.setFileTime(before.addMSecs(1), QFile::FileModificationTime);
+    return {};
+}
+
+} // namespace EtcdRegistry
