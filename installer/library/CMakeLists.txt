@@ -7,7 +7,7 @@ set(headers
     cluster/cluster.h cluster/node.h
     etcd/whenthere.h
     holding/registration.h
-    layout/instance.h layout/service.h layout/snapshot.h
+    layout/instance.h layout/registryid.h layout/service.h layout/snapshot.h
     live/liveinstance.h live/liveregistry.h live/livestatus.h
     registry.h
 )

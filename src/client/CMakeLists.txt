@@ -11,6 +11,7 @@ etcd_registry_library(client
         base/error.cpp base/error.h
         base/json.cpp base/json.h
         base/jsonparser.h
+        base/jsonpath.cpp base/jsonpath.h
         base/localaddress.cpp base/localaddress.h
         base/log.cpp base/log.h
         base/parallel.h
@@ -73,6 +74,7 @@ etcd_registry_library(client
         layout/layoutdescription.cpp layout/layoutdescription.h
         layout/layouts.cpp layout/layouts.h
         layout/nativelayout.cpp layout/nativelayout.h
+        layout/registryid.cpp layout/registryid.h
         layout/service.h
         layout/snapshot.h
         layout/titledlayout.cpp layout/titledlayout.h
@@ -107,6 +109,7 @@ etcd_registry_library(client
         live/backofftimer.h
         live/follower.cpp live/follower.h
         live/lister.cpp live/lister.h
+        live/livecluster.cpp live/livecluster.h
         live/liveinstance.cpp live/liveinstance.h
         live/liveregistry.cpp live/liveregistry.h
         live/livereport.cpp live/livereport.h

@@ -59,6 +59,7 @@ public:
         const auto layout = m_options.take(u"layout"_s);
         if (!layout.isEmpty())
             m_result.layout = layout;
+        m_result.isNativeOnly = layout == "native"_L1;
         m_result.root = m_options.take(u"root"_s);
         if (!m_result.root.isEmpty() && m_result.layout == "native"_L1)
             return fail(
@@ -274,7 +275,7 @@ QString optionsOf(const ConnectionString &connection)
         add(u"api"_s, connection.api == Api::V2 ? u"v2"_s : u"v3"_s);
     if (connection.wire != defaults.wire)
         add(u"wire"_s, connection.wire == Wire::Grpc ? u"grpc"_s : u"gateway"_s);
-    if (connection.layout != defaults.layout)
+    if (connection.layout != defaults.layout || connection.isNativeOnly)
         add(u"layout"_s, connection.layout);
     if (!connection.root.isEmpty())
         add(u"root"_s, connection.root);

@@ -82,6 +82,8 @@ struct ConnectionString
     std::chrono::milliseconds ttl{10000};
     std::chrono::milliseconds heartbeat{5000}; ///< never longer than half the TTL
     QStringList warnings; ///< what was ignored, changed or looks mistaken, in the user's language
+    /// Whether `layout=native` was written out. The window then shows no other registry.
+    bool isNativeOnly = false;
 
     /// Whether all nodes are asked by http, without TLS.
     bool isPlain() const;

@@ -25,6 +25,11 @@ struct FoundRegistryText
 
 } // namespace
 
+RegistryId FoundRegistry::id() const
+{
+    return layoutOf(ConnectionString{.api = api, .layout = layout, .root = root}).id(api);
+}
+
 QString FoundRegistry::toString() const
 {
     const QLocale locale;

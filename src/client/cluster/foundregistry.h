@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "base/api.h"
+#include "layout/registryid.h"
 
 #include <QString>
 
@@ -20,6 +20,7 @@ struct FoundRegistry
     qint64 keys = 0;
     int confidence = 0; ///< percent
 
+    RegistryId id() const;
     QString toString() const; ///< "Kratos at /microservices: 212 instances of 31 services"
     /// Whether its keys are where the framework has them by default.
     bool isUsualRoot() const;

@@ -130,8 +130,21 @@ Error refusal(const QString &why)
 
 } // namespace
 
+/// All spellings of one root give the same ID.
+static RegistryId canonicalId(Api api, const LayoutDescription &description, const QString &root)
+{
+    const auto canonical = [api](QString text) {
+        if (api == Api::V2 && !text.startsWith(u'/'))
+            text.prepend(u'/');
+        return text.size() > 1 && text.endsWith(u'/') ? text.chopped(1) : text;
+    };
+    const bool isDefault = canonical(root) == canonical(description.root);
+    return {api, description.name, isDefault ? QString() : canonical(root)};
+}
+
 DescribedLayout::DescribedLayout(LayoutDescription description, const QString &root)
-    : m_about(std::move(description))
+    : Layout(canonicalId(Api::V2, description, root), canonicalId(Api::V3, description, root))
+    , m_about(std::move(description))
     , m_root(root.isEmpty() || root.endsWith(u'/') ? root : root + u'/')
     , m_service(m_about.key.indexOf(u"service"))
     , m_nameSpace(m_about.key.indexOf(u"namespace"))

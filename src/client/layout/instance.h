@@ -3,6 +3,7 @@
 
 #include "base/api.h"
 #include "base/bootclock.h"
+#include "layout/registryid.h"
 
 #include <QByteArray>
 #include <QString>
@@ -56,6 +57,15 @@ struct Instance
     /// does.
     std::chrono::milliseconds cutShort{0};
     Clock::time_point observed; ///< when the answer that showed the instance came
+
+    RegistryId registry;
+    /// The longest time between two heartbeats of a healthy instance, in percent of its TTL, as its
+    /// layout declares it; 0: not declared.
+    quint8 heartbeatPercent = 0;
+    bool isDrained = false;      ///< its framework sends it no traffic, so lookup() skips it
+    bool mayBePermanent = false; ///< keys without a TTL are normal in its registry
+
+    InstanceId id() const { return {registry, key}; }
 
     bool operator==(const Instance &) const = default;
 };

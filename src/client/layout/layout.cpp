@@ -36,13 +36,14 @@ QList<Instance> Layout::decodeAll(const QList<Entry> &entries, Api api,
     return instances;
 }
 
-Instance Layout::instanceOf(const Entry &entry, Api api, Instance::Clock::time_point observed)
+Instance Layout::instanceOf(const Entry &entry, Api api, Instance::Clock::time_point observed) const
 {
     constexpr std::chrono::milliseconds never = std::chrono::years(100);
     Instance instance;
     instance.key = entry.key;
     instance.document = entry.value;
     instance.api = api;
+    instance.registry = id(api);
     instance.createRevision = entry.createRevision;
     instance.modRevision = entry.modRevision;
     instance.lease = entry.lease;

@@ -24,8 +24,9 @@ public:
         bool operator==(const Record &) const = default;
     };
 
-    Layout() = default;
     virtual ~Layout() = default;
+
+    RegistryId id(Api api) const { return api == Api::V2 ? m_idInV2 : m_idInV3; }
 
     /// The beginning of all keys of a namespace, or of one service in it, as far as the service
     /// alone tells it. The namespace may have any number of slashes around it.
@@ -61,13 +62,22 @@ public:
     QList<Entry> ownOf(const QList<Entry> &entries, QSet<QString> *others = nullptr) const;
 
 protected:
+    Layout(RegistryId inV2, RegistryId inV3)
+        : m_idInV2(inV2)
+        , m_idInV3(inV3)
+    {}
+
     /// All that etcd tells of an entry, before anything is read from key and value.
-    static Instance instanceOf(const Entry &entry, Api api, Instance::Clock::time_point observed);
+    Instance instanceOf(const Entry &entry, Api api, Instance::Clock::time_point observed) const;
     /// Neighbours in a listing share the strings of their namespace and service, which saves memory
     /// and comparisons.
     static void setPlace(Instance &instance, QStringView service, QStringView nameSpace);
     /// "host:port", with brackets around an IPv6 address that has none.
     static QString addressOf(const QString &hostname, const QString &port);
+
+private:
+    const RegistryId m_idInV2;
+    const RegistryId m_idInV3;
 };
 
 } // namespace EtcdRegistry

@@ -232,6 +232,32 @@ ConnectionString connectionFor(const Service &service, const ConnectionString &c
     return withLayout(other);
 }
 
+ConnectionString connectionFor(RegistryId registry, const ConnectionString &connection)
+{
+    ConnectionString other = connection;
+    if (registry.isNull())
+        return other;
+    other.api = registry.api();
+    if (layoutOf(other).id(registry.api()) == registry)
+        return withLayout(other);
+    other = connectionFor(Service{.layout = registry.layout(), .api = registry.api()}, connection);
+    other.root = registry.root();
+    other.nameSpace.clear();
+    other.title.clear();
+    return other;
+}
+
+const Layout &layoutOf(RegistryId registry)
+{
+    return layoutOf(ConnectionString{
+        .api = registry.api(), .layout = registry.layout(), .root = registry.root()});
+}
+
+const LayoutDescription *descriptionOf(RegistryId registry)
+{
+    return find(registry.layout());
+}
+
 const QMap<QString, QString> &knownPrefixes()
 {
     static const QMap<QString, QString> prefixes = [] {

@@ -31,6 +31,12 @@ ConnectionString withLayout(ConnectionString connection);
 /// whose namespaces are not the connection's.
 ConnectionString connectionFor(const Service &service, const ConnectionString &connection);
 
+/// The same for a registry by its ID. The namespace stays only if it is the connection's own.
+ConnectionString connectionFor(RegistryId registry, const ConnectionString &connection);
+
+const Layout &layoutOf(RegistryId registry);
+const LayoutDescription *descriptionOf(RegistryId registry); ///< null: native, or unknown
+
 /// All described layouts: our own, and those in the user's folder `etcd-registry-browser/layouts`
 /// below the system's folders for data (~/.local/share), which may replace ours. Read once.
 const QList<LayoutDescription> &describedLayouts();

@@ -134,6 +134,10 @@ bool splitKey(QStringView path, QStringView &service, QStringView &nameSpace)
 
 } // namespace
 
+NativeLayout::NativeLayout()
+    : Layout({Api::V2, u"native"_s}, {Api::V3, u"native"_s})
+{}
+
 QString NativeLayout::slug(const QString &name)
 {
     QString result = name;

@@ -16,6 +16,8 @@ namespace EtcdRegistry {
 class NativeLayout : public Layout
 {
 public:
+    NativeLayout();
+
     /// Every UTF-16 unit outside [A-Za-z0-9-] becomes '-'.
     static QString slug(const QString &name);
 

@@ -17,7 +17,8 @@ bool isBelow(const QString &nameSpace, const QString &above)
 }
 
 TitledLayout::TitledLayout(const Layout &layout, const QString &title)
-    : m_layout(layout)
+    : Layout(layout.id(Api::V2), layout.id(Api::V3))
+    , m_layout(layout)
     , m_title(title)
 {}
 

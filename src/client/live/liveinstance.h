@@ -25,6 +25,9 @@ struct LiveInstance
     std::chrono::milliseconds cadence{0};
     /// v2: a lower bound of the granted TTL, as the instance's TTL may be a guess.
     std::chrono::milliseconds ttlAtLeast{0};
+    /// v3: the instance has a lease, and it is not known whether that is being renewed: the lease
+    /// has not been checked yet, or not recently enough.
+    bool isUnchecked = false;
 
     bool operator==(const LiveInstance &) const = default;
 };

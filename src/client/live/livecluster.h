@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cluster/detection.h"
+#include "live/livestatus.h"
+
+#include <QObject>
+
+#include <memory>
+
+namespace EtcdRegistry {
+
+/// Keeps any number of one cluster's registries up to date, in both stores, over one connection,
+/// and checks their leases within one budget. Its signals are those of LiveRegistry, by registry.
+/// Move it to its thread before start(), and use it from there only.
+class LiveCluster : public QObject
+{
+    Q_OBJECT
+public:
+    static constexpr int defaultLeaseBudget = 200;
+
+    explicit LiveCluster(const ConnectionString &connection, QObject *parent = nullptr);
+    ~LiveCluster() override;
+
+    /// Connects, and tries again until that succeeds. No registry is followed yet.
+    void start();
+    /// After opened(). Follows the connection's own registry below its namespace, and any other one
+    /// whole. Does nothing if the registry is followed already.
+    void follow(RegistryId registry);
+    void unfollow(RegistryId registry); ///< no signal about it follows
+    /// After opened(). Looks for registries now, and from then on for those that appear.
+    void detect();
+    void refresh(); ///< lists and detects now, or tries to connect now
+
+    void setLeaseBudget(int queriesPerSecond);
+    /// The instances whose countdowns are visible: their leases are queried individually.
+    void setOnScreen(const QList<InstanceId> &instances);
+
+Q_SIGNALS:
+    void openFailed(const EtcdRegistry::Error &error);
+    /// Once. `own` is the registry that the connection names.
+    void opened(EtcdRegistry::RegistryId own, const EtcdRegistry::Cluster &cluster);
+    /// After the first search, and after each later one. A registry may be missing from a later
+    /// result although it still exists.
+    void detected(const EtcdRegistry::Detection::Found &found);
+    void detectionFailed(const EtcdRegistry::Error &error); ///< it is tried again
+
+    void began(EtcdRegistry::RegistryId registry,
+               const QList<EtcdRegistry::LiveInstance> &instances);
+    void changed(const QList<EtcdRegistry::Change> &changes);
+    void deadlinesRead(EtcdRegistry::RegistryId registry,
+                       EtcdRegistry::Instance::Clock::time_point at);
+    void statusChanged(EtcdRegistry::RegistryId registry, const EtcdRegistry::LiveStatus &status);
+    void happened(EtcdRegistry::RegistryId registry, const EtcdRegistry::LiveEvent &event);
+
+private:
+    class Private;
+    std::unique_ptr<Private> d;
+};
+
+} // namespace EtcdRegistry
