@@ -67,15 +67,22 @@ etcd_registry_library(client
         etcd/writesv2.cpp etcd/writesv2.h
         etcd/writesv3.cpp etcd/writesv3.h
         layout/instance.h
+        layout/claims.cpp layout/claims.h
         layout/describedlayout.cpp layout/describedlayout.h
+        layout/documentfields.cpp layout/documentfields.h
+        layout/entryreader.cpp layout/entryreader.h
         layout/fieldtype.cpp layout/fieldtype.h
         layout/keypattern.cpp layout/keypattern.h
         layout/layout.cpp layout/layout.h
         layout/layoutdescription.cpp layout/layoutdescription.h
         layout/layouts.cpp layout/layouts.h
+        layout/lockkeys.cpp layout/lockkeys.h
         layout/nativelayout.cpp layout/nativelayout.h
         layout/registryid.cpp layout/registryid.h
+        layout/semantics.cpp layout/semantics.h
         layout/service.h
+        layout/servicenames.cpp layout/servicenames.h
+        layout/siblingkeys.cpp layout/siblingkeys.h
         layout/snapshot.h
         layout/titledlayout.cpp layout/titledlayout.h
         cluster/candidates.cpp cluster/candidates.h

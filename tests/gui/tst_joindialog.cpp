@@ -134,9 +134,9 @@ private Q_SLOTS:
 
     void followsTheLayout()
     {
-        JoinDialog dialog(connectionTo(u"localhost?layout=skydns"_s));
+        JoinDialog dialog(connectionTo(u"localhost?layout=kitex"_s));
         child(dialog, u"name"_s)->setText(u"web.prod"_s);
-        // The one fault is told once: CoreDNS needs a port
+        // The one fault is told once: Kitex needs a port
         QCOMPARE(child<FieldMessage>(dialog, u"countMessage"_s)->text(), QString());
         QVERIFY(child<FieldMessage>(dialog, u"documentMessage"_s)->text().contains(u"port"_s));
         const JoinDialog other(connectionTo(u"localhost?layout=kratos"_s));

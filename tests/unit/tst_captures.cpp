@@ -18,6 +18,8 @@ class TestCaptures : public QObject
 private Q_SLOTS:
     void isFoundAndRead_data();
     void isFoundAndRead();
+    void hasOneOwner_data() { isFoundAndRead_data(); }
+    void hasOneOwner();
     void isNobodys_data();
     void isNobodys();
 };
@@ -48,6 +50,12 @@ void TestCaptures::isFoundAndRead_data()
     row("naming, a target with a slash before it", "/svc/book/10.0.0.5:80",
         R"({"Op":0,"Addr":"10.0.0.5:80","Metadata":"x"})", "etcd-naming@/", "svc|book",
         "10.0.0.5:80");
+    row("naming without Op", "my-service/x", R"({"Addr":"10.0.0.5:5"})", "etcd-naming@",
+        "|my-service", "10.0.0.5:5");
+    row("jupiter", "grpc:demo:v1:dev/10.0.0.5:1", R"({"Op":0,"Addr":"10.0.0.5:1","MetadataX":{}})",
+        "jupiter@", "|demo", "10.0.0.5:1");
+    row("go-zero below the native root", "services/user.rpc/77", "10.0.0.5:1", "go-zero@",
+        "services|user.rpc", "10.0.0.5:1");
     row("naming, no address", "my-service/x", R"({"Op":0,"Addr":"","Metadata":{"a":1}})",
         "etcd-naming@", "|my-service", "");
 
@@ -197,6 +205,12 @@ void TestCaptures::isFoundAndRead_data()
         "vulcand@/vulcand", "|b1", "h:5000");
     row("Traefik", "traefik/http/services/web/loadbalancer/servers/0/url", "http://127.0.0.1:8080",
         "traefik@traefik", "|web", "127.0.0.1:8080");
+    row("Traefik, other spellings", "traefik/HTTP/services/web/loadBalancer/servers/blue/URL",
+        "http://127.0.0.1:8080", "traefik@traefik", "|web", "127.0.0.1:8080");
+    row("Moleculer in a namespace", "moleculer-dev/discovery/info/n1",
+        R"({"sender":"n1","ipList":["10.0.0.5"],"port":7,"services":[{"fullName":"$node"},)"
+        R"({"fullName":"v2.posts"},{"fullName":"math"}]})",
+        "moleculer@moleculer-dev", "|math,v2.posts", "10.0.0.5:7");
     row("Traefik, TCP", "traefik/tcp/services/db/loadbalancer/servers/0/address", "10.0.0.5:5432",
         "traefik-tcp@traefik", "|db", "10.0.0.5:5432");
     row("Traefik 1", "/traefik/backends/web/servers/s1/url", "http://10.0.0.5:80",
@@ -224,6 +238,36 @@ void TestCaptures::isFoundAndRead()
     QTEST(instance.host, "address");
 }
 
+/// Whichever registries are shown with its own, and also when its value is broken.
+void TestCaptures::hasOneOwner()
+{
+    QFETCH(QString, key);
+    QFETCH(QByteArray, value);
+    QFETCH(Api, api);
+    QFETCH(qint64, lease);
+    const Entry entry{.key = key, .value = value, .lease = lease};
+    const RegistryId own = candidatesFor({entry}, api).constFirst()->found.id();
+    QSet<RegistryId> all{own, {api, u"native"_s}};
+    for (const LayoutDescription &each : describedLayouts()) {
+        if (each.api.value_or(api) != api)
+            continue;
+        const QStringList roots = each.usualRoots() + QStringList{QString(), u"/"_s};
+        for (const QString &root : roots)
+            all += FoundRegistry{.layout = each.name, .root = root, .api = api}.id();
+    }
+    const auto owners = [&](const Entry &owned) {
+        QStringList names;
+        for (const RegistryId id : std::as_const(all)) {
+            const Layout &layout = layoutOf(connectionFor(id, ConnectionString()));
+            if (key.startsWith(layout.prefix({})) && layout.owns(owned))
+                names += id.toString();
+        }
+        return names;
+    };
+    QCOMPARE(owners(entry), QStringList{own.toString()});
+    QVERIFY(owners({.key = key, .value = "{oops"}).size() <= 1);
+}
+
 void TestCaptures::isNobodys_data()
 {
     QTest::addColumn<QString>("key");
@@ -232,6 +276,9 @@ void TestCaptures::isNobodys_data()
         QTest::newRow(key) << QString::fromUtf8(key) << QByteArray(value);
     };
     row("/app/config/db", R"({"host":"db1","port":5432})");
+    row("/app/config/redis", R"({"Addr":"redis:6379","DB":1})");
+    row("/app/config/cache", R"({"addr":"redis:6379"})");
+    row("election/scheduler/7587868", "127.0.0.1:80");
     row("/app/counter", "17");
     row("/app/users/7", R"({"id":"7","name":"Ada"})");
     row("/app/urls/home", "http://example.org/");

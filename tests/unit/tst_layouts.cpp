@@ -2,6 +2,7 @@
 #include "base/json.h"
 #include "layout/layouts.h"
 #include "layout/nativelayout.h"
+#include "layout/servicenames.h"
 #include "paths.h"
 #include "testmain.h"
 
@@ -221,7 +222,7 @@ void TestLayouts::readsWhatItWrites()
             const Instance read =
                 written.decode({.key = record->key, .value = record->value}, Api::V3, {});
             QCOMPARE(read.problem, Instance::Problem::None);
-            QCOMPARE(read.service, service);
+            QCOMPARE(read.service, name == "skydns"_L1 ? canonicalDnsName(service) : service);
             QCOMPARE(read.host, u"10.0.0.7:8080"_s);
             QCOMPARE(*written.encode(wanted), *record); // it finds its own key again
             QVERIFY(Json::fields(written.furtherFields(read)));
@@ -288,9 +289,26 @@ void TestLayouts::refusesWhatWouldBreakClients_data()
                               << u"\"metadata\" has to be an object whose fields are texts"_s;
     QTest::newRow("another name") << u"kratos"_s << with(R"({"id":"x"})")
                                   << u"\"id\" follows from the service"_s;
-    QTest::newRow("no port in a number")
-        << u"skydns"_s << Service{.name = u"a.b"_s, .hostname = u"h"_s}
-        << u"\"port\" has to be a number"_s;
+    for (const char *document :
+         {R"({"weight":0.5})", R"({"Weight":1e2})", R"({"TTL":"30"})", R"({"ttl":-1})",
+          R"({"ttl":4294967296})", R"({"priority":9223372036854775808})",
+          R"({"target\u017ftrip":"1"})"})
+        QTest::newRow(document) << u"skydns"_s << with(document) << u"has to be an integer"_s;
+    QTest::newRow("a wrong type that a later field replaces")
+        << u"skydns"_s
+        << Service{.name = u"b.a"_s, .document = R"({"TTL":"1","ttl":1})", .key = u"/skydns/a/b"_s}
+        << u"has to be an integer"_s;
+    QTest::newRow("invalid DNS host")
+        << u"skydns"_s << with(R"({"host":"a..b"})") << u"a DNS name"_s;
+    QTest::newRow("invalid DNS name")
+        << u"skydns"_s << Service{.name = u"my web.test"_s} << u"valid DNS name"_s;
+    QTest::newRow("capitals") << u"kratos"_s << with(R"({"Version":2})") << u"has to be a text"_s;
+    for (const QString &host : {u"::1"_s, u"[::1]"_s, u"a,b"_s})
+        QTest::newRow(qPrintable(host))
+            << u"goframe"_s << Service{.name = u"web"_s, .hostname = host, .port = 1} << u"IPv4"_s;
+    QTest::newRow("short namespace")
+        << u"goframe"_s << Service{.name = u"web"_s, .nameSpace = u"shop"_s, .port = 1}
+        << u"segments"_s;
     Service shop = web;
     shop.nameSpace = u"shop"_s;
     QTest::newRow("namespace") << u"kratos"_s << shop << u"no namespaces"_s;
@@ -332,6 +350,11 @@ void TestLayouts::saysWhereADescriptionIsWrong_data()
     row(R"({"name":"x","key":"{service}/{a}","url":"{b}"})", "no part {b}");
     row(R"({"name":"x","key":"{service}/{a}","fields":{"/a":"text"}})", "one of any, array");
     row(R"({"name":"x","key":"{service}/{a}","value":"yaml"})", "one of any, json");
+    row(R"({"name":"x","key":"{service}/{a}","heartbeat":10})", "below the ttl");
+    row(R"({"name":"x","key":"{service}/{a}","drained":[{}]})", "needs a condition");
+    row(R"({"name":"x","key":"{service}/{a}","noise":"/a"})", "a list");
+    row(R"({"name":"x","key":"{service}/{a}","permanent":1})", "false, true");
+    row(R"({"name":"x","key":"{service}/{a}","dns":{"instanceLabel":"["}})", "regular expression");
     row(R"({"key":"{service}/{a}"})", "name and key");
     row(R"({"name":"x","key":"{service}/{a}","write":"text"})", "an object for JSON");
     row(R"({"name":"x","key":"{service}/{a}","value":"text","write":{}})", "an object for JSON");

@@ -84,6 +84,9 @@ struct ConnectionString
     QStringList warnings; ///< what was ignored, changed or looks mistaken, in the user's language
     /// Whether `layout=native` was written out. The window then shows no other registry.
     bool isNativeOnly = false;
+    /// Whether the registry is shown among the cluster's others, and so omits keys that fit one of
+    /// those better. Not part of the text.
+    bool isExclusive = false;
 
     /// Whether all nodes are asked by http, without TLS.
     bool isPlain() const;

@@ -2,7 +2,10 @@
 #include "layout/describedlayout.h"
 
 #include "base/localaddress.h"
+#include "layout/entryreader.h"
 #include "layout/fieldtype.h"
+#include "layout/lockkeys.h"
+#include "layout/servicenames.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -25,47 +28,6 @@ struct DescribedLayoutText
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::DescribedLayout)
 };
 
-/// Whether a text leads somewhere: host and port, or a URL.
-bool isAddress(const Instance &instance)
-{
-    const auto isDigit = [](QChar c) { return c >= u'0' && c <= u'9'; };
-    const auto isUnfit = [](QChar c) { return c.isSpace() || c == u'"' || c == u'{'; };
-    return !instance.hostname.isEmpty() && std::ranges::all_of(instance.port, isDigit)
-           && (!instance.port.isEmpty() || instance.url.contains("://"_L1))
-           && std::ranges::none_of(instance.url, isUnfit);
-}
-
-/// The value inside this one at the rest of a path; empty: there is none.
-QByteArrayView inside(QByteArrayView value, const QByteArrayList &path, bool anyCase)
-{
-    for (qsizetype i = 1; i < path.size() && !value.isEmpty(); ++i) {
-        QByteArrayView next;
-        if (value.startsWith('[')) {
-            int index = path[i].toInt();
-            Json::forEachElement(value, [&](auto element) {
-                if (index-- == 0)
-                    next = element;
-            });
-        } else if (value.startsWith('{')) {
-            const auto sensitivity = anyCase ? Qt::CaseInsensitive : Qt::CaseSensitive;
-            const auto read = Json::forEachField(value, [&](auto name, auto each) {
-                if (name.compare(path[i], sensitivity) == 0)
-                    next = each;
-            });
-            Q_UNUSED(read) // the whole text has been read already
-        }
-        value = next;
-    }
-    return value;
-}
-
-/// Some frameworks write a slash in a name as a dash in the key.
-bool saysTheSame(QStringView part, const QString &text)
-{
-    const auto isSame = [](QChar a, QChar b) { return a == b || (a == u'-' && b == u'/'); };
-    return std::equal(part.begin(), part.end(), text.begin(), text.end(), isSame);
-}
-
 QString filledText(QString text, const KeyPattern::Values &values)
 {
     for (auto value = values.cbegin(); value != values.cend(); ++value)
@@ -74,16 +36,20 @@ QString filledText(QString text, const KeyPattern::Values &values)
 }
 
 /// What is to be written, with these values in it. Where a number belongs, a text becomes one.
+/// Empty: an optional number has no value.
 QByteArray filled(QByteArrayView json, const QByteArrayList &path, const LayoutDescription &about,
                   const KeyPattern::Values &values)
 {
     if (json.startsWith('"')) {
         const QString text = filledText(Json::text(json), values);
         const auto field = std::ranges::find(about.fields, path, &LayoutDescription::Field::path);
-        bool isNumber = field != about.fields.end() && field->type == Type::Number;
-        if (isNumber)
-            text.toLongLong(&isNumber);
-        return isNumber ? text.toLatin1() : Json::quoted(text);
+        bool isNumber = field != about.fields.end()
+                        && (field->type == Type::Number || field->type == Type::Integer
+                            || field->type == Type::Unsigned);
+        if (isNumber && text.isEmpty() && field->isOptional)
+            return {};
+        const qint64 number = isNumber ? text.toLongLong(&isNumber) : 0;
+        return isNumber ? QByteArray::number(number) : Json::quoted(text);
     }
     if (json.startsWith('{')) {
         Json::Fields fields;
@@ -93,6 +59,7 @@ QByteArray filled(QByteArrayView json, const QByteArrayList &path, const LayoutD
                  filled(value, path + QByteArrayList{name.toByteArray()}, about, values)});
         });
         Q_UNUSED(read) // the description has been read already
+        fields.removeIf([](const Json::Field &field) { return field.value.isEmpty(); });
         return Json::object(fields);
     }
     if (!json.startsWith('['))
@@ -102,6 +69,7 @@ QByteArray filled(QByteArrayView json, const QByteArrayList &path, const LayoutD
         const QByteArray index = QByteArray::number(elements.size());
         elements.append(filled(value, path + QByteArrayList{index}, about, values));
     });
+    elements.removeAll(QByteArray());
     return '[' + elements.join(',') + ']';
 }
 
@@ -136,7 +104,8 @@ static RegistryId canonicalId(Api api, const LayoutDescription &description, con
     const auto canonical = [api](QString text) {
         if (api == Api::V2 && !text.startsWith(u'/'))
             text.prepend(u'/');
-        return text.size() > 1 && text.endsWith(u'/') ? text.chopped(1) : text;
+        return text.size() > 1 && text.endsWith(u'/') && !text.endsWith("//"_L1) ? text.chopped(1)
+                                                                                 : text;
     };
     const bool isDefault = canonical(root) == canonical(description.root);
     return {api, description.name, isDefault ? QString() : canonical(root)};
@@ -146,24 +115,32 @@ DescribedLayout::DescribedLayout(LayoutDescription description, const QString &r
     : Layout(canonicalId(Api::V2, description, root), canonicalId(Api::V3, description, root))
     , m_about(std::move(description))
     , m_root(root.isEmpty() || root.endsWith(u'/') ? root : root + u'/')
-    , m_service(m_about.key.indexOf(u"service"))
     , m_nameSpace(m_about.key.indexOf(u"namespace"))
 {}
 
 QString DescribedLayout::prefix(const QString &nameSpace, const QString &serviceName) const
 {
+    if (m_about.isKeyAnyCase)
+        return m_root;
+    if (m_about.dns) // no final slash: a record may be at the name itself
+        return m_root + dnsPathOf(serviceName);
     KeyPattern::Values values{
         {u"namespace"_s, nameSpace.split(u'/', Qt::SkipEmptyParts).join(u'/')},
-        {u"service"_s, serviceName}};
+        {u"service"_s, m_about.servicesField < 0 ? serviceName : QString()}};
     if (!serviceName.isEmpty() && nameSpace.isEmpty())
         values[u"namespace"_s] = m_about.usualParts.value(u"namespace"_s);
     return m_root + m_about.key.make(values);
 }
 
+QStringView DescribedLayout::belowRoot(const QString &key) const
+{
+    return key.startsWith(m_root) ? QStringView(key).sliced(m_root.size()) : QStringView();
+}
+
 bool DescribedLayout::split(const QString &key, KeyPattern::Parts &parts) const
 {
-    return key.startsWith(m_root)
-           && m_about.key.match(QStringView(key).sliced(m_root.size()), parts);
+    return m_about.key.match(belowRoot(key), parts)
+           && (m_about.value != Value::Text || !isElectionKey(key));
 }
 
 bool DescribedLayout::has(const QString &key) const
@@ -177,103 +154,31 @@ bool DescribedLayout::owns(const Entry &entry) const
     KeyPattern::Parts parts;
     if (!split(entry.key, parts))
         return false;
-    const bool isDistinct = !m_root.isEmpty() && !m_about.key.lacksLast(parts);
-    return isDistinct || decode(entry, Api::V3, {}).problem == Instance::Problem::None;
-}
-
-// ---- reading
-
-Result<void> DescribedLayout::readValue(QByteArrayView value, Found &found) const
-{
-    found.resize(m_about.fields.size());
-    std::ranges::fill(found, QByteArrayView()); // which Qt leaves as the memory was
-    if (m_about.value != Value::Json || (m_about.mayLackValue && isNull(value)))
-        return {};
-    const auto sensitivity = m_about.isAnyCase ? Qt::CaseInsensitive : Qt::CaseSensitive;
-    return Json::forEachField(value, [&](QByteArrayView name, QByteArrayView each) {
-        const QByteArray plain =
-            name.contains('\\') ? Json::quoted(Json::text(name)) : QByteArray();
-        for (qsizetype i = 0; i < found.size(); ++i) {
-            const QByteArrayList &path = m_about.fields[i].path;
-            if ((plain.isEmpty() ? name : plain).compare(path.first(), sensitivity) == 0)
-                found[i] = inside(each, path, m_about.isAnyCase);
-        }
-    });
-}
-
-/// The first field that is missing, of another type, or says something else than the key; -1: none.
-qsizetype DescribedLayout::firstFault(const Found &found, const KeyPattern::Parts &parts) const
-{
-    for (qsizetype i = 0; i < found.size(); ++i) {
-        const LayoutDescription::Field &field = m_about.fields[i];
-        if (isNull(found[i]) ? !field.isOptional : !isOf(field.type, found[i]))
-            return i;
-        if (field.samePart >= 0 && !parts[field.samePart].isEmpty()
-            && !saysTheSame(parts[field.samePart], Json::text(found[i])))
-            return i;
-    }
-    return -1;
-}
-
-QString DescribedLayout::textFrom(const LayoutDescription::Source &source,
-                                  const KeyPattern::Parts &parts, const Found &found,
-                                  QByteArrayView value) const
-{
-    if (source.part >= 0)
-        return m_about.key.textOf(source.part, parts[source.part]);
-    if (source.field >= 0)
-        return isNull(found[source.field]) ? QString() : Json::text(found[source.field]);
-    return source.isValue ? QString::fromUtf8(value) : source.constant;
+    // Where documents are expected, an empty value is more likely a broken one than a lock.
+    const bool mayBeLock = m_about.value == Value::Text
+                               ? looksLikeLock(entry)
+                               : isSessionKey(entry) || isElectionKey(entry.key);
+    const bool isDistinct = m_root.size() > 1 && !m_about.key.lacksLast(parts) && !mayBeLock;
+    if (isDistinct && m_about.servicesField < 0)
+        return true;
+    const EntryReader reader(m_about, belowRoot(entry.key), entry.value);
+    Instance read;
+    reader.describe(read);
+    return read.problem == Instance::Problem::None ? reader.isRegistration(entry) : isDistinct;
 }
 
 Instance DescribedLayout::decode(const Entry &entry, Api api,
                                  Instance::Clock::time_point observed) const
 {
     Instance instance = instanceOf(entry, api, observed);
-    instance.isText = m_about.value != Value::Json || (m_about.mayLackValue && isNull(entry.value));
-    KeyPattern::Parts parts;
-    if (!split(entry.key, parts)) {
-        instance.problem = Instance::Problem::KeyShape;
+    instance.heartbeatPercent = m_about.heartbeatPercent;
+    instance.mayBePermanent = m_about.mayBePermanent;
+    const EntryReader reader(m_about, belowRoot(entry.key), entry.value);
+    reader.describe(instance);
+    if (reader.hasKeyShape())
+        setPlace(instance, reader.service(), reader.nameSpace());
+    else
         setPlace(instance, entry.key, {});
-        return instance;
-    }
-    const QStringView service = parts[m_service];
-    setPlace(instance, service, m_nameSpace < 0 ? QStringView() : parts[m_nameSpace]);
-    if (m_about.key.isTranslated(m_service))
-        instance.service = m_about.key.textOf(m_service, service);
-    Found found;
-    if (!readValue(entry.value, found)) {
-        instance.problem = Instance::Problem::NotAnObject;
-        return instance;
-    }
-    const auto text = [&](const LayoutDescription::Source &source) {
-        return textFrom(source, parts, found, entry.value);
-    };
-    instance.url = text(m_about.url);
-    instance.host = text(m_about.address);
-    const QString host = text(m_about.host);
-    const QString port = text(m_about.port);
-    if (const bool hasPort = !port.isEmpty() && port != "0"_L1; !host.isEmpty())
-        instance.host = addressOf(host, hasPort ? port : QString());
-    else if (hasPort && !instance.host.isEmpty())
-        instance.host = addressOf(instance.host, port);
-    if (const auto comma = instance.host.indexOf(u','); comma > 0) // the first of several
-        instance.host.truncate(comma);
-    const auto scheme = instance.url.indexOf("://"_L1);
-    if (instance.host.isEmpty() && scheme > 0)
-        instance.host = instance.url.sliced(scheme + 3).section(u'/', 0, 0).section(u'?', 0, 0);
-    else if (instance.host.isEmpty())
-        instance.host = instance.url;
-    if (instance.url.isEmpty() && !instance.host.isEmpty()) {
-        const QString protocol = text(m_about.protocol);
-        instance.url = protocol.isEmpty() ? instance.host : protocol + "://"_L1 + instance.host;
-    }
-    const auto colon = instance.host.lastIndexOf(u':');
-    const bool endsWithPort = colon > instance.host.lastIndexOf(u']');
-    instance.hostname = endsWithPort ? instance.host.first(colon) : instance.host;
-    instance.port = endsWithPort ? instance.host.sliced(colon + 1) : QString();
-    if ((m_about.value == Value::Text && !isAddress(instance)) || firstFault(found, parts) >= 0)
-        instance.problem = Instance::Problem::Unfit;
     return instance;
 }
 
@@ -287,8 +192,10 @@ Result<Layout::Record> DescribedLayout::encode(const Service &service) const
         return refusal(DescribedLayoutText::tr("The service has no name: give it one."));
     if (!service.nameSpace.isEmpty() && m_nameSpace < 0)
         return refusal(DescribedLayoutText::tr("%1 has no namespaces.").arg(m_about.title));
+    const QString name =
+        m_about.dns && service.key.isEmpty() ? canonicalDnsName(service.name) : service.name;
     const auto checked = [&](const Record &record) {
-        const Result<void> fit = check(record, service);
+        const Result<void> fit = check(record, name);
         return fit ? Result<Record>(record) : fit.error();
     };
     if (!service.key.isEmpty())
@@ -302,14 +209,16 @@ Result<Layout::Record> DescribedLayout::encode(const Service &service) const
     const QString givenPort = takeText(further, "port"_L1);
     const QString givenProtocol = takeText(further, "protocol"_L1);
 
-    const QString host = firstOf(firstOf(service.hostname, givenHost), localAddress());
+    QString host = firstOf(firstOf(service.hostname, givenHost), localAddress());
+    if (m_about.dns && host.startsWith(u'[') && host.endsWith(u']')) // else it would be an alias
+        host = host.sliced(1).chopped(1);
     const QString port = service.port > 0 ? QString::number(service.port) : givenPort;
     const QString address = addressOf(host, port);
     const QString protocol =
         firstOf(firstOf(service.protocol, givenProtocol), m_about.usualProtocol());
     const QString url = protocol + "://"_L1 + address;
     // The same for the same service, so that it finds its own key after a restart.
-    const QUuid id = QUuid::createUuidV5(QUuid(), service.name + u'-' + url);
+    const QUuid id = QUuid::createUuidV5(QUuid(), name + u'-' + url);
     const auto number = qFromBigEndian<quint64>(id.toRfc4122().constData()) >> 1;
 
     KeyPattern::Values values = m_about.usualParts;
@@ -320,7 +229,7 @@ Result<Layout::Record> DescribedLayout::encode(const Service &service) const
             !given.isEmpty())
             values[part] = given;
     }
-    values.insert({{u"service"_s, service.name},
+    values.insert({{u"service"_s, name},
                    {u"host"_s, host},
                    {u"port"_s, port},
                    {u"address"_s, address},
@@ -334,8 +243,9 @@ Result<Layout::Record> DescribedLayout::encode(const Service &service) const
 /// Whether a field has this name, for those who read the registry.
 std::function<bool(const Json::Field &)> DescribedLayout::isNamed(const QString &name) const
 {
-    return [name, how = m_about.isAnyCase ? Qt::CaseInsensitive : Qt::CaseSensitive](
-               const Json::Field &field) { return field.name.compare(name, how) == 0; };
+    return [name, how = m_about.sensitivity()](const Json::Field &field) {
+        return field.name.compare(name, how) == 0;
+    };
 }
 
 /// further: what the user wants in it besides, which counts where it stands in both.
@@ -358,6 +268,9 @@ QByteArray DescribedLayout::valueOf(const KeyPattern::Values &values,
         const auto there = std::ranges::find_if(fields, isNamed(field.name));
         if (there == fields.end())
             fields.append(field);
+        else if (m_about.isBuiltIn && field.value.startsWith('[') && writes(field.name))
+            there->value = filled(field.value, {Json::quoted(there->name)}, m_about,
+                                  values); // see documentfields.h
         else
             there->value = field.value;
     }
@@ -401,26 +314,37 @@ QByteArray DescribedLayout::furtherFields(const Instance &instance) const
 
 /// Reads what would be written as the registry's own clients will: a value that they can't read
 /// may cost them more than this instance.
-Result<void> DescribedLayout::check(const Record &record, const Service &service) const
+Result<void> DescribedLayout::check(const Record &record, const QString &name) const
 {
     const Instance read = decode({.key = record.key, .value = record.value}, Api::V3, {});
-    if (read.problem == Instance::Problem::KeyShape || read.service != service.name) {
+    if (!has(record.key) || read.service != name) {
         return refusal(
-            DescribedLayoutText::tr("%1 can't have this key: %2. Check the name, and set a port.")
+            (m_about.dns
+                 ? DescribedLayoutText::tr("%1 can't have this key: %2. Use a valid DNS name.")
+                 : DescribedLayoutText::tr(
+                     "%1 can't have this key: %2. Check the name, and set a port."))
                 .arg(m_about.title, record.key));
+    }
+    // Clients find the other parts of such a key by their position.
+    if (const QString usual = m_about.usualParts.value(u"namespace"_s);
+        m_about.isBuiltIn && !usual.isEmpty() && read.nameSpace.count(u'/') != usual.count(u'/')) {
+        return refusal(
+            DescribedLayoutText::tr("Clients of %1 need a namespace with as many segments as %2.")
+                .arg(m_about.title, usual));
     }
     if (read.problem == Instance::Problem::None)
         return {};
-    KeyPattern::Parts parts;
-    Found found;
-    split(record.key, parts);
-    const Result<void> isJson = readValue(record.value, found);
-    const qsizetype fault = isJson ? firstFault(found, parts) : -1;
-    if (fault < 0)
-        return refusal(DescribedLayoutText::tr("Clients of %1 need an address with a port.")
-                           .arg(m_about.title));
-    const LayoutDescription::Field &field = m_about.fields[fault];
-    if (!isNull(found[fault]) && isOf(field.type, found[fault]))
+    const auto fault = EntryReader(m_about, belowRoot(record.key), record.value).fault();
+    if (!fault) {
+        return refusal(
+            (m_about.allowsIpv6
+                 ? DescribedLayoutText::tr("Clients of %1 need an address with a port.")
+                 : DescribedLayoutText::tr("Clients of %1 need a host name or an IPv4 address, "
+                                           "with a port. They cannot parse IPv6 addresses."))
+                .arg(m_about.title));
+    }
+    const LayoutDescription::Field &field = m_about.fields[fault->field];
+    if (fault->contradictsKey)
         return refusal(DescribedLayoutText::tr("In %1 the field %2 follows from the service: leave "
                                                "it out.")
                            .arg(m_about.title, QString::fromUtf8(field.path.join('.'))));

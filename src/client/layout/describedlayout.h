@@ -29,21 +29,15 @@ public:
     QByteArray furtherFields(const Instance &instance) const override;
 
 private:
-    using Found = QVarLengthArray<QByteArrayView, 12>; ///< the raw values of the fields
-
+    QStringView belowRoot(const QString &key) const; ///< empty: it is elsewhere
     bool split(const QString &key, KeyPattern::Parts &parts) const;
-    Result<void> readValue(QByteArrayView value, Found &found) const;
-    qsizetype firstFault(const Found &found, const KeyPattern::Parts &parts) const;
-    QString textFrom(const LayoutDescription::Source &source, const KeyPattern::Parts &parts,
-                     const Found &found, QByteArrayView value) const;
     std::function<bool(const Json::Field &)> isNamed(const QString &name) const;
     QByteArray valueOf(const KeyPattern::Values &values, const Json::Fields &further) const;
-    Result<void> check(const Record &record, const Service &service) const;
+    Result<void> check(const Record &record, const QString &name) const;
 
     const LayoutDescription m_about;
     const QString m_root;        ///< with a slash behind it, or empty
-    const qsizetype m_service;   ///< the part of the key
-    const qsizetype m_nameSpace; ///< -1: there is none
+    const qsizetype m_nameSpace; ///< the part of the key; -1: there is none
 };
 
 } // namespace EtcdRegistry

@@ -4,6 +4,7 @@
 #include "base/json.h"
 
 #include <QCoreApplication>
+#include <QHostAddress>
 
 namespace EtcdRegistry {
 
@@ -14,7 +15,16 @@ struct FieldTypeText
 
 static bool isString(QByteArrayView value)
 {
-    return value.startsWith('"');
+    return value.startsWith('"') || value == "null"; // which decoders take for an empty one
+}
+
+static bool isHostOrEmpty(const QString &host)
+{
+    constexpr qsizetype maxNameLength = 253;
+    static const QRegularExpression name(QStringLiteral(R"(\A(\.|([\w*/-]{1,63}(\.|\z))*)\z)"));
+    if (host.contains(u':'))
+        return QHostAddress(host).protocol() == QAbstractSocket::IPv6Protocol;
+    return host.size() <= maxNameLength && name.match(host).hasMatch();
 }
 
 bool isNull(QByteArrayView value)
@@ -33,6 +43,15 @@ bool isOf(LayoutDescription::Type type, QByteArrayView value)
         return isString(value);
     case Type::Number:
         return value.startsWith('-') || (value.front() >= '0' && value.front() <= '9');
+    case Type::Integer:
+    case Type::Unsigned: {
+        bool isInteger = false;
+        const qint64 number = value.toByteArray().toLongLong(&isInteger);
+        return isInteger
+               && (type == Type::Integer || (!value.startsWith('-') && number <= UINT32_MAX));
+    }
+    case Type::Host:
+        return isString(value) && isHostOrEmpty(Json::text(value));
     case Type::Bool:
         return value == "true" || value == "false";
     case Type::Object:
@@ -59,6 +78,12 @@ QString nameOf(LayoutDescription::Type type)
         return FieldTypeText::tr("a text");
     case Type::Number:
         return FieldTypeText::tr("a number");
+    case Type::Integer:
+        return FieldTypeText::tr("an integer");
+    case Type::Unsigned:
+        return FieldTypeText::tr("an integer from 0 to 4294967295");
+    case Type::Host:
+        return FieldTypeText::tr("an IP address or a DNS name");
     case Type::Bool:
         return FieldTypeText::tr("true or false");
     case Type::Array:

@@ -64,6 +64,9 @@ struct Instance
     quint8 heartbeatPercent = 0;
     bool isDrained = false;      ///< its framework sends it no traffic, so lookup() skips it
     bool mayBePermanent = false; ///< keys without a TTL are normal in its registry
+    /// The values of keys beside its own that belong to it, such as a Traefik server's weight, as a
+    /// JSON object; usually empty.
+    QByteArray siblings;
 
     InstanceId id() const { return {registry, key}; }
 

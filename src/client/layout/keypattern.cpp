@@ -25,7 +25,7 @@ static QString reversed(QStringView path, QChar from, QChar to)
     return labels.join(to);
 }
 
-Result<KeyPattern> KeyPattern::parse(const QString &whole)
+Result<KeyPattern> KeyPattern::parse(const QString &whole, Qt::CaseSensitivity sensitivity)
 {
     QString pattern = whole;
     const bool mayLackLast = pattern.endsWith(u']');
@@ -43,6 +43,7 @@ Result<KeyPattern> KeyPattern::parse(const QString &whole)
     };
     KeyPattern result;
     result.m_mayLackLast = mayLackLast;
+    result.m_sensitivity = sensitivity;
     qsizetype end = 0;
     for (auto match = part.match(pattern); match.hasMatch(); match = part.match(pattern, end)) {
         const auto kind = kinds.constFind(match.captured(3));
@@ -105,17 +106,18 @@ bool KeyPattern::fits(const Part &part, QStringView value)
 
 bool KeyPattern::match(QStringView key, Parts &parts) const
 {
-    if (!key.endsWith(m_behind))
+    if (!key.endsWith(m_behind, m_sensitivity))
         return false;
     QStringView rest = key.chopped(m_behind.size());
     parts.resize(m_parts.size());
     qsizetype first = 0;
     for (; first < m_parts.size() && !m_parts[first].isMany; ++first) {
-        if (!rest.startsWith(m_parts[first].before))
+        if (!rest.startsWith(m_parts[first].before, m_sensitivity))
             return false;
         rest = rest.sliced(m_parts[first].before.size());
         const bool isLast = first + 1 == m_parts.size();
-        const auto end = isLast ? rest.size() : rest.indexOf(m_parts[first + 1].before);
+        const auto end =
+            isLast ? rest.size() : rest.indexOf(m_parts[first + 1].before, 0, m_sensitivity);
         if (end < 0 && m_mayLackLast && first + 2 == m_parts.size()) {
             parts.last() = {};
             parts[first] = rest;
@@ -131,7 +133,8 @@ bool KeyPattern::match(QStringView key, Parts &parts) const
     // What may have several segments is what the parts behind it leave.
     for (qsizetype last = m_parts.size() - 1; last > first; --last) {
         // Without the -1 Qt 6.4 may find what stands behind the view.
-        const auto at = rest.isEmpty() ? -1 : rest.lastIndexOf(m_parts[last].before, -1);
+        const auto at =
+            rest.isEmpty() ? -1 : rest.lastIndexOf(m_parts[last].before, -1, m_sensitivity);
         const bool isWithoutNameSpace = at < 0 && last == first + 1 && first == 0;
         if (at < 0 && !isWithoutNameSpace)
             return false;
@@ -140,7 +143,7 @@ bool KeyPattern::match(QStringView key, Parts &parts) const
             return false;
         rest = rest.first(std::max<qsizetype>(at, 0));
     }
-    if (!rest.isEmpty() && !rest.startsWith(m_parts[first].before))
+    if (!rest.isEmpty() && !rest.startsWith(m_parts[first].before, m_sensitivity))
         return false;
     parts[first] = rest.isEmpty() ? rest : rest.sliced(m_parts[first].before.size());
     return fits(m_parts[first], parts[first]);

@@ -31,8 +31,9 @@ public:
     enum class Kind { Any, Number, Hex, Address, Encoded, Domain };
     using Parts = QVarLengthArray<QStringView, 8>; ///< as they stand in the key, see indexOf()
 
-    /// The error says what is wrong with the pattern.
-    static Result<KeyPattern> parse(const QString &pattern);
+    /// The error says what is wrong with the pattern. `sensitivity` applies to its fixed text.
+    static Result<KeyPattern> parse(const QString &pattern,
+                                    Qt::CaseSensitivity sensitivity = Qt::CaseSensitive);
 
     qsizetype indexOf(QStringView name) const; ///< -1: there is no such part
     /// Splits a key; false if it has another shape.
@@ -64,6 +65,7 @@ private:
     QList<Part> m_parts;
     QString m_behind; ///< the last part
     bool m_mayLackLast = false;
+    Qt::CaseSensitivity m_sensitivity = Qt::CaseSensitive;
 };
 
 } // namespace EtcdRegistry

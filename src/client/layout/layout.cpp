@@ -2,24 +2,26 @@
 #include "layout/layout.h"
 
 #include "base/parallel.h"
+#include "layout/siblingkeys.h"
 #include "layout/snapshot.h"
 
 #include <algorithm>
+#include <vector>
 
 namespace EtcdRegistry {
 
 QList<Entry> Layout::ownOf(const QList<Entry> &entries, QSet<QString> *others) const
 {
-    const auto isOther = [this](const Entry &entry) { return !owns(entry); };
-    const auto first = std::ranges::find_if(entries, isOther);
-    if (first == entries.cend()) // which is usual, and copies nothing
+    std::vector<char> isOwn(entries.size());
+    inParallel(entries.size(), [&](qsizetype i) { isOwn[i] = char(owns(entries[i])); });
+    if (std::ranges::count(isOwn, 0) == 0) // which is usual, and copies nothing
         return entries;
-    QList<Entry> own(entries.cbegin(), first);
-    for (auto entry = first; entry != entries.cend(); ++entry) {
-        if (!isOther(*entry))
-            own.append(*entry);
+    QList<Entry> own;
+    for (qsizetype i = 0; i < entries.size(); ++i) {
+        if (isOwn[i] != 0)
+            own.append(entries[i]);
         else if (others)
-            others->insert(entry->key);
+            others->insert(entries[i].key);
     }
     return own;
 }
@@ -28,9 +30,11 @@ QList<Instance> Layout::decodeAll(const QList<Entry> &entries, Api api,
                                   Instance::Clock::time_point observed) const
 {
     const QList<Entry> own = ownOf(entries);
+    const SiblingKeys siblings(id(api), entries);
     QList<Instance> instances(own.size());
-    inParallel(own.size(),
-               [&, to = instances.data()](qsizetype i) { to[i] = decode(own[i], api, observed); });
+    inParallel(own.size(), [&, to = instances.data()](qsizetype i) {
+        to[i] = siblings.attachedTo(decode(own[i], api, observed));
+    });
     if (!std::ranges::is_sorted(instances, instanceLess)) // most listings are
         std::ranges::sort(instances, instanceLess);
     return instances;

@@ -61,6 +61,9 @@ public:
     /// Those of the entries that the layout owns; adds the keys of the others to `others`.
     QList<Entry> ownOf(const QList<Entry> &entries, QSet<QString> *others = nullptr) const;
 
+    /// "host:port", with brackets around an IPv6 address that has none.
+    static QString addressOf(const QString &hostname, const QString &port);
+
 protected:
     Layout(RegistryId inV2, RegistryId inV3)
         : m_idInV2(inV2)
@@ -72,8 +75,6 @@ protected:
     /// Neighbours in a listing share the strings of their namespace and service, which saves memory
     /// and comparisons.
     static void setPlace(Instance &instance, QStringView service, QStringView nameSpace);
-    /// "host:port", with brackets around an IPv6 address that has none.
-    static QString addressOf(const QString &hostname, const QString &port);
 
 private:
     const RegistryId m_idInV2;

@@ -5,6 +5,8 @@
 
 #include <QCoreApplication>
 
+#include <cmath>
+
 using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
@@ -27,7 +29,7 @@ public:
         if (!read)
             return read.error();
         // The key comes first, as others name its parts; then the fields, which sources may name.
-        for (const QString &name : {u"key"_s, u"fields"_s, u"same"_s}) {
+        for (const QString &name : {u"anyCaseKey"_s, u"key"_s, u"fields"_s, u"same"_s, u"ttl"_s}) {
             if (fields.contains(name))
                 take(name, fields.take(name));
         }
@@ -105,7 +107,140 @@ private:
         else if (name == "ttl"_L1)
             to.ttl = std::chrono::seconds(std::max<qint64>(Json::integer(value), 1));
         else if (name != "$schema"_L1)
+            takeSemantics(name, value);
+    }
+
+    void takeSemantics(const QString &name, QByteArrayView value)
+    {
+        LayoutDescription &to = m_result;
+        if (name == "anyCaseKey"_L1)
+            to.isKeyAnyCase = boolean(value);
+        else if (name == "ipv6"_L1)
+            to.allowsIpv6 = boolean(value);
+        else if (name == "permanent"_L1)
+            to.mayBePermanent = boolean(value);
+        else if (name == "heartbeat"_L1)
+            readHeartbeat(value);
+        else if (name == "defaultProtocol"_L1)
+            to.defaultProtocol = Json::text(value);
+        else if (name == "endpoints"_L1)
+            readSource(value, to.endpoints);
+        else if (name == "marker"_L1)
+            to.markerField = fieldAt(pointerIn(value));
+        else if (name == "services"_L1)
+            to.servicesField = fieldAt(pointerIn(value));
+        else if (name == "internalPrefix"_L1)
+            to.internalPrefix = Json::text(value);
+        else if (name == "dns"_L1)
+            to.dns = dnsIn(value);
+        else if (name == "siblings"_L1)
+            forEachItem(value, [&](QByteArrayView each) { to.siblings += Json::text(each); });
+        else if (name == "keyFields"_L1)
+            readKeyFields(value);
+        else if (name == "drained"_L1)
+            forEachItem(value, [&](QByteArrayView each) { to.drained += ruleIn(each); });
+        else if (name == "warnings"_L1)
+            forEachItem(value, [&](QByteArrayView each) { to.warnings += ruleIn(each); });
+        else if (name == "columns"_L1)
+            to.columns = pathsIn(value);
+        else if (name == "noise"_L1)
+            to.noise = pathsIn(value);
+        else
             fail(value, tr("%1 is not known").arg(name));
+    }
+
+    bool boolean(QByteArrayView value)
+    {
+        return oneOf<bool>(value, {{u"true"_s, true}, {u"false"_s, false}});
+    }
+
+    void forEachItem(QByteArrayView list, const Json::ElementVisitor &visit)
+    {
+        if (list.startsWith('['))
+            Json::forEachElement(list, visit);
+        else
+            fail(list, tr("this has to be a list"));
+    }
+
+    QString pointerIn(QByteArrayView value)
+    {
+        QString pointer = Json::text(value);
+        if (!pointer.startsWith(u'/'))
+            fail(value, tr("a field is named as in /metadata/weight"));
+        return pointer;
+    }
+
+    QStringList pathsIn(QByteArrayView list)
+    {
+        QStringList paths;
+        forEachItem(list, [&](QByteArrayView each) {
+            paths += pointerIn(each).mid(1).replace(u'/', u'.');
+        });
+        return paths;
+    }
+
+    void readHeartbeat(QByteArrayView value)
+    {
+        const double percent = std::ceil(100 * value.toDouble() / double(m_result.ttl.count()));
+        if (percent > 0 && percent < 100)
+            m_result.heartbeatPercent = quint8(percent);
+        else
+            fail(value, tr("this has to be a number of seconds above 0 and below the ttl"));
+    }
+
+    void readKeyFields(QByteArrayView value)
+    {
+        forEach(value, [&](QByteArrayView, const QString &name, QByteArrayView part) {
+            m_result.keyFields.append({name, {.part = partAt(part, Json::text(part))}});
+        });
+    }
+
+    LayoutDescription::Dns dnsIn(QByteArrayView object)
+    {
+        LayoutDescription::Dns dns{.instanceLabel = QRegularExpression(u"^$"_s)};
+        forEach(object, [&](QByteArrayView at, const QString &name, QByteArrayView value) {
+            if (name == "strip"_L1)
+                readSource(value, dns.strip);
+            else if (name == "instanceLabel"_L1)
+                dns.instanceLabel.setPattern(
+                    QRegularExpression::anchoredPattern(Json::text(value)));
+            else
+                fail(at, tr("%1 is not known").arg(name));
+        });
+        if (!dns.instanceLabel.isValid())
+            fail(object, tr("invalid regular expression: %1").arg(dns.instanceLabel.errorString()));
+        return dns;
+    }
+
+    LayoutDescription::Rule ruleIn(QByteArrayView object)
+    {
+        LayoutDescription::Rule rule;
+        forEach(object, [&](QByteArrayView at, const QString &name, QByteArrayView value) {
+            if (name == "reason"_L1)
+                rule.reason = Json::text(value);
+            else if (name == "if"_L1 || name == "unless"_L1)
+                readConditions(value, name == "unless"_L1, rule);
+            else
+                fail(at, tr("%1 is not known").arg(name));
+        });
+        if (rule.conditions.isEmpty())
+            fail(object, tr("a rule needs a condition in \"if\" or \"unless\""));
+        return rule;
+    }
+
+    void readConditions(QByteArrayView object, bool isNegated, LayoutDescription::Rule &rule)
+    {
+        forEach(object, [&](QByteArrayView pointer, const QString &, QByteArrayView value) {
+            QStringList values;
+            const auto add = [&](QByteArrayView each) {
+                values += each == "null" ? QString() : Json::text(each);
+            };
+            if (value.startsWith('['))
+                Json::forEachElement(value, add);
+            else
+                add(value);
+            rule.conditions.append({fieldAt(pointerIn(pointer)), values, isNegated});
+        });
     }
 
     template <typename T>
@@ -130,7 +265,8 @@ private:
 
     void readKey(QByteArrayView value)
     {
-        const Result<KeyPattern> key = KeyPattern::parse(Json::text(value));
+        const Result<KeyPattern> key = KeyPattern::parse(
+            Json::text(value), m_result.isKeyAnyCase ? Qt::CaseInsensitive : Qt::CaseSensitive);
         if (key)
             m_result.key = *key;
         else
@@ -167,10 +303,13 @@ private:
 
     void readFields(QByteArrayView value)
     {
-        const QMap<QString, Type> types{{u"any"_s, Type::Any},         {u"string"_s, Type::String},
-                                        {u"number"_s, Type::Number},   {u"bool"_s, Type::Bool},
-                                        {u"object"_s, Type::Object},   {u"array"_s, Type::Array},
-                                        {u"strings"_s, Type::Strings}, {u"texts"_s, Type::Texts}};
+        const QMap<QString, Type> types{
+            {u"any"_s, Type::Any},         {u"string"_s, Type::String},
+            {u"number"_s, Type::Number},   {u"bool"_s, Type::Bool},
+            {u"object"_s, Type::Object},   {u"array"_s, Type::Array},
+            {u"strings"_s, Type::Strings}, {u"texts"_s, Type::Texts},
+            {u"integer"_s, Type::Integer}, {u"unsigned"_s, Type::Unsigned},
+            {u"host"_s, Type::Host}};
         forEach(value, [&](QByteArrayView at, const QString &pointer, QByteArrayView type) {
             if (!pointer.startsWith(u'/'))
                 return fail(at, tr("a field is named as in /metadata/weight"));
@@ -232,6 +371,30 @@ private:
 
 } // namespace
 
+QString LayoutDescription::Field::dottedPath() const
+{
+    QStringList names;
+    for (const QByteArray &name : path)
+        names += Json::text(name);
+    return names.join(u'.');
+}
+
+QStringList LayoutDescription::commonFields() const
+{
+    const QStringList common{u"version"_s, u"weight"_s, u"metadata"_s, u"tags"_s};
+    QStringList names;
+    for (const Field &field : fields) {
+        if (const QString path = field.dottedPath(); common.contains(path))
+            names += path;
+    }
+    return names;
+}
+
+QString LayoutDescription::translated(const QString &sentence)
+{
+    return DescriptionParser::tr(sentence.toUtf8().constData());
+}
+
 QString LayoutDescription::readOnlyReason() const
 {
     return DescriptionParser::tr("The layout %1 is read only: nothing was changed. Use the tools "
@@ -241,7 +404,9 @@ QString LayoutDescription::readOnlyReason() const
 
 Result<LayoutDescription> LayoutDescription::parse(const QByteArray &json)
 {
-    return DescriptionParser(json).parse();
+    const QByteArrayView byteOrderMark("\xef\xbb\xbf");
+    const qsizetype start = json.startsWith(byteOrderMark) ? byteOrderMark.size() : 0;
+    return DescriptionParser(QByteArrayView(json).sliced(start)).parse();
 }
 
 } // namespace EtcdRegistry

@@ -4,6 +4,8 @@
 #include "base/api.h"
 #include "layout/keypattern.h"
 
+#include <QRegularExpression>
+
 #include <chrono>
 #include <optional>
 
@@ -23,6 +25,9 @@ struct LayoutDescription
         Any,
         String,
         Number,
+        Integer,  ///< 64 bits, without a fraction or an exponent
+        Unsigned, ///< the same, from 0 to 2^32 - 1
+        Host,     ///< a string: an IP address, a DNS name, or empty
         Bool,
         Object,
         Array,
@@ -37,6 +42,8 @@ struct LayoutDescription
         Type type = Type::Any;
         bool isOptional = true;  ///< it may be missing or null
         qsizetype samePart = -1; ///< the part of the key that says the same
+
+        QString dottedPath() const; ///< "metadata.weight"
     };
     /// Where something stands: in a part of the key, in a field, in the whole value, or always as
     /// it is here.
@@ -46,6 +53,24 @@ struct LayoutDescription
         qsizetype field = -1;
         bool isValue = false;
         QString constant;
+    };
+    /// Applies to an instance that meets all of its conditions.
+    struct Rule
+    {
+        struct Condition
+        {
+            qsizetype field = -1;
+            QStringList values; ///< the field has one of them; a missing field is empty
+            bool isNegated = false;
+        };
+        QList<Condition> conditions; ///< never empty
+        QString reason;              ///< empty: the first condition's field and its value
+    };
+    /// For registries whose keys are DNS names.
+    struct Dns
+    {
+        QRegularExpression instanceLabel; ///< last segments that only tell instances apart
+        Source strip; ///< positive if the record says that it has such a segment
     };
 
     QString name;             ///< as in `layout=NAME`
@@ -64,6 +89,24 @@ struct LayoutDescription
     Source host;    ///< where address and port stand apart
     Source port;
     Source protocol;
+    Source endpoints; ///< all addresses, where an instance can have several
+    QString defaultProtocol;
+
+    bool isBuiltIn = false;
+    bool isKeyAnyCase = false; ///< the fixed text of `key` matches in any letter case
+    bool allowsIpv6 = true;
+    bool mayBePermanent = false;
+    quint8 heartbeatPercent = 0;  ///< see Instance
+    qsizetype markerField = -1;   ///< a value without it may have only declared fields
+    qsizetype servicesField = -1; ///< names the services, instead of the key
+    QString internalPrefix;       ///< of such names that are ignored
+    std::optional<Dns> dns;
+    QStringList siblings; ///< keys beside an instance's that count as its fields
+    QList<std::pair<QString, Source>> keyFields; ///< parts of the key that count as fields
+    QList<Rule> drained;
+    QList<Rule> warnings; ///< about a registration that clients can decode but would not use
+    std::optional<QStringList> columns; ///< dotted paths
+    QStringList noise;                  ///< dotted paths
 
     /// What to write: a JSON value or a text, as JSON, with {parts} of the service in it. Empty:
     /// this registry is only read.
@@ -77,14 +120,24 @@ struct LayoutDescription
     QString usualProtocol() const ///< of a service that tells none
     {
         const QString part = usualParts.value(QStringLiteral("protocol"));
-        return !protocol.constant.isEmpty() ? protocol.constant
-               : !part.isEmpty()            ? part
-                                            : QStringLiteral("http");
+        return !defaultProtocol.isEmpty()     ? defaultProtocol
+               : !protocol.constant.isEmpty() ? protocol.constant
+               : !part.isEmpty()              ? part
+                                              : QStringLiteral("http");
     }
     QStringList usualRoots() const
     {
         return root.isEmpty() ? formerRoots : QStringList{root} + formerRoots;
     }
+
+    Qt::CaseSensitivity sensitivity() const ///< of the names of fields
+    {
+        return isAnyCase ? Qt::CaseInsensitive : Qt::CaseSensitive;
+    }
+    /// Those of version, weight, metadata and tags that are among `fields`.
+    QStringList commonFields() const;
+    /// A sentence of a layout file in the user's language.
+    static QString translated(const QString &sentence);
 
     /// The message for an attempt to write or delete where `written` is empty.
     QString readOnlyReason() const;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "layout/layouts.h"
 
+#include "layout/claims.h"
 #include "layout/nativelayout.h"
 #include "layout/titledlayout.h"
 
@@ -57,7 +58,9 @@ struct Descriptions
                                                         u"etcd-registry-browser/layouts"_s,
                                                         QStandardPaths::LocateDirectory);
         std::ranges::reverse(folders); // the user's own comes last, and counts
-        folders.prepend(u":/etcd-registry/layouts"_s);
+        readFolder(u":/etcd-registry/layouts"_s);
+        for (LayoutDescription &each : all)
+            each.isBuiltIn = true;
         for (const QString &folder : std::as_const(folders))
             readFolder(folder);
         std::ranges::sort(all, {}, &LayoutDescription::name);
@@ -109,7 +112,8 @@ const Descriptions &descriptions()
 
 const LayoutDescription *find(const QString &name)
 {
-    if (name == nativeName) // before the others are read, which takes longer than a short command
+    // Before the others are read, which takes longer than a short command.
+    if (name == nativeName || name.isEmpty())
         return nullptr;
     const auto &all = descriptions().all;
     const auto found = std::ranges::find(all, name, &LayoutDescription::name);
@@ -133,7 +137,7 @@ const LayoutDescription *descriptionOf(const ConnectionString &connection)
     return find(connection.layout);
 }
 
-static const Layout &untitledLayoutOf(const ConnectionString &connection)
+static const Layout &plainLayoutOf(const ConnectionString &connection)
 {
     const LayoutDescription *description = find(connection.layout);
     if (!description)
@@ -147,9 +151,23 @@ static const Layout &untitledLayoutOf(const ConnectionString &connection)
     return made.try_emplace({connection.layout, root}, *description, root).first->second;
 }
 
+static const Layout &exclusiveLayoutOf(const ConnectionString &connection)
+{
+    const Layout &layout = plainLayoutOf(connection);
+    const LayoutDescription *description = find(connection.layout);
+    const QString root =
+        description && connection.root.isEmpty() ? description->root : connection.root;
+    const Api api = connection.api.value_or(Api::V3);
+    static QMutex mutex;
+    static std::map<std::pair<const Layout *, Api>, ExclusiveLayout> made;
+    const QMutexLocker lock(&mutex);
+    return made.try_emplace({&layout, api}, layout, api, root).first->second;
+}
+
 const Layout &layoutOf(const ConnectionString &connection)
 {
-    const Layout &layout = untitledLayoutOf(connection);
+    const Layout &layout =
+        connection.isExclusive ? exclusiveLayoutOf(connection) : plainLayoutOf(connection);
     if (connection.title.isEmpty())
         return layout;
     static QMutex mutex;
@@ -201,6 +219,8 @@ ConnectionString withLayout(ConnectionString connection)
     if (connection.ttl == defaults.ttl && connection.heartbeat == defaults.heartbeat) {
         connection.ttl = description->ttl;
         connection.heartbeat = connection.ttl / 2;
+        if (const int percent = description->heartbeatPercent; percent > 0 && percent < 50)
+            connection.heartbeat = connection.ttl * percent / 100;
     }
     return connection;
 }
@@ -238,10 +258,12 @@ ConnectionString connectionFor(RegistryId registry, const ConnectionString &conn
     if (registry.isNull())
         return other;
     other.api = registry.api();
+    other.isExclusive |= connection.layout == nativeName && !connection.isNativeOnly;
     if (layoutOf(other).id(registry.api()) == registry)
         return withLayout(other);
     other = connectionFor(Service{.layout = registry.layout(), .api = registry.api()}, connection);
     other.root = registry.root();
+    other.isExclusive = true;
     other.nameSpace.clear();
     other.title.clear();
     return other;
@@ -249,8 +271,10 @@ ConnectionString connectionFor(RegistryId registry, const ConnectionString &conn
 
 const Layout &layoutOf(RegistryId registry)
 {
-    return layoutOf(ConnectionString{
-        .api = registry.api(), .layout = registry.layout(), .root = registry.root()});
+    return layoutOf(ConnectionString{.api = registry.api(),
+                                     .layout = registry.layout(),
+                                     .root = registry.root(),
+                                     .isExclusive = true});
 }
 
 const LayoutDescription *descriptionOf(RegistryId registry)

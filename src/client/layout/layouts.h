@@ -31,7 +31,8 @@ ConnectionString withLayout(ConnectionString connection);
 /// whose namespaces are not the connection's.
 ConnectionString connectionFor(const Service &service, const ConnectionString &connection);
 
-/// The same for a registry by its ID. The namespace stays only if it is the connection's own.
+/// The same for a registry by its ID. The namespace stays only if it is the connection's own. The
+/// result isExclusive, unless the connection names this very registry.
 ConnectionString connectionFor(RegistryId registry, const ConnectionString &connection);
 
 const Layout &layoutOf(RegistryId registry);

@@ -3,6 +3,7 @@
 
 #include "base/json.h"
 #include "base/localaddress.h"
+#include "layout/lockkeys.h"
 
 #include <QCoreApplication>
 #include <QCryptographicHash>
@@ -156,6 +157,17 @@ QString NativeLayout::prefix(const QString &nameSpace, const QString &serviceNam
     if (!serviceName.isEmpty())
         result += slug(serviceName) + u'/';
     return result;
+}
+
+bool NativeLayout::isInstanceKey(const QString &key)
+{
+    constexpr qsizetype hashLength = 40;
+    return key.size() - key.lastIndexOf(u'/') - 1 == hashLength && key.startsWith("services/"_L1);
+}
+
+bool NativeLayout::owns(const Entry &entry) const
+{
+    return entry.lease == 0 || isInstanceKey(entry.key) || !looksLikeLock(entry);
 }
 
 Result<Layout::Record> NativeLayout::encode(const Service &service) const

@@ -24,6 +24,9 @@ public:
     /// "services/", "services/shop/eu/", "services/shop/eu/web/".
     QString prefix(const QString &nameSpace, const QString &serviceName = {}) const override;
     bool has(const QString &) const override { return true; }
+    bool owns(const Entry &entry) const override; ///< all but elections and locks
+    /// Whether the key is below the root and its last segment is as long as a SHA-1.
+    static bool isInstanceKey(const QString &key);
     /// Fails if the name is empty, a part of the namespace is . or .., or the document is no JSON
     /// object. The caller's fields keep their order; `port` goes to their end if it is new.
     Result<Record> encode(const Service &service) const override;

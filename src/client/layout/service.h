@@ -40,6 +40,7 @@ struct Service
     /// Where it stands there, if `document` is the whole value, as of a service that was exported.
     /// Empty: key and value are made of the rest.
     QString key;
+    bool isPermanent = false; ///< Registry::write() gives it no TTL; join() ignores this
 
     bool operator==(const Service &) const = default;
 };

@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: MIT
+#include "layout/claims.h"
+
+#include "layout/entryreader.h"
+#include "layout/layouts.h"
+#include "layout/nativelayout.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+
+namespace {
+
+constexpr qsizetype longestKey = 1000; ///< of an instance, in UTF-16 units: others are passed over
+/// What an entry has to score: an accidental resemblance has less. Where the keys are not where the
+/// framework has them by default, it takes more.
+constexpr int leastScore = 16;
+constexpr int leastElsewhere = 20;
+
+bool repeatsItsKey(const LayoutDescription &about)
+{
+    return std::ranges::any_of(about.fields, [](auto &field) { return field.samePart >= 0; });
+}
+
+/// The key as roots are written.
+QString rootedKey(const QString &key, Api api)
+{
+    return api == Api::V2 && !key.startsWith(u'/') ? u'/' + key : key;
+}
+
+QString asDirectory(const QString &root)
+{
+    return root.isEmpty() || root.endsWith(u'/') ? root : root + u'/';
+}
+
+/// The default root of the layout that the key is below; null: none.
+const QString *usualRootOf(const LayoutDescription &about, const QString &key)
+{
+    const auto isAbove = [&](const QString &root) {
+        return !root.isEmpty() && key.size() > root.size()
+               && (key[root.size()] == u'/' || root.endsWith(u'/')) && key.startsWith(root);
+    };
+    if (isAbove(about.root))
+        return &about.root;
+    const auto former = std::ranges::find_if(about.formerRoots, isAbove);
+    return former == about.formerRoots.end() ? nullptr : &*former;
+}
+
+/// What any entry scores that the layout can read.
+int formatScore(const LayoutDescription &about)
+{
+    int score =
+        10 * about.key.strictness() + (about.value == LayoutDescription::Value::Text ? 10 : 0);
+    for (const LayoutDescription::Field &field : about.fields)
+        score += (field.isOptional ? 0 : 8) + (field.samePart >= 0 ? 25 : 0);
+    return score;
+}
+
+/// Further evidence in an entry.
+struct ClaimEvidence
+{
+    bool hasAddressInKey = true;
+    bool hasLeaseInKey = true;
+    bool hasUsualNameSpace = true;
+    bool isTypical = true; ///< leased, or with a field in exactly the layout's spelling
+
+    int score(const LayoutDescription &about) const
+    {
+        const bool isText = about.value == LayoutDescription::Value::Text;
+        return ((isText && hasAddressInKey) || (about.hasNumbers && hasLeaseInKey) ? 25 : 0)
+               + (hasUsualNameSpace && about.usualParts.contains(u"namespace"_s) ? 10 : 0)
+               + (isTypical && about.markerField >= 0 ? 8 : 0);
+    }
+};
+
+class ClaimSearch
+{
+public:
+    ClaimSearch(const Entry &entry, Api api)
+        : m_entry(entry)
+        , m_api(api)
+        , m_key(rootedKey(entry.key, api))
+    {}
+
+    std::optional<Claim> run()
+    {
+        // Default roots come first: their high scores spare most other layouts the decoding.
+        const bool mayBeJson = m_entry.value.contains('{');
+        QVarLengthArray<const LayoutDescription *, 64> others;
+        for (const LayoutDescription &about : describedLayouts()) {
+            const bool needsJson =
+                about.value == LayoutDescription::Value::Json && !about.mayLackValue;
+            if (about.api.value_or(m_api) != m_api || (needsJson && !mayBeJson))
+                continue;
+            if (const QString *root = usualRootOf(about, m_key))
+                tryAt(about, *root, leastScore, 30);
+            else
+                others.append(&about);
+        }
+        for (const LayoutDescription *about : std::as_const(others)) {
+            if (!m_best || formatScore(*about) + ClaimEvidence().score(*about) > m_best->score)
+                tryElsewhere(*about);
+        }
+        return m_best;
+    }
+
+private:
+    void tryElsewhere(const LayoutDescription &about)
+    {
+        if (about.root.isEmpty() && m_api == Api::V3) // v2 has directories, so that there is a root
+            return tryAt(about, m_key.startsWith(u'/') ? u"/"_s : QString(), leastScore);
+        if (about.isRootFixed)
+            return;
+        KeyPattern::Parts parts;
+        for (auto end = m_key.indexOf(u'/'); end >= 0; end = m_key.indexOf(u'/', end + 1)) {
+            const bool endsWithSlash = end == 0 || m_key[end - 1] == u'/';
+            if (about.key.match(QStringView(m_key).sliced(end + 1), parts))
+                tryAt(about, m_key.first(endsWithSlash ? end + 1 : end), leastElsewhere);
+        }
+    }
+
+    void tryAt(const LayoutDescription &about, const QString &root, int least, int bonus = 0)
+    {
+        const EntryReader reader(about, QStringView(m_key).sliced(asDirectory(root).size()),
+                                 m_entry.value);
+        Instance read;
+        reader.describe(read);
+        if (read.problem != Instance::Problem::None || !reader.isRegistration(m_entry))
+            return;
+        if (least == leastElsewhere && !repeatsItsKey(about) && read.port.isEmpty())
+            return;
+        const QStringView last = QStringView(m_key).sliced(m_key.lastIndexOf(u'/') + 1);
+        const auto isSpelt = [this](const LayoutDescription::Field &field) {
+            return m_entry.value.contains(field.path.first());
+        };
+        const ClaimEvidence evidence{
+            .hasAddressInKey = last == read.host,
+            .hasLeaseInKey = m_entry.lease != 0 && last.toLongLong() == m_entry.lease,
+            .hasUsualNameSpace = reader.nameSpace() == about.usualParts.value(u"namespace"_s),
+            .isTypical = m_entry.lease != 0 || std::ranges::any_of(about.fields, isSpelt)};
+        const int score = bonus + formatScore(about) + evidence.score(about);
+        // Of the roots of one layout the longest counts.
+        if (score >= least
+            && (!m_best || score > m_best->score
+                || (score == m_best->score && m_best->about == &about)))
+            m_best = Claim{&about, root, score};
+    }
+
+    const Entry &m_entry;
+    const Api m_api;
+    const QString m_key;
+    std::optional<Claim> m_best;
+};
+
+} // namespace
+
+std::optional<Claim> bestClaim(const Entry &entry, Api api)
+{
+    if (entry.key.size() > longestKey)
+        return {};
+    if (!NativeLayout::isInstanceKey(entry.key))
+        return ClaimSearch(entry, api).run();
+    if (nativeLayout().decode(entry, api, {}).problem != Instance::Problem::None)
+        return {};
+    return Claim{.root = u"services"_s, .score = 100};
+}
+
+ExclusiveLayout::ExclusiveLayout(const Layout &layout, Api api, const QString &root)
+    : Layout(layout.id(Api::V2), layout.id(Api::V3))
+    , m_layout(layout)
+    , m_api(api)
+    , m_about(descriptionOf(layout.id(api)))
+    , m_root(asDirectory(rootedKey(root, api)))
+{}
+
+bool ExclusiveLayout::owns(const Entry &entry) const
+{
+    if (NativeLayout::isInstanceKey(entry.key))
+        return m_about == nullptr;
+    if (!m_layout.owns(entry))
+        return false;
+    const std::optional<Claim> claim = bestClaim(entry, m_api);
+    if (!claim)
+        return ownsUnclaimed(entry);
+    // A root below the claimed one is never detected: the user has asked for it.
+    return claim->about == m_about && m_root.startsWith(asDirectory(claim->root));
+}
+
+/// Such an entry is usually broken. It goes to the layout with the longest root, and where layouts
+/// share a root, to the one whose values it resembles.
+bool ExclusiveLayout::ownsUnclaimed(const Entry &entry) const
+{
+    if (!m_about)
+        return true;
+    const QString key = rootedKey(entry.key, m_api);
+    if (entry.key.startsWith("services/"_L1) || (m_root.isEmpty() && key.startsWith(u'/')))
+        return false;
+    const auto rank = [&](const LayoutDescription &about, qsizetype rootLength) {
+        const bool isJson = about.value == LayoutDescription::Value::Json;
+        return std::tuple(rootLength, isJson == entry.value.startsWith('{'), formatScore(about));
+    };
+    return std::ranges::none_of(describedLayouts(), [&](const LayoutDescription &other) {
+        const QString *root =
+            other.api.value_or(m_api) == m_api ? usualRootOf(other, key) : nullptr;
+        const qsizetype length = root ? asDirectory(*root).size() : 0;
+        KeyPattern::Parts parts;
+        return root && other.key.match(QStringView(key).sliced(length), parts)
+               && rank(other, length) > rank(*m_about, m_root.size());
+    });
+}
+
+} // namespace EtcdRegistry

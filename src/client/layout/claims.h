@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "layout/layout.h"
+#include "layout/layoutdescription.h"
+
+namespace EtcdRegistry {
+
+/// The registry that an entry fits best.
+struct Claim
+{
+    const LayoutDescription *about = nullptr; ///< null: the native layout
+    QString root;                             ///< as users write it; in v2 with a leading slash
+    int score = 0;                            ///< how unlikely it is that the entry fits by chance
+};
+
+/// No value: no layout can read the entry, or it might fit by chance. A pure function; any thread.
+std::optional<Claim> bestClaim(const Entry &entry, Api api);
+
+/// A layout without the entries that belong to another registry, so that registries whose prefixes
+/// overlap can be shown together.
+class ExclusiveLayout : public Layout
+{
+public:
+    /// The layout must outlive this one. `root` is the layout's, as in a Claim.
+    ExclusiveLayout(const Layout &layout, Api api, const QString &root);
+
+    bool owns(const Entry &entry) const override;
+
+    QString prefix(const QString &nameSpace, const QString &serviceName = {}) const override
+    {
+        return m_layout.prefix(nameSpace, serviceName);
+    }
+    bool has(const QString &key) const override { return m_layout.has(key); }
+    Result<Record> encode(const Service &service) const override
+    {
+        return m_layout.encode(service);
+    }
+    Instance decode(const Entry &entry, Api api,
+                    Instance::Clock::time_point observed) const override
+    {
+        return m_layout.decode(entry, api, observed);
+    }
+    bool writes(const QString &field) const override { return m_layout.writes(field); }
+    QByteArray furtherFields(const Instance &instance) const override
+    {
+        return m_layout.furtherFields(instance);
+    }
+
+private:
+    bool ownsUnclaimed(const Entry &entry) const;
+
+    const Layout &m_layout;
+    const Api m_api;
+    const LayoutDescription *const m_about;
+    const QString m_root; ///< with a final slash, or empty
+};
+
+} // namespace EtcdRegistry

@@ -1,0 +1,354 @@
+// SPDX-License-Identifier: MIT
+#include "layout/entryreader.h"
+
+#include "base/jsonpath.h"
+#include "layout/fieldtype.h"
+#include "layout/layout.h"
+#include "layout/lockkeys.h"
+#include "layout/servicenames.h"
+
+#include <QCoreApplication>
+#include <QSet>
+#include <QUrl>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+
+namespace {
+
+struct EntryReaderText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::EntryReader)
+};
+
+/// Whether a text leads somewhere: host and port, or a URL.
+bool isAddress(const Instance &instance)
+{
+    const auto isDigit = [](QChar c) { return c >= u'0' && c <= u'9'; };
+    const auto isUnfit = [](QChar c) { return c.isSpace() || c == u'"' || c == u'{'; };
+    return !instance.hostname.isEmpty() && std::ranges::all_of(instance.port, isDigit)
+           && (!instance.port.isEmpty() || instance.url.contains("://"_L1))
+           && std::ranges::none_of(instance.url, isUnfit);
+}
+
+/// Some frameworks write a slash in a name as a dash in the key.
+bool saysTheSame(QStringView part, const QString &text)
+{
+    const auto isSame = [](QChar a, QChar b) { return a == b || (a == u'-' && b == u'/'); };
+    return std::equal(part.begin(), part.end(), text.begin(), text.end(), isSame);
+}
+
+/// Whether each of the comma-separated addresses is a host without colons and a port.
+bool areSimpleAddresses(const QString &addresses)
+{
+    return std::ranges::all_of(addresses.split(u','), [](const QString &each) {
+        const qsizetype colon = each.indexOf(u':');
+        return colon > 0 && QStringView(each).sliced(colon + 1).toUShort() > 0;
+    });
+}
+
+/// The name of a field, as a JSON literal.
+class FieldName
+{
+public:
+    FieldName(QByteArrayView literal, Qt::CaseSensitivity sensitivity)
+        : m_literal(literal)
+        , m_sensitivity(sensitivity)
+        , m_isPlain(
+              std::ranges::none_of(literal, [](char c) { return c == '\\' || uchar(c) > 127; }))
+    {}
+
+    bool is(QByteArrayView other) const
+    {
+        return m_isPlain ? m_literal.size() == other.size()
+                               && m_literal.compare(other, m_sensitivity) == 0
+                         : Json::text(m_literal).compare(Json::text(other), m_sensitivity) == 0;
+    }
+
+private:
+    QByteArrayView m_literal;
+    Qt::CaseSensitivity m_sensitivity;
+    bool m_isPlain;
+};
+
+/// Of equal names the first counts, as in Go's url.Values.
+QByteArray queryAsJson(QByteArray query)
+{
+    Json::Fields fields;
+    QSet<QString> names;
+    const QByteArrayList items = query.replace('+', ' ').split('&');
+    for (const QByteArray &item : items) {
+        const qsizetype equals = item.contains('=') ? item.indexOf('=') : item.size();
+        const QString name = QUrl::fromPercentEncoding(item.first(equals));
+        if (!name.isEmpty() && !names.contains(name))
+            fields.append({name, Json::quoted(QUrl::fromPercentEncoding(item.mid(equals + 1)))});
+        names.insert(name);
+    }
+    return Json::object(fields);
+}
+
+/// The fields of both objects; `first` alone if it is neither empty nor an object.
+QByteArray joinedObjects(const QByteArray &first, const QByteArray &second)
+{
+    if (first.isEmpty() || second.isEmpty())
+        return first.isEmpty() ? second : first;
+    const Result<Json::Fields> a = Json::fields(first);
+    const Result<Json::Fields> b = Json::fields(second);
+    return a && b ? Json::object(*a + *b) : first;
+}
+
+QStringView keyBelowRoot(const LayoutDescription &about, const Instance &instance)
+{
+    const auto withoutSlash = [](QStringView text) {
+        return text.sliced(text.startsWith(u'/') ? 1 : 0);
+    };
+    const QString root = instance.registry.root().isEmpty() ? about.root : instance.registry.root();
+    return withoutSlash(withoutSlash(instance.key).mid(withoutSlash(root).size()));
+}
+
+} // namespace
+
+EntryReader::EntryReader(const LayoutDescription &about, const Instance &instance)
+    : EntryReader(about, keyBelowRoot(about, instance), instance.document, instance.siblings)
+{}
+
+EntryReader::EntryReader(const LayoutDescription &about, QStringView key, const QByteArray &value,
+                         const QByteArray &siblings)
+    : m_about(about)
+    , m_key(key)
+    , m_value(value)
+    , m_found(about.fields.size())
+    , m_hasKeyShape(about.key.match(key, m_parts))
+    , m_isText(about.value != LayoutDescription::Value::Json
+               || (about.mayLackValue && isNull(value)))
+{
+    std::ranges::fill(m_found, QByteArrayView()); // which Qt leaves as the memory was
+    if (!m_hasKeyShape)
+        return;
+    const bool isQuery = about.value == LayoutDescription::Value::Query;
+    m_json = joinedObjects(isQuery    ? queryAsJson(value)
+                           : m_isText ? QByteArray()
+                                      : value,
+                           siblings);
+    if (m_isText && m_json.isEmpty())
+        return;
+    m_isMalformed =
+        !Json::forEachField(m_json, [this](QByteArrayView literal, QByteArrayView each) {
+            const FieldName name(literal, m_about.sensitivity());
+            bool isDeclared = false;
+            for (qsizetype i = 0; i < m_found.size(); ++i) {
+                if (name.is(m_about.fields[i].path.first())) {
+                    isDeclared = true;
+                    m_found[i] = {};
+                    readField(i, 1, each);
+                }
+            }
+            m_hasForeignFields |= !isDeclared;
+        });
+    m_services.sort();
+    m_services.removeDuplicates();
+}
+
+/// Follows the field's path from `depth` on. Every occurrence must have the right type: Go's
+/// decoder fails on a wrong one even if a later one replaces it.
+void EntryReader::readField(qsizetype field, qsizetype depth, QByteArrayView value)
+{
+    const LayoutDescription::Field &declared = m_about.fields[field];
+    if (depth == declared.path.size()) {
+        m_found[field] = value;
+        if (!isNull(value) && !isOf(declared.type, value))
+            m_mistyped = field;
+        if (field == m_about.servicesField) {
+            const QString name = text({.field = field});
+            if (!name.isEmpty()
+                && (m_about.internalPrefix.isEmpty() || !name.startsWith(m_about.internalPrefix)))
+                m_services += name;
+        }
+        return;
+    }
+    const QByteArray &step = declared.path[depth];
+    if (value.startsWith('[')) {
+        int index = step.toInt();
+        Json::forEachElement(value, [&](QByteArrayView element) {
+            if (index-- == 0 || step == R"("*")")
+                readField(field, depth + 1, element);
+        });
+    } else if (value.startsWith('{')) {
+        const auto read = Json::forEachField(value, [&](QByteArrayView name, QByteArrayView each) {
+            if (FieldName(name, m_about.sensitivity()).is(step))
+                readField(field, depth + 1, each);
+        });
+        Q_UNUSED(read) // the value has been parsed already
+    }
+}
+
+std::optional<EntryReader::Fault> EntryReader::fault() const
+{
+    if (m_mistyped >= 0)
+        return Fault{.field = m_mistyped};
+    for (qsizetype i = 0; i < m_found.size(); ++i) {
+        const LayoutDescription::Field &field = m_about.fields[i];
+        if (!hasField(i) && !field.isOptional)
+            return Fault{.field = i};
+        if (field.samePart >= 0 && !m_parts[field.samePart].isEmpty()
+            && !saysTheSame(m_parts[field.samePart], Json::text(m_found[i])))
+            return Fault{.field = i, .contradictsKey = true};
+    }
+    return {};
+}
+
+bool EntryReader::hasField(qsizetype field) const
+{
+    return !isNull(m_found[field]);
+}
+
+QString EntryReader::text(const LayoutDescription::Source &source) const
+{
+    if (source.part >= 0)
+        return m_about.key.textOf(source.part, m_parts[source.part]);
+    if (source.field >= 0)
+        return hasField(source.field) ? Json::text(m_found[source.field]) : QString();
+    return source.isValue ? QString::fromUtf8(m_value) : source.constant;
+}
+
+QString EntryReader::service() const
+{
+    if (m_about.dns)
+        return dnsNameOf(m_key, m_about.dns->instanceLabel, text(m_about.dns->strip).toInt());
+    return m_services.isEmpty() ? text({.part = m_about.key.indexOf(u"service")})
+                                : m_services.join(serviceSeparator);
+}
+
+QStringView EntryReader::nameSpace() const
+{
+    const qsizetype part = m_about.key.indexOf(u"namespace");
+    return part < 0 ? QStringView() : m_parts[part];
+}
+
+bool EntryReader::isRegistration(const Entry &entry) const
+{
+    // Some frameworks name instances by their lease too, but only they write their kind of
+    // document.
+    if (m_about.value == LayoutDescription::Value::Text && looksLikeLock(entry))
+        return false;
+    if (m_about.markerField >= 0 && !hasField(m_about.markerField)
+        && (m_hasForeignFields || looksLikeLock(entry)))
+        return false;
+    return m_about.servicesField < 0 || !m_services.isEmpty();
+}
+
+void EntryReader::describe(Instance &instance) const
+{
+    using Problem = Instance::Problem;
+    instance.isText = m_isText;
+    if (!m_hasKeyShape || m_isMalformed) {
+        instance.problem = m_hasKeyShape ? Problem::NotAnObject : Problem::KeyShape;
+        return;
+    }
+    describeAddress(instance);
+    const QString addresses = m_about.allowsIpv6 ? QString() : text(m_about.address);
+    const bool isUnfit =
+        (m_about.value == LayoutDescription::Value::Text && !isAddress(instance))
+        || (!m_about.allowsIpv6
+            && !areSimpleAddresses(addresses.isEmpty() ? instance.host : addresses))
+        || fault();
+    instance.problem = isUnfit ? Problem::Unfit : Problem::None;
+    instance.isDrained = !isUnfit && !reasons(m_about.drained).isEmpty();
+}
+
+void EntryReader::describeAddress(Instance &instance) const
+{
+    instance.url = text(m_about.url);
+    instance.host = text(m_about.address);
+    const QString host = text(m_about.host);
+    const QString port = text(m_about.port);
+    if (const bool hasPort = !port.isEmpty() && port != "0"_L1; !host.isEmpty())
+        instance.host = Layout::addressOf(host, hasPort ? port : QString());
+    else if (hasPort && !instance.host.isEmpty())
+        instance.host = Layout::addressOf(instance.host, port);
+    if (const auto comma = instance.host.indexOf(u','); comma > 0) // the first of several
+        instance.host.truncate(comma);
+    const auto scheme = instance.url.indexOf("://"_L1);
+    if (instance.host.isEmpty() && scheme > 0)
+        instance.host = instance.url.sliced(scheme + 3).section(u'/', 0, 0).section(u'?', 0, 0);
+    else if (instance.host.isEmpty())
+        instance.host = instance.url;
+    if (instance.url.isEmpty() && !instance.host.isEmpty()) {
+        const QString protocol = text(m_about.protocol);
+        instance.url = protocol.isEmpty() ? instance.host : protocol + "://"_L1 + instance.host;
+    }
+    const auto colon = instance.host.lastIndexOf(u':');
+    const bool endsWithPort = colon > instance.host.lastIndexOf(u']');
+    instance.hostname = endsWithPort ? instance.host.first(colon) : instance.host;
+    instance.port = endsWithPort ? instance.host.sliced(colon + 1) : QString();
+    if (scheme > 0)
+        return;
+    // The list of endpoints knows best which protocol is served at this address.
+    const QStringList all = endpoints(instance);
+    const auto own = std::ranges::find_if(
+        all, [&](const QString &url) { return url.endsWith("://"_L1 + instance.host); });
+    if (own != all.end())
+        instance.url = *own;
+}
+
+QStringList EntryReader::endpoints(const Instance &instance) const
+{
+    const QString list = text(m_about.endpoints);
+    if (list.isEmpty())
+        return {};
+    const QString protocol = text(m_about.protocol);
+    QStringList urls;
+    const auto add = [&](const QString &scheme, const QString &address) {
+        urls +=
+            scheme.isEmpty() || address.contains("://"_L1) ? address : scheme + "://"_L1 + address;
+    };
+    const QByteArray json = list.toUtf8();
+    if (!json.startsWith('[') || Json::fault(json)) {
+        const QStringList addresses = list.split(u',', Qt::SkipEmptyParts);
+        for (const QString &address : addresses)
+            add(protocol, address);
+        return urls;
+    }
+    const bool areHosts = !text(m_about.host).isEmpty();
+    Json::forEachElement(json, [&](QByteArrayView each) {
+        if (each.startsWith('{'))
+            add(Json::text(Json::valueAt(each, u"protocol")),
+                Layout::addressOf(instance.hostname, Json::text(Json::valueAt(each, u"port"))));
+        else if (const QString address = Json::text(each); !isNull(each) && !address.isEmpty())
+            add(protocol, areHosts ? Layout::addressOf(address, instance.port) : address);
+    });
+    return urls;
+}
+
+QByteArray EntryReader::fields() const
+{
+    Json::Fields fromKey;
+    for (const auto &[name, source] : m_about.keyFields)
+        fromKey.append({name, Json::quoted(text(source))});
+    return joinedObjects(Json::object(fromKey), m_json);
+}
+
+QStringList EntryReader::reasons(const QList<LayoutDescription::Rule> &rules) const
+{
+    const auto isMet = [this](const LayoutDescription::Rule::Condition &condition) {
+        return condition.values.contains(text({.field = condition.field})) != condition.isNegated;
+    };
+    QStringList reasons;
+    for (const LayoutDescription::Rule &rule : rules) {
+        if (!std::ranges::all_of(rule.conditions, isMet))
+            continue;
+        const qsizetype field = rule.conditions.first().field;
+        const QString name = m_about.fields[field].dottedPath();
+        const QString value = text({.field = field});
+        reasons += !rule.reason.isEmpty() ? LayoutDescription::translated(rule.reason)
+                   : value.isEmpty()
+                       ? EntryReaderText::tr("%1 is empty").arg(name)
+                       : EntryReaderText::tr("%1 is %2").arg(name, quotable(value, 40));
+    }
+    return reasons;
+}
+
+} // namespace EtcdRegistry

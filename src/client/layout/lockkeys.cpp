@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: MIT
+#include "layout/lockkeys.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+
+bool isSessionKey(const Entry &entry)
+{
+    // A single digit is the same in decimal.
+    return entry.lease > 9
+           && QStringView(entry.key).sliced(entry.key.lastIndexOf(u'/') + 1).toLongLong(nullptr, 16)
+                  == entry.lease;
+}
+
+bool isElectionKey(QStringView key)
+{
+    constexpr auto word = "election/"_L1;
+    qsizetype at = key.indexOf(word);
+    while (at > 0 && key[at - 1].isLetter())
+        at = key.indexOf(word, at + 1);
+    if (at < 0)
+        return false;
+    const qsizetype slash = key.lastIndexOf(u'/');
+    return slash > at + word.size()
+           && std::all_of(key.begin() + slash + 1, key.end(), [](QChar c) { return c.isDigit(); });
+}
+
+bool looksLikeLock(const Entry &entry)
+{
+    return (entry.lease != 0 && entry.value.isEmpty()) || isSessionKey(entry)
+           || isElectionKey(entry.key);
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "etcd/values.h"
+
+namespace EtcdRegistry {
+
+// Recognises the keys of elections and locks, whose values are often addresses. Deleting one would
+// give a cluster two leaders. Pure functions; any thread.
+
+/// Whether the key ends with its own lease ID in hexadecimal, as those of etcd's concurrency
+/// package and of `etcdctl elect` and `etcdctl lock` do.
+bool isSessionKey(const Entry &entry);
+
+/// Whether the key is `election/<name>/<number>` after any prefix, as the npm package etcd3 writes
+/// it.
+bool isElectionKey(QStringView key);
+
+/// Whether the entry is a session key, an election key, or has a lease and no value, like the locks
+/// of etcd3 and of etcd's recipes.
+bool looksLikeLock(const Entry &entry);
+
+} // namespace EtcdRegistry

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: MIT
+#include "layout/semantics.h"
+
+#include "base/jsonpath.h"
+#include "layout/entryreader.h"
+#include "layout/fieldtype.h"
+#include "layout/layouts.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+
+struct SemanticsText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Semantics)
+};
+
+QStringList defaultColumns(RegistryId registry)
+{
+    const LayoutDescription *about = descriptionOf(registry);
+    return about ? about->columns.value_or(about->commonFields()) : QStringList{u"version"_s};
+}
+
+QByteArray fieldsOf(const Instance &instance)
+{
+    const LayoutDescription *about = descriptionOf(instance.registry);
+    if (about
+        && (about->value == LayoutDescription::Value::Query || !about->keyFields.isEmpty()
+            || !instance.siblings.isEmpty())) {
+        if (const EntryReader reader(*about, instance); reader.hasKeyShape())
+            return reader.fields();
+    }
+    return instance.isObject() && !instance.document.isEmpty() ? instance.document : "{}"_ba;
+}
+
+QString versionOf(const Instance &instance)
+{
+    const LayoutDescription *about = descriptionOf(instance.registry);
+    const QByteArray fields = fieldsOf(instance);
+    const QByteArrayView value =
+        Json::valueAt(fields, u"version", about ? about->sensitivity() : Qt::CaseSensitive);
+    return isNull(value) || value.startsWith('{') || value.startsWith('[') ? QString()
+                                                                           : Json::text(value);
+}
+
+QStringList endpointsOf(const Instance &instance)
+{
+    QStringList urls{instance.url};
+    if (const LayoutDescription *about = descriptionOf(instance.registry)) {
+        if (const EntryReader reader(*about, instance); reader.hasKeyShape())
+            urls += reader.endpoints(instance);
+    }
+    urls.removeAll(QString());
+    urls.removeDuplicates();
+    return urls;
+}
+
+bool isNoise(const Instance &before, const Instance &after)
+{
+    const LayoutDescription *about = descriptionOf(after.registry);
+    if (!about || about->noise.isEmpty() || before.url != after.url
+        || before.isDrained != after.isDrained || before.problem != Instance::Problem::None
+        || after.problem != Instance::Problem::None)
+        return false;
+    const auto significant = [about](const QByteArray &json) {
+        const Result<Json::Fields> all = Json::flattened(json);
+        Json::Fields fields = all ? *all : Json::Fields();
+        fields.removeIf([about](const Json::Field &field) {
+            return std::ranges::any_of(about->noise, [&](const QString &path) {
+                return QString(field.name + u'.').startsWith(path + u'.', about->sensitivity());
+            });
+        });
+        std::ranges::stable_sort(fields, {}, &Json::Field::name);
+        return fields;
+    };
+    const QByteArray former = fieldsOf(before);
+    const QByteArray current = fieldsOf(after);
+    return former != current && significant(former) == significant(current);
+}
+
+QString deleteConsequence(RegistryId registry)
+{
+    const LayoutDescription *about = descriptionOf(registry);
+    if (!about)
+        return SemanticsText::tr(
+            "If its owner is running, the instance reappears at the next heartbeat.");
+    return about->ifLeft.isEmpty()
+               ? SemanticsText::tr("The instance reappears only if its owner registers it again.")
+               : LayoutDescription::translated(about->ifLeft);
+}
+
+QString brokenConsequence(RegistryId registry)
+{
+    const LayoutDescription *about = descriptionOf(registry);
+    if (!about)
+        return SemanticsText::tr("Clients skip an invalid value.");
+    return about->hazard.isEmpty()
+               ? SemanticsText::tr("Clients may skip an invalid value or fail on it.")
+               : LayoutDescription::translated(about->hazard);
+}
+
+QString drainReason(const Instance &instance)
+{
+    const LayoutDescription *about = descriptionOf(instance.registry);
+    return about && instance.isDrained
+               ? EntryReader(*about, instance).reasons(about->drained).value(0)
+               : QString();
+}
+
+QStringList joinWarnings(const Service &service, const ConnectionString &connection)
+{
+    const ConnectionString own = connectionFor(service, connection);
+    const LayoutDescription *about = descriptionOf(own);
+    if (!about)
+        return {};
+    const Result<Layout::Record> record = layoutOf(own).encode(service);
+    if (!record)
+        return {};
+    const Instance instance = layoutOf(own).decode({.key = record->key, .value = record->value},
+                                                   own.api.value_or(Api::V3), {});
+    QStringList warnings = EntryReader(*about, instance).reasons(about->warnings);
+    if (instance.isDrained)
+        warnings += SemanticsText::tr("The instance will receive no traffic: %1.")
+                        .arg(drainReason(instance));
+    const QString protocol = service.protocol.isEmpty()
+                                 ? Json::text(Json::valueAt(service.document, u"protocol"))
+                                 : service.protocol;
+    if (!protocol.isEmpty() && !instance.url.startsWith(protocol + u':'))
+        warnings += SemanticsText::tr("The protocol %1 is not stored: the address is %2.")
+                        .arg(quotable(protocol), quotable(instance.url));
+    const QStringList columns = about->columns.value_or(QStringList());
+    for (const QString &path : columns) {
+        const QString name = path.section(u'.', -1);
+        if (Json::valueAt(record->value, path, about->sensitivity()).isNull()
+            && !Json::valueAt(record->value, name, about->sensitivity()).isNull())
+            warnings += SemanticsText::tr("Clients of %1 ignore the field %2. Set %3 instead.")
+                            .arg(about->title, name, path);
+    }
+    return warnings;
+}
+
+} // namespace EtcdRegistry

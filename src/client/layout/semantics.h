@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "base/connectionstring.h"
+#include "layout/instance.h"
+#include "layout/service.h"
+
+#include <QStringList>
+
+namespace EtcdRegistry {
+
+// What instances mean to their frameworks, as the layout files declare it. A null or unknown
+// RegistryId counts as the native layout. Sentences are in the user's language. Any thread.
+
+/// The fields that tables show by default, as dotted paths into fieldsOf(). Match them in any
+/// letter case.
+QStringList defaultColumns(RegistryId registry);
+
+/// A JSON object for filters and columns: usually the document itself, else with the fields of a
+/// query string, of the key and of sibling keys. "{}" if there are none.
+QByteArray fieldsOf(const Instance &instance);
+
+QString versionOf(const Instance &instance);       ///< empty: none
+QStringList endpointsOf(const Instance &instance); ///< all URLs, Instance::url first
+
+/// Whether the documents differ, and only in fields that change all the time.
+bool isNoise(const Instance &before, const Instance &after);
+
+QString deleteConsequence(RegistryId registry); ///< of deleting a running instance's key
+QString brokenConsequence(RegistryId registry); ///< of a value that clients cannot decode
+
+QString drainReason(const Instance &instance); ///< "state is stopped"; empty unless isDrained
+
+/// Why clients would ignore all or part of this registration. Empty too if it cannot be encoded.
+QStringList joinWarnings(const Service &service, const ConnectionString &connection);
+
+} // namespace EtcdRegistry

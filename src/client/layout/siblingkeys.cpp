@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: MIT
+#include "layout/siblingkeys.h"
+
+#include "etcd/watch.h"
+#include "layout/entryreader.h"
+#include "layout/layouts.h"
+
+namespace EtcdRegistry {
+
+SiblingKeys::SiblingKeys(RegistryId registry, const QList<Entry> &entries)
+{
+    if (const LayoutDescription *about = descriptionOf(registry);
+        about && !about->siblings.isEmpty())
+        m_about = about;
+    take(Listing{.entries = entries}, true);
+}
+
+QString SiblingKeys::folded(const QString &key) const
+{
+    return m_about->isKeyAnyCase ? key.toLower() : key;
+}
+
+void SiblingKeys::put(const Entry &entry, bool exists)
+{
+    if (!m_about->siblings.contains(entry.key.section(u'/', -1), Qt::CaseInsensitive))
+        return;
+    Sibling &known = m_values[folded(entry.key)];
+    if (known.revision > entry.modRevision)
+        return;
+    bool isInteger = false;
+    const qint64 number = entry.value.toLongLong(&isInteger);
+    known.revision = entry.modRevision;
+    known.json = !exists     ? QByteArray()
+                 : isInteger ? QByteArray::number(number)
+                             : Json::quoted(QString::fromUtf8(entry.value));
+    m_hasChanged = true;
+}
+
+void SiblingKeys::take(const Listing &listing, bool isReplaced)
+{
+    if (!m_about)
+        return;
+    m_values.removeIf(
+        [&](auto each) { return isReplaced || each.value().revision <= listing.revision; });
+    for (const Entry &entry : listing.entries)
+        put(entry, true);
+    m_hasChanged = true;
+}
+
+void SiblingKeys::take(const Event &event)
+{
+    if (!m_about)
+        return;
+    const bool exists = event.kind == Event::Kind::Put;
+    if (!event.directory) {
+        put(event.entry, exists);
+    } else if (!exists) {
+        const QString directory = folded(event.entry.key) + u'/';
+        m_values.removeIf([&](auto each) { return each.key().startsWith(directory); });
+    }
+}
+
+QByteArray SiblingKeys::of(const QString &instanceKey) const
+{
+    if (m_values.isEmpty())
+        return {};
+    const QString directory = instanceKey.first(instanceKey.lastIndexOf(u'/') + 1);
+    Json::Fields fields;
+    for (const QString &name : m_about->siblings) {
+        if (const QByteArray json = m_values.value(folded(directory + name)).json; !json.isEmpty())
+            fields.append({name, json});
+    }
+    return fields.isEmpty() ? QByteArray() : Json::object(fields);
+}
+
+Instance SiblingKeys::attachedTo(Instance instance) const
+{
+    if (m_about) {
+        instance.siblings = of(instance.key);
+        EntryReader(*m_about, instance).describe(instance);
+    }
+    return instance;
+}
+
+} // namespace EtcdRegistry

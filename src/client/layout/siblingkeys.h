@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "etcd/values.h"
+#include "layout/instance.h"
+
+#include <QHash>
+
+namespace EtcdRegistry {
+
+struct Event;
+struct LayoutDescription;
+
+/// The keys of a registry that hold a field of the instance beside them, such as the `weight`
+/// beside a Traefik server's `url`. Does nothing for a layout without `siblings`. A value; any
+/// thread.
+class SiblingKeys
+{
+public:
+    SiblingKeys() = default;
+    SiblingKeys(RegistryId registry, const QList<Entry> &entries);
+
+    /// Takes a later listing. Newer events still count, unless the store `isReplaced`.
+    void take(const Listing &listing, bool isReplaced);
+    void take(const Event &event);
+    /// Whether a value may have changed since the last call.
+    bool takeChanged() { return std::exchange(m_hasChanged, false); }
+
+    QByteArray of(const QString &instanceKey) const; ///< see Instance::siblings
+    /// The instance with its current siblings, and the state that follows from them.
+    Instance attachedTo(Instance instance) const;
+
+private:
+    struct Sibling
+    {
+        QByteArray json; ///< empty: deleted
+        qint64 revision = 0;
+    };
+
+    QString folded(const QString &key) const;
+    void put(const Entry &entry, bool exists);
+
+    const LayoutDescription *m_about = nullptr; ///< null: the layout has no siblings
+    QHash<QString, Sibling> m_values;           ///< by folded() key
+    bool m_hasChanged = false;
+};
+
+} // namespace EtcdRegistry
