@@ -9,7 +9,7 @@
 #include "cluster/nodes.h"
 #include "holding/holding.h"
 #include "layout/layouts.h"
-#include "layout/nativelayout.h"
+#include "layout/servicenames.h"
 
 #include <QRandomGenerator>
 
@@ -214,8 +214,9 @@ QFuture<Result<Registry::WrittenOnce>> Registry::write(const Service &service)
     if (!record)
         return d->connection.transport().later(Result<WrittenOnce>(record.error()));
     return d->connection.withStore<WrittenOnce>([this, record = *record, ttl = service.ttl,
+                                                 isPermanent = service.isPermanent,
                                                  whenThere = service.whenThere] {
-        return d->connection.store().grant(ttl)
+        return (isPermanent ? ready(Result<Lease>(Lease())) : d->connection.store().grant(ttl))
                | then(this,
                       [this, record, whenThere](const Result<Lease> &lease) {
                           return lease ? d->connection.store().put(
@@ -281,9 +282,9 @@ QFuture<Result<Snapshot>> Registry::list(const QString &name)
                    QList<Instance> instances =
                        layout.decodeAll(listing->entries, api, listing->observed);
                    // Not every layout can tell a service by the beginning of its keys.
-                   if (!name.isEmpty() && &layout != &nativeLayout())
+                   if (!name.isEmpty() && descriptionOf(layout.id(api)))
                        instances.removeIf(
-                           [&](const Instance &each) { return each.service != name; });
+                           [&](const Instance &each) { return !hasName(each, name); });
                    return Snapshot{.instances = instances,
                                    .api = api,
                                    .revision = listing->revision,
@@ -343,24 +344,16 @@ QFuture<Result<Snapshot>> Registry::Private::withTtls(const Snapshot &snapshot,
 QFuture<Result<std::optional<Instance>>> Registry::lookup(const QString &name)
 {
     return list(name)
-           | then(
-               this, [name](const Result<Snapshot> &snapshot) -> Result<std::optional<Instance>> {
-                   if (!snapshot)
-                       return snapshot.error();
-                   QList<Instance> sound = snapshot->instances;
-                   sound.removeIf([](const Instance &instance) {
-                       return instance.problem == Instance::Problem::NotAnObject
-                              || instance.problem == Instance::Problem::Unfit;
-                   });
-                   if (sound.isEmpty())
-                       return std::optional<Instance>();
-                   // Several names may have the same slug: instances of exactly this name take
-                   // precedence.
-                   if (std::ranges::find(sound, name, &Instance::service) != sound.end())
-                       sound.removeIf([&](const Instance &each) { return each.service != name; });
-                   const auto chosen = QRandomGenerator::global()->bounded(sound.size());
-                   return std::optional<Instance>(sound.at(chosen));
-               });
+           | then(this,
+                  [name](const Result<Snapshot> &snapshot) -> Result<std::optional<Instance>> {
+                      if (!snapshot)
+                          return snapshot.error();
+                      const QList<Instance> sound = lookupCandidates(snapshot->instances, name);
+                      if (sound.isEmpty())
+                          return std::optional<Instance>();
+                      const auto chosen = QRandomGenerator::global()->bounded(sound.size());
+                      return std::optional<Instance>(sound.at(chosen));
+                  });
 }
 
 QFuture<std::optional<Api>> Registry::otherStore(const QSet<QString> &known, const QString &name)

@@ -78,7 +78,8 @@ public:
     /// instead. Returns false if there was no such key.
     QFuture<Result<bool>> remove(const Instance &seen);
 
-    /// Writes the service once and does not hold it: it expires with its TTL.
+    /// Writes the service once and does not hold it: it expires with its TTL, unless it
+    /// isPermanent.
     struct WrittenOnce
     {
         QString key;

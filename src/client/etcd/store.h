@@ -37,7 +37,7 @@ public:
 
     /// Makes the lease that put() attaches keys to. v2: no request, as keys have their own TTL.
     virtual QFuture<Result<Lease>> grant(std::chrono::milliseconds ttl) = 0;
-    /// Writes own.value at the key, to be kept alive by the lease.
+    /// Writes own.value at the key, to be kept alive by the lease; with Lease(), permanently.
     virtual QFuture<Result<Written>> put(const QString &key, const Kept &own, const Lease &lease,
                                          WhenThere whenThere = WhenThere::Replace) = 0;
 

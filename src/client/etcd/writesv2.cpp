@@ -116,7 +116,8 @@ struct WritesV2::Put
         if (isThere)
             return formRequest(key, refreshForm(lease) % '&' % prevIndex(own.revision));
         return formRequest(key, "value=" % own.value.toPercentEncoding() % "&ttl="
-                                    % ttlSeconds(lease.ttl) % "&noValueOnSuccess=true&"
+                                    % (lease.ttl > 0ms ? ttlSeconds(lease.ttl) : QByteArray())
+                                    % "&noValueOnSuccess=true&"
                                     % (own.revision > 0 ? prevIndex(own.revision)
                                                         : QByteArray("prevExist=false")));
     }
@@ -176,7 +177,7 @@ QFuture<Result<Written>> WritesV2::putOver(const std::shared_ptr<Put> &put)
                if (!found)
                    return ready(Result<Written>(found.error()));
                const std::optional<Entry> &entry = *found;
-               put->isThere = entry && entry->value == put->own.value;
+               put->isThere = entry && entry->value == put->own.value && put->lease.ttl > 0ms;
                put->own.revision = entry ? entry->modRevision : 0;
                if (entry && !put->own.isOurs(entry->value)) {
                    put->written.found = entry;

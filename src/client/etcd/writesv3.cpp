@@ -54,7 +54,7 @@ struct WritesV3::Write
             return !written.refused;
         }
         own.revision = entry ? entry->modRevision : 0;
-        if (entry && entry->lease != lease.id && !own.isOurs(entry->value)) {
+        if (entry && (lease.id == 0 || entry->lease != lease.id) && !own.isOurs(entry->value)) {
             written.found = entry;
             written.refused = whenThere == WhenThere::Refuse;
         }
@@ -132,7 +132,10 @@ void WritesV3::sendTogether(const Writes &writes, bool guarded)
     }
     HttpRequest request =
         m_calls.requestOf(V3::txn, {{V3::Txn::compare, guards}, {V3::Txn::success, operations}});
-    request.onlyHere = !guarded; // guarded writes name a lease, which another cluster does not have
+    // A guarded write that names a lease fails on another cluster, which does not have that.
+    request.onlyHere = !guarded || std::ranges::any_of(*writes, [](const Write &write) {
+        return write.lease.id == 0;
+    });
     m_calls.call(request) | then(this, [this, writes, guarded](const Result<HttpReply> &reply) {
         const Result<Answer> answer = Answer::of(reply);
         if (!answer)

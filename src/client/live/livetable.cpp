@@ -45,6 +45,7 @@ void LiveTable::begin(const Listing &listing, Api api, const Layout &layout, con
 {
     m_api = api;
     m_layout = &layout;
+    m_siblings = SiblingKeys(layout.id(api), listing.entries);
     m_revision = m_listed = listing.revision;
     m_looked = listing.observed;
     setDirectories(listing);
@@ -53,7 +54,8 @@ void LiveTable::begin(const Listing &listing, Api api, const Layout &layout, con
     QList<LiveInstance> all(own.size());
     inParallel(all.size(), [&, to = all.data()](qsizetype i) {
         to[i] =
-            continued({}, m_layout->decode(own[i], api, listing.observed), listing.observed, true);
+            continued({}, m_siblings.attachedTo(m_layout->decode(own[i], api, listing.observed)),
+                      listing.observed, true);
     });
     const auto less = [](const LiveInstance &a, const LiveInstance &b) {
         return instanceLess(*a.instance, *b.instance);
@@ -76,6 +78,7 @@ QList<Change> LiveTable::reconcile(const Listing &listing, bool anew)
     QList<Change> changes;
     const auto now = listing.observed;
     setDirectories(listing);
+    m_siblings.take(listing, anew);
     QSet<QString> listed;
     m_others.clear();
     const QList<Entry> own = m_layout->ownOf(listing.entries, &m_others);
@@ -105,6 +108,7 @@ QList<Change> LiveTable::reconcile(const Listing &listing, bool anew)
     m_revision = anew ? listing.revision : std::max(m_revision, listing.revision);
     m_listed = listing.revision;
     m_looked = now;
+    updateSiblings(now, changes);
     return changes;
 }
 
@@ -114,6 +118,7 @@ QList<Change> LiveTable::apply(const QList<Event> &events, qint64 revision, Cloc
     for (const Event &event : events) {
         if (event.entry.modRevision < m_revision) // told twice, or known from a listing
             continue;
+        m_siblings.take(event);
         if (event.directory) {
             removeBelow(event, now, changes);
             continue;
@@ -133,7 +138,22 @@ QList<Change> LiveTable::apply(const QList<Event> &events, qint64 revision, Cloc
             changes.append(*change);
     }
     m_revision = std::max(m_revision, revision);
+    updateSiblings(now, changes);
     return changes;
+}
+
+void LiveTable::updateSiblings(Clock::time_point now, QList<Change> &changes)
+{
+    if (!m_siblings.takeChanged())
+        return;
+    for (LiveInstance &live : m_instances) {
+        const InstancePtr before = live.instance;
+        if (before->siblings == m_siblings.of(before->key))
+            continue;
+        live.instance = std::make_shared<const Instance>(m_siblings.attachedTo(*before));
+        live.changed = now;
+        changes.append({.kind = Change::Kind::Changed, .live = live, .before = before, .at = now});
+    }
 }
 
 std::optional<Change> LiveTable::put(const Entry &entry, Clock::time_point now, bool anew)
@@ -150,7 +170,8 @@ std::optional<Change> LiveTable::put(const Entry &entry, Clock::time_point now, 
                       .away = awayFor(entry.key, now)};
     }
     const InstancePtr before = known->instance;
-    const bool same = entry.value == before->document;
+    const bool same =
+        entry.value == before->document && m_siblings.of(entry.key) == before->siblings;
     // A v2 listing shows all deadlines anew, but only a write moves them.
     if (anew ? same && entry.modRevision == before->modRevision
              : entry.modRevision <= before->modRevision && !cutsShort(entry, *before, now))
@@ -174,7 +195,7 @@ LiveInstance LiveTable::next(const LiveInstance &before, Entry entry, Clock::tim
         const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(*each - now);
         entry.directoryLeft = std::min(entry.directoryLeft.value_or(left), left);
     }
-    return continued(before, m_layout->decode(entry, m_api, now), now, false,
+    return continued(before, m_siblings.attachedTo(m_layout->decode(entry, m_api, now)), now, false,
                      {.wellSince = m_wellSince, .looked = m_looked});
 }
 

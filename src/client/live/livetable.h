@@ -3,6 +3,7 @@
 
 #include "etcd/watch.h"
 #include "layout/nativelayout.h"
+#include "layout/siblingkeys.h"
 #include "live/liveinstance.h"
 
 #include <QHash>
@@ -71,6 +72,7 @@ private:
     std::optional<Change> remove(const QString &key, qint64 revision, Clock::time_point now,
                                  std::optional<Change::Kind> how = {});
     LiveInstance next(const LiveInstance &before, Entry entry, Clock::time_point now) const;
+    void updateSiblings(Clock::time_point now, QList<Change> &changes);
     void setDirectories(const Listing &listing);
     std::optional<std::chrono::milliseconds> awayFor(const QString &key, Clock::time_point now);
     void removeBelow(const Event &event, Clock::time_point now, QList<Change> &changes);
@@ -84,6 +86,7 @@ private:
     qint64 m_term = 0;      ///< v3: of the leader that told deadlines last
     QSet<QString> m_others; ///< keys of others
     const Layout *m_layout = &nativeLayout();
+    SiblingKeys m_siblings;
     Api m_api = Api::V3;
     qint64 m_revision = 0;
     qint64 m_listed = 0;          ///< the revision of the last listing
