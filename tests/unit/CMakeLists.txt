@@ -49,6 +49,7 @@ etcd_registry_tests(unit
         connectionguards
         spreadsheettext
         storedfiles
+        semantics
     ${grpc}
 )
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "model/items/instanceexport.h"
 
-#include "base/json.h"
+#include "base/jsonpath.h"
 #include "base/plaintext.h"
+#include "layout/semantics.h"
 #include "model/base/savefile.h"
 #include "model/rows/arrangement.h"
 
@@ -29,11 +30,11 @@ QByteArray valueOf(const Row &row, const QString &field)
     const QString text = fieldText(row, field);
     if (text.isNull())
         return unknown;
-    if (const auto fields = Json::fields(row.instance->document)) {
-        for (const Json::Field &each : *fields) {
-            if (each.name == field && Json::text(each.value) == text)
-                return each.value;
-        }
+    const QByteArray fields = fieldsOf(*row.instance);
+    for (const auto sensitivity : {Qt::CaseSensitive, Qt::CaseInsensitive}) {
+        const QByteArrayView value = Json::valueAt(fields, field, sensitivity);
+        if (!value.isEmpty() && Json::text(Json::compact(value)) == text)
+            return Json::compact(value);
     }
     return Json::quoted(text);
 }

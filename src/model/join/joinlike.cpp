@@ -3,6 +3,7 @@
 
 #include "base/localaddress.h"
 #include "base/plaintext.h"
+#include "layout/documentfields.h"
 #include "layout/layouts.h"
 #include "model/base/documentdifference.h"
 #include "model/base/timetext.h"
@@ -31,7 +32,7 @@ Service serviceLike(const Instance &instance, const ConnectionString &connection
 {
     Service service{.name = instance.service,
                     .nameSpace = instance.nameSpace,
-                    .document = layoutOf(connection).furtherFields(instance),
+                    .document = documentLike(instance, connection),
                     .ttl = ttlOf(instance, connection)};
     if (descriptionOf(connection)) { // else these stand in the document
         service.hostname = instance.hostname;

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "model/join/joinplan.h"
 #include "base/json.h"
+#include "layout/documentfields.h"
 #include "layout/layouts.h"
+#include "layout/semantics.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -51,7 +53,7 @@ std::optional<int> portOf(const QString &text)
 }
 
 /// The JSON object that was typed, either as such or as a field on each line.
-Result<QByteArray> documentOf(const QString &text)
+Result<QByteArray> documentOf(const QString &text, const ConnectionString &connection)
 {
     const auto refused = [](const QString &why) {
         return Error{.code = Error::Code::InvalidArgument, .detail = why};
@@ -76,7 +78,7 @@ Result<QByteArray> documentOf(const QString &text)
             return refused(
                 JoinPlanText::tr("Line %1: %2 stands above already.").arg(i + 1).arg(field->name));
         names.insert(field->name);
-        fields.append(*field);
+        setTypedField(fields, *field, connection);
     }
     return Json::object(fields);
 }
@@ -104,6 +106,9 @@ public:
                 m_plan.record = *record;
             else
                 refuse(Field::Document, record.error().detail);
+            if (const QStringList warnings = joinWarnings(m_service, m_connection);
+                !warnings.isEmpty())
+                warn(Field::Document, warnings.join(u' '));
             makeServices();
         }
         checkTimes();
@@ -187,7 +192,7 @@ private:
 
     void checkDocument()
     {
-        if (const auto document = documentOf(m_form.document))
+        if (const auto document = documentOf(m_form.document, m_connection))
             m_service.document = *document;
         else
             refuse(Field::Document, document.error().message());
