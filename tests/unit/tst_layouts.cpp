@@ -372,6 +372,11 @@ void TestLayouts::saysWhereADescriptionIsWrong()
 
 void TestLayouts::takesTheUsersOwn()
 {
+    const auto saved = LayoutDescription::parse("\xef\xbb\xbf"
+                                                R"({"name":"x","key":"{service}","ttl":30.0})");
+    QVERIFY(saved);
+    QCOMPARE(saved->ttl.count(), 30);
+
     ConnectionString connection;
     connection.layout = u"fleet"_s;
     QVERIFY(checkLayout(connection));

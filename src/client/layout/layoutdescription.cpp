@@ -105,7 +105,8 @@ private:
         else if (name == "parts"_L1)
             readParts(value);
         else if (name == "ttl"_L1)
-            to.ttl = std::chrono::seconds(std::max<qint64>(Json::integer(value), 1));
+            to.ttl = std::chrono::seconds(
+                qint64(std::ceil(qBound(1.0, Json::text(value).toDouble(), 1e9))));
         else if (name != "$schema"_L1)
             takeSemantics(name, value);
     }
@@ -181,7 +182,8 @@ private:
 
     void readHeartbeat(QByteArrayView value)
     {
-        const double percent = std::ceil(100 * value.toDouble() / double(m_result.ttl.count()));
+        const double percent =
+            std::ceil(100 * Json::text(value).toDouble() / double(m_result.ttl.count()));
         if (percent > 0 && percent < 100)
             m_result.heartbeatPercent = quint8(percent);
         else

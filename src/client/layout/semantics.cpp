@@ -129,7 +129,8 @@ QStringList joinWarnings(const Service &service, const ConnectionString &connect
     const QString protocol = service.protocol.isEmpty()
                                  ? Json::text(Json::valueAt(service.document, u"protocol"))
                                  : service.protocol;
-    if (!protocol.isEmpty() && !instance.url.startsWith(protocol + u':'))
+    if (!protocol.isEmpty() && instance.url.contains("://"_L1)
+        && !instance.url.startsWith(protocol + u':'))
         warnings += SemanticsText::tr("The protocol %1 is not stored: the address is %2.")
                         .arg(quotable(protocol), quotable(instance.url));
     const QStringList columns = about->columns.value_or(QStringList());
