@@ -21,6 +21,7 @@ etcd_registry_library(cli
         profilelist.cpp profilelist.h
         registrationreporter.cpp registrationreporter.h
         runcommand.cpp runcommand.h
+        storechoice.cpp storechoice.h
         table.cpp table.h
         transfer.cpp transfer.h
         transfercommands.cpp transfercommands.h

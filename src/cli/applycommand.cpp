@@ -61,6 +61,10 @@ QByteArray ApplyCommand::plan() const
 
 void ApplyCommand::play()
 {
+    QList<Service> services;
+    for (const Scenario::Group &group : m_options.scenario.groups)
+        services += group.services(m_options.connection).mid(0, 1);
+    warnAbout(services);
     auto *termination = new TerminationSignals(this);
     connect(termination, &TerminationSignals::received, this, [this] { stop(Done); });
     m_runner = std::make_unique<ScenarioRunner>(m_registry, m_options.scenario);

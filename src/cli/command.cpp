@@ -13,6 +13,8 @@
 #include "cli/transfercommands.h"
 #include "cli/watchcommand.h"
 #include "layout/layouts.h"
+#include "layout/semantics.h"
+#include "layout/servicenames.h"
 
 #include <QTimer>
 
@@ -113,6 +115,39 @@ bool Command::tellBroken(const QList<Instance> &instances) const
         complain(broken == 1 ? tr("1 value is no document: see doctor.")
                              : tr("%n values are no documents: see doctor.", {}, int(broken)));
     return broken > 0;
+}
+
+void Command::warnAbout(const QList<Service> &services)
+{
+    QStringList warnings;
+    QHash<RegistryId, QStringList> dnsKeys;
+    for (const Service &service : services) {
+        warnings += joinWarnings(service, m_options.connection);
+        const ConnectionString own = connectionFor(service, m_options.connection);
+        if (const LayoutDescription *about = descriptionOf(own); !about || !about->dns)
+            continue;
+        if (const auto record = layoutOf(own).encode(service))
+            dnsKeys[layoutOf(own).id(own.api.value_or(Api::V3))] += record->key;
+    }
+    warnings.removeDuplicates();
+    for (const QString &warning : std::as_const(warnings))
+        complain(warning);
+    for (auto each = dnsKeys.begin(); each != dnsKeys.end(); ++each) {
+        each->sort();
+        m_registry.beside(connectionFor(each.key(), m_options.connection)).list()
+            | then(this, [keys = *each](const Result<Snapshot> &snapshot) {
+                  if (!snapshot)
+                      return;
+                  for (const Instance &existing : snapshot->instances) {
+                      const auto below =
+                          std::ranges::lower_bound(keys, QString(existing.key + u'/'));
+                      const QString warning =
+                          below == keys.end() ? QString() : hidingWarning(*below, existing);
+                      if (!warning.isEmpty())
+                          complain(warning);
+                  }
+              });
+    }
 }
 
 void Command::fail(const Error &error)

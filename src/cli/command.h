@@ -34,6 +34,8 @@ protected:
     void finishBeside(const QList<Instance> &shown, ExitStatus status);
     /// Tells how many values are no documents; false: none.
     bool tellBroken(const QList<Instance> &instances) const;
+    /// Prints the layouts' warnings about services that are about to be registered.
+    void warnAbout(const QList<Service> &services);
     // The first call of these two decides how the command ends; further ones are ignored.
     void fail(const Error &error);
     void finish(ExitStatus status);

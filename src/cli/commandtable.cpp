@@ -66,8 +66,8 @@ const QList<CommandInfo> &CommandTable::commands()
          {},
          true},
         {u"leave"_s, u"[NAME]"_s, tr("delete instances, after asking"),
-         tr("Their owners, if alive, put them back with their next beat: what has a TTL is looked "
-            "at for 5 s, and that is told on standard error.\n"
+         tr("Whether a running instance re-registers depends on its framework. Keys with a TTL are "
+            "watched for 5 s, and those that reappear are reported on stderr.\n"
             "Without NAME, --url is needed: nothing else says which ones."),
          0, 1, QStringList{u"url"_s, u"yes"_s, u"verbose"_s} + output},
         {u"list"_s, u"[NAME]"_s, tr("print what is registered"),
@@ -77,7 +77,7 @@ const QList<CommandInfo> &CommandTable::commands()
          0, 1, QStringList{u"verbose"_s} + output},
         {u"lookup"_s, u"NAME"_s, tr("print one of its instances, chosen at random"),
          tr("Names that differ only in their punctuation share their keys' place; an instance of "
-            "the very NAME goes before the others.\n"
+            "the very NAME goes before the others. Instances that are out of traffic are skipped.\n"
             "With --count, as many lookups as that, and how often each instance was chosen."),
          1, 1, QStringList{u"count"_s} + output},
         {u"watch"_s, u"[NAME]"_s, tr("print what joins, changes, leaves, expires or is late"),
@@ -85,7 +85,8 @@ const QList<CommandInfo> &CommandTable::commands()
             "or expired while nobody can tell which, and counts as either.\n"
             "With --until it ends, with exit status 0, when that happens; with --for it ends "
             "after that time, with 1 if what it waited for did not happen. What is registered "
-            "already counts as joined.\n"
+            "already counts as joined. Text output omits changes that the layout declares as "
+            "noise.\n"
             "As JSON each line has time, event, namespace, name, url, key and document; before, "
             "the former document of what changed; and awayMs, for how many milliseconds what "
             "joins again had been gone."),
@@ -129,7 +130,8 @@ const QList<CommandInfo> &CommandTable::commands()
          u"FILE"_s,
          tr("register what was exported, and keep it registered"),
          tr("Until SIGINT or SIGTERM; with --write-only it is written once and expires with its "
-            "TTL. FILE - is standard input. What never expired gets the TTL of the connection.\n"
+            "TTL. FILE - is standard input. A key without a TTL stays permanent where that is "
+            "normal, as in CoreDNS; elsewhere it gets the TTL of the connection.\n"
             "Each is registered in the layout that it had; with --layout as that one has it.\n"
             "If the connection has a namespace, all has to be in or below it."),
          1,
@@ -204,7 +206,7 @@ const QList<OptionInfo> &CommandTable::options()
          {},
          u"KEY=TEXT"_s,
          tr("A further field of the document; may be repeated. KEY:=JSON for a number and the "
-            "like.")},
+            "like. metadata.zone=eu sets a nested field if the layout declares that object.")},
         {u"doc"_s,
          {},
          u"FILE"_s,
@@ -216,7 +218,7 @@ const QList<OptionInfo> &CommandTable::options()
          {},
          {},
          tr("Hold it no longer when somebody else deletes or replaces its key; without this it is "
-            "put again.")},
+            "put again. In v3 an edit that keeps the lease stays in place.")},
         {u"no-take-over"_s,
          {},
          {},

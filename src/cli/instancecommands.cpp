@@ -5,6 +5,8 @@
 #include "base/plaintext.h"
 #include "cli/output.h"
 #include "layout/layouts.h"
+#include "layout/semantics.h"
+#include "layout/servicenames.h"
 
 #include <QLocale>
 #include <QTimer>
@@ -73,7 +75,18 @@ void LookupCommand::start()
 void LookupCommand::tellEmpty()
 {
     m_registry.list(m_options.name()) | then(this, [this](const Result<Snapshot> &snapshot) {
-        finishEmpty(snapshot ? snapshot->instances : QList<Instance>());
+        const QList<Instance> all = snapshot ? snapshot->instances : QList<Instance>();
+        const auto drained = std::ranges::find_if(all, &Instance::isDrained);
+        if (drained != all.end())
+            complain(tr("No instance of %1 is in traffic. %2: %3.")
+                         .arg(m_options.name(), drained->key, drainReason(*drained)));
+        else if (std::ranges::count(all, Instance::Problem::NotAnObject, &Instance::problem)
+                 < all.size())
+            complain(tr("No instance of %1 has a usable address: see list and doctor.")
+                         .arg(m_options.name()));
+        else
+            return finishEmpty(all);
+        finish(NothingFound);
     });
 }
 
@@ -108,11 +121,11 @@ void LeaveCommand::start()
         QList<Instance> instances = snapshot->instances;
         instances.removeIf([this](const Instance &instance) {
             return instance.nameSpace != m_options.connection.nameSpace
-                   || (!m_options.name().isEmpty() && instance.service != m_options.name());
+                   || (!m_options.name().isEmpty() && !hasExactName(instance, m_options.name()));
         });
         const QList<Instance> withAnyUrl = instances;
         instances.removeIf([this](const Instance &instance) {
-            return !m_options.url.isEmpty() && instance.url != m_options.url;
+            return !m_options.url.isEmpty() && !endpointsOf(instance).contains(m_options.url);
         });
         if (instances.isEmpty())
             finishEmpty(withAnyUrl);
@@ -129,16 +142,16 @@ bool LeaveCommand::confirm(const QList<Instance> &instances) const
 {
     for (const Instance &instance : instances)
         complain(u"  %1  %2"_s.arg(instance.service, instance.url));
-    std::cerr << tr("Leave these on %1? Owners that are alive put theirs back. [y/N] ")
-                     .arg(m_options.connection.toString())
-                     .toStdString()
-              << std::flush;
+    complain(deleteConsequence(instances.constFirst().registry));
+    std::cerr
+        << tr("Deregister these on %1? [y/N] ").arg(m_options.connection.toString()).toStdString()
+        << std::flush;
     std::string answer;
     std::getline(std::cin, answer);
     const QString given = QString::fromStdString(answer).trimmed().toLower();
     const bool isYes = given == "y"_L1 || given == "yes"_L1;
     if (!isYes)
-        complain(tr("Nothing was left."));
+        complain(tr("Cancelled. Nothing was deleted."));
     return isYes;
 }
 

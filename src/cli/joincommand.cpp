@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "cli/output.h"
+#include "layout/layouts.h"
 #include "process/terminationsignals.h"
 
 #include <utility>
@@ -22,18 +23,30 @@ void JoinCommand::start()
         },
         Qt::QueuedConnection);
 
+    warnAbout(m_options.services);
     m_pending = m_options.services.size();
+    const auto count = [this](const auto &registered) {
+        if (m_stopping)
+            return;
+        if (!registered)
+            return tellFailure(registered.error());
+        const qsizetype all = m_options.services.size();
+        tellProgress(all - --m_pending, all);
+        if (m_pending == 0)
+            tellJoined();
+    };
     for (const auto &service : m_options.services) {
-        m_registry.join(service) | then(this, [this](const Result<Registration> &joined) {
-            if (m_stopping)
-                return;
-            if (!joined)
-                return tellFailure(joined.error());
-            const qsizetype all = m_options.services.size();
-            tellProgress(all - --m_pending, all);
-            if (m_pending == 0)
-                tellJoined();
-        });
+        if (!service.isPermanent) {
+            m_registry.join(service) | then(this, count);
+            continue;
+        }
+        m_registry.write(service)
+            | then(this,
+                   [count, name = service.name](const Result<Registry::WrittenOnce> &written) {
+                       if (written && written->replaced)
+                           complain(RegistrationReporter::replacedText(name, *written->replaced));
+                       count(written);
+                   });
     }
 }
 
@@ -51,6 +64,15 @@ void JoinCommand::tellFailure(const Error &error)
 void JoinCommand::tellJoined()
 {
     QList<Instance> instances;
+    for (const Service &service : m_options.services) {
+        if (!service.isPermanent)
+            continue;
+        const ConnectionString own = connectionFor(service, m_options.connection);
+        instances += RegistrationReporter::instanceOf(layoutOf(own).encode(service).value(), own);
+    }
+    if (!instances.isEmpty())
+        complain(tr("Permanent keys written: %1. They stay when this command ends.")
+                     .arg(instances.size()));
     const auto registrations = m_registry.registrations();
     for (const auto &registration : registrations)
         instances += RegistrationReporter::instanceOf(registration, m_options.connection);

@@ -7,6 +7,7 @@
 namespace EtcdRegistry::Cli {
 
 /// The commands `join NAME` and `import FILE`: register services and hold them until a signal.
+/// Permanent ones are written once, and stay.
 class JoinCommand : public Command
 {
     Q_OBJECT

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
+#include "base/continuation.h"
 #include "cli/command.h"
 #include "cli/output.h"
+#include "cli/storechoice.h"
 #include "process/utf8locale.h"
 
 #include <QCoreApplication>
@@ -31,13 +33,25 @@ int main(int argc, char *argv[])
         complain(message->text);
         return message->status;
     }
-    const Options &options = std::get<Options>(parsed);
+    Options options = std::get<Options>(parsed);
     const QStringList warnings = options.connection.warnings + options.warnings;
     for (const QString &warning : warnings)
         complain(warning);
-    const std::unique_ptr<Command> command = Command::make(options);
-    QObject::connect(command.get(), &Command::finished, &application, &QCoreApplication::exit,
-                     Qt::QueuedConnection);
-    command->start();
+    QObject context;
+    std::unique_ptr<Command> command;
+    const auto start = [&](bool usesV2) {
+        if (usesV2) {
+            options.connection.api = EtcdRegistry::Api::V2;
+            complain(Command::tr("Using api=v2: only the v2 store has this registry."));
+        }
+        command = Command::make(options);
+        QObject::connect(command.get(), &Command::finished, &application, &QCoreApplication::exit,
+                         Qt::QueuedConnection);
+        command->start();
+    };
+    if (options.mayUseV2)
+        isOnlyInV2(options.connection, &context) | EtcdRegistry::then(&context, start);
+    else
+        start(false);
     return QCoreApplication::exec();
 }

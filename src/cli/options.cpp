@@ -8,6 +8,7 @@
 #include "cli/layoutcommands.h"
 #include "cli/profilelist.h"
 #include "cli/transfer.h"
+#include "layout/documentfields.h"
 #include "layout/layouts.h"
 
 #include <QCommandLineParser>
@@ -261,8 +262,13 @@ private:
             return fail(tr("--root needs a --layout: the native one begins with services/."));
         if (const Result<void> known = checkLayout(connection); !known)
             return fail(known.error().detail);
+        const QStringList readers{u"copy-as"_s, u"doctor"_s, u"export"_s,
+                                  u"list"_s,    u"lookup"_s, u"watch"_s};
+        const LayoutDescription *description = descriptionOf(connection);
+        m_result.mayUseV2 = description && !description->api && !connection.api
+                            && readers.contains(m_result.command);
         connection = withLayout(connection);
-        if (descriptionOf(connection) || m_result.command == "detect"_L1)
+        if (description || m_result.command == "detect"_L1)
             m_result.warnings += layoutFileErrors();
         return true;
     }
@@ -415,12 +421,12 @@ private:
             if (!typed)
                 return fail(tr("--field %1: %2").arg(field, typed.error().message()));
             if (const QString kind = jsonKindOf(field.section(u'=', 1));
-                !kind.isEmpty() && typed->value.startsWith('"')) {
+                !kind.isEmpty() && typed->value.startsWith('"')
+                && !isStringField(typed->name, m_result.connection)) {
                 m_result.warnings += tr("--field %1=%2 is stored as text. Write %1:=%2 for %3.")
                                          .arg(typed->name, quotable(field.section(u'=', 1)), kind);
             }
-            all.removeIf([&](const Json::Field &old) { return old.name == typed->name; });
-            all.append(*typed);
+            setTypedField(all, *typed, m_result.connection);
         }
         document = Json::object(all);
         return true;

@@ -40,6 +40,7 @@ struct Options
     bool check = false;
     bool writeOnly = false;
     bool dryRun = false;
+    bool mayUseV2 = false; ///< the command only reads, and v3 is just its layout's default
     int count = 1;
     QString format; ///< copy-as: a name in copyFormats()
     QString url;

@@ -2,10 +2,12 @@
 #include "cli/output.h"
 
 #include "base/json.h"
+#include "base/jsonpath.h"
 #include "base/plaintext.h"
 #include "cli/table.h"
+#include "layout/layouts.h"
+#include "layout/semantics.h"
 #include "model/rows/comparerows.h"
-#include "model/rows/instancefilter.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -63,13 +65,26 @@ static QByteArray urls(const QList<Instance> &instances, bool color)
     return result;
 }
 
+/// The fields of an instance, after its addresses where no field shows them.
+static Json::Fields treeFields(const Instance &instance)
+{
+    const Result<Json::Fields> document = Json::fields(fieldsOf(instance));
+    Json::Fields fields = document ? *document : Json::Fields();
+    fields.removeIf([](const Json::Field &field) { return field.name == "name"_L1; });
+    const QString urls = endpointsOf(instance).join(", "_L1);
+    const auto showsThem = [&](const Json::Field &field) {
+        return Json::text(field.value) == urls;
+    };
+    if (!urls.isEmpty() && std::ranges::none_of(fields, showsThem))
+        fields.prepend({u"url"_s, Json::quoted(urls)});
+    return fields;
+}
+
 QByteArray trees(const QList<Instance> &instances, bool color)
 {
     QString result;
     for (const auto &instance : instances) {
-        const auto document = Json::fields(instance.document);
-        auto fields = document ? *document : Json::Fields();
-        fields.removeIf([](const Json::Field &field) { return field.name == "name"_L1; });
+        const Json::Fields fields = treeFields(instance);
         constexpr qsizetype widest = 40;
         qsizetype width = 0;
         for (const auto &field : fields)
@@ -186,9 +201,30 @@ static QString stateText(const Row &row)
     return isKnown ? stateName(row.state) : u"-"_s;
 }
 
+/// Scripts may read the common fields by position, so the layout's other columns follow them.
+static QStringList tableFields(const ConnectionString &connection)
+{
+    const LayoutDescription *about = descriptionOf(connection);
+    if (!about)
+        return {};
+    QStringList fields = about->commonFields();
+    const QStringList columns = about->columns.value_or(QStringList());
+    for (const QString &path : columns) {
+        if (!fields.contains(path.section(u'.', 0, 0)))
+            fields += path;
+    }
+    return fields;
+}
+
+static QString cellText(const QByteArray &fields, const QString &path)
+{
+    const QByteArrayView value = Json::valueAt(fields, path, Qt::CaseInsensitive);
+    return value.isEmpty() || value == "null" ? QString() : Json::text(Json::compact(value));
+}
+
 static QByteArray table(const QList<Instance> &instances, const Options &options)
 {
-    const QStringList fields = notableFields(options.connection);
+    const QStringList fields = tableFields(options.connection);
     QStringList titles{CommandText::tr("NAMESPACE"), CommandText::tr("NAME"),
                        CommandText::tr("URL"), CommandText::tr("STATE"),
                        CommandText::tr("EXPIRES IN")};
@@ -200,7 +236,7 @@ static QByteArray table(const QList<Instance> &instances, const Options &options
         QStringList row{instance.nameSpace, instance.service, instance.url, stateText(each),
                         timeLeft(instance)};
         for (const QString &field : fields)
-            row.append(documentText(instance, field));
+            row.append(cellText(fieldsOf(instance), field));
         table.add(row);
     }
     return table.text(options.color);

@@ -28,8 +28,9 @@ void RunCommand::start()
 {
     m_service = m_options.services.constFirst();
     Result<Layout::Record> record = layoutOf(m_options.connection).encode(m_service);
-    if (record
-        && RegistrationReporter::instanceOf(*record, m_options.connection).port.toUShort() == 0) {
+    if (!record ? m_service.port == 0 // some layouts need one
+                : RegistrationReporter::instanceOf(*record, m_options.connection).port.toUShort()
+                      == 0) {
         m_service.port = freePort();
         record = layoutOf(m_options.connection).encode(m_service);
     }
@@ -43,6 +44,7 @@ void RunCommand::start()
                      .arg(port));
         return finish(WrongUsage);
     }
+    warnAbout({m_service});
     m_name = m_service.name + u' ' + instance.url;
     prepare(instance.hostname, port);
     startServer(instance.hostname, port);

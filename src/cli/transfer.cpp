@@ -34,6 +34,7 @@ struct Line
     QString root;
     QString key;
     std::optional<std::chrono::milliseconds> ttl;
+    bool neverExpires = false;
     QByteArray document;
 };
 
@@ -58,7 +59,9 @@ Result<Line> lineIn(const QByteArray &text)
             if (!ok || !(seconds >= 1) || seconds > 1e9)
                 return refusal(TransferText::tr("ttl must be a number of seconds, 1 at least"));
             line.ttl = std::chrono::milliseconds(std::llround(seconds * 1000));
-        } else if (field.name != "ttl"_L1) {
+        } else if (field.name == "ttl"_L1) {
+            line.neverExpires = true;
+        } else {
             return refusal(TransferText::tr("%1 is none of layout, root, key, ttl and document")
                                .arg(field.name));
         }
@@ -125,6 +128,8 @@ Result<Service> serviceIn(const QByteArray &text, const Service &preset,
     const Layout &source = layoutOf(from), &target = layoutOf(to);
     const Instance instance = source.decode({.key = line->key, .value = *value}, Api::V3, {});
     service.name = instance.service;
+    service.isPermanent = line->neverExpires && instance.mayBePermanent && descriptionOf(to)
+                          && descriptionOf(to)->mayBePermanent;
     if (!descriptionOf(from)) {
         const Json::Fields document = Json::fields(*value).value();
         for (const Json::Field &field : document) {

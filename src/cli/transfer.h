@@ -23,7 +23,8 @@ QByteArray toLines(const QList<Instance> &instances, const ConnectionString &con
 
 /// The services to register so that the same instances are there again, in or below the namespace
 /// of the connection, which has the TTL for lines without one. If `preset` names a layout they are
-/// registered in that one, else each as it was. The error says which line is wrong, and why.
+/// registered in that one, else each as it was. An instance that never expires stays permanent if
+/// that is normal in both layouts. The error says which line is wrong, and why.
 Result<QList<Service>> fromLines(const QByteArray &lines, const Service &preset,
                                  const ConnectionString &connection);
 

@@ -68,6 +68,7 @@ void ExportCommand::start()
 
 void WriteCommand::start()
 {
+    warnAbout(m_options.services);
     for (qsizetype i = 0; i < std::min(writesAtOnce, m_options.services.size()); ++i)
         writeNext();
 }

@@ -6,6 +6,8 @@
 #include "cli/output.h"
 #include "cli/table.h"
 #include "layout/layouts.h"
+#include "layout/semantics.h"
+#include "layout/servicenames.h"
 #include "model/base/documentdifference.h"
 #include "process/terminationsignals.h"
 
@@ -39,6 +41,14 @@ static QString eventOf(Change::Kind kind)
         break;
     }
     return {};
+}
+
+static Difference differenceOf(const Instance &before, const Instance &after)
+{
+    const bool hasOtherFields =
+        before.siblings != after.siblings || (after.isText && fieldsOf(before) != fieldsOf(after));
+    return hasOtherFields ? documentDifference(fieldsOf(before), fieldsOf(after))
+                          : documentDifference(before.document, after.document);
 }
 
 WatchCommand::WatchCommand(const Options &options)
@@ -75,7 +85,7 @@ void WatchCommand::end()
 
 bool WatchCommand::isWanted(const Instance &instance) const
 {
-    if (!m_options.name().isEmpty() && instance.service != m_options.name())
+    if (!m_options.name().isEmpty() && !hasName(instance, m_options.name()))
         return false;
     // Nobody can use what is no document: see lookup.
     return m_options.until != "joined"_L1 || instance.problem != Instance::Problem::NotAnObject;
@@ -217,13 +227,15 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
         line = plainJson(Json::object(fields));
     } else if (m_options.output == Output::Names) {
         line = plainText(instance.service).toUtf8();
+    } else if (before && !ends(event) && isNoise(*before, instance)) {
+        return;
     } else {
         const QString path = instance.nameSpace.isEmpty()
                                  ? instance.service
                                  : instance.nameSpace + u'/' + instance.service;
         QStringList parts{time, event.leftJustified(7), path, instance.url};
         if (before)
-            parts += differenceText(documentDifference(before->document, instance.document));
+            parts += differenceText(differenceOf(*before, instance));
         if (away > 0ms)
             parts += tr("(back after %1 s)").arg(double(away.count()) / 1000, 0, 'f', 1);
         line = plainText(parts.join(u"  "_s)).toUtf8();

@@ -176,6 +176,8 @@ private:
         if (!m_seen.opened)
             return {};
         const bool isV2 = m_seen.opened->api == Api::V2;
+        if (descriptionOf(m_seen.connection)) // which may have chosen the store
+            return tr("%1 is in use.").arg(isV2 ? u"v2"_s : u"v3"_s);
         if (m_seen.connection.api)
             return isV2 ? tr("v2 is in use, as the connection says.")
                         : tr("v3 is in use, as the connection says.");
@@ -197,20 +199,27 @@ private:
 
     void examine(const Snapshot &registry)
     {
+        const LayoutDescription *layout = descriptionOf(m_seen.connection);
         conclude(Check::Namespace, nameSpace(), tr("No other namespace looks meant."),
                  m_seen.namespacesUnseen ? tr("Other namespaces could not be seen: %1.")
                                                .arg(m_seen.namespacesUnseen->reason())
                                          : QString());
         conclude(Check::Ttl, withoutTtl(registry) + mortalDirectories(m_seen.directoryTtls),
-                 tr("All instances have a TTL."));
+                 layout && layout->mayBePermanent
+                     ? tr("Keys without a TTL are normal in this registry.")
+                     : tr("All instances have a TTL."));
         conclude(Check::Document, brokenDocuments(registry), tr("All documents can be read."));
-        conclude(Check::Name, sharedPlaces(registry), tr("No two names have one place."));
+        conclude(Check::Name,
+                 !layout       ? sharedPlaces(registry)
+                 : layout->dns ? hiddenRecords(registry)
+                               : Findings(),
+                 tr("No two names have one place."));
         conclude(Check::Owner, contestedKeys(m_seen.contested),
                  tr("No two owners write one key in turns."));
         conclude(Check::Host,
                  loopbackHosts(registry, m_seen.connection)
-                     + (descriptionOf(m_seen.connection) ? Findings() // their addresses need no URL
-                                                         : impossibleAddresses(registry)),
+                     + (layout ? Findings() // their addresses need no URL
+                               : impossibleAddresses(registry)),
                  tr("No host is a loopback address that should not be one."));
     }
 

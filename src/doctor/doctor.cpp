@@ -5,6 +5,7 @@
 #include "base/json.h"
 #include "doctor/watchtrial.h"
 #include "layout/layouts.h"
+#include "layout/semantics.h"
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -112,7 +113,7 @@ void Doctor::take(const Result<Listing> &listing)
         return;
     }
     tryToWatch();
-    lookForTurns(listing->entries);
+    lookForTurns(layoutOf(m_seen.connection).ownOf(listing->entries));
     if (listing->entries.isEmpty())
         findOtherNamespaces();
     if (m_connection.cluster().api == Api::V2)
@@ -145,16 +146,19 @@ void Doctor::findOtherNamespaces()
 
 void Doctor::askOtherStore()
 {
+    if (const LayoutDescription *layout = descriptionOf(m_seen.connection);
+        layout && layout->api == m_connection.cluster().api)
+        return; // its clients use this store only
     ConnectionString other = m_seen.connection;
     other.api = m_connection.cluster().api == Api::V2 ? Api::V3 : Api::V2;
     m_other = std::make_unique<Connection>(other);
-    question(m_other->withStore<Listing>([this] {
-        return m_other->store().list(
-            layoutOf(m_seen.connection).prefix(m_seen.connection.nameSpace));
+    const Layout *layout = &layoutOf(other);
+    question(m_other->withStore<Listing>([this, layout] {
+        return m_other->store().list(layout->prefix(m_seen.connection.nameSpace));
     }),
-             [this](const Result<Listing> &listing) {
+             [this, layout](const Result<Listing> &listing) {
                  if (listing)
-                     m_seen.inOtherStore = listing->entries.size();
+                     m_seen.inOtherStore = layout->ownOf(listing->entries).size();
              });
     if (!descriptionOf(m_seen.connection))
         findLeadingSlash();
@@ -248,11 +252,18 @@ void Doctor::lookForTurns(const QList<Entry> &entries)
 
 void Doctor::take(const QList<Event> &events)
 {
+    const Layout &layout = layoutOf(m_seen.connection);
     for (const Event &event : events) {
-        if (event.kind != Event::Kind::Put)
+        if (event.kind != Event::Kind::Put || !layout.owns(event.entry))
             continue;
         QByteArrayList &values = m_values[event.entry.key];
-        if (!values.isEmpty() && values.last() == event.entry.value)
+        const auto decoded = [&](const QByteArray &value) {
+            return layout.decode({.key = event.entry.key, .value = value},
+                                 m_connection.cluster().api, {});
+        };
+        if (!values.isEmpty()
+            && (values.last() == event.entry.value
+                || isNoise(decoded(values.last()), decoded(event.entry.value))))
             continue;
         values += event.entry.value;
         if (values.size() > 3)

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/registrychecks.h"
 
+#include "layout/semantics.h"
+
 #include <QCoreApplication>
 #include <QHostAddress>
 #include <QMap>
+#include <QSet>
 #include <QUrl>
 
 #include <algorithm>
@@ -115,7 +118,7 @@ bool contradictsItself(const Instance &instance)
 QString hostOf(const Instance &instance)
 {
     const QString host = QUrl(instance.url).host();
-    return host.isEmpty() ? instance.hostname : host;
+    return host.isEmpty() ? QString(instance.hostname).remove(u'[').remove(u']') : host;
 }
 
 } // namespace
@@ -133,9 +136,9 @@ Findings withoutTtl(const Snapshot &registry)
         {.check = Check::Ttl,
          .severity = Severity::Warning,
          .what = RegistryChecksText::tr("It has no TTL, and stays when its service has died."),
-         .advice = RegistryChecksText::tr("Leave it, if that is so; else let its owner renew it "
-                                          "with a TTL.")},
-        [](const Instance &instance) { return !instance.hasTtl; });
+         .advice = RegistryChecksText::tr(
+             "If the service is dead, delete the key. Otherwise register it with a TTL.")},
+        [](const Instance &instance) { return !instance.hasTtl && !instance.mayBePermanent; });
 }
 
 Findings brokenDocuments(const Snapshot &registry)
@@ -162,14 +165,15 @@ Findings brokenDocuments(const Snapshot &registry)
                          "exported by that name."),
                      .advice = RegistryChecksText::tr("Delete it with etcdctl.")},
                     isGarbled);
+    const QString consequence = u' ' + brokenConsequence(registry.instances.value(0).registry);
     return unreadable
            + having(Problem::NotAnObject, Severity::Error,
-                    RegistryChecksText::tr("The value is no JSON object: clients skip it."),
+                    RegistryChecksText::tr("The value is not a JSON object.") + consequence,
                     RegistryChecksText::tr("Delete the key, or write the document again."))
            + having(Problem::Unfit, Severity::Error,
-                    RegistryChecksText::tr(
-                        "Clients of this registry can't read it: a field is missing, is of another "
-                        "type, or says something else than the key."),
+                    RegistryChecksText::tr("The value is invalid: a field is missing, has the "
+                                           "wrong type or contradicts the key.")
+                        + consequence,
                     RegistryChecksText::tr("Delete the key, or let its owner register again."))
            + having(Problem::KeyShape, Severity::Warning,
                     RegistryChecksText::tr(
@@ -208,6 +212,24 @@ Findings sharedPlaces(const Snapshot &registry)
         }
     }
     return findings;
+}
+
+Findings hiddenRecords(const Snapshot &registry)
+{
+    QSet<QString> parents;
+    for (const Instance &instance : registry.instances) {
+        for (auto end = instance.key.indexOf(u'/'); end >= 0;
+             end = instance.key.indexOf(u'/', end + 1))
+            parents.insert(instance.key.first(end));
+    }
+    return onePerPlace(
+        registry,
+        {.check = Check::Name,
+         .severity = Severity::Warning,
+         .what = RegistryChecksText::tr(
+             "The record is hidden: DNS answers its name only with the keys below it."),
+         .advice = RegistryChecksText::tr("Move it to a key below its name, such as x1.")},
+        [&](const Instance &instance) { return parents.contains(instance.key); });
 }
 
 Findings impossibleAddresses(const Snapshot &registry)
@@ -292,7 +314,9 @@ Findings loopbackHosts(const Snapshot &registry, const ConnectionString &connect
     const auto isLocal = [](const Instance &instance) { return isLoopback(hostOf(instance)); };
     const auto isLocalNode = [](const QUrl &node) { return isLoopback(node.host()); };
     if (std::ranges::all_of(connection.endpoints, isLocalNode)
-        && std::ranges::all_of(registry.instances, isLocal))
+        && std::ranges::all_of(registry.instances, [&](const Instance &instance) {
+               return isLocal(instance) || hostOf(instance).isEmpty();
+           }))
         return {};
     return onePerPlace(
         registry,

@@ -15,6 +15,8 @@ namespace EtcdRegistry {
 Findings withoutTtl(const Snapshot &registry);
 Findings brokenDocuments(const Snapshot &registry);
 Findings sharedPlaces(const Snapshot &registry);
+/// DNS records that are not returned for their own name, because there are keys below them.
+Findings hiddenRecords(const Snapshot &registry);
 
 /// Instances at loopback addresses, which can't be reached from other machines. That is no fault if
 /// all hosts of the connection and all instances have such: then everything is on one machine.

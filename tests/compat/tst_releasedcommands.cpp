@@ -6,6 +6,7 @@
 #include "waiting.h"
 
 #include <QDir>
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace EtcdRegistry;
@@ -113,6 +114,25 @@ private Q_SLOTS:
         QCOMPARE(Released::loss(Released::values(Released::read(file)),
                                 Released::values(exported.output)),
                  QString());
+    }
+
+    void loadsUserLayouts()
+    {
+        const QTemporaryDir home;
+        QVERIFY(QDir(home.path()).mkdir(u"etcd-registry-browser"_s));
+        QVERIFY(QFile::link(Released::path(u"layouts"_s),
+                            home.filePath(u"etcd-registry-browser/layouts"_s)));
+        auto environment = QProcessEnvironment::systemEnvironment();
+        environment.insert(u"XDG_DATA_HOME"_s, home.path());
+        for (const QString &layout : {u"goframe"_s, u"kratos"_s, u"rpcx"_s, u"skydns"_s}) {
+            Cli join(argumentsOf(u"join Web -e {etcd} -p 80 --json --field metadata.a=b --layout "_s
+                                 + layout));
+            join.setProcessEnvironment(environment);
+            QVERIFY(join.startAndRead(1));
+            join.terminate();
+            QCOMPARE(join.end().error, QByteArray());
+            QVERIFY2(join.output.contains("metadata.a"), join.output); // not nested
+        }
     }
 
     void watchEvents()

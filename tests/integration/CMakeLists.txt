@@ -51,6 +51,7 @@ etcd_registry_tests(integration
         authenticatednodes
         cliguards
         referencecli
+        clilayouts
 )
 add_dependencies(integration_tests documentation etcd-registry localetcdholder)
 

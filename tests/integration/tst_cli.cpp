@@ -576,7 +576,7 @@ void TestCli::leaveAsks()
     QCOMPARE(cli.status(), left ? 0 : 1);
     QVERIFY2(cli.error.contains("web  http://1\n"), cli.error);
     QVERIFY2(cli.error.contains("[y/N]"), cli.error);
-    QCOMPARE(cli.error.endsWith("Nothing was left.\n"), !left);
+    QCOMPARE(cli.error.endsWith("Nothing was deleted.\n"), !left);
     QCOMPARE(cli.output, left ? "web http://1\n" : "");
     QCOMPARE(m_etcd.get(Api::V3, key).has_value(), !left);
 }
