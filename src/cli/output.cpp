@@ -229,7 +229,8 @@ static QByteArray table(const QList<Instance> &instances, const Options &options
                        CommandText::tr("URL"), CommandText::tr("STATE"),
                        CommandText::tr("EXPIRES IN")};
     for (const QString &field : fields)
-        titles.append(field.toUpper());
+        titles.append((titles.contains(field.toUpper()) ? u"DOCUMENT."_s : QString())
+                      + field.toUpper());
     Table table(titles, 2);
     for (const Row &each : rowsOf(instances)) {
         const Instance &instance = *each.instance;

@@ -125,6 +125,7 @@ void TestCliLayouts::findsTheOnlyStore()
         R"({"conn_url":"h:1","api_url":"","state":"running","role":"replica"})";
     QVERIFY(m_etcd.put(Api::V2, u"service/old/members/pg1"_s, member));
     QVERIFY(output(u"patroni list --output table"_s).simplified().contains("pg1 replica running"));
+    QCOMPARE(output(u"patroni list --output table"_s).count(" STATE "), 1);
     QCOMPARE(Cli(arguments(u"patroni list"_s, u"?api=v3"_s)).run().status(), 1);
     QVERIFY(m_etcd.put(Api::V3, u"/service/new/members/pg1"_s, member));
     QCOMPARE(output(u"patroni list"_s), "new\n");
