@@ -50,6 +50,7 @@ etcd_registry_library(client
         etcd/entriesv3.cpp etcd/entriesv3.h
         etcd/etcderror.cpp etcd/etcderror.h
         etcd/gatewayjson.cpp etcd/gatewayjson.h
+        etcd/keyranges.cpp etcd/keyranges.h
         etcd/keysapi.cpp etcd/keysapi.h
         etcd/leadersv2.cpp etcd/leadersv2.h
         etcd/listingv3.cpp etcd/listingv3.h
@@ -91,14 +92,18 @@ etcd_registry_library(client
         cluster/connection.cpp cluster/connection.h
         cluster/detection.cpp cluster/detection.h
         cluster/detectionv2.cpp cluster/detectionv2.h
+        cluster/detectionv3.cpp cluster/detectionv3.h
         cluster/discovery.cpp cluster/discovery.h
         cluster/elsewhere.cpp cluster/elsewhere.h
         cluster/foundregistry.cpp cluster/foundregistry.h
+        cluster/keyscope.cpp cluster/keyscope.h
+        cluster/keysurvey.cpp cluster/keysurvey.h
         cluster/members.cpp cluster/members.h
         cluster/node.cpp cluster/node.h
         cluster/nodeanswers.cpp cluster/nodeanswers.h
         cluster/nodeprobe.cpp cluster/nodeprobe.h
         cluster/nodes.cpp cluster/nodes.h
+        cluster/sharedconnection.cpp cluster/sharedconnection.h
         holding/heartbeat.cpp holding/heartbeat.h
         holding/heartbeatlease.cpp holding/heartbeatlease.h
         holding/heartbeats.cpp holding/heartbeats.h
@@ -115,8 +120,12 @@ etcd_registry_library(client
         holding/registrationstate.cpp holding/registrationstate.h
         live/backofftimer.h
         live/follower.cpp live/follower.h
+        live/leasechecker.cpp live/leasechecker.h
+        live/leaseschedule.cpp live/leaseschedule.h
+        live/leasesource.cpp live/leasesource.h
         live/lister.cpp live/lister.h
         live/livecluster.cpp live/livecluster.h
+        live/livedetection.cpp live/livedetection.h
         live/liveinstance.cpp live/liveinstance.h
         live/liveregistry.cpp live/liveregistry.h
         live/livereport.cpp live/livereport.h
@@ -124,7 +133,9 @@ etcd_registry_library(client
         live/livesync.cpp live/livesync.h
         live/livetable.cpp live/livetable.h
         live/lostevents.cpp live/lostevents.h
+        live/passwordguard.cpp live/passwordguard.h
         live/pulse.cpp live/pulse.h
+        live/querybudget.cpp live/querybudget.h
         live/renewals.cpp live/renewals.h
         live/storecheck.cpp live/storecheck.h
         registry.cpp registry.h

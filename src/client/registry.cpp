@@ -6,6 +6,7 @@
 #include "base/workers.h"
 #include "cluster/connection.h"
 #include "cluster/elsewhere.h"
+#include "cluster/keyscope.h"
 #include "cluster/nodes.h"
 #include "holding/holding.h"
 #include "layout/layouts.h"
@@ -25,8 +26,17 @@ public:
     Private(Registry *registry, const ConnectionString &connectionString)
         : q(registry)
         , connection(connectionString)
-        , nodes(connection)
+        , nodes(std::make_shared<Nodes>(connection))
         , holding(connection)
+        , decoders(std::make_shared<Workers>(1))
+    {}
+
+    Private(Registry *registry, const ConnectionString &connectionString, Private &first)
+        : q(registry)
+        , connection(connectionString, first.connection)
+        , nodes(connection.isBorrowed() ? first.nodes : std::make_shared<Nodes>(connection))
+        , holding(connection)
+        , decoders(first.decoders)
     {}
 
     ~Private()
@@ -37,9 +47,12 @@ public:
         connection.transport().cancelAll();
         holding.close();
         connection.close();
-        decoders.cancelAll();
+        decoders->cancelAll();
     }
 
+    void forwardSignals();
+    Api api() const { return connection.text().api.value_or(connection.cluster().api); }
+    QFuture<Result<Listing>> list(const QString &prefix);
     Registry *otherFor(const Service &service);
     Registry *otherWith(qint64 id) const;
     QFuture<Result<void>> leave(const QList<qint64> &ids);
@@ -47,9 +60,10 @@ public:
 
     Registry *q;
     Connection connection;
-    Nodes nodes;
+    std::shared_ptr<Nodes> nodes;
+    Members members{connection};
     Holding holding;
-    Workers decoders;
+    std::shared_ptr<Workers> decoders;
     QSet<QUrl> strangers; ///< nodes for which strangerFound() was emitted
     /// Clients of the cluster's other registries, for services that name one; made when needed.
     std::vector<std::unique_ptr<Registry>> others;
@@ -59,21 +73,31 @@ Registry::Registry(const ConnectionString &connection, QObject *parent)
     : QObject(parent)
     , d(std::make_unique<Private>(this, connection))
 {
-    connect(&d->nodes, &Nodes::changed, this, &Registry::nodesChanged);
-    connect(&d->holding, &Holding::changed, this, &Registry::registrationsChanged);
-    connect(&d->holding, &Holding::removed, this, &Registry::registrationRemoved);
-    connect(&d->holding, &Holding::leftAgain, this, &Registry::leftAgain);
-    connect(&d->connection, &Connection::hostPassedOver, this, &Registry::strangerFound);
-    const Transport *transport = &d->connection.transport();
-    connect(transport, &Transport::clusterReplaced, &d->holding, &Holding::beatNow);
-    connect(transport, &Transport::clusterReplaced, this, &Registry::clusterReplaced);
-    connect(transport, &Transport::failedOver, this,
-            [this](const QUrl &endpoint, const Error &error) {
-                if (error.code == Error::Code::OtherCluster && !d->strangers.contains(endpoint)) {
-                    d->strangers.insert(endpoint);
-                    Q_EMIT strangerFound(error);
-                }
-            });
+    d->forwardSignals();
+}
+
+Registry::Registry(const ConnectionString &connection, Registry &first)
+    : d(std::make_unique<Private>(this, connection, *first.d))
+{
+    d->forwardSignals();
+}
+
+void Registry::Private::forwardSignals()
+{
+    connect(nodes.get(), &Nodes::changed, q, &Registry::nodesChanged);
+    connect(&holding, &Holding::changed, q, &Registry::registrationsChanged);
+    connect(&holding, &Holding::removed, q, &Registry::registrationRemoved);
+    connect(&holding, &Holding::leftAgain, q, &Registry::leftAgain);
+    connect(&connection, &Connection::hostPassedOver, q, &Registry::strangerFound);
+    const Transport *transport = &connection.transport();
+    connect(transport, &Transport::clusterReplaced, &holding, &Holding::beatNow);
+    connect(transport, &Transport::clusterReplaced, q, &Registry::clusterReplaced);
+    connect(transport, &Transport::failedOver, q, [this](const QUrl &endpoint, const Error &error) {
+        if (error.code == Error::Code::OtherCluster && !strangers.contains(endpoint)) {
+            strangers.insert(endpoint);
+            Q_EMIT q->strangerFound(error);
+        }
+    });
 }
 
 Registry::~Registry() = default;
@@ -92,16 +116,19 @@ QFuture<Result<Cluster>> Registry::open()
 
 static bool isSameRegistry(const ConnectionString &a, const ConnectionString &b)
 {
-    return a.layout == b.layout && a.root == b.root && a.api == b.api && a.title == b.title;
+    return a.layout == b.layout && a.root == b.root && a.api == b.api && a.title == b.title
+           && a.readOnly == b.readOnly;
 }
 
 Registry &Registry::beside(const ConnectionString &text)
 {
+    ConnectionString wanted = withLayout(text);
+    wanted.readOnly |= connection().readOnly;
     for (const auto &other : d->others) {
-        if (isSameRegistry(other->connection(), text))
+        if (isSameRegistry(other->connection(), wanted))
             return *other;
     }
-    Registry &other = *d->others.emplace_back(std::make_unique<Registry>(text));
+    Registry &other = *d->others.emplace_back(std::unique_ptr<Registry>(new Registry(text, *this)));
     connect(&other, &Registry::registrationsChanged, this, &Registry::registrationsChanged);
     connect(&other, &Registry::registrationRemoved, this, &Registry::registrationRemoved);
     connect(&other, &Registry::leftAgain, this, &Registry::leftAgain);
@@ -189,21 +216,23 @@ QFuture<QList<Registration>> Registry::shutDown(std::chrono::milliseconds limit)
 QFuture<Result<bool>> Registry::remove(const Instance &seen)
 {
     QList<qint64> ids; // several, if clients of one registry were asked for by different names
-    const auto add = [&](const HeldTable &table) {
-        if (const auto id = table.idOf(seen.key))
+    const auto add = [&](const Private &client) {
+        const auto id = client.holding.table().idOf(seen.key);
+        if (id && (seen.registry.isNull() || seen.registry.api() == client.api()))
             ids.append(*id);
     };
-    add(d->holding.table());
+    add(*d);
     for (const auto &other : d->others)
-        add(other->d->holding.table());
+        add(*other->d);
     if (!ids.isEmpty()) {
         return leave(ids) | then(this, [](const Result<void> &left) {
                    return left ? Result<bool>(true) : Result<bool>(left.error());
                });
     }
     const Entry entry{.key = seen.key, .value = seen.document, .modRevision = seen.modRevision};
-    return d->connection.withStore<bool>(
-        [this, entry] { return d->connection.store().remove(entry); });
+    const ConnectionString text = connectionFor(seen.registry, connection());
+    Connection &target = (isSameRegistry(text, connection()) ? *this : beside(text)).d->connection;
+    return target.withStore<bool>([&target, entry] { return target.store().remove(entry); });
 }
 
 QFuture<Result<Registry::WrittenOnce>> Registry::write(const Service &service)
@@ -267,16 +296,23 @@ QList<Registration> Registry::registrations() const
 
 // ---- what is registered
 
+QFuture<Result<Listing>> Registry::Private::list(const QString &prefix)
+{
+    if (!KeyScope::isRootless(prefix))
+        return connection.store().list(prefix);
+    const auto scope = std::make_shared<KeyScope>(connection, prefix);
+    return scope->list() | then(&connection, [scope](const Result<Listing> &all) { return all; });
+}
+
 QFuture<Result<Snapshot>> Registry::list(const QString &name)
 {
     return d->connection.withStore<Listing>([this, name] {
-        return d->connection.store().list(
-            layoutOf(connection()).prefix(connection().nameSpace, name));
+        return d->list(layoutOf(connection()).prefix(connection().nameSpace, name));
     }) | then(this, [this, name](const Result<Listing> &listing) {
                if (listing && listing->noLeader)
                    Q_EMIT noLeader(*listing->noLeader);
-               return d->decoders.run([listing, name, api = d->connection.cluster().api,
-                                       &layout = layoutOf(connection())]() -> Result<Snapshot> {
+               return d->decoders->run([listing, name, api = d->connection.cluster().api,
+                                        &layout = layoutOf(connection())]() -> Result<Snapshot> {
                    if (!listing)
                        return listing.error();
                    QList<Instance> instances =
@@ -395,14 +431,14 @@ QFuture<QStringList> Registry::elsewhere(const QString &name)
 
 const QList<Node> &Registry::nodes() const
 {
-    return d->nodes.nodes();
+    return d->nodes->nodes();
 }
 
 QFuture<Result<QList<Node>>> Registry::members()
 {
     return d->connection.withStore<QList<Node>>([this] {
         if (connection().user.isEmpty())
-            return d->nodes.members().survey();
+            return d->members.survey();
         // Reports a wrong password even where the member list needs none, as before 3.4.42.
         return d->connection.store().fingerprint(
                    layoutOf(connection()).prefix(connection().nameSpace), 0)
@@ -412,19 +448,19 @@ QFuture<Result<QList<Node>>> Registry::members()
                                             && fingerprint.error().code == Error::Code::LoginRefused
                                             && d->connection.cluster().api == Api::V3;
                      return isRefused ? ready(Result<QList<Node>>(fingerprint.error()))
-                                      : d->nodes.members().survey();
+                                      : d->members.survey();
                  });
     });
 }
 
 QFuture<Error> Registry::explained(const Error &error)
 {
-    return d->nodes.members().explained(error);
+    return d->members.explained(error);
 }
 
 void Registry::setNodesInterval(std::chrono::milliseconds interval)
 {
-    d->nodes.setInterval(interval);
+    d->nodes->setInterval(interval);
 }
 
 } // namespace EtcdRegistry

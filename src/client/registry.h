@@ -47,7 +47,8 @@ public:
 
     /// The client of another registry on the same cluster, with a format or a store of its own.
     /// What it holds counts as held by this one, too. It is made when it is first asked for, and
-    /// lives as long as this one.
+    /// lives as long as this one. It shares this client's sockets and credentials, and is read-only
+    /// if this client's connection string is.
     Registry &beside(const ConnectionString &other);
 
     /// Registers a service and keeps it alive until it is left, come what may: a beat that fails is
@@ -75,7 +76,8 @@ public:
 
     /// Deletes this instance, whoever owns it (a living owner will put it back), unless it was
     /// registered anew or changed since it was seen: Conflict. A registration that we hold is left
-    /// instead. Returns false if there was no such key.
+    /// instead. Returns false if there was no such key. If Instance::registry is set, it decides
+    /// on the store and on whether the layout allows the delete.
     QFuture<Result<bool>> remove(const Instance &seen);
 
     /// Writes the service once and does not hold it: it expires with its TTL, unless it
@@ -99,7 +101,7 @@ public:
     listWithTtls(const QString &name = {},
                  qsizetype mostLeases = std::numeric_limits<qsizetype>::max());
     /// Returns one instance of this service, chosen uniformly at random, or none. Instances whose
-    /// document is not a JSON object don't count.
+    /// document is not a JSON object don't count, nor do drained ones.
     QFuture<Result<std::optional<Instance>>> lookup(const QString &name);
 
     /// The cluster's other store, v2 or v3, if it has keys of the same namespace, or of one service
@@ -138,6 +140,8 @@ Q_SIGNALS:
     void noLeader(const EtcdRegistry::Error &error);
 
 private:
+    Registry(const ConnectionString &connection, Registry &first);
+
     class Private;
     std::unique_ptr<Private> d;
 };

@@ -162,7 +162,6 @@ void TestLive::asksWhatIsOnScreen()
     QVERIFY(joined);
     Seen seen(m_etcd.connectionString(suffix(Api::V3)));
     QVERIFY(seen.start());
-    QVERIFY(!seen.now[joined->key].instance->expires);
     seen.live.setOnScreen({joined->key});
     QTRY_VERIFY(seen.now[joined->key].instance->expires);
     QCOMPARE(*seen.now[joined->key].instance->ttl, 6000ms);

@@ -111,7 +111,7 @@ void TestGrpcNodes::sendsALoginToOursOnly()
     Http2Server node;
     node.answer({good()});
     Transport transport(at({node.url()}));
-    transport.setAuthorization("token");
+    transport.setAuthorization(Api::V3, "token");
     HttpRequest stranger = request;
     stranger.withLogin = false;
     QVERIFY(await(transport.send(stranger)));

@@ -236,7 +236,7 @@ void TestPipeline::sendsWhatOthersSend()
     FakeServer server;
     server.on(path, FakeServer::reply(200, "fine"));
     Transport transport(nodes({&server}));
-    transport.setAuthorization("Basic secret");
+    transport.setAuthorization(Api::V2, "Basic secret");
     QVERIFY(warm(transport, server));
     const FakeServer::Request other = server.requests().first();
     const FakeServer::Request request = server.requests().last();

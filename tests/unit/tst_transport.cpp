@@ -541,7 +541,7 @@ void TestTransport::doesNotFollowRedirects()
     here.on(path, FakeServer::reply(307, "", "text/plain",
                                     "Location: " + elsewhere.url().toEncoded() + path + "\r\n"));
     Transport transport(nodes({&here}));
-    transport.setAuthorization("Basic secret");
+    transport.setAuthorization(Api::V2, "Basic secret");
     QCOMPARE(await(transport.send({.path = path}))->status, 307);
     QCOMPARE(here.requests().first().headers.value("authorization"), "Basic secret");
     QVERIFY(elsewhere.requests().isEmpty());

@@ -4,47 +4,54 @@
 #include "base/connectionstring.h"
 #include "base/continuation.h"
 #include "base/ready.h"
-#include "base/waiters.h"
 #include "cluster/cluster.h"
 #include "etcd/store.h"
 #include "http/transport.h"
 
-#include <QDeadlineTimer>
 #include <QFuture>
 
 #include <memory>
 
-class QVersionNumber;
-
 namespace EtcdRegistry {
 
 class CallsV3;
+class SharedConnection;
+class StoreV3;
 
-/// Finds the store that a connection string names: asks discovery for nodes if the string has none,
-/// logs in, and finds out which API the nodes serve. A failure is not remembered: the next
-/// operation tries again.
+/// One registry's access to the store that its connection string names. The store refuses writes if
+/// the string or its layout is read-only. A failure to open is not remembered: the next operation
+/// tries again. Lives in the thread that made it.
 class Connection : public QObject
 {
     Q_OBJECT
 public:
     explicit Connection(const ConnectionString &text);
+    /// Shares sockets and credentials with `first`, which must outlive it, unless the two name
+    /// different hosts, users or routes. It is read-only if the string of `first` is.
+    Connection(const ConnectionString &text, Connection &first);
+    /// The same for a whole store, whatever the registry of `first` is.
+    Connection(Api api, Connection &first);
+    ~Connection() override;
 
     const ConnectionString &text() const { return m_text; }
-    Transport &transport() { return m_transport; }
+    Transport &transport();
+    bool isBorrowed() const { return !m_owned; } ///< whether it uses the transport of another
 
     QFuture<Result<Cluster>> open();
     /// The first part of open(): opens the tunnel, and asks for the passphrase of the certificate's
     /// key. Whoever asks nodes before the connection is open needs it.
     QFuture<Result<void>> reach();
 
-    /// Cancels what is under way and waits for the store's threads. To be called last.
+    /// Cancels what is under way and waits for the store's threads. To be called last. A borrowed
+    /// transport stays open.
     void close();
 
     /// Precondition: open() has succeeded.
     Store &store() { return *m_store; }
-    const Cluster &cluster() const { return m_cluster; }
+    Cluster cluster() const;
     /// Makes authenticated v3 calls; null unless the connection is open and uses v3.
-    CallsV3 *calls() const { return m_calls; }
+    CallsV3 *calls() const;
+    StoreV3 *storeV3() const; ///< for reads that only v3 has; null like calls()
 
     /// Calls the operation when the store is known, and returns its result, or the error that
     /// prevents it. If the store is known already the operation is called at once, so its future
@@ -64,22 +71,14 @@ Q_SIGNALS:
     void hostPassedOver(const EtcdRegistry::Error &error);
 
 private:
-    QFuture<Result<void>> unlock();
-    QFuture<Result<void>> findNodes();
-    QFuture<Result<void>> logIn();
-    QFuture<Result<void>> chooseCluster(); ///< that of the first host, if there are several
-    QFuture<Result<void>> servesV2(const QUrl &first, QDeadlineTimer deadline);
-    QFuture<Result<Cluster>> openByGrpc(const Error &error);
-    QFuture<Result<Cluster>> detectApi(const Result<HttpReply> &versionReply);
-    Cluster use(Api api, const QVersionNumber &version);
+    Connection(const ConnectionString &text, Connection *first);
 
     ConnectionString m_text;
-    Transport m_transport;
-    std::unique_ptr<Store> m_store;
-    CallsV3 *m_calls = nullptr; ///< owned by the store
-    QByteArray m_firstToken;    ///< from chooseCluster(); saves a second authentication
-    Cluster m_cluster;
-    Waiters<Result<Cluster>> m_waiters;
+    std::unique_ptr<SharedConnection> m_owned;
+    SharedConnection *m_shared;
+    std::unique_ptr<Store> m_readOnlyStore;
+    Store *m_store = nullptr;
+    Api m_api = Api::V3;
 };
 
 } // namespace EtcdRegistry

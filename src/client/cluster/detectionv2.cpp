@@ -37,8 +37,10 @@ static FoundRegistry read(const QList<Entry> &entries, const Candidate &candidat
     const qsizetype read = std::min(entries.size(), mostRead);
     QSet<QString> services;
     for (qsizetype i = 0; i < read; ++i) {
-        const Instance instance =
-            candidate.layout->decode(entries[i * entries.size() / read], Api::V2, {});
+        const Entry &entry = entries[i * entries.size() / read];
+        if (!candidate.layout->owns(entry))
+            continue;
+        const Instance instance = candidate.layout->decode(entry, Api::V2, {});
         if (instance.problem != Instance::Problem::None)
             continue;
         ++found.instances;
@@ -50,79 +52,117 @@ static FoundRegistry read(const QList<Entry> &entries, const Candidate &candidat
     return found;
 }
 
-DetectionV2::DetectionV2(const ConnectionString &connection)
-    : m_connection([&] {
-        ConnectionString text = connection;
-        text.api = Api::V2;
-        text.layout = u"native"_s;
-        text.root.clear();
-        return text;
-    }())
+DetectionV2::DetectionV2(Connection &first)
+    : m_connection(Api::V2, first)
 {}
-
-DetectionV2::~DetectionV2()
-{
-    m_connection.close();
-}
 
 QFuture<QList<FoundRegistry>> DetectionV2::look()
 {
-    return m_connection.open()
-           | then(this,
-                  [this](const Result<Cluster> &cluster) {
-                      return cluster ? sample({QString()}) : ready(QList<Entry>());
-                  })
+    m_requests = 0;
+    if (m_roots.isEmpty()) // all were forbidden
+        return ready(QList<FoundRegistry>());
+    if (std::exchange(m_error, {}))
+        m_revision = -1;
+    const auto check = [this](const Result<Cluster> &cluster) {
+        if (!cluster)
+            m_error = cluster.error();
+        return cluster ? hasChanged() : ready(false);
+    };
+    const auto search = [this](bool isChanged) {
+        m_unread = isChanged ? m_roots : QStringList();
+        return sample();
+    };
+    return m_connection.open() | then(this, check) | then(this, search)
            | then(this, [this](const QList<Entry> &samples) {
                  return count(candidatesFor(samples, Api::V2));
              });
 }
 
-/// Some of the entries in these directories, and in some of those below them.
-QFuture<QList<Entry>> DetectionV2::sample(const QStringList &directories)
+QFuture<bool> DetectionV2::hasChanged()
 {
-    constexpr int most = 1000; // entries of a directory that are looked at
-    constexpr qsizetype mostOfEach = 8;
-    m_directoriesLeft -= int(directories.size());
-    if (directories.isEmpty() || m_directoriesLeft < 0)
-        return ready(m_samples);
-    QList<QFuture<Result<Listing>>> listings;
-    for (const QString &directory : directories)
-        listings.append(m_connection.store().peek(directory.toUtf8(), {}, most, true));
-    return whenAll(listings, this)
-           | then(this, [this, isAll = directories.first().isEmpty()](
-                            const QList<Result<Listing>> &done) {
-                 QStringList below;
-                 for (const Result<Listing> &listing : done) {
-                     if (!listing && isAll && listing.error().code == Error::Code::PermissionDenied)
-                         return sample(usualDirectories());
-                     qsizetype files = 0, further = 0;
-                     for (const Entry &entry : listing ? listing->entries : QList<Entry>()) {
-                         const bool isDirectory = entry.key.endsWith(u'/');
-                         if (isDirectory && (isAll || further++ < mostOfEach))
-                             below.append(entry.key);
-                         else if (!isDirectory && files++ < mostOfEach)
-                             m_samples.append(entry);
-                     }
-                 }
-                 return sample(below);
+    return m_connection.store().fingerprint(m_roots.constFirst(), 0)
+           | then(this, [this](const Result<Fingerprint> &now) {
+                 return !now || std::exchange(m_revision, now->revision) != now->revision;
              });
 }
 
-QFuture<QList<FoundRegistry>> DetectionV2::count(const QList<CandidatePtr> &candidates)
+/// Some entries of the unread directories and of those below them, level by level.
+QFuture<QList<Entry>> DetectionV2::sample()
 {
-    if (candidates.isEmpty())
-        return ready(QList<FoundRegistry>());
+    constexpr int maxRequests = 1500;
+    constexpr int maxEntries = 10'000;
+    constexpr qsizetype requestsAtOnce = 4; // each takes a socket
+    m_unread.removeIf([this](const QString &directory) { return m_skipped.contains(directory); });
+    if (m_unread.isEmpty() || m_requests >= maxRequests || m_error)
+        return ready(std::exchange(m_samples, {}));
+    QList<QFuture<void>> batch;
+    for (; !m_unread.isEmpty() && batch.size() < requestsAtOnce; ++m_requests) {
+        const QString directory = m_unread.takeFirst();
+        batch +=
+            m_connection.store().peek(directory.toUtf8(), {}, maxEntries, true)
+            | then(this, [=, this](const Result<Listing> &listing) { take(directory, listing); });
+    }
+    return whenAll(batch, this) | then(this, [this] { return sample(); });
+}
+
+void DetectionV2::take(const QString &directory, const Result<Listing> &listing)
+{
+    constexpr qsizetype samplesOfEach = 8;
+    constexpr qsizetype largeDirectory = 1000;
+    if (!listing) {
+        const Error::Code code = listing.error().code;
+        // v2 has one error for a wrong password and a missing permission.
+        if (code == Error::Code::LoginRequired || code == Error::Code::LoginRefused) {
+            m_roots.removeOne(directory);
+            if (directory.isEmpty())
+                m_unread = m_roots = usualDirectories();
+        }
+        if (code == Error::Code::Protocol) // too large for one response
+            m_skipped.insert(directory);
+        else if (m_roots.isEmpty() || listing.error().retryable())
+            m_error = listing.error();
+        return;
+    }
+    if (!directory.isEmpty() && listing->entries.size() >= largeDirectory)
+        m_skipped.insert(directory);
+    static const QStringList usual = usualDirectories();
+    qsizetype files = 0;
+    qsizetype directories = 0;
+    for (const Entry &entry : listing->entries) {
+        if (!entry.key.endsWith(u'/')) {
+            if (files++ < samplesOfEach)
+                m_samples.append(entry);
+        } else if (directory.isEmpty() || directories++ < samplesOfEach) {
+            const bool isUsual = std::ranges::any_of(usual, [&](const QString &root) {
+                return root.startsWith(entry.key) || entry.key.startsWith(root);
+            });
+            m_unread.insert(isUsual ? 0 : m_unread.size(), entry.key);
+        }
+    }
+}
+
+QFuture<QList<FoundRegistry>> DetectionV2::count(QList<CandidatePtr> candidates)
+{
+    candidates.removeIf(
+        [this](const CandidatePtr &each) { return m_known.contains(each->found.id()); });
     QList<QFuture<Result<Listing>>> listings;
-    for (const CandidatePtr &each : candidates)
+    for (const CandidatePtr &each : std::as_const(candidates))
         listings.append(m_connection.store().list(each->layout->prefix({})));
-    return whenAll(listings, this) | then(this, [candidates](const QList<Result<Listing>> &done) {
-               QList<FoundRegistry> all;
-               for (qsizetype i = 0; i < done.size(); ++i) {
-                   if (done[i])
-                       all.append(read(done[i]->entries, *candidates[i]));
-               }
-               return all;
-           });
+    const auto sum = [this, candidates](const QList<Result<Listing>> &done) {
+        QList<FoundRegistry> all;
+        for (qsizetype i = 0; i < done.size(); ++i) {
+            if (!done[i]) {
+                m_error = done[i].error();
+                continue;
+            }
+            all.append(read(done[i]->entries, *candidates[i]));
+            m_known.insert(all.last().id());
+            if (const QString root = candidates[i]->layout->prefix({}); !root.isEmpty())
+                m_skipped.insert(root);
+        }
+        return all;
+    };
+    return whenAll(listings, this) | then(this, sum);
 }
 
 } // namespace EtcdRegistry

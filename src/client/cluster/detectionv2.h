@@ -12,19 +12,30 @@ class DetectionV2 : public QObject
 {
     Q_OBJECT
 public:
-    explicit DetectionV2(const ConnectionString &connection);
-    ~DetectionV2() override;
+    explicit DetectionV2(Connection &first); ///< shares that connection, which must outlive it
 
-    /// None where the nodes do not serve v2.
+    /// The registries that no earlier call has found; none if the nodes do not serve v2. One call
+    /// at a time. Later calls skip known registries, and large or forbidden directories.
     QFuture<QList<FoundRegistry>> look();
+    int requests() const { return m_requests; } ///< directories read by the last look()
+    /// Why the last look() could read nothing, or was cut short.
+    const std::optional<Error> &error() const { return m_error; }
 
 private:
-    QFuture<QList<Entry>> sample(const QStringList &directories);
-    QFuture<QList<FoundRegistry>> count(const QList<CandidatePtr> &candidates);
+    QFuture<bool> hasChanged();
+    QFuture<QList<Entry>> sample();
+    void take(const QString &directory, const Result<Listing> &listing);
+    QFuture<QList<FoundRegistry>> count(QList<CandidatePtr> candidates);
 
     Connection m_connection;
+    QStringList m_roots{QString()};
+    QStringList m_unread;
+    QSet<QString> m_skipped;
+    QSet<RegistryId> m_known;
     QList<Entry> m_samples;
-    int m_directoriesLeft = 300;
+    std::optional<Error> m_error;
+    qint64 m_revision = -1;
+    int m_requests = 0;
 };
 
 } // namespace EtcdRegistry

@@ -47,7 +47,7 @@ Members::~Members()
     qDeleteAll(probes);
 }
 
-/// For v3 calls that bypass CallsV3: the transport may have v2's credentials, which v3 rejects.
+/// For v3 calls that bypass CallsV3, which would renew an expired token.
 static HttpRequest anonymous(HttpRequest request)
 {
     request.withLogin = false;
@@ -137,7 +137,7 @@ QFuture<QList<bool>> Members::verify(const QList<Member> &members)
 {
     QList<QFuture<bool>> checks;
     // A token that was obtained over TLS is never sent in the clear.
-    const bool mayUseHttp = m_connection.calls() && m_transport.hasAuthorization()
+    const bool mayUseHttp = m_connection.calls() && m_transport.hasAuthorization(Api::V3)
                             && m_transport.pool().first().scheme() == "http"_L1;
     m_verified.clear();
     for (const Member &member : members) {

@@ -30,7 +30,6 @@ public:
     explicit Nodes(Connection &connection, QObject *parent = nullptr);
 
     const QList<Node> &nodes() const { return m_nodes; }
-    Members &members() { return m_members; }
 
     /// Asks all nodes at once, and again after each `interval`. Zero stops it, which is the
     /// default: a command line tool has no use for it.

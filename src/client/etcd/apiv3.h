@@ -25,6 +25,7 @@ constexpr Method leaseKeepAlive{"/etcdserverpb.Lease/LeaseKeepAlive", "/lease/ke
                                 Effect::Write, true};
 constexpr Method leaseTimeToLive{"/etcdserverpb.Lease/LeaseTimeToLive", "/lease/timetolive",
                                  Effect::Read};
+constexpr Method leaseLeases{"/etcdserverpb.Lease/LeaseLeases", "/lease/leases", Effect::Read};
 constexpr Method authenticate{"/etcdserverpb.Auth/Authenticate", "/auth/authenticate",
                               Effect::Login};
 constexpr Method userGet{"/etcdserverpb.Auth/UserGet", "/auth/user/get", Effect::Read};
@@ -115,6 +116,7 @@ constexpr Field keys{2, "keys"}; ///< of timetolive: whether they are wanted
 constexpr Field ttl{3, "TTL"};
 constexpr Field grantedTtl{4, "grantedTTL"};
 constexpr Field attachedKeys{5, "keys"};
+constexpr Field leases{2, "leases"}; ///< each with an `id`
 } // namespace Lease
 
 namespace Authenticate {

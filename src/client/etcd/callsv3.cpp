@@ -49,7 +49,7 @@ QFuture<Result<HttpReply>> CallsV3::call(const HttpRequest &request)
 {
     // By gRPC etcd takes a request without a token for one of the client certificate's user, who
     // may have more rights than ours.
-    if (m_user.isEmpty() || m_isAuthDisabled || m_transport.hasAuthorization()
+    if (m_user.isEmpty() || m_isAuthDisabled || m_transport.hasAuthorization(Api::V3)
         || !m_transport.route().hasCertificate())
         return send(request);
     return logIn() | then(this, [=, this](const Result<void> &loggedIn) {
@@ -76,7 +76,7 @@ QFuture<Result<HttpReply>> CallsV3::ask(const QUrl &endpoint, const HttpRequest 
 {
     // A node of another cluster rejects every token, and must not cause a login each time.
     const bool mayLogIn =
-        !m_transport.hasAuthorization() || m_transport.pool().hasBelonged(endpoint);
+        !m_transport.hasAuthorization(Api::V3) || m_transport.pool().hasBelonged(endpoint);
     return m_transport.ask(endpoint, request)
            | then(this, [=, this](const Result<HttpReply> &reply) {
                  if (!mayLogIn || !needsNewToken(reply))
@@ -94,7 +94,7 @@ bool CallsV3::needsNewToken(const Result<HttpReply> &reply) const
     const Error error = errorFromReply(*reply);
     // etcd takes a request without a token for one of the client certificate's user, who may have
     // no right to it.
-    return (error.code == Error::Code::PermissionDenied && !m_transport.hasAuthorization())
+    return (error.code == Error::Code::PermissionDenied && !m_transport.hasAuthorization(Api::V3))
            || error.code == Error::Code::LoginRequired || error.code == Error::Code::LoginRefused
            || error.detail.contains("auth store is old"_L1);
 }
@@ -136,7 +136,7 @@ void CallsV3::logIn(const QString &password)
     m_transport.send(login) | then(this, [this](const Result<HttpReply> &reply) {
         const Result<QByteArray> token = tokenIn(reply);
         if (token)
-            m_transport.setAuthorization(*token);
+            m_transport.setAuthorization(Api::V3, *token);
         m_loginWaiters.tell(token ? Result<void>() : token.error());
     });
 }

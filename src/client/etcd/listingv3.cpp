@@ -164,15 +164,17 @@ struct ListingV3::Pages
     static constexpr int most = Listing::mostEntries / entriesPerPage;
     static constexpr int beginsAtMost = 3;
 
-    explicit Pages(const QString &prefix, const std::optional<Error> &noLeader = {})
-        : next{.begin = prefixBegin(prefix.toUtf8())}
-        , end(prefixEnd(prefix.toUtf8()))
+    explicit Pages(const QList<KeyRange> &ranges, const std::optional<Error> &noLeader = {})
+        : next{.begin = ranges.first().begin}
+        , end(ranges.first().end)
+        , further(ranges.sliced(1))
     {
         listing.noLeader = noLeader;
     }
 
     Next next;
-    const QByteArray end;
+    QByteArray end;
+    QList<KeyRange> further; ///< after the current range
     Listing listing;
     bool more = false;
     int count = 0;
@@ -198,6 +200,13 @@ Result<void> ListingV3::Pages::add(const HttpReply &reply)
     if (++count > most || bytes > Attempt::longestLargeAnswer)
         return listing.tooMuch();
     more = page->more && listing.entries.size() > before;
+    if (!more && !further.isEmpty()) {
+        next.begin = further.constFirst().begin;
+        end = further.takeFirst().end;
+        more = true;
+        --count; // the limit is for full pages
+        return {};
+    }
     if (!more)
         return {};
     if (deadline.hasExpired()) {
@@ -216,25 +225,25 @@ Result<void> ListingV3::Pages::add(const HttpReply &reply)
     return {};
 }
 
-QFuture<Result<Listing>> ListingV3::list(const QString &prefix)
+QFuture<Result<Listing>> ListingV3::list(const QList<KeyRange> &ranges)
 {
-    return pagesOf(prefix, Pages::beginsAtMost)
-           | then(this, [this, prefix](const Result<Listing> &listing) {
+    return pagesOf(ranges, Pages::beginsAtMost)
+           | then(this, [this, ranges](const Result<Listing> &listing) {
                  if (listing || listing.error().code != Error::Code::NoLeader)
                      return ready(listing);
-                 return allOf(std::make_shared<Pages>(prefix, listing.error()));
+                 return allOf(std::make_shared<Pages>(ranges, listing.error()));
              });
 }
 
 /// Lists all pages at one revision. If etcd compacts that revision meanwhile, starts again with the
 /// first page; `begins` is how many starts are left.
-QFuture<Result<Listing>> ListingV3::pagesOf(const QString &prefix, int begins)
+QFuture<Result<Listing>> ListingV3::pagesOf(const QList<KeyRange> &ranges, int begins)
 {
-    auto pages = std::make_shared<Pages>(prefix);
+    auto pages = std::make_shared<Pages>(ranges);
     return allOf(pages) | then(this, [=, this](const Result<Listing> &listing) {
                const bool compacted = !listing && pages->listing.revision > 0
                                       && listing.error().detail.contains("compacted"_L1);
-               return compacted && begins > 1 ? pagesOf(prefix, begins - 1) : ready(listing);
+               return compacted && begins > 1 ? pagesOf(ranges, begins - 1) : ready(listing);
            });
 }
 

@@ -9,7 +9,7 @@
 
 namespace EtcdRegistry {
 
-/// Lists the keys below a prefix, page by page, all at one revision.
+/// Lists the keys of one or more ranges, page by page, all at one revision.
 class ListingV3 : public QObject
 {
     Q_OBJECT
@@ -18,7 +18,7 @@ public:
 
     /// If there is no leader, the listing is what one node has, which may be outdated, and
     /// Listing::noLeader is set.
-    QFuture<Result<Listing>> list(const QString &prefix);
+    QFuture<Result<Listing>> list(const QList<KeyRange> &ranges);
 
     /// Decodes one page of a listing; `*more` tells whether others follow. Any thread.
     static Result<Listing> decodePage(const HttpReply &reply, bool *more);
@@ -28,14 +28,14 @@ private:
     struct Pages;
 
     static Next nextAfter(const HttpReply &reply);
-    QFuture<Result<Listing>> pagesOf(const QString &prefix, int begins);
+    QFuture<Result<Listing>> pagesOf(const QList<KeyRange> &ranges, int begins);
     QFuture<Result<Listing>> allOf(const std::shared_ptr<Pages> &pages);
     QFuture<Result<HttpReply>> ask(const Pages &pages, const Next &next);
     QFuture<Result<Listing>> take(const std::shared_ptr<Pages> &pages,
                                   QFuture<Result<HttpReply>> answer);
 
     CallsV3 &m_calls;
-    Workers m_decoders;
+    Workers m_decoders{1}; ///< a long page is decoded in parallel anyway
 };
 
 } // namespace EtcdRegistry

@@ -5,9 +5,9 @@
 
 namespace EtcdRegistry {
 
-ReadOnlyStore::ReadOnlyStore(Transport &transport, std::unique_ptr<Store> store, Error refusal)
+ReadOnlyStore::ReadOnlyStore(Transport &transport, Store &store, Error refusal)
     : m_transport(transport)
-    , m_store(std::move(store))
+    , m_store(&store)
     , m_refusal(std::move(refusal))
 {}
 

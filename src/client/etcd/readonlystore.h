@@ -8,12 +8,13 @@
 namespace EtcdRegistry {
 
 /// Another store without its writes: each is refused (ReadOnly) before a request is made. The
-/// transport of a read-only connection is a second lock, for requests that no store makes.
+/// transport of a read-only connection is a second lock, for requests that no store makes. The
+/// other store must outlive this one.
 class ReadOnlyStore : public Store
 {
     Q_OBJECT
 public:
-    ReadOnlyStore(Transport &transport, std::unique_ptr<Store> store, Error refusal);
+    ReadOnlyStore(Transport &transport, Store &store, Error refusal);
 
     Api api() const override { return m_store->api(); }
     QFuture<Result<Listing>> list(const QString &prefix) override { return m_store->list(prefix); }
@@ -60,7 +61,7 @@ private:
     }
 
     Transport &m_transport;
-    std::unique_ptr<Store> m_store;
+    Store *m_store;
     const Error m_refusal;
 };
 

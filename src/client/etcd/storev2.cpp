@@ -269,9 +269,10 @@ QFuture<Result<Listing>> StoreV2::withDirectoriesAbove(const QString &prefix,
         return listing;
     };
     constexpr auto asksEach = 10s;
-    if (above.isEmpty() || listing.entries.isEmpty() || BootClock::now() - m_askedAbove < asksEach)
+    if (above.isEmpty() || listing.entries.isEmpty()
+        || BootClock::now() - m_askedAbove.value(above.last()) < asksEach)
         return ready(add(listing));
-    m_askedAbove = BootClock::now();
+    m_askedAbove.insert(above.last(), BootClock::now());
     QList<QFuture<Result<HttpReply>>> answers;
     for (const QString &directory : std::as_const(above))
         answers.append(m_transport.send({.path = keyPath(directory), .effect = Effect::Read}));

@@ -58,9 +58,9 @@ private:
     Transport &m_transport;
     LeadersV2 m_leaders;
     WritesV2 m_writes;
-    Workers m_decoders;
-    QHash<QString, BootClock::time_point> m_expiring; ///< directories above, and when they expire
-    BootClock::time_point m_askedAbove;               ///< when those were last asked for
+    Workers m_decoders{1}; ///< a long listing is decoded in parallel anyway
+    QHash<QString, BootClock::time_point> m_expiring;   ///< directories above, and when they expire
+    QHash<QString, BootClock::time_point> m_askedAbove; ///< when they were last queried, by parent
 };
 
 } // namespace EtcdRegistry

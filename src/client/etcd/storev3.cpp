@@ -10,6 +10,7 @@
 #include "etcd/entriesv3.h"
 #include "etcd/etcderror.h"
 #include "etcd/gatewayjson.h"
+#include "etcd/keyranges.h"
 #include "etcd/protobuf.h"
 #include "etcd/watchv3.h"
 #include "http/transport.h"
@@ -38,7 +39,7 @@ StoreV3::StoreV3(Transport &transport, const QByteArray &path, const ConnectionS
 
 QFuture<Result<Listing>> StoreV3::list(const QString &prefix)
 {
-    return m_listing.list(prefix);
+    return m_listing.list({rangeOf(prefix)});
 }
 
 QFuture<Result<Written>> StoreV3::put(const QString &key, const Kept &own, const Lease &lease,
@@ -190,31 +191,75 @@ QFuture<Result<void>> StoreV3::revoke(const Lease &lease)
              });
 }
 
+static Result<LeaseTime> leaseTimeIn(const Result<HttpReply> &reply)
+{
+    const Result<Answer> answer = Answer::of(reply);
+    if (!answer)
+        return answer.error();
+    const qint64 left = answer->integer(V3::Lease::ttl);
+    if (left < 0) {
+        return Error{.code = Error::Code::NotFound,
+                     .endpoint = reply->endpoint.toString(),
+                     .detail = QCoreApplication::translate("Error", "the lease has expired")};
+    }
+    return LeaseTime{ttlOf(left), ttlOf(answer->integer(V3::Lease::grantedTtl)), termIn(*answer),
+                     reply->received};
+}
+
+static Result<LeaseList> leaseListIn(const Result<HttpReply> &reply)
+{
+    const Result<Answer> answer = Answer::of(reply);
+    if (!answer)
+        return answer.error();
+    LeaseList list{.member = answer->message(V3::header).id(V3::Header::memberId),
+                   .term = termIn(*answer)};
+    const QList<Answer> leases = answer->messages(V3::Lease::leases);
+    list.ids.reserve(leases.size());
+    for (const Answer &lease : leases)
+        list.ids.append(qint64(lease.id(V3::Lease::id)));
+    return list;
+}
+
 QFuture<Result<LeaseTime>> StoreV3::timeToLive(qint64 lease)
 {
     return m_calls.call(m_calls.requestOf(V3::leaseTimeToLive, {{V3::Lease::id, lease}}))
-           | then(this, [](const Result<HttpReply> &reply) -> Result<LeaseTime> {
-                 const Result<Answer> answer = Answer::of(reply);
-                 if (!answer)
-                     return answer.error();
-                 const qint64 left = answer->integer(V3::Lease::ttl);
-                 if (left < 0) {
-                     return Error{
-                         .code = Error::Code::NotFound,
-                         .endpoint = reply->endpoint.toString(),
-                         .detail = QCoreApplication::translate("Error", "the lease has expired")};
-                 }
-                 return LeaseTime{ttlOf(left), ttlOf(answer->integer(V3::Lease::grantedTtl)),
-                                  termIn(*answer), reply->received};
-             });
+           | then(this, &leaseTimeIn);
+}
+
+QFuture<Result<LeaseTime>> StoreV3::timeToLive(const QUrl &endpoint, qint64 lease)
+{
+    return askMember(endpoint, m_calls.requestOf(V3::leaseTimeToLive, {{V3::Lease::id, lease}}))
+           | then(this, &leaseTimeIn);
+}
+
+QFuture<Result<LeaseList>> StoreV3::leases(const QUrl &endpoint)
+{
+    HttpRequest request = m_calls.requestOf(V3::leaseLeases);
+    request.large = true;
+    return askMember(endpoint, request) | then(this, &leaseListIn);
+}
+
+/// Fails if the response is not from this cluster.
+QFuture<Result<HttpReply>> StoreV3::askMember(const QUrl &endpoint, const HttpRequest &request)
+{
+    const auto check = [this, request](const Result<HttpReply> &reply) {
+        const auto objection =
+            reply ? m_calls.transport().judge().objection(request, *reply) : std::nullopt;
+        return objection && !objection->isDoubt ? Result<HttpReply>(objection->error) : reply;
+    };
+    return m_calls.ask(endpoint, request) | then(this, check);
 }
 
 std::unique_ptr<Watch> StoreV3::watch(const QUrl &endpoint, const QString &prefix, qint64 revision)
 {
+    return watch(endpoint, rangeOf(prefix), revision);
+}
+
+std::unique_ptr<Watch> StoreV3::watch(const QUrl &endpoint, const KeyRange &range, qint64 revision)
+{
     // Without fragments, which would make catching up take 2.8 times as long (measured).
-    const QByteArray key = prefix.toUtf8();
-    Message create{{V3::Watch::key, prefixBegin(key)},
-                   {V3::Watch::end, prefixEnd(key)},
+    Message create{{V3::Watch::key, range.begin},
+                   {V3::Watch::end, range.end},
                    {V3::Watch::progressNotify, true}};
     if (revision > 0)
         create.append({V3::Watch::startRevision, revision});
@@ -236,11 +281,15 @@ QFuture<Result<void>> StoreV3::pulse(const QUrl &endpoint)
 
 QFuture<Result<Fingerprint>> StoreV3::fingerprint(const QString &prefix, qint64 sinceRevision)
 {
+    return fingerprint(rangeOf(prefix), sinceRevision);
+}
+
+QFuture<Result<Fingerprint>> StoreV3::fingerprint(const KeyRange &range, qint64 sinceRevision)
+{
     // min_mod_revision filters the entries, but the count is still that of all keys.
-    const QByteArray key = prefix.toUtf8();
     return m_calls.call(
-               m_calls.requestOf(V3::range, {{V3::Range::key, prefixBegin(key)},
-                                             {V3::Range::end, prefixEnd(key)},
+               m_calls.requestOf(V3::range, {{V3::Range::key, range.begin},
+                                             {V3::Range::end, range.end},
                                              {V3::Range::minModRevision, sinceRevision + 1},
                                              {V3::Range::sortTarget, V3::Range::byModRevision},
                                              {V3::Range::sortOrder, V3::Range::descend},

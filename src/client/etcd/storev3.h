@@ -8,6 +8,14 @@
 
 namespace EtcdRegistry {
 
+/// All leases of a cluster. Only the leader sorts them by remaining time, shortest first.
+struct LeaseList
+{
+    QList<qint64> ids;
+    quint64 member = 0; ///< that responded
+    qint64 term = 0;
+};
+
 /// etcd's v3 store, by gRPC or through its JSON gateway.
 class StoreV3 : public Store
 {
@@ -40,7 +48,18 @@ public:
     QFuture<Result<void>> pulse(const QUrl &endpoint) override;
     QFuture<Result<void>> mayWrite(const QString &prefix) override;
 
+    // For ranges instead of a prefix. list() needs at least one.
+    QFuture<Result<Listing>> list(const QList<KeyRange> &ranges) { return m_listing.list(ranges); }
+    std::unique_ptr<Watch> watch(const QUrl &endpoint, const KeyRange &range, qint64 revision);
+    QFuture<Result<Fingerprint>> fingerprint(const KeyRange &range, qint64 sinceRevision);
+
+    // One request to one node, without hedging or failover, for callers with a budget.
+    QFuture<Result<LeaseTime>> timeToLive(const QUrl &endpoint, qint64 lease);
+    QFuture<Result<LeaseList>> leases(const QUrl &endpoint);
+
 private:
+    QFuture<Result<HttpReply>> askMember(const QUrl &endpoint, const HttpRequest &request);
+
     const QString m_user;
     CallsV3 m_calls;
     ListingV3 m_listing;

@@ -28,16 +28,36 @@ void Channels::makeNetworks()
         m_route.setUp(network);
 }
 
-/// The manager with this index. Where certificates were renewed, all managers are new: the former
-/// ones finish the requests that they have.
-QNetworkAccessManager &Channels::network(int index)
+/// After certificates were renewed, all managers are new: the former ones finish their requests.
+void Channels::renewNetworks()
 {
     if (m_readings != m_route.readings()) {
         std::erase_if(m_former, [](const auto &each) { return each.first.hasExpired(); });
         m_former.emplace_back(QDeadlineTimer(2 * Attempt::longestTime), std::move(m_networks));
+        m_streamNetworks.clear();
         makeNetworks();
     }
+}
+
+QNetworkAccessManager &Channels::network(int index)
+{
+    renewNetworks();
     return (*m_networks)[size_t(index)];
+}
+
+/// Each manager costs a thread, so streams share one up to Qt's six connections.
+std::shared_ptr<QNetworkAccessManager> Channels::streamNetwork()
+{
+    renewNetworks();
+    std::erase_if(m_streamNetworks, [](const auto &each) { return each.expired(); });
+    for (const auto &each : m_streamNetworks) {
+        if (each.use_count() <= inFlightPerNetwork)
+            return each.lock();
+    }
+    auto network = std::make_shared<QNetworkAccessManager>();
+    m_route.setUp(*network);
+    m_streamNetworks.emplace_back(network);
+    return network;
 }
 
 std::optional<Error> Channels::objection(const HttpRequest &request) const
@@ -58,10 +78,9 @@ bool Channels::isFree(const QUrl &endpoint, const HttpRequest &request, int netw
     return network == 0 && inFlight < GrpcNodes::callsAtOnce - (isUrgent ? 0 : keptForUrgent);
 }
 
-/// Sends the request by HTTP/1.1. own: its manager, if it has one for itself; else that with the
-/// index.
+/// Sends the request by HTTP/1.1. own: the manager of a stream; null: that with the index.
 std::unique_ptr<Exchange> Channels::reply(const QUrl &endpoint, const HttpRequest &request,
-                                          int index, std::unique_ptr<QNetworkAccessManager> own)
+                                          int index, std::shared_ptr<QNetworkAccessManager> own)
 {
     QNetworkRequest head(endpoint.resolved(QUrl::fromEncoded(request.path)));
     m_route.setUp(head);
@@ -75,8 +94,8 @@ std::unique_ptr<Exchange> Channels::reply(const QUrl &endpoint, const HttpReques
     head.setRawHeader("Accept", "application/json");
     if (!request.body.isEmpty())
         head.setHeader(QNetworkRequest::ContentTypeHeader, request.contentType);
-    if (request.withLogin && !m_authorization.isEmpty())
-        head.setRawHeader("Authorization", m_authorization);
+    if (request.withLogin && !authorization(request.api()).isEmpty())
+        head.setRawHeader("Authorization", authorization(request.api()));
     if (const qsizetype colon = request.header.indexOf(": "); colon > 0)
         head.setRawHeader(request.header.left(colon), request.header.mid(colon + 2));
     QNetworkAccessManager &network = own ? *own : this->network(index);
@@ -89,7 +108,7 @@ std::unique_ptr<Exchange> Channels::exchange(const QUrl &endpoint, const HttpReq
                                              int network, GrpcNodes::Kind kind)
 {
     if (!request.grpcMethod.isEmpty() && m_grpc.isTried(endpoint))
-        return m_grpc.call(endpoint, request, m_authorization, kind);
+        return m_grpc.call(endpoint, request, authorization(request.api()), kind);
     return reply(endpoint, request, network);
 }
 
@@ -108,10 +127,8 @@ std::unique_ptr<Exchange> Channels::ask(const QUrl &endpoint, const HttpRequest 
 std::unique_ptr<Exchange> Channels::stream(const QUrl &endpoint, const HttpRequest &request)
 {
     if (!request.grpcMethod.isEmpty() && m_grpc.isTried(endpoint))
-        return m_grpc.stream(endpoint, request, m_authorization);
-    auto own = std::make_unique<QNetworkAccessManager>();
-    m_route.setUp(*own);
-    return reply(endpoint, request, 0, std::move(own));
+        return m_grpc.stream(endpoint, request, authorization(request.api()));
+    return reply(endpoint, request, 0, streamNetwork());
 }
 
 Pipeline &Channels::pipeline(const QUrl &endpoint)

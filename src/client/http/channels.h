@@ -7,6 +7,7 @@
 #include "http/route.h"
 
 #include <QHash>
+#include <QMap>
 #include <QNetworkAccessManager>
 
 #include <array>
@@ -36,11 +37,13 @@ public:
     std::optional<Error> objection(const HttpRequest &request) const;
 
     Route &route() { return m_route; }
+    GrpcNodes &grpc() { return m_grpc; }
     const GrpcNodes &grpc() const { return m_grpc; }
 
     /// What requests that carry the login have in their Authorization header.
-    void setAuthorization(const QByteArray &value) { m_authorization = value; }
-    const QByteArray &authorization() const { return m_authorization; }
+    void setAuthorization(Api api, const QByteArray &value) { m_authorizations[api] = value; }
+    QByteArray authorization(Api api) const { return m_authorizations.value(api); }
+    void allowWrites() { m_isReadOnly = false; }
 
     /// Whether this network has a free connection to the node.
     bool isFree(const QUrl &endpoint, const HttpRequest &request, int network) const;
@@ -50,7 +53,7 @@ public:
     std::unique_ptr<Exchange> send(const QUrl &endpoint, const HttpRequest &request, int network);
     /// On a connection that no request of send() can hold up.
     std::unique_ptr<Exchange> ask(const QUrl &endpoint, const HttpRequest &request);
-    /// On a connection of its own.
+    /// On a connection that carries only streams.
     std::unique_ptr<Exchange> stream(const QUrl &endpoint, const HttpRequest &request);
     /// For requests that are HttpRequest::frequent.
     Pipeline &pipeline(const QUrl &endpoint);
@@ -63,15 +66,18 @@ private:
     static constexpr int probes = networks;
 
     void makeNetworks();
+    void renewNetworks();
+    std::shared_ptr<QNetworkAccessManager> streamNetwork();
     QNetworkAccessManager &network(int index);
     std::unique_ptr<Exchange> exchange(const QUrl &endpoint, const HttpRequest &request,
                                        int network, GrpcNodes::Kind kind);
     std::unique_ptr<Exchange> reply(const QUrl &endpoint, const HttpRequest &request, int index,
-                                    std::unique_ptr<QNetworkAccessManager> own = nullptr);
+                                    std::shared_ptr<QNetworkAccessManager> own = nullptr);
 
     bool m_isReadOnly;
     Route m_route;
-    QByteArray m_authorization;
+    QMap<Api, QByteArray> m_authorizations;
+    std::vector<std::weak_ptr<QNetworkAccessManager>> m_streamNetworks; ///< owned by their streams
     std::unique_ptr<Networks> m_networks;
     int m_readings = 0; ///< Route::readings() when they were made
     std::vector<std::pair<QDeadlineTimer, std::unique_ptr<Networks>>> m_former;

@@ -58,10 +58,18 @@ std::unique_ptr<Exchange> GrpcNodes::call(const QUrl &endpoint, const HttpReques
 std::unique_ptr<Exchange> GrpcNodes::stream(const QUrl &endpoint, const HttpRequest &request,
                                             const QByteArray &authorization)
 {
-    Http2Connection *connection = connectTo(endpoint);
-    auto exchange = connection->call(request, authorization, Http2Connection::Answer::Stream);
-    connection->retire();
-    return exchange;
+    Node &node = m_nodes[endpoint];
+    if (!node.streams || !node.streams->takesCalls() || node.streams->isFull()) {
+        node.streams = connectTo(endpoint);
+        node.streamsOpened = BootClock::now();
+    }
+    return node.streams->call(request, authorization, Http2Connection::Answer::Stream);
+}
+
+void GrpcNodes::retireStreams(const QUrl &endpoint, BootClock::time_point openedBy)
+{
+    if (const Node node = m_nodes.value(endpoint); node.streams && node.streamsOpened <= openedBy)
+        node.streams->retire();
 }
 
 Http2Connection *GrpcNodes::connectTo(const QUrl &endpoint)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/api.h"
+#include "base/bootclock.h"
 #include "http/exchange.h"
 
 #include <QDeadlineTimer>
@@ -41,9 +42,11 @@ public:
     static constexpr int callsAtOnce = 256; ///< of one node: etcd refuses some of 20,000
     std::unique_ptr<Exchange> call(const QUrl &endpoint, const HttpRequest &request,
                                    const QByteArray &authorization, Kind kind);
-    /// A call that goes on, on a connection of its own.
+    /// A call that goes on, on a connection that it shares with other streams only.
     std::unique_ptr<Exchange> stream(const QUrl &endpoint, const HttpRequest &request,
                                      const QByteArray &authorization);
+    /// Opens no further stream on a connection that existed at this time, as it may be dead.
+    void retireStreams(const QUrl &endpoint, BootClock::time_point openedBy);
 
     void closeAll();
 
@@ -51,6 +54,8 @@ private:
     struct Node
     {
         std::array<QPointer<Http2Connection>, 3> connections; ///< by Kind
+        QPointer<Http2Connection> streams;
+        BootClock::time_point streamsOpened;
         bool speaks = false;
         QString whyNot;
         QDeadlineTimer othersUntil{0}; ///< until then its requests go by HTTP/1.1

@@ -40,6 +40,8 @@ std::unique_ptr<Exchange> GrpcNodes::stream(const QUrl &, const HttpRequest &, c
     return {};
 }
 
+void GrpcNodes::retireStreams(const QUrl &, BootClock::time_point) {}
+
 void GrpcNodes::closeAll() {}
 
 } // namespace EtcdRegistry

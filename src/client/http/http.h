@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "base/api.h"
 #include "base/bootclock.h"
 #include "base/error.h"
 
@@ -54,6 +55,8 @@ struct HttpRequest
     /// Pipeline, several in one write.
     bool frequent = false;
 
+    /// The API whose credentials the request carries.
+    Api api() const { return grpcMethod.isEmpty() ? Api::V2 : Api::V3; }
     /// Whether a read-only connection has to refuse the request. A GET changes nothing in etcd.
     bool isWrite() const { return method != "GET" && effect == Effect::Write; }
 };

@@ -186,6 +186,12 @@ bool Http2Connection::takesCalls() const
     return !m_isOver && !m_isRetired && nghttp2_session_check_request_allowed(m_session) != 0;
 }
 
+bool Http2Connection::isFull() const
+{
+    return m_exchanges.size() >= nghttp2_session_get_remote_settings(
+               m_session, NGHTTP2_SETTINGS_MAX_CONCURRENT_STREAMS);
+}
+
 void Http2Connection::retire()
 {
     m_isRetired = true;
@@ -265,7 +271,7 @@ void Http2Connection::cancel(Http2Exchange &exchange)
         if (m_received == exchange.m_receivedBefore) // perhaps the connection is dead
             m_isRetired = true;
     }
-    if (m_isRetired)
+    if (m_isRetired || (exchange.m_answer == Answer::Stream && m_exchanges.empty()))
         retire();
 }
 

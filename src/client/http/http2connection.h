@@ -47,6 +47,7 @@ public:
 
     /// Whether a further call may be made; not after a GOAWAY, a failure, or retire().
     bool takesCalls() const;
+    bool isFull() const; ///< a further call would wait for another one to end
     /// No further call is made: calls that are under way go on.
     void retire();
     /// Ends at once, tells nobody, and deletes this later.

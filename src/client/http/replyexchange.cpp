@@ -7,7 +7,7 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
 
-ReplyExchange::ReplyExchange(QNetworkReply *reply, std::unique_ptr<QNetworkAccessManager> own)
+ReplyExchange::ReplyExchange(QNetworkReply *reply, std::shared_ptr<QNetworkAccessManager> own)
     : m_own(std::move(own))
     , m_reply(reply)
 {

@@ -19,9 +19,9 @@ public:
     /// Bytes that Qt reads ahead while the event loop is busy; the node has to wait with the rest.
     static constexpr qsizetype readAhead = 1024 * 1024;
 
-    /// `own`: the network of the reply, if that has no other requests: it goes with the exchange.
+    /// `own`: the network of the reply, if the exchange is to keep it alive.
     explicit ReplyExchange(QNetworkReply *reply,
-                           std::unique_ptr<QNetworkAccessManager> own = nullptr);
+                           std::shared_ptr<QNetworkAccessManager> own = nullptr);
     ~ReplyExchange() override;
 
     int status() const override;
@@ -36,7 +36,7 @@ public:
 private:
     void blameTls(Error &failure) const;
 
-    std::unique_ptr<QNetworkAccessManager> m_own;
+    std::shared_ptr<QNetworkAccessManager> m_own;
     QNetworkReply *m_reply;
     QString m_tlsDetail;
     QElapsedTimer m_encrypted; ///< since the TLS handshake for this request

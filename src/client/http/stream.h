@@ -18,8 +18,8 @@ namespace EtcdRegistry {
 
 struct HttpReply;
 
-/// Receives an answer that goes on for as long as both sides like. It has a connection of its own,
-/// as open streams would starve all other requests.
+/// Receives an answer that goes on for as long as both sides like. It shares its connection only
+/// with other streams, as open streams would starve all other requests.
 /// Transport::stream() makes a stream, which sends its request at once and emits signals from the
 /// event loop: opened() on the head of the answer, then received(), and at last one ended(). Delete
 /// the stream to end it. Silence is not an error: only the head, or a whole refusal, has to arrive

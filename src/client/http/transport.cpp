@@ -250,8 +250,9 @@ bool Transport::startInPipeline(const std::shared_ptr<Operation> &operation)
         return false;
     const auto timeout = timeoutOf(*operation);
     const HttpRequest &request = operation->request;
-    pipeline.send(request, request.withLogin ? m_channels.authorization() : QByteArray(), timeout,
-                  [this, endpoint, operation](std::optional<HttpReply> reply) {
+    pipeline.send(request,
+                  request.withLogin ? m_channels.authorization(request.api()) : QByteArray(),
+                  timeout, [this, endpoint, operation](std::optional<HttpReply> reply) {
                       if (operation->running.empty()) // another node was quicker
                           return;
                       if (reply)
@@ -423,7 +424,7 @@ void Transport::answered(const Run &run, const std::shared_ptr<Operation> &opera
     m_lastAnswered = run.endpoint;
     reply.sent = reply.received - age;
     reply.uncertain = operation->uncertain;
-    reply.anonymous = !operation->request.withLogin || !hasAuthorization();
+    reply.anonymous = !operation->request.withLogin || !hasAuthorization(operation->request.api());
     reply.requestSize = operation->request.body.size();
     reply.nameSpace = m_nameSpace;
     dispatch();

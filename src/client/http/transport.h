@@ -98,6 +98,9 @@ public:
 
     /// Whether the node that is asked next is asked by gRPC, as far as is known.
     bool isGrpcNext() const { return grpc().isTried(m_pool.first()); }
+    /// How many background v3 reads to have in flight. Over HTTP/1.1 each takes a socket.
+    int readsAtOnce() const { return grpc().isSpokenBy(m_pool.first()) ? 64 : 4; }
+    GrpcNodes &grpc() { return m_channels.grpc(); }
     const GrpcNodes &grpc() const { return m_channels.grpc(); }
     Route &route() { return m_channels.route(); }
     /// A cheap request by which the node can show that it lives.
@@ -106,8 +109,12 @@ public:
     void cancelAll();
 
     /// The login that requests carry from now on: "Basic ..." (v2) or a token (v3).
-    void setAuthorization(const QByteArray &value) { m_channels.setAuthorization(value); }
-    bool hasAuthorization() const { return !m_channels.authorization().isEmpty(); }
+    void setAuthorization(Api api, const QByteArray &value)
+    {
+        m_channels.setAuthorization(api, value);
+    }
+    bool hasAuthorization(Api api) const { return !m_channels.authorization(api).isEmpty(); }
+    void allowWrites() { m_channels.allowWrites(); } ///< lifts ConnectionString::readOnly
 
     EndpointPool &pool() { return m_pool; }
     const QUrl &lastAnswered() const { return m_lastAnswered; }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "live/follower.h"
 
-#include "layout/layouts.h"
-
 using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
@@ -13,8 +11,9 @@ constexpr auto caughtUpAfter = 250ms;
 /// etcd ends a v2 stream that has 100 undelivered events: half as many in a second make it likely.
 constexpr int eventsTooMany = 50;
 
-Follower::Follower(Connection &connection, const LiveTable &table)
+Follower::Follower(Connection &connection, KeyScope &scope, const LiveTable &table)
     : m_connection(connection)
+    , m_scope(scope)
     , m_table(table)
 {
     connect(&m_laterTimer, &QTimer::timeout, this, &Follower::follow);
@@ -41,9 +40,8 @@ void Follower::follow()
     const QList<QUrl> nodes = untried();
     if (nodes.isEmpty())
         return giveUp();
-    m_watch = m_connection.store().watch(
-        nodes.first(), layoutOf(m_connection.text()).prefix(m_connection.text().nameSpace),
-        isV2() ? 0 : m_table.revision() + 1);
+    m_watch = m_scope.watch(nodes.first(), isV2() ? 0 : m_table.revision() + 1);
+    m_requested = Clock::now();
     m_revision = 0;
     m_hasTold = false;
     // The head of the answer comes in time, or the stream ends by itself.
@@ -87,6 +85,12 @@ void Follower::count(qsizetype news)
         Q_EMIT flooded();
 }
 
+void Follower::end(const Error &error)
+{
+    m_connection.transport().grpc().retireStreams(endpoint(), m_requested);
+    ended({.error = error});
+}
+
 void Follower::leaveFor(const Error &error)
 {
     QList<QUrl> others = untried();
@@ -109,6 +113,7 @@ void Follower::release()
     m_caughtUpTimer.stop();
     if (m_watch) {
         m_watch->disconnect(this); // the watch may be what called us
+        m_watch->setParent(this);  // it must not outlive the connection
         m_watch.release()->deleteLater();
     }
     Q_EMIT closed();

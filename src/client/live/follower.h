@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "cluster/connection.h"
+#include "cluster/keyscope.h"
 #include "etcd/watch.h"
 #include "live/backofftimer.h"
 #include "live/livetable.h"
@@ -26,14 +26,13 @@ public:
         Outdated, ///< everything has to be listed first, which logs in again, too
     };
 
-    Follower(Connection &connection, const LiveTable &table);
+    Follower(Connection &connection, KeyScope &scope, const LiveTable &table);
 
-    void follow();                    ///< asks one node after the other for a watch
-    void followLater();               ///< the same after a pause, longer each time until an event
-    void drop();                      ///< ends the watch, and forgets which nodes were tried
-    void close() { m_watch.reset(); } ///< the same at once; call it before the connection closes
+    void follow();      ///< asks one node after the other for a watch
+    void followLater(); ///< the same after a pause, longer each time until an event
+    void drop();        ///< ends the watch, and forgets which nodes were tried
     /// Ends the watch for a reason of the caller's, as if it had ended by itself.
-    void end(const Error &error) { ended({.error = error}); }
+    void end(const Error &error);
     void leaveFor(const Error &error); ///< the same, if another node is yet to be tried
 
     bool isFollowing() const { return m_watch != nullptr; } ///< there is a watch, open or not
@@ -74,12 +73,14 @@ private:
     };
 
     Connection &m_connection;
+    KeyScope &m_scope;
     const LiveTable &m_table;
     std::unique_ptr<Watch> m_watch;
     Attempts m_attempts;
     bool m_isOpen = false;
     bool m_hasTold = false;
     qint64 m_revision = 0;
+    Clock::time_point m_requested;
     Clock::time_point m_opened;
     BackOffTimer m_laterTimer{std::chrono::seconds(30), std::chrono::minutes(10)};
     QTimer m_unopenedTimer;

@@ -3,7 +3,6 @@
 
 #include "base/bootclock.h"
 #include "base/continuation.h"
-#include "layout/layouts.h"
 
 #include <algorithm>
 
@@ -11,8 +10,9 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
 
-Lister::Lister(Connection &connection, LiveTable &table)
+Lister::Lister(Connection &connection, KeyScope &scope, LiveTable &table)
     : m_connection(connection)
+    , m_scope(scope)
     , m_table(table)
 {
     m_timer.setSingleShot(true);
@@ -38,16 +38,14 @@ void Lister::list()
     m_revisionBefore = m_table.revision();
     if (m_connection.cluster().api == Api::V3) // v3 listings never lag behind
         m_table.forgetRemoved();
-    m_connection.store().list(layoutOf(m_connection.text()).prefix(m_connection.text().nameSpace))
-        | then(this, [this, began = Clock::now()](const Result<Listing> &listing) {
-              m_isListing = false;
-              m_lateTimer.stop();
-              // A listing that had to wait for a hung node tells little about the next ones.
-              m_took =
-                  std::min(since(began), std::max<std::chrono::milliseconds>(2 * m_took, 100ms));
-              const auto sinceLast = since(std::exchange(m_ended, Clock::now()));
-              Q_EMIT listed(listing, sinceLast);
-          });
+    m_scope.list() | then(this, [this, began = Clock::now()](const Result<Listing> &listing) {
+        m_isListing = false;
+        m_lateTimer.stop();
+        // A listing that had to wait for a hung node tells little about the next ones.
+        m_took = std::min(since(began), std::max<std::chrono::milliseconds>(2 * m_took, 100ms));
+        const auto sinceLast = since(std::exchange(m_ended, Clock::now()));
+        Q_EMIT listed(listing, sinceLast);
+    });
 }
 
 } // namespace EtcdRegistry

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "cluster/connection.h"
+#include "cluster/keyscope.h"
 #include "live/livetable.h"
 
 #include <QTimer>
@@ -15,7 +15,7 @@ class Lister : public QObject
 public:
     using Clock = Instance::Clock;
 
-    Lister(Connection &connection, LiveTable &table);
+    Lister(Connection &connection, KeyScope &scope, LiveTable &table);
 
     void list();                    ///< now; while a listing is under way, see isWantedAgain()
     void listAfterPause();          ///< listings take a third of the time at most
@@ -37,6 +37,7 @@ Q_SIGNALS:
 
 private:
     Connection &m_connection;
+    KeyScope &m_scope;
     LiveTable &m_table;
     bool m_isListing = false;
     bool m_isWantedAgain = false;

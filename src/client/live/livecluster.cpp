@@ -1,10 +1,16 @@
 // SPDX-License-Identifier: MIT
 #include "live/livecluster.h"
 
+#include "cluster/nodes.h"
 #include "layout/layouts.h"
+#include "live/leasechecker.h"
+#include "live/livedetection.h"
 #include "live/livesync.h"
+#include "live/passwordguard.h"
 
+#include <algorithm>
 #include <map>
+#include <vector>
 
 using namespace std::chrono_literals;
 
@@ -13,90 +19,182 @@ namespace EtcdRegistry {
 class LiveCluster::Private
 {
 public:
+    struct Running;
+
     ConnectionString text;
-    std::unique_ptr<Connection> connection;
-    std::map<RegistryId, std::unique_ptr<LiveSync>> syncs;
+    std::chrono::milliseconds checkInterval{0};
     int leaseBudget = defaultLeaseBudget;
+    QList<InstanceId> onScreen;
+    std::unique_ptr<Running> running; ///< made by start(), in the thread that uses it
 };
+
+struct LiveCluster::Private::Running
+{
+    Running(LiveCluster *cluster, const ConnectionString &text)
+        : q(cluster)
+        , password(std::make_shared<PasswordGuard>(text.credentials))
+        , connection(guarded(text))
+    {}
+
+    ConnectionString guarded(ConnectionString text) const
+    {
+        text.readOnly = true;
+        if (text.credentials || !text.user.isEmpty())
+            text.credentials = password;
+        return text;
+    }
+
+    void open();
+    void detectWhenListed();
+
+    LiveCluster *q;
+    std::shared_ptr<PasswordGuard> password;
+    Connection connection;
+    Nodes nodes{connection}; ///< follows the membership, with refresh=true
+    PulseSource pulses;
+    std::map<RegistryId, std::unique_ptr<LiveSync>> syncs;
+    std::vector<std::unique_ptr<LiveSync>> unfollowed; ///< until their signals have returned
+    LeaseChecker leases{connection};
+    std::unique_ptr<LiveDetection> detection;
+    BackOffTimer retryTimer{250ms, 5s};
+};
+
+void LiveCluster::Private::Running::open()
+{
+    retryTimer.stop();
+    connection.open() | then(&connection, [this](const Result<Cluster> &cluster) {
+        if (cluster) {
+            Q_EMIT q->opened(layoutOf(connection.text()).id(cluster->api), *cluster);
+            return;
+        }
+        password->noteFailure(cluster.error());
+        retryTimer.begin(cluster.error().code == Error::Code::NoLeader ? 1s : 5s);
+        retryTimer.lengthen();
+        Q_EMIT q->openFailed(cluster.error());
+    });
+}
+
+/// The first search would compete with the first listings, for which the user is waiting.
+void LiveCluster::Private::Running::detectWhenListed()
+{
+    const bool isListing = std::ranges::any_of(syncs, [](const auto &each) {
+        const LiveReport &report = each.second->report();
+        return !report.hasBegun() && !report.status().error;
+    });
+    if (detection && !isListing)
+        detection->start();
+}
 
 LiveCluster::LiveCluster(const ConnectionString &connection, QObject *parent)
     : QObject(parent)
     , d(new Private{.text = connection})
 {}
 
-LiveCluster::~LiveCluster()
-{
-    if (d->connection)
-        d->connection->close();
-}
+LiveCluster::~LiveCluster() = default;
 
 void LiveCluster::start()
 {
-    if (!d->connection)
-        d->connection = std::make_unique<Connection>(d->text);
-    d->connection->open() | then(this, [this](const Result<Cluster> &cluster) {
-        if (cluster) {
-            Q_EMIT opened(layoutOf(d->text).id(cluster->api), *cluster);
-        } else {
-            QTimer::singleShot(1s, this, &LiveCluster::start);
-            Q_EMIT openFailed(cluster.error());
-        }
-    });
+    if (d->running)
+        return;
+    d->running = std::make_unique<Private::Running>(this, d->text);
+    d->running->leases.setBudget(d->leaseBudget);
+    d->running->leases.setOnScreen(d->onScreen);
+    connect(&d->running->leases, &LeaseChecker::changed, this, &LiveCluster::changed);
+    connect(&d->running->retryTimer, &QTimer::timeout, this, [this] { d->running->open(); });
+    d->running->open();
 }
 
 void LiveCluster::follow(RegistryId registry)
 {
-    auto &sync = d->syncs[registry];
-    if (sync)
+    Private::Running *running = d->running.get();
+    if (!running || running->syncs.contains(registry))
         return;
-    sync = std::make_unique<LiveSync>(connectionFor(registry, d->text), 0ms);
-    connect(sync.get(), &LiveSync::began, this,
+    auto &owner = running->syncs[registry];
+    owner = std::make_unique<LiveSync>(connectionFor(registry, d->text), running->connection,
+                                       running->pulses, d->checkInterval);
+    LiveSync *sync = owner.get();
+    connect(sync, &LiveSync::began, this,
             [=, this](const QList<LiveInstance> &all) { Q_EMIT began(registry, all); });
-    connect(sync.get(), &LiveSync::changed, this, &LiveCluster::changed);
-    connect(sync.get(), &LiveSync::deadlinesRead, this,
+    connect(sync, &LiveSync::changed, this, [=, this](const QList<Change> &changes) {
+        Q_EMIT changed(running->leases.track(changes));
+    });
+    connect(sync, &LiveSync::deadlinesRead, this,
             [=, this](Instance::Clock::time_point at) { Q_EMIT deadlinesRead(registry, at); });
-    connect(&sync->report(), &LiveReport::statusChanged, this,
-            [=, this](const LiveStatus &status) { Q_EMIT statusChanged(registry, status); });
-    connect(&sync->report(), &LiveReport::happened, this,
-            [=, this](const LiveEvent &event) { Q_EMIT happened(registry, event); });
+    connect(&sync->report(), &LiveReport::statusChanged, this, [=, this](const LiveStatus &status) {
+        if (status.error)
+            running->password->noteFailure(*status.error);
+        running->detectWhenListed();
+        Q_EMIT statusChanged(registry, status);
+    });
+    connect(&sync->report(), &LiveReport::happened, this, [=, this](const LiveEvent &event) {
+        if (event.kind == LiveEvent::Kind::Connected && registry.api() == Api::V3)
+            running->leases.add(registry, *sync);
+        Q_EMIT happened(registry, event);
+    });
     sync->start();
 }
 
 void LiveCluster::unfollow(RegistryId registry)
 {
-    d->syncs.erase(registry);
+    Private::Running *running = d->running.get();
+    if (!running || !running->syncs.contains(registry))
+        return;
+    running->leases.remove(registry);
+    const auto &sync = running->unfollowed.emplace_back(std::move(running->syncs.at(registry)));
+    running->syncs.erase(registry);
+    sync->disconnect(this);
+    sync->report().disconnect(this);
+    QTimer::singleShot(0, this, [running] { running->unfollowed.clear(); });
+    running->detectWhenListed();
 }
 
 void LiveCluster::detect()
 {
-    auto *detection = new Detection(d->text, this);
-    connect(detection, &Detection::found, this, &LiveCluster::detected);
-    connect(detection, &Detection::failed, this, &LiveCluster::detectionFailed);
-    detection->start();
-    QTimer::singleShot(10s, this, &LiveCluster::detect);
+    Private::Running *running = d->running.get();
+    if (!running)
+        return;
+    if (running->detection)
+        return running->detection->refresh();
+    running->detection =
+        std::make_unique<LiveDetection>(running->connection, running->pulses, d->text.api);
+    connect(running->detection.get(), &LiveDetection::found, this, &LiveCluster::detected);
+    connect(running->detection.get(), &LiveDetection::failed, this, [=, this](const Error &error) {
+        running->password->noteFailure(error);
+        Q_EMIT detectionFailed(error);
+    });
+    QTimer::singleShot(0, this, [running] { running->detectWhenListed(); });
 }
 
 void LiveCluster::refresh()
 {
-    for (const auto &[registry, sync] : d->syncs)
+    if (!d->running)
+        return;
+    d->running->password->reset();
+    if (d->running->retryTimer.isActive())
+        d->running->open();
+    for (const auto &[registry, sync] : d->running->syncs)
         sync->refresh();
+    if (d->running->detection)
+        d->running->detection->refresh();
+}
+
+void LiveCluster::setCheckInterval(std::chrono::milliseconds interval)
+{
+    d->checkInterval = interval;
 }
 
 void LiveCluster::setLeaseBudget(int queriesPerSecond)
 {
-    d->leaseBudget = queriesPerSecond;
+    d->leaseBudget = std::max(queriesPerSecond, 1);
+    if (d->running)
+        d->running->leases.setBudget(d->leaseBudget);
 }
 
 void LiveCluster::setOnScreen(const QList<InstanceId> &instances)
 {
-    for (const auto &[registry, sync] : d->syncs) {
-        QStringList keys;
-        for (const InstanceId &id : instances) {
-            if (id.registry == registry)
-                keys.append(id.key);
-        }
-        sync->setOnScreen(keys);
-    }
+    d->onScreen = instances;
+    if (d->running)
+        d->running->leases.setOnScreen(instances);
 }
 
 } // namespace EtcdRegistry

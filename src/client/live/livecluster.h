@@ -32,8 +32,11 @@ public:
     void detect();
     void refresh(); ///< lists and detects now, or tries to connect now
 
-    void setLeaseBudget(int queriesPerSecond);
-    /// The instances whose countdowns are visible: their leases are queried individually.
+    /// For registries that are followed from now on: see LiveRegistry::setCheckInterval().
+    void setCheckInterval(std::chrono::milliseconds interval);
+    void setLeaseBudget(int queriesPerSecond); ///< at least 1
+    /// The instances whose countdowns are visible: their leases are queried individually. For
+    /// other healthy v3 instances, Instance::expires stays as it was last reported.
     void setOnScreen(const QList<InstanceId> &instances);
 
 Q_SIGNALS:

@@ -63,7 +63,13 @@ void keepDeadline(Instance &instance, const Instance &before)
         instance.expires = before.expires;
         instance.ttl = before.ttl;
         instance.observed = before.observed;
-    } else if (before.expires && std::chrono::abs(*instance.expires - *before.expires) < moved) {
+        return;
+    }
+    // With a short TTL, a renewal can move the deadline by less than the rounding does.
+    const bool mayBeRenewed = instance.ttl && *instance.ttl < 8s
+                              && *instance.expires + 500ms >= before.observed + *instance.ttl;
+    if (before.expires && !mayBeRenewed
+        && std::chrono::abs(*instance.expires - *before.expires) < moved) {
         instance.expires =
             std::clamp(*before.expires, *instance.expires - 500ms, *instance.expires + 500ms);
     }
@@ -86,6 +92,16 @@ void countBeat(LiveInstance &live, const Instance &before, Instance::Clock::time
     // Around an outage beats come when the cluster lets them, and a new leader moves all deadlines.
     if (const auto last = lastBeat(before); last && *last < wellSince)
         return;
+    // Between two v3 readings that are far apart, there may have been any number of renewals.
+    if (now.api == Api::V3
+        && now.observed - before.observed
+               > std::max<milliseconds>(3500ms, now.ttl.value_or(0ms) / 10)) {
+        if (live.beats < 2) {
+            live.beats = 0;
+            live.cadence = 0ms;
+        }
+        return;
+    }
     ++live.beats;
     // A beat moves the deadline by the time since the last beat, whatever the TTL is.
     const auto gap = duration_cast<milliseconds>(*now.expires + now.cutShort - *before.expires
@@ -94,7 +110,8 @@ void countBeat(LiveInstance &live, const Instance &before, Instance::Clock::time
         return;
     // An early write may be a change and no beat, so it hardly shortens the cadence. After a much
     // longer gap some beats were missed, or the instance was looked at too seldom.
-    if (live.cadence == 0ms)
+    const bool firstWasStall = now.api == Api::V3 && live.beats == 2 && gap * 8 < live.cadence * 5;
+    if (live.cadence == 0ms || firstWasStall)
         live.cadence = gap;
     else if (gap < live.cadence)
         live.cadence = (7 * live.cadence + gap) / 8;
@@ -141,7 +158,12 @@ bool hasCadence(const LiveInstance &live)
 
 milliseconds beatInterval(const LiveInstance &live)
 {
-    return hasCadence(live) ? live.cadence : std::max(live.cadence, surely(live) / 2);
+    const milliseconds declared = surely(live) * live.instance->heartbeatPercent / 100;
+    if (hasCadence(live))
+        return std::max(live.cadence, declared);
+    // Off screen a lease is read closely only while it is late, so a single gap is likely a stall.
+    const bool isSingleGap = live.instance->api == Api::V3 && live.beats == 1;
+    return std::max({isSingleGap ? 0ms : live.cadence, declared, surely(live) / 2});
 }
 
 std::optional<Instance::Clock::time_point> beatDue(const LiveInstance &live)
@@ -172,6 +194,8 @@ LiveInstance continued(const LiveInstance &before, Instance instance,
         live.firstSeen = now;
         live.older = older;
     }
+    if (!before.instance || before.instance->lease != instance.lease)
+        live.isUnchecked = instance.lease != 0 && !instance.expires;
     if (!same && !older)
         live.changed = now;
     live.instance = std::make_shared<const Instance>(std::move(instance));

@@ -46,7 +46,8 @@ std::optional<Instance::Clock::time_point> lastBeat(const Instance &instance);
 bool hasCadence(const LiveInstance &live);
 
 /// The time after a beat at which the next one is expected: the instance's cadence, or half of its
-/// TTL while the cadence is not known. Precondition: its TTL is known.
+/// TTL while the cadence is not known; at least what its layout declares. Precondition: its TTL is
+/// known.
 std::chrono::milliseconds beatInterval(const LiveInstance &live);
 
 /// When the next beat becomes late: a beatInterval() and a quarter after the last one, but no later

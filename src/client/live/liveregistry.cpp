@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "live/liveregistry.h"
 
-#include "live/livesync.h"
+#include "live/livecluster.h"
 
 namespace EtcdRegistry {
 
@@ -14,19 +14,33 @@ LiveRegistry::~LiveRegistry() = default;
 
 void LiveRegistry::start()
 {
-    m_sync = std::make_unique<LiveSync>(m_connection, m_checkInterval);
-    connect(m_sync.get(), &LiveSync::began, this, &LiveRegistry::began);
-    connect(m_sync.get(), &LiveSync::changed, this, &LiveRegistry::changed);
-    connect(m_sync.get(), &LiveSync::deadlinesRead, this, &LiveRegistry::deadlinesRead);
-    connect(&m_sync->report(), &LiveReport::statusChanged, this, &LiveRegistry::statusChanged);
-    connect(&m_sync->report(), &LiveReport::happened, this, &LiveRegistry::happened);
-    m_sync->start();
+    m_connection.isNativeOnly = true; // no key is left to another registry
+    m_cluster = std::make_unique<LiveCluster>(m_connection);
+    m_cluster->setCheckInterval(m_checkInterval);
+    const LiveCluster *cluster = m_cluster.get();
+    connect(cluster, &LiveCluster::openFailed, this,
+            [this](const Error &error) { Q_EMIT statusChanged({.error = error}); });
+    connect(cluster, &LiveCluster::opened, this, [this](RegistryId own) {
+        m_registry = own;
+        m_cluster->follow(own);
+        setOnScreen(m_onScreen);
+    });
+    connect(cluster, &LiveCluster::began, this,
+            [this](RegistryId, const QList<LiveInstance> &all) { Q_EMIT began(all); });
+    connect(cluster, &LiveCluster::changed, this, &LiveRegistry::changed);
+    connect(cluster, &LiveCluster::deadlinesRead, this,
+            [this](RegistryId, Instance::Clock::time_point at) { Q_EMIT deadlinesRead(at); });
+    connect(cluster, &LiveCluster::statusChanged, this,
+            [this](RegistryId, const LiveStatus &status) { Q_EMIT statusChanged(status); });
+    connect(cluster, &LiveCluster::happened, this,
+            [this](RegistryId, const LiveEvent &event) { Q_EMIT happened(event); });
+    m_cluster->start();
 }
 
 void LiveRegistry::refresh()
 {
-    if (m_sync)
-        m_sync->refresh();
+    if (m_cluster)
+        m_cluster->refresh();
 }
 
 void LiveRegistry::setCheckInterval(std::chrono::milliseconds interval)
@@ -36,8 +50,12 @@ void LiveRegistry::setCheckInterval(std::chrono::milliseconds interval)
 
 void LiveRegistry::setOnScreen(const QStringList &keys)
 {
-    if (m_sync)
-        m_sync->setOnScreen(keys);
+    m_onScreen = keys;
+    QList<InstanceId> instances;
+    for (const QString &key : keys)
+        instances.append({m_registry, key});
+    if (m_cluster)
+        m_cluster->setOnScreen(instances);
 }
 
 } // namespace EtcdRegistry

@@ -12,7 +12,7 @@
 
 namespace EtcdRegistry {
 
-class LiveSync;
+class LiveCluster;
 
 /// Tells what is registered below the connection's namespace, and keeps that up to date: lists
 /// everything once, then follows the store's events. Notices when events stop coming or are
@@ -36,8 +36,8 @@ public:
     void start();
     void refresh(); ///< lists everything now and repairs what differs
 
-    /// The keys of the instances on screen. v3 has no events for renewals, so the leases of these
-    /// instances are asked now and then for the time that they have left.
+    /// The keys of the instances on screen. In v3 all leases are checked, but only for these
+    /// instances is each new deadline reported.
     void setOnScreen(const QStringList &keys);
 
 Q_SIGNALS:
@@ -52,7 +52,9 @@ Q_SIGNALS:
 private:
     ConnectionString m_connection;
     std::chrono::milliseconds m_checkInterval{0}; ///< 0: the default
-    std::unique_ptr<LiveSync> m_sync;             ///< null until start()
+    RegistryId m_registry;                        ///< null until the connection is open
+    QStringList m_onScreen;
+    std::unique_ptr<LiveCluster> m_cluster; ///< null until start()
 };
 
 } // namespace EtcdRegistry

@@ -13,18 +13,16 @@ constexpr auto longestWait = 1000ms; ///< until the next try, while nodes answer
 constexpr auto calmBeforeStream = 10s;
 constexpr int changesFewAgain = 10; ///< a second; with more of them no stream is tried
 
-LiveSync::LiveSync(const ConnectionString &connection, milliseconds checkInterval, QObject *parent)
-    : QObject(parent)
-    , m_connection(connection)
-    , m_nodes(m_connection)
-    , m_lister(m_connection, m_table)
-    , m_follower(m_connection, m_table)
-    , m_pulse(m_connection, m_follower)
+LiveSync::LiveSync(const ConnectionString &connection, Connection &first, PulseSource &pulses,
+                   milliseconds checkInterval)
+    : m_connection(connection, first)
+    , m_scope(m_connection, layoutOf(m_connection.text()).prefix(connection.nameSpace))
+    , m_lister(m_connection, m_scope, m_table)
+    , m_follower(m_connection, m_scope, m_table)
+    , m_pulse(m_connection, pulses, m_follower)
     , m_lostEvents(m_follower)
-    , m_storeCheck(m_connection, m_table, m_lister, m_follower, m_report)
-    , m_renewals(m_connection, m_table, m_lister, m_follower, [this] {
-        return (m_follower.isOpen() || byPolling()) && m_pulse.leader() != Pulse::Leader::Missing;
-    })
+    , m_storeCheck(m_connection, m_scope, m_table, m_lister, m_follower, m_report)
+    , m_renewals(m_table, m_lister, m_follower, [this] { return mayQuery(); })
 {
     m_storeCheck.setInterval(checkInterval);
     connect(&m_connection.transport(), &Transport::clusterReplaced, this, &LiveSync::rebuilt);
@@ -43,15 +41,7 @@ LiveSync::LiveSync(const ConnectionString &connection, milliseconds checkInterva
     connect(&m_storeCheck, &StoreCheck::agrees, this, &LiveSync::nothingChanged);
     connect(&m_storeCheck, &StoreCheck::anotherStore, this, &LiveSync::rebuilt);
     connect(&m_storeCheck, &StoreCheck::failed, this, &LiveSync::cutOff);
-    connect(&m_renewals, &Renewals::changed, this, &LiveSync::tell);
     connect(&m_retryTimer, &QTimer::timeout, this, &LiveSync::retry);
-}
-
-LiveSync::~LiveSync()
-{
-    m_follower.close();
-    // Closed here, while all members that wait for an answer still exist.
-    m_connection.close();
 }
 
 void LiveSync::start()
@@ -63,11 +53,10 @@ void LiveSync::start()
         m_report.setMeans(watching());
         m_report.tellStatus();
         m_storeCheck.start(false);
+        if (!isV2())
+            return m_lister.list();
         m_renewals.start();
-        if (isV2()) // its stream comes first, so that nothing is lost between the two
-            m_follower.follow();
-        else
-            m_lister.list();
+        m_follower.follow(); // the stream comes first, so that nothing is lost before the listing
     });
 }
 

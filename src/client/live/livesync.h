@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "cluster/nodes.h"
 #include "live/follower.h"
 #include "live/lister.h"
 #include "live/livereport.h"
@@ -24,14 +23,20 @@ class LiveSync : public QObject
 {
     Q_OBJECT
 public:
-    LiveSync(const ConnectionString &connection, std::chrono::milliseconds checkInterval,
-             QObject *parent = nullptr);
-    ~LiveSync() override;
+    /// Shares the connection `first` and the pulses, which must outlive it.
+    LiveSync(const ConnectionString &connection, Connection &first, PulseSource &pulses,
+             std::chrono::milliseconds checkInterval);
 
     void start();
     void refresh(); ///< lists now, or tries again now if it is cut off
-    void setOnScreen(const QStringList &keys) { m_renewals.setOnScreen(keys); }
 
+    /// Whether the cluster is healthy enough for queries about heartbeats.
+    bool mayQuery() const
+    {
+        return m_report.hasBegun() && !m_report.isStale()
+               && m_pulse.leader() != Pulse::Leader::Missing;
+    }
+    LiveTable &table() { return m_table; }
     const LiveReport &report() const { return m_report; }
 
 Q_SIGNALS:
@@ -78,7 +83,7 @@ private:
     void rebuilt();
 
     Connection m_connection;
-    Nodes m_nodes; ///< follows the cluster's membership, if the connection wants that
+    KeyScope m_scope;
     LiveTable m_table;
     Lister m_lister;
     Follower m_follower;

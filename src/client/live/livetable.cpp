@@ -281,18 +281,32 @@ QList<Change> LiveTable::look(const QStringList &keys, qint64 lease, const Lease
         const InstancePtr before = known->instance;
         Instance instance = *before;
         // The time left is in whole seconds, rounded down: the middle is closer on average.
-        instance.expires = now + time.left + 500ms;
+        instance.expires = now + std::min(time.left, time.granted) + 500ms;
         instance.ttl = time.granted;
         instance.observed = now;
         const int beats = known->beats;
         *known = continued(*known, std::move(instance), now, false, {.wellSince = m_wellSince});
-        changes.append(
-            {.kind = known->beats > beats ? Change::Kind::Renewed : Change::Kind::DeadlineRead,
-             .live = *known,
-             .before = before,
-             .at = now});
+        // Owners need time to reconnect after an election, so a short cadence does not apply.
+        if (lastBeat(*known->instance) < m_wellSince)
+            known->beats = std::min(known->beats, 2);
+        const bool wasUnchecked = std::exchange(known->isUnchecked, false);
+        changes.append({.kind = known->beats > beats && !wasUnchecked ? Change::Kind::Renewed
+                                                                      : Change::Kind::DeadlineRead,
+                        .live = *known,
+                        .before = before,
+                        .at = now});
     }
     return changes;
+}
+
+std::optional<Change> LiveTable::setUnchecked(const QString &key, bool isUnchecked,
+                                              Clock::time_point now)
+{
+    const auto known = m_instances.find(key);
+    if (known == m_instances.end() || std::exchange(known->isUnchecked, isUnchecked) == isUnchecked)
+        return std::nullopt;
+    return Change{
+        .kind = Change::Kind::DeadlineRead, .live = *known, .before = known->instance, .at = now};
 }
 
 const LiveInstance *LiveTable::find(const QString &key) const

@@ -49,7 +49,10 @@ public:
     /// Takes the time that a v3 lease has left, and returns the changes of those keys still on it.
     QList<Change> look(const QStringList &keys, qint64 lease, const LeaseTime &time,
                        Clock::time_point now);
+    /// Sets LiveInstance::isUnchecked, and returns the change if that is one.
+    std::optional<Change> setUnchecked(const QString &key, bool isUnchecked, Clock::time_point now);
 
+    const QHash<QString, LiveInstance> &instances() const { return m_instances; }
     qsizetype size() const { return m_instances.size(); }
     /// How many keys there are, with those that the layout leaves to others.
     qsizetype keyCount() const { return m_instances.size() + m_others.size(); }

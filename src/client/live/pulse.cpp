@@ -7,18 +7,31 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
 
-constexpr auto interval = 1s;
+constexpr auto pulseInterval = 1s;
 constexpr auto sleepThreshold = 5s;  ///< a pulse that is so late shows that the machine was asleep
 constexpr auto electionTime = 500ms; ///< a new leader is mostly found within it
 
-Pulse::Pulse(Connection &connection, Follower &follower)
+PulseSource::PulseSource()
+{
+    start(pulseInterval);
+}
+
+QFuture<Result<void>> PulseSource::ask(Store &store, const QUrl &endpoint)
+{
+    QFuture<Result<void>> &request = m_requests[{store.api(), endpoint}];
+    if (request.isFinished())
+        request = store.pulse(endpoint);
+    return request;
+}
+
+Pulse::Pulse(Connection &connection, PulseSource &source, Follower &follower)
     : m_connection(connection)
+    , m_source(source)
     , m_follower(follower)
 {
     connect(&follower, &Follower::opened, this, [this] { follow(m_follower.endpoint()); });
     connect(&follower, &Follower::closed, this, &Pulse::stop);
-    connect(&m_timer, &QTimer::timeout, this, &Pulse::beat);
-    m_timer.start(interval);
+    connect(&source, &QTimer::timeout, this, &Pulse::beat);
 }
 
 void Pulse::beat()
@@ -55,7 +68,7 @@ void Pulse::ask()
 {
     if (m_endpoint.isEmpty() || std::exchange(m_isAsking, true))
         return;
-    m_connection.store().pulse(m_endpoint)
+    m_source.ask(m_connection.store(), m_endpoint)
         | then(this, [this, followed = m_followed](const Result<void> &pulse) {
               m_isAsking = false;
               if (m_endpoint.isEmpty())

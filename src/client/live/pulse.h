@@ -5,6 +5,19 @@
 
 namespace EtcdRegistry {
 
+/// The timer and the requests that all Pulses of a connection share, so that a node gets one
+/// request a second, however many registries are followed on it.
+class PulseSource : public QTimer
+{
+public:
+    PulseSource();
+
+    QFuture<Result<void>> ask(Store &store, const QUrl &endpoint);
+
+private:
+    QMap<std::pair<Api, QUrl>, QFuture<Result<void>>> m_requests;
+};
+
 /// Asks the followed node each second whether it is alive, or else ends the watch, and whether it
 /// has a leader: without one it still answers reads. Sends one request at a time, and ignores the
 /// answer of a node that is no longer followed.
@@ -17,7 +30,7 @@ public:
     /// What is known of the followed node's leader.
     enum class Leader { Unknown, Found, Missing };
 
-    Pulse(Connection &connection, Follower &follower);
+    Pulse(Connection &connection, PulseSource &source, Follower &follower);
 
     /// Sets the node that is asked until a watch opens or ends, and asks it at once if it is
     /// another one.
@@ -38,6 +51,7 @@ private:
     void answered(const Result<void> &pulse);
 
     Connection &m_connection;
+    PulseSource &m_source;
     Follower &m_follower;
     QUrl m_endpoint; ///< empty: none is followed
     Leader m_leader = Leader::Unknown;
@@ -45,7 +59,6 @@ private:
     bool m_isAsking = false;
     int m_missed = 0;   ///< requests in a row without an answer
     int m_followed = 0; ///< number of nodes that were followed, by which late answers are known
-    QTimer m_timer;
     Clock::time_point m_beaten = Clock::now(); ///< when the timer fired last
 };
 

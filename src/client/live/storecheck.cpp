@@ -2,7 +2,6 @@
 #include "live/storecheck.h"
 
 #include "base/continuation.h"
-#include "layout/layouts.h"
 #include "live/lostevents.h"
 
 #include <algorithm>
@@ -17,9 +16,10 @@ constexpr auto checkIntervalV2 = 5000ms;
 constexpr auto checkIntervalV3 = 60000ms;
 constexpr auto pollInterval = 2000ms;
 
-StoreCheck::StoreCheck(Connection &connection, LiveTable &table, Lister &lister,
+StoreCheck::StoreCheck(Connection &connection, KeyScope &scope, LiveTable &table, Lister &lister,
                        const Follower &follower, const LiveReport &report)
     : m_connection(connection)
+    , m_scope(scope)
     , m_table(table)
     , m_lister(lister)
     , m_follower(follower)
@@ -52,8 +52,7 @@ void StoreCheck::check()
         || std::exchange(m_isChecking, true))
         return;
     const qint64 from = m_table.revision();
-    m_connection.store().fingerprint(
-        layoutOf(m_connection.text()).prefix(m_connection.text().nameSpace), from)
+    m_scope.fingerprint(from)
         | then(this,
                [this, from, asked = BootClock::now()](const Result<Fingerprint> &fingerprint) {
                    m_isChecking = false;

@@ -17,8 +17,8 @@ class StoreCheck : public QObject
 {
     Q_OBJECT
 public:
-    StoreCheck(Connection &connection, LiveTable &table, Lister &lister, const Follower &follower,
-               const LiveReport &report);
+    StoreCheck(Connection &connection, KeyScope &scope, LiveTable &table, Lister &lister,
+               const Follower &follower, const LiveReport &report);
 
     void setInterval(std::chrono::milliseconds interval) { m_interval = interval; } ///< 0: default
     void start(bool byPolling);
@@ -35,6 +35,7 @@ private:
     void checked(const Fingerprint &fingerprint, qint64 from);
 
     Connection &m_connection;
+    KeyScope &m_scope;
     LiveTable &m_table;
     Lister &m_lister;
     const Follower &m_follower;

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: MIT
+#include "cluster/detectionv3.h"
+
+#include "cluster/keyscope.h"
+#include "etcd/gatewayjson.h"
+#include "layout/layout.h"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+namespace EtcdRegistry {
+
+constexpr qsizetype maxFirstSamples = 2000; ///< one of each group of similar keys
+constexpr qsizetype maxFurtherSamples = 200;
+constexpr qsizetype maxPlacesPerSubtree = 64;
+constexpr qsizetype maxValuesForCounts = 500;
+
+DetectionV3::DetectionV3(Connection &first)
+    : m_connection(Api::V3, first)
+    , m_survey(m_connection)
+    , m_overview(m_survey.overview())
+{}
+
+QFuture<Result<Detection::Found>> DetectionV3::look(const QList<Entry> &hints)
+{
+    for (const Entry &hint : hints)
+        m_values.insert(hint.key, hint);
+    m_overview.keys = m_values;
+    const auto sample = [this](const Result<void> &surveyed) {
+        return surveyed ? readValues(samples()) : ready(surveyed);
+    };
+    const auto decide = [this](const Result<void> &sampled) {
+        vote();
+        return sampled ? readValues(undecidedKeys()) : ready(sampled);
+    };
+    const auto count = [this](const Result<void> &read) {
+        return read ? Result<Detection::Found>(result()) : read.error();
+    };
+    return m_connection.withStore<void>([this] { return m_survey.run(); }) | then(this, sample)
+           | then(this, decide) | then(this, count);
+}
+
+QFuture<Result<void>> DetectionV3::readValues(const QStringList &keys)
+{
+    QList<KeyRange> ranges;
+    for (const QString &key : keys) {
+        const QByteArray bytes = GatewayJson::bytesOf(key);
+        ranges.append({bytes, bytes + '\0'});
+    }
+    const auto take = [this](const QList<Result<Listing>> &values) -> Result<void> {
+        for (const Result<Listing> &value : values) {
+            if (!value && value.error().retryable())
+                return value.error();
+            if (value && !value->entries.isEmpty())
+                m_values.insert(value->entries.first().key, value->entries.first());
+        }
+        return {};
+    };
+    return firstEntries(m_connection, ranges, this) | then(this, take);
+}
+
+/// Groups the keys by where a registry would have its root, and takes from all groups in turn, so
+/// that no subtree uses up the samples. Keys with leases come first.
+QStringList DetectionV3::samples()
+{
+    std::map<std::tuple<bool, QString, QString, qsizetype>, QStringList> groups;
+    QHash<QString, QStringList> placesBySubtree;
+    for (const Entry &entry : std::as_const(m_overview.keys)) {
+        const QString subtree = subtreeOf(entry.key);
+        if (subtree.isEmpty() && entry.lease == 0)
+            continue;
+        const QString place = entry.key.section(u'/', 0, -3).section(u'/', 0, 3);
+        QStringList &places = placesBySubtree[subtree];
+        if (places.size() < maxPlacesPerSubtree && !places.contains(place))
+            places.append(place);
+        groups[{entry.lease == 0, subtree, places.contains(place) ? place : QString(),
+                entry.key.count(u'/')}]
+            .append(entry.key);
+    }
+    QSet<QString> keys;
+    qsizetype limit = maxFirstSamples;
+    for (const int eleventh : {0, 11, 5, 8, 3, 1, 10, 6, 2, 9, 4, 7}) {
+        for (const auto &[group, members] : groups) {
+            if (keys.size() < limit)
+                keys.insert(members.at((members.size() - 1) * eleventh / 11));
+        }
+        if (eleventh == 0)
+            limit = keys.size() + maxFurtherSamples;
+    }
+    m_overview.hasMore |= std::ssize(groups) > maxFirstSamples;
+    return keys.values();
+}
+
+/// By subtree, so that unrelated keys do not lower the confidence in a rootless layout.
+void DetectionV3::vote()
+{
+    QMap<QString, QList<Entry>> bySubtree;
+    for (const Entry &entry : std::as_const(m_values)) {
+        const QString subtree = subtreeOf(entry.key);
+        bySubtree[subtree.isEmpty() ? entry.key : subtree].append(entry);
+    }
+    for (const auto &[subtree, entries] : bySubtree.asKeyValueRange()) {
+        const QList<CandidatePtr> candidates = candidatesFor(entries, Api::V3);
+        for (const CandidatePtr &candidate : candidates) {
+            Winner &winner = m_winners[candidate->layout->id(Api::V3)];
+            if (!winner.candidate)
+                winner.candidate = candidate;
+            const QString prefix = candidate->layout->prefix({});
+            winner.prefixes.insert(KeyScope::isRootless(prefix) ? subtree : prefix);
+        }
+    }
+}
+
+QList<Entry> DetectionV3::entriesBelow(const QString &prefix) const
+{
+    const QMap<QString, Entry> &keys = m_overview.keys;
+    QList<Entry> entries;
+    for (auto key = keys.lowerBound(prefix); key != keys.end() && key->key.startsWith(prefix);
+         ++key)
+        entries.append(m_values.value(key->key, *key));
+    return entries;
+}
+
+/// Keys of which only the value shows whether their layout lists them.
+QStringList DetectionV3::undecidedKeys() const
+{
+    const auto isContested = [this](const QString &key) {
+        return std::ranges::count_if(m_winners,
+                                     [&](const Winner &winner) {
+                                         const Layout &layout = *winner.candidate->layout;
+                                         return key.startsWith(layout.prefix({}))
+                                                && layout.has(key);
+                                     })
+               > 1;
+    };
+    QStringList keys;
+    for (const Winner &winner : m_winners) {
+        const Layout &layout = *winner.candidate->layout;
+        for (const QString &prefix : winner.prefixes) {
+            const QList<Entry> entries = entriesBelow(prefix);
+            for (const Entry &entry : entries) {
+                if (keys.size() < maxValuesForCounts && !m_values.contains(entry.key)
+                    && layout.has(entry.key) && (!layout.owns(entry) || isContested(entry.key)))
+                    keys.append(entry.key);
+            }
+        }
+    }
+    return keys;
+}
+
+FoundRegistry DetectionV3::counted(const Winner &winner) const
+{
+    const Layout &layout = *winner.candidate->layout;
+    FoundRegistry found = winner.candidate->found;
+    QSet<QString> services;
+    for (const QString &prefix : winner.prefixes) {
+        const QList<Entry> entries = entriesBelow(prefix);
+        qint64 instances = 0;
+        for (const Entry &entry : entries) {
+            if (m_values.contains(entry.key) ? !layout.owns(entry) : !layout.has(entry.key))
+                continue;
+            const Instance instance = layout.decode(entry, Api::V3, {});
+            services.insert(instance.nameSpace + u'/' + instance.service);
+            ++instances;
+        }
+        qint64 keys = entries.size();
+        for (const auto &[directory, count] : m_overview.skipped.asKeyValueRange())
+            keys += directory.startsWith(prefix) ? count : 0;
+        found.hasMoreServices |= keys > entries.size() || m_overview.hasMore;
+        found.keys += keys;
+        found.instances += keys * instances / std::max<qint64>(entries.size(), 1);
+    }
+    found.services = services.size();
+    return found;
+}
+
+Detection::Found DetectionV3::result() const
+{
+    Detection::Found found{.isPartial = m_overview.isPartial, .hasMore = m_overview.hasMore};
+    for (const Winner &winner : m_winners) {
+        if (const FoundRegistry registry = counted(winner); registry.instances > 0)
+            found.add({registry});
+    }
+    for (const auto &[program, count] : m_overview.programs.asKeyValueRange())
+        found.others.append({program, count});
+    return found;
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cluster/connection.h"
+#include "etcd/watch.h"
+
+#include <memory>
+
+namespace EtcdRegistry {
+
+/// Lists, watches and fingerprints the keys below a prefix, as Store does. In v3 it leaves out the
+/// keys that the user may not read and, if the prefix is rootless, large subtrees of other
+/// programs. The connection must be open for all calls, and outlive the scope.
+class KeyScope : public QObject
+{
+public:
+    KeyScope(Connection &connection, const QString &prefix);
+
+    static bool isRootless(const QString &prefix) { return prefix.isEmpty() || prefix == u'/'; }
+
+    /// v3: decides which ranges to read. list() does so when necessary.
+    QFuture<Result<void>> resolve();
+
+    QFuture<Result<Listing>> list();
+    /// With several ranges, events are in order within each range, and the reported revision is the
+    /// lowest that all have reached. A later watch repeats no event.
+    std::unique_ptr<Watch> watch(const QUrl &endpoint, qint64 revision);
+    QFuture<Result<Fingerprint>> fingerprint(qint64 sinceRevision);
+
+private:
+    QFuture<Result<Listing>> listRanges();
+    QFuture<Result<void>> excludeUnrelated(const QList<KeyRange> &readable);
+    void setRanges(const QList<KeyRange> &ranges);
+
+    Connection &m_connection;
+    const QString m_prefix;
+    QList<KeyRange> m_ranges; ///< never empty
+    /// By range, the last revision that a watch has reported since the last listing; or 0.
+    std::shared_ptr<QList<qint64>> m_reached;
+    QPointer<Watch> m_watch;
+    bool m_needsResolving;
+};
+
+/// v3: the first entry and the key count of each range, read in batches. If a whole batch gets no
+/// response, the result ends with its errors.
+QFuture<QList<Result<Listing>>> firstEntries(Connection &connection, const QList<KeyRange> &ranges,
+                                             QObject *context);
+
+} // namespace EtcdRegistry

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: MIT
+#include "cluster/keysurvey.h"
+
+#include "etcd/gatewayjson.h"
+#include "etcd/keyranges.h"
+#include "layout/layouts.h"
+#include "layout/nativelayout.h"
+
+#include <algorithm>
+
+namespace EtcdRegistry {
+
+constexpr int surveyPageSize = 1000;
+constexpr int maxSurveyPages = 30;  ///< then only the usual roots are read, for as many again
+constexpr int readWholeUpTo = 5000; ///< keys
+
+QString subtreeOf(const QString &key)
+{
+    return key.first(key.indexOf(u'/', 1) + 1);
+}
+
+QString directoryOf(const QString &key)
+{
+    return key.first(key.lastIndexOf(u'/') + 1);
+}
+
+QString programOf(const QString &key)
+{
+    for (const auto &[program, prefix] : knownPrefixes().asKeyValueRange()) {
+        if (key.startsWith(prefix))
+            return program;
+    }
+    return {};
+}
+
+/// The parts of the ranges in which frameworks keep their services by default.
+static QList<KeyRange> usualRootsIn(const QList<KeyRange> &ranges)
+{
+    QList<KeyRange> roots = intersected(ranges, rangeOf(nativeLayout().prefix({})));
+    for (const LayoutDescription &each : describedLayouts()) {
+        const QStringList usual = each.api == Api::V2 ? QStringList() : each.usualRoots();
+        for (const QString &root : usual)
+            roots += intersected(ranges, rangeOf(root + u'/'));
+    }
+    return intersected(roots, rangeOf({}));
+}
+
+KeySurvey::KeySurvey(Connection &connection)
+    : m_connection(connection)
+    , m_unread{rangeOf({})}
+{}
+
+QFuture<Result<void>> KeySurvey::run()
+{
+    if (m_unread.isEmpty() || m_fullPages >= 2 * maxSurveyPages)
+        return ready(Result<void>());
+    if (m_fullPages >= maxSurveyPages && !std::exchange(m_overview.hasMore, true)) {
+        m_unread = usualRootsIn(m_unread);
+        return run();
+    }
+    const KeyRange range = m_unread.takeFirst();
+    return m_connection.store().peek(range.begin, range.end, surveyPageSize, false)
+           | then(this, [this, range](const Result<Listing> &page) { return take(range, page); });
+}
+
+QFuture<Result<void>> KeySurvey::take(const KeyRange &range, const Result<Listing> &page)
+{
+    if (!page && page.error().code == Error::Code::PermissionDenied)
+        return std::exchange(m_overview.isPartial, true) ? run() : findReadable();
+    if (!page)
+        return ready(Result<void>(page.error()));
+    if (m_overview.revision == 0)
+        m_overview.revision = page->revision;
+    for (const Entry &entry : page->entries) {
+        if (const QString program = programOf(entry.key); !program.isEmpty())
+            ++m_overview.programs[program];
+        else
+            m_overview.keys.insert(entry.key, entry);
+    }
+    if (page->entries.isEmpty() || page->count <= page->entries.size())
+        return run();
+
+    ++m_fullPages;
+    const QString &first = page->entries.first().key;
+    const QString &last = page->entries.last().key;
+    m_unread.prepend({GatewayJson::bytesOf(last) + '\0', range.end});
+    if (const QString program = programOf(last); !program.isEmpty())
+        return skip(knownPrefixes().value(program), program);
+    const QString common =
+        directoryOf(first.first(std::ranges::mismatch(first, last).in1 - first.begin()));
+    return common.size() > 1 && page->count > readWholeUpTo ? skip(widened(common), {}) : run();
+}
+
+/// Where etcd does not report the user's permissions, each usual root is tried.
+QFuture<Result<void>> KeySurvey::findReadable()
+{
+    return m_connection.store().readable()
+           | then(this, [this](const Result<QList<KeyRange>> &readable) {
+                 const KeyRange all = rangeOf({});
+                 m_unread = readable && !readable->isEmpty() ? intersected(*readable, all)
+                                                             : usualRootsIn({all});
+                 return run();
+             });
+}
+
+/// After three large directories with one parent, the rest of the parent is presumed to be alike.
+QString KeySurvey::widened(const QString &directory)
+{
+    const QString parent = directoryOf(directory.chopped(1));
+    return parent.size() > 1 && ++m_skips[parent] >= 3 ? widened(parent) : directory;
+}
+
+QFuture<Result<void>> KeySurvey::skip(const QString &directory, const QString &program)
+{
+    const QList<KeyRange> rest = intersected(m_unread.first(1), rangeOf(directory));
+    if (rest.isEmpty())
+        return run();
+    m_unread = subtracted(m_unread, rest.first());
+    const auto count = [=, this](const Result<Listing> &head) {
+        if (!head)
+            return ready(Result<void>(head.error()));
+        (program.isEmpty() ? m_overview.skipped[directory] : m_overview.programs[program]) +=
+            head->count;
+        return run();
+    };
+    return m_connection.store().peek(rest.first().begin, rest.first().end, 1, false)
+           | then(this, count);
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cluster/connection.h"
+
+#include <QHash>
+#include <QMap>
+
+namespace EtcdRegistry {
+
+/// A key's top-level directory with its slash, such as "/registry/"; empty: it has none.
+QString subtreeOf(const QString &key);
+QString directoryOf(const QString &key); ///< up to and including the last slash
+/// The well-known program that owns the key (see knownPrefixes()); empty: none.
+QString programOf(const QString &key);
+
+/// Reads a bounded overview of the keys in the v3 store, without values. It only counts the keys of
+/// well-known programs and the rest of very large directories. For one run(), on an open
+/// connection.
+class KeySurvey : public QObject
+{
+public:
+    struct Overview
+    {
+        QMap<QString, Entry> keys;
+        QMap<QString, qint64> skipped;  ///< number of unread keys, by directory
+        QMap<QString, qint64> programs; ///< number of keys, by program
+        qint64 revision = 0;            ///< of the first page
+        bool isPartial = false;         ///< the user may not read everything
+        bool hasMore = false;           ///< some keys were neither read nor counted
+    };
+
+    explicit KeySurvey(Connection &connection);
+
+    QFuture<Result<void>> run();
+    Overview &overview() { return m_overview; }
+
+private:
+    QFuture<Result<void>> take(const KeyRange &range, const Result<Listing> &page);
+    QFuture<Result<void>> findReadable();
+    QFuture<Result<void>> skip(const QString &directory, const QString &program);
+    QString widened(const QString &directory);
+
+    Connection &m_connection;
+    Overview m_overview;
+    QList<KeyRange> m_unread;
+    QHash<QString, int> m_skips; ///< by parent directory
+    int m_fullPages = 0;
+};
+
+} // namespace EtcdRegistry

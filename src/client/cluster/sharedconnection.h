@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "base/connectionstring.h"
+#include "base/waiters.h"
+#include "cluster/cluster.h"
+#include "http/transport.h"
+
+#include <QDeadlineTimer>
+
+#include <map>
+#include <memory>
+
+namespace EtcdRegistry {
+
+class Store;
+class StoreV3;
+
+/// What the Connections to one cluster share within a thread: transport, credentials and both
+/// stores. Runs discovery, authenticates, and finds out which API the nodes serve. A failure is not
+/// remembered. The transport refuses writes until Transport::allowWrites().
+class SharedConnection : public QObject
+{
+    Q_OBJECT
+public:
+    explicit SharedConnection(const ConnectionString &text);
+    ~SharedConnection() override;
+
+    /// Opens a store. Without `api`, that is v2 if the cluster serves it, else v3.
+    QFuture<Result<Cluster>> open(std::optional<Api> api);
+    QFuture<Result<void>> reach(); ///< see Connection::reach()
+    void close();
+
+    Transport &transport() { return m_transport; }
+    Store *store(Api api) const; ///< null until it is open
+    StoreV3 *storeV3() const { return m_v3.get(); }
+    const QString &version() const { return m_version; }
+
+Q_SIGNALS:
+    void hostPassedOver(const EtcdRegistry::Error &error);
+
+private:
+    QFuture<Result<Cluster>> openFirst(std::optional<Api> api);
+    QFuture<Result<void>> unlock();
+    QFuture<Result<void>> findNodes();
+    QFuture<Result<void>> logIn();
+    QFuture<Result<void>> chooseCluster(); ///< that of the first host, if there are several
+    QFuture<Result<void>> servesV2(const QUrl &first, QDeadlineTimer deadline);
+    QFuture<Result<Cluster>> openByGrpc(const Error &error);
+    QFuture<Result<Cluster>> readVersion(std::optional<Api> api,
+                                         const Result<HttpReply> &versionReply);
+    QFuture<Result<Cluster>> chooseApi(std::optional<Api> api, const QUrl &first);
+    QFuture<Result<Cluster>> useV2();
+    Cluster useV3();
+
+    const ConnectionString m_text;
+    Transport m_transport;
+    std::unique_ptr<Store> m_v2;
+    std::unique_ptr<StoreV3> m_v3;
+    QByteArray m_firstToken; ///< from chooseCluster(); saves a second authentication
+    QByteArray m_gatewayPath = "/v3";
+    QString m_version;
+    Waiters<Result<void>> m_clusterWaiters;
+    std::map<std::optional<Api>, Waiters<Result<Cluster>>> m_waiters;
+};
+
+} // namespace EtcdRegistry

@@ -1,0 +1,249 @@
+// SPDX-License-Identifier: MIT
+#include "live/leasechecker.h"
+
+#include "live/livesync.h"
+
+#include <algorithm>
+
+using namespace std::chrono_literals;
+
+namespace EtcdRegistry {
+
+constexpr auto planInterval = 200ms;
+constexpr int leasesPerPlanMillisecond = 200; ///< many leases are planned less often
+
+static bool wasReadLate(const LiveInstance &live)
+{
+    const auto due = beatDue(live);
+    return due && live.instance->observed >= *due;
+}
+
+/// The remaining time at which an off-screen instance is checked. A short learned cadence is
+/// ignored, as it would multiply the queries.
+static BootClock::duration lateThreshold(LiveInstance live)
+{
+    live.beats = std::min(live.beats, 2);
+    const auto due = beatDue(live);
+    const auto &expires = live.instance->expires;
+    return due && expires ? std::max<BootClock::duration>(*expires - *due, 0s) : 0s;
+}
+
+LeaseChecker::LeaseChecker(Connection &first)
+    : m_source(first)
+{
+    m_planTimer.setSingleShot(true);
+    connect(&m_planTimer, &QTimer::timeout, this, &LeaseChecker::plan);
+    m_sendTimer.setSingleShot(true);
+    connect(&m_sendTimer, &QTimer::timeout, this, &LeaseChecker::send);
+}
+
+void LeaseChecker::setOnScreen(const QList<InstanceId> &instances)
+{
+    m_onScreen = {instances.cbegin(), instances.cend()};
+    planSoon();
+}
+
+void LeaseChecker::add(RegistryId registry, LiveSync &sync)
+{
+    m_syncs.insert(registry, &sync);
+    // From the event loop, so that the first listing is published first.
+    m_source.open() | then(this, [this, registry](const Result<Cluster> &) {
+        if (LiveSync *added = m_syncs.value(registry)) {
+            for (const LiveInstance &live : added->table().instances())
+                attach(*live.instance, false);
+            planSoon();
+        }
+    });
+}
+
+void LeaseChecker::remove(RegistryId registry)
+{
+    // By the index, as the table may have changes that were not tracked yet.
+    m_syncs.remove(registry);
+    for (auto lease = m_keys.begin(); lease != m_keys.end();) {
+        std::erase_if(lease->second, [&](const auto &key) { return key.first == registry; });
+        if (lease->second.empty()) {
+            m_schedule.remove(lease->first);
+            lease = m_keys.erase(lease);
+        } else {
+            ++lease;
+        }
+    }
+}
+
+void LeaseChecker::attach(const Instance &instance, bool hasJoined)
+{
+    if (instance.lease == 0 || !m_syncs.contains(instance.registry))
+        return;
+    m_keys[instance.lease].emplace(instance.registry, instance.key);
+    m_schedule.add(instance.lease,
+                   qHashMulti(0, instance.registry, instance.nameSpace, instance.service),
+                   hasJoined);
+}
+
+void LeaseChecker::detach(const Instance &instance)
+{
+    const auto keys = m_keys.find(instance.lease);
+    if (keys == m_keys.end())
+        return;
+    keys->second.erase({instance.registry, instance.key});
+    if (keys->second.empty()) {
+        m_keys.erase(keys);
+        m_schedule.remove(instance.lease);
+    }
+}
+
+QList<Change> LeaseChecker::track(QList<Change> changes)
+{
+    bool hasNewLease = false;
+    for (Change &change : changes) {
+        const Instance &instance = *change.live.instance;
+        if (isGone(change.kind)) {
+            const Change::Kind outcome = m_schedule.outcome(instance.lease, change.at);
+            if (change.kind == Change::Kind::Gone
+                || (change.kind == Change::Kind::Expired && outcome == Change::Kind::Left))
+                change.kind = outcome;
+            detach(instance);
+        } else if (!change.before || change.before->lease != instance.lease) {
+            if (change.before)
+                detach(*change.before);
+            attach(instance, true);
+            hasNewLease |= instance.lease != 0;
+        }
+    }
+    if (hasNewLease)
+        planSoon();
+    return changes;
+}
+
+void LeaseChecker::planSoon()
+{
+    const auto pause = 10ms + 1ms * m_schedule.size() / leasesPerPlanMillisecond;
+    const auto wait = std::max<std::chrono::milliseconds>(pause - since(m_planned), 0ms);
+    if (!m_planTimer.isActive() || wait < m_planTimer.remainingTimeAsDuration())
+        m_planTimer.start(wait);
+}
+
+void LeaseChecker::plan()
+{
+    QSet<qint64> visible;
+    for (const InstanceId &id : std::as_const(m_onScreen)) {
+        LiveSync *sync = m_syncs.value(id.registry);
+        if (const LiveInstance *live = sync ? sync->table().find(id.key) : nullptr)
+            visible.insert(live->instance->lease);
+    }
+    m_schedule.setOnScreen(visible);
+    m_planned = BootClock::now();
+    m_plan = m_schedule.plan(m_planned, m_budget.limit());
+    if (m_schedule.size() > 0)
+        m_planTimer.start(planInterval + 1ms * m_schedule.size() / leasesPerPlanMillisecond);
+    send();
+
+    QList<Change> changes;
+    for (const auto &[lease, isUnchecked] : std::as_const(m_plan.flips)) {
+        for (const auto &[registry, key] : m_keys.at(lease)) {
+            if (const auto change =
+                    m_syncs.value(registry)->table().setUnchecked(key, isUnchecked, m_planned))
+                changes.append(*change);
+        }
+    }
+    if (!changes.isEmpty())
+        Q_EMIT changed(changes);
+}
+
+void LeaseChecker::send()
+{
+    using Urgency = QueryBudget::Urgency;
+    if (std::ranges::none_of(std::as_const(m_syncs), &LiveSync::mayQuery))
+        return;
+    while (m_source.isReady()) {
+        const bool isList = !m_round && m_plan.wantsList && m_source.prepareList();
+        const bool isProbe = m_round && !m_round->unsent.isEmpty();
+        if (!isList && !isProbe && m_plan.queries.isEmpty())
+            return;
+        if (!m_budget.take(BootClock::now(),
+                           isList || isProbe ? Urgency::Urgent : Urgency::Ordinary))
+            return m_sendTimer.start(50ms);
+        if (isList)
+            beginRound();
+        else
+            query((isProbe ? m_round->unsent : m_plan.queries).takeFirst(), isProbe);
+    }
+}
+
+void LeaseChecker::beginRound()
+{
+    m_round = std::make_unique<Round>();
+    m_round->evidence.sent = BootClock::now();
+    m_source.list() | then(this, [this](const std::optional<LeaseList> &list) {
+        m_plan.wantsList = false;
+        if (list) {
+            m_round->term = list->term;
+            m_round->evidence.order = list->ids;
+            m_round->unsent = m_schedule.beginRound(m_round->evidence, m_budget.limit());
+            m_round->awaited = m_round->unsent.size();
+        }
+        if (m_round->awaited == 0)
+            m_round.reset();
+        send();
+    });
+}
+
+void LeaseChecker::probed(qint64 lease, const std::optional<LeaseSchedule::Reading> &reading)
+{
+    if (reading && reading->time.term == m_round->term)
+        m_round->evidence.readings.insert(lease, *reading);
+    if (--m_round->awaited > 0)
+        return;
+    m_source.noteOrder(m_schedule.finishRound(m_round->evidence));
+    m_round.reset();
+    planSoon();
+}
+
+void LeaseChecker::query(qint64 lease, bool isProbe)
+{
+    const auto sent = BootClock::now();
+    m_schedule.postpone(lease, BootClock::time_point::max());
+    m_source.timeToLive(lease) | then(this, [=, this](const Result<LeaseTime> &time) {
+        const auto reading =
+            time ? std::optional(LeaseSchedule::Reading{sent, *time}) : std::nullopt;
+        m_schedule.postpone(lease, sent + 1s);
+        const QList<Change> changes = reading ? apply(lease, *reading) : QList<Change>();
+        if (isProbe)
+            probed(lease, reading);
+        send();
+        if (!changes.isEmpty())
+            Q_EMIT changed(changes);
+    });
+}
+
+QList<Change> LeaseChecker::apply(qint64 lease, const LeaseSchedule::Reading &reading)
+{
+    const auto keys = m_keys.find(lease);
+    if (keys == m_keys.end())
+        return {};
+    QList<Change> changes;
+    BootClock::duration threshold{0};
+    bool isLate = false;
+    for (const auto &[registry, key] : keys->second) {
+        LiveTable &table = m_syncs.value(registry)->table();
+        const LiveInstance *live = table.find(key);
+        if (!live)
+            continue;
+        const bool isWanted = live->isUnchecked || !live->instance->expires || wasReadLate(*live)
+                              || m_onScreen.contains({registry, key});
+        if (isWanted || reading.time.left <= lateThreshold(*live) + 500ms) {
+            const QList<Change> read =
+                table.look({key}, lease, reading.time, reading.time.observed);
+            live = table.find(key);
+            isLate |= wasReadLate(*live);
+            if (isWanted || wasReadLate(*live))
+                changes += read;
+        }
+        threshold = std::max(threshold, lateThreshold(*live));
+    }
+    m_schedule.read(lease, reading, threshold, isLate);
+    return changes;
+}
+
+} // namespace EtcdRegistry

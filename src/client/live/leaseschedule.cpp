@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: MIT
+#include "live/leaseschedule.h"
+
+#include <algorithm>
+#include <array>
+#include <bit>
+#include <map>
+#include <tuple>
+#include <vector>
+
+using namespace std::chrono_literals;
+
+namespace EtcdRegistry {
+
+constexpr auto onScreenInterval = 2s;
+constexpr auto minQueryInterval = 400ms;
+/// Listing takes the leader about 2 microseconds per lease, so this limits it to 4 % of a core.
+constexpr auto listPausePerLease = 50us;
+/// A round takes about this many queries, so fewer leases are cheaper to query one by one.
+constexpr int leasesWorthAList = 32;
+
+void LeaseSchedule::add(qint64 id, size_t service, bool hasJoined)
+{
+    const auto [lease, isNew] = m_leases.try_emplace(id, State{.service = service});
+    if (isNew)
+        ++m_services[service].leases;
+    // A further instance on a known lease needs a reading too.
+    lease->second.hasJoined |= hasJoined || !lease->second.isUnchecked;
+}
+
+void LeaseSchedule::remove(qint64 id)
+{
+    if (const State *lease = find(id); lease && --m_services[lease->service].leases == 0)
+        m_services.erase(lease->service);
+    m_leases.erase(id);
+}
+
+LeaseSchedule::State *LeaseSchedule::find(qint64 id)
+{
+    const auto lease = m_leases.find(id);
+    return lease == m_leases.end() ? nullptr : &lease->second;
+}
+
+std::optional<LeaseSchedule::Duration> LeaseSchedule::thresholdOf(const State &lease) const
+{
+    if (lease.ttl > 0s)
+        return lease.threshold;
+    return m_presumesTtls ? m_services.at(lease.service).threshold : std::nullopt;
+}
+
+void LeaseSchedule::postpone(qint64 id, TimePoint until)
+{
+    if (State *lease = find(id))
+        lease->notBefore = until;
+}
+
+void LeaseSchedule::read(qint64 id, const Reading &reading, Duration threshold, bool isLate)
+{
+    State *lease = find(id);
+    if (!lease)
+        return;
+    *lease = {.service = lease->service,
+              .ttl = reading.time.granted,
+              .threshold = threshold,
+              .minExpiry = reading.minExpiry(),
+              .lastRead = reading.time.observed,
+              .notBefore = reading.time.observed + minQueryInterval,
+              .isLate = isLate,
+              .isUnchecked = false};
+    std::optional<Duration> &usual = m_services[lease->service].threshold;
+    usual = std::max(usual.value_or(threshold), threshold);
+}
+
+std::pair<LeaseSchedule::Priority, LeaseSchedule::TimePoint>
+LeaseSchedule::nextQuery(const State &lease, std::optional<Duration> threshold)
+{
+    if (lease.isLate)
+        return {Priority::Due, lease.lastRead + std::clamp<Duration>(lease.ttl / 20, 1s, 10s)};
+    // Keeping leases checked comes first, so that under overload the checked set is stable.
+    if (!threshold || (lease.isUnchecked && !lease.suspectedExpiry))
+        return {Priority::Unchecked, lease.lastRead};
+    // Instances are judged by the middle of the second that etcd reports.
+    return {Priority::Due, lease.minExpiry - std::max<Duration>(*threshold - 500ms, 300ms)};
+}
+
+bool LeaseSchedule::isUnchecked(const State &lease, std::optional<Duration> threshold,
+                                TimePoint now) const
+{
+    if (!threshold)
+        return true;
+    const TimePoint safeUntil = lease.minExpiry - *threshold;
+    if (lease.isUnchecked) // lists that are too rare for its TTL would flip it in each round
+        return lease.isLate || safeUntil <= now || m_period > *threshold;
+    const Duration timeToQuery = std::clamp<Duration>(*threshold / 2, 2s, 5s);
+    return now > (lease.isLate ? nextQuery(lease, threshold).second : safeUntil) + timeToQuery;
+}
+
+LeaseSchedule::Plan LeaseSchedule::plan(TimePoint now, int budget)
+{
+    m_presumesTtls |= size() / 2 > budget;
+    Plan plan;
+    using Query = std::tuple<Priority, TimePoint, qint64>;
+    std::vector<Query> visible;
+    std::vector<Query> others;
+    QSet<size_t> newServices;
+    int dueSoon = 0;
+    for (auto &[id, lease] : m_leases) {
+        const std::optional<Duration> threshold = thresholdOf(lease);
+        if (isUnchecked(lease, threshold, now) != lease.isUnchecked) {
+            lease.isUnchecked = !lease.isUnchecked;
+            plan.flips.append({id, lease.isUnchecked});
+        }
+        dueSoon += threshold && !lease.isLate && lease.minExpiry - *threshold < now + 2 * m_period;
+        if (now < lease.notBefore)
+            continue;
+        const auto [priority, due] = nextQuery(lease, threshold);
+        if (m_onScreen.contains(id) && now >= lease.lastRead + onScreenInterval) {
+            visible.emplace_back(Priority::Visible, lease.lastRead, id);
+        } else if (lease.hasJoined && (priority != Priority::Due || due > now)) {
+            visible.emplace_back(Priority::Joined, lease.lastRead, id);
+        } else if (!threshold && !newServices.contains(lease.service)) {
+            newServices.insert(lease.service);
+            others.emplace_back(Priority::NewService, due, id);
+        } else if (due <= now || lease.ttl == 0s) {
+            others.emplace_back(due <= now ? priority : Priority::UnknownTtl, due, id);
+        }
+    }
+    plan.wantsList = dueSoon > std::min(leasesWorthAList, budget) && now >= m_listed + m_period;
+
+    // The two queues take turns, so that neither can use up the budget.
+    std::array queues{&visible, &others};
+    if (std::exchange(m_othersFirst, !m_othersFirst))
+        std::ranges::reverse(queues);
+    for (std::vector<Query> *queue : queues) {
+        const auto count = std::min<qsizetype>(std::ssize(*queue), budget);
+        std::partial_sort(queue->begin(), queue->begin() + count, queue->end());
+        queue->resize(size_t(count));
+    }
+    for (size_t i = 0; i < std::max(visible.size(), others.size()); ++i) {
+        for (const std::vector<Query> *queue : queues) {
+            if (i < queue->size())
+                plan.queries.append(std::get<qint64>((*queue)[i]));
+        }
+    }
+    return plan;
+}
+
+QList<qint64> LeaseSchedule::beginRound(const Round &round, int budget)
+{
+    std::map<int, QList<qint64>> groups; // of similar thresholds
+    QList<qint64> all;
+    QList<qint64> overdue;
+    std::vector<Duration> thresholds;
+    for (const qint64 id : round.order) {
+        const State *lease = find(id);
+        const auto threshold = lease && !lease->isLate ? thresholdOf(*lease) : std::nullopt;
+        if (!threshold)
+            continue;
+        groups[int(std::bit_width(quint64(*threshold / 1s)))].append(id);
+        all.append(id);
+        thresholds.push_back(*threshold);
+        if (lease->minExpiry - *threshold < round.sent)
+            overdue.append(id);
+    }
+    Duration shortest = 1min;
+    if (!thresholds.empty()) { // a few leases with very short TTLs do not set the pace
+        const auto nth = thresholds.begin() + std::min<qsizetype>(leasesWorthAList, all.size() / 4);
+        std::ranges::nth_element(thresholds, nth);
+        shortest = *nth;
+    }
+    m_listed = round.sent;
+    m_period = std::max<Duration>(std::clamp<Duration>(shortest * 2 / 5, 500ms, 10s),
+                                  round.order.size() * listPausePerLease);
+
+    // Dense at the head of each group, where the late leases end; sparse over the whole list.
+    QList<qint64> probes;
+    const qsizetype limit = std::max<qsizetype>(budget / 2, 2);
+    const auto probe = [&](const QList<qint64> &ids, qsizetype rank) {
+        if (rank < ids.size() && probes.size() < limit && !probes.contains(ids[rank]))
+            probes.append(ids[rank]);
+    };
+    for (const qsizetype rank : {4, 16, 64, 0, 256, 1024}) {
+        for (const auto &[group, ids] : groups)
+            probe(ids, rank);
+    }
+    for (const int eighth : {4, 2, 6, 1, 7, 3, 5}) {
+        probe(all, all.size() * eighth / 8);
+        probe(overdue, overdue.size() * eighth / 8);
+    }
+    return probes;
+}
+
+bool LeaseSchedule::finishRound(const Round &round)
+{
+    std::vector<std::pair<qsizetype, Reading>> marks; // by position
+    TimePoint floor;
+    for (qsizetype i = 0; i < round.order.size(); ++i) {
+        const auto reading = round.readings.constFind(round.order[i]);
+        // A lease that may have been renewed since the list says nothing about its place in it.
+        if (reading == round.readings.cend()
+            || reading->maxExpiry() >= round.sent + reading->time.granted)
+            continue;
+        if (reading->maxExpiry() < floor)
+            return false;
+        floor = std::max(floor, reading->minExpiry());
+        marks.emplace_back(i, *reading);
+    }
+    if (marks.size() < 2) // the order is not confirmed
+        return true;
+
+    floor = {};
+    auto next = marks.cbegin();
+    for (qsizetype i = 0; i < round.order.size(); ++i) {
+        if (next != marks.cend() && next->first == i)
+            floor = std::max(floor, (next++)->second.minExpiry());
+        State *lease = find(round.order[i]);
+        if (!lease || lease->lastRead >= round.sent)
+            continue;
+        const TimePoint ceiling =
+            next == marks.cend() ? TimePoint::max() : next->second.maxExpiry();
+        // etcd sorts while renewals go on, so an earlier list may have misplaced the lease.
+        if (lease->minExpiry > ceiling)
+            lease->minExpiry = {};
+        // A new leader extends leases beyond their TTL, and the next renewal shortens them again.
+        const TimePoint bound = lease->ttl > 0s ? std::min(floor, round.sent + lease->ttl) : floor;
+        lease->minExpiry = std::max(lease->minExpiry, bound);
+        if (ceiling <= round.sent + thresholdOf(*lease).value_or(0s) + 1s)
+            lease->suspectedExpiry = ceiling;
+        else if (lease->suspectedExpiry < lease->minExpiry)
+            lease->suspectedExpiry.reset();
+    }
+    return true;
+}
+
+Change::Kind LeaseSchedule::outcome(qint64 id, TimePoint deleted) const
+{
+    const auto found = m_leases.find(id);
+    if (found == m_leases.end())
+        return Change::Kind::Gone;
+    const State &lease = found->second;
+    if (deleted < lease.minExpiry)
+        return Change::Kind::Left;
+    constexpr auto revocationDelay = 5s; // etcd revokes 1,000 leases a second
+    return lease.suspectedExpiry > deleted - revocationDelay ? Change::Kind::Expired
+                                                             : Change::Kind::Gone;
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "etcd/values.h"
+#include "live/liveinstance.h"
+
+#include <QHash>
+#include <QSet>
+
+#include <unordered_map>
+
+namespace EtcdRegistry {
+
+/// Decides which leases to query, and which count as checked; docs/leases.md describes the method.
+/// For each lease it keeps a time before which that cannot expire, from the lease's own reading or
+/// from its place in the leader's list. Pure logic without I/O or clock.
+class LeaseSchedule
+{
+public:
+    using TimePoint = BootClock::time_point;
+    using Duration = BootClock::duration;
+
+    struct Reading
+    {
+        TimePoint sent;
+        LeaseTime time;
+
+        // etcd rounds the remaining time down to seconds.
+        TimePoint minExpiry() const { return sent + std::min(time.left, time.granted); }
+        TimePoint maxExpiry() const { return time.observed + time.left + std::chrono::seconds(1); }
+    };
+    /// One list from the leader, and later readings of some leases in it.
+    struct Round
+    {
+        TimePoint sent;
+        QList<qint64> order;
+        QHash<qint64, Reading> readings;
+    };
+    struct Plan
+    {
+        QList<qint64> queries;                ///< most urgent first
+        QList<std::pair<qint64, bool>> flips; ///< leases that became unchecked (true) or checked
+        bool wantsList = false;
+    };
+
+    /// An instance on this lease was listed, or has just joined. `service` identifies its service.
+    void add(qint64 id, size_t service, bool hasJoined);
+    void remove(qint64 id);
+    void setOnScreen(const QSet<qint64> &ids) { m_onScreen = ids; }
+    qsizetype size() const { return std::ssize(m_leases); }
+
+    /// Takes time linear in size(). budget: queries per second.
+    Plan plan(TimePoint now, int budget);
+    /// Keeps the lease out of plans until this time or its next reading.
+    void postpone(qint64 id, TimePoint until);
+    /// threshold: the remaining time below which the lease is late. It counts as checked now.
+    void read(qint64 id, const Reading &reading, Duration threshold, bool isLate);
+
+    /// The leases of the round's list to query before finishRound().
+    QList<qint64> beginRound(const Round &round, int budget);
+    /// Returns false, and learns nothing, if the readings contradict the order.
+    bool finishRound(const Round &round);
+
+    /// Left, Expired or, without evidence, Gone, for a key of this lease that was deleted.
+    Change::Kind outcome(qint64 id, TimePoint deleted) const;
+
+private:
+    struct State
+    {
+        size_t service = 0;
+        Duration ttl{0}; ///< 0: never read
+        Duration threshold{0};
+        TimePoint minExpiry{};
+        std::optional<TimePoint> suspectedExpiry{}; ///< at the latest, if the list shows it overdue
+        TimePoint lastRead{};
+        TimePoint notBefore{};
+        bool hasJoined = false;
+        bool isLate = false;
+        bool isUnchecked = true;
+    };
+    struct ServiceState
+    {
+        qsizetype leases = 0;
+        std::optional<Duration> threshold; ///< the largest of its leases that were read
+    };
+    enum class Priority { Visible, Joined, Due, NewService, Unchecked, UnknownTtl };
+
+    State *find(qint64 id);
+    std::optional<Duration> thresholdOf(const State &lease) const;
+    bool isUnchecked(const State &lease, std::optional<Duration> threshold, TimePoint now) const;
+    static std::pair<Priority, TimePoint> nextQuery(const State &lease,
+                                                    std::optional<Duration> threshold);
+
+    std::unordered_map<qint64, State> m_leases;
+    std::unordered_map<size_t, ServiceState> m_services;
+    QSet<qint64> m_onScreen;
+    TimePoint m_listed{};
+    Duration m_period = std::chrono::seconds(1); ///< between two lists
+    bool m_presumesTtls = false; ///< until a lease is read, it is judged like its service
+    bool m_othersFirst = false;
+};
+
+} // namespace EtcdRegistry
