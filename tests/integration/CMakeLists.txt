@@ -52,6 +52,8 @@ etcd_registry_tests(integration
         cliguards
         referencecli
         clilayouts
+        livecluster
+        leasechecks
 )
 add_dependencies(integration_tests documentation etcd-registry localetcdholder)
 

@@ -9,6 +9,7 @@ add_library(testsupport STATIC
     fakeserver.cpp fakeserver.h
     fill.cpp fill.h
     hanglimit.h
+    leasefleet.cpp leasefleet.h
     leasekeeper.cpp leasekeeper.h
     nginx.cpp nginx.h
     paths.cpp paths.h
@@ -18,6 +19,7 @@ add_library(testsupport STATIC
     referencecluster.cpp referencecluster.h
     seededrandom.h
     seen.h
+    seencluster.cpp seencluster.h
     serverlist.cpp serverlist.h
     testclock.cpp testclock.h
     timedout.h

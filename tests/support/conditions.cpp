@@ -101,16 +101,29 @@ std::chrono::seconds remainingTtl(EtcdCluster &etcd, Api api, const QString &key
     return std::chrono::seconds(std::max(0, lease["TTL"_L1].toString().toInt()));
 }
 
+double metricOf(EtcdCluster &etcd, const QByteArray &prefix, int member)
+{
+    const QByteArrayList lines =
+        etcd.request(Api::V3, "GET", u"/metrics"_s, {}, member).body.split('\n');
+    double sum = 0;
+    for (const QByteArray &line : lines) {
+        if (line.startsWith(prefix))
+            sum += line.sliced(line.lastIndexOf(' ') + 1).toDouble();
+    }
+    return sum;
+}
+
 int callsEndedWith(EtcdCluster &etcd, const QByteArray &code)
 {
-    const QByteArray counter = "grpc_server_handled_total{grpc_code=\"" + code + '"';
-    const QByteArrayList lines = etcd.request(Api::V3, "GET", u"/metrics"_s).body.split('\n');
-    int calls = 0;
-    for (const QByteArray &line : lines) {
-        if (line.startsWith(counter))
-            calls += line.sliced(line.lastIndexOf(' ') + 1).toInt();
-    }
-    return calls;
+    return int(metricOf(etcd, "grpc_server_handled_total{grpc_code=\"" + code + '"'));
+}
+
+int callsOf(EtcdCluster &etcd, const QByteArray &method)
+{
+    double calls = 0;
+    for (int member = 0; member < etcd.endpoints().size(); ++member)
+        calls += metricOf(etcd, "grpc_server_started_total{grpc_method=\"" + method + '"', member);
+    return int(calls);
 }
 
 bool acceptsConnections(int port)

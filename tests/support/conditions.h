@@ -35,6 +35,11 @@ std::chrono::seconds remainingTtl(EtcdCluster &etcd, Api api, const QString &key
 /// How many v3 calls the first member has ended with this gRPC code, such as "ResourceExhausted".
 int callsEndedWith(EtcdCluster &etcd, const QByteArray &code);
 
+/// The sum of a member's metrics whose lines begin with `prefix`.
+double metricOf(EtcdCluster &etcd, const QByteArray &prefix, int member = 0);
+/// How many calls of a v3 method, such as "Range", all running members have started.
+int callsOf(EtcdCluster &etcd, const QByteArray &method);
+
 /// Whether a loopback port accepts connections. Polling isPortTaken() instead could take the port
 /// from a server that is starting.
 bool acceptsConnections(int port);

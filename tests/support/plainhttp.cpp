@@ -63,7 +63,8 @@ void PlainHttp::send(const Request &request)
     const QByteArray bytes = request.method + ' ' + request.path + " HTTP/1.1\r\nHost: "
                              + m_endpoint.authority().toLatin1() + "\r\nContent-Type: " + type
                              + "\r\nContent-Length: " + QByteArray::number(request.body.size())
-                             + "\r\n\r\n" + request.body;
+                             + (request.token.isEmpty() ? "" : "\r\nAuthorization: ")
+                             + request.token + "\r\n\r\n" + request.body;
     for (qsizetype sent = 0; sent < bytes.size();) {
         const ssize_t size =
             ::send(m_socket, bytes.constData() + sent, size_t(bytes.size() - sent), MSG_NOSIGNAL);
@@ -92,7 +93,8 @@ PlainHttp::Reply PlainHttp::receive()
         do {
             length = readLine().toLongLong(nullptr, 16);
             reply.body += read(length);
-            readLine();
+            while (!readLine().isEmpty()) { // the last chunk may have trailers
+            }
         } while (length > 0);
     }
     return m_socket < 0 ? Reply() : reply; // which is how reading fails

@@ -18,8 +18,9 @@ public:
     struct Request
     {
         QByteArray method;
-        QByteArray path; ///< percent-encoded, with its query
-        QByteArray body; ///< a JSON object, or else a form
+        QByteArray path;    ///< percent-encoded, with its query
+        QByteArray body;    ///< a JSON object, or else a form
+        QByteArray token{}; ///< of v3; empty: none
     };
     struct Reply
     {

@@ -50,6 +50,7 @@ etcd_registry_tests(unit
         spreadsheettext
         storedfiles
         semantics
+        leaseschedule
     ${grpc}
 )
 
