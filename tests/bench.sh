@@ -24,6 +24,9 @@
 #                  to those without trouble
 #   failover-write v2 and v3: a join every 20 ms while the leader is killed, or hangs: the p99 of
 #                  those in the four seconds from then on, against 3 s
+#   leases-10k     10,000 leases with mixed TTLs, of which 50 stop: lease queries a second, against
+#                  100. Only if named: leases-election, leases-follower, leases-restricted and
+#                  leases-100k; see docs/leases.md
 #
 # Each line is a JSON object: `value` is ours (the median, where there are several runs), `ratio`
 # is that divided by the figure for `against`, another's or the target. Of the event loop of the
@@ -37,7 +40,7 @@ cd "$(dirname "$0")/.."
 names=("$@")
 [ $# -gt 0 ] || names=(
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
-    select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write
+    select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
 )
 
 build() { cmake --build --preset ci --target "$@" >/dev/null; }
@@ -65,6 +68,18 @@ for name in "${names[@]}"; do
     failover-list | failover-write)
         build bench_failover
         build/ci/bin/bench_failover "$name"
+        ;;
+    leases-10k)
+        build bench_leases
+        build/ci/bin/bench_leases
+        ;;
+    leases-election | leases-follower | leases-restricted)
+        build bench_leases
+        build/ci/bin/bench_leases "--${name#leases-}"
+        ;;
+    leases-100k)
+        build bench_leases
+        build/ci/bin/bench_leases --leases 100000 --ttl-scale 4
         ;;
     filter-100k | expand-100k | select-100k | palette-100k)
         build bench_views
