@@ -6,7 +6,7 @@
 #   --lint        tests/format.sh and tests/lint.sh
 #   --valgrind    tests/stress.sh
 #   --packaging   tests/package.sh and tests/debian.sh
-#   --peers       --tests, and Go and dig for the peers of other registries (900 MB)
+#   --peers       --tests, and Go, dig, Patroni and PostgreSQL for tests/peers.sh (1 GB)
 # It never enables or starts a service: servers are only unpacked, by installer/unpack.sh.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -24,7 +24,9 @@ for option in "$@"; do
         )
         servers+=([gnome-keyring-daemon]=gnome-keyring [nginx]=nginx [sshd]=openssh-server)
         command -v npm >/dev/null || packages+=(nodejs npm)
-        [ "$option" = --tests ] || packages+=(bind9-dnsutils golang-etcd-server-dev golang-go)
+        [ "$option" = --peers ] || continue
+        packages+=(bind9-dnsutils golang-etcd-server-dev golang-go python3-etcd)
+        servers+=([patroni]=patroni)
         ;;
     --sanitizers) packages+=(clang libclang-rt-dev) ;;
     --lint) packages+=(clang clang-format clang-tidy clazy git) ;;
@@ -90,8 +92,15 @@ install_missing "${packages[@]}"
 for program in "${!servers[@]}"; do
     command -v "$program" >/dev/null && continue
     update_lists
-    mapfile -t libraries < <(LC_ALL=C apt-cache depends "${servers[$program]}" |
-        awk '$1 == "Depends:" && $2 ~ /^z?lib/ { print $2 }')
+    further=()
+    if [ "$program" = patroni ]; then
+        version=$(LC_ALL=C apt-cache depends postgresql | sed -n 's/.*Depends: postgresql-\([0-9]*\)$/\1/p')
+        further=("postgresql-$version" "postgresql-client-$version")
+    fi
+    # The last of several alternatives has no mark of its own
+    mapfile -t libraries < <(LC_ALL=C apt-cache depends "${servers[$program]}" "${further[@]}" |
+        awk '$1 == "Depends:" && ($2 ~ /^z?lib/ || ($2 ~ /^python3-/ && last != "|Depends:")) { print $2 }
+             { last = $1 }')
     install_missing "${libraries[@]}"
-    installer/unpack.sh "${servers[$program]}" "$program"
+    installer/unpack.sh "${servers[$program]}" "$program" "${further[@]}"
 done

@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
 # Provides a server without installing its package, which would enable and start a service:
-#   installer/unpack.sh PACKAGE PROGRAM
+#   installer/unpack.sh PACKAGE PROGRAM [FURTHER PACKAGE...]
 # The program lands in ~/.cache/etcd-registry-browser/bin; see installer/environment.sh.
 set -euo pipefail
 . "$(dirname "$0")/environment.sh"
@@ -12,8 +12,10 @@ echo "Unpacking $package into $tree"
 rm -rf "$tree"
 mkdir -p "$tree" "$cache/bin"
 cd "$tree"
-apt-get -qq -o APT::Sandbox::User=root download "$package"
-dpkg-deb --extract ./*.deb .
+apt-get -qq -o APT::Sandbox::User=root download "$package" "${@:3}"
+for archive in ./*.deb; do
+    dpkg-deb --extract "$archive" .
+done
 rm ./*.deb
 binary=$(PATH=$tree/usr/bin:$tree/usr/sbin command -v "$program")
 

@@ -6,11 +6,8 @@ cd "$(dirname "$0")/.."
 . tests/support/phases.sh
 
 phase "set-up"
-installer/setup.sh --peers --packaging
-if command -v micromamba >/dev/null; then # Debian has no CoreDNS
-    micromamba create --quiet --yes --prefix "$PWD/build/coredns" --channel conda-forge coredns
-    PATH=$PATH:$PWD/build/coredns/bin
-fi
+installer/setup.sh --packaging
+tests/peers.sh
 
 phase "every test with sanitizers, peers included"
 DEMO_PAUSE_MS=4000 ./tests/run.sh asan -L .

@@ -8,7 +8,7 @@ cd "$(dirname "$0")/.."
 
 preset=${1-dev}
 shift || true
-[ $# -gt 0 ] || set -- -LE peers # these need Go and CoreDNS: tests/long.sh runs them
+[ $# -gt 0 ] || set -- -LE peers # these need tests/peers.sh: tests/long.sh runs them
 
 installer/setup.sh --tests
 [ "$preset" != asan ] || installer/setup.sh --sanitizers

@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
 # Counts the tests that the last ctest of a preset skipped, with the reasons, and fails where one was
-# skipped for want of what `installer/setup.sh --peers` installs:
+# skipped for want of what `tests/peers.sh` installs:
 #   tests/skipped.sh [preset, dev]
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -16,7 +16,7 @@ fi
 echo "$(wc -l <<<"$skipped") tests were skipped:"
 sed 's/^/  /' <<<"$skipped"
 if missing=$(grep -E 'is not installed|There is no dbus-daemon|there is no ssh' <<<"$skipped"); then
-    echo "These need not have been: installer/setup.sh --peers installs what they miss." >&2
+    echo "These need not have been: tests/peers.sh installs what they miss." >&2
     echo "$missing" >&2
     exit 1
 fi

@@ -21,7 +21,6 @@ etcd_registry_tests(integration
         demonodes
         demooutages
         demosession
-        dnspeer
         doctor
         failover
         gopeer
@@ -59,7 +58,7 @@ add_dependencies(integration_tests documentation etcd-registry localetcdholder)
 
 etcd_registry_label(slow demoeffects demonodes demooutages failover installed livesoak nodechanges
     rotation)
-etcd_registry_label(peers dnspeer gopeer) # they need what tests/long.sh installs
+etcd_registry_label(peers gopeer) # it needs what tests/peers.sh installs
 etcd_registry_label(debian installed)
 # tests/lateretcds.sh repeats these with each later etcd
 etcd_registry_label(etcds

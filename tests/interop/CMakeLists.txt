@@ -1,0 +1,11 @@
+# Against other frameworks' own programs, which tests/peers.sh provides
+etcd_registry_tests(peers
+    PRECOMPILED tests
+    SOURCES peerfixture.h
+    CLASSES
+        dnspeer
+        nodepeers
+        patronipeer
+        traefikpeer
+)
+add_dependencies(peers_tests etcd-registry)
