@@ -152,7 +152,7 @@ bool DescribedLayout::has(const QString &key) const
 bool DescribedLayout::owns(const Entry &entry) const
 {
     KeyPattern::Parts parts;
-    if (!split(entry.key, parts))
+    if (!split(entry.key, parts) || (m_about.servicesField >= 0 && entry.value.isEmpty()))
         return false;
     // Where documents are expected, an empty value is more likely a broken one than a lock.
     const bool mayBeLock = m_about.value == Value::Text
