@@ -30,7 +30,7 @@ bool isElectionKey(QStringView key)
 
 bool looksLikeLock(const Entry &entry)
 {
-    return (entry.lease != 0 && entry.value.isEmpty()) || isSessionKey(entry)
+    return (entry.lease > 0 && entry.value.isEmpty()) || isSessionKey(entry)
            || isElectionKey(entry.key);
 }
 
