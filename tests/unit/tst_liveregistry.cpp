@@ -5,6 +5,7 @@
 #include "waiting.h"
 
 #include <QTest>
+#include <QTimer>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -34,6 +35,7 @@ private Q_SLOTS:
     void repairsWhatEventsDidNotTell_data();
     void repairsWhatEventsDidNotTell();
     void doesNotDoubtWithoutReason();
+    void doesNotRelistABusyStore();
     void staysAndRecovers_data();
     void staysAndRecovers();
     void doesNotRunInCircles_data();
@@ -328,6 +330,25 @@ void TestLiveRegistry::doesNotDoubtWithoutReason()
     QCOMPARE(listener.events, QList{Kind::Connected});
     QCOMPARE(node.requestsTo(watchV3).size(), 1);
     QCOMPARE(listener.told.size(), 1);
+}
+
+/// The watch works, but each check finds the store ahead of it.
+void TestLiveRegistry::doesNotRelistABusyStore()
+{
+    FakeEtcd node(Api::V3);
+    node.hasV3(10, one);
+    LiveListener listener({&node}, 200ms);
+    QTRY_VERIFY(listener.isLive());
+    node.hasV3(9000, {{"web/a", {9000, "[]"}}});
+    QTimer writer;
+    connect(&writer, &QTimer::timeout, &writer, [&node, revision = 10]() mutable {
+        node.push(watchV3, FakeEtcd::putV3("web/a", ++revision));
+    });
+    writer.start(50ms);
+    QVERIFY(node.waitForRequests(4, rangeV3));
+    QCOMPARE(listener.has, QStringList{u"web/a={}"_s});
+    writer.stop();
+    QTRY_COMPARE(listener.has, QStringList{u"web/a=[]"_s});
 }
 
 void TestLiveRegistry::staysAndRecovers_data()

@@ -26,6 +26,8 @@ StoreCheck::StoreCheck(Connection &connection, KeyScope &scope, LiveTable &table
     , m_report(report)
 {
     connect(&m_timer, &QTimer::timeout, this, &StoreCheck::check);
+    connect(&follower, &Follower::events, this,
+            [this](const QList<Event> &events) { m_hadEvents |= !events.isEmpty(); });
 }
 
 void StoreCheck::start(bool byPolling)
@@ -76,9 +78,9 @@ void StoreCheck::checked(const Fingerprint &fingerprint, qint64 from)
     }
     // The v2 index moves with each write, whatever its key is.
     const bool isV2 = m_connection.cluster().api == Api::V2;
-    const bool isSame =
-        isV2 ? fingerprint.revision <= m_table.revision()
-             : fingerprint.newest <= m_table.revision() && fingerprint.count == m_table.keyCount();
+    const qint64 surplus = fingerprint.count - m_table.keyCount();
+    const bool isSame = isV2 ? fingerprint.revision <= m_table.revision()
+                             : fingerprint.newest <= m_table.revision() && surplus == 0;
     if (m_byPolling) {
         if (isSame)
             Q_EMIT agrees(fingerprint);
@@ -94,8 +96,12 @@ void StoreCheck::checked(const Fingerprint &fingerprint, qint64 from)
         if (!m_lister.isListing()) // a current one may show keys that have gone since
             m_table.forgetRemoved();
     } else if (std::exchange(m_isSuspicious, !m_isSuspicious)) {
-        m_lister.list();
+        // In a busy store some events are always under way, but only a loss leaves a constant gap.
+        if (!m_hadEvents || (surplus != 0 && surplus == m_surplus))
+            m_lister.list();
     } else {
+        m_hadEvents = false;
+        m_surplus = surplus;
         m_timer.start(LostEvents::grace); // events may be under way
     }
 }

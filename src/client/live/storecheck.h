@@ -45,6 +45,8 @@ private:
     bool m_byPolling = false;
     bool m_isChecking = false;
     bool m_isSuspicious = false; ///< the last check did not agree
+    bool m_hadEvents = false;    ///< since that check
+    qint64 m_surplus = 0;        ///< how many more keys the store had in that check
     QTimer m_timer;
 };
 
