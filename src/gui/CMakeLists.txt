@@ -66,6 +66,7 @@ etcd_registry_library(gui
         browser/panels.cpp browser/panels.h
         browser/presencestrip.cpp browser/presencestrip.h
         browser/servicedelegate.cpp browser/servicedelegate.h
+        browser/servicemenu.cpp browser/servicemenu.h
         browser/servicetree.cpp browser/servicetree.h
         browser/statechips.cpp browser/statechips.h
         demo/demochoice.cpp demo/demochoice.h
@@ -78,6 +79,7 @@ etcd_registry_library(gui
         page/noticearea.cpp page/noticearea.h
         page/recordings.cpp page/recordings.h
         page/secretdialog.cpp page/secretdialog.h
+        page/secretprompter.cpp page/secretprompter.h
         page/sessionpage.cpp page/sessionpage.h
         tour/tour.cpp tour/tour.h
         tour/tourbubble.cpp tour/tourbubble.h
@@ -93,6 +95,7 @@ etcd_registry_library(gui
         app/language.cpp app/language.h
         app/leaveandexit.cpp app/leaveandexit.h
         app/mainwindow.cpp app/mainwindow.h
+        app/mainwindowpages.cpp
         app/pageactions.cpp app/pageactions.h
         app/palette.cpp app/palette.h
         app/paletteentries.cpp app/paletteentries.h

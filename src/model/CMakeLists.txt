@@ -16,6 +16,7 @@ etcd_registry_library(model
         connections/profiles.cpp connections/profiles.h
         connections/sessionsecrets.cpp connections/sessionsecrets.h
         facts/connectionfacts.cpp facts/connectionfacts.h
+        facts/detectionnotes.cpp facts/detectionnotes.h
         facts/instancefacts.cpp facts/instancefacts.h
         facts/statustext.cpp facts/statustext.h
         items/instanceexport.cpp items/instanceexport.h
@@ -38,13 +39,19 @@ etcd_registry_library(model
         rows/instancecolumn.h
         rows/instancefilter.cpp rows/instancefilter.h
         rows/instancestate.cpp rows/instancestate.h
+        rows/registrytitles.cpp rows/registrytitles.h
         rows/row.cpp rows/row.h
         rows/rowkeeper.cpp rows/rowkeeper.h
+        rows/serviceid.cpp rows/serviceid.h
+        rows/servicestate.cpp rows/servicestate.h
+        rows/servicetracker.cpp rows/servicetracker.h
         rows/weburls.cpp rows/weburls.h
         session/batch.cpp session/batch.h
         session/clusterguard.cpp session/clusterguard.h
         session/clusteridentity.cpp session/clusteridentity.h
         session/guards.h
+        session/registrylist.cpp session/registrylist.h
+        session/servicefile.cpp session/servicefile.h
         session/session.cpp session/session.h
         session/sessionwrites.cpp
         session/settings.cpp session/settings.h

@@ -40,6 +40,7 @@ etcd_registry_tests(gui
         referencewindow
         windowfiles
         windowguards
+        incident
 )
 target_include_directories(gui_tests PRIVATE ../unit)
 add_dependencies(gui_tests etcd-registry etcd-registry-browser)

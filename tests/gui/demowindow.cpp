@@ -55,7 +55,8 @@ bool DemoWindow::start(const DemoOptions &options)
 {
     QSignalSpy connected(m_window.get(), &MainWindow::connected);
     m_window->startDemo(options);
-    return connected.wait(hangLimit);
+    return connected.wait(hangLimit)
+           && eventually([this] { return m_window->session()->isComplete(); });
 }
 
 void DemoWindow::close()

@@ -7,8 +7,10 @@
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/joindialog.h"
 #include "gui/browser/leavedialog.h"
+#include "gui/browser/servicetree.h"
 #include "gui/demo/missingetcd.h"
 #include "gui/page/secretdialog.h"
+#include "gui/page/secretprompter.h"
 #include "gui/page/sessionpage.h"
 #include "gui/scenario/scenariodialog.h"
 #include "gui/style/measures.h"
@@ -17,6 +19,7 @@
 #include "gui/widgets/tableview.h"
 #include "layout/layoutdescription.h"
 #include "layout/layouts.h"
+#include "layout/semantics.h"
 #include "model/connections/profiles.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
@@ -89,9 +92,10 @@ void leaveOthers(MainWindow &window)
     QList<Instance> instances;
     QHash<QString, QString> ifLeft;
     for (const LayoutDescription &layout : describedLayouts()) {
-        if (layout.ifLeft.isEmpty() || ifLeft.key(layout.ifLeft).size() > 0)
+        const QString consequence = deleteConsequence({Api::V3, layout.name});
+        if (layout.ifLeft.isEmpty() || ifLeft.key(consequence).size() > 0)
             continue;
-        ifLeft.insert(layout.title, layout.ifLeft);
+        ifLeft.insert(layout.title, consequence);
         instances.append({.nameSpace = layout.title,
                           .service = u"orders"_s,
                           .key = u"/%1/orders/10.0.0.1:8080"_s.arg(layout.name),
@@ -167,7 +171,8 @@ const QList<Step> &laterSteps()
         {"leave-others", leaveOthers},
         {"details",
          [](MainWindow &window) {
-             window.findChild<InstancePanel *>()->select(*window.session()->ourKeys().cbegin());
+             window.findChild<InstancePanel *>()->select(
+                 *window.session()->ourInstances().cbegin());
              showTab(window, 3); // they are one where there is little height
          }},
         action("registries", "registriesAction", true),
@@ -175,7 +180,7 @@ const QList<Step> &laterSteps()
         {"password",
          [](MainWindow &window) {
              const QString question =
-                 SessionPage::tr("&Password of %1 on %2").arg(u"local"_s, u"Shop EU"_s);
+                 SecretPrompter::tr("&Password of %1 on %2").arg(u"local"_s, u"Shop EU"_s);
              (new SecretDialog(question, true, true, &window))->open();
          }},
         {"test",
@@ -184,12 +189,20 @@ const QList<Step> &laterSteps()
          },
          true},
         action("disconnect", "disconnectAction"),
-        {"not-added",
+        {"down",
          [](MainWindow &window) {
-             ConnectionString registry = window.session()->connection();
-             registry.title = u"Dubbo"_s;
-             Q_EMIT window.session()->addingFailed(
-                 registry, Error{.code = Error::Code::PermissionDenied}.message());
+             Session &session = *window.session();
+             const ServiceId absent{session.registries().own(), u"platform"_s, u"orders"_s};
+             session.setMinimum(absent, 2);
+             if (!eventually([&] { return session.counts().downServices > 0; }))
+                 qFatal("nothing is down");
+             window.findChild<ServiceTree *>()->setScope(Scope::of(absent));
+         }},
+        {"minimum",
+         [](MainWindow &window) {
+             auto *tree = window.findChild<ServiceTree *>();
+             tree->actions().at(3)->trigger();
+             tree->setScope({});
          }},
         action("paused", "pauseAction"),
         {"no-match",
@@ -259,6 +272,7 @@ void EveryWindow::visit(const Look &look, const Visit &visit)
     const QString file = m_folder.filePath(u"settings.ini"_s);
     QFile::remove(file);
     Settings settings(file);
+    QDir(settings.servicesFolder()).removeRecursively();
     settings.recent.set({u"10.0.0.1:2379,10.0.0.2:2379/shop"_s, u"127.0.0.1:2379"_s});
     settings.journalFolder.set(m_folder.filePath(u"journal"_s));
     MainWindow window(settings);
@@ -297,7 +311,8 @@ void EveryWindow::visit(const Look &look, const Visit &visit)
     window.session()->join({join(u"orders"_s, 8080), join(u"orders"_s, 8081)});
     auto *table = window.findChild<InstancePanel *>()->table();
     const auto isThere = [&] {
-        return window.session()->ourKeys().size() == 2 && table->model()->rowCount() > 10;
+        return window.session()->isComplete() && window.session()->ourInstances().size() == 2
+               && table->model()->rowCount() > 10;
     };
     if (!eventually(isThere))
         qFatal("no instances");

@@ -449,12 +449,12 @@ void TestBrowser::remembersFieldColumns()
 {
     show(makeRows(pathsOf(20)));
     auto *model = static_cast<InstanceModel *>(m_table->model());
-    model->setFields({u"zone"_s, u"weight"_s});
+    m_browser->instances()->columns()->setFields({u"zone"_s, u"weight"_s});
     const int weight = InstanceModel::FixedColumns + 1;
     m_table->header()->resizeSection(weight, 177);
     m_table->header()->resizeSection(InstanceModel::FixedColumns, 133);
     m_table->sortByColumn(weight, Qt::DescendingOrder);
-    model->setFields({u"zone"_s, u"weight"_s, u"version"_s});
+    m_browser->instances()->columns()->setFields({u"zone"_s, u"weight"_s, u"version"_s});
     QCOMPARE(m_table->columnWidth(weight), 177);
     QCOMPARE(model->order().field, u"weight"_s);
 
@@ -527,15 +527,22 @@ void TestBrowser::hasTheColumnsOfALayout()
         Session session(ConnectionString::parse(u"http://127.0.0.1:1?layout="_s + layout).value());
         const Browser browser(session, *m_settings, session.connection().toString());
         auto *model = static_cast<InstanceModel *>(browser.instances()->table()->model());
+        Rows rows = makeRows({u"web/1"_s});
+        edit(rows[0], [&](Instance &instance) {
+            instance.registry = {Api::V3, layout};
+            instance.document = R"({"version":"1","weight":5,"metadata":{"zone":"a"}})";
+        });
+        model->apply(updateOf({}, rows), {});
         const QStringList fields = model->fields();
         if (!chosen.isEmpty())
-            model->setFields(chosen);
+            browser.instances()->columns()->setFields(chosen);
         return fields;
     };
     QCOMPARE(fieldsOf(u"native"_s), QStringList());
-    QCOMPARE(fieldsOf(u"kratos"_s, {u"version"_s}), QStringList({u"version"_s, u"metadata"_s}));
+    QCOMPARE(fieldsOf(u"kratos"_s, {u"version"_s}),
+             QStringList({u"version"_s, u"metadata.zone"_s}));
     QCOMPARE(fieldsOf(u"kratos"_s), QStringList({u"version"_s}));
-    QCOMPARE(fieldsOf(u"kitex"_s), QStringList({u"weight"_s, u"tags"_s}));
+    QCOMPARE(fieldsOf(u"kitex"_s), QStringList({u"weight"_s}));
     QCOMPARE(fieldsOf(u"native"_s), QStringList());
 }
 

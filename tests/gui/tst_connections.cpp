@@ -95,6 +95,7 @@ void TestConnections::init()
     QFile::remove(Profiles::defaultFile());
     m_settings = std::make_unique<Settings>(m_folder.filePath(u"settings.ini"_s));
     m_settings->journalFolder.set({});
+    QDir(m_settings->servicesFolder()).removeRecursively();
     m_window = std::make_unique<MainWindow>(*m_settings);
     m_window->show();
     QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
@@ -224,14 +225,16 @@ void TestConnections::showsOtherRegistries()
     const QString mine = u"/microservices/web/1"_s;
     const QByteArray value = R"({"id":"1","name":"web","endpoints":["grpc://10.0.0.1:90"]})";
     QVERIFY(m_open.put(Api::V3, mine, value));
-    connectTo(m_open.connectionString(u"?api=v3"_s), {});
+    connectTo(m_open.connectionString(u"?api=v3&layout=native"_s), {});
     QTest::mouseClick(button(*the<InstancePanel>(), u"Other registries..."_s), Qt::LeftButton);
     auto *list = the<RegistriesDialog>()->findChild<QTreeWidget *>();
-    QTRY_COMPARE(list->topLevelItemCount(), 1);
+    QTRY_COMPARE(list->topLevelItemCount(), 2);
+    QVERIFY(m_window->session()->rows().isEmpty());
+    list->setCurrentItem(list->topLevelItem(1));
     QCOMPARE(list->currentItem()->text(0), u"Kratos"_s);
-    QCOMPARE(list->currentItem()->text(1), u"/microservices"_s);
+    QCOMPARE(list->currentItem()->text(1), u"/microservices/"_s);
     QSignalSpy connected(m_window.get(), &MainWindow::connected);
-    QTest::mouseClick(button(*the<RegistriesDialog>(), u"Show"_s), Qt::LeftButton);
+    QTest::mouseClick(button(*the<RegistriesDialog>(), u"Show only this one"_s), Qt::LeftButton);
     QVERIFY(connected.wait(hangLimit));
     QTRY_VERIFY(the<SessionPage>()->title().endsWith(u"(Kratos)"_s)); // the former page has gone
     auto *page = the<SessionPage>();
@@ -270,22 +273,21 @@ void TestConnections::showsRegistriesSideBySide()
     action(u"registriesAction"_s)->trigger();
     auto *list = the<RegistriesDialog>()->findChild<QTreeWidget *>();
     QTRY_COMPARE(list->topLevelItemCount(), 2);
-    const auto *add = button(*the<RegistriesDialog>(), u"Add to the tree"_s);
-    list->setCurrentItem(list->findItems(u"etcd-registry"_s, Qt::MatchStartsWith).first());
-    QVERIFY(!add->isEnabled()); // it is shown already
-    list->setCurrentItem(list->findItems(u"Kratos"_s, Qt::MatchExactly).first());
-    QTest::mouseClick(button(*the<RegistriesDialog>(), u"Add to the tree"_s), Qt::LeftButton);
+    QCOMPARE(list->topLevelItem(0)->checkState(0), Qt::Checked); // it is shown already
+    QCOMPARE(list->topLevelItem(1)->text(0), u"Kratos"_s);
+    list->topLevelItem(1)->setCheckState(0, Qt::Checked);
+    QTest::mouseClick(button(*the<RegistriesDialog>(), u"Close"_s), Qt::LeftButton);
 
     const auto places = [this] {
         QStringList places;
         for (const Row &row : m_window->session()->rows())
-            places += row.instance->nameSpace + u':' + row.instance->service;
+            places += servicePath(ServiceId::of(*row.instance));
         return places;
     };
-    QTRY_COMPARE(places(), (QStringList{u"Kratos:web"_s, u"shop:cart"_s}));
+    QTRY_COMPARE(places(), (QStringList{u"Kratos/web"_s, u"shop/cart"_s}));
     connectTo(m_open.connectionString(u"?api=v2"_s), {}); // where both are shown again
     Session *session = m_window->session();
-    QTRY_COMPARE(places(), (QStringList{u"Kratos:web"_s, u"shop:cart"_s}));
+    QTRY_COMPARE(places(), (QStringList{u"Kratos/web"_s, u"shop/cart"_s}));
 
     the<Browser>()->setScope({u"Kratos"_s, u"web"_s});
     action(u"joinAction"_s)->trigger();
@@ -294,7 +296,7 @@ void TestConnections::showsRegistriesSideBySide()
     const QString key = child<QPlainTextEdit>(*dialog, u"keyView"_s)->toPlainText();
     QVERIFY2(key.startsWith(u"/microservices/web/"_s), qPrintable(key));
     QTest::mouseClick(button(*dialog, u"Join 1 instance"_s), Qt::LeftButton);
-    QTRY_COMPARE(places().count(u"Kratos:web"_s), 2);
+    QTRY_COMPARE(places().count(u"Kratos/web"_s), 2);
     QCOMPARE(session->registry().registrations().size(), 1);
     QVERIFY(m_open.get(Api::V3, key));
 
@@ -313,17 +315,7 @@ void TestConnections::showsRegistriesSideBySide()
     actions.last()->trigger();
     QCOMPARE(actions.last()->text(), u"&Hide this registry"_s);
     QTRY_COMPARE(places(), QStringList());
-    QVERIFY(session->isHidden(u"Kratos"_s));
-
-    ConnectionString dead = session->connection();
-    dead.endpoints = {QUrl(u"http://127.0.0.1:1"_s)};
-    dead.title = u"Dead"_s;
-    QSignalSpy failed(session, &Session::addingFailed);
-    session->add(dead);
-    QVERIFY(failed.wait(hangLimit));
-    QVERIFY(session->isHidden(u"Dead"_s)); // and not tried for ever
-    QCOMPARE(session->added().size(), 1);  // but when the connection is opened again
-    QCOMPARE(session->added().first().title, u"Dead"_s);
+    QCOMPARE(session->registries().shown(), QList{session->registries().own()});
     QVERIFY(m_open.remove(Api::V3, kratos));
 }
 

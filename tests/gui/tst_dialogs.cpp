@@ -102,13 +102,13 @@ private Q_SLOTS:
         QFETCH(QStringList, notes);
 
         QList<Instance> instances;
-        QSet<QString> ourKeys;
+        QSet<InstanceId> ourKeys;
         QStringList keys;
         for (int i = 0; i < ours + others + orphans; ++i) {
             instances.append(instanceOf(u"web"_s, 8080 + i, i < ours + others));
             keys.append(instances.last().key);
             if (i < ours)
-                ourKeys.insert(keys.last());
+                ourKeys.insert(instances.last().id());
         }
         auto *dialog = new LeaveDialog(instances, ourKeys, u"R&D"_s);
         dialog->open();

@@ -232,8 +232,8 @@ void TestJournalPanel::choosesWhatAnEntrySpeaksOf()
     fixture.model.append(entries(0, 10));
     fixture.model.append({{.time = entry(0).time, .kind = Kind::Watch}});
     fixture.click(1);
-    QCOMPARE(chosen.takeFirst(),
-             (QVariantList{u"services/shop/orders/9"_s, u"shop"_s, u"orders"_s}));
+    QCOMPARE(chosen.takeFirst(), (QVariantList{u"services/shop/orders/9"_s, u"shop"_s, u"orders"_s,
+                                               QVariant::fromValue(RegistryId())}));
     QTest::keyClick(&fixture.table(), Qt::Key_Down);
     QCOMPARE(chosen.takeFirst().first().toString(), u"services/shop/orders/8"_s);
     fixture.click(0); // of no instance

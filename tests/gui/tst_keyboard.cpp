@@ -95,7 +95,7 @@ private:
         if (!std::ranges::none_of(m_window->findChildren<QDialog *>(), &QWidget::isVisible))
             return false;
         m_window->activateWindow();
-        return m_window->isActiveWindow();
+        return QApplication::activeWindow() == m_window.get(); // and not a dialog that is hidden
     }
 
     EtcdCluster m_cluster;

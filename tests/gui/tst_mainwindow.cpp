@@ -313,7 +313,7 @@ void TestMainWindow::livesALife()
     QTest::keyClick(table(), Qt::Key_Return);
     const QPointer<InspectDialog> inspector = the<InspectDialog>();
     QVERIFY(inspector);
-    QCOMPARE(inspector->key(), first);
+    QCOMPARE(inspector->id().key, first);
     QVERIFY(inspector->findChild<QPlainTextEdit *>()->toPlainText().contains(u"\"port\": 8080"_s));
 
     // Pause its beat, and see it expire
@@ -358,13 +358,14 @@ void TestMainWindow::followsTheUserOnly()
 
     const QModelIndex one = tree->model()->index(0, 0, tree->model()->index(1, 0));
     QTest::mouseClick(tree->viewport(), Qt::LeftButton, {}, tree->visualRect(one).center());
-    QCOMPARE(tree->scope(), (Scope{u"a"_s, u"one"_s}));
+    QCOMPARE(tree->scope(), (Scope{u"a"_s, u"one"_s, m_window->session()->registries().own()}));
     QCOMPARE(table()->model()->rowCount(), 1);
 
     QVERIFY(m_cluster.remove(Api::V3, u"services/a/one/1"_s));
     QVERIFY(waitForRows(0));
-    QCOMPARE(tree->scope(), (Scope{u"a"_s, u"one"_s}));
+    QCOMPARE(tree->scope(), (Scope{u"a"_s, u"one"_s, m_window->session()->registries().own()}));
     QVERIFY(textIn(the<InstancePanel>()).contains(u"No instance of a / one"_s));
+    m_window->session()->dismiss(tree->scope().serviceId());
     QTRY_VERIFY(!tree->selectionModel()->hasSelection());
 
     QVERIFY(m_cluster.put(Api::V3, u"services/a/one/1"_s, "{}"));
@@ -447,7 +448,8 @@ void TestMainWindow::showsWhatIsOurs()
     QTRY_COMPARE(the<InstancePanel>()->selectedRows().size(), 1);
     const Row mine = the<InstancePanel>()->selectedRows().first();
     QCOMPARE(mine.instance->service, u"mine"_s);
-    QCOMPARE(the<ServiceTree>()->scope(), (Scope{u"ours"_s, u"mine"_s}));
+    QCOMPARE(the<ServiceTree>()->scope(),
+             (Scope{u"ours"_s, u"mine"_s, m_window->session()->registries().own()}));
 
     QTRY_VERIFY(action("beatAction")->isEnabled());
     action("beatAction")->trigger();
@@ -491,7 +493,8 @@ void TestMainWindow::showsWhatIsOurs()
              2); // those of others have keys that clients don't look for
     choose(u"ours"_s, u"mine"_s);
     QCOMPARE(table()->model()->rowCount(), 0);
-    QCOMPARE(the<ServiceTree>()->scope(), (Scope{u"ours"_s, u"mine"_s}));
+    QCOMPARE(the<ServiceTree>()->scope(),
+             (Scope{u"ours"_s, u"mine"_s, m_window->session()->registries().own()}));
     QVERIFY(broken->accessibleName().endsWith(u" 0"_s));
     QTest::mouseClick(broken, Qt::LeftButton); // releases it
     QCOMPARE(table()->model()->rowCount(), 1);
@@ -586,7 +589,7 @@ void TestMainWindow::goesStaleAndRecovers()
     QVERIFY2(cluster.start(), qPrintable(cluster.error()));
     QVERIFY(cluster.put(Api::V3, u"services/a/b/1"_s, "{}", 60));
     connectTo(cluster.connectionString(u"?api=v3"_s));
-    the<InstancePanel>()->select(u"services/a/b/1"_s);
+    the<InstancePanel>()->select({m_window->session()->registries().own(), u"services/a/b/1"_s});
     auto *line = the<StatusLine>();
     const auto state = [this] {
         return textIn(the<DetailsPanel>()->findChild<QWidget *>(u"details"_s));
@@ -666,7 +669,8 @@ void TestMainWindow::comesBackAsItWas()
     m_window = std::make_unique<MainWindow>(*m_settings);
     m_window->show();
     connectTo(connection);
-    QCOMPARE(the<ServiceTree>()->scope(), (Scope{u"was"_s, u"web"_s}));
+    QCOMPARE(the<ServiceTree>()->scope(),
+             (Scope{u"was"_s, u"web"_s, m_window->session()->registries().own()}));
     QCOMPARE(the<FilterField>()->text(), u"web"_s);
     QVERIFY(the<NodesPanel>()->isVisible());
     QCOMPARE(the<InstancePanel>()->model().fields(), columns);
@@ -701,7 +705,8 @@ void TestMainWindow::staysInAnotherLanguage()
         QTRY_COMPARE(isSpoken(), isPseudo);
         QCOMPARE(m_window->session(), session);
         QCOMPARE(session->registry().registrations().size(), 1);
-        QCOMPARE(the<ServiceTree>()->scope(), (Scope{u"speech"_s, u"web"_s}));
+        QCOMPARE(the<ServiceTree>()->scope(),
+                 (Scope{u"speech"_s, u"web"_s, m_window->session()->registries().own()}));
         QCOMPARE(the<FilterField>()->text(), u"port:80"_s);
         QVERIFY(table()->isColumnHidden(InstanceModel::Port));
         QVERIFY(waitForRows(1));
@@ -960,7 +965,8 @@ void TestMainWindow::choosesOnce()
     QVERIFY(m_cluster.put(Api::V3, u"services/first/web/1"_s, "{}"));
     m_window->chooseWhenConnected(u"first/web"_s);
     connectTo(m_cluster.connectionString(u"?api=v3"_s));
-    QCOMPARE(the<ServiceTree>()->scope(), (Scope{u"first"_s, u"web"_s}));
+    QCOMPARE(the<ServiceTree>()->scope(),
+             (Scope{u"first"_s, u"web"_s, m_window->session()->registries().own()}));
     the<ServiceTree>()->setScope({}); // as the connection comes back as it was left
     connectTo(m_cluster.connectionString(u"/?api=v3"_s));
     QTRY_COMPARE(m_window->findChildren<ServiceTree *>().size(), 1);
@@ -1104,11 +1110,13 @@ void TestMainWindow::findsAnything()
     };
     const auto *tree = m_window->findChild<ServiceTree *>();
     find(u"ordr"_s);
-    QCOMPARE(tree->scope(), (Scope{u"find"_s, u"orders"_s}));
+    QCOMPARE(tree->scope(),
+             (Scope{u"find"_s, u"orders"_s, m_window->session()->registries().own()}));
     find(u"orde"_s, 1);
-    QCOMPARE(tree->scope(), (Scope{u"find"_s, u"order tracking"_s}));
+    QCOMPARE(tree->scope(),
+             (Scope{u"find"_s, u"order tracking"_s, m_window->session()->registries().own()}));
     find(u"up"_s);
-    QCOMPARE(tree->scope(), (Scope{u"find"_s, {}}));
+    QCOMPARE(tree->scope(), (Scope{u"find"_s, {}, m_window->session()->registries().own()}));
 
     action("findAction")->trigger();
     QPointer<Palette> palette = m_window->findChild<Palette *>();

@@ -71,7 +71,7 @@ private Q_SLOTS:
         action("recordDemoAction")->trigger();
         QVERIFY(action("saveDemoAction")->isEnabled());
         m_window->session()->join({{.name = u"mine"_s, .hostname = u"h"_s, .port = 80}});
-        QTRY_COMPARE(m_window->session()->ourKeys().size(), 1);
+        QTRY_COMPARE(m_window->session()->ourInstances().size(), 1);
         choose("saveDemoAction", file);
         QVERIFY(!action("saveDemoAction")->isEnabled());
         QVERIFY(QFile::exists(file));

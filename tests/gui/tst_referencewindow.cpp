@@ -106,7 +106,7 @@ void TestReferenceWindow::mainJob()
     QCOMPARE(selectPort(panel, other.port), other.key);
     press(Qt::Key_Return);
     auto *inspector = child<InspectDialog>(window, {});
-    QCOMPARE(inspector->key(), other.key);
+    QCOMPARE(inspector->id().key, other.key);
     QVERIFY(child<QPlainTextEdit>(*inspector, {})
                 ->toPlainText()
                 .contains(u"127.0.0.1:%1"_s.arg(other.port)));

@@ -252,7 +252,7 @@ void TestWindowGuards::applyToAnOpenSession()
     QVERIFY(refused.wait(timeout));
     QVERIFY(isLocked() && !canJoin());
     QVERIFY(QSignalSpy(session().join({{.name = u"late"_s}}), &Batch::failed).wait(timeout));
-    session().toggleBeats(session().ourKeys().values());
+    session().toggleBeats(session().ourInstances().values());
     QTRY_VERIFY_WITH_TIMEOUT(session().rows().size() == 1, timeout); // ours has expired
     QVERIFY(m_cluster.get(Api::V3, m_key));
 }
@@ -297,12 +297,11 @@ void TestWindowGuards::readOnlyLayoutsDisableWriting()
     }
 
     QVERIFY(open(member(0)));
-    ConnectionString added = withLayout(connectionTo(patroni));
-    added.title = u"Patroni"_s;
-    the<Browser>()->add(added);
+    const RegistryId added(Api::V3, u"patroni"_s);
+    session().registries().setShown(added, true);
     QTRY_VERIFY_WITH_TIMEOUT(selectAll(2), timeout);
     QVERIFY(canJoin() && !action(u"leave"_s)->isEnabled());
-    the<Browser>()->setScope({added.title, {}});
+    the<Browser>()->setScope({u""_s, {}, added});
     QVERIFY(!canJoin());
 }
 

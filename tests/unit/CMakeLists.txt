@@ -51,6 +51,8 @@ etcd_registry_tests(unit
         storedfiles
         semantics
         leaseschedule
+        servicetracker
+        nestedfields
     ${grpc}
 )
 

@@ -148,7 +148,7 @@ void TestInstanceModel::sorts()
     InstanceModel &model = shown.model;
     ModelWatch watch(model);
     shown.show(rows, start);
-    const QPersistentModelIndex nine = model.index(model.find(u"services/a/y/9"_s), 0);
+    const QPersistentModelIndex nine = model.index(model.find({.key = u"services/a/y/9"_s}), 0);
     model.sort(column, order);
     QCOMPARE(keysOf(model), keys);
     QCOMPARE(nine.data(InstanceModel::KeyRole).toString(), u"services/a/y/9"_s);
@@ -188,7 +188,7 @@ void TestInstanceModel::keepsThePlacesOfThoseThatGo()
     QCOMPARE(keysOf(model), all);
     QVERIFY(model.isGone(0) && !model.isGone(1) && model.isGone(2) && !model.isGone(3));
     QCOMPARE(textAt(model, 0, InstanceModel::LivesOn), u"gone"_s);
-    QCOMPARE(model.find(u"services/a/x/1"_s), -1);
+    QCOMPARE(model.find({.key = u"services/a/x/1"_s}), -1);
     QCOMPARE(model.scopeCounts().total(), 2);
     shown.show({rows[0], rows[1], rows[3]}); // it is back
     QCOMPARE(keysOf(model), all);

@@ -161,7 +161,7 @@ void TestJournal::tellsWhoseLeaveItWas()
     Fixture fixture;
     const auto now = Clock::now();
     const Change left = change(Change::Kind::Left, now + 100ms);
-    fixture.journal.expectLeave(left.live.instance->key);
+    fixture.journal.expectLeave(left.live.instance->id());
     fixture.journal.recordChanges({left, change(Change::Kind::Joined, now + 4500ms)});
     const QStringList texts = fixture.texts();
     QVERIFY2(texts.first().contains(u"this window left it for its owner"_s),

@@ -46,8 +46,7 @@ void TestJournalEntry::differences_data()
         u"n 9007199254740993 → 9007199254740992"_s);
     row("digits of a fraction", R"({"n":1.0})", R"({"n":1.00})", u"n 1.0 → 1.00"_s);
     row("another type", R"({"n":"1"})", R"({"n":1})", u"n \"1\" → 1"_s);
-    row("nested", R"({"m":{"a":1,"b":2}})", R"({"m":{"a": 1,"b":3}})",
-        u"m {\"a\":1,\"b\":2} → {\"a\":1,\"b\":3}"_s);
+    row("nested", R"({"m":{"a":1,"b":2}})", R"({"m":{"a": 1,"b":3}})", u"m.b 2 → 3"_s);
     row("duplicate fields", R"({"a":1,"a":2,"a":3})", R"({"a":1,"a":5})", u"a 2 → 5, a removed"_s);
     row("more of a duplicate, elsewhere", R"({"a":1})", R"({"b":0,"a":1,"a":2})",
         u"b added 0, a added 2"_s);

@@ -311,7 +311,9 @@ void TestModelValues::readsFields()
     edit(row, [](Instance &i) {
         i.document = R"({"a":"1","A":"2","empty":"","o":{ "x" : [1, 2] },"n":9007199254740993})";
     });
-    QCOMPARE(fieldText(row, u"A"_s), u"1"_s); // the first, whatever its case
+    QCOMPARE(fieldText(row, u"a"_s), u"1"_s); // the exact case comes first
+    QCOMPARE(fieldText(row, u"A"_s), u"2"_s);
+    QCOMPARE(fieldText(row, u"O.X"_s), u"[1,2]"_s);
     QCOMPARE(fieldText(row, u"o"_s), u"{\"x\":[1,2]}"_s);
     QCOMPARE(fieldText(row, u"n"_s), u"9007199254740993"_s);
     QVERIFY(!fieldText(row, u"empty"_s).isNull());
@@ -460,8 +462,6 @@ void TestModelValues::insertsNoTextAsCode()
     for (const CopyFormat &format : copyFormats()) // others know another registry, or another store
         QCOMPARE(format.text(kratos, connection).isEmpty(),
                  format.name == "javascript"_L1 || format.name == "curl-v2"_L1);
-    QCOMPARE(notableFields(connection), QStringList({u"version"_s, u"metadata"_s}));
-    QCOMPARE(notableFields({}), QStringList());
 }
 
 void TestModelValues::findsByAFewCharacters()

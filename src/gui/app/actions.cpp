@@ -24,7 +24,7 @@ constexpr std::pair<QLatin1StringView, SessionPage::Offer> needs[]{
     {"join"_L1, SessionPage::Offer::Page},
     {"joinLike"_L1, SessionPage::Offer::Selection},
     {"inspect"_L1, SessionPage::Offer::Selection},
-    {"leave"_L1, SessionPage::Offer::Selection},
+    {"leave"_L1, SessionPage::Offer::Registered},
     {"beat"_L1, SessionPage::Offer::Held},
     {"copyUrl"_L1, SessionPage::Offer::Selection},
     {"copyKey"_L1, SessionPage::Offer::Selection},

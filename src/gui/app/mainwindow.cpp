@@ -2,7 +2,6 @@
 #include "gui/app/mainwindow.h"
 
 #include "base/plaintext.h"
-#include "demo/demosession.h"
 #include "gui/app/aboutbox.h"
 #include "gui/app/actions.h"
 #include "gui/app/appearance.h"
@@ -17,7 +16,6 @@
 #include "gui/app/windowplace.h"
 #include "gui/browser/browser.h"
 #include "gui/browser/instancepanel.h"
-#include "gui/demo/demochoice.h"
 #include "gui/page/sessionpage.h"
 #include "gui/style/measures.h"
 #include "gui/tour/tour.h"
@@ -33,22 +31,11 @@
 #include <QCloseEvent>
 #include <QComboBox>
 #include <QStackedWidget>
-#include <QStyle>
 
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
-
-namespace {
-
-/// In a window that is narrower, the texts in the tool bar are shorter.
-int narrow()
-{
-    return Measures::units(1200);
-}
-
-} // namespace
 
 MainWindow::MainWindow(Settings &settings, QWidget *parent)
     : QMainWindow(parent)
@@ -238,9 +225,9 @@ SettingsDialog *MainWindow::showSettings()
 {
     auto *dialog = new SettingsDialog(
         *m_ui, m_settings, m_page ? m_page->browser()->instances()->columns() : nullptr, this);
-    connect(dialog, &SettingsDialog::journalMoved, this, [this] {
+    connect(dialog, &SettingsDialog::sessionSettingsChanged, this, [this] {
         if (m_page)
-            m_page->moveJournal();
+            m_page->applySettings();
     });
     connect(dialog, &SettingsDialog::zoomed, this, [this] { keepOnScreen(*this); });
     dialog->open();
@@ -249,10 +236,8 @@ SettingsDialog *MainWindow::showSettings()
 
 void MainWindow::showRegistries()
 {
-    auto *dialog = new RegistriesDialog(m_page->connection(), session()->shown(), this);
+    auto *dialog = new RegistriesDialog(m_page->connection(), session()->registries(), this);
     connect(dialog, &RegistriesDialog::chosen, m_page, &SessionPage::registryRequested);
-    connect(dialog, &RegistriesDialog::added, m_page->browser(), &Browser::add);
-    connect(dialog, &RegistriesDialog::labelled, m_page->browser(), &Browser::setLabels);
     dialog->open();
 }
 
@@ -269,206 +254,6 @@ void MainWindow::startTour()
     if (!isPageShown())
         showPage();
     Tour::of(*m_page).start();
-}
-
-// ---- the connection
-
-Session *MainWindow::session() const
-{
-    return m_page ? m_page->session() : nullptr;
-}
-
-void MainWindow::connectTo(const QString &connectionString, const Profile &profile)
-{
-    connectTo(connectionString, ConnectionString::parse(connectionString), profile);
-}
-
-void MainWindow::connectTo(const QString &text, const Result<ConnectionString> &connection,
-                           const Profile &profile)
-{
-    whenFree([this, text, connection, profile] {
-        showStartPage();
-        m_attempt = newPage();
-        m_ui->startPage->setConnecting(text, profile);
-        if (!connection) {
-            std::exchange(m_attempt, nullptr)->end();
-            return failConnecting(connection.error().message());
-        }
-        m_attempt->open(*connection, profile);
-    });
-}
-
-void MainWindow::startDemo()
-{
-    startDemo(demoOptions(m_settings));
-}
-
-void MainWindow::startDemo(const DemoOptions &options)
-{
-    whenFree([this, options] {
-        showStartPage();
-        m_attempt = newPage();
-        m_ui->startPage->setStartingDemo();
-        m_attempt->openDemo(options);
-    });
-}
-
-SessionPage *MainWindow::newPage()
-{
-    if (m_attempt)
-        std::exchange(m_attempt, nullptr)->end();
-    if (m_page)
-        m_page->saveView();
-    auto *page = new SessionPage(m_settings, m_ui->pages);
-    connect(page, &SessionPage::waiting, m_ui->startPage, &StartPage::tell);
-    connect(page, &SessionPage::listed, this, &MainWindow::pageListed);
-    connect(page, &SessionPage::failed, this, [this, page](const QString &message) {
-        const bool needsEtcd = page->demo() && page->demo()->etcdIsMissing();
-        std::exchange(m_attempt, nullptr)->end();
-        failConnecting(message);
-        if (needsEtcd)
-            m_ui->startPage->askForEtcd(message);
-    });
-    return page;
-}
-
-void MainWindow::failConnecting(const QString &message)
-{
-    showStartPage();
-    m_ui->startPage->showError(message);
-    Q_EMIT connectingFailed(message);
-}
-
-void MainWindow::cancelConnecting()
-{
-    if (m_attempt)
-        std::exchange(m_attempt, nullptr)->end();
-    m_ui->startPage->setBusy(false);
-    m_ui->startPage->setFocus();
-}
-
-/// The page that was connecting takes the place of the former page, which ends.
-void MainWindow::pageListed()
-{
-    if (m_page && m_page->asksBeforeClosing()) { // something was begun there since the user chose
-        return closePage(false, [this] {
-            if (m_attempt)
-                pageListed();
-        });
-    }
-    endPage();
-    m_page = std::exchange(m_attempt, nullptr);
-    followPage();
-    if (!m_page->isDemo() && m_page->profile().name.isEmpty()) {
-        m_settings.addRecent(m_page->identity());
-        m_ui->startPage->setRecent(m_settings.recent.value());
-    }
-    m_ui->startPage->setConnected();
-    showPage();
-    if (const QString choice = std::exchange(m_choice, {}); !choice.isEmpty()) {
-        const auto slash = choice.lastIndexOf(u'/');
-        m_page->browser()->choose(
-            {choice.first(std::max<qsizetype>(slash, 0)), choice.sliced(slash + 1)});
-    }
-    Q_EMIT connected();
-}
-
-/// Takes the page into the window, whose actions then act on it.
-void MainWindow::followPage()
-{
-    m_page->disconnect(this);
-    m_pageActions->setPage(m_page);
-    m_page->setCompact(width() < narrow());
-    m_ui->pages->addWidget(m_page);
-    m_pageTools->addWidget(m_page->tools());
-    connect(m_page, &SessionPage::offersChanged, this, &MainWindow::updateActions);
-    connect(m_page, &SessionPage::titleChanged, this, &MainWindow::showTitle);
-    connect(m_page, &SessionPage::done, m_ui->statusLine, &StatusLine::tell);
-    connect(m_page, &SessionPage::demoRequested, this, qOverload<>(&MainWindow::startDemo));
-    connect(m_page, &SessionPage::registryRequested, this, [this](const auto &registry) {
-        connectTo(registry.toString(), registry, m_page->profile());
-    });
-    connect(m_page, &SessionPage::statusChanged, this,
-            [this] { m_ui->statusLine->show(*session()); });
-    m_ui->statusLine->show(*session());
-}
-
-bool MainWindow::isPageShown() const
-{
-    return m_page && m_ui->pages->currentWidget() == m_page;
-}
-
-void MainWindow::showTitle()
-{
-    if (!isPageShown())
-        return m_ui->startPage->setBack(m_page->title());
-    const Profile &profile = m_page->profile();
-    m_connectionButton->setConnection(m_page->title(), m_page->identity(),
-                                      profile.name.isEmpty() ? m_page->identity()
-                                                             : profile.colorKey());
-    setWindowTitle(
-        tr("%1 — etcd registry browser").arg(m_page->title())); // the dash of Qt's own titles
-    QWidget *join = m_ui->toolBar->widgetForAction(m_ui->joinAction);
-    join->setProperty("primary", !m_page->isProduction());
-    join->style()->polish(join); // for the style sheet to see the property
-}
-
-void MainWindow::showPage()
-{
-    m_ui->pages->setCurrentWidget(m_page);
-    m_pageTools->setCurrentWidget(m_page->tools());
-    m_page->browser()->instances()->table()->setFocus();
-    showTitle();
-    m_ui->toolBar->show();
-    m_ui->toolsBar->show();
-    m_ui->statusLine->QWidget::show();
-    updateActions();
-}
-
-/// The page of a connection stays open, and the start page has a button that leads back to it.
-void MainWindow::showStartPage()
-{
-    m_ui->pages->setCurrentWidget(m_ui->startPage);
-    m_ui->startPage->setBack(m_page ? m_page->title() : QString());
-    m_ui->startPage->setFocus();
-    m_ui->toolBar->hide();
-    m_ui->toolsBar->hide();
-    m_ui->statusLine->hide();
-    setWindowTitle(tr("etcd registry browser"));
-    updateActions();
-}
-
-/// Ends the page without leaving the registrations that it holds: closePage() asks first.
-void MainWindow::endPage()
-{
-    if (!m_page)
-        return;
-    m_page->disconnect(this);
-    m_ui->pages->removeWidget(m_page);
-    m_pageActions->setPage(nullptr);
-    std::exchange(m_page, nullptr)->end();
-}
-
-/// Calls `next`, which makes a new connection. If something would be lost with the present one, the
-/// user is asked first, and its page is closed.
-void MainWindow::whenFree(const std::function<void()> &next)
-{
-    if (!m_page || !m_page->asksBeforeClosing())
-        return next();
-    m_ui->startPage->setBusy(false); // the user may say no
-    closePage(false, next);
-}
-
-/// Ends the page and calls `next`, unless the user is asked and cancels.
-void MainWindow::closePage(bool closing, const std::function<void()> &next)
-{
-    if (!isPageShown()) // its questions are shown there
-        showPage();
-    m_page->whenClosable(closing, [this, next] {
-        endPage();
-        showStartPage();
-        next();
-    });
 }
 
 void MainWindow::closeEvent(QCloseEvent *event)
@@ -507,7 +292,7 @@ void MainWindow::changeEvent(QEvent *event)
 void MainWindow::fitWidth()
 {
     if (m_page)
-        m_page->setCompact(width() < narrow());
+        m_page->fitTools(width() - m_ui->toolBar->sizeHint().width());
     fitToolBars(*this, *m_ui);
 }
 

@@ -77,8 +77,10 @@ void PageActions::setUpInstanceActions()
 {
     m_ui.inspectAction->setIconText(tr("I&nspect"));
     m_ui.copyAsMenu->menuAction()->setObjectName("copyAsAction"_L1);
-    connect(m_ui.joinAction, &QAction::triggered, this,
-            [this] { m_page->commands()->join(m_page->browser()->joinTemplate()); });
+    connect(m_ui.joinAction, &QAction::triggered, this, [this] {
+        m_page->commands()->join(m_page->browser()->joinTemplate(),
+                                 m_page->browser()->joinRegistry());
+    });
     connect(m_ui.joinLikeAction, &QAction::triggered, this, [this] {
         if (const QList<Row> rows = m_page->selectedRows(); !rows.isEmpty())
             m_page->commands()->joinLike(*rows.first().instance);
@@ -86,11 +88,13 @@ void PageActions::setUpInstanceActions()
     connect(m_ui.inspectAction, &QAction::triggered, this,
             [this] { m_page->commands()->inspect(m_page->selectedRows()); });
     connect(m_ui.beatAction, &QAction::triggered, this,
-            [this] { m_page->session()->toggleBeats(selectedKeys()); });
+            [this] { m_page->session()->toggleBeats(selectedIds()); });
     connect(m_ui.leaveAction, &QAction::triggered, this, [this] {
         QList<Instance> instances;
-        for (const Row &row : m_page->selectedRows())
-            instances.append(*row.instance);
+        for (const Row &row : m_page->selectedRows()) {
+            if (row.state != InstanceState::Down)
+                instances.append(*row.instance);
+        }
         m_page->commands()->leave(instances);
     });
     connect(m_ui.copyUrlAction, &QAction::triggered, this, [this] { copy(&urlToCopy); });
@@ -183,12 +187,12 @@ void PageActions::remember(QAction *action, Setting<bool> &setting, void (Browse
     });
 }
 
-QStringList PageActions::selectedKeys() const
+QList<InstanceId> PageActions::selectedIds() const
 {
-    QStringList keys;
+    QList<InstanceId> ids;
     for (const Row &row : m_page->selectedRows())
-        keys.append(row.instance->key);
-    return keys;
+        ids.append(row.instance->id());
+    return ids;
 }
 
 void PageActions::copy(const std::function<QString(const Instance &)> &textOf)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "gui/page/sessionpage.h"
+#include "layout/registryid.h"
 
 #include <QObject>
 
@@ -35,7 +36,7 @@ private:
     void setUpDemoActions();
     void setUpViewActions();
     void remember(QAction *action, Setting<bool> &setting, void (Browser::*set)(bool));
-    QStringList selectedKeys() const;
+    QList<InstanceId> selectedIds() const;
     void copy(const std::function<QString(const Instance &)> &textOf);
 
     const Ui::MainWindow &m_ui;

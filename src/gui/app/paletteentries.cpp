@@ -3,6 +3,7 @@
 
 #include "gui/app/actions.h"
 #include "model/connections/profiles.h"
+#include "model/rows/registrytitles.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
 
@@ -22,16 +23,18 @@ QList<PaletteEntry> paletteEntries(const Actions &actions, const Session *sessio
                 {Palette::tr("%1: %2").arg(Actions::menuOf(*action), Actions::nameOf(*action)),
                  Actions::keysOf(*action), action});
     }
-    std::optional<QString> nameSpace;
+    Scope group;
     const QList<ServiceCounts> services = session ? session->services() : QList<ServiceCounts>();
+    const RegistryTitles titles(services);
     for (const ServiceCounts &each : services) {
-        if (!each.nameSpace.isEmpty() && nameSpace != each.nameSpace)
-            entries.append({each.nameSpace, Palette::tr("namespace"), Scope{each.nameSpace, {}}});
-        nameSpace = each.nameSpace;
-        entries.append({each.nameSpace.isEmpty()
-                            ? each.service
-                            : Palette::tr("%1 / %2").arg(each.nameSpace, each.service),
-                        Palette::tr("service"), Scope{each.nameSpace, each.service}});
+        const Scope scope = Scope::of(each.id());
+        if (std::exchange(group, scope.group()) != group
+            && (!each.nameSpace.isEmpty() || titles.registries().size() > 1))
+            entries.append(
+                {titles.group(each.registry, each.nameSpace),
+                 each.nameSpace.isEmpty() ? Palette::tr("registry") : Palette::tr("namespace"),
+                 group});
+        entries.append({titles.service(each.id()), Palette::tr("service"), scope});
     }
     Profiles profiles;
     profiles.load(); // if it is broken, the start page says so

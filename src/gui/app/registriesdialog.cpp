@@ -4,9 +4,11 @@
 #include "base/plaintext.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
-#include "gui/widgets/rowdelegate.h"
 #include "layout/layouts.h"
 #include "model/facts/connectionfacts.h"
+#include "model/facts/detectionnotes.h"
+#include "model/rows/registrytitles.h"
+#include "model/session/registrylist.h"
 
 #include <QDialogButtonBox>
 #include <QHeaderView>
@@ -15,54 +17,54 @@
 #include <QTreeWidget>
 #include <QVBoxLayout>
 
-#include <algorithm>
-
 namespace EtcdRegistry {
 
+using namespace Qt::StringLiterals;
 using Kind = FieldMessage::Kind;
 
 constexpr int visibleRegistries = 8;
 
-RegistriesDialog::RegistriesDialog(const ConnectionString &connection,
-                                   const QList<ConnectionString> &shown, QWidget *parent)
+RegistriesDialog::RegistriesDialog(const ConnectionString &connection, RegistryList &registries,
+                                   QWidget *parent)
     : QDialog(parent)
     , m_connection(connection)
-    , m_shown(shown)
+    , m_registries(registries)
     , m_list(new QTreeWidget)
     , m_message(new FieldMessage)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Registries on %1").arg(plainLine(clusterName(connection))));
-    m_list->setHeaderLabels({tr("Framework"), tr("Keys below"), tr("Services"), tr("Instances")});
-    for (const int column : {2, 3})
+    m_list->setHeaderLabels(
+        {tr("Framework"), tr("Key prefix"), tr("API"), tr("Services"), tr("Instances")});
+    for (const int column : {3, 4})
         m_list->headerItem()->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
     m_list->setAccessibleName(tr("Registries"));
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
-    m_list->setItemDelegate(new RowDelegate(m_list));
-    m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
-    m_list->header()->setSectionResizeMode(1, QHeaderView::Stretch);
-    m_list->header()->setMinimumSectionSize(m_list->header()->sectionSizeHint(1));
     m_list->ensurePolished(); // so that frameWidth() is right
     m_list->setFixedHeight(m_list->header()->sizeHint().height() + 2 * m_list->frameWidth()
                            + visibleRegistries * Measures::rowHeight());
     m_message->setHelp(tr("Looking at some of the keys..."));
 
     auto *buttons = new QDialogButtonBox;
-    m_show = buttons->addButton(tr("&Show"), QDialogButtonBox::AcceptRole);
+    m_show = buttons->addButton(tr("&Show only this one"), QDialogButtonBox::AcceptRole);
     m_show->setEnabled(false);
-    m_show->setDefault(true);
-    m_show->setProperty("primary", true);
-    m_add = buttons->addButton(tr("&Add to the tree"), QDialogButtonBox::ActionRole);
-    m_add->setToolTip(tr("Show it beside the services that are shown already"));
-    m_add->setEnabled(false);
-    buttons->addButton(tr("&Close"), QDialogButtonBox::RejectRole);
+    buttons->addButton(tr("&Close"), QDialogButtonBox::RejectRole)->setDefault(true);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(buttons, &QDialogButtonBox::accepted, this, &RegistriesDialog::choose);
-    connect(m_add, &QPushButton::clicked, this, &RegistriesDialog::add);
-    connect(m_list, &QTreeWidget::itemDoubleClicked, this, &RegistriesDialog::choose);
-    connect(m_list, &QTreeWidget::currentItemChanged, this, &RegistriesDialog::updateButtons);
+    connect(m_list, &QTreeWidget::currentItemChanged, this,
+            [this](const QTreeWidgetItem *item) { m_show->setEnabled(item != nullptr); });
+    connect(m_list, &QTreeWidget::itemChanged, this, [this](QTreeWidgetItem *item, int column) {
+        if (column != 0)
+            return;
+        m_registries.setShown(m_listed.at(m_list->indexOfTopLevelItem(item)),
+                              item->checkState(0) == Qt::Checked);
+        showChecks(); // the last one stays
+    });
+    connect(&registries, &RegistryList::changed, this, &RegistriesDialog::showChecks);
+    connect(&registries, &QObject::destroyed, this, [this] { delete this; });
+    showChecks();
     auto *layout = new QVBoxLayout(this);
     Measures::fitDialog(*layout);
     layout->addWidget(m_list);
@@ -78,77 +80,59 @@ RegistriesDialog::RegistriesDialog(const ConnectionString &connection,
     detection->start();
 }
 
+QTreeWidgetItem *RegistriesDialog::itemOf(RegistryId registry)
+{
+    if (!m_listed.contains(registry)) {
+        m_listed.append(registry);
+        auto *item =
+            new QTreeWidgetItem({RegistryTitles().registry({registry.api(), registry.layout()}),
+                                 plainLine(layoutOf(registry).prefix({})),
+                                 registry.api() == Api::V2 ? u"v2"_s : u"v3"_s});
+        item->setCheckState(0, m_registries.isShown(registry) ? Qt::Checked : Qt::Unchecked);
+        item->setSizeHint(2, {Measures::characters(6), Measures::rowHeight()});
+        for (const int column : {3, 4})
+            item->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
+        m_list->addTopLevelItem(item);
+    }
+    return m_list->topLevelItem(int(m_listed.indexOf(registry)));
+}
+
+void RegistriesDialog::showChecks()
+{
+    const QList<RegistryId> known = m_registries.shown() + m_registries.choices().keys() + m_listed;
+    for (const RegistryId registry : known)
+        itemOf(registry)->setCheckState(0, m_registries.isShown(registry) ? Qt::Checked
+                                                                          : Qt::Unchecked);
+}
+
 void RegistriesDialog::show(const Detection::Found &found)
 {
-    m_found = found.registries;
     const QLocale locale;
-    for (const FoundRegistry &each : std::as_const(m_found)) {
-        auto *item = new QTreeWidgetItem(
-            m_list, {plainLine(each.title), plainLine(each.root),
-                     each.hasMoreServices ? tr("%1 or more").arg(locale.toString(each.services))
-                                          : locale.toString(each.services),
-                     locale.toString(each.instances)});
-        item->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
-        item->setTextAlignment(3, Qt::AlignRight | Qt::AlignVCenter);
+    for (const FoundRegistry &each : found.registries) {
+        QTreeWidgetItem *item = itemOf(each.id());
+        const QString services = locale.toString(each.services);
+        item->setText(3, each.hasMoreServices ? tr("%1 or more").arg(services) : services);
+        item->setText(4, locale.toString(each.instances));
     }
-    QStringList told;
-    if (m_found.isEmpty())
-        told.append(tr("No registry was found."));
-    QStringList labels;
-    for (const auto &[program, keys] : found.others)
-        labels.append(
-            tr("%1: %2 keys, not a service registry").arg(program, locale.toString(keys)));
-    told += labels;
-    Q_EMIT labelled(labels);
-    if (found.isPartial)
-        told.append(tr("You may not read everything: only the usual places were looked at."));
-    if (found.hasMore)
-        told.append(tr("The store has more parts than were looked at."));
-    m_message->setHelp(told.join(u'\n'));
-    m_list->setCurrentItem(m_list->topLevelItem(0));
-    m_list->setFocus();
-}
-
-std::optional<ConnectionString> RegistriesDialog::current() const
-{
-    const auto row = m_list->indexOfTopLevelItem(m_list->currentItem());
-    if (row < 0)
-        return std::nullopt;
-    const FoundRegistry &found = m_found[row];
-    ConnectionString connection = m_connection;
-    connection.api = found.api;
-    connection.layout = found.layout;
-    connection.root = found.isUsualRoot() ? QString() : found.root;
-    connection.nameSpace.clear();
-    return connection;
-}
-
-void RegistriesDialog::updateButtons()
-{
-    const auto connection = current();
-    m_show->setEnabled(connection.has_value());
-    // The same keys in both stores could not be told apart.
-    m_add->setEnabled(connection && std::ranges::none_of(m_shown, [&](const auto &each) {
-                          return each.layout == connection->layout
-                                 && layoutOf(each).prefix({}) == layoutOf(*connection).prefix({});
-                      }));
+    QStringList lines = detectionNotes(found);
+    lines.prepend(found.registries.isEmpty()
+                      ? tr("No registry was found.")
+                      : tr("Checked registries are shown. This connection remembers your choice."));
+    m_message->setHelp(lines.join(u'\n'));
+    if (!m_list->currentItem())
+        m_list->setCurrentItem(m_list->topLevelItem(0));
 }
 
 void RegistriesDialog::choose()
 {
-    if (const auto connection = current()) {
-        Q_EMIT chosen(*connection);
-        accept();
-    }
-}
-
-void RegistriesDialog::add()
-{
-    ConnectionString connection = withLayout(*current());
-    connection.title = m_list->currentItem()->text(0);
-    if (!connection.root.isEmpty())
-        connection.title += tr(" (%1)").arg(plainLine(connection.root));
-    Q_EMIT added(connection);
+    const RegistryId registry = m_listed.at(m_list->indexOfTopLevelItem(m_list->currentItem()));
+    ConnectionString connection = m_connection;
+    connection.api = registry.api();
+    connection.layout = registry.layout();
+    connection.root = registry.root();
+    connection.isNativeOnly = isNative(registry);
+    connection.nameSpace.clear();
+    Q_EMIT chosen(connection);
     accept();
 }
 

@@ -3,6 +3,7 @@
 
 #include "base/plaintext.h"
 #include "gui/app/savepicture.h"
+#include "model/rows/registrytitles.h"
 #include "model/session/session.h"
 
 #include <QCoreApplication>
@@ -18,11 +19,15 @@ namespace {
 
 constexpr int noPicture = 3; ///< exit code
 
-void printTable(QTextStream &out, const Rows &rows)
+void printTable(QTextStream &out, const Session &session)
 {
     std::map<std::pair<QString, QString>, int> counts;
-    for (const Row &row : rows)
-        ++counts[{plainLine(row.instance->nameSpace), plainLine(row.instance->service)}];
+    for (const Row &row : session.rows()) {
+        ServiceId id = ServiceId::of(*row.instance);
+        const QString name = std::exchange(id.name, {});
+        const bool isOwn = id.registry == session.registries().own() || isNative(id.registry);
+        ++counts[{plainLine(isOwn ? id.nameSpace : servicePath(id).chopped(1)), plainLine(name)}];
+    }
     qsizetype nameSpaceWidth = 9, serviceWidth = 7; // of the titles
     for (const auto &[name, count] : counts) {
         nameSpaceWidth = std::max(nameSpaceWidth, name.first.size());
@@ -53,8 +58,10 @@ Screenshot::Screenshot(MainWindow &window, const QString &file)
 
 void Screenshot::take()
 {
+    if (const Session *session = m_window.session(); !session->isComplete() && !session->isSilent())
+        return QTimer::singleShot(settling, this, &Screenshot::take);
     QTextStream out(stdout);
-    printTable(out, m_window.session()->rows());
+    printTable(out, *m_window.session());
     if (const QString error = savePicture(m_file, m_window.grab()); !error.isEmpty()) {
         out.flush();
         return fail(tr("Cannot write a picture. %1").arg(error));

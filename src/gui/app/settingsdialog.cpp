@@ -56,6 +56,7 @@ SettingsDialog::SettingsDialog(const Ui::MainWindow &ui, Settings &settings,
     addAppearance(ui);
     addColumns(columns);
     addTimes();
+    addLeases();
     addJournal();
     addQuestions();
     addKeyboard(ui);
@@ -157,13 +158,16 @@ void SettingsDialog::addColumns(InstanceColumns *columns)
 
     const QStringList names = columns ? columns->fields() : byDefault->instanceFields.value();
     auto *fields = new QLineEdit(names.join(u", "_s));
-    fields->setPlaceholderText(u"version, zone"_s);
+    fields->setPlaceholderText(u"version, metadata.zone"_s);
     connect(fields, &QLineEdit::editingFinished, context, [fields, columns, byDefault] {
         if (!fields->isModified())
             return;
         static const QRegularExpression comma(u"\\s*,\\s*"_s);
         const QStringList names = fields->text().trimmed().split(comma, Qt::SkipEmptyParts);
-        columns ? columns->setFields(names) : byDefault->instanceFields.set(names);
+        if (columns)
+            return columns->setFields(names);
+        byDefault->instanceFields.set(names);
+        byDefault->hasDefaultFields.set(names.isEmpty());
     });
     addRow(tr("Col&umns from the document"), fields,
            columns ? tr("Each connection keeps its own columns.")
@@ -178,11 +182,27 @@ void SettingsDialog::addTimes()
                   [this] { applyAppearance(m_settings); }));
 }
 
+void SettingsDialog::addLeases()
+{
+    addSection(tr("Lease checks"));
+    auto *budget = new QSpinBox;
+    budget->setRange(1, Settings::maxLeaseBudget);
+    budget->setValue(m_settings.leaseBudget.value());
+    budget->setKeyboardTracking(false);
+    budget->setFocusPolicy(Qt::StrongFocus);
+    connect(budget, &QSpinBox::valueChanged, this, [this](int queries) {
+        m_settings.leaseBudget.set(queries);
+        Q_EMIT sessionSettingsChanged();
+    });
+    addRow(tr("&Queries per second"), budget,
+           tr("Leases beyond this budget are shown as not checked."));
+}
+
 void SettingsDialog::addJournal()
 {
     addSection(tr("Journal"));
     addSwitch(tr("&Keep the journal in files"), m_settings.journalIsKept,
-              [this] { Q_EMIT journalMoved(); });
+              [this] { Q_EMIT sessionSettingsChanged(); });
     m_folder->setText(QDir::toNativeSeparators(m_settings.journalFolder.value()));
     m_folder->setReadOnly(true);
     m_folder->setCursorPosition(0);
@@ -205,7 +225,7 @@ void SettingsDialog::addJournal()
     size->setFocusPolicy(Qt::StrongFocus);
     connect(size, &QSpinBox::valueChanged, this, [this](int megabytes) {
         m_settings.journalSize.set(megabytes);
-        Q_EMIT journalMoved();
+        Q_EMIT sessionSettingsChanged();
     });
     addRow(tr("&At most"), size, tr("For each cluster. What is oldest goes first."));
     addRow(tr("&Delete entries"), choice(m_settings.journalDays,
@@ -214,7 +234,7 @@ void SettingsDialog::addJournal()
                                           {tr("After a month"), 30},
                                           {tr("After three months"), 90},
                                           {tr("After a year"), 365}},
-                                         [this] { Q_EMIT journalMoved(); }));
+                                         [this] { Q_EMIT sessionSettingsChanged(); }));
 }
 
 void SettingsDialog::addQuestions()
@@ -311,7 +331,7 @@ void SettingsDialog::chooseFolder()
         const QString folder = isOurs ? path : QDir(path).filePath(name);
         m_settings.journalFolder.set(folder);
         m_folder->setText(QDir::toNativeSeparators(folder));
-        Q_EMIT journalMoved();
+        Q_EMIT sessionSettingsChanged();
     });
     dialog->open();
 }

@@ -36,8 +36,8 @@ public:
     QComboBox *languageField() const { return m_language; }
 
 Q_SIGNALS:
-    void zoomed();       ///< everything has another size
-    void journalMoved(); ///< the settings say something else of the journal
+    void zoomed();                 ///< everything has another size
+    void sessionSettingsChanged(); ///< those of the journal, or the lease budget
 
 private:
     struct Row
@@ -50,6 +50,7 @@ private:
     void addAppearance(const Ui::MainWindow &ui);
     void addColumns(InstanceColumns *columns);
     void addTimes();
+    void addLeases();
     void addJournal();
     void addQuestions();
     void addKeyboard(const Ui::MainWindow &ui);

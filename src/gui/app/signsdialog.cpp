@@ -43,10 +43,12 @@ SignsDialog::SignsDialog(QWidget *parent)
         rows->addWidget(label, row, 0, Qt::AlignTop);
         rows->addWidget(sentence, row, 1);
     };
-    for (const InstanceState state :
-         {InstanceState::Alive, InstanceState::Late, InstanceState::Expiring, InstanceState::NoTtl,
-          InstanceState::Broken, InstanceState::Paused})
+    for (const InstanceState state : statesBySeverity)
         add(stateName(state), stateMeaning(state), state);
+    add(tr("Degraded"),
+        tr("A service with late, broken or recently expired instances, or with fewer than its "
+           "minimum."),
+        InstanceState::Late);
     add(tr("Blue edge"),
         tr("A row that begins with it is held by this window, which renews it. The "
            "filter %1 shows only those.")

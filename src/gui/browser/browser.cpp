@@ -8,16 +8,14 @@
 #include "gui/browser/instancetimes.h"
 #include "gui/browser/nodespanel.h"
 #include "gui/browser/panels.h"
+#include "gui/browser/servicemenu.h"
 #include "gui/browser/servicetree.h"
 #include "gui/journal/journalpanel.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/tableview.h"
-#include "gui/widgets/writeguards.h"
-#include "layout/layouts.h"
 #include "model/session/session.h"
 
-#include <QAction>
 #include <QApplication>
 #include <QKeyEvent>
 #include <QTabBar>
@@ -30,12 +28,6 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-/// As in "layout=kratos&api=v3#Kratos".
-static QString textOf(const ConnectionString &added)
-{
-    return added.toString().section(u'?', 1) + u'#' + added.title;
-}
-
 Browser::Browser(Session &session, Settings &settings, const QString &connection, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
@@ -45,9 +37,6 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     , m_panels(new Panels(this))
     , m_tabs(m_panels->tabs())
     , m_tree(new ServiceTree)
-    , m_join(new QAction(tr("&Join here..."), m_tree))
-    , m_leaveAll(new QAction(tr("&Leave all that are shown..."), m_tree))
-    , m_hide(new QAction(tr("&Hide this registry"), m_tree))
     , m_instances(new InstancePanel(session))
     , m_details(new DetailsPanel(session, session.presence()))
     , m_journal(new JournalPanel(session.journal()))
@@ -103,6 +92,10 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     connect(m_details, &DetailsPanel::leaveRequested, this, &Browser::leaveRequested);
     connect(&session, &Session::guardsChanged, this, &Browser::showRefusals);
     showRefusals();
+    const auto showNotes = [this] { m_tree->setLabels(m_session.registries().notes()); };
+    connect(&session.registries(), &RegistryList::changed, this, showNotes);
+    connect(&session.registries(), &RegistryList::hidden, this, &Browser::leaveHidden);
+    showNotes();
     restore();
 }
 
@@ -115,14 +108,13 @@ void Browser::setUpTabs()
     m_tabs->addTab(m_held, {});
     m_tabs->addTab(m_nodes, {});
     m_tabs->setCornerWidget(m_journal->tools());
-    const auto count = [this](auto *tab, const QString &title) {
+    const auto count = [this](auto *tab, const QString &title, const QString &counted) {
         const QString count = tab->countText();
-        m_tabs->setTabText(m_tabs->indexOf(tab),
-                           count.isEmpty() ? title : tr("%1  %2").arg(title, count));
+        m_tabs->setTabText(m_tabs->indexOf(tab), count.isEmpty() ? title : counted.arg(count));
         placeTools();
     };
-    const auto countHeld = [this, count] { count(m_held, tr("Hel&d here")); };
-    const auto countNodes = [this, count] { count(m_nodes, tr("Nod&es")); };
+    const auto countHeld = [this, count] { count(m_held, tr("Hel&d here"), tr("Hel&d here  %1")); };
+    const auto countNodes = [this, count] { count(m_nodes, tr("Nod&es"), tr("Nod&es  %1")); };
     countHeld();
     countNodes();
     connect(m_held, &HeldPanel::countChanged, this, countHeld);
@@ -156,29 +148,27 @@ bool Browser::eventFilter(QObject *watched, QEvent *event)
 
 void Browser::setUpTreeMenu()
 {
-    connect(m_join, &QAction::triggered, this, &Browser::joinRequested);
-    m_leaveAll->setShortcut(Qt::Key_Delete);
-    m_leaveAll->setShortcutContext(Qt::WidgetShortcut);
-    connect(m_leaveAll, &QAction::triggered, this, [this] {
+    const auto *menu = new ServiceMenu(m_session, *m_tree);
+    connect(menu, &ServiceMenu::joinRequested, this, &Browser::joinRequested);
+    connect(menu, &ServiceMenu::leaveRequested, this, [this] {
         const InstanceModel &shown = m_instances->model(); // those that a filter hides stay
         QList<Instance> instances;
-        for (int row = 0; row < shown.rowCount(); ++row)
-            instances.append(*shown.row(row).instance);
+        for (int row = 0; row < shown.rowCount(); ++row) {
+            if (shown.row(row).state != InstanceState::Down)
+                instances.append(*shown.row(row).instance);
+        }
         if (!instances.isEmpty())
             Q_EMIT leaveRequested(instances);
     });
-    connect(m_hide, &QAction::triggered, this, [this] {
-        m_session.hide(m_session.connectionOf(*m_tree->scope().nameSpace).title);
-        saveAdded();
-        m_instances->table()->clearSelection();
-        m_details->setRow({});
-        m_visited = {Scope()};
-        m_at = 0;
-        m_tree->setScope({});
-    });
-    m_hide->setVisible(false);
-    m_tree->addActions({m_join, m_leaveAll, m_hide});
-    m_tree->setContextMenuPolicy(Qt::ActionsContextMenu);
+}
+
+void Browser::leaveHidden(RegistryId registry)
+{
+    m_instances->table()->clearSelection();
+    m_details->setRow({});
+    m_visited = {m_tree->scope().registry == registry ? Scope() : m_tree->scope()};
+    m_at = 0;
+    m_tree->setScope(m_visited.constFirst());
 }
 
 void Browser::restore()
@@ -188,7 +178,8 @@ void Browser::restore()
     m_instances->columns()->restore(m_view);
     m_tabs->setCurrentIndex(m_view.tab.value());
     if (const QStringList scope = m_view.scope.value(); !scope.isEmpty())
-        m_tree->setScope({scope.first(), scope.value(1)});
+        m_tree->setScope(
+            {scope.first(), scope.value(1), RegistryId::fromString(m_view.scopeRegistry.value())});
 }
 
 void Browser::save(ViewSettings &view) const
@@ -217,17 +208,17 @@ void Browser::saveView()
     if (!scope.service.isNull())
         names.append(scope.service);
     m_view.scope.set(names);
+    m_view.scopeRegistry.set(scope.registry.toString());
 }
 
 void Browser::resemble(const Browser &other)
 {
     m_tabs->setCurrentIndex(other.m_tabs->currentIndex());
-    m_tree->setLabels(other.m_tree->labels());
     m_tree->setScope(other.m_tree->scope());
     m_visited = other.m_visited;
     m_at = other.m_at;
     if (const auto row = other.m_instances->currentRow())
-        m_instances->select(row->instance->key);
+        m_instances->select(row->instance->id());
 }
 
 void Browser::addColumn(QWidget *panel)
@@ -257,7 +248,7 @@ void Browser::choose(const Scope &scope)
 void Browser::widenScope()
 {
     const Scope &scope = m_tree->scope();
-    m_tree->setScope(scope.service.isNull() ? Scope() : Scope{scope.nameSpace, {}});
+    m_tree->setScope(scope.service.isNull() ? Scope() : scope.group());
 }
 
 void Browser::travel(int steps)
@@ -278,8 +269,8 @@ void Browser::chooseIfSeen()
         return;
     const Instance joined = *std::exchange(m_joined, std::nullopt);
     if (!m_tree->scope().contains(joined))
-        m_tree->setScope({joined.nameSpace, joined.service});
-    m_instances->select(joined.key);
+        m_tree->setScope(Scope::of(ServiceId::of(joined)));
+    m_instances->select(joined.id());
     m_details->setRow(m_session.row(joined)); // even if the filter hides it in the table
 }
 
@@ -316,6 +307,9 @@ void Browser::keyPressEvent(QKeyEvent *event)
 
 void Browser::applyScope(const Scope &scope)
 {
+    if (Scope &last = m_visited[m_at];
+        last.nameSpace && last.registry.isNull() && !scope.registry.isNull())
+        last = scope; // it was not resolved yet
     if (m_visited[m_at] != scope) {
         m_joined.reset(); // the user has gone on
         constexpr qsizetype most = 100;
@@ -326,8 +320,6 @@ void Browser::applyScope(const Scope &scope)
         m_at = m_visited.size() - 1;
     }
     showRefusals();
-    m_hide->setVisible(scope.nameSpace
-                       && !m_session.connectionOf(*scope.nameSpace).title.isEmpty());
     m_instances->setScope(scope);
     m_details->setRow(m_instances->currentRow());
     Q_EMIT selectionChanged();
@@ -335,71 +327,36 @@ void Browser::applyScope(const Scope &scope)
 
 QString Browser::writeRefusal() const
 {
-    return m_session.writeRefusal(m_tree->scope().nameSpace.value_or(QString()));
+    return m_session.writeRefusal(m_tree->scope().registry);
 }
 
 void Browser::showRefusals()
 {
-    const QString refusal = writeRefusal();
-    m_held->setJoinRefusal(refusal);
-    showRefusal(m_join, refusal);
-    showRefusal(m_leaveAll, refusal);
-    if (!m_tree->scope().nameSpace) // not all of the registry at once
-        m_leaveAll->setEnabled(false);
+    m_held->setJoinRefusal(writeRefusal());
 }
 
 /// Shows the instance that an entry of the journal is about. If the instance has gone, only the
 /// details change, and say so.
-void Browser::chooseInstance(const QString &key, const QString &nameSpace, const QString &service)
+void Browser::chooseInstance(const QString &key, const QString &nameSpace, const QString &service,
+                             RegistryId registry)
 {
-    const auto row =
-        m_session.row(Instance{.nameSpace = nameSpace, .service = service, .key = key});
-    if (!row && (m_session.isPaused() || m_session.isHidden(nameSpace)))
-        return m_details->setRow({}); // whether it has gone is not known
-    if (!row)
-        return m_details->setGone(key, nameSpace, service);
-    m_tree->setScope({nameSpace, service});
-    m_instances->select(key);
-    m_details->setRow(row); // even if the filter hides it in the table
-}
-
-void Browser::saveAdded()
-{
-    if (!m_isKept)
-        return;
-    QStringList added;
-    for (const ConnectionString &each : m_session.added())
-        added.append(textOf(each));
-    m_view.added.set(added);
-}
-
-void Browser::add(const ConnectionString &registry)
-{
-    m_session.add(registry);
-    saveAdded();
-}
-
-void Browser::setLabels(const QStringList &labels)
-{
-    m_tree->setLabels(labels);
-}
-
-void Browser::showAdded()
-{
-    const QStringList all = m_view.added.value();
-    for (const QString &text : all) {
-        const auto options = ConnectionString::parse(u"http://host?"_s + text.section(u'#', 0, 0));
-        if (!options)
-            continue;
-        ConnectionString registry = m_session.connection();
-        registry.api = options->api;
-        registry.layout = options->layout;
-        registry.root = options->root;
-        registry.nameSpace.clear();
-        registry.title = text.section(u'#', 1);
-        m_session.add(withLayout(registry));
+    const Instance wanted{
+        .nameSpace = nameSpace, .service = service, .key = key, .registry = registry};
+    const Rows &rows = m_session.update()->rows;
+    const auto found = std::ranges::find_if(rows, [&](const Row &row) {
+        return row.instance->key == key
+               && (registry.isNull() || row.instance->registry == registry);
+    });
+    if (found == rows.end()) {
+        const bool isHidden = !registry.isNull() && !m_session.registries().isShown(registry);
+        if (m_session.isPaused() || isHidden)
+            return m_details->setRow({}); // whether it has gone is not known
+        return m_details->setGone(wanted);
     }
-    showRefusals(); // the restored scope may be in one of them
+    const Row row = *found;
+    m_tree->setScope(Scope::of(ServiceId::of(*row.instance)));
+    m_instances->select(row.instance->id());
+    m_details->setRow(row); // even if the filter hides it in the table
 }
 
 void Browser::showJournal()
@@ -435,11 +392,20 @@ void Browser::setFlashing(bool flashing)
     m_instances->times()->setFlashing(flashing);
 }
 
+RegistryId Browser::joinRegistry() const
+{
+    if (!m_tree->scope().registry.isNull())
+        return m_tree->scope().registry;
+    const auto row = m_instances->currentRow();
+    return row && m_session.writeRefusal(row->instance->registry).isEmpty()
+               ? row->instance->registry
+               : m_session.mainRegistry();
+}
+
 Service Browser::joinTemplate() const
 {
     const Scope &scope = m_tree->scope();
-    const ConnectionString &connection =
-        m_session.connectionOf(scope.nameSpace.value_or(QString()));
+    const ConnectionString connection = m_session.connectionOf(joinRegistry());
     return {.name = scope.service,
             .nameSpace = scope.nameSpace.value_or(connection.nameSpace),
             .ttl = connection.ttl,

@@ -52,15 +52,14 @@ public:
     void changePane(int step);
     void setFilter(const InstanceFilter &filter);
     void setStateFilter(std::optional<InstanceState> state);
-    void add(const ConnectionString &registry); ///< see Session::add()
-    void setLabels(const QStringList &labels);  ///< see ServiceModel
-    void showAdded(); ///< the registries that were in the tree when it was closed
     void showJournal();
     void showNodes();
     void setWorstFirst(bool worstFirst); ///< in the tree
     void setFlashing(bool flashing);     ///< of rows that have changed
     Service joinTemplate() const;        ///< with the name and namespace of the chosen service
-    QString writeRefusal() const;        ///< Session::writeRefusal() for the scope
+    /// That of the scope, else of the selected instance, else Session::mainRegistry().
+    RegistryId joinRegistry() const;
+    QString writeRefusal() const; ///< Session::writeRefusal() for the scope
 
 Q_SIGNALS:
     void selectionChanged();
@@ -74,7 +73,6 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void saveAdded();
     void setUpTabs();
     void placeTools();
     void showRefusals();
@@ -83,7 +81,9 @@ private:
     void restore();
     void save(ViewSettings &view) const;
     void chooseIfSeen();
-    void chooseInstance(const QString &key, const QString &nameSpace, const QString &service);
+    void chooseInstance(const QString &key, const QString &nameSpace, const QString &service,
+                        RegistryId registry);
+    void leaveHidden(RegistryId registry);
 
     Session &m_session;
     Settings &m_settings;
@@ -92,9 +92,6 @@ private:
     Panels *m_panels;
     QTabWidget *m_tabs;
     ServiceTree *m_tree;
-    QAction *m_join;
-    QAction *m_leaveAll;
-    QAction *m_hide; ///< visible in a registry that was added
     InstancePanel *m_instances;
     DetailsPanel *m_details;
     JournalPanel *m_journal;

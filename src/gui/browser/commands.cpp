@@ -9,9 +9,10 @@
 #include "gui/widgets/exportdialog.h"
 #include "gui/widgets/noticebar.h"
 #include "layout/layouts.h"
-#include "layout/titledlayout.h"
+#include "layout/semantics.h"
 #include "model/join/copyas.h"
 #include "model/join/joinlike.h"
+#include "model/rows/registrytitles.h"
 #include "model/rows/weburls.h"
 #include "model/session/batch.h"
 #include "model/session/session.h"
@@ -52,7 +53,7 @@ Commands::Commands(Session &session, const Settings &settings, const QString &cl
     });
 }
 
-void Commands::join(const Service &prefilled, int port)
+void Commands::join(const Service &prefilled, RegistryId registry, int port)
 {
     constexpr qsizetype mostEdited = 100'000; // layout time grows with the square of a line
     if (prefilled.document.size() > mostEdited || prefilled.name.size() > longestLine) {
@@ -63,10 +64,12 @@ void Commands::join(const Service &prefilled, int port)
                                       QString::fromUtf8(plainJson(document)));
                               });
     }
-    ConnectionString connection = m_session.connectionOf(prefilled.nameSpace);
-    if (const auto &cluster = m_session.cluster(); cluster && connection.title.isEmpty())
-        connection.api = cluster->api;
-    auto *dialog = new JoinDialog(connection, m_window);
+    auto *dialog = new JoinDialog(m_session.connectionOf(registry), m_window);
+    const RegistryTitles titles(m_session.registries().shown());
+    for (const RegistryId each : titles.registries()) {
+        if (checkWritable({.layout = each.layout()}))
+            dialog->addRegistry(titles.registry(each), m_session.connectionOf(each));
+    }
     dialog->setWindowTitle(tr("Join on %1").arg(m_clusterName));
     dialog->setTemplate(prefilled, port);
     const auto guard = [this, dialog] { dialog->setProduction(m_session.guards().isProduction); };
@@ -74,32 +77,33 @@ void Commands::join(const Service &prefilled, int port)
     guard();
     connect(dialog, &JoinDialog::joinRequested, this,
             [=, this](const QList<Service> &services, bool takeOver) {
-                join(dialog, connection, services, takeOver);
+                join(dialog, services, takeOver);
             });
     dialog->open();
 }
 
-void Commands::join(JoinDialog *dialog, const ConnectionString &connection,
-                    const QList<Service> &services, bool takeOver)
+void Commands::join(JoinDialog *dialog, const QList<Service> &services, bool takeOver)
 {
     QList<Service> asked = services;
     for (Service &service : asked)
         service.whenThere = WhenThere::Refuse;
     if (takeOver) // the user was asked about this one only
         asked.first().whenThere = WhenThere::Replace;
-    const Batch *batch = m_session.join(asked, connection.title);
+    const RegistryId registry = dialog->registry();
+    const Batch *batch = m_session.join(asked, registry);
     connect(batch, &Batch::progressed, dialog, &JoinDialog::joined);
     connect(batch, &Batch::finished, this, [=, this, service = services.last()] {
-        const Layout &layout = layoutOf(connection);
+        const Layout &layout = layoutOf(registry);
         if (const auto record = layout.encode(service))
-            Q_EMIT joined(layout.decode({.key = record->key, .value = record->value}, Api::V2, {}));
+            Q_EMIT joined(
+                layout.decode({.key = record->key, .value = record->value}, registry.api(), {}));
     });
     connect(batch, &Batch::failed, this,
             [=, this, dialog = QPointer(dialog)](const Error &error, int done) {
                 if (!dialog)
                     return;
                 if (error.code == Error::Code::Taken)
-                    taken(dialog, layoutOf(connection), services[done], error);
+                    taken(dialog, registry, services[done], error);
                 else if (error.code == Error::Code::PermissionDenied && !(takeOver && done == 0))
                     dialog->taken(error.message(), 0); // perhaps only reading is not permitted
                 else
@@ -107,15 +111,16 @@ void Commands::join(JoinDialog *dialog, const ConnectionString &connection,
             });
 }
 
-void Commands::taken(JoinDialog *dialog, const Layout &layout, const Service &service,
+void Commands::taken(JoinDialog *dialog, RegistryId registry, const Service &service,
                      const Error &error)
 {
+    const Layout &layout = layoutOf(registry);
     const auto record = layout.encode(service);
-    const auto row = std::ranges::find(m_session.rows(), record->key,
-                                       [](const Row &row) { return row.instance->key; });
+    const auto row = std::ranges::find(m_session.rows(), InstanceId{registry, record->key},
+                                       [](const Row &row) { return row.instance->id(); });
     const bool isListed = row != m_session.rows().end();
     const Instance wanted =
-        layout.decode({.key = record->key, .value = record->value}, Api::V2, {});
+        layout.decode({.key = record->key, .value = record->value}, registry.api(), {});
     dialog->taken(takenText(*record, isListed ? row->instance->document : error.detail.toUtf8(),
                             isListed ? &*row : nullptr),
                   freePortLike(wanted, m_session.rows(), &isPortTaken));
@@ -123,7 +128,7 @@ void Commands::taken(JoinDialog *dialog, const Layout &layout, const Service &se
 
 void Commands::joinLike(const Instance &instance)
 {
-    join(serviceLike(instance, m_session.connectionOf(instance.nameSpace)),
+    join(serviceLike(instance, m_session.connectionOf(instance.registry)), instance.registry,
          freePortLike(instance, m_session.rows(), &isPortTaken));
 }
 
@@ -143,7 +148,7 @@ void Commands::inspectAll(const QList<Row> &rows)
     for (const Row &row : rows) {
         const Instance &instance = *row.instance;
         const auto same = std::find_if(open.begin(), open.end(), [&](const InspectDialog *dialog) {
-            return dialog->key() == instance.key;
+            return dialog->id() == instance.id();
         });
         if (same != open.end()) {
             (*same)->raise();
@@ -167,14 +172,13 @@ void Commands::inspectAll(const QList<Row> &rows)
 void Commands::leave(const QList<Instance> &instances)
 {
     const bool isProduction = m_session.guards().isProduction;
-    const QSet<QString> ours = m_session.ourKeys();
-    const auto isOurs = [&](const Instance &instance) { return ours.contains(instance.key); };
+    const QSet<InstanceId> ours = m_session.ourInstances();
+    const auto isOurs = [&](const Instance &instance) { return ours.contains(instance.id()); };
     const auto others = instances.size() - std::ranges::count_if(instances, isOurs);
     if (!isProduction && !m_settings.confirmLeaving.value())
         return others > 0 ? leaveSoon(instances) : leaveNow(instances);
-    const auto ifLeft = [this](const Instance &instance) {
-        const LayoutDescription *layout = descriptionOf(m_session.connectionOf(instance.nameSpace));
-        return layout ? layout->ifLeft : QString();
+    const auto ifLeft = [](const Instance &instance) {
+        return isNative(instance.registry) ? QString() : deleteConsequence(instance.registry);
     };
     auto *dialog = new LeaveDialog(instances, ours, m_clusterName, m_window, ifLeft);
     if (isProduction && others > 1)
@@ -287,13 +291,8 @@ void Commands::whenLeft(const std::function<void()> &next)
 void Commands::copyAs(const CopyFormat &format, const QList<Row> &rows)
 {
     QStringList texts;
-    for (const Row &row : rows) {
-        Instance instance = *row.instance;
-        ConnectionString connection = m_session.connectionOf(instance.nameSpace);
-        instance.nameSpace = TitledLayout::withoutTitle(instance.nameSpace,
-                                                        std::exchange(connection.title, QString()));
-        texts.append(format.text(instance, connection));
-    }
+    for (const Row &row : rows)
+        texts.append(format.text(*row.instance, m_session.connectionOf(row.instance->registry)));
     texts.removeAll(QString());
     if (texts.isEmpty())
         return m_notice->show(tr("No such command can register it again: its value is no JSON "

@@ -18,12 +18,10 @@ namespace EtcdRegistry {
 struct Error;
 class Batch;
 class JoinDialog;
-class Layout;
 class NoticeBar;
 struct CopyFormat;
 class Session;
 class Settings;
-struct ConnectionString;
 
 /// Joins, leaves, inspects and copies instances of a session. Opens the dialogs that this takes,
 /// and shows its errors.
@@ -37,8 +35,8 @@ public:
 
     void setClusterName(const QString &name) { m_clusterName = name; } ///< as users know it
 
-    void join(const Service &prefilled, int port = 0); ///< see JoinDialog::setTemplate()
-    void joinLike(const Instance &instance);           ///< on a free port
+    void join(const Service &prefilled, RegistryId registry = {}, int port = 0); ///< see JoinDialog
+    void joinLike(const Instance &instance);                                     ///< on a free port
     void inspect(const QList<Row> &rows);
     void copyAs(const CopyFormat &format, const QList<Row> &rows); ///< to the clipboard
     void openUrls(const QList<Row> &rows);                         ///< in a browser: see webUrls()
@@ -59,10 +57,8 @@ Q_SIGNALS:
 
 private:
     void inspectAll(const QList<Row> &rows);
-    void join(JoinDialog *dialog, const ConnectionString &connection,
-              const QList<Service> &services, bool takeOver);
-    void taken(JoinDialog *dialog, const Layout &layout, const Service &service,
-               const Error &error);
+    void join(JoinDialog *dialog, const QList<Service> &services, bool takeOver);
+    void taken(JoinDialog *dialog, RegistryId registry, const Service &service, const Error &error);
     void leaveSoon(const QList<Instance> &instances);
     void leaveNow(const QList<Instance> &instances);
     void keepTheRest();

@@ -47,7 +47,7 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
     m_leave->setToolTip(tr("Delete it from the cluster"));
     m_leave->setShortcut(QKeySequence(u"Alt+Shift+L"_s)); // the window has no letter left
     connect(m_beat, &QPushButton::clicked, this,
-            [this] { m_session.toggleBeats({m_row->instance->key}); });
+            [this] { m_session.toggleBeats({m_row->instance->id()}); });
     connect(m_leave, &QPushButton::clicked, this,
             [this] { Q_EMIT leaveRequested({*m_row->instance}); });
 
@@ -93,10 +93,10 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
 
 void DetailsPanel::setRow(const std::optional<Row> &row)
 {
-    const bool sameTimes = row && m_row && m_row->instance->key == row->instance->key
+    const bool sameTimes = row && m_row && m_row->instance->id() == row->instance->id()
                            && m_row->firstSeen == row->firstSeen && m_row->changed == row->changed;
     m_row = row;
-    m_here = row.has_value();
+    m_here = row && row->state != InstanceState::Down;
     m_stack->setCurrentIndex(row ? 1 : 0);
     if (!row)
         return;
@@ -117,11 +117,10 @@ void DetailsPanel::drop()
         setRow({});
 }
 
-void DetailsPanel::setGone(const QString &key, const QString &nameSpace, const QString &service)
+void DetailsPanel::setGone(const Instance &instance)
 {
     Row row;
-    row.instance = std::make_shared<const Instance>(
-        Instance{.nameSpace = nameSpace, .service = service, .key = key});
+    row.instance = std::make_shared<const Instance>(instance);
     row.older = true;
     m_row = row;
     m_here = false;
@@ -166,7 +165,7 @@ void DetailsPanel::showState()
     m_state->setSign(m_here && !silentSince ? std::optional(m_row->state) : std::nullopt);
     if (m_here)
         return m_state->setText(stateSentence(*m_row, m_session.now(), silentSince));
-    const QString gone = goneText(m_session.howItWent(m_row->instance->key));
+    const QString gone = goneText(m_session.howItWent(m_row->instance->id()));
     m_state->setText(
         m_row->instance->document.isEmpty() ? gone : gone + u' ' + tr("This is what it was."));
 }
@@ -175,7 +174,7 @@ void DetailsPanel::showButtons()
 {
     // What has expired while its beat was paused is still held, and can be resumed.
     const bool isHeld =
-        m_row->ours && (m_here || m_session.ourKeys().contains(m_row->instance->key));
+        m_row->ours && (m_here || m_session.ourInstances().contains(m_row->instance->id()));
     m_beat->setVisible(isHeld);
     m_leave->setVisible(isHeld);
     m_beat->setEnabled(!m_session.isReadOnly());

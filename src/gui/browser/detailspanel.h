@@ -30,8 +30,8 @@ public:
     /// Sets the chosen instance; none: nothing is chosen.
     void setRow(const std::optional<Row> &row);
     void drop(); ///< the chosen instance is chosen no more; one that has gone stays
-    /// Shows an instance that has gone, and of which nothing is known but these names.
-    void setGone(const QString &key, const QString &nameSpace, const QString &service);
+    /// Shows an instance that has gone, and of which nothing is known but its names.
+    void setGone(const Instance &instance);
     QSplitter *splitter() const { return m_splitter; }
 
 Q_SIGNALS:

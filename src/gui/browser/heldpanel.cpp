@@ -106,7 +106,7 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
     m_stack->addWidget(filled);
 
     connect(m_join, &QPushButton::clicked, this, &HeldPanel::joinRequested);
-    connect(m_beat, &QPushButton::clicked, this, [this] { m_session.toggleBeats(selectedKeys()); });
+    connect(m_beat, &QPushButton::clicked, this, [this] { m_session.toggleBeats(selectedIds()); });
     connect(m_leave, &QPushButton::clicked, this, [this] {
         QList<Instance> instances;
         const QModelIndexList rows = m_table->selectionModel()->selectedRows();
@@ -129,7 +129,7 @@ void HeldPanel::setJoinRefusal(const QString &reason)
 
 void HeldPanel::showRegistrations()
 {
-    m_model.setRegistrations(m_session.registry().registrations());
+    m_model.setRegistrations(m_session.registrations());
     m_stack->setCurrentIndex(m_model.rowCount() > 0 ? 1 : 0);
     updateButtons();
     Q_EMIT countChanged();
@@ -140,26 +140,26 @@ QString HeldPanel::countText() const
     return m_model.rowCount() > 0 ? QString::number(m_model.rowCount()) : QString();
 }
 
-QStringList HeldPanel::selectedKeys() const
+QList<InstanceId> HeldPanel::selectedIds() const
 {
-    QStringList keys;
+    QList<InstanceId> ids;
     const QModelIndexList rows = m_table->selectionModel()->selectedRows();
     for (const QModelIndex &index : rows)
-        keys.append(m_model.registration(index.row()).key);
-    return keys;
+        ids.append(idOf(m_model.registration(index.row())));
+    return ids;
 }
 
 void HeldPanel::updateButtons()
 {
-    const QStringList keys = selectedKeys();
-    const bool paused = m_session.isAnyBeatPaused(keys);
+    const QList<InstanceId> ids = selectedIds();
+    const bool paused = m_session.isAnyBeatPaused(ids);
     m_beat->setText(paused ? tr("Resume &beat") : tr("Pause &beat"));
     m_beat->setToolTip(paused ? tr("Keep the chosen registrations alive again")
                               : tr("Let the chosen registrations expire, as if they had crashed"));
     for (const auto &[button, action] :
          {std::pair(m_beat, m_beatAction), std::pair(m_leave, m_leaveAction)}) {
-        button->setEnabled(!keys.isEmpty() && !m_session.isReadOnly());
-        action->setEnabled(!keys.isEmpty() && !m_session.isReadOnly());
+        button->setEnabled(!ids.isEmpty() && !m_session.isReadOnly());
+        action->setEnabled(!ids.isEmpty() && !m_session.isReadOnly());
         action->setText(button->text());
     }
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "layout/instance.h"
+#include "layout/registryid.h"
 #include "model/items/registrationmodel.h"
 
 #include <QWidget>
@@ -34,7 +35,7 @@ Q_SIGNALS:
 private:
     void showRegistrations();
     void updateButtons();
-    QStringList selectedKeys() const;
+    QList<InstanceId> selectedIds() const;
 
     Session &m_session;
     RegistrationModel m_model;

@@ -35,7 +35,7 @@ public:
     /// See Session::silentSince().
     void setSilentSince(const std::optional<QDateTime> &since) { m_silentSince = since; }
 
-    QString key() const { return m_row.instance->key; }
+    InstanceId id() const { return m_row.instance->id(); }
 
 protected:
     void changeEvent(QEvent *event) override;

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/instancecolumns.h"
 
-#include "base/json.h"
+#include "base/jsonpath.h"
 #include "base/plaintext.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/columnfitter.h"
 #include "gui/widgets/tableview.h"
+#include "layout/semantics.h"
 #include "model/items/instancemodel.h"
 #include "model/rows/instancefilter.h"
 #include "model/session/settings.h"
@@ -35,12 +36,10 @@ void addColumnSwitches(QMenu &menu, int hidden, const InstanceColumns *table, QO
     }
 }
 
-InstanceColumns::InstanceColumns(TableView &table, InstanceModel &model,
-                                 const ConnectionString &connection, QObject *parent)
+InstanceColumns::InstanceColumns(TableView &table, InstanceModel &model, QObject *parent)
     : QObject(parent)
     , m_table(table)
     , m_model(model)
-    , m_connection(connection)
     , m_fitter(
           *new ColumnFitter(table,
                             {{InstanceModel::LivesOn, 15},
@@ -51,7 +50,7 @@ InstanceColumns::InstanceColumns(TableView &table, InstanceModel &model,
                              {InstanceModel::Host, 14},
                              {InstanceModel::Service, 24}},
                             {InstanceModel::Store, InstanceModel::UpFor, InstanceModel::LastBeat,
-                             InstanceModel::LivesOn, InstanceModel::Url}))
+                             InstanceModel::Url, InstanceModel::LivesOn}))
 {
     table.setSortingEnabled(true); // before the widths, as its arrow needs room
     table.setColumnWidths({5, 31, 19, 9, 30, 14, 23, 13, 8});
@@ -59,10 +58,16 @@ InstanceColumns::InstanceColumns(TableView &table, InstanceModel &model,
     table.sortByColumn(InstanceModel::Service, Qt::AscendingOrder);
     table.header()->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(table.header(), &QWidget::customContextMenuRequested, this, &InstanceColumns::showMenu);
+    connect(&model, &InstanceModel::arranged, this, [this] {
+        if (m_nextSample.hasExpired()
+            || m_sampledRegistries != m_model.titles().registries().size())
+            showDefaultFields();
+    });
 }
 
 void InstanceColumns::update()
 {
+    showDefaultFields();
     m_fitter.widen(); // a hidden column has no width
     for (int column = 0; column < InstanceModel::FixedColumns; ++column)
         m_table.setColumnHidden(column, m_hidden >> column & 1);
@@ -84,6 +89,7 @@ void InstanceColumns::save(ViewSettings &view)
     m_fitter.widen();
     view.hiddenColumns.set(m_hidden);
     view.instanceFields.set(m_model.fields());
+    view.hasDefaultFields.set(m_fieldSource == FieldSource::Layouts);
     view.instanceColumns.set(m_table.header()->saveState());
     view.columnUnit.set(Measures::unit());
     m_fitter.fit();
@@ -93,11 +99,13 @@ void InstanceColumns::restore(const ViewSettings &view)
 {
     m_fitter.widen();
     m_hidden = view.hiddenColumns.value();
-    const QStringList notable = notableFields(m_connection);
-    m_model.setFields(view.instanceFields.isSet() || notable.isEmpty() ? view.instanceFields.value()
-                                                                       : notable);
-    if (!notable.isEmpty()) // so that these fit into the window, too
-        m_table.setColumnWidths({5, 23, 16, 9, 27, 12, 18, 12, 9, 11, 18});
+    const bool isDefault =
+        view.hasDefaultFields.value()
+        || (!view.hasDefaultFields.isSet() && view.instanceFields.value().isEmpty());
+    m_fieldSource = isDefault                     ? FieldSource::Layouts
+                    : view.instanceFields.isSet() ? FieldSource::User
+                                                  : FieldSource::LastView;
+    m_model.setFields(view.instanceFields.value());
     QHeaderView &header = *m_table.header();
     header.restoreState(view.instanceColumns.value());
     if (const double unit = view.columnUnit.value(); unit > 0 && unit != Measures::unit())
@@ -128,10 +136,60 @@ QStringList InstanceColumns::fields() const
 
 void InstanceColumns::setFields(const QStringList &fields)
 {
+    m_fieldSource = FieldSource::User;
+    showFields(fields);
+}
+
+/// Reads a sample of the scope's instances. The fields of several registries
+/// would not fit, so each contributes only its first.
+void InstanceColumns::showDefaultFields()
+{
+    constexpr int maxSamples = 50; // per registry
+    constexpr int maxSamplesPerService = 10;
+    m_nextSample.setRemainingTime(std::chrono::seconds(2));
+    m_sampledRegistries = m_model.titles().registries().size();
+    if (m_fieldSource == FieldSource::LastView
+        && !std::ranges::all_of(m_model.titles().registries(), isNative))
+        m_fieldSource = FieldSource::Layouts;
+    if (m_fieldSource != FieldSource::Layouts || m_sampledRegistries == 0)
+        return;
+    QMap<RegistryId, QList<InstancePtr>> samples;
+    qsizetype first = 0;
+    for (const ServiceCounts &service : m_model.services()) {
+        if (!isNative(service.registry) && m_model.scope().contains(service.id())) {
+            QList<InstancePtr> &list = samples[service.registry];
+            const int count = std::min(service.counts.rows(), maxSamplesPerService);
+            for (int i = 0; i < count && list.size() < maxSamples; ++i)
+                list.append(m_model.allRows().at(first + i).instance);
+        }
+        first += service.counts.rows();
+    }
+    QStringList fields;
+    for (auto each = samples.cbegin(); each != samples.cend(); ++each) {
+        QStringList filled = defaultColumns(each.key());
+        filled.removeIf([&](const QString &field) {
+            return std::ranges::all_of(*each, [&](const InstancePtr &instance) {
+                return documentText(*instance, field).isEmpty();
+            });
+        });
+        fields += m_model.scope().nameSpace || m_sampledRegistries == 1 ? filled : filled.mid(0, 1);
+    }
+    fields.removeDuplicates();
+    if (!std::ranges::is_permutation(fields, m_model.fields()))
+        showFields(fields);
+}
+
+void InstanceColumns::showFields(const QStringList &fields)
+{
     m_fitter.widen();
     m_model.setFields(fields);
+    QHeaderView &header = *m_table.header();
+    header.setStretchLastSection(false); // fit() turns it on again
+    for (int column = InstanceModel::FixedColumns; column < header.count(); ++column)
+        header.resizeSection(column,
+                             std::max(header.sectionSize(column), header.sectionSizeHint(column)));
     m_fitter.fit();
-    m_table.header()->setSortIndicator(m_model.order().column, m_model.order().order);
+    header.setSortIndicator(m_model.order().column, m_model.order().order);
 }
 
 /// Asks which columns are to be shown. Of the documents' fields it offers those that have a column,
@@ -142,7 +200,7 @@ void InstanceColumns::showMenu(const QPoint &position)
     QStringList names = m_model.fields();
     const auto [first, last] = m_table.visibleRows();
     for (int row = first; row >= 0 && row <= last; ++row) {
-        const auto fields = Json::fields(m_model.row(row).instance->document);
+        const auto fields = Json::flattened(fieldsOf(*m_model.row(row).instance));
         for (const Json::Field &field : fields ? *fields : Json::Fields()) {
             if (names.size() < mostFields && !names.contains(field.name))
                 names.append(field.name);

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "base/connectionstring.h"
-
+#include <QDeadlineTimer>
 #include <QObject>
 
 #include <functional>
@@ -28,16 +27,15 @@ void addColumnSwitches(QMenu &menu, int hidden, const InstanceColumns *table, QO
 
 /// Manages the columns of the table of instances: which are shown, their widths, the sorting, and
 /// which fields of the documents have a column of their own. The user chooses columns and fields in
-/// the header's context menu or in the settings dialog; at first the fields are the layout's
-/// notableFields(). The settings keep all of it. In a narrow window some columns are narrower than
-/// the user wants them, or not there. Must not outlive the table and its model.
+/// the header's context menu or in the settings dialog; until then the fields are the
+/// defaultColumns() that have values. The settings keep all of it. In a narrow window some columns
+/// are narrower than the user wants them, or not there. Must not outlive the table and its model.
 class InstanceColumns : public QObject
 {
     Q_OBJECT
 public:
-    /// The model must have been set on the table, and has rows of this connection.
-    InstanceColumns(TableView &table, InstanceModel &model, const ConnectionString &connection,
-                    QObject *parent);
+    /// The model must have been set on the table.
+    InstanceColumns(TableView &table, InstanceModel &model, QObject *parent);
 
     void save(ViewSettings &view);
     void restore(const ViewSettings &view);
@@ -53,13 +51,19 @@ public:
     void setFields(const QStringList &fields);
 
 private:
+    enum class FieldSource { Layouts, LastView, User };
+
+    void showFields(const QStringList &fields);
+    void showDefaultFields();
     void showMenu(const QPoint &position);
 
     TableView &m_table;
     InstanceModel &m_model;
-    const ConnectionString m_connection;
     ColumnFitter &m_fitter;
     int m_hidden = 0;
+    FieldSource m_fieldSource = FieldSource::Layouts;
+    qsizetype m_sampledRegistries = 0;
+    QDeadlineTimer m_nextSample;
 };
 
 } // namespace EtcdRegistry

@@ -12,6 +12,8 @@
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/tableview.h"
 #include "gui/widgets/writeguards.h"
+#include "model/base/timetext.h"
+#include "model/rows/servicestate.h"
 #include "model/session/session.h"
 
 #include <QHeaderView>
@@ -28,15 +30,21 @@ namespace {
 
 constexpr int fewDocuments = 2000; ///< so many are searched within a moment
 
-QString scopeText(const Scope &scope)
+QString scopeText(const InstanceModel &model)
 {
+    const Scope &scope = model.scope();
     if (!scope.nameSpace)
         return InstancePanel::tr("All services");
-    const QString nameSpace = scope.nameSpace->isEmpty() ? InstancePanel::tr("(no namespace)")
-                                                         : plainLine(*scope.nameSpace);
+    const QString nameSpace = model.titles().group(scope.registry, *scope.nameSpace);
     return scope.service.isNull()
                ? nameSpace
                : InstancePanel::tr("%1 / %2").arg(nameSpace, plainLine(scope.service));
+}
+
+const ServiceCounts *serviceInScope(const InstanceModel &model)
+{
+    const Scope &scope = model.scope();
+    return scope.service.isNull() ? nullptr : findService(model.services(), scope.serviceId());
 }
 
 } // namespace
@@ -50,6 +58,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     , m_nothingJoined(new EmptyState)
     , m_nothingMatches(new EmptyState)
     , m_nothingLeft(new EmptyState)
+    , m_outage(new NoticeBar(nullptr, InstanceState::Down))
 {
     setAutoFillBackground(true);
     setBackgroundRole(QPalette::Base);
@@ -60,7 +69,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     m_heading->setTextFormat(Qt::RichText);
     m_heading->setMinimumWidth(1); // else a long name takes the room of the tree
     const auto widen = [this](const QString &link) {
-        Q_EMIT scopeRequested(link == "#"_L1 ? Scope() : Scope{m_model.scope().nameSpace, {}});
+        Q_EMIT scopeRequested(link == "#"_L1 ? Scope() : m_model.scope().group());
         setFocus(); // the link has gone
     };
     // Later, as the heading changes with the scope
@@ -75,7 +84,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     m_table->setAccessibleName(tr("Instances"));
     m_table->setItemDelegate(delegate);
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
-    m_columns = new InstanceColumns(*m_table, m_model, m_session.connection(), this);
+    m_columns = new InstanceColumns(*m_table, m_model, this);
     m_times = new InstanceTimes(*m_table, m_model, *delegate, session, this);
 
     auto *join = m_nothingJoined->addButton(tr("Join the &first service..."));
@@ -97,6 +106,8 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
          {static_cast<QWidget *>(m_table), static_cast<QWidget *>(m_nothingJoined),
           static_cast<QWidget *>(m_nothingMatches), static_cast<QWidget *>(m_nothingLeft)})
         m_stack->addWidget(page);
+    layout->addWidget(m_outage); // below, so that no row moves when it appears
+    connect(&session, &Session::ticked, this, &InstancePanel::showOutage);
     auto *otherStore = new OtherStoreNotice(session);
     connect(otherStore, &OtherStoreNotice::storeRequested, this,
             &InstancePanel::otherStoreRequested);
@@ -130,7 +141,9 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
         hold();
     });
     m_columns->update();
-    showRows(updateOf({}, session.rows()));
+    RowsUpdate first = updateOf({}, session.update()->rows);
+    first.services = session.services();
+    showRows(first);
 }
 
 void InstancePanel::showRows(const RowsUpdate &update)
@@ -155,15 +168,15 @@ void InstancePanel::awaitReturn(int first, int last)
 {
     const auto row = currentRow();
     if (row && m_table->currentIndex().row() >= first && m_table->currentIndex().row() <= last)
-        m_awaited = row->instance->key;
+        m_awaited = row->instance->id();
 }
 
 void InstancePanel::chooseReturned()
 {
-    if (m_awaited.isEmpty())
+    if (m_awaited.key.isEmpty())
         return;
     if (m_table->selectionModel()->hasSelection())
-        m_awaited.clear(); // the user has selected another row meanwhile
+        m_awaited = {}; // the user has selected another row meanwhile
     else if (const int row = m_model.find(m_awaited); row >= 0)
         m_table->selectionModel()->setCurrentIndex(m_model.index(row, InstanceModel::Host),
                                                    QItemSelectionModel::ClearAndSelect
@@ -172,7 +185,7 @@ void InstancePanel::chooseReturned()
 
 void InstancePanel::setScope(const Scope &scope)
 {
-    m_awaited.clear();
+    m_awaited = {};
     m_model.setScope(scope);
     m_columns->update();
     visibleRowsChanged();
@@ -216,8 +229,7 @@ QString InstancePanel::headingText(const QString &counts, double room) const
     QList<std::pair<QString, QString>> parts{
         {tr("All services"), scope.nameSpace ? back.arg(u"#"_s) : here}};
     if (scope.nameSpace) {
-        const QString nameSpace =
-            scope.nameSpace->isEmpty() ? tr("(no namespace)") : *scope.nameSpace;
+        const QString nameSpace = m_model.titles().group(scope.registry, *scope.nameSpace);
         parts += {{u" › "_s, between},
                   {nameSpace, scope.service.isNull() ? here : back.arg(u"#namespace"_s)}};
     }
@@ -247,26 +259,29 @@ void InstancePanel::summarize()
 {
     const StateCounts counts = m_model.scopeCounts();
     const int shown = m_model.rowCount();
-    QString text = countsText(counts);
-    if (shown < counts.total())
+    const ServiceCounts *service = serviceInScope(m_model);
+    QString text = !service                  ? countsText(counts)
+                   : counts.downServices > 0 ? countsText({counts.of})
+                                             : serviceSummary(*service);
+    if (shown < counts.rows())
         text += u" · "_s + tr("%1 shown").arg(QLocale().toString(shown));
     const QString heading = headingText(text, m_heading->contentsRect().width());
     if (heading != m_heading->text()) // the same text would be laid out again
         m_heading->setText(heading);
     const bool isCut = heading != headingText(text, QWIDGETSIZE_MAX);
-    m_heading->setToolTip(isCut ? plainTip(scopeText(m_model.scope()) + u'\n' + text) : QString());
+    m_heading->setToolTip(isCut ? plainTip(scopeText(m_model) + u'\n' + text) : QString());
     m_heading->setFocusPolicy(m_model.scope().nameSpace ? Qt::StrongFocus : Qt::NoFocus);
 
     if (shown > 0) {
         m_stack->setCurrentWidget(m_table);
-    } else if (m_session.rows().isEmpty()) {
+    } else if (m_session.update()->rows.isEmpty()) {
         tellEmpty();
         m_stack->setCurrentWidget(m_nothingJoined);
     } else if (!m_filterFault.isEmpty()) {
         m_nothingMatches->setText(tr("The filter can't be read"), m_filterFault);
         m_stack->setCurrentWidget(m_nothingMatches);
-    } else if (counts.total() > 0) {
-        QString hint = tr("%1 here do not match.").arg(instancesText(counts.total()));
+    } else if (counts.rows() > 0) {
+        QString hint = tr("%1 here do not match.").arg(instancesText(counts.rows()));
         if (m_session.rows().size() <= fewDocuments) {
             for (const QString &field : m_filter.unknownFields(m_session.rows()))
                 hint += u' ' + tr("None has a field %1.").arg(field);
@@ -274,12 +289,28 @@ void InstancePanel::summarize()
         m_nothingMatches->setText(tr("Nothing matches the filter"), hint);
         m_stack->setCurrentWidget(m_nothingMatches);
     } else {
-        m_nothingLeft->setText(
-            tr("No instance of %1").arg(plainText(scopeText(m_model.scope()), 100)),
-            tr("All have left or expired. They appear here when they join."));
+        m_nothingLeft->setText(tr("No instance of %1").arg(plainText(scopeText(m_model), 100)),
+                               tr("All have left or expired. They appear here when they join."));
         m_stack->setCurrentWidget(m_nothingLeft);
     }
+    showOutage();
     visibleRowsChanged();
+}
+
+void InstancePanel::showOutage()
+{
+    const ServiceCounts *service = serviceInScope(m_model);
+    if (!service || stateOf(*service) != ServiceState::Down)
+        return m_outage->setState({});
+    QString text = shortageText(*service) + u'.';
+    if (service->downSince.isValid())
+        text += u' '
+                + tr("The last instance went out of traffic on %1 at %2.")
+                      .arg(shownTime(service->downSince).date().toString(Qt::ISODate),
+                           clockText(service->downSince));
+    m_outage->setNextStep(canDismiss(*service) ? tr("Dismiss") : QString(),
+                          [this, id = service->id()] { m_session.dismiss(id); });
+    m_outage->setState(text);
 }
 
 /// Says that the registry is empty, or was when it was last heard of.
@@ -289,6 +320,13 @@ void InstancePanel::tellEmpty()
         m_nothingJoined->setText(tr("Nothing is known of this registry now"),
                                  tr("It was empty when it was last heard of."));
         return;
+    }
+    if (!m_session.registries().isComplete())
+        return m_nothingJoined->setText(tr("Looking for registries..."), {});
+    if (const auto &choices = m_session.registries().choices();
+        std::count(choices.begin(), choices.end(), false) > 0) {
+        return m_nothingJoined->setText(tr("No services are shown"),
+                                        tr("You have hidden a registry of this cluster."));
     }
     const QString hint = tr("Services that join it appear here by themselves.");
     const QString &elsewhere = m_session.elsewhere();
@@ -353,19 +391,19 @@ std::optional<Row> InstancePanel::currentRow() const
     return m_model.row(current.row());
 }
 
-void InstancePanel::select(const QString &key)
+void InstancePanel::select(const InstanceId &id)
 {
-    if (const int row = m_model.find(key); row >= 0)
+    if (const int row = m_model.find(id); row >= 0)
         m_table->setCurrentIndex(m_model.index(row, InstanceModel::Host));
 }
 
 void InstancePanel::tellVisibleKeys()
 {
-    QStringList keys;
+    QList<InstanceId> ids;
     const auto [first, last] = m_table->visibleRows();
     for (int row = first; row >= 0 && row <= last; ++row)
-        keys.append(m_model.row(row).instance->key);
-    m_session.setVisibleKeys(keys);
+        ids.append(m_model.row(row).instance->id());
+    m_session.setOnScreen(ids);
 }
 
 } // namespace EtcdRegistry

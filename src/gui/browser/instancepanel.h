@@ -16,6 +16,7 @@ namespace EtcdRegistry {
 class EmptyState;
 class InstanceColumns;
 class InstanceTimes;
+class NoticeBar;
 class Session;
 class TableView;
 
@@ -36,7 +37,7 @@ public:
     QString selectedText() const; ///< the selected rows of it, for a spreadsheet
     bool isAnySelected(const std::function<bool(const Row &)> &is) const;
     std::optional<Row> currentRow() const;
-    void select(const QString &key); ///< if it is shown
+    void select(const InstanceId &id); ///< if it is shown
     void enter(); ///< gives the keyboard to the table, in which a row is then selected
 
     void setScope(const Scope &scope);
@@ -60,6 +61,7 @@ private:
     void hold();
     QString headingText(const QString &counts, double room) const;
     void summarize();
+    void showOutage();
     void tellEmpty();
     void visibleRowsChanged();
     void awaitReturn(int first, int last);
@@ -78,7 +80,8 @@ private:
     EmptyState *m_nothingJoined;
     EmptyState *m_nothingMatches;
     EmptyState *m_nothingLeft;
-    QString m_awaited; ///< key of the selected row that has gone: if it comes back, it is selected
+    NoticeBar *m_outage;  ///< about the selected service
+    InstanceId m_awaited; ///< the selected row that has gone: if it comes back, it is selected
     QTimer m_visibleTimer;
     bool m_hovered = false;
 };

@@ -11,6 +11,7 @@
 #include "layout/layouts.h"
 #include "ui_joindialog.h"
 
+#include <QComboBox>
 #include <QCompleter>
 #include <QMessageBox>
 #include <QPushButton>
@@ -24,9 +25,17 @@ using Kind = FieldMessage::Kind;
 JoinDialog::JoinDialog(const ConnectionString &connection, QWidget *parent)
     : QDialog(parent)
     , m_ui(std::make_unique<Ui::JoinDialog>())
+    , m_selector(new QComboBox)
     , m_connection(connection)
 {
     m_ui->setupUi(this);
+    m_selector->setObjectName(u"registry"_s);
+    m_selector->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_ui->formLayout->insertRow(0, tr("Re&gistry"), m_selector);
+    m_ui->formLayout->setRowVisible(m_selector, false);
+    setTabOrder(m_ui->name, m_selector); // together these put the selector first
+    setTabOrder(m_selector, m_ui->name);
+    connect(m_selector, &QComboBox::activated, this, &JoinDialog::selectRegistry);
     Measures::fit(*this);
     const int needed = m_ui->form->layout()->minimumSize().width(); // by the language
     m_ui->form->setMaximumWidth(std::max(m_ui->form->maximumWidth(), needed));
@@ -52,8 +61,6 @@ JoinDialog::JoinDialog(const ConnectionString &connection, QWidget *parent)
     cancel->setText(tr("&Cancel"));
     m_ui->divider->setBackgroundRole(QPalette::Mid);
     m_ui->hostname->setPlaceholderText(localAddress());
-    if (const LayoutDescription *layout = descriptionOf(connection))
-        m_ui->protocol->setPlaceholderText(layout->usualProtocol());
     m_ui->protocol->setCompleter(
         new QCompleter(QStringList{u"http"_s, u"https"_s, u"grpc"_s, u"tcp"_s}, this));
     m_ui->document->setPlaceholderText(u"version=2.4.1\nweight=10"_s);
@@ -91,6 +98,43 @@ JoinDialog::JoinDialog(const ConnectionString &connection, QWidget *parent)
 }
 
 JoinDialog::~JoinDialog() = default;
+
+static RegistryId registryNamedBy(const ConnectionString &connection)
+{
+    return layoutOf(connection).id(connection.api.value_or(Api::V3));
+}
+
+void JoinDialog::addRegistry(const QString &title, const ConnectionString &connection)
+{
+    m_registries.append(connection);
+    m_selector->addItem(title);
+    if (registryNamedBy(connection) == registry())
+        m_selector->setCurrentIndex(m_selector->count() - 1);
+    m_ui->formLayout->setRowVisible(m_selector, m_registries.size() > 1);
+    m_ui->name->setFocus();
+}
+
+RegistryId JoinDialog::registry() const
+{
+    return registryNamedBy(m_connection);
+}
+
+/// Fields that the user has not changed take the defaults of the new registry.
+void JoinDialog::selectRegistry(int index)
+{
+    if (registryNamedBy(m_registries.at(index)) == registry())
+        return;
+    m_connection = m_registries.at(index);
+    m_joined.clear();
+    const auto reset = [](QLineEdit *field, QString &given, const QString &value) {
+        if (field->text() == std::exchange(given, value))
+            field->setText(value);
+    };
+    reset(m_ui->nameSpace, m_given.nameSpace, m_connection.nameSpace);
+    reset(m_ui->ttl, m_given.ttl, secondsText(m_connection.ttl));
+    reset(m_ui->heartbeat, m_given.heartbeat, {});
+    refresh();
+}
 
 void JoinDialog::setTemplate(const Service &service, int port)
 {
@@ -214,6 +258,8 @@ QList<std::pair<JoinPlan::Field, FieldMessage *>> JoinDialog::messages() const
 
 void JoinDialog::refresh()
 {
+    const LayoutDescription *layout = descriptionOf(m_connection);
+    m_ui->protocol->setPlaceholderText(layout ? layout->usualProtocol() : u"http"_s);
     m_plan = JoinPlan::make(form(), m_connection);
     if (m_isProduction && !m_plan.services.isEmpty() && m_plan.services.constFirst().port == 0
         && planned().port.toInt() <= 0 && QUrl(planned().url).port() <= 0)

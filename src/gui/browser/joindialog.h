@@ -7,6 +7,7 @@
 
 #include <memory>
 
+class QComboBox;
 class QPushButton;
 
 namespace EtcdRegistry {
@@ -28,6 +29,10 @@ public:
     /// differ in what they allow.
     explicit JoinDialog(const ConnectionString &connection, QWidget *parent = nullptr);
     ~JoinDialog() override;
+
+    /// Offers a registry of the cluster in the selector, which is shown if there are several.
+    void addRegistry(const QString &title, const ConnectionString &connection);
+    RegistryId registry() const; ///< that is selected
 
     /// Fills the form with this service. `port` takes the place of its own port, unless it is 0.
     void setTemplate(const Service &service, int port = 0);
@@ -53,6 +58,7 @@ Q_SIGNALS:
     void joinRequested(const QList<EtcdRegistry::Service> &services, bool takeOver);
 
 private:
+    void selectRegistry(int index);
     JoinForm form() const;
     void setForm(const JoinForm &form);
     QList<std::pair<JoinPlan::Field, FieldMessage *>> messages() const; ///< from top to bottom
@@ -69,6 +75,8 @@ private:
     void discard();
 
     std::unique_ptr<Ui::JoinDialog> m_ui;
+    QComboBox *m_selector;
+    QList<ConnectionString> m_registries; ///< in the order of m_selector
     QPushButton *m_joinButton;
     QPushButton *m_takeOver;  ///< this and the next are visible while a key is taken
     QPushButton *m_elsewhere; ///< joins on m_freePort

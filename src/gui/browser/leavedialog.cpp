@@ -5,6 +5,8 @@
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/rowdelegate.h"
+#include "gui/widgets/scrollview.h"
+#include "model/rows/registrytitles.h"
 
 #include <QDialogButtonBox>
 #include <QHeaderView>
@@ -29,16 +31,16 @@ constexpr int mostNamed = 3;    ///< services that a warning is about
 
 enum class Keeper { Us, Owner, Nobody };
 
-Keeper keeperOf(const Instance &instance, const QSet<QString> &ourKeys)
+Keeper keeperOf(const Instance &instance, const QSet<InstanceId> &ourKeys)
 {
-    return ourKeys.contains(instance.key) ? Keeper::Us
-           : instance.hasTtl              ? Keeper::Owner
-                                          : Keeper::Nobody;
+    return ourKeys.contains(instance.id()) ? Keeper::Us
+           : instance.hasTtl               ? Keeper::Owner
+                                           : Keeper::Nobody;
 }
 
 } // namespace
 
-LeaveDialog::LeaveDialog(const QList<Instance> &instances, const QSet<QString> &ourKeys,
+LeaveDialog::LeaveDialog(const QList<Instance> &instances, const QSet<InstanceId> &ourKeys,
                          const QString &clusterName, QWidget *parent, const IfLeft &ifLeft)
     : QDialog(parent)
 {
@@ -69,9 +71,7 @@ LeaveDialog::LeaveDialog(const QList<Instance> &instances, const QSet<QString> &
         const Keeper keeper = keeperOf(instance, ourKeys);
         held += keeper == Keeper::Us;
         orphaned += keeper == Keeper::Nobody;
-        const QString service = instance.nameSpace.isEmpty()
-                                    ? instance.service
-                                    : instance.nameSpace + u'/' + instance.service;
+        const QString service = servicePath(ServiceId::of(instance));
         if (keeper == Keeper::Owner)
             owned[ifLeft(instance)].append(plainLine(service));
         auto *item = new QTreeWidgetItem({plainLine(service), plainLine(instance.host),
@@ -95,14 +95,21 @@ LeaveDialog::LeaveDialog(const QList<Instance> &instances, const QSet<QString> &
     layout->addWidget(question);
     layout->addWidget(list);
 
+    QVBoxLayout *notes = layout;
+    if (constexpr qsizetype maxNotes = 3; owned.size() > maxNotes) {
+        auto *page = new QWidget;
+        notes = new QVBoxLayout(page);
+        notes->setContentsMargins({});
+        auto *view = new ScrollView(page, mostCharactersWide);
+        view->setAccessibleName(tr("Consequences"));
+        layout->addWidget(view, 1);
+    }
     const auto addNote = [&](FieldMessage::Kind kind, const QString &text) {
         auto *note = new FieldMessage(this);
         note->say(kind, text);
-        layout->addWidget(note);
+        notes->addWidget(note);
     };
-    const auto followsFor = [&](const QString &ifLeft, QStringList services) {
-        const QString sentence = QCoreApplication::translate("EtcdRegistry::LayoutDescription",
-                                                             ifLeft.toUtf8().constData());
+    const auto followsFor = [&](const QString &sentence, QStringList services) {
         services.removeDuplicates();
         const QString more = services.size() > mostNamed ? u"..."_s : QString();
         return one ? sentence

@@ -23,8 +23,8 @@ public:
     using IfLeft = std::function<QString(const Instance &instance)>;
     /// `ourKeys`: the keys of the registrations that this window holds.
     LeaveDialog(
-        const QList<Instance> &instances, const QSet<QString> &ourKeys, const QString &clusterName,
-        QWidget *parent = nullptr,
+        const QList<Instance> &instances, const QSet<InstanceId> &ourKeys,
+        const QString &clusterName, QWidget *parent = nullptr,
         const IfLeft &ifLeft = [](const Instance &) { return QString(); });
 
     /// The user has to type the service's name first; that of the cluster, if there are several, or

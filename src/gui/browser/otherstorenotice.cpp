@@ -16,7 +16,8 @@ OtherStoreNotice::OtherStoreNotice(Session &session)
     , m_session(session)
 {
     m_timer.callOnTimeout(this, &OtherStoreNotice::look);
-    m_timer.start(1s);
+    if (!session.registries().isAutomatic() || session.connection().api) // else both are shown
+        m_timer.start(1s);
 }
 
 void OtherStoreNotice::look()

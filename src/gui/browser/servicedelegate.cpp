@@ -53,24 +53,41 @@ void ServiceDelegate::paintCell(QPainter &painter, const QRect &rect,
     const QString total = isGone ? tr("gone") : QLocale().toString(counts.total());
     const QVariant matching = index.data(ServiceModel::MatchingRole);
     const bool isFiltered = matching.isValid() && matching.toInt() < counts.total();
-    put(isFiltered ? tr("%1 of %2").arg(QLocale().toString(matching.toInt()), total) : total,
-        metrics.horizontalAdvance(u"00"_s));
-    // The rows below have the signs of all services, and there would be no room for its name
-    const bool isAll = !index.data(ServiceModel::NameSpaceRole).isValid();
-    for (const InstanceState state : {InstanceState::Broken, InstanceState::NoTtl,
-                                      InstanceState::Expiring, InstanceState::Late}) {
-        if (isAll || !counts[state])
-            continue;
-        name.setRight(name.right() - Measures::gap());
+    const auto putWithSign = [&](InstanceState state, const QString &text) {
         if (!isSelected(option))
             painter.setPen(Theme::color(state, option.palette));
-        put(QLocale().toString(counts[state]), 0);
+        put(text, 0);
         name.setRight(name.right() - Measures::hairGap());
         const int width = Measures::signWidth();
         Theme::paintState(painter,
                           QRectF(name.right() + 1 - width, name.top(), width, name.height()), state,
                           option.palette);
         name.setRight(name.right() - width);
+    };
+    QStringList shortages = index.data(ServiceModel::ShortageRole).toStringList();
+    const bool isDown = !shortages.isEmpty() && counts.downServices > 0;
+    if (shortages.isEmpty()) {
+        put(isFiltered ? tr("%1 of %2").arg(QLocale().toString(matching.toInt()), total) : total,
+            metrics.horizontalAdvance(u"00"_s));
+    } else {
+        const int room = rect.width()
+                         - option.fontMetrics.horizontalAdvance(index.data().toString())
+                         - Measures::signWidth() - Measures::hairGap() - Measures::cellPadding();
+        while (shortages.size() > 1 && metrics.horizontalAdvance(shortages.constFirst()) >= room)
+            shortages.removeFirst();
+        putWithSign(isDown ? InstanceState::Down : InstanceState::Late, shortages.constFirst());
+    }
+    // The rows below have the signs of all services, and there would be no room for its name
+    const bool isAll = !index.data(ServiceModel::NameSpaceRole).isValid();
+    using enum InstanceState;
+    for (const InstanceState state : {Down, Broken, NoTtl, Expiring, Late, Unchecked, Drained}) {
+        const int count = state == Down                        ? counts.downServices
+                          : state == Late && counts[Late] == 0 ? counts.shortServices
+                                                               : counts[state];
+        if (isAll || count == 0 || !shortages.isEmpty())
+            continue;
+        name.setRight(name.right() - Measures::gap());
+        putWithSign(state, QLocale().toString(count));
     }
 
     QFont font = option.font;
@@ -80,7 +97,9 @@ void ServiceDelegate::paintCell(QPainter &painter, const QRect &rect,
     name.setRight(name.right() - Measures::cellPadding());
     const bool isOut = isGone || (isFiltered && matching.toInt() == 0);
     if (!isSelected(option))
-        painter.setPen(Theme::color(isOut ? Theme::Role::Dim : Theme::Role::Text, option.palette));
+        painter.setPen(
+            isDown ? Theme::color(Down, option.palette)
+                   : Theme::color(isOut ? Theme::Role::Dim : Theme::Role::Text, option.palette));
     painter.drawText(
         name, Qt::AlignVCenter,
         painter.fontMetrics().elidedText(index.data().toString(), Qt::ElideRight, name.width()));

@@ -4,8 +4,11 @@
 #include "gui/browser/servicedelegate.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/newbutton.h"
+#include "layout/titledlayout.h"
 
 #include <QScopedValueRollback>
+
+#include <algorithm>
 
 namespace EtcdRegistry {
 
@@ -34,6 +37,7 @@ ServiceTree::ServiceTree(QWidget *parent)
     m_aging.setInterval(linger);
     connect(&m_aging, &QTimer::timeout, this,
             [this] { showServices(m_held, viewport()->underMouse()); });
+    connect(&m_clock, &QTimer::timeout, this, [this] { viewport()->update(); });
     m_pause.setSingleShot(true);
     m_pause.setInterval(1s);
     connect(&m_pause, &QTimer::timeout, this, [this] {
@@ -41,8 +45,8 @@ ServiceTree::ServiceTree(QWidget *parent)
             release();
     });
     connect(&m_model, &QAbstractItemModel::rowsInserted, this, &ServiceTree::expandNew);
-    const auto nameOf = [](const QModelIndex &index) {
-        return index.data(ServiceModel::NameSpaceRole).toString();
+    const auto nameOf = [this](const QModelIndex &index) {
+        return m_model.scopeOf(index).serviceId();
     };
     connect(this, &QTreeView::collapsed, this,
             [this, nameOf](const QModelIndex &index) { m_collapsed.insert(nameOf(index)); });
@@ -55,10 +59,26 @@ void ServiceTree::setServices(const QList<ServiceCounts> &services,
 {
     if (services == m_services && matching == m_matching)
         return;
+    // A further registry or a stored outage is shown at once, even under the pointer.
+    const auto significance = [](const QList<ServiceCounts> &all) {
+        return std::pair(RegistryTitles(all).registries().size(),
+                         std::ranges::count_if(all, [](const ServiceCounts &each) {
+                             return each.counts.downServices > 0;
+                         }));
+    };
+    const bool isUrgent =
+        services.size() > m_services.size() && significance(services) > significance(m_services);
     m_services = services;
     m_matching = matching;
     m_held = m_pause.isActive() || viewport()->underMouse();
-    showServices(m_held, viewport()->underMouse());
+    m_model.setLinger(isUrgent ? 0s : linger);
+    showServices(m_held, viewport()->underMouse() && !isUrgent);
+    setScope(m_scope); // it may be resolved now
+    const auto counts = m_model.index(0, 0).data(ServiceModel::CountsRole).value<StateCounts>();
+    if (counts.downServices + counts.shortServices == 0)
+        m_clock.stop();
+    else if (!m_clock.isActive())
+        m_clock.start(1s);
 }
 
 void ServiceTree::setWorstFirst(bool worstFirst)
@@ -102,18 +122,38 @@ bool ServiceTree::viewportEvent(QEvent *event)
 
 void ServiceTree::setScope(const Scope &scope)
 {
-    if (m_scope == scope)
+    const Scope wanted = resolved(scope);
+    if (m_scope == wanted)
         return;
-    m_scope = scope;
+    m_scope = wanted;
     selectScope();
-    Q_EMIT scopeChanged(scope);
+    Q_EMIT scopeChanged(wanted);
+}
+
+Scope ServiceTree::resolved(const Scope &scope) const
+{
+    if (!scope.nameSpace || !scope.registry.isNull())
+        return scope;
+    Scope found = scope;
+    for (const ServiceCounts &each : m_services) {
+        if (!scope.service.isNull() && each.service != scope.service)
+            continue;
+        if (each.nameSpace == *scope.nameSpace && isNative(each.registry))
+            return {each.nameSpace, scope.service, each.registry};
+        const QString title = RegistryTitles().registry(each.registry);
+        if (found.registry.isNull()
+            && each.nameSpace == TitledLayout::withoutTitle(*scope.nameSpace, title))
+            found = {each.nameSpace, scope.service, each.registry};
+    }
+    return found;
 }
 
 void ServiceTree::selectScope()
 {
     const QScopedValueRollback following(m_following, true);
-    const QModelIndex index = m_scope.nameSpace ? m_model.find(*m_scope.nameSpace, m_scope.service)
-                                                : m_model.index(0, 0); // that of all services
+    const QModelIndex index =
+        m_scope.nameSpace ? m_model.find(*m_scope.nameSpace, m_scope.service, m_scope.registry)
+                          : m_model.index(0, 0);     // that of all services
     if (!index.isValid() && m_model.waiting() > 0) { // it may be among those that wait
         showServices(m_held, false);
         return selectScope();
@@ -127,10 +167,7 @@ void ServiceTree::selectionChanged(const QItemSelection &selected, const QItemSe
     if (m_following)
         return;
     const QModelIndexList chosen = selectionModel()->selectedIndexes();
-    const QVariant nameSpace = chosen.value(0).data(ServiceModel::NameSpaceRole);
-    m_scope = {};
-    if (nameSpace.isValid())
-        m_scope = {nameSpace.toString(), chosen.first().data(ServiceModel::ServiceRole).toString()};
+    m_scope = m_model.scopeOf(chosen.value(0));
     Q_EMIT scopeChanged(m_scope);
 }
 
@@ -149,9 +186,8 @@ void ServiceTree::expandNew(const QModelIndex &parent, int first, int last)
     if (!parent.isValid()) {
         for (int row = first; row <= last; ++row) {
             const QModelIndex index = m_model.index(row, 0);
-            const QVariant nameSpace = index.data(ServiceModel::NameSpaceRole);
-            if (nameSpace.isValid())
-                setExpanded(index, !m_collapsed.contains(nameSpace.toString()));
+            if (const Scope scope = m_model.scopeOf(index); scope.nameSpace)
+                setExpanded(index, !m_collapsed.contains(scope.serviceId()));
         }
     }
 }

@@ -31,10 +31,11 @@ public:
     /// second, and not while the pointer is over the tree.
     void setWorstFirst(bool worstFirst);
     void setLabels(const QStringList &labels) { m_model.setLabels(labels); }
-    const QStringList &labels() const { return m_model.labels(); }
     void setPale(bool pale); ///< see RowDelegate::setPale()
 
     const Scope &scope() const { return m_scope; }
+    /// A namespace without a registry stands for the first one of that name, once there is one. It
+    /// may begin with the title of its registry: "Kratos/shop".
     void setScope(const Scope &scope);
 
 Q_SIGNALS:
@@ -49,6 +50,7 @@ protected:
 private:
     void showServices(bool held, bool steady);
     void release();
+    Scope resolved(const Scope &scope) const;
     void selectScope();
     void expandNew(const QModelIndex &parent, int first, int last);
 
@@ -58,11 +60,12 @@ private:
     std::vector<int> m_matching;
     NewButton *m_newButton;
     QTimer m_aging;      ///< runs while there is news that has to grow old
+    QTimer m_clock;      ///< repaints the shortages, whose changes the model does not signal
     QTimer m_pause;      ///< runs for a second after the services were sorted
     bool m_held = false; ///< the services still have to be sorted
     Scope m_scope;
-    QSet<QString> m_collapsed; ///< namespaces that the user has collapsed
-    bool m_following = false;  ///< the selection is being set from the scope
+    QSet<ServiceId> m_collapsed; ///< namespaces that the user has collapsed
+    bool m_following = false;    ///< the selection is being set from the scope
 };
 
 } // namespace EtcdRegistry

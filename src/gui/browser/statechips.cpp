@@ -6,6 +6,8 @@
 
 #include <QHBoxLayout>
 
+#include <algorithm>
+
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
@@ -18,7 +20,8 @@ StateChips::StateChips(QWidget *parent)
     layout->setSpacing(Measures::narrowGap());
     using State = std::optional<InstanceState>;
     for (const State &state : {State(), State(InstanceState::Late), State(InstanceState::Expiring),
-                               State(InstanceState::NoTtl), State(InstanceState::Broken)}) {
+                               State(InstanceState::NoTtl), State(InstanceState::Broken),
+                               State(InstanceState::Down), State(InstanceState::Unchecked)}) {
         auto *chip = new Chip(state, this);
         layout->addWidget(chip);
         m_group.addButton(chip);
@@ -34,20 +37,44 @@ StateChips::StateChips(QWidget *parent)
 
 void StateChips::setCounts(const StateCounts &counts)
 {
-    for (Chip *chip : std::as_const(m_chips))
-        chip->setCount(chip->state() ? counts[*chip->state()] : counts.total());
+    for (Chip *chip : std::as_const(m_chips)) {
+        const auto state = chip->state();
+        chip->setCount(!state                         ? counts.total()
+                       : state == InstanceState::Down ? counts.downServices
+                                                      : counts[*state]);
+        if (!chip->wasAlwaysZero())
+            chip->show();
+    }
 }
 
-void StateChips::setCompact(bool compact)
+void StateChips::fit(int width)
 {
-    for (Chip *chip : std::as_const(m_chips))
-        chip->setCompact(compact);
+    int needed = 2 * Measures::gap();
+    for (const Chip *chip : std::as_const(m_chips))
+        needed += chip->widthFor(false) + Measures::narrowGap();
+    using enum InstanceState;
+    for (const std::optional<InstanceState> state :
+         {NoTtl, Expiring, Broken, Unchecked, Late, Down}) {
+        Chip *chip = *std::ranges::find(m_chips, state, &Chip::state);
+        chip->setCompact(needed > width);
+        needed -= chip->widthFor(false) - chip->sizeHint().width();
+    }
+    for (Chip *chip : std::as_const(m_chips)) {
+        if (chip->state() == NoTtl || chip->state() == Broken)
+            chip->setHidden(needed > width && chip->wasAlwaysZero() && !chip->isChecked());
+    }
 }
 
 void StateChips::setPale(bool pale)
 {
     for (Chip *chip : std::as_const(m_chips))
         chip->setPale(pale);
+}
+
+bool StateChips::has(InstanceState state) const
+{
+    return std::ranges::any_of(m_chips,
+                               [state](const Chip *chip) { return chip->state() == state; });
 }
 
 void StateChips::choose(std::optional<InstanceState> state)

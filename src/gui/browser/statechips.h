@@ -19,8 +19,9 @@ public:
     explicit StateChips(QWidget *parent = nullptr);
 
     void setCounts(const StateCounts &counts);
-    void setCompact(bool compact);
+    void fit(int width);     ///< in pixels; the least important chips lose their names first
     void setPale(bool pale); ///< see Chip::setPale()
+    bool has(InstanceState state) const;
     void choose(std::optional<InstanceState> state);
     std::optional<InstanceState> chosen() const { return m_chosen; }
 

@@ -281,7 +281,7 @@ void JournalPanel::tellChosen(const QModelIndex &index)
     m_toldByPress = true;
     const JournalEntry entry = m_model.entry(index.row());
     if (!entry.key.isEmpty())
-        Q_EMIT chosen(entry.key, entry.nameSpace, entry.service);
+        Q_EMIT chosen(entry.key, entry.nameSpace, entry.service, entry.registry);
 }
 
 void JournalPanel::copySelected() const

@@ -40,7 +40,8 @@ public:
 
 Q_SIGNALS:
     /// The user chose an entry about this instance, which may have gone.
-    void chosen(const QString &key, const QString &nameSpace, const QString &service);
+    void chosen(const QString &key, const QString &nameSpace, const QString &service,
+                EtcdRegistry::RegistryId registry);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

@@ -18,11 +18,6 @@ ClusterNotices::ClusterNotices(Session &session, NoticeBar *bar, QObject *parent
     connect(&session, &Session::freshnessChanged, this, [this] { showTrouble(); });
     connect(&session.registry(), &Registry::registrationsChanged, this,
             &ClusterNotices::lookAtOurs);
-    connect(&session, &Session::addingFailed, this,
-            [this](const ConnectionString &registry, const QString &message) {
-                m_bar->show(tr("%1 can't be shown. %2").arg(registry.title, message),
-                            tr("Tr&y again"), [this, registry] { m_session.add(registry); });
-            });
     connect(&session.registry(), &Registry::clusterReplaced, this, [this] {
         m_bar->show(tr("The cluster was rebuilt: its nodes answer as another one. What this window "
                        "holds is registered there again."),
@@ -42,11 +37,11 @@ ClusterNotices::~ClusterNotices()
 void ClusterNotices::showTrouble()
 {
     const QString trouble = troubleText(m_session.status(), m_session.nodes());
-    if (isNoneThere(m_session.nodes()))
+    if (trouble.isEmpty() || isNoneThere(m_session.nodes()))
         m_bar->setNextStep(tr("Retry no&w"), [this] { m_session.refresh(); });
     else
         m_bar->setNextStep(tr("Sho&w the nodes"), [this] { Q_EMIT nodesRequested(); });
-    m_bar->setState(trouble.isEmpty() ? m_session.addedTrouble() : trouble);
+    m_bar->setState(trouble.isEmpty() ? m_session.errors().mid(0, 3).join(u'\n') : trouble);
 }
 
 void ClusterNotices::lookAtOurs(const QList<Registration> &registrations)

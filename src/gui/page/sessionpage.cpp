@@ -13,15 +13,13 @@
 #include "gui/page/clusternotices.h"
 #include "gui/page/noticearea.h"
 #include "gui/page/recordings.h"
-#include "gui/page/secretdialog.h"
+#include "gui/page/secretprompter.h"
 #include "gui/scenario/scenarios.h"
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
 #include "layout/layouts.h"
-#include "model/connections/keychain.h"
-#include "model/connections/sessionsecrets.h"
 #include "model/facts/connectionfacts.h"
 #include "model/facts/statustext.h"
 #include "model/rows/weburls.h"
@@ -103,12 +101,13 @@ void SessionPage::open(const ConnectionString &connection, const Profile &profil
 {
     m_profile = profile;
     ConnectionString complete = connection;
+    if (complete.layout == "all"_L1) // as on the command line; here it is the default
+        complete.layout = ConnectionString().layout;
     if (!complete.credentials || !complete.certFile.isEmpty()) {
-        m_secrets = std::make_shared<SessionSecrets>(profile.name);
-        connect(m_secrets.get(), &SessionSecrets::wanted, this, &SessionPage::askFor);
-        if (complete.credentials) // a password that was typed; the key may be locked nevertheless
-            m_secrets->take(*complete.credentials);
-        complete.credentials = m_secrets;
+        m_secrets = new SecretPrompter(*this, complete.credentials.get());
+        connect(m_secrets, &SecretPrompter::keychainFailed, this,
+                [this](const QString &message) { m_notice->show(message, tr("&Dismiss"), [] {}); });
+        complete.credentials = m_secrets->credentials();
     }
     openAs(complete);
 }
@@ -140,37 +139,6 @@ void SessionPage::paintEvent(QPaintEvent *event)
     const int width = 2 * layout()->contentsMargins().left(); // half of it is outside
     painter.setPen(QPen(Theme::color(Theme::Role::Error, palette()), width));
     painter.drawRect(rect());
-}
-
-void SessionPage::askFor(Credentials::Secret secret)
-{
-    const ConnectionString &connection = m_session->connection();
-    const bool isPassword = secret == Credentials::Secret::Password;
-    const bool canKeep = !m_profile.name.isEmpty() && Keychain::isBuiltIn();
-    const QString &file = connection.keyFile.isEmpty() ? connection.certFile : connection.keyFile;
-    const auto literal = [](QString name) { return name.replace(u'&', u"&&"_s); }; // no mnemonics
-    auto *dialog = new SecretDialog(
-        isPassword ? tr("&Password of %1 on %2").arg(literal(connection.user), literal(m_title))
-                   : tr("&Passphrase of %1").arg(literal(file)),
-        isPassword && m_isRefused, canKeep, window());
-    connect(dialog, &SecretDialog::answered, this, [this, secret](const QString &text, bool keep) {
-        if (keep && !text.isNull())
-            m_toKeep.append({secret, text});
-        m_secrets->answer(secret, text);
-    });
-    connect(this, &QObject::destroyed, dialog, &QObject::deleteLater);
-    dialog->open();
-}
-
-void SessionPage::keepSecrets()
-{
-    for (const auto &[secret, text] : std::exchange(m_toKeep, {})) {
-        Keychain::write(m_profile.name, secret, text) | then(this, [this](const QString &why) {
-            if (!why.isEmpty())
-                m_notice->show(tr("The keychain does not keep the password: %1.").arg(why),
-                               tr("&Dismiss"), [] {});
-        });
-    }
 }
 
 void SessionPage::openDemo(const DemoOptions &options)
@@ -205,9 +173,15 @@ void SessionPage::startSession(const ConnectionString &connection)
     }
     m_session = std::make_unique<Session>(connection, journalFolder());
     nameIt();
-    moveJournal();
+    applySettings();
     connect(m_session.get(), &Session::freshnessChanged, this, &SessionPage::follow);
-    m_session->start();
+    if (m_demo) // it leaves nothing behind
+        return m_session->start();
+    m_session->storeServicesIn(m_settings.servicesFolder(), ServiceFile::Access::ReadWrite);
+    connect(&m_session->registries(), &RegistryList::choicesChanged, this, [this] {
+        m_settings.setRegistries(m_profile.name, m_connection, m_session->registries().choices());
+    });
+    m_session->start(m_settings.registries(m_profile.name, m_connection));
 }
 
 QString SessionPage::journalFolder() const
@@ -216,11 +190,14 @@ QString SessionPage::journalFolder() const
                                                        : m_settings.journalFolder.value();
 }
 
-void SessionPage::moveJournal()
+void SessionPage::applySettings()
 {
     const qint64 megabytes = std::clamp(m_settings.journalSize.value(), 1, 10'000);
-    if (m_session)
-        m_session->moveJournal(journalFolder(), megabytes << 20, m_settings.journalDays.value());
+    if (!m_session)
+        return;
+    m_session->moveJournal(journalFolder(), megabytes << 20, m_settings.journalDays.value());
+    m_session->setLeaseBudget(
+        std::clamp(m_settings.leaseBudget.value(), 1, Settings::maxLeaseBudget));
 }
 
 void SessionPage::follow()
@@ -230,11 +207,8 @@ void SessionPage::follow()
     const bool connecting = m_session->freshness() == Session::Freshness::Connecting;
     if (connecting && m_session->status().error
         && m_session->status().error->code == Error::Code::LoginRefused && m_secrets
-        && m_secrets->refuse(Credentials::Secret::Password)) {
-        m_isRefused = true;
-        m_toKeep.clear();
+        && m_secrets->refusePassword())
         return startSession(m_session->connection());
-    }
     if (connecting && m_session->status().error) {
         m_state = State::Failing;
         m_session->registry().explained(*m_session->status().error)
@@ -248,8 +222,8 @@ void SessionPage::follow()
     }
     if (!connecting) {
         m_state = State::Open;
-        m_browser->showAdded();
-        keepSecrets();
+        if (m_secrets)
+            m_secrets->accept();
         Q_EMIT listed();
     }
 }
@@ -357,8 +331,7 @@ void SessionPage::restoreFilter()
 {
     const ViewSettings view = m_settings.view(viewName());
     m_filter->setText(view.filter.value());
-    if (const int state = view.state.value();
-        state >= int(InstanceState::NoTtl) && state <= int(InstanceState::Broken))
+    if (const int state = view.state.value(); m_chips->has(InstanceState(state)))
         chooseState(InstanceState(state));
 }
 
@@ -408,8 +381,6 @@ void SessionPage::deleteBrowser()
 void SessionPage::end()
 {
     m_state = State::Ended;
-    if (m_secrets)
-        m_secrets->disconnect(this);
     hide();
     const auto dialogs = findChildren<QDialog *>();
     for (QDialog *dialog : dialogs)
@@ -474,7 +445,7 @@ DemoPanel *SessionPage::demoPanel() const
 /// A demo session leaves no settings.
 QString SessionPage::viewName() const
 {
-    return isDemo() ? QString() : identity();
+    return isDemo() ? QString() : Settings::viewName(m_connection);
 }
 
 QString SessionPage::identity() const
@@ -489,6 +460,9 @@ SessionPage::Offers SessionPage::offers() const
     const InstancePanel *instances = m_browser->instances();
     Offers offers = Offer::Page;
     offers.setFlag(Offer::Selection, instances->isAnySelected([](const Row &) { return true; }));
+    offers.setFlag(Offer::Registered, instances->isAnySelected([](const Row &row) {
+        return row.state != InstanceState::Down;
+    }));
     offers.setFlag(Offer::Document, instances->isAnySelected(
                                         [](const Row &row) { return row.instance->isObject(); }));
     offers.setFlag(Offer::WebUrl, instances->isAnySelected([](const Row &row) {
@@ -510,7 +484,7 @@ SessionPage::Refusals SessionPage::refusals() const
     Refusals refusals{.scope = m_browser->writeRefusal(), .connection = m_session->writeRefusal()};
     refusals.selection = refusals.scope; // if nothing is selected
     m_browser->instances()->isAnySelected([&](const Row &row) {
-        refusals.selection = m_session->writeRefusal(row.instance->nameSpace);
+        refusals.selection = m_session->writeRefusal(row.instance->registry);
         return !refusals.selection.isEmpty();
     });
     return refusals;
@@ -521,9 +495,9 @@ QList<Row> SessionPage::selectedRows() const
     return m_browser->instances()->selectedRows();
 }
 
-void SessionPage::setCompact(bool compact)
+void SessionPage::fitTools(int width)
 {
-    m_chips->setCompact(compact);
+    m_chips->fit(width - m_filter->minimumWidth() - 3 * Measures::wideGap());
 }
 
 void SessionPage::focusFilter()

@@ -21,8 +21,8 @@ class FilterField;
 class NoticeBar;
 class Recordings;
 class Scenarios;
+class SecretPrompter;
 class Session;
-class SessionSecrets;
 class Settings;
 class StateChips;
 struct DemoOptions;
@@ -57,6 +57,7 @@ public:
         Demo = 1 << 7,         ///< it is a demo session
         Recording = 1 << 8,    ///< the demo is recorded
         Playing = 1 << 9,      ///< a recorded demo is played
+        Registered = 1 << 10,  ///< a chosen instance is still registered
     };
     Q_DECLARE_FLAGS(Offers, Offer)
 
@@ -112,8 +113,8 @@ public:
     QWidget *tools() const { return m_tools; }
     /// Makes what it shows anew, in the language that is spoken now. Nothing that runs stops.
     void speakAnew();
-    void moveJournal();            ///< to where the settings say now
-    void setCompact(bool compact); ///< whether there is little room for the tools
+    void applySettings();     ///< of the journal, and the lease budget
+    void fitTools(int width); ///< that they may take, in pixels
     void focusFilter();
     void showHeld(); ///< only that, in all services
     void clearFilter();
@@ -140,8 +141,6 @@ Q_SIGNALS:
 private:
     void openAs(const ConnectionString &connection);
     void startSession(const ConnectionString &connection);
-    void askFor(Credentials::Secret secret);
-    void keepSecrets();
     void follow();
     void makeCommands();
     void makeGuard();
@@ -161,9 +160,7 @@ private:
     QString m_title;
     Profile m_profile;
     ConnectionString m_connection;
-    std::shared_ptr<SessionSecrets> m_secrets;               ///< null: the connection has its own
-    QList<std::pair<Credentials::Secret, QString>> m_toKeep; ///< in the keychain, if they are right
-    bool m_isRefused = false; ///< the cluster has refused the password
+    SecretPrompter *m_secrets = nullptr; ///< null: the connection has its own
     std::unique_ptr<DemoSession> m_demo;
     std::unique_ptr<Session> m_session;
     std::unique_ptr<ClusterGuard> m_clusterGuard; ///< null: a demo, or no browser yet

@@ -6,7 +6,6 @@
 #include "gui/scenario/scenariofile.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/writeguards.h"
-#include "layout/titledlayout.h"
 #include "model/base/savefile.h"
 #include "model/session/session.h"
 #include "scenario/scenariorunner.h"
@@ -136,13 +135,8 @@ void Scenarios::halt()
 void Scenarios::saveHeld()
 {
     chooseScenarioFile(m_window, QFileDialog::AcceptSave, {}, [this](const QString &path) {
-        QList<Registration> registrations = m_session.registry().registrations();
-        for (Registration &each : registrations) {
-            QString &nameSpace = each.service.nameSpace;
-            nameSpace =
-                TitledLayout::withoutTitle(nameSpace, m_session.connectionOf(each.service).title);
-        }
-        const Scenario held = Scenario::of(registrations, m_session.connection());
+        const Scenario held =
+            Scenario::of(m_session.registry().registrations(), m_session.connection());
         const QString error = saveFile(path, held.toText());
         if (!error.isEmpty())
             m_notice->show(error, tr("Save as..."), [this] { saveHeld(); });

@@ -54,6 +54,8 @@ constexpr Shade shadeOf(InstanceState state)
     case InstanceState::Alive:
         return {0xff1a7f37, 0xff3fb950};
     case InstanceState::Paused:
+    case InstanceState::Drained:
+    case InstanceState::Unchecked:
         return {0xff59636e, 0xff8b949e};
     case InstanceState::NoTtl:
         return {0xff8250df, 0xffa574f7};
@@ -62,6 +64,7 @@ constexpr Shade shadeOf(InstanceState state)
     case InstanceState::Expiring:
         return {0xffbc4c00, 0xffe0823d};
     case InstanceState::Broken:
+    case InstanceState::Down:
         return {0xffcf222e, 0xfff9544c};
     }
     Q_UNREACHABLE();

@@ -52,6 +52,21 @@ void paintState(QPainter &painter, const QRectF &rect, InstanceState state, cons
     case InstanceState::Broken:
         paintCross(painter, ink);
         break;
+    case InstanceState::Down:
+        painter.drawPolygon(QPolygonF{QPointF(-2.3, -5.5), QPointF(2.3, -5.5), QPointF(5.5, -2.3),
+                                      QPointF(5.5, 2.3), QPointF(2.3, 5.5), QPointF(-2.3, 5.5),
+                                      QPointF(-5.5, 2.3), QPointF(-5.5, -2.3)});
+        painter.scale(0.65, 0.65);
+        paintCross(painter, color(Role::Base, palette));
+        break;
+    case InstanceState::Drained:
+    case InstanceState::Unchecked:
+        painter.setPen(QPen(ink, 1.5));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawEllipse(QPointF(), 4.5, 4.5);
+        if (state == InstanceState::Drained)
+            painter.drawLine(QPointF(-1.75, 0), QPointF(1.75, 0));
+        break;
     case InstanceState::Paused:
         painter.drawRect(QRectF(-3.5, -4, 2.5, 8));
         painter.drawRect(QRectF(1, -4, 2.5, 8));

@@ -12,12 +12,15 @@ namespace {
 
 bool isWell(const ServiceCounts &service)
 {
-    return service.counts[InstanceState::Alive] == service.counts.total();
+    return service.counts.total() > 0
+           && severityOf(service.counts.worst()) <= severityOf(InstanceState::Drained);
 }
 
 /// As in the tree, services without a namespace come last.
 bool isNamedBefore(const ServiceCounts &a, const ServiceCounts &b)
 {
+    if (a.registry != b.registry)
+        return a.registry < b.registry;
     if (a.nameSpace.isEmpty() != b.nameSpace.isEmpty())
         return b.nameSpace.isEmpty();
     const int order = compareNames(a.nameSpace, b.nameSpace);

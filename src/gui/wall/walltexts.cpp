@@ -3,6 +3,7 @@
 
 #include "base/plaintext.h"
 #include "model/base/durationtext.h"
+#include "model/rows/servicestate.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -23,8 +24,11 @@ struct WallText
 
 } // namespace
 
-QString tileText(const StateCounts &counts)
+QString tileText(const ServiceCounts &service)
 {
+    const StateCounts &counts = service.counts;
+    if (counts.downServices > 0)
+        return shortageText(service);
     const auto text = [&counts](InstanceState state, const QString &phrase) {
         return phrase.arg(QLocale().toString(counts[state]), QLocale().toString(counts.total()));
     };
@@ -34,10 +38,16 @@ QString tileText(const StateCounts &counts)
         return text(InstanceState::Expiring, WallText::tr("%1 of %2 expiring"));
     if (counts[InstanceState::Late])
         return text(InstanceState::Late, WallText::tr("%1 of %2 late"));
+    if (counts.shortServices > 0)
+        return shortageText(service);
     if (counts[InstanceState::NoTtl])
         return text(InstanceState::NoTtl, WallText::tr("%1 of %2 without TTL"));
     if (counts[InstanceState::Paused])
         return text(InstanceState::Paused, WallText::tr("%1 of %2 paused"));
+    if (counts[InstanceState::Unchecked])
+        return text(InstanceState::Unchecked, WallText::tr("%1 of %2 not checked"));
+    if (counts[InstanceState::Drained])
+        return text(InstanceState::Drained, WallText::tr("%1 of %2 drained"));
     return instancesText(counts.total());
 }
 

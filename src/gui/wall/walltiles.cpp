@@ -15,14 +15,6 @@ namespace EtcdRegistry {
 
 using namespace std::chrono_literals;
 
-static InstanceState worstOf(const StateCounts &counts)
-{
-    auto state = int(InstanceState::Broken);
-    while (state > 0 && counts[InstanceState(state)] == 0)
-        --state;
-    return InstanceState(state);
-}
-
 WallTiles::WallTiles(Session &session, bool worstFirst, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
@@ -53,7 +45,7 @@ WallTiles::WallTiles(Session &session, bool worstFirst, QWidget *parent)
 void WallTiles::remember(const JournalEntry &entry)
 {
     if (!entry.key.isEmpty() && entry.kind != JournalEntry::Kind::Ours)
-        m_news.insert({entry.nameSpace, entry.service}, entry);
+        m_news.insert({entry.registry, entry.nameSpace, entry.service}, entry);
 }
 
 void WallTiles::setMasked(bool isMasked)
@@ -74,14 +66,18 @@ void WallTiles::show()
     const QSize most = gridFor(INT_MAX);
     m_shown = wallPage(m_session.services(), m_page, most.width() * most.height(), m_worstFirst);
     m_page = m_shown.number;
-    QHash<Name, WallTile *> before = std::exchange(m_tiles, {});
+    m_titles = RegistryTitles(m_session.services());
+    QHash<ServiceId, WallTile *> before = std::exchange(m_tiles, {});
     for (const ServiceCounts &service : std::as_const(m_shown.services)) {
-        const Name name(service.nameSpace, service.service);
+        const ServiceId name = service.id();
         const WallTile::Content content = contentOf(service, m_news.value(name));
         WallTile *tile = before.take(name);
         const bool hasChanged =
             tile
-            && (tile->content().text != content.text || tile->content().changed != content.changed);
+            && ((content.state == InstanceState::Down
+                     ? tile->content().state != content.state // its text counts the time
+                     : tile->content().text != content.text)
+                || tile->content().changed != content.changed);
         if (!tile)
             tile = new WallTile(this);
         tile->show(content);
@@ -108,13 +104,18 @@ WallTile::Content WallTiles::contentOf(const ServiceCounts &service, const Journ
     const auto text = [this](const QString &name) {
         return m_isMasked ? withoutAddresses(plainLine(name)) : plainLine(name);
     };
-    WallTile::Content content{.state = worstOf(service.counts),
-                              .name = text(service.service),
-                              .nameSpace = text(service.nameSpace),
-                              .text = tileText(service.counts),
-                              .changed = news.time,
-                              .isPale = m_session.silentSince().has_value()};
-    if (news.time.isValid())
+    WallTile::Content content{
+        .state = service.counts.rows() == 0 && service.counts.downServices == 0
+                     ? InstanceState::Unchecked
+                     : service.counts.worst(),
+        .name = text(service.service),
+        .nameSpace = text(m_titles.registries().size() > 1
+                              ? m_titles.group(service.registry, service.nameSpace)
+                              : service.nameSpace),
+        .text = tileText(service),
+        .changed = news.time,
+        .isPale = m_session.silentSince().has_value()};
+    if (news.time.isValid() && content.state != InstanceState::Down)
         content.news = newsText(news, QDateTime::currentDateTimeUtc());
     return content;
 }
@@ -158,7 +159,7 @@ void WallTiles::place()
         ++i;
     };
     for (const ServiceCounts &service : std::as_const(m_shown.services))
-        add(m_tiles.value({service.nameSpace, service.service}));
+        add(m_tiles.value(service.id()));
     add(m_others);
 }
 

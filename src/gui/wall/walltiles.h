@@ -4,6 +4,7 @@
 #include "gui/wall/wallpage.h"
 #include "gui/wall/walltile.h"
 #include "model/journal/journalentry.h"
+#include "model/rows/registrytitles.h"
 
 #include <QHash>
 #include <QTimer>
@@ -31,8 +32,6 @@ protected:
     void mousePressEvent(QMouseEvent *event) override;
 
 private:
-    using Name = std::pair<QString, QString>; ///< namespace and service
-
     void remember(const JournalEntry &entry);
     void show();
     WallTile::Content contentOf(const ServiceCounts &service, const JournalEntry &news) const;
@@ -47,8 +46,9 @@ private:
     bool m_isMoving = true;
     int m_page = 0;
     WallPage m_shown;
-    QHash<Name, JournalEntry> m_news; ///< the last entry about each service
-    QHash<Name, WallTile *> m_tiles;  ///< of m_shown
+    RegistryTitles m_titles;
+    QHash<ServiceId, JournalEntry> m_news; ///< the last entry about each service
+    QHash<ServiceId, WallTile *> m_tiles;  ///< of m_shown
     WallTile *m_others;
     QTimer m_turnTimer;
 };

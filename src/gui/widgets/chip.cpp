@@ -45,34 +45,40 @@ void Chip::setPale(bool pale)
         update();
 }
 
-QString Chip::textFor(int count) const
+QString Chip::textFor(int count, bool compact) const
 {
     const QString number = QLocale().toString(count);
-    return m_compact && m_state
-               ? number
-               : tr("%1 %2").arg(m_state ? stateName(*m_state) : tr("All"), number);
+    return compact && m_state ? number
+                              : tr("%1 %2").arg(m_state ? stateName(*m_state) : tr("All"), number);
 }
 
 void Chip::updateText()
 {
     const QString name = m_state ? stateName(*m_state) : tr("All");
     const QKeySequence key = shortcut(); // setText() clears the shortcut
-    setText(textFor(m_count));
+    setText(textFor(m_count, m_compact));
     setShortcut(key);
     setAccessibleName(tr("%1 %2").arg(name, QLocale().toString(m_count)));
     setToolTip(
-        m_state ? tr("Show only instances in this state: %1. %2").arg(name, stateMeaning(*m_state))
-                : tr("Show the instances in any state"));
+        m_state == InstanceState::Down
+            ? tr("Show only services that are down, with their last instances")
+        : m_state
+            ? tr("Show only instances in this state: %1. %2").arg(name, stateMeaning(*m_state))
+            : tr("Show the instances in any state"));
     updateGeometry();
+}
+
+int Chip::widthFor(bool compact) const
+{
+    // Where there is room, a few more instances in a state do not make the chips move.
+    const int largest = compact ? m_largest : std::max(m_largest, 99);
+    return fontMetrics().horizontalAdvance(textFor(largest, compact)) + 2 * Measures::chipPadding()
+           + (m_state ? Measures::signWidth() + Measures::narrowGap() : 0);
 }
 
 QSize Chip::sizeHint() const
 {
-    // Where there is room, a few more instances in a state do not make the chips move.
-    const int largest = m_compact ? m_largest : std::max(m_largest, 99);
-    return {fontMetrics().horizontalAdvance(textFor(largest)) + 2 * Measures::chipPadding()
-                + (m_state ? Measures::signWidth() + Measures::narrowGap() : 0),
-            Measures::chipHeight()};
+    return {widthFor(m_compact), Measures::chipHeight()};
 }
 
 void Chip::paintEvent(QPaintEvent *)

@@ -20,9 +20,11 @@ public:
 
     std::optional<InstanceState> state() const { return m_state; }
     void setCount(int count);
+    bool wasAlwaysZero() const { return m_largest == 0; }
     void setCompact(bool compact); ///< whether to leave out the name of the state
     void setPale(bool pale);       ///< whether the count was so once, and is not known now
 
+    int widthFor(bool compact) const;
     QSize sizeHint() const override;
 
 protected:
@@ -30,7 +32,7 @@ protected:
 
 private:
     void updateText();
-    QString textFor(int count) const;
+    QString textFor(int count, bool compact) const;
 
     std::optional<InstanceState> m_state;
     int m_count = 0;

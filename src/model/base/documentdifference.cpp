@@ -2,6 +2,7 @@
 #include "model/base/documentdifference.h"
 
 #include "base/json.h"
+#include "layout/semantics.h"
 
 #include <QCoreApplication>
 #include <QHash>
@@ -60,7 +61,7 @@ bool isNested(QByteArrayView value)
     return value.startsWith('{') || value.startsWith('[');
 }
 
-void add(Difference &difference, QByteArrayView name, QByteArrayView before, QByteArrayView after)
+void add(Difference &difference, QString text, QByteArrayView before, QByteArrayView after)
 {
     if (difference.fields.size() == mostFields) {
         ++difference.more;
@@ -70,25 +71,11 @@ void add(Difference &difference, QByteArrayView name, QByteArrayView before, QBy
     const auto shown = [from](QByteArrayView value) {
         return value.isNull() ? QByteArray() : cut(value, std::min(from, value.size() - 1));
     };
-    QString text = Json::text(name);
     if (text.size() > longestValue) {
         text.truncate(longestValue - text[longestValue - 1].isHighSurrogate());
         text += u'\u2026';
     }
     difference.fields.append({text, shown(before), shown(after)});
-}
-
-void compare(Difference &difference, const FieldView &before, const FieldView &after)
-{
-    if (before.value == after.value)
-        return;
-    if (isNested(before.value) && isNested(after.value)) {
-        const QByteArray a = Json::compact(before.value), b = Json::compact(after.value);
-        if (a != b)
-            add(difference, before.name, a, b);
-    } else {
-        add(difference, before.name, before.value, after.value);
-    }
 }
 
 /// For each field of `before` the index of the field with the same name in `after`; -1: none.
@@ -115,11 +102,40 @@ QVarLengthArray<qsizetype, 24> partners(FieldViews &before, FieldViews &after)
     return partners;
 }
 
-bool read(const QByteArray &document, FieldViews &fields)
+bool read(QByteArrayView document, FieldViews &fields)
 {
     return bool(Json::forEachField(document, [&](QByteArrayView name, QByteArrayView value) {
         fields.append({name, value});
     }));
+}
+
+/// Adds the fields that differ, nested ones by their dotted paths after `prefix`.
+void compareObjects(Difference &difference, FieldViews &old, FieldViews &now, const QString &prefix,
+                    int depth)
+{
+    constexpr int maxDepth = 8;
+    const auto pathOf = [&prefix](const FieldView &field) {
+        return prefix.isEmpty() ? Json::text(field.name) : prefix + Json::text(field.name);
+    };
+    const auto partnerOf = partners(old, now);
+    for (qsizetype i = 0; i < old.size(); ++i) {
+        const QByteArrayView before = old[i].value;
+        const QByteArrayView after = partnerOf[i] < 0 ? QByteArrayView() : now[partnerOf[i]].value;
+        if (before == after)
+            continue;
+        if (!isNested(before) || !isNested(after)) {
+            add(difference, pathOf(old[i]), before, after);
+        } else if (FieldViews was, is; depth < maxDepth && read(before, was) && read(after, is)) {
+            compareObjects(difference, was, is, pathOf(old[i]).left(longestValue) + u'.',
+                           depth + 1);
+        } else if (const auto a = Json::compact(before), b = Json::compact(after); a != b) {
+            add(difference, pathOf(old[i]), a, b);
+        }
+    }
+    for (const FieldView &field : now) {
+        if (!field.matched)
+            add(difference, pathOf(field), {}, field.value);
+    }
 }
 
 } // namespace
@@ -140,18 +156,16 @@ Difference documentDifference(const QByteArray &before, const QByteArray &after)
         }
         return difference;
     }
-    const auto partnerOf = partners(old, now);
-    for (qsizetype i = 0; i < old.size(); ++i) {
-        if (partnerOf[i] < 0)
-            add(difference, old[i].name, old[i].value, {});
-        else
-            compare(difference, old[i], now[partnerOf[i]]);
-    }
-    for (const FieldView &field : now) {
-        if (!field.matched)
-            add(difference, field.name, {}, field.value);
-    }
+    compareObjects(difference, old, now, {}, 1);
     return difference;
+}
+
+Difference instanceDifference(const Instance &before, const Instance &after)
+{
+    const bool hasOtherFields =
+        before.siblings != after.siblings || (after.isText && fieldsOf(before) != fieldsOf(after));
+    return hasOtherFields ? documentDifference(fieldsOf(before), fieldsOf(after))
+                          : documentDifference(before.document, after.document);
 }
 
 QString differenceText(const Difference &difference)

@@ -7,6 +7,8 @@
 
 namespace EtcdRegistry {
 
+struct Instance;
+
 /// The change of one field of a document. The values are raw JSON (so 1.0 is not 1.00), and long
 /// ones are cut to where they differ. A null value: the field was not there, or is not any more.
 struct FieldChange
@@ -33,6 +35,8 @@ struct Difference
 /// space differ. If several fields have the same name, the first is compared with the first, and so
 /// on. Pure; any thread.
 Difference documentDifference(const QByteArray &before, const QByteArray &after);
+/// The same, or of their fieldsOf() where the documents alone do not show it.
+Difference instanceDifference(const Instance &before, const Instance &after);
 
 /// `weight 10 → 5, zone added "eu", tags removed`, in the user's language.
 QString differenceText(const Difference &difference);

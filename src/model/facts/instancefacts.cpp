@@ -3,9 +3,11 @@
 
 #include "base/json.h"
 #include "layout/nativelayout.h"
+#include "layout/semantics.h"
 #include "model/base/durationtext.h"
 #include "model/base/timetext.h"
 #include "model/items/instancemodel.h"
+#include "model/rows/registrytitles.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -108,11 +110,13 @@ QList<Fact> instanceFacts(const Instance &instance, Instance::Clock::time_point 
     QList<Fact> facts{
         {InstanceFactsText::tr("Key"), instance.key},
         {InstanceFactsText::tr("Expected key"), expectedKey(instance)},
+        {InstanceFactsText::tr("Registry"),
+         isNative(instance.registry) ? QString() : RegistryTitles().registry(instance.registry)},
         {InstanceFactsText::tr("Namespace"), nameSpaceText(instance)},
         {InstanceFactsText::tr("Service"), instance.service},
         {InstanceFactsText::tr("Host"), instance.hostname},
         {InstanceFactsText::tr("Port"), instance.port},
-        {InstanceFactsText::tr("URL"), instance.url},
+        {InstanceFactsText::tr("URL"), endpointsOf(instance).join(u", "_s)},
         {InstanceFactsText::tr("Store"), instance.api == Api::V2 ? u"v2"_s : u"v3"_s},
         {InstanceFactsText::tr("Revision"), revisionText(instance)},
         {InstanceFactsText::tr("Lease"), leaseText(instance)},
@@ -153,14 +157,23 @@ SeenTimes seenTimes(const LiveInstance &live, Instance::Clock::time_point now,
 QList<Fact> shortFacts(const Row &row, const SeenTimes &times)
 {
     const Instance &instance = *row.instance;
-    return {{InstanceFactsText::tr("Key"), instance.key},
-            {InstanceFactsText::tr("Owner"), row.ours ? InstanceFactsText::tr("this window")
-                                                      : InstanceFactsText::tr("someone else")},
-            {InstanceFactsText::tr("First seen"), times.first},
-            {InstanceFactsText::tr("Last changed"), times.changed},
-            {InstanceFactsText::tr("Beats"), beatsText(row)},
-            {InstanceFactsText::tr("Revision"), revisionText(instance)},
-            {InstanceFactsText::tr("Lease"), leaseText(instance)}};
+    if (row.state == InstanceState::Down) {
+        return {{InstanceFactsText::tr("Key"), instance.key},
+                {InstanceFactsText::tr("Revision"), revisionText(instance)},
+                {InstanceFactsText::tr("Lease"), leaseText(instance)}};
+    }
+    QList<Fact> facts{{InstanceFactsText::tr("Key"), instance.key},
+                      {InstanceFactsText::tr("Owner"), row.ours
+                                                           ? InstanceFactsText::tr("this window")
+                                                           : InstanceFactsText::tr("someone else")},
+                      {InstanceFactsText::tr("First seen"), times.first},
+                      {InstanceFactsText::tr("Last changed"), times.changed},
+                      {InstanceFactsText::tr("Beats"), beatsText(row)},
+                      {InstanceFactsText::tr("Revision"), revisionText(instance)},
+                      {InstanceFactsText::tr("Lease"), leaseText(instance)}};
+    if (const QStringList endpoints = endpointsOf(instance); endpoints.size() > 1)
+        facts.insert(1, {InstanceFactsText::tr("Endpoints"), endpoints.join(u", "_s)});
+    return facts;
 }
 
 QList<Fact> explainedWords()

@@ -27,7 +27,7 @@ QByteArray seconds(Instance::Clock::duration duration)
 /// What the table shows of a document's field, as its owner wrote it: a number stays a number.
 QByteArray valueOf(const Row &row, const QString &field)
 {
-    const QString text = fieldText(row, field);
+    const QString text = columnText(row, field);
     if (text.isNull())
         return unknown;
     const QByteArray fields = fieldsOf(*row.instance);

@@ -47,6 +47,7 @@ InstanceModel::InstanceModel(QObject *parent)
 void InstanceModel::apply(const RowsUpdate &update, Clock::time_point now)
 {
     m_now = now;
+    m_titles = RegistryTitles(update.services);
     if (m_steady)
         keepGone(update.newIndexes);
     removeIf([&](int i) { return i >= 0 && update.newIndexes[i] < 0; });
@@ -99,13 +100,13 @@ void InstanceModel::keepGone(const std::vector<int> &newIndexes)
 /// Who has come back has the row that was left behind.
 void InstanceModel::takeBack(const std::vector<int> &added)
 {
-    QHash<QString, int> left; // the rows, by key
+    QHash<InstanceId, int> left; // the rows
     for (size_t row = 0; row < m_order.size(); ++row) {
         if (m_order[row] < 0)
-            left.insert(this->row(int(row)).instance->key, int(row));
+            left.insert(this->row(int(row)).instance->id(), int(row));
     }
     for (const int i : added) {
-        const auto found = left.constFind(m_arrangement.rows()[i].instance->key);
+        const auto found = left.constFind(m_arrangement.rows()[i].instance->id());
         if (found == left.cend())
             continue;
         m_order[*found] = i;
@@ -248,10 +249,12 @@ void InstanceModel::sort(int column, Qt::SortOrder order)
                             .field = m_fields.value(column - FixedColumns)});
 }
 
-int InstanceModel::find(const QString &key) const
+int InstanceModel::find(const InstanceId &id) const
 {
-    const auto found = std::ranges::find_if(
-        m_order, [&](int i) { return i >= 0 && m_arrangement.rows()[i].instance->key == key; });
+    const auto found = std::ranges::find_if(m_order, [&](int i) {
+        return i >= 0 && m_arrangement.rows()[i].instance->key == id.key
+               && m_arrangement.rows()[i].instance->registry == id.registry;
+    });
     return found == m_order.end() ? -1 : int(found - m_order.begin());
 }
 
@@ -318,6 +321,8 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
             return meaningOf(index.column());
         if (isGone)
             return tr("It has left or expired. Its row goes when the pointer leaves the table.");
+        if (row.state == InstanceState::Drained) // its sentence quotes the document
+            return plainTip(stateSentence(row, m_now, m_silentSince));
         return row.ours
                    ? tr("%1 This window holds it.").arg(stateSentence(row, m_now, m_silentSince))
                    : stateSentence(row, m_now, m_silentSince);
@@ -352,9 +357,7 @@ QString InstanceModel::text(const Row &row, int column) const
     case State:
         return stateName(row.state);
     case Service:
-        return scope().nameSpace || instance.nameSpace.isEmpty()
-                   ? instance.service
-                   : tr("%1 / %2").arg(plainLine(instance.nameSpace), plainLine(instance.service));
+        return scope().nameSpace ? instance.service : m_titles.service(ServiceId::of(instance));
     case Host:
         return instance.hostname;
     case Port:
@@ -362,8 +365,12 @@ QString InstanceModel::text(const Row &row, int column) const
     case Url:
         return instance.url;
     case UpFor:
+        if (row.state == InstanceState::Down)
+            return tr("–");
         return row.older ? tr("> %1").arg(since(row.firstSeen)) : since(row.firstSeen);
     case LivesOn:
+        if (row.state == InstanceState::Down)
+            return tr("gone");
         if (!instance.hasTtl)
             return tr("never");
         return instance.expires && !m_silentSince
@@ -376,7 +383,7 @@ QString InstanceModel::text(const Row &row, int column) const
     case Store:
         return instance.api == Api::V2 ? u"v2"_s : u"v3"_s;
     default:
-        return fieldText(row, m_fields[column - FixedColumns]);
+        return columnText(row, m_fields[column - FixedColumns]);
     }
 }
 

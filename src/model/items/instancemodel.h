@@ -2,6 +2,7 @@
 #pragma once
 
 #include "model/rows/arrangement.h"
+#include "model/rows/registrytitles.h"
 
 #include <QAbstractTableModel>
 #include <QStringList>
@@ -49,6 +50,8 @@ public:
     void setStateFilter(std::optional<InstanceState> state);
     StateCounts scopeCounts() const { return m_arrangement.scopeCounts(); } ///< before the filters
     const QList<ServiceCounts> &services() const { return m_arrangement.services(); }
+    const Rows &allRows() const { return m_arrangement.rows(); } ///< in the order of services()
+    const RegistryTitles &titles() const { return m_titles; }
     std::vector<int> matching() const { return m_arrangement.matching(); } ///< see there
     bool isWorking() const { return m_arrangement.isWorking(); } ///< other threads filter or sort
 
@@ -65,7 +68,7 @@ public:
 
     const Row &row(int row) const;
     bool isGone(int row) const { return m_order[row] < 0; } ///< see setSteady()
-    int find(const QString &key) const; ///< the row with this key; -1: not shown, or gone
+    int find(const InstanceId &id) const;                   ///< its row; -1: not shown, or gone
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
     bool hasChildren(const QModelIndex &parent = {}) const override;
@@ -96,6 +99,7 @@ private:
     double freshness(const Row &row) const;
 
     Arrangement m_arrangement;
+    RegistryTitles m_titles;
     /// Indexes of the arrangement's rows that are shown, by row; -1, -2, ...: the first, second,
     /// ... of those in m_gone.
     std::vector<int> m_order;

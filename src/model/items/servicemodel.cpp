@@ -3,6 +3,7 @@
 
 #include "base/plaintext.h"
 #include "model/base/naturalorder.h"
+#include "model/rows/servicestate.h"
 
 #include <QHash>
 
@@ -22,6 +23,7 @@ struct ServiceModel::Item
     Trouble rank;      ///< sorts before the name; 0, 0 unless the worst come first
     News news = News::None;
     Clock::time_point since{}; ///< of the news
+    RegistryId registry{};     ///< of a namespace
 
     void add(const Item &part)
     {
@@ -66,13 +68,16 @@ auto &itemOf(T &item)
 }
 
 constexpr auto isSame = [](const auto &a, const auto &b) {
-    return itemOf(a).rank == itemOf(b).rank && itemOf(a).name == itemOf(b).name;
+    return itemOf(a).rank == itemOf(b).rank && itemOf(a).registry == itemOf(b).registry
+           && itemOf(a).name == itemOf(b).name;
 };
 
 constexpr auto less = [](const auto &a, const auto &b) {
     const auto &left = itemOf(a), &right = itemOf(b);
     if (left.rank != right.rank)
         return left.rank > right.rank;
+    if (left.registry != right.registry)
+        return left.registry < right.registry;
     if (left.name.isEmpty() || right.name.isEmpty())
         return !left.name.isEmpty() && right.name.isEmpty(); // the one without a name comes last
     return compareNames(left.name, right.name) < 0;
@@ -96,12 +101,16 @@ ServiceModel::~ServiceModel() = default;
 void ServiceModel::setServices(const QList<ServiceCounts> &services,
                                const std::vector<int> &matching, bool held)
 {
+    m_services = services;
+    m_titles = RegistryTitles(services);
     NameSpaces wanted;
     auto all = std::make_unique<NameSpace>(NameSpace{{.rank = rankOfAll}});
     for (qsizetype i = 0; i < services.size(); ++i) {
         const ServiceCounts &each = services[i];
-        if (wanted.empty() || wanted.back()->name != each.nameSpace)
-            wanted.push_back(std::make_unique<NameSpace>(NameSpace{{each.nameSpace}}));
+        if (wanted.empty() || wanted.back()->name != each.nameSpace
+            || wanted.back()->registry != each.registry)
+            wanted.push_back(std::make_unique<NameSpace>(
+                NameSpace{{.name = each.nameSpace, .registry = each.registry}}));
         const Service service{{each.service, each.counts, matching.empty() ? -1 : matching[i]}};
         wanted.back()->services.push_back(service);
         wanted.back()->add(service);
@@ -180,7 +189,8 @@ void ServiceModel::ease(const Items &items, Items &wanted)
             const bool isNew = item.news == News::Come && isRecent(item);
             add(std::move(*next++), isNew ? News::Come : News::None, item.since);
         } else if (item.news != News::Gone || isRecent(item) || m_steady) {
-            std::decay_t<decltype(item)> gone{{.name = item.name, .rank = item.rank}};
+            std::decay_t<decltype(item)> gone{
+                {.name = item.name, .rank = item.rank, .registry = item.registry}};
             gone.matching = std::min(item.matching, 0);
             const auto since = item.news == News::Gone ? item.since : now;
             if constexpr (requires { *each; })
@@ -200,14 +210,15 @@ void ServiceModel::rank(Items &items, Items &wanted, const QModelIndex &parent)
 {
     if (!m_worstFirst && !m_ranked)
         return;
-    QHash<QString, Item *> known;
+    QHash<std::pair<RegistryId, QString>, Item *> known;
     for (auto &item : items) {
         if (itemOf(item).rank != rankOfAll)
-            known.insert(itemOf(item).name, &itemOf(item));
+            known.insert({itemOf(item).registry, itemOf(item).name}, &itemOf(item));
     }
     for (auto &each : wanted) {
         Item &item = itemOf(each);
-        Item *const before = item.rank == rankOfAll ? nullptr : known.value(item.name);
+        Item *const before =
+            item.rank == rankOfAll ? nullptr : known.value({item.registry, item.name});
         if (before && m_held && m_worstFirst)
             item.rank = before->rank;
         else if (before)
@@ -252,6 +263,8 @@ void ServiceModel::reorder(Items &items, const QModelIndex &parent)
 
 void ServiceModel::setLabels(const QStringList &labels)
 {
+    if (m_labels == labels)
+        return;
     const int first = int(m_nameSpaces.size());
     if (!m_labels.isEmpty()) {
         beginRemoveRows({}, first, first + int(m_labels.size()) - 1);
@@ -277,10 +290,20 @@ Qt::ItemFlags ServiceModel::flags(const QModelIndex &index) const
                           : MergingModel::flags(index);
 }
 
-QModelIndex ServiceModel::find(const QString &nameSpace, const QString &service) const
+Scope ServiceModel::scopeOf(const QModelIndex &index) const
+{
+    if (!index.data(NameSpaceRole).isValid())
+        return {};
+    const auto *parent = static_cast<const NameSpace *>(index.constInternalPointer());
+    const NameSpace &nameSpace = parent ? *parent : *m_nameSpaces[index.row()];
+    return {nameSpace.name, index.data(ServiceRole).toString(), nameSpace.registry};
+}
+
+QModelIndex ServiceModel::find(const QString &nameSpace, const QString &service,
+                               RegistryId registry) const
 {
     const auto found = std::find_if(m_nameSpaces.begin(), m_nameSpaces.end(), [&](const auto &n) {
-        return n->name == nameSpace && n->rank != rankOfAll;
+        return n->name == nameSpace && n->registry == registry && n->rank != rankOfAll;
     });
     if (found == m_nameSpaces.end())
         return {};
@@ -341,17 +364,22 @@ QVariant ServiceModel::data(const QModelIndex &index, int role) const
     const Service *service = parent ? &parent->services[index.row()] : nullptr;
     const Item &item = service ? static_cast<const Item &>(*service) : nameSpace;
     const bool isAll = nameSpace.rank == rankOfAll;
+    const bool isShort = service && item.counts.downServices + item.counts.shortServices > 0;
+    const ServiceCounts *shortage =
+        isShort ? findService(m_services, {nameSpace.registry, nameSpace.name, service->name})
+                : nullptr;
     switch (role) {
     case Qt::DisplayRole:
         if (service)
             return plainLine(service->name);
         if (isAll)
             return tr("All services");
-        return nameSpace.name.isEmpty() ? tr("(no namespace)") : plainLine(nameSpace.name);
+        return m_titles.group(nameSpace.registry, nameSpace.name);
     case Qt::AccessibleTextRole:
         return item.news == News::Gone ? tr("%1: gone").arg(data(index, Qt::DisplayRole).toString())
                                        : tr("%1: %2").arg(data(index, Qt::DisplayRole).toString(),
-                                                          countsText(item.counts));
+                                                          shortage ? serviceSummary(*shortage)
+                                                                   : countsText(item.counts));
     case Qt::ToolTipRole:
         return plainTip(data(index, Qt::AccessibleTextRole).toString());
     case NameSpaceRole:
@@ -362,6 +390,8 @@ QVariant ServiceModel::data(const QModelIndex &index, int role) const
         return QVariant::fromValue(item.counts);
     case MatchingRole:
         return item.matching < 0 ? QVariant() : item.matching;
+    case ShortageRole:
+        return shortage ? shortageTexts(*shortage) : QStringList();
     case NewsRole:
         return QVariant::fromValue(item.news);
     default:

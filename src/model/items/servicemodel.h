@@ -2,7 +2,8 @@
 #pragma once
 
 #include "model/base/mergesorted.h"
-#include "model/rows/row.h"
+#include "model/rows/arrangement.h"
+#include "model/rows/registrytitles.h"
 
 #include <QAbstractItemModel>
 
@@ -28,6 +29,7 @@ public:
         CountsRole,   ///< StateCounts
         MatchingRole, ///< int: the instances that pass the filters; invalid: there is no filter
         NewsRole,     ///< News
+        ShortageRole, ///< QStringList: shortageTexts() of a service
     };
     /// What has become of a service or a namespace lately.
     enum class News { None, Come, Gone };
@@ -56,7 +58,9 @@ public:
     const QStringList &labels() const { return m_labels; }
 
     /// The index of a service, or of a namespace where `service` is null; invalid: there is none.
-    QModelIndex find(const QString &nameSpace, const QString &service = {}) const;
+    QModelIndex find(const QString &nameSpace, const QString &service = {},
+                     RegistryId registry = {}) const;
+    Scope scopeOf(const QModelIndex &index) const; ///< all services for an invalid index
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
     QModelIndex parent(const QModelIndex &child) const override;
@@ -82,6 +86,8 @@ private:
     bool isLabel(const QModelIndex &index) const;
 
     NameSpaces m_nameSpaces;
+    QList<ServiceCounts> m_services;
+    RegistryTitles m_titles;
     QStringList m_labels;
     bool m_worstFirst = false;
     bool m_ranked = false; ///< whether the items are sorted worst first now

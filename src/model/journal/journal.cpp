@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/journal/journal.h"
 #include "layout/layouts.h"
+#include "layout/semantics.h"
+#include "model/rows/serviceid.h"
 
 #include <QStandardPaths>
 
@@ -102,7 +104,8 @@ JournalEntry entryOf(const Instance &instance, Kind kind, const QDateTime &time)
             .key = instance.key,
             .instance = !instance.host.isEmpty()  ? instance.host
                         : !instance.url.isEmpty() ? instance.url
-                                                  : instance.key.section(u'/', -1)};
+                                                  : instance.key.section(u'/', -1),
+            .registry = instance.registry};
 }
 
 std::optional<milliseconds> durationOf(const Change &change)
@@ -120,10 +123,6 @@ std::optional<milliseconds> durationOf(const Change &change)
 Journal::Journal(const QString &folder, const QString &cluster, qint64 limit, QObject *parent)
     : QObject(parent)
     , m_file(folder, cluster, limit)
-    , m_connection([&] {
-        const Result<ConnectionString> connection = ConnectionString::parse(cluster);
-        return connection ? *connection : ConnectionString();
-    }())
     , m_timer(this) // a child, so that it moves to another thread, too
 {
     m_timer.setSingleShot(true);
@@ -195,7 +194,9 @@ void Journal::recordChanges(const QList<Change> &changes)
     m_hasSeen = true;
     const qint64 offset = wallOffset();
     for (const Change &change : changes) {
-        if (isNews(change.kind))
+        const bool isNoisy = change.kind == Change::Kind::Changed && change.before
+                             && isNoise(*change.before, *change.live.instance);
+        if (isNews(change.kind) && !isNoisy)
             recordChange(change, offset);
     }
 }
@@ -204,9 +205,9 @@ void Journal::recordChange(const Change &change, qint64 clockOffset)
 {
     const Instance &instance = *change.live.instance;
     JournalEntry entry = entryOf(instance, kindOf(change.kind), wallTime(change.at, clockOffset));
-    entry.ours = isOurs(entry.key, change.at);
+    entry.ours = isOurs(instance.id(), change.at);
     entry.duration = durationOf(change);
-    if (const auto removed = m_removed.constFind(entry.key); removed != m_removed.cend()) {
+    if (const auto removed = m_removed.constFind(instance.id()); removed != m_removed.cend()) {
         const bool soon = change.at - *removed < comingBackTime;
         if (soon && change.kind == Change::Kind::Joined) {
             entry.what = What::PutBack;
@@ -218,23 +219,23 @@ void Journal::recordChange(const Change &change, qint64 clockOffset)
             m_removed.erase(removed);
     }
     if (change.kind == Change::Kind::Changed && change.before)
-        entry.difference = documentDifference(change.before->document, instance.document);
+        entry.difference = instanceDifference(*change.before, instance);
     record(entry);
     if (change.kind != Change::Kind::Changed)
         watchFlapping(change, entry);
 }
 
-void Journal::expectLeave(const QString &key)
+void Journal::expectLeave(const InstanceId &id)
 {
     const auto now = Clock::now();
     m_removed.removeIf([now](auto each) { return now - each.value() > comingBackTime; });
-    if (!m_ours.contains(key))
-        m_removed.insert(key, now);
+    if (!m_ours.contains(id))
+        m_removed.insert(id, now);
 }
 
-bool Journal::isOurs(const QString &key, Clock::time_point at) const
+bool Journal::isOurs(const InstanceId &id, Clock::time_point at) const
 {
-    const auto found = m_ours.find(key);
+    const auto found = m_ours.find(id);
     return found != m_ours.end() && at <= *found;
 }
 
@@ -248,9 +249,9 @@ void Journal::watchFlapping(const Change &change, const JournalEntry &entry)
     };
     if (change.at - m_rejoinsPruned > 1min)
         forget();
-    auto found = m_rejoins.find(entry.key);
+    auto found = m_rejoins.find(change.live.instance->id());
     if (isGone(change.kind) && found == m_rejoins.end() && m_rejoins.size() < mostRejoins)
-        found = m_rejoins.insert(entry.key, {});
+        found = m_rejoins.insert(change.live.instance->id(), {});
     if (found == m_rejoins.end())
         return;
     if (change.at - found->last > flappingTime)
@@ -272,21 +273,27 @@ void Journal::watchFlapping(const Change &change, const JournalEntry &entry)
 void Journal::recordLate(const LiveInstance &live, Clock::time_point at)
 {
     JournalEntry entry = entryOf(*live.instance, Kind::Late, wallTime(at, wallOffset()));
-    entry.ours = isOurs(entry.key, at);
+    entry.ours = isOurs(live.instance->id(), at);
     if (hasCadence(live))
         entry.duration = live.cadence;
     record(entry);
 }
 
-void Journal::recordEvent(const LiveEvent &event)
+void Journal::recordEvent(const LiveEvent &event, RegistryId registry)
 {
+    constexpr auto sameIncident = 10s;
+    const auto [reporter, reportedAt] = m_lastEvents.value(event.kind, {registry, {}});
+    if (event.count == 0 && reporter != registry && event.at - reportedAt < sameIncident)
+        return;
+    m_lastEvents.insert(event.kind, {registry, event.at});
     m_hasSeen = m_hasSeen || event.kind == LiveEvent::Kind::Connected;
     record({.time = wallTime(event.at, wallOffset()),
             .kind = Kind::Watch,
             .what = whatOf(event.kind),
             .instance = event.endpoint.section("://"_L1, -1),
             .count = event.count,
-            .error = event.error});
+            .error = event.error,
+            .registry = event.count > 0 ? registry : RegistryId()});
 }
 
 void Journal::recordWhat(Kind kind, What what, const QString &who,
@@ -304,16 +311,9 @@ void Journal::recordWhat(Kind kind, What what, const QString &who,
 void Journal::recordOurs(What what, const Registration &registration)
 {
     const Entry stored{.key = registration.key, .value = registration.document};
-    const Service &service = registration.service;
-    const auto added =
-        std::ranges::find_if(std::as_const(m_added), [&](const ConnectionString &each) {
-            return each.layout == service.layout && each.root == service.root
-                   && each.api == service.api;
-        });
-    const Layout &layout =
-        layoutOf(added == m_added.cend() ? connectionFor(service, m_connection) : *added);
-    JournalEntry entry =
-        entryOf(layout.decode(stored, Api::V2, {}), Kind::Ours, QDateTime::currentDateTimeUtc());
+    const RegistryId registry = idOf(registration).registry;
+    JournalEntry entry = entryOf(layoutOf(registry).decode(stored, registry.api(), {}), Kind::Ours,
+                                 QDateTime::currentDateTimeUtc());
     entry.what = what;
     entry.ours = true;
     if (what == What::BeatFailed || what == What::Lost || what == What::NotJoined
@@ -337,11 +337,11 @@ void Journal::recordRegistration(const Registration &registration)
     const Registration known = std::exchange(m_registrations[registration.id], registration);
     if (registration.isHeld()) {
         if (known.id == 0)
-            m_ours.insert(registration.key, Clock::time_point::max());
+            m_ours.insert(idOf(registration), Clock::time_point::max());
     } else {
         m_registrations.remove(registration.id);
         m_ours.removeIf([now = Clock::now()](auto each) { return each.value() < now; });
-        m_ours.insert(registration.key, Clock::now() + leavingTime);
+        m_ours.insert(idOf(registration), Clock::now() + leavingTime);
     }
     if (registration.contested && !known.contested)
         recordOurs(What::TwoOwners, registration); // and from now on none of its rejoins

@@ -46,18 +46,17 @@ public Q_SLOTS:
         m_file.moveTo(folder, limit, days);
     }
     void load(); ///< emits the last entries of the file; call it once, before all others
-    /// Another registry that is shown, in namespaces below its title.
-    void add(const EtcdRegistry::ConnectionString &registry) { m_added.append(registry); }
 
     void recordChanges(const QList<EtcdRegistry::Change> &changes); ///< only news, see isNews()
-    void recordEvent(const EtcdRegistry::LiveEvent &event);
+    /// What several registries report alike, such as an election, is recorded once.
+    void recordEvent(const EtcdRegistry::LiveEvent &event, EtcdRegistry::RegistryId registry = {});
     void recordLate(const EtcdRegistry::LiveInstance &live,
                     EtcdRegistry::Instance::Clock::time_point at);
-    /// For Registry::registrationsChanged(): the registrations of this client, and their states.
+    /// The registrations of this client that have changed; see idOf() for their registries.
     void recordRegistrations(const QList<EtcdRegistry::Registration> &registrations);
     /// Call it before this window deletes a key, so that entries tell who did it. Keys that this
     /// client holds are ignored.
-    void expectLeave(const QString &key);
+    void expectLeave(const EtcdRegistry::InstanceId &id);
     /// For Registry::leftAgain().
     void recordLeftAgain(const EtcdRegistry::Registration &registration);
     void recordNode(const EtcdRegistry::Node &node); ///< call it for each that may have changed
@@ -82,12 +81,10 @@ private:
     void recordRegistration(const Registration &registration);
     void recordOurs(JournalEntry::What what, const Registration &registration);
     void watchFlapping(const Change &change, const JournalEntry &entry);
-    bool isOurs(const QString &key, Clock::time_point at) const;
+    bool isOurs(const InstanceId &id, Clock::time_point at) const;
     void write(const QList<JournalEntry> &entries);
 
     JournalFile m_file;
-    const ConnectionString m_connection;
-    QList<ConnectionString> m_added;
     QList<JournalEntry> m_waiting;
     QTimer m_timer;
     QByteArray m_unwritten; ///< lines to write once m_hasSeen is true
@@ -95,12 +92,14 @@ private:
     bool m_writes = true;   ///< whether the last attempt to write succeeded
 
     QHash<qint64, Registration> m_registrations; ///< those that this client holds, by id
-    QHash<QString, Clock::time_point> m_ours; ///< until when a key counts as ours; held: for ever
-    QHash<QString, Clock::time_point> m_removed; ///< when this window deleted keys of others
-    QHash<QString, Rejoins> m_rejoins;
+    QHash<InstanceId, Clock::time_point>
+        m_ours; ///< until when a key counts as ours; held: for ever
+    QHash<InstanceId, Clock::time_point> m_removed; ///< when this window deleted keys of others
+    QHash<InstanceId, Rejoins> m_rejoins;
     Clock::time_point m_rejoinsPruned;
     QHash<QUrl, Node> m_nodes;
     QUrl m_leader;
+    QHash<LiveEvent::Kind, std::pair<RegistryId, Clock::time_point>> m_lastEvents;
 };
 
 } // namespace EtcdRegistry

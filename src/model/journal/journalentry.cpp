@@ -2,6 +2,7 @@
 #include "model/journal/journalentry.h"
 
 #include "model/base/durationtext.h"
+#include "model/rows/registrytitles.h"
 
 #include <QCoreApplication>
 
@@ -114,6 +115,8 @@ QString watchText(const JournalEntry &entry)
                                 : JournalEntryText::tr("%Ln changes", nullptr, entry.count);
     switch (entry.what) {
     case What::Connected:
+        if (entry.count == 0) // other registries may have some
+            return JournalEntryText::tr("connected to %1").arg(entry.instance);
         return entry.count == 1
                    ? JournalEntryText::tr("connected; %1 has listed 1 instance").arg(entry.instance)
                    : JournalEntryText::tr("connected; %1 has listed %Ln instances", nullptr,
@@ -274,11 +277,10 @@ QString kindName(JournalEntry::Kind kind)
 
 QString subjectText(const JournalEntry &entry)
 {
-    if (entry.key.isEmpty())
-        return JournalEntryText::tr("cluster");
-    return entry.nameSpace.isEmpty()
-               ? entry.service
-               : JournalEntryText::tr("%1/%2").arg(entry.nameSpace, entry.service);
+    if (!entry.key.isEmpty())
+        return servicePath({entry.registry, entry.nameSpace, entry.service});
+    return entry.registry.isNull() ? JournalEntryText::tr("cluster")
+                                   : RegistryTitles().registry(entry.registry);
 }
 
 } // namespace EtcdRegistry

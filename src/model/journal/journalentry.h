@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/error.h"
+#include "layout/registryid.h"
 #include "model/base/documentdifference.h"
 
 #include <QDateTime>
@@ -76,6 +77,7 @@ struct JournalEntry
     int count = 0;         ///< Flapping: how often the instance joined again. Watch: see LiveEvent
     Difference difference; ///< Changed: of the documents
     std::optional<Error> error;
+    RegistryId registry; ///< null: the entry is about the cluster, or does not say
 
     QString text() const; ///< what happened, in one line
     /// Whether the entry tells of something that is wrong, or was.

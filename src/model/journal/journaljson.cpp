@@ -181,6 +181,8 @@ QByteArray JournalEntry::toJson() const
         writer.text("service", service);
         writer.text("key", key);
     }
+    if (!registry.isNull())
+        writer.text("registry", registry.toString());
     writer.text("instance", instance);
     if (ours)
         writer.raw("ours", "true");
@@ -214,7 +216,8 @@ std::optional<JournalEntry> JournalEntry::fromJson(const QByteArray &line)
                        .instance = object["instance"_L1].toString(),
                        .ours = object["ours"_L1].toBool(),
                        .count = object["count"_L1].toInt(),
-                       .difference = differenceOf(object)};
+                       .difference = differenceOf(object),
+                       .registry = RegistryId::fromString(object["registry"_L1].toString())};
     if (const QJsonValue ms = object["duration"_L1]; ms.isDouble())
         entry.duration = std::chrono::milliseconds(ms.toInteger());
     if (const QJsonValue error = object["error"_L1]; error.isObject())

@@ -31,7 +31,7 @@ void Presence::record(const QList<Change> &changes)
 {
     const QMutexLocker lock(&m_mutex);
     for (const Change &change : changes) {
-        const auto known = m_histories.constFind(change.live.instance->key);
+        const auto known = m_histories.constFind(change.live.instance->id());
         // An instance without a history gets one when it goes: most that join just stay.
         if (isGone(change.kind))
             see(change.live, Absent, change.at);
@@ -66,11 +66,11 @@ void Presence::see(const LiveInstance &live, Seen now, Clock::time_point at)
 {
     const qint64 step = stepAt(at);
     prune(step);
-    auto found = m_histories.find(live.instance->key);
+    auto found = m_histories.find(live.instance->id());
     if (found == m_histories.end()) {
         if (m_histories.size() >= mostHistories)
             return;
-        found = m_histories.insert(live.instance->key, historyOf(live, Present, step));
+        found = m_histories.insert(live.instance->id(), historyOf(live, Present, step));
     }
     advance(found->steps, found->last, step, found->now);
     found->now = now;
@@ -105,7 +105,7 @@ Presence::Steps Presence::lastHour(const LiveInstance &live, bool here, Clock::t
     const QMutexLocker lock(&m_mutex);
     qint64 step = stepAt(now);
     History history;
-    if (const auto found = m_histories.constFind(live.instance->key); found != m_histories.end())
+    if (const auto found = m_histories.constFind(live.instance->id()); found != m_histories.end())
         history = *found;
     else if (here)
         history = historyOf(live, Present, step);

@@ -51,7 +51,7 @@ private:
     void prune(qint64 step);
 
     mutable QMutex m_mutex;
-    QHash<QString, History> m_histories;
+    QHash<InstanceId, History> m_histories;
     qint64 m_pruned = 0;           ///< the step in which old histories were removed last
     std::optional<qint64> m_began; ///< the step of the first listing
     std::vector<std::pair<qint64, qint64>> m_blind; ///< steps between which nothing is known

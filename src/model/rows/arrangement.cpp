@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "base/parallel.h"
+#include "model/rows/servicestate.h"
 
 #include <algorithm>
 #include <numeric>
@@ -21,10 +22,10 @@ constexpr size_t fewDocuments = 100; ///< the same for an order by a document's 
 
 } // namespace
 
-bool Scope::contains(const Instance &instance) const
+bool Scope::contains(const ServiceId &id) const
 {
-    return (!nameSpace || instance.nameSpace == *nameSpace)
-           && (service.isNull() || instance.service == service);
+    return (!nameSpace || (id.registry == registry && id.nameSpace == *nameSpace))
+           && (service.isNull() || id.name == service);
 }
 
 Arrangement::Arrangement(QObject *parent)
@@ -107,22 +108,29 @@ std::pair<int, int> Arrangement::scopeRange() const
 {
     if (!m_scope.nameSpace)
         return {0, int(m_rows.size())};
-    const auto nameOf = [this](const Instance &instance) {
-        return std::pair(QStringView(instance.nameSpace),
-                         m_scope.service.isNull() ? QStringView() : instance.service);
+    const ServiceId wanted = m_scope.serviceId();
+    const auto nameOfRow = [&wanted](const Row &row) {
+        ServiceId id = ServiceId::of(*row.instance);
+        if (wanted.name.isNull())
+            id.name.clear();
+        return id;
     };
-    const std::pair wanted(QStringView(*m_scope.nameSpace), QStringView(m_scope.service));
-    const auto nameOfRow = [&](const Row &row) { return nameOf(*row.instance); };
     // Not equal_range(): clang 14 can't compile the one of this standard library.
-    const auto begin = std::ranges::lower_bound(m_rows, wanted, {}, nameOfRow);
-    const auto end = std::ranges::upper_bound(m_rows, wanted, {}, nameOfRow);
+    const auto begin = std::ranges::lower_bound(m_rows, wanted, std::less(), nameOfRow);
+    const auto end = std::ranges::upper_bound(m_rows, wanted, std::less(), nameOfRow);
     return {int(begin - m_rows.begin()), int(end - m_rows.begin())};
 }
 
 /// Whether the filters let row `i` through.
 bool Arrangement::passes(int i) const
 {
-    return (!m_state || m_rows[i].state == *m_state)
+    const auto isServiceDown = [this](const Instance &instance) {
+        const ServiceCounts *service =
+            isInTraffic(instance) ? nullptr : findService(m_services, ServiceId::of(instance));
+        return service && service->counts.downServices > 0;
+    };
+    return (!m_state || m_rows[i].state == *m_state
+            || (m_state == InstanceState::Down && isServiceDown(*m_rows[i].instance)))
            && (m_filter.isEmpty() || m_verdicts[i].passes);
 }
 
@@ -145,8 +153,7 @@ StateCounts Arrangement::scopeCounts() const
 {
     StateCounts counts;
     for (const ServiceCounts &each : m_services) {
-        if ((!m_scope.nameSpace || each.nameSpace == *m_scope.nameSpace)
-            && (m_scope.service.isNull() || each.service == m_scope.service))
+        if (!m_scope.nameSpace || m_scope.contains(each.id()))
             counts += each.counts;
     }
     return counts;
@@ -160,7 +167,7 @@ std::vector<int> Arrangement::matching() const
     int i = 0;
     for (const ServiceCounts &service : m_services) {
         int passing = 0;
-        for (const int end = i + service.counts.total(); i < end; ++i)
+        for (const int end = i + service.counts.rows(); i < end; ++i)
             passing += passes(i);
         matching.push_back(passing);
     }

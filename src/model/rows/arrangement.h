@@ -19,8 +19,13 @@ struct Scope
 {
     std::optional<QString> nameSpace; ///< no value: all; empty: services without a namespace
     QString service;                  ///< null: all services
+    RegistryId registry = {};         ///< of the namespace
 
-    bool contains(const Instance &instance) const;
+    static Scope of(const ServiceId &id) { return {id.nameSpace, id.name, id.registry}; }
+    Scope group() const { return {nameSpace, {}, registry}; } ///< without the service
+    ServiceId serviceId() const { return {registry, nameSpace.value_or(QString()), service}; }
+    bool contains(const ServiceId &id) const;
+    bool contains(const Instance &instance) const { return contains(ServiceId::of(instance)); }
     bool operator==(const Scope &) const = default;
 };
 

@@ -31,8 +31,10 @@ int compareRows(const Row &a, const Row &b, int column, const QString &field)
     const Instance &left = *a.instance, &right = *b.instance;
     switch (column) {
     case InstanceColumn::State:
-        return compareValues(a.state, b.state);
+        return compareValues(severityOf(a.state), severityOf(b.state));
     case InstanceColumn::Service:
+        if (left.registry != right.registry)
+            return compareValues(left.registry, right.registry);
         if (left.nameSpace.isEmpty() != right.nameSpace.isEmpty())
             return left.nameSpace.isEmpty() ? 1 : -1; // last, as in the tree
         if (const int c = compareNames(left.nameSpace, right.nameSpace))
@@ -53,7 +55,7 @@ int compareRows(const Row &a, const Row &b, int column, const QString &field)
     case InstanceColumn::Store:
         return compareValues(left.api, right.api);
     default:
-        return compareNatural(fieldText(a, field), fieldText(b, field));
+        return compareNatural(columnText(a, field), columnText(b, field));
     }
 }
 
@@ -112,7 +114,7 @@ std::vector<int> RowOrder::sorted(const Rows &rows, std::vector<int> indexes,
     std::vector<QString> texts(rows.size());
     inParallel(rows.size(), [&](qsizetype i) {
         if (!stop.stop_requested())
-            texts[i] = fieldText(rows[i], field);
+            texts[i] = columnText(rows[i], field);
     });
     const auto byText = [&](int a, int b) {
         return lessBy(compareNatural(texts[a], texts[b]), *this, rows, a, b);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/rows/instancefilter.h"
 
-#include "base/json.h"
-#include "layout/layouts.h"
+#include "base/jsonpath.h"
+#include "layout/semantics.h"
 
 #include <QCoreApplication>
 
@@ -141,19 +141,6 @@ QString factText(const Row &row, const QString &name)
     if (is(u"url"))
         return instance.url;
     return {};
-}
-
-/// The raw value of the document's first field with this name; null: there is none.
-QByteArrayView fieldValue(const QByteArray &document, const QString &name)
-{
-    QByteArrayView found;
-    const auto visit = [&](QByteArrayView literal, QByteArrayView value) {
-        // A literal is never shorter than the name in it: this saves decoding most of them.
-        if (found.isNull() && literal.size() - 2 >= name.size()
-            && Json::text(literal).compare(name, Qt::CaseInsensitive) == 0)
-            found = value;
-    };
-    return Json::forEachField(document, visit) ? found : QByteArrayView();
 }
 
 } // namespace
@@ -298,26 +285,15 @@ QStringList InstanceFilter::unknownFields(const Rows &rows) const
 
 QString documentText(const Instance &instance, const QString &field)
 {
-    const QByteArrayView value = fieldValue(instance.document, field);
+    const QByteArray fields = fieldsOf(instance);
+    QByteArrayView value = Json::valueAt(fields, field);
+    if (value.isNull())
+        value = Json::valueAt(fields, field, Qt::CaseInsensitive);
     const bool nested = value.startsWith('{') || value.startsWith('[');
     return value.isNull()    ? QString()
            : value == "null" ? u""_s
            : nested          ? QString::fromUtf8(Json::compact(value))
                              : Json::text(value);
-}
-
-QStringList notableFields(const ConnectionString &connection)
-{
-    const QStringList notable{u"version"_s, u"weight"_s, u"metadata"_s, u"tags"_s};
-    QStringList names;
-    if (const LayoutDescription *description = descriptionOf(connection)) {
-        for (const LayoutDescription::Field &field : description->fields) {
-            if (const QString name = Json::text(field.path.first());
-                field.path.size() == 1 && notable.contains(name))
-                names.append(name);
-        }
-    }
-    return names;
 }
 
 QString fieldText(const Row &row, const QString &field)
@@ -327,7 +303,15 @@ QString fieldText(const Row &row, const QString &field)
     const QString text = documentText(*row.instance, field);
     if (text.isNull() && field.compare("held"_L1, Qt::CaseInsensitive) == 0)
         return row.ours ? u"yes"_s : u"no"_s; // a document's own field of the name goes before
+    if (text.isNull() && field.compare("layout"_L1, Qt::CaseInsensitive) == 0)
+        return row.instance->registry.layout();
     return text;
+}
+
+QString columnText(const Row &row, const QString &field)
+{
+    // The state has a fixed column, so this one is for documents that have such a field.
+    return field == "state"_L1 ? documentText(*row.instance, field) : fieldText(row, field);
 }
 
 } // namespace EtcdRegistry

@@ -15,9 +15,10 @@ namespace EtcdRegistry {
 ///
 ///   text          is found in namespace, service, key, host, URL or document
 ///   /regex/       the same, as a regular expression, which may contain blanks
-///   field:value   this field of the document (or state, held, store, service, namespace,
+///   field:value   this field of the document (or state, held, store, layout, service, namespace,
 ///                 key, host, port, url) contains the value; or the whole term is found like a
 ///                 text. A port must be the same number; held is yes or no
+///   a.b:value     a nested field: see Json::valueAt()
 ///   field:"value" this field is exactly the value, which may contain blanks; "text" alone: as text
 ///   field:/regex/ this field matches the regular expression
 ///   !term         the term does not match
@@ -82,13 +83,9 @@ private:
 /// The text of a document's field, empty for JSON's null; null: it has none of that name.
 QString documentText(const Instance &instance, const QString &field);
 
-/// The fields of the connection's layout that tell more than where an instance is: its version,
-/// weight, metadata and tags. The native layout has none, as its documents have what their owners
-/// want.
-QStringList notableFields(const ConnectionString &connection);
-
 /// The text of a document's field, or of one of the facts that instances have without a document
 /// (state, held, store, service, namespace, key, host, port, url); null where there is none.
 QString fieldText(const Row &row, const QString &field);
+QString columnText(const Row &row, const QString &field); ///< for the column of this field
 
 } // namespace EtcdRegistry

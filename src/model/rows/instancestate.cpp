@@ -2,13 +2,16 @@
 #include "model/rows/instancestate.h"
 
 #include "base/plaintext.h"
+#include "layout/semantics.h"
 #include "model/base/durationtext.h"
 #include "model/base/timetext.h"
+#include "model/rows/registrytitles.h"
 #include "model/rows/row.h"
 
 #include <QCoreApplication>
 #include <QLocale>
 
+#include <algorithm>
 #include <array>
 
 namespace EtcdRegistry {
@@ -69,15 +72,27 @@ InstanceState stateOf(const LiveInstance &live, Instance::Clock::time_point now,
         return InstanceState::Broken;
     if (paused)
         return InstanceState::Paused;
-    if (!instance.hasTtl)
-        return InstanceState::NoTtl;
     if (endsWithItsDirectory(instance, now))
         return InstanceState::Expiring;
-    const auto due = beatDue(live);
-    if (!due || looked < *due)
-        return InstanceState::Alive; // as far as is known
-    return (*instance.expires - now) * 5 < *instance.ttl ? InstanceState::Expiring
-                                                         : InstanceState::Late;
+    if (const auto due = beatDue(live); instance.hasTtl && due && looked >= *due)
+        return (*instance.expires - now) * 5 < *instance.ttl ? InstanceState::Expiring
+                                                             : InstanceState::Late;
+    if (instance.isDrained)
+        return InstanceState::Drained;
+    if (!instance.hasTtl && !instance.mayBePermanent)
+        return InstanceState::NoTtl;
+    return live.isUnchecked ? InstanceState::Unchecked : InstanceState::Alive;
+}
+
+int severityOf(InstanceState state)
+{
+    return int(std::ranges::find(statesBySeverity, state) - statesBySeverity.begin());
+}
+
+bool isInTraffic(const Instance &instance)
+{
+    return !instance.isDrained && instance.problem != Instance::Problem::NotAnObject
+           && instance.problem != Instance::Problem::Unfit;
 }
 
 QString stateName(InstanceState state)
@@ -95,14 +110,21 @@ QString stateName(InstanceState state)
         return InstanceStateText::tr("Expiring");
     case InstanceState::Broken:
         return InstanceStateText::tr("Broken");
+    case InstanceState::Drained:
+        return InstanceStateText::tr("Drained");
+    case InstanceState::Unchecked:
+        return InstanceStateText::tr("Not checked");
+    case InstanceState::Down:
+        return InstanceStateText::tr("Down");
     }
     Q_UNREACHABLE();
 }
 
 QString stateWord(InstanceState state)
 {
-    static constexpr std::array words{"alive"_L1, "paused"_L1,   "no TTL"_L1,
-                                      "late"_L1,  "expiring"_L1, "broken"_L1};
+    static constexpr std::array words{"alive"_L1,   "paused"_L1,    "no TTL"_L1,
+                                      "late"_L1,    "expiring"_L1,  "broken"_L1,
+                                      "drained"_L1, "unchecked"_L1, "down"_L1};
     return words[size_t(state)];
 }
 
@@ -123,6 +145,12 @@ QString stateMeaning(InstanceState state)
             "Its beat is overdue, and less than a fifth of its time is left.");
     case InstanceState::Broken:
         return InstanceStateText::tr("Clients can't read it, or look for it under another key.");
+    case InstanceState::Drained:
+        return InstanceStateText::tr("It is registered, but its framework sends it no traffic.");
+    case InstanceState::Unchecked:
+        return InstanceStateText::tr("Its lease has not been checked recently, so it may be late.");
+    case InstanceState::Down:
+        return InstanceStateText::tr("Its service has no instance in traffic.");
     }
     Q_UNREACHABLE();
 }
@@ -137,8 +165,19 @@ QString stateSentence(const Row &row, Instance::Clock::time_point now,
     const auto sentence = [&row](const QString &rest) {
         return InstanceStateText::tr("%1: %2").arg(stateName(row.state), rest);
     };
-    if (row.state == InstanceState::Broken)
-        return sentence(problemSentence(instance.problem));
+    if (row.state == InstanceState::Broken) {
+        const QString problem = sentence(problemSentence(instance.problem));
+        return isNative(instance.registry) ? problem
+                                           : problem + u' ' + brokenConsequence(instance.registry);
+    }
+    if (row.state == InstanceState::Down)
+        return sentence(
+            InstanceStateText::tr("no longer registered. Showing its last known value."));
+    if (row.state == InstanceState::Drained)
+        return sentence(InstanceStateText::tr("it gets no traffic (%1).")
+                            .arg(plainText(drainReason(instance), 100)));
+    if (row.state == InstanceState::Unchecked)
+        return sentence(InstanceStateText::tr("it is not known whether its heartbeats arrive."));
     if (instance.cutShort.count() > 0) {
         const auto left = duration_cast<milliseconds>(*instance.expires - now);
         return sentence(
@@ -146,7 +185,7 @@ QString stateSentence(const Row &row, Instance::Clock::time_point now,
                                   "its owner does.")
                 .arg(durationText(left)));
     }
-    if (row.state == InstanceState::NoTtl)
+    if (!instance.hasTtl || row.state == InstanceState::NoTtl)
         return sentence(InstanceStateText::tr(
             "it never expires by itself; it stays until someone deletes it."));
     if (!instance.expires || !instance.ttl) {
@@ -213,6 +252,16 @@ QString instancesText(int count)
 QString countsText(const StateCounts &counts)
 {
     QStringList parts{instancesText(counts.total())};
+    if (counts.downServices > 0)
+        parts.append(counts.downServices == 1 ? InstanceStateText::tr("1 service down")
+                                              : InstanceStateText::tr("%Ln services down", nullptr,
+                                                                      counts.downServices));
+    return (parts + stateCountTexts(counts)).join(u" · ");
+}
+
+QStringList stateCountTexts(const StateCounts &counts)
+{
+    QStringList parts;
     const auto add = [&](InstanceState state, const QString &phrase) {
         if (counts[state])
             parts.append(phrase.arg(QLocale().toString(counts[state])));
@@ -222,7 +271,9 @@ QString countsText(const StateCounts &counts)
     add(InstanceState::NoTtl, InstanceStateText::tr("%1 without TTL"));
     add(InstanceState::Broken, InstanceStateText::tr("%1 broken"));
     add(InstanceState::Paused, InstanceStateText::tr("%1 paused"));
-    return parts.join(u" · ");
+    add(InstanceState::Drained, InstanceStateText::tr("%1 drained"));
+    add(InstanceState::Unchecked, InstanceStateText::tr("%1 not checked"));
+    return parts;
 }
 
 } // namespace EtcdRegistry

@@ -6,6 +6,7 @@
 #include <QDateTime>
 #include <QString>
 
+#include <array>
 #include <optional>
 
 namespace EtcdRegistry {
@@ -13,15 +14,28 @@ namespace EtcdRegistry {
 struct Row;
 struct StateCounts;
 
-/// The state of an instance, the worst last. Each has a sign and a colour (see Theme).
+/// The state of an instance. Each has a sign and a colour (see Theme). Settings store the values.
 enum class InstanceState {
     Alive,
-    Paused,   ///< this client holds it, and has paused its heartbeat
-    NoTtl,    ///< never expires by itself: a zombie suspect
-    Late,     ///< its next beat is overdue by its own cadence (see beatDue())
-    Expiring, ///< late with less than a fifth of its TTL left, or see directoryEndsSoon()
-    Broken,   ///< see Instance::Problem
+    Paused,    ///< this client holds it, and has paused its heartbeat
+    NoTtl,     ///< never expires by itself: a zombie suspect
+    Late,      ///< its next beat is overdue by its own cadence (see beatDue())
+    Expiring,  ///< late with less than a fifth of its TTL left, or see directoryEndsSoon()
+    Broken,    ///< see Instance::Problem
+    Drained,   ///< see Instance::isDrained
+    Unchecked, ///< it is not known whether its lease is being renewed
+    Down,      ///< no longer registered: one of the last instances of a service that is down
 };
+
+/// All states, the worst last.
+inline constexpr std::array statesBySeverity{
+    InstanceState::Alive,    InstanceState::Drained, InstanceState::Unchecked,
+    InstanceState::Paused,   InstanceState::NoTtl,   InstanceState::Late,
+    InstanceState::Expiring, InstanceState::Broken,  InstanceState::Down};
+int severityOf(InstanceState state); ///< its index there
+
+/// Whether clients of its registry would send requests to a registered instance.
+bool isInTraffic(const Instance &instance);
 
 /// The state at the time `now`. `looked`: when the store was last asked whether the instance has
 /// beaten; it is late only if that was after its beat was due, and not because we heard nothing.
@@ -51,7 +65,8 @@ QString stateSentence(const Row &row, Instance::Clock::time_point now,
 QString spokenRow(const Row &row, Instance::Clock::time_point now,
                   const std::optional<QDateTime> &silentSince = {});
 
-QString instancesText(int count);              ///< "5 instances"
-QString countsText(const StateCounts &counts); ///< "5 instances · 1 late"
+QString instancesText(int count);                       ///< "5 instances"
+QString countsText(const StateCounts &counts);          ///< "5 instances · 1 late"
+QStringList stateCountTexts(const StateCounts &counts); ///< "1 late", "2 drained"
 
 } // namespace EtcdRegistry

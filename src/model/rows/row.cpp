@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/rows/row.h"
 
-#include "layout/snapshot.h"
-
 #include <algorithm>
 #include <functional>
 #include <numeric>
@@ -14,7 +12,9 @@ namespace {
 bool looksAlike(const Row &a, const Row &b)
 {
     return a.state == b.state && a.ours == b.ours && a.changed == b.changed
-           && (a.instance == b.instance || a.instance->document == b.instance->document);
+           && (a.instance == b.instance
+               || (a.instance->document == b.instance->document
+                   && a.instance->siblings == b.instance->siblings));
 }
 
 void count(RowsUpdate &update)
@@ -22,9 +22,12 @@ void count(RowsUpdate &update)
     for (const Row &row : std::as_const(update.rows)) {
         const Instance &instance = *row.instance;
         if (update.services.isEmpty() || update.services.last().service != instance.service
-            || update.services.last().nameSpace != instance.nameSpace)
-            update.services.append({instance.nameSpace, instance.service, {}});
-        update.services.last().counts.add(row.state);
+            || update.services.last().nameSpace != instance.nameSpace
+            || update.services.last().registry != instance.registry)
+            update.services.append({instance.nameSpace, instance.service, {}, instance.registry});
+        ServiceCounts &service = update.services.last();
+        service.counts.add(row.state);
+        service.inTraffic += row.state != InstanceState::Down && isInTraffic(instance);
         update.counts.add(row.state);
     }
 }
@@ -34,24 +37,34 @@ void count(RowsUpdate &update)
 StateCounts &StateCounts::operator+=(const StateCounts &other)
 {
     std::ranges::transform(of, other.of, of.begin(), std::plus());
+    downServices += other.downServices;
+    shortServices += other.shortServices;
     return *this;
 }
 
-int StateCounts::total() const
+int StateCounts::rows() const
 {
     return std::accumulate(of.begin(), of.end(), 0);
 }
 
+InstanceState StateCounts::worst() const
+{
+    if (downServices > 0)
+        return InstanceState::Down;
+    InstanceState worst = InstanceState::Alive;
+    for (const InstanceState state : statesBySeverity) {
+        if ((*this)[state] > 0 || (state == InstanceState::Late && shortServices > 0))
+            worst = state;
+    }
+    return worst;
+}
+
 Trouble troubleOf(const StateCounts &counts)
 {
-    Trouble trouble;
-    for (int state = int(InstanceState::NoTtl); state <= int(InstanceState::Broken); ++state) {
-        if (const int count = counts[InstanceState(state)]) {
-            trouble.first = state;
-            trouble.second += count;
-        }
-    }
-    return trouble;
+    using enum InstanceState;
+    const int count = counts[NoTtl] + counts[Late] + counts[Expiring] + counts[Broken]
+                      + counts.downServices + counts.shortServices;
+    return {count > 0 ? severityOf(counts.worst()) : 0, count};
 }
 
 RowsUpdate updateOf(const Rows &before, Rows after)
@@ -63,12 +76,10 @@ RowsUpdate updateOf(const Rows &before, Rows after)
     for (int i = 0; i < int(update.rows.size()); ++i) {
         const Row &row = std::as_const(update.rows)[i];
         // Mostly both rows share one instance: then no strings are compared.
-        while (old != before.end() && old->instance != row.instance
-               && old->instance->key != row.instance->key
-               && instanceLess(*old->instance, *row.instance))
+        while (old != before.end() && !hasSameId(*old->instance, *row.instance)
+               && clusterLess(*old->instance, *row.instance))
             ++old;
-        if (old == before.end()
-            || (old->instance != row.instance && old->instance->key != row.instance->key)) {
+        if (old == before.end() || !hasSameId(*old->instance, *row.instance)) {
             update.added.push_back(i);
             continue;
         }
@@ -78,6 +89,7 @@ RowsUpdate updateOf(const Rows &before, Rows after)
         ++old;
     }
     count(update);
+    update.registered = update.rows;
     return update;
 }
 

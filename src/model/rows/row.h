@@ -3,6 +3,7 @@
 
 #include "live/liveinstance.h"
 #include "model/rows/instancestate.h"
+#include "model/rows/serviceid.h"
 
 #include <QList>
 
@@ -22,18 +23,24 @@ struct Row : LiveInstance
     bool operator==(const Row &) const = default;
 };
 
-/// Sorted by instanceLess; implicitly shared.
+/// Sorted by clusterLess; implicitly shared.
 using Rows = QList<Row>;
 
 /// How many instances are in each state; indexed by InstanceState.
 struct StateCounts
 {
-    std::array<int, 6> of{};
+    std::array<int, statesBySeverity.size()> of{};
+    int downServices = 0;
+    int shortServices = 0; ///< not down, but they have lost instances or are below their minimum
 
     int operator[](InstanceState state) const { return of[size_t(state)]; }
     void add(InstanceState state) { ++of[size_t(state)]; }
     StateCounts &operator+=(const StateCounts &other);
-    int total() const;
+    int total() const { return rows() - (*this)[InstanceState::Down]; } ///< registered instances
+    int rows() const;
+    /// The worst state of an instance; at least Late with a short service, and Down with a down
+    /// one.
+    InstanceState worst() const;
 
     bool operator==(const StateCounts &) const = default;
 };
@@ -43,13 +50,20 @@ struct StateCounts
 using Trouble = std::pair<int, int>;
 Trouble troubleOf(const StateCounts &counts);
 
-/// A service that has instances, and how they fare.
+/// A service and the states of its instances. ServiceTracker fills in what rows do not show.
 struct ServiceCounts
 {
     QString nameSpace;
     QString service;
     StateCounts counts;
+    RegistryId registry;
+    int inTraffic = 0;
+    /// Instances that expired recently and were not replaced. If it is down: how many it had.
+    int lost = 0;
+    int minimum = 0;     ///< set by the user; 0: none
+    QDateTime downSince; ///< invalid: it is not down, or the time is not known
 
+    ServiceId id() const { return {registry, nameSpace, service}; }
     bool operator==(const ServiceCounts &) const = default;
 };
 
@@ -59,6 +73,7 @@ struct ServiceCounts
 struct RowsUpdate
 {
     Rows rows;
+    Rows registered;             ///< the same without those in the state Down
     std::vector<int> newIndexes; ///< for each former row: its index in `rows`; -1: gone
     std::vector<int> added;      ///< indexes into `rows`, ascending
     /// Indexes into `rows`, ascending, where document, state or `ours` changed; times don't count.
@@ -68,7 +83,7 @@ struct RowsUpdate
 };
 using RowsUpdatePtr = std::shared_ptr<const RowsUpdate>;
 
-/// Compares former and new rows in linear time. Both must be sorted by instanceLess.
+/// Compares former and new rows in linear time. Both must be sorted by clusterLess.
 RowsUpdate updateOf(const Rows &before, Rows after);
 
 } // namespace EtcdRegistry

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/rows/rowkeeper.h"
 
-#include "layout/snapshot.h"
-#include "layout/titledlayout.h"
-
 #include <algorithm>
 
 namespace EtcdRegistry {
@@ -14,14 +11,17 @@ namespace {
 
 constexpr auto updateInterval = 100ms;
 constexpr auto stateInterval = 250ms;
+constexpr auto maxWatchDelay = 10s;
 
 /// When the row's state changes next if nothing but time passes.
 Instance::Clock::time_point nextState(const Row &row)
 {
-    const auto due = beatDue(row);
+    // v3: only a lease query makes an instance late, and that arrives as a change
+    const auto due = row.instance->api == Api::V2 ? beatDue(row) : std::nullopt;
     const auto never = Instance::Clock::time_point::max();
     switch (row.state) {
     case InstanceState::Alive:
+    case InstanceState::Drained:
         return row.instance->cutShort > 0ms
                    ? std::min(due.value_or(never), directoryEndsSoon(*row.instance))
                    : due.value_or(never);
@@ -39,14 +39,14 @@ bool isLate(InstanceState state)
 
 bool rowLess(const Row &row, const InstancePtr &instance)
 {
-    return instanceLess(*row.instance, *instance);
+    return clusterLess(*row.instance, *instance);
 }
 
 } // namespace
 
 bool RowKeeper::Less::operator()(const InstancePtr &a, const InstancePtr &b) const
 {
-    return instanceLess(*a, *b);
+    return clusterLess(*a, *b);
 }
 
 RowKeeper::RowKeeper(QObject *parent)
@@ -61,46 +61,68 @@ RowKeeper::RowKeeper(QObject *parent)
     connect(&m_stateTimer, &QTimer::timeout, this, &RowKeeper::updateStates);
 }
 
-void RowKeeper::begin(const QList<LiveInstance> &instances)
+void RowKeeper::begin(const QList<LiveInstance> &instances, RegistryId registry)
 {
     const auto now = this->now();
+    const auto place = std::partition_point(m_rows.cbegin(), m_rows.cend(), [=](const Row &row) {
+        return row.instance->registry < registry;
+    });
     Rows rows;
-    rows.reserve(instances.size());
+    rows.reserve(m_rows.size() + instances.size());
+    std::copy(m_rows.cbegin(), place, std::back_inserter(rows));
     for (const LiveInstance &live : instances)
-        rows.append(Row{live, stateOf(live, now), m_ours.contains(live.instance->key)});
+        rows.append(Row{live, stateOf(live, now), isOurs(*live.instance)});
+    std::copy(place, m_rows.cend(), std::back_inserter(rows));
+    m_rows = std::move(rows);
+    m_services.setListed(registry, true);
+    m_nextState = {};
     m_stateTimer.start();
-    m_taken = false;
-    const auto update = std::make_shared<const RowsUpdate>(updateOf({}, std::move(rows)));
-    m_rows = update->rows;
-    Q_EMIT updated(update);
+    if (!m_paused)
+        deliverNow();
 }
 
-void RowKeeper::add(const QList<LiveInstance> &instances)
+void RowKeeper::hide(RegistryId registry)
 {
-    const auto now = this->now();
-    for (const LiveInstance &live : instances)
-        set(live, now);
+    std::erase_if(m_pending, [=](const auto &each) { return each.first->registry == registry; });
+    m_rows.removeIf([=](const Row &row) { return row.instance->registry == registry; });
+    m_looked.remove(registry);
+    m_statuses.remove(registry);
+    m_services.setListed(registry, false);
     schedule();
 }
 
-void RowKeeper::hide(const QString &title)
+void RowKeeper::restore(const ServiceRecords &records)
 {
-    std::erase_if(m_pending,
-                  [&](const auto &each) { return isBelow(each.first->nameSpace, title); });
-    for (const Row &row : std::as_const(m_rows)) {
-        if (isBelow(row.instance->nameSpace, title))
-            m_pending[row.instance] = std::nullopt;
-    }
-    m_lookedAdded.remove(title);
+    if (records.isEmpty())
+        return;
+    m_services.restore(records);
+    if (!m_paused)
+        deliverNow();
+}
+
+void RowKeeper::dismiss(const ServiceId &service)
+{
+    m_services.dismiss(service, m_rows);
+    Q_EMIT recordsChanged(m_services.takeChanges());
+    schedule();
+}
+
+void RowKeeper::setMinimum(const ServiceId &service, int minimum)
+{
+    m_services.setMinimum(service, minimum);
+    Q_EMIT recordsChanged(m_services.takeChanges());
     schedule();
 }
 
 void RowKeeper::apply(const QList<Change> &changes)
 {
     const auto now = this->now();
+    const QDateTime wallTime = QDateTime::currentDateTimeUtc();
     for (const Change &change : changes) {
+        if (!isClaimed(change))
+            m_services.record(change, wallTime);
         if (m_paused && isNews(change.kind))
-            m_waiting.insert(change.live.instance->key);
+            m_waiting.insert(change.live.instance->id());
         if (isGone(change.kind)) {
             remove(change.live.instance);
             continue;
@@ -122,19 +144,19 @@ void RowKeeper::remove(const InstancePtr &instance)
         m_pending[instance] = std::nullopt;
     } else {
         m_pending.erase(instance);
-        m_waiting.remove(instance->key);
+        m_waiting.remove(instance->id());
     }
 }
 
 const Row *RowKeeper::shown(const InstancePtr &instance) const
 {
     const auto row = std::lower_bound(m_rows.cbegin(), m_rows.cend(), instance, rowLess);
-    return row != m_rows.cend() && row->instance->key == instance->key ? &*row : nullptr;
+    return row != m_rows.cend() && hasSameId(*row->instance, *instance) ? &*row : nullptr;
 }
 
 void RowKeeper::set(const LiveInstance &live, Clock::time_point now)
 {
-    Row row{live, stateOf(live, now), m_ours.contains(live.instance->key)};
+    Row row{live, stateOf(live, now), isOurs(*live.instance)};
     const auto pending = m_pending.find(live.instance);
     const Row *before = pending == m_pending.end() ? shown(live.instance)
                         : pending->second          ? &*pending->second
@@ -154,25 +176,81 @@ void RowKeeper::tellLate(const Row &before, const Row &row, Clock::time_point no
 
 InstanceState RowKeeper::stateOf(const LiveInstance &live, Clock::time_point now) const
 {
-    Clock::time_point looked = m_looked;
-    for (auto added = m_lookedAdded.cbegin(); added != m_lookedAdded.cend(); ++added) {
-        if (isBelow(live.instance->nameSpace, added.key()))
-            looked = *added;
-    }
-    return EtcdRegistry::stateOf(live, now, lookedAt(*live.instance, looked),
-                                 m_pausedKeys.contains(live.instance->key));
+    const Instance &instance = *live.instance;
+    const InstanceState state =
+        EtcdRegistry::stateOf(live, now, lookedAt(instance, m_looked.value(instance.registry)),
+                              !m_pausedKeys.isEmpty() && m_pausedKeys.contains(instance.id()));
+    return state == InstanceState::Alive && m_stale.contains(instance.registry)
+               ? InstanceState::Unchecked
+               : state;
 }
 
 RowKeeper::Clock::time_point RowKeeper::now() const
 {
-    const bool heard = m_status.heard > Clock::time_point();
-    return heard ? m_status.time(Clock::now()) : Clock::now();
+    const auto now = Clock::now();
+    std::optional<Clock::time_point> latest;
+    for (const LiveStatus &status : m_statuses) {
+        if (status.heard > Clock::time_point())
+            latest = std::max(latest.value_or(Clock::time_point()), status.time(now));
+    }
+    return latest.value_or(now);
 }
 
-void RowKeeper::setDeadlinesRead(Clock::time_point at, const QString &title)
+void RowKeeper::setStatus(const LiveStatus &status, RegistryId registry)
 {
-    (title.isEmpty() ? m_looked : m_lookedAdded[title]) = at;
+    m_statuses.insert(registry, status);
+    QSet<RegistryId> stale;
+    bool isAnyLive = false;
+    for (auto each = m_statuses.cbegin(); each != m_statuses.cend(); ++each) {
+        isAnyLive |= each->freshness == LiveStatus::Freshness::Live;
+        if (each->freshness == LiveStatus::Freshness::Stale)
+            stale.insert(each.key());
+    }
+    if (!isAnyLive) // the whole view is marked as stale then
+        stale.clear();
+    if (std::exchange(m_stale, stale) != stale)
+        m_nextState = {};
+}
+
+void RowKeeper::setDeadlinesRead(Clock::time_point at, RegistryId registry)
+{
+    m_looked.insert(registry, at);
     m_nextState = {};
+}
+
+bool RowKeeper::isOurs(const Instance &instance) const
+{
+    return (!m_ours.isEmpty() && m_ours.contains(instance.id()))
+           || (!m_claims.isEmpty() && m_claims.value(instance.id()) == Clock::time_point::max());
+}
+
+void RowKeeper::claim(const QList<Registration> &registrations)
+{
+    for (const Registration &each : registrations) {
+        // The key is another client's if it refused our join, or if we gave it up.
+        const bool isTaken = (each.lastError && each.lastError->code == Error::Code::Taken)
+                             || (each.state == Registration::State::Left && each.found);
+        if (each.isHeld())
+            m_claims.insert(idOf(each), Clock::time_point::max());
+        else if (isTaken)
+            m_claims.remove(idOf(each));
+        else
+            m_claims.insert(idOf(each), Clock::now() + maxWatchDelay);
+    }
+}
+
+/// Whether the change is about one of our own registrations. Forgets a claim that is over.
+bool RowKeeper::isClaimed(const Change &change)
+{
+    if (m_claims.isEmpty())
+        return false;
+    const auto claim = m_claims.constFind(change.live.instance->id());
+    if (claim == m_claims.cend())
+        return false;
+    const bool isReused = isNews(change.kind) && !isGone(change.kind) && Clock::now() > *claim;
+    if (isReused || (isGone(change.kind) && *claim != Clock::time_point::max()))
+        m_claims.erase(claim);
+    return !isReused;
 }
 
 void RowKeeper::setOurs(const QList<Registration> &registrations)
@@ -183,9 +261,9 @@ void RowKeeper::setOurs(const QList<Registration> &registrations)
     const QDateTime wallTime = QDateTime::currentDateTimeUtc();
     for (const Registration &each : registrations) {
         const std::chrono::milliseconds ago(each.lastBeat.msecsTo(wallTime));
-        m_ours.insert(each.key, each.lastBeat.isValid() ? now - ago : Clock::time_point());
+        m_ours.insert(idOf(each), each.lastBeat.isValid() ? now - ago : Clock::time_point());
         if (each.state == Registration::State::Paused)
-            m_pausedKeys.insert(each.key);
+            m_pausedKeys.insert(idOf(each));
     }
     m_nextState = {};
     updateStates();
@@ -195,7 +273,7 @@ void RowKeeper::setOurs(const QList<Registration> &registrations)
 /// Null: that is known already.
 InstancePtr RowKeeper::renewed(const Instance &instance) const
 {
-    const Clock::time_point beat = m_ours.value(instance.key);
+    const Clock::time_point beat = m_ours.value(instance.id());
     if (instance.api != Api::V2 || beat <= instance.observed || !instance.ttl
         || instance.cutShort > 0ms)
         return nullptr;
@@ -209,19 +287,19 @@ void RowKeeper::updateStates()
 {
     const auto now = this->now();
     if (now < m_nextState)
-        return;
+        return schedule();
     m_nextState = Clock::time_point::max();
     for (auto &[instance, row] : m_pending) {
         if (row) {
             const Row before = *row;
             row->state = stateOf(*row, now);
-            row->ours = m_ours.contains(instance->key);
+            row->ours = isOurs(*instance);
             tellLate(before, *row, now);
             m_nextState = std::min(m_nextState, nextState(*row));
         }
     }
     for (const Row &row : std::as_const(m_rows)) {
-        const bool ours = m_ours.contains(row.instance->key);
+        const bool ours = isOurs(*row.instance);
         const InstancePtr renewed = ours ? this->renewed(*row.instance) : nullptr;
         if (!renewed && stateOf(row, now) == row.state && ours == row.ours) {
             m_nextState = std::min(m_nextState, nextState(row));
@@ -254,15 +332,20 @@ void RowKeeper::taken()
         deliver();
 }
 
+bool RowKeeper::hasNews() const
+{
+    return !m_pending.empty() || m_services.isUpdateDue(QDateTime::currentDateTimeUtc());
+}
+
 void RowKeeper::schedule()
 {
-    if (!m_pending.empty() && !m_timer.isActive())
+    if (!m_timer.isActive() && hasNews())
         m_timer.start();
 }
 
 void RowKeeper::deliver()
 {
-    if (m_pending.empty())
+    if (!hasNews())
         return;
     if (m_paused) {
         Q_EMIT waiting(int(m_waiting.size()));
@@ -270,11 +353,21 @@ void RowKeeper::deliver()
     }
     if (!m_taken)
         return;
-    m_taken = false;
-    const auto update = std::make_shared<const RowsUpdate>(updateOf(m_rows, merged()));
-    m_rows = update->rows;
-    m_pending.clear();
     m_timer.start(); // the next update comes no earlier
+    deliverNow();
+}
+
+void RowKeeper::deliverNow()
+{
+    m_taken = false;
+    if (!m_pending.empty())
+        m_rows = merged();
+    m_pending.clear();
+    const auto update = std::make_shared<const RowsUpdate>(
+        m_services.update(m_delivered, m_rows, QDateTime::currentDateTimeUtc()));
+    m_delivered = update->rows;
+    if (const ServiceRecords changes = m_services.takeChanges(); !changes.isEmpty())
+        Q_EMIT recordsChanged(changes);
     Q_EMIT updated(update);
 }
 
@@ -287,7 +380,7 @@ Rows RowKeeper::merged() const
         const auto place = std::lower_bound(known, m_rows.cend(), instance, rowLess);
         while (known != place)
             rows.append(*known++);
-        if (known != m_rows.cend() && known->instance->key == instance->key)
+        if (known != m_rows.cend() && hasSameId(*known->instance, *instance))
             ++known;
         if (row)
             rows.append(*row);

@@ -3,7 +3,7 @@
 
 #include "holding/registration.h"
 #include "live/liveregistry.h"
-#include "model/rows/row.h"
+#include "model/rows/servicetracker.h"
 
 #include <QHash>
 #include <QObject>
@@ -26,16 +26,23 @@ public:
 
     explicit RowKeeper(QObject *parent = nullptr);
 
-    void begin(const QList<LiveInstance> &instances);
-    /// The first listing of another registry, after begin(). Its namespaces begin with its title.
-    void add(const QList<LiveInstance> &instances);
-    void hide(const QString &title); ///< all that add() and changes since have told of it
+    /// The first listing of a registry, sorted. It is delivered at once, unless paused.
+    void begin(const QList<LiveInstance> &instances, RegistryId registry = {});
+    void hide(RegistryId registry);
     void apply(const QList<Change> &changes);
-    /// See LiveRegistry::deadlinesRead(). `title`: of a registry that was added.
-    void setDeadlinesRead(Clock::time_point at, const QString &title = {});
+    void setDeadlinesRead(Clock::time_point at, RegistryId registry = {}); ///< see LiveRegistry
     /// States are judged by LiveStatus::time(), which stands still while nothing is heard.
-    void setStatus(const LiveStatus &status) { m_status = status; }
+    /// The instances of a registry that is stale while another is live count as not checked.
+    void setStatus(const LiveStatus &status, RegistryId registry = {});
     void setOurs(const QList<Registration> &registrations); ///< that this client holds
+    /// Call it at once for each registration that begins or ends: the watch may report its key
+    /// before setOurs() is called, or after the registration has ended.
+    void claim(const QList<Registration> &registrations);
+
+    // See ServiceTracker.
+    void restore(const ServiceRecords &records);
+    void dismiss(const ServiceId &service);
+    void setMinimum(const ServiceId &service, int minimum);
 
     /// While paused, changes are collected and counted, and no updates are emitted.
     void setPaused(bool paused);
@@ -45,6 +52,7 @@ Q_SIGNALS:
     void updated(const EtcdRegistry::RowsUpdatePtr &update);
     void waiting(int changes); ///< while paused: instances that joined, left or changed
     void late(const EtcdRegistry::LiveInstance &live, EtcdRegistry::Instance::Clock::time_point at);
+    void recordsChanged(const EtcdRegistry::ServiceRecords &changes);
 
 private:
     struct Less
@@ -62,17 +70,24 @@ private:
     void updateStates();
     void schedule();
     void deliver();
+    void deliverNow();
+    bool hasNews() const;
+    bool isOurs(const Instance &instance) const;
+    bool isClaimed(const Change &change);
     Rows merged() const;
 
-    Rows m_rows;                                               ///< as in the last update
+    Rows m_rows;      ///< the registered instances, without m_pending
+    Rows m_delivered; ///< as in the last update
     std::map<InstancePtr, std::optional<Row>, Less> m_pending; ///< changed since; no value: gone
-    QSet<QString> m_waiting;                                   ///< keys that changed while paused
-    QHash<QString, Clock::time_point> m_ours; ///< by key: the time of its last beat
-    QSet<QString> m_pausedKeys;
-    LiveStatus m_status;
-    Clock::time_point m_looked{};                    ///< when all deadlines were read
-    QHash<QString, Clock::time_point> m_lookedAdded; ///< the same of registries that were added
-    Clock::time_point m_nextState{}; ///< before this time no state changes by itself
+    ServiceTracker m_services;
+    QSet<InstanceId> m_waiting;                    ///< changed while paused
+    QHash<InstanceId, Clock::time_point> m_ours;   ///< the time of its last beat
+    QHash<InstanceId, Clock::time_point> m_claims; ///< until when a join of this key is ours
+    QSet<InstanceId> m_pausedKeys;
+    QHash<RegistryId, LiveStatus> m_statuses;
+    QSet<RegistryId> m_stale;
+    QHash<RegistryId, Clock::time_point> m_looked; ///< when all deadlines were read
+    Clock::time_point m_nextState{};               ///< before this time no state changes by itself
     bool m_paused = false;
     bool m_taken = true;
     QTimer m_timer;

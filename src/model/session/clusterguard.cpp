@@ -15,13 +15,6 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-static QString addressKey(const ConnectionString &connection)
-{
-    QStringList addresses = addressesOf(connection).values();
-    addresses.sort();
-    return addresses.join(u',');
-}
-
 ClusterGuard::ClusterGuard(Session &session, Profile opened, Settings &settings)
     : m_session(session)
     , m_settings(settings)

@@ -17,9 +17,14 @@ static QString canonicalAddress(const QUrl &url)
     return host + u':' + QString::number(url.port());
 }
 
+static QString routeSuffix(const ConnectionString &connection)
+{
+    return u' ' + connection.proxy + u' ' + connection.tunnel;
+}
+
 QSet<QString> addressesOf(const ConnectionString &connection)
 {
-    const QString route = u' ' + connection.proxy + u' ' + connection.tunnel;
+    const QString route = routeSuffix(connection);
     QSet<QString> addresses;
     for (const QUrl &endpoint : connection.endpoints)
         addresses.insert(canonicalAddress(endpoint) + route);
@@ -27,6 +32,13 @@ QSet<QString> addressesOf(const ConnectionString &connection)
         addresses.insert(canonicalAddress(connection.discovery) + connection.discovery.path()
                          + route);
     return addresses;
+}
+
+QString addressKey(const ConnectionString &connection)
+{
+    QStringList addresses = addressesOf(connection).values();
+    addresses.sort();
+    return addresses.join(u',');
 }
 
 ClusterIdentity ClusterIdentity::of(const Result<QList<Node>> &nodes)
@@ -49,6 +61,16 @@ bool ClusterIdentity::hasMemberIn(const ConnectionString &connection) const
     return std::ranges::any_of(connection.endpoints, [this](const QUrl &endpoint) {
         return members.contains(canonicalAddress(endpoint));
     });
+}
+
+QSet<QString> ClusterIdentity::addressesVia(const ConnectionString &connection) const
+{
+    QSet<QString> addresses = addressesOf(connection);
+    if (hasMemberIn(connection)) {
+        for (const QString &member : members)
+            addresses.insert(member + routeSuffix(connection));
+    }
+    return addresses;
 }
 
 } // namespace EtcdRegistry

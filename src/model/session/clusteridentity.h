@@ -11,6 +11,7 @@ namespace EtcdRegistry {
 /// The addresses of a connection, in a form for comparing: without protocol, user, namespace and
 /// options, but with the proxy or tunnel, behind which an address can be another cluster's.
 QSet<QString> addressesOf(const ConnectionString &connection);
+QString addressKey(const ConnectionString &connection); ///< the same as one text, for settings
 
 /// What a cluster reports about itself. Neither field is unique: clusters that are deployed alike
 /// have the same ID and advertise the same addresses. A plain value.
@@ -21,6 +22,8 @@ struct ClusterIdentity
 
     static ClusterIdentity of(const Result<QList<Node>> &nodes); ///< from Registry::members()
     bool hasMemberIn(const ConnectionString &connection) const;
+    /// addressesOf() the connection and, if it leads to a member directly, those of all members.
+    QSet<QString> addressesVia(const ConnectionString &connection) const;
 };
 
 } // namespace EtcdRegistry

@@ -5,6 +5,7 @@
 #include "base/percent.h"
 #include "layout/layouts.h"
 #include "layout/titledlayout.h"
+#include "live/livecluster.h"
 #include "model/journal/journal.h"
 #include "model/rows/rowkeeper.h"
 
@@ -25,6 +26,7 @@ constexpr qsizetype mostGone = 20'000;
 QString journalName(ConnectionString connection)
 {
     connection.user.clear();
+    connection.isNativeOnly = false;
     connection.readOnly = false;
     return connection.toString();
 }
@@ -49,21 +51,13 @@ void moveTo(QThread &thread, QObject &object)
 
 } // namespace
 
-/// A registry that was added to the connection's own.
-struct Session::Added
-{
-    ConnectionString connection;
-    LiveRegistry *live = nullptr; ///< null: the registry is hidden
-    LiveStatus status{};
-    bool isWanted = true; ///< false: the user has hidden it
-};
-
 Session::Session(const ConnectionString &connection, const QString &journalFolder, QObject *parent)
     : QObject(parent)
     , m_registry(connection)
-    , m_live(new LiveRegistry(connection))
+    , m_live(new LiveCluster(connection))
     , m_keeper(new RowKeeper)
     , m_journal(new Journal(journalFolder, journalName(connection)))
+    , m_registries(connection, *m_live)
 {
     m_journal->setLegacyName(legacyJournalName(connection));
     startLiveThread();
@@ -91,24 +85,52 @@ void Session::startLiveThread()
     m_journalThread.setObjectName("journal");
     moveTo(m_thread, *m_keeper);
     moveTo(m_journalThread, *m_journal);
-    follow(m_live);
-    connect(m_live, &LiveRegistry::began, m_keeper, &RowKeeper::begin);
-    connect(m_live, &LiveRegistry::deadlinesRead, m_keeper,
-            [this](Clock::time_point at) { m_keeper->setDeadlinesRead(at); });
-    connect(m_live, &LiveRegistry::statusChanged, m_keeper, &RowKeeper::setStatus);
-    connect(m_live, &LiveRegistry::statusChanged, this, &Session::setStatus);
+    moveTo(m_thread, *m_live);
+    connect(m_live, &LiveCluster::began, m_keeper,
+            [this](RegistryId registry, const QList<LiveInstance> &all) {
+                m_keeper->begin(all, registry);
+            });
+    connect(m_live, &LiveCluster::changed, m_keeper, &RowKeeper::apply);
+    connect(m_live, &LiveCluster::changed, this, &Session::remember);
+    connect(m_live, &LiveCluster::deadlinesRead, m_keeper,
+            [this](RegistryId registry, Clock::time_point at) {
+                m_keeper->setDeadlinesRead(at, registry);
+            });
+    connect(m_live, &LiveCluster::statusChanged, m_keeper,
+            [this](RegistryId registry, const LiveStatus &status) {
+                m_keeper->setStatus(status, registry);
+            });
+    connect(&m_registries, &RegistryList::hidden, m_keeper, &RowKeeper::hide);
+    connect(&m_registries, &RegistryList::changed, this, &Session::updateStatus);
+    connect(&m_registries, &RegistryList::choicesChanged, this, [this] { setPaused(false); });
     connect(m_keeper, &RowKeeper::updated, this, &Session::apply);
     connect(m_keeper, &RowKeeper::waiting, this, &Session::setWaiting);
 
-    connect(m_live, &LiveRegistry::happened, m_journal, &Journal::recordEvent);
+    connect(m_live, &LiveCluster::changed, m_journal, &Journal::recordChanges);
     connect(m_keeper, &RowKeeper::late, m_journal, &Journal::recordLate);
-    connect(&m_registry, &Registry::registrationsChanged, m_journal, &Journal::recordRegistrations);
-    connect(&m_registry, &Registry::leftAgain, m_journal, &Journal::recordLeftAgain);
+    connect(&m_registry, &Registry::registrationsChanged, this,
+            [this](const QList<Registration> &changed) {
+                const QList<Registration> ours = withRegistries(changed);
+                QMetaObject::invokeMethod(m_keeper, [this, ours] { m_keeper->claim(ours); });
+                QMetaObject::invokeMethod(m_journal,
+                                          [this, ours] { m_journal->recordRegistrations(ours); });
+            });
+    connect(&m_registry, &Registry::leftAgain, this, [this](const Registration &registration) {
+        QMetaObject::invokeMethod(m_journal, [this, ours = withRegistries({registration})] {
+            m_journal->recordLeftAgain(ours.first());
+        });
+    });
     connect(this, &Session::nodeSeen, m_journal, &Journal::recordNode);
     connect(m_journal, &Journal::recorded, &m_journalModel, &JournalModel::append);
 
-    connect(m_live, &LiveRegistry::happened, m_journal,
-            [this](const LiveEvent &event) { m_presence.record(event); });
+    // m_presence may be used by several threads, and outlives them.
+    connect(m_live, &LiveCluster::changed, m_journal,
+            [this](const QList<Change> &changes) { m_presence.record(changes); });
+    connect(m_live, &LiveCluster::happened, m_journal,
+            [this](RegistryId registry, const LiveEvent &event) {
+                m_journal->recordEvent(event, registry);
+                m_presence.record(event);
+            });
     connect(m_keeper, &RowKeeper::late, m_journal,
             [this](const LiveInstance &live, Clock::time_point at) {
                 m_presence.recordLate(live, at);
@@ -118,21 +140,9 @@ void Session::startLiveThread()
     m_thread.start();
 }
 
-/// What a live registry tells of its instances, whichever it is.
-void Session::follow(LiveRegistry *live)
-{
-    moveTo(m_thread, *live);
-    connect(live, &LiveRegistry::changed, m_keeper, &RowKeeper::apply);
-    connect(live, &LiveRegistry::changed, this, &Session::remember);
-    connect(live, &LiveRegistry::changed, m_journal, &Journal::recordChanges);
-    // m_presence may be used by several threads, and outlives them.
-    connect(live, &LiveRegistry::changed, m_journal,
-            [this](const QList<Change> &changes) { m_presence.record(changes); });
-}
-
 Session::~Session()
 {
-    m_thread.quit();
+    QMetaObject::invokeMethod(m_keeper, [this] { m_thread.quit(); }); // after a last dismiss()
     m_thread.wait();
     // This is queued: the journal first records what the live registry has told.
     QMetaObject::invokeMethod(m_journal, [this] { m_journalThread.quit(); });
@@ -167,149 +177,138 @@ std::optional<Row> Session::row(const Instance &instance) const
 {
     const auto found = std::lower_bound(
         rows().begin(), rows().end(), instance,
-        [](const Row &row, const Instance &i) { return instanceLess(*row.instance, i); });
-    return found == rows().end() || instanceLess(instance, *found->instance)
-               ? std::nullopt
-               : std::optional(*found);
+        [](const Row &row, const Instance &i) { return clusterLess(*row.instance, i); });
+    return found == rows().end() || clusterLess(instance, *found->instance) ? std::nullopt
+                                                                            : std::optional(*found);
 }
 
-// ---- the registries that were added
+// ---- registries and services
 
-Session::Added *Session::addedWith(const QString &title) const
+ConnectionString Session::connectionOf(RegistryId registry) const
 {
-    const auto found = std::ranges::find(m_added, title,
-                                         [](const auto &added) { return added->connection.title; });
-    return found == m_added.end() ? nullptr : found->get();
+    return connectionFor(registry.isNull() ? m_registries.own() : registry, connection());
 }
 
-void Session::add(ConnectionString registry)
+RegistryId Session::mainRegistry() const
 {
-    const auto isTaken = [&registry](const Row &row) {
-        return isBelow(row.instance->nameSpace, registry.title);
-    };
-    if (!addedWith(registry.title) && std::ranges::any_of(rows(), isTaken)) // by our own namespace
-        registry.title = tr("%1 registry").arg(registry.title);
-    Added *added = addedWith(registry.title);
-    if (!added) {
-        added = m_added.emplace_back(std::make_unique<Added>(Added{registry})).get();
-        QMetaObject::invokeMethod(m_journal, [this, registry] { m_journal->add(registry); });
+    QMap<RegistryId, int> sizes;
+    for (const ServiceCounts &service : services())
+        sizes[service.registry] += service.counts.rows();
+    RegistryId largest = m_registries.own();
+    for (auto each = sizes.cbegin(); each != sizes.cend(); ++each) {
+        if (*each > sizes.value(largest) && checkWritable({.layout = each.key().layout()}))
+            largest = each.key();
     }
-    added->isWanted = true;
-    if (added->live)
-        return;
-    setPaused(false); // else nothing would happen
-    added->status = {};
-    added->live = new LiveRegistry(registry);
-    follow(added->live);
-    connect(added->live, &LiveRegistry::began, m_keeper, &RowKeeper::add);
-    connect(added->live, &LiveRegistry::deadlinesRead, m_keeper,
-            [this, title = registry.title](Clock::time_point at) {
-                m_keeper->setDeadlinesRead(at, title);
-            });
-    connect(added->live, &LiveRegistry::statusChanged, this,
-            [this, added, live = added->live](const LiveStatus &status) {
-                if (added->live == live) // else it was hidden meanwhile
-                    follow(*added, status);
-            });
-    QMetaObject::invokeMethod(added->live, &LiveRegistry::start);
+    return largest;
 }
 
-void Session::follow(Added &added, const LiveStatus &status)
+void Session::storeServicesIn(const QString &folder, ServiceFile::Access access)
 {
-    added.status = status;
-    if (status.freshness == Freshness::Connecting && status.error) {
-        hide(added.connection.title);
-        added.isWanted = true;
-        Q_EMIT addingFailed(added.connection, status.error->message());
-    }
-    Q_EMIT freshnessChanged();
+    m_stored = Stored::Waiting;
+    m_serviceFile = new ServiceFile(folder, access);
+    moveTo(m_journalThread, *m_serviceFile);
+    connect(m_keeper, &RowKeeper::recordsChanged, m_serviceFile, &ServiceFile::store);
+    connect(m_serviceFile, &ServiceFile::loaded, this, &Session::restore);
+    connect(m_serviceFile, &ServiceFile::errorChanged, this, [this](const QString &error) {
+        m_storeError = error;
+        Q_EMIT freshnessChanged();
+    });
+    connect(&m_registry, &Registry::clusterReplaced, this, &Session::loadServices);
 }
 
-void Session::hide(const QString &title)
+void Session::loadServices()
 {
-    Added *added = addedWith(title);
-    if (!added || !added->live)
-        return;
-    added->isWanted = false;
-    setPaused(false);
-    QMetaObject::invokeMethod(m_keeper, [=, live = std::exchange(added->live, nullptr), this] {
-        delete live;
-        m_keeper->hide(title);
+    m_stored = Stored::Loading;
+    m_registry.members() | then(this, [this](const Result<QList<Node>> &members) {
+        if (!members && members.error().retryable()) // the ID names the file
+            QTimer::singleShot(nodesInterval, this, &Session::loadServices);
+        QMetaObject::invokeMethod(m_serviceFile,
+                                  [file = m_serviceFile, cluster = ClusterIdentity::of(members),
+                                   text = connection()] { file->open(cluster, text); });
     });
 }
 
-bool Session::isHidden(const QString &nameSpace) const
+void Session::restore(ServiceRecords records)
 {
-    const Added *added = addedWith(connectionOf(nameSpace).title);
-    return added && !added->live;
+    // A service outside the connection's namespace is not listed, and would seem down.
+    const auto isOutside = [this](const auto &entry) {
+        const QString &scope = connection().nameSpace;
+        return entry.first.registry == m_registries.own() && !scope.isEmpty()
+               && !isBelow(entry.first.nameSpace, scope);
+    };
+    std::erase_if(records.outages, isOutside);
+    std::erase_if(records.minimums, isOutside);
+    // A registry whose services are all down has no keys by which it could be detected.
+    for (const auto &entry : records.outages)
+        m_registries.offer(entry.first.registry);
+    for (const auto &entry : records.minimums)
+        m_registries.offer(entry.first.registry);
+    QMetaObject::invokeMethod(m_keeper, [this, records] {
+        m_keeper->restore(records);
+        QMetaObject::invokeMethod(this, [this] { // after the update that has them
+            m_stored = Stored::Loaded;
+            Q_EMIT freshnessChanged();
+        });
+    });
 }
 
-QList<ConnectionString> Session::shown() const
+void Session::dismiss(const ServiceId &service)
 {
-    QList<ConnectionString> shown{connection()};
-    for (const auto &added : m_added) {
-        if (added->live)
-            shown.append(added->connection);
-    }
-    return shown;
+    QMetaObject::invokeMethod(m_keeper, [this, service] { m_keeper->dismiss(service); });
 }
 
-QList<ConnectionString> Session::added() const
+void Session::setMinimum(const ServiceId &service, int minimum)
 {
-    QList<ConnectionString> wanted;
-    for (const auto &added : m_added) {
-        if (added->isWanted)
-            wanted.append(added->connection);
-    }
-    return wanted;
+    QMetaObject::invokeMethod(m_keeper, [=, this] { m_keeper->setMinimum(service, minimum); });
 }
 
-const ConnectionString &Session::connectionOf(const QString &nameSpace) const
+bool Session::isComplete() const
 {
-    for (const auto &added : m_added) {
-        if (isBelow(nameSpace, added->connection.title))
-            return added->connection;
-    }
-    return connection();
+    return m_registries.isComplete() && (m_stored == Stored::Unused || m_stored == Stored::Loaded);
 }
 
-ConnectionString Session::connectionOf(const Service &service) const
+QStringList Session::errors() const
 {
-    for (const auto &added : m_added) {
-        if (added->connection.layout == service.layout && added->connection.root == service.root
-            && added->connection.api == service.api)
-            return added->connection;
-    }
-    return connectionFor(service, connection());
-}
-
-QString Session::addedTrouble() const
-{
-    if (freshness() != Freshness::Live) // then all are in trouble
-        return {};
-    for (const auto &added : m_added) {
-        if (added->live && added->status.error && added->status.freshness == Freshness::Stale)
-            return tr("%1 is not up to date. %2")
-                .arg(added->connection.title, added->status.error->message());
-    }
-    return {};
+    QStringList errors = m_registries.errors();
+    if (!m_storeError.isEmpty())
+        errors.append(m_storeError);
+    return errors;
 }
 
 // ---- what we hold
 
-QSet<QString> Session::ourKeys() const
+RegistryId Session::registryOf(const Service &service) const
 {
-    return QSet(m_ours.keyBegin(), m_ours.keyEnd());
+    if (service.api && !service.layout.isEmpty())
+        return layoutOf(RegistryId(*service.api, service.layout, service.root)).id(*service.api);
+    const ConnectionString its = connectionFor(service, connection());
+    return layoutOf(its).id(its.api.value_or(m_registries.own().api()));
 }
 
-bool Session::isAnyBeatPaused(const QStringList &keys) const
+QList<Registration> Session::withRegistries(QList<Registration> registrations) const
 {
-    if (keys.isEmpty()) // as mostly: there may be thousands of registrations
+    for (Registration &each : registrations)
+        assignRegistry(each.service, registryOf(each.service));
+    return registrations;
+}
+
+QList<Registration> Session::registrations() const
+{
+    return withRegistries(m_registry.registrations());
+}
+
+QSet<InstanceId> Session::ourInstances() const
+{
+    return {m_ours.keyBegin(), m_ours.keyEnd()};
+}
+
+bool Session::isAnyBeatPaused(const QList<InstanceId> &ids) const
+{
+    if (ids.isEmpty()) // as mostly: there may be thousands of registrations
         return false;
-    const QSet<QString> wanted(keys.begin(), keys.end());
-    const QList<Registration> all = m_registry.registrations();
-    return std::ranges::any_of(all, [&](const Registration &each) {
-        return each.state == Registration::State::Paused && wanted.contains(each.key);
+    const QSet<InstanceId> wanted(ids.begin(), ids.end());
+    return std::ranges::any_of(registrations(), [&](const Registration &each) {
+        return each.state == Registration::State::Paused && wanted.contains(idOf(each));
     });
 }
 
@@ -319,29 +318,24 @@ Instance Session::instanceOf(const Registration &registration) const
                       .value = registration.document,
                       .lease = registration.lease,
                       .hasTtl = true};
-    const ConnectionString its = connectionOf(registration.service);
-    const Api api = its.api.value_or(cluster() ? cluster()->api : Api::V2);
-    return layoutOf(its).decode(entry, api, now());
+    const RegistryId registry = registryOf(registration.service);
+    return layoutOf(registry).decode(entry, registry.api(), now());
 }
 
-void Session::start()
+void Session::start(const RegistryList::Choices &choices)
 {
     // Nodes can be asked once the connection knows how: by which tunnel, with which key.
     m_registry.open() | then(this, [this](const Result<Cluster> &) {
         m_registry.setNodesInterval(nodesInterval);
     });
     m_tickTimer.start(tickInterval);
-    QMetaObject::invokeMethod(m_live, &LiveRegistry::start);
+    m_registries.start(choices);
 }
 
 void Session::refresh()
 {
     m_registry.setNodesInterval(nodesInterval); // asks them now
-    QMetaObject::invokeMethod(m_live, &LiveRegistry::refresh);
-    for (const auto &added : m_added) {
-        if (added->live)
-            QMetaObject::invokeMethod(added->live, &LiveRegistry::refresh);
-    }
+    QMetaObject::invokeMethod(m_live, &LiveCluster::refresh);
 }
 
 void Session::apply(const RowsUpdatePtr &update)
@@ -359,23 +353,28 @@ void Session::remember(const QList<Change> &changes)
             continue;
         if (m_gone.size() >= mostGone)
             m_gone.clear();
-        m_gone.insert(change.live.instance->key, change.kind);
+        m_gone.insert(change.live.instance->id(), change.kind);
     }
 }
 
-std::optional<Change::Kind> Session::howItWent(const QString &key) const
+std::optional<Change::Kind> Session::howItWent(const InstanceId &id) const
 {
-    const auto gone = m_gone.constFind(key);
+    const auto gone = m_gone.constFind(id);
     return gone == m_gone.cend() ? std::nullopt : std::optional(*gone);
 }
 
-void Session::setStatus(const LiveStatus &status)
+void Session::updateStatus()
 {
+    const LiveStatus &status = m_registries.status();
     const bool isTrouble = status.error && !m_status.error;
     m_status = status;
     if (isTrouble && freshness() != Freshness::Connecting)
         m_registry.setNodesInterval(nodesInterval); // asks them now who is away
-    if (freshness() == Freshness::Live && rows().isEmpty() && !m_lookedElsewhere)
+    if (freshness() != Freshness::Connecting && m_stored == Stored::Waiting)
+        loadServices();
+    const bool showsAll = m_registries.isAutomatic() && !connection().api;
+    if (freshness() == Freshness::Live && m_registries.isComplete() && rows().isEmpty() && !showsAll
+        && !m_lookedElsewhere)
         lookElsewhere();
     Q_EMIT freshnessChanged();
 }
@@ -412,9 +411,9 @@ void Session::setPaused(bool paused)
 void Session::updateRegistrations()
 {
     m_ours.clear();
-    const QList<Registration> all = m_registry.registrations();
+    const QList<Registration> all = registrations();
     for (const Registration &registration : all) {
-        m_ours.insert(registration.key, registration.id);
+        m_ours.insert(idOf(registration), registration.id);
         if (isReadOnly() && registration.state != Registration::State::Paused)
             m_registry.pause(registration.id);
     }
@@ -422,16 +421,14 @@ void Session::updateRegistrations()
     Q_EMIT registrationsChanged();
 }
 
-void Session::setVisibleKeys(const QStringList &keys)
+void Session::setOnScreen(const QList<InstanceId> &instances)
 {
-    const auto tell = [&keys](LiveRegistry *live) {
-        QMetaObject::invokeMethod(live, [live, keys] { live->setOnScreen(keys); });
-    };
-    tell(m_live);
-    for (const auto &added : m_added) {
-        if (added->live)
-            tell(added->live);
-    }
+    QMetaObject::invokeMethod(m_live, [this, instances] { m_live->setOnScreen(instances); });
+}
+
+void Session::setLeaseBudget(int queriesPerSecond)
+{
+    QMetaObject::invokeMethod(m_live, [=, this] { m_live->setLeaseBudget(queriesPerSecond); });
 }
 
 } // namespace EtcdRegistry

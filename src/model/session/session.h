@@ -6,6 +6,8 @@
 #include "model/journal/presence.h"
 #include "model/rows/row.h"
 #include "model/session/guards.h"
+#include "model/session/registrylist.h"
+#include "model/session/servicefile.h"
 #include "registry.h"
 
 #include <QHash>
@@ -21,7 +23,7 @@ class Journal;
 class RowKeeper;
 
 /// An open connection to a cluster: the registry client, which holds our own registrations, and a
-/// live registry in a thread of its own, whose rows are kept here. When no node answers, the rows
+/// LiveCluster in a thread of its own, whose rows are kept here. When no node answers, the rows
 /// stay and the session goes on trying. Needs an event loop; uses no network before start().
 class Session : public QObject
 {
@@ -39,22 +41,25 @@ public:
     const ConnectionString &connection() const { return m_registry.connection(); }
     const QList<Node> &nodes() const { return m_registry.nodes(); }
 
-    /// Shows another registry of the cluster beside that of the connection, in namespaces that
-    /// begin with its `title`. To be called once the connection's own is listed. If the other one
-    /// can't be listed, it is hidden again, and addingFailed() tells why.
-    void add(ConnectionString registry);
-    void hide(const QString &title);               ///< what is held there stays held
-    bool isHidden(const QString &nameSpace) const; ///< with its registry
-    QList<ConnectionString> shown() const; ///< to the registries: the own one, and those added
-    /// Those that were added and not hidden since, even if they can't be listed now.
-    QList<ConnectionString> added() const;
-    /// How to reach the registry that has this namespace: connection(), or that of an added one.
-    const ConnectionString &connectionOf(const QString &nameSpace) const;
-    ConnectionString connectionOf(const Service &service) const; ///< of one that we hold
-    /// Which added registry is no longer up to date, and why; empty: none, or the own one neither.
-    QString addedTrouble() const;
+    RegistryList &registries() { return m_registries; }
+    const RegistryList &registries() const { return m_registries; }
+    ConnectionString connectionOf(RegistryId registry) const; ///< null: the connection's own
+    /// The registry that new instances belong in by default: the writable one with the most
+    /// instances, else the connection's own.
+    RegistryId mainRegistry() const;
 
-    const Rows &rows() const { return m_update->rows; }
+    /// Loads down services and minimums from a folder and, unless read-only, keeps them there. Call
+    /// it before start().
+    void storeServicesIn(const QString &folder, ServiceFile::Access access);
+    void dismiss(const ServiceId &service); ///< see ServiceTracker
+    void setMinimum(const ServiceId &service, int minimum);
+    /// Whether rows() and services() cover all registries and what was stored, except for errors().
+    bool isComplete() const;
+    /// Sentences about what is missing or out of date although the session is live.
+    QStringList errors() const;
+
+    /// The registered instances; update() also has the last instances of down services.
+    const Rows &rows() const { return m_update->registered; }
     const StateCounts &counts() const { return m_update->counts; }
     const QList<ServiceCounts> &services() const { return m_update->services; }
     const RowsUpdatePtr &update() const { return m_update; } ///< the last update
@@ -71,8 +76,8 @@ public:
     std::optional<QDateTime> silentSince() const;
     bool isSilent() const { return m_isSilent; } ///< whether it had a value when it last ticked
 
-    /// How the instance with this key went last; no value: it has not gone, or too long ago.
-    std::optional<Change::Kind> howItWent(const QString &key) const;
+    /// How the instance went last; no value: it has not gone, or too long ago.
+    std::optional<Change::Kind> howItWent(const InstanceId &id) const;
 
     /// If nothing is registered here: sentences that say where else something is.
     const QString &elsewhere() const { return m_elsewhere; }
@@ -83,15 +88,17 @@ public:
     JournalModel &journal() { return m_journalModel; }
     const Presence &presence() const { return m_presence; }
 
-    QSet<QString> ourKeys() const;
-    bool isAnyBeatPaused(const QStringList &keys) const; ///< of our registrations with these keys
-    /// Resumes the beats of our registrations with these keys if one is paused, else pauses them.
-    void toggleBeats(const QStringList &keys);
+    /// Those of registry(), each of whose services names its layout, root and store.
+    QList<Registration> registrations() const;
+    QSet<InstanceId> ourInstances() const;
+    bool isAnyBeatPaused(const QList<InstanceId> &ids) const; ///< of our registrations among them
+    /// Resumes the beats of our registrations among these if one is paused, else pauses them.
+    void toggleBeats(const QList<InstanceId> &ids);
 
     /// Our registration as a listing would show it, whether or not its key is there at this moment.
     Instance instanceOf(const Registration &registration) const;
 
-    void start();
+    void start(const RegistryList::Choices &choices = {});
     void refresh(); ///< lists everything now, or tries again to reach a node; asks all nodes
 
     /// While paused, changes are still collected, and wait to be shown.
@@ -99,20 +106,20 @@ public:
     bool isPaused() const { return m_paused; }
     int waitingChanges() const { return m_waitingChanges; } ///< instances joined, left or changed
 
-    /// The keys of the instances on screen: see LiveRegistry::setOnScreen().
-    void setVisibleKeys(const QStringList &keys);
+    // See LiveCluster.
+    void setOnScreen(const QList<InstanceId> &instances);
+    void setLeaseBudget(int queriesPerSecond);
 
     const Guards &guards() const { return m_guards; }
     /// Read-only pauses the heartbeats of our registrations, which then expire.
     void setGuards(const Guards &guards);
     bool isReadOnly() const; ///< by its connection or by its guards
-    /// Why the registry that has this namespace can't be changed, for the user; empty: it can.
-    QString writeRefusal(const QString &nameSpace = {}) const;
+    /// Why the registry (null: the connection's own) can't be changed, for the user; empty: it can.
+    QString writeRefusal(RegistryId registry = {}) const;
     /// The same as an error, after aboutToWrite(). join() and leave() call it for each key.
-    Result<void> checkWrite(const QString &nameSpace = {});
+    Result<void> checkWrite(RegistryId registry = {});
 
-    /// `title`: of the registry, if it is an added one.
-    Batch *join(QList<Service> services, const QString &title = {});
+    Batch *join(QList<Service> services, RegistryId registry = {});
     /// Leaves those instances that are our registrations, and deletes the others as they were seen.
     Batch *leave(const QList<Instance> &instances);
     /// Leaves all our registrations, unless it is read-only. Within about three seconds it emits
@@ -125,47 +132,50 @@ Q_SIGNALS:
     void guardsChanged();
     void leftAll();
     void leavingFailed(const QString &message); ///< which services remain, and what becomes of them
-    void addingFailed(const EtcdRegistry::ConnectionString &registry, const QString &message);
     void updated(const EtcdRegistry::RowsUpdatePtr &update); ///< rows have changed
     void ticked();                                           ///< only now() has changed
-    void freshnessChanged();
+    void freshnessChanged();            ///< or the registries, isComplete() or errors()
     void silenceChanged(bool isSilent); ///< see isSilent()
     void registrationsChanged();
     void nodesChanged();
     void nodeSeen(const EtcdRegistry::Node &node); ///< for each node, when one has changed
 
 private:
-    struct Added;
+    enum class Stored { Unused, Waiting, Loading, Loaded };
 
     void startLiveThread();
     void tick();
-    void follow(LiveRegistry *live);
-    Added *addedWith(const QString &title) const;
-    void follow(Added &added, const LiveStatus &status);
+    RegistryId registryOf(const Service &service) const;
+    QList<Registration> withRegistries(QList<Registration> registrations) const;
+    void loadServices();
+    void restore(ServiceRecords records);
     void apply(const RowsUpdatePtr &update);
-    void setStatus(const LiveStatus &status);
+    void updateStatus();
     void lookElsewhere();
     void setWaiting(int changes);
     void updateRegistrations();
     void remember(const QList<Change> &changes);
 
     Registry m_registry;
-    std::vector<std::unique_ptr<Added>> m_added;
     JournalModel m_journalModel;
     Presence m_presence;
     QThread m_thread;
     QThread m_journalThread; ///< the journal's own, as it waits for the disk
-    LiveRegistry *m_live;    ///< in m_thread, as are those of m_added, and m_keeper
+    LiveCluster *m_live;     ///< in m_thread, as is m_keeper
     RowKeeper *m_keeper;
     Journal *m_journal;
+    ServiceFile *m_serviceFile = nullptr; ///< in m_journalThread
+    RegistryList m_registries;
+    Stored m_stored = Stored::Unused;
+    QString m_storeError;
 
     RowsUpdatePtr m_update = std::make_shared<const RowsUpdate>();
     Guards m_guards;
     LiveStatus m_status;
-    QHash<QString, Change::Kind> m_gone; ///< how keys went last; some may be back
+    QHash<InstanceId, Change::Kind> m_gone; ///< how keys went last; some may be back
     QString m_elsewhere;
     bool m_lookedElsewhere = false;
-    QHash<QString, qint64> m_ours; ///< by key
+    QHash<InstanceId, qint64> m_ours;
     Clock::time_point m_pausedAt;
     int m_waitingChanges = 0;
     bool m_paused = false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The members of Session that change the cluster, and the guards that they check.
 #include "base/continuation.h"
+#include "base/ready.h"
 #include "layout/layouts.h"
 #include "model/journal/journal.h"
 #include "model/session/batch.h"
@@ -31,11 +32,12 @@ bool Session::isReadOnly() const
     return connection().readOnly || m_guards.access == Guards::Access::ReadOnly;
 }
 
-QString Session::writeRefusal(const QString &nameSpace) const
+QString Session::writeRefusal(RegistryId registry) const
 {
     if (isReadOnly())
         return tr("This connection is read-only.");
-    if (const LayoutDescription *layout = descriptionOf(connectionOf(nameSpace));
+    if (const LayoutDescription *layout =
+            registry.isNull() ? descriptionOf(connection()) : descriptionOf(registry);
         layout && layout->written.isEmpty())
         return tr("The %1 layout is read-only.").arg(layout->title);
     if (m_guards.access == Guards::Access::Undecided)
@@ -44,42 +46,38 @@ QString Session::writeRefusal(const QString &nameSpace) const
     return {};
 }
 
-Result<void> Session::checkWrite(const QString &nameSpace)
+Result<void> Session::checkWrite(RegistryId registry)
 {
     Q_EMIT aboutToWrite();
-    if (const QString refusal = writeRefusal(nameSpace); !refusal.isEmpty())
+    if (const QString refusal = writeRefusal(registry); !refusal.isEmpty())
         return Error{.code = Error::Code::InvalidArgument, .detail = refusal};
     return {};
 }
 
-void Session::toggleBeats(const QStringList &keys)
+void Session::toggleBeats(const QList<InstanceId> &ids)
 {
     Q_EMIT aboutToWrite();
     if (isReadOnly())
         return;
-    const bool isPaused = isAnyBeatPaused(keys);
-    for (const QString &key : keys) {
-        if (const auto id = m_ours.constFind(key); id != m_ours.cend())
+    const bool isPaused = isAnyBeatPaused(ids);
+    for (const InstanceId &each : ids) {
+        if (const auto id = m_ours.constFind(each); id != m_ours.cend())
             isPaused ? m_registry.resume(*id) : m_registry.pause(*id);
     }
 }
 
-Batch *Session::join(QList<Service> services, const QString &title)
+Batch *Session::join(QList<Service> services, RegistryId registry)
 {
-    const ConnectionString &target = connectionOf(title);
-    const bool isAdded = !target.title.isEmpty();
-    if (isAdded) {
-        for (Service &service : services) {
-            service.layout = target.layout;
-            service.root = target.root;
-            service.api = target.api;
-        }
+    const bool isOwn = registry.isNull() || registry == m_registries.own();
+    if (!isOwn) {
+        for (Service &service : services)
+            assignRegistry(service, registry);
     }
-    Registry &registry = isAdded ? m_registry.beside(target) : m_registry;
-    const auto step = [this, services, title, &registry](int i) {
-        if (const Result<void> allowed = checkWrite(title); !allowed)
+    Registry &client = isOwn ? m_registry : m_registry.beside(connectionOf(registry));
+    const auto step = [this, services, registry, &client](int i) {
+        if (const Result<void> allowed = checkWrite(registry); !allowed)
             return ready(allowed);
-        return registry.join(services[i]) | then(this, &withoutValue<Registration>);
+        return client.join(services[i]) | then(this, &withoutValue<Registration>);
     };
     return new Batch(int(services.size()), step, this);
 }
@@ -88,14 +86,11 @@ Batch *Session::leave(const QList<Instance> &instances)
 {
     const auto step = [this, instances](int i) {
         const Instance &instance = instances[i];
-        if (const Result<void> allowed = checkWrite(instance.nameSpace); !allowed)
+        if (const Result<void> allowed = checkWrite(instance.registry); !allowed)
             return ready(allowed);
         QMetaObject::invokeMethod(
-            m_journal, [journal = m_journal, key = instance.key] { journal->expectLeave(key); });
-        const ConnectionString &its = connectionOf(instance.nameSpace);
-        const bool isOwn = its.title.isEmpty() || m_ours.contains(instance.key);
-        return (isOwn ? m_registry : m_registry.beside(its)).remove(instance)
-               | then(this, &withoutValue<bool>);
+            m_journal, [journal = m_journal, id = instance.id()] { journal->expectLeave(id); });
+        return m_registry.remove(instance) | then(this, &withoutValue<bool>);
     };
     return new Batch(int(instances.size()), step, this);
 }

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/settings.h"
 
+#include "layout/layouts.h"
+#include "live/livecluster.h"
 #include "model/journal/journal.h"
+#include "model/session/clusteridentity.h"
+#include "model/session/servicefile.h"
 
 #include <QCryptographicHash>
 #include <QSettings>
@@ -26,7 +30,9 @@ ViewSettings::ViewSettings(SettingsStore &store, const QString &group, const Vie
     , instanceFields(store, group + "instanceFields"_L1,
                      model ? model->instanceFields.value() : QStringList())
     , scope(store, group + "scope"_L1)
-    , added(store, group + "added"_L1)
+    , scopeRegistry(store, group + "scopeRegistry"_L1)
+    , hasDefaultFields(store, group + "hasDefaultFields"_L1,
+                       model && model->hasDefaultFields.value())
     , filter(store, group + "filter"_L1)
     , state(store, group + "state"_L1, -1)
     , tab(store, group + "tab"_L1)
@@ -34,10 +40,13 @@ ViewSettings::ViewSettings(SettingsStore &store, const QString &group, const Vie
 
 Settings::Settings()
     : Settings(QSettings().fileName())
-{}
+{
+    m_servicesFolder = ServiceFile::defaultFolder();
+}
 
 Settings::Settings(const QString &file)
     : m_store(file)
+    , m_servicesFolder(file + ".services"_L1)
     , recent(m_store, recentKey)
     , scheme(m_store, "scheme"_L1, u"system"_s)
     , language(m_store, "language"_L1, u"system"_s)
@@ -52,10 +61,11 @@ Settings::Settings(const QString &file)
     , journalFolder(m_store, "journal/folder"_L1, Journal::defaultFolder())
     , journalSize(m_store, "journal/megabytes"_L1, int(Journal::defaultLimit >> 20))
     , journalDays(m_store, "journal/days"_L1, 0)
+    , leaseBudget(m_store, "leases/budget"_L1, LiveCluster::defaultLeaseBudget)
     , confirmLeaving(m_store, "confirm/leaving"_L1, true)
     , confirmClosing(m_store, "confirm/closing"_L1, true)
     , demoNodes(m_store, "demo/nodes"_L1)
-    , demoApi(m_store, "demo/api"_L1, u"auto"_s)
+    , demoApi(m_store, "demo/api"_L1, u"v3"_s)
     , demoEtcd(m_store, "demo/etcd"_L1)
     , windowGeometry(m_store, "window/geometry"_L1)
     , lastView(m_store, "views/last/"_L1)
@@ -134,6 +144,53 @@ ViewSettings Settings::view(const QString &connection)
     const QString group = u"views/%1/"_s.arg(id);
     const bool isNew = !m_store.values().contains(group + "columns"_L1);
     return {m_store, group, isNew ? &lastView : nullptr};
+}
+
+static QString registriesKey(const QString &profile, const ConnectionString &connection)
+{
+    const QString layout = connection.isNativeOnly ? u"native only"_s : connection.layout;
+    const QStringList parts{profile, profile.isEmpty() ? addressKey(connection) : QString(), layout,
+                            connection.root, connection.nameSpace};
+    return "registries/"_L1 + hashedKey(parts.join(u'\n'));
+}
+
+QMap<RegistryId, bool> Settings::registries(const QString &profile,
+                                            const ConnectionString &connection)
+{
+    QMap<RegistryId, bool> choices;
+    // Format 2 lists the added registries as "layout=kratos&api=v3#Kratos".
+    const QStringList added = m_store.values()
+                                  .value(u"views/%1/added"_s.arg(hashedKey(viewName(connection))))
+                                  .toStringList();
+    for (const QString &text : added) {
+        if (const auto options =
+                ConnectionString::parse(u"https://host?"_s + text.section(u'#', 0, 0));
+            options && checkLayout(*options))
+            choices.insert(layoutOf(*options).id(options->api.value_or(Api::V3)), true);
+    }
+    const QVariant typed = m_store.values().value(registriesKey({}, connection));
+    const QStringList stored =
+        m_store.values().value(registriesKey(profile, connection), typed).toStringList();
+    for (const QString &text : stored) {
+        if (const RegistryId registry = RegistryId::fromString(text.mid(1)); !registry.isNull())
+            choices.insert(registry, text.startsWith(u'+'));
+    }
+    return choices;
+}
+
+void Settings::setRegistries(const QString &profile, const ConnectionString &connection,
+                             const QMap<RegistryId, bool> &choices)
+{
+    QStringList texts;
+    for (auto choice = choices.cbegin(); choice != choices.cend(); ++choice)
+        texts.append((*choice ? u'+' : u'-') + choice.key().toString());
+    m_store.set(registriesKey(profile, connection), texts);
+}
+
+QString Settings::viewName(ConnectionString connection)
+{
+    connection.isNativeOnly = false; // stored views do not have it in their names
+    return connection.toString();
 }
 
 QStringList Settings::shortcuts(const QString &action, const QStringList &byDefault) const

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "layout/registryid.h"
 #include "model/session/settingsstore.h"
 
 #include <QByteArray>
 #include <QStringList>
 
 namespace EtcdRegistry {
+
+struct ConnectionString;
 
 /// One value that the program remembers between two runs: its key, its type and its default.
 /// Belongs to Settings.
@@ -52,7 +55,8 @@ struct ViewSettings
     Setting<QStringList> panels;         ///< those that are shown, and that are at the right
     Setting<QStringList> instanceFields; ///< document fields that have a column
     Setting<QStringList> scope;          ///< namespace and service; shorter: all of them
-    Setting<QStringList> added;          ///< options and titles of the registries added to the tree
+    Setting<QString> scopeRegistry;      ///< RegistryId::toString()
+    Setting<bool> hasDefaultFields;      ///< the layouts chose instanceFields, not the user
     Setting<QString> filter;
     Setting<int> state; ///< the chip that is chosen: an InstanceState; -1: none
     Setting<int> tab;
@@ -65,12 +69,17 @@ class Settings
 {
     Q_DISABLE_COPY_MOVE(Settings)
     SettingsStore m_store;
+    QString m_servicesFolder;
 
 public:
+    static constexpr int maxLeaseBudget = 10'000;
+
     Settings(); ///< in the user's own file
     explicit Settings(const QString &file);
 
     SettingsStore &store() { return m_store; }
+    /// For ServiceFile: its default folder, or one beside a file that is not the user's own.
+    const QString &servicesFolder() const { return m_servicesFolder; }
 
     /// These change `recent`, and keep the entries that other windows have added.
     void addRecent(const QString &connection);
@@ -90,6 +99,7 @@ public:
     Setting<QString> journalFolder;
     Setting<int> journalSize; ///< of a cluster's files, in megabytes
     Setting<int> journalDays; ///< how long entries are kept; 0: as long as there is room
+    Setting<int> leaseBudget; ///< lease queries per second and cluster
     // Clusters in production ask nevertheless.
     Setting<bool> confirmLeaving; ///< whether to ask before instances are left
     Setting<bool> confirmClosing; ///< whether to ask before a connection is closed
@@ -105,12 +115,19 @@ public:
     /// that were asked for last. With an empty string a copy of lastView, of which nothing is kept
     /// unless it is set.
     ViewSettings view(const QString &connection);
+    static QString viewName(ConnectionString connection);
 
     /// The cluster ID that was last seen at the addresses of a saved connection; 0: none.
     Setting<quint64> clusterId(const QString &addresses);
     /// Whether the user said that two connections, which `pairing` names, lead to different
     /// clusters.
     Setting<bool> isOtherCluster(const QString &pairing);
+
+    /// The registries that the user has shown or hidden, for a saved connection or, without a name,
+    /// for a typed one. A saved connection starts with those of the address it was saved from.
+    QMap<RegistryId, bool> registries(const QString &profile, const ConnectionString &connection);
+    void setRegistries(const QString &profile, const ConnectionString &connection,
+                       const QMap<RegistryId, bool> &choices);
 
     /// The shortcuts ("Ctrl+J", as QKeySequence::PortableText) of the action with this id ("join").
     QStringList shortcuts(const QString &action, const QStringList &byDefault) const;

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: MIT
+#include "gui/browser/servicemenu.h"
+
+#include "base/plaintext.h"
+#include "gui/browser/servicetree.h"
+#include "gui/widgets/writeguards.h"
+#include "model/rows/servicestate.h"
+#include "model/session/session.h"
+
+#include <QAction>
+#include <QInputDialog>
+#include <QLabel>
+
+#include <algorithm>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+ServiceMenu::ServiceMenu(Session &session, ServiceTree &tree)
+    : QObject(&tree)
+    , m_session(session)
+    , m_tree(tree)
+    , m_join(tree.addAction(tr("&Join here..."), this, &ServiceMenu::joinRequested))
+    , m_leave(
+          tree.addAction(tr("&Leave all that are shown..."), this, &ServiceMenu::leaveRequested))
+    , m_dismiss(tree.addAction(tr("&Dismiss alerts"), this, &ServiceMenu::dismiss))
+    , m_minimum(tree.addAction(tr("Set &minimum instances..."), this, &ServiceMenu::askForMinimum))
+    , m_hide(tree.addAction(tr("&Hide this registry"), this, [this] {
+        m_session.registries().setShown(m_tree.scope().registry, false);
+    }))
+{
+    m_leave->setShortcut(Qt::Key_Delete);
+    m_leave->setShortcutContext(Qt::WidgetShortcut);
+    tree.setContextMenuPolicy(Qt::ActionsContextMenu);
+    connect(&tree, &ServiceTree::scopeChanged, this, &ServiceMenu::updateActions);
+    connect(&session, &Session::guardsChanged, this, &ServiceMenu::updateActions);
+    connect(&session, &Session::updated, this, &ServiceMenu::updateActions);
+    updateActions();
+}
+
+void ServiceMenu::updateActions()
+{
+    const Scope &scope = m_tree.scope();
+    const QString refusal = m_session.writeRefusal(scope.registry);
+    showRefusal(m_join, refusal);
+    showRefusal(m_leave, refusal);
+    if (!scope.nameSpace) // not all of the cluster at once
+        m_leave->setEnabled(false);
+    m_dismiss->setEnabled(std::ranges::any_of(m_session.services(), [&](const ServiceCounts &each) {
+        return canDismiss(each) && scope.contains(each.id());
+    }));
+    m_minimum->setEnabled(!scope.service.isNull() && !scope.registry.isNull());
+    m_hide->setVisible(!scope.registry.isNull() && m_session.registries().shown().size() > 1);
+}
+
+void ServiceMenu::dismiss()
+{
+    for (const ServiceCounts &each : m_session.services()) {
+        if (canDismiss(each) && m_tree.scope().contains(each.id()))
+            m_session.dismiss(each.id());
+    }
+}
+
+void ServiceMenu::askForMinimum()
+{
+    constexpr int maxMinimum = 1'000'000, maxNameLength = 40;
+    const ServiceId id = m_tree.scope().serviceId();
+    const ServiceCounts *service = findService(m_session.services(), id);
+    auto *dialog = new QInputDialog(&m_tree);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(tr("Minimum instances"));
+    dialog->setLabelText(tr("&Minimum for %1 (0 for none).\nWith fewer instances in traffic, the "
+                            "service is degraded.")
+                             .arg(plainText(id.name, maxNameLength).replace(u'&', u"&&"_s)));
+    dialog->findChild<QLabel *>()->setTextFormat(Qt::PlainText);
+    dialog->setIntRange(0, maxMinimum);
+    dialog->setIntValue(service ? service->minimum : 0);
+    dialog->setOkButtonText(tr("&Set minimum"));
+    connect(dialog, &QInputDialog::intValueSelected, this,
+            [this, id](int minimum) { m_session.setMinimum(id, minimum); });
+    dialog->open();
+}
+
+} // namespace EtcdRegistry

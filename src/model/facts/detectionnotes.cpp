@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: MIT
+#include "model/facts/detectionnotes.h"
+
+#include <QLocale>
+
+namespace EtcdRegistry {
+
+QStringList detectionNotes(const Detection::Found &found)
+{
+    QStringList notes;
+    for (const auto &[program, keys] : found.others)
+        notes.append(Detection::tr("%1: %2 keys, not a service registry")
+                         .arg(program, QLocale().toString(keys)));
+    if (found.isPartial)
+        notes.append(Detection::tr("Only keys you may read were searched"));
+    if (found.hasMore)
+        notes.append(Detection::tr("Not all keys were searched"));
+    return notes;
+}
+
+} // namespace EtcdRegistry

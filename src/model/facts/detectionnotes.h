@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cluster/detection.h"
+
+namespace EtcdRegistry {
+
+/// Lines for users about what else is in the store, and about what was not searched.
+QStringList detectionNotes(const Detection::Found &found);
+
+} // namespace EtcdRegistry

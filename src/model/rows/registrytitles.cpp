@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: MIT
+#include "model/rows/registrytitles.h"
+
+#include "base/plaintext.h"
+#include "layout/layouts.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct RegistryTitlesText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::RegistryTitles)
+};
+
+} // namespace
+
+bool isNative(RegistryId registry)
+{
+    return registry.isNull() || registry.layout() == "native"_L1;
+}
+
+QString servicePath(const ServiceId &id)
+{
+    const QString path = id.nameSpace.isEmpty() ? id.name : id.nameSpace + u'/' + id.name;
+    return isNative(id.registry) ? path : RegistryTitles().registry(id.registry) + u'/' + path;
+}
+
+RegistryTitles::RegistryTitles(QList<RegistryId> registries)
+    : m_registries(std::move(registries))
+{}
+
+RegistryTitles::RegistryTitles(const QList<ServiceCounts> &services)
+{
+    for (const ServiceCounts &service : services) {
+        if (m_registries.isEmpty() || m_registries.constLast() != service.registry)
+            m_registries.append(service.registry);
+    }
+}
+
+bool RegistryTitles::isInBothStores(RegistryId id) const
+{
+    return std::ranges::any_of(m_registries, [id](RegistryId other) {
+        return other != id && other.layout() == id.layout() && other.root() == id.root();
+    });
+}
+
+QString RegistryTitles::registry(RegistryId id) const
+{
+    const LayoutDescription *layout = descriptionOf(id);
+    return qualified(layout ? layout->title : isNative(id) ? u"etcd-registry"_s : id.layout(), id);
+}
+
+QString RegistryTitles::layout(RegistryId id) const
+{
+    return qualified(id.layout(), id);
+}
+
+QString RegistryTitles::qualified(const QString &title, RegistryId id) const
+{
+    QStringList details;
+    if (!id.root().isEmpty())
+        details.append(id.root());
+    if (isInBothStores(id))
+        details.append(id.api() == Api::V2 ? u"v2"_s : u"v3"_s);
+    return plainLine(details.isEmpty()
+                         ? title
+                         : RegistryTitlesText::tr("%1 (%2)").arg(title, details.join(u", "_s)));
+}
+
+QString RegistryTitles::group(RegistryId id, const QString &nameSpace) const
+{
+    const bool isAlone = m_registries.size() <= 1;
+    if (nameSpace.isEmpty())
+        return isAlone && isNative(id) ? RegistryTitlesText::tr("(no namespace)") : registry(id);
+    return isAlone || (isNative(id) && !isInBothStores(id))
+               ? plainLine(nameSpace)
+               : RegistryTitlesText::tr("%1 / %2").arg(registry(id), plainLine(nameSpace));
+}
+
+QString RegistryTitles::service(const ServiceId &id) const
+{
+    return m_registries.size() <= 1 && id.nameSpace.isEmpty()
+               ? plainLine(id.name)
+               : RegistryTitlesText::tr("%1 / %2").arg(group(id.registry, id.nameSpace),
+                                                       plainLine(id.name));
+}
+
+} // namespace EtcdRegistry

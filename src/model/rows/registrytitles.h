@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/rows/row.h"
+
+namespace EtcdRegistry {
+
+bool isNative(RegistryId registry); ///< also true for a null ID
+
+/// "shop/orders" or "Kratos/payment", whatever other registries there are. Not a plain line yet.
+QString servicePath(const ServiceId &id);
+
+/// Names registries, namespaces and services for users, as briefly as the other registries allow.
+/// All results are plain lines. A value; any thread.
+class RegistryTitles
+{
+public:
+    RegistryTitles() = default;
+    explicit RegistryTitles(QList<RegistryId> registries);
+    explicit RegistryTitles(const QList<ServiceCounts> &services); ///< sorted by registry
+
+    const QList<RegistryId> &registries() const { return m_registries; }
+
+    QString registry(RegistryId id) const; ///< "Kratos", "Kratos (/staging)", "Patroni (v2)"
+    QString layout(RegistryId id) const;   ///< the same with the name that --layout takes
+    /// "shop", "Kratos", "go-zero / shop", or "(no namespace)" in a native registry that is alone.
+    QString group(RegistryId id, const QString &nameSpace) const;
+    QString
+    service(const ServiceId &id) const; ///< "Kratos / payment", or "payment" if that is clear
+
+private:
+    QString qualified(const QString &title, RegistryId id) const;
+    bool isInBothStores(RegistryId id) const;
+
+    QList<RegistryId> m_registries;
+};
+
+} // namespace EtcdRegistry

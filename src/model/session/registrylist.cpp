@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: MIT
+#include "model/session/registrylist.h"
+
+#include "layout/layouts.h"
+#include "live/livecluster.h"
+#include "model/facts/detectionnotes.h"
+#include "model/rows/registrytitles.h"
+
+#include <algorithm>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+int freshnessRank(const LiveStatus &status)
+{
+    using enum LiveStatus::Freshness;
+    constexpr std::array order{Connecting, Stale, CatchingUp, Live};
+    return int(std::ranges::find(order, status.freshness) - order.begin());
+}
+
+bool isSettled(const LiveStatus &status)
+{
+    return status.freshness != LiveStatus::Freshness::Connecting || status.error;
+}
+
+/// v2 reports a missing permission like a refused password, which has to be reported at once.
+bool isUnreadable(const LiveStatus &status)
+{
+    return status.freshness == LiveStatus::Freshness::Connecting && status.error
+           && status.error->code == Error::Code::PermissionDenied;
+}
+
+} // namespace
+
+RegistryList::RegistryList(const ConnectionString &connection, LiveCluster &live)
+    : m_live(live)
+    , m_isAutomatic(connection.layout == "native"_L1 && !connection.isNativeOnly
+                    && connection.nameSpace.isEmpty())
+    , m_onlyStore(connection.api)
+    , m_search(m_isAutomatic ? Search::NotStarted : Search::Done)
+{
+    connect(&live, &LiveCluster::openFailed, this, [this](const Error &error) {
+        m_status.error = error;
+        Q_EMIT changed();
+    });
+    connect(&live, &LiveCluster::opened, this, &RegistryList::opened);
+    connect(&live, &LiveCluster::statusChanged, this,
+            [this](RegistryId registry, const LiveStatus &status) {
+                if (!isShown(registry))
+                    return;
+                m_statuses.insert(registry, status);
+                if (status.freshness != LiveStatus::Freshness::Connecting || isUnreadable(status))
+                    search(); // only now, so that it does not delay the first rows
+                summarize();
+            });
+    connect(&live, &LiveCluster::detected, this, [this](const Detection::Found &found) {
+        m_searchError.reset();
+        m_notes = detectionNotes(found);
+        m_gaps = detectionNotes({.isPartial = found.isPartial, .hasMore = found.hasMore});
+        searched(found.registries);
+    });
+    connect(&live, &LiveCluster::detectionFailed, this, [this](const Error &error) {
+        if (m_search != Search::Done) // later failures are outages, which the statuses report
+            m_searchError = error;
+        searched({});
+    });
+}
+
+void RegistryList::start(const Choices &choices)
+{
+    m_choices = choices;
+    // In the live thread, so that the listing does not wait for a busy window
+    connect(&m_live, &LiveCluster::opened, &m_live, [live = &m_live, choices](RegistryId own) {
+        if (choices.value(own, true))
+            live->follow(own);
+    });
+    QMetaObject::invokeMethod(&m_live, &LiveCluster::start);
+}
+
+void RegistryList::opened(RegistryId own)
+{
+    m_own = own;
+    if (m_choices.value(own, true) || !m_isAutomatic)
+        follow(own);
+    else
+        search();
+    for (auto choice = m_choices.cbegin(); choice != m_choices.cend(); ++choice) {
+        if (*choice)
+            follow(choice.key());
+    }
+}
+
+void RegistryList::follow(RegistryId registry)
+{
+    if (isShown(registry) || !checkLayout({.layout = registry.layout()}))
+        return;
+    m_statuses.insert(registry, {});
+    QMetaObject::invokeMethod(&m_live, [live = &m_live, registry] { live->follow(registry); });
+}
+
+void RegistryList::unfollow(RegistryId registry)
+{
+    m_statuses.remove(registry);
+    QMetaObject::invokeMethod(&m_live, [live = &m_live, registry] { live->unfollow(registry); });
+    Q_EMIT hidden(registry);
+}
+
+void RegistryList::setShown(RegistryId registry, bool shown)
+{
+    if (shown == isShown(registry) || (!shown && m_statuses.size() == 1))
+        return;
+    m_choices.insert(registry, shown);
+    shown ? follow(registry) : unfollow(registry);
+    Q_EMIT choicesChanged();
+    summarize();
+}
+
+void RegistryList::offer(RegistryId registry)
+{
+    m_isOwnFound |= registry == m_own;
+    if (m_isAutomatic && m_choices.value(registry, true)
+        && m_onlyStore.value_or(registry.api()) == registry.api())
+        follow(registry);
+}
+
+void RegistryList::search()
+{
+    if (m_search != Search::NotStarted)
+        return;
+    m_search = Search::Running;
+    QMetaObject::invokeMethod(&m_live, &LiveCluster::detect);
+}
+
+void RegistryList::searched(const QList<FoundRegistry> &found)
+{
+    m_search = Search::Done;
+    for (const FoundRegistry &each : found)
+        offer(each.id());
+    if (m_statuses.isEmpty()) // without a registry the session would have no status
+        follow(m_own);
+    else if (m_statuses.size() > 1 && !m_isOwnFound && isUnreadable(m_statuses.value(m_own)))
+        unfollow(m_own);
+    summarize();
+}
+
+void RegistryList::summarize()
+{
+    m_status = m_statuses.value(m_own, m_statuses.first());
+    for (const LiveStatus &status : std::as_const(m_statuses)) {
+        if (freshnessRank(status) > freshnessRank(m_status))
+            m_status = status;
+    }
+    if (isUnreadable(m_status) && !isComplete()) // the user may be allowed to read another one
+        m_status.error.reset();
+    Q_EMIT changed();
+}
+
+bool RegistryList::isComplete() const
+{
+    return m_search == Search::Done && !m_statuses.isEmpty()
+           && std::all_of(m_statuses.cbegin(), m_statuses.cend(), isSettled);
+}
+
+QStringList RegistryList::errors() const
+{
+    QStringList errors;
+    if (m_status.freshness != LiveStatus::Freshness::Live)
+        return errors;
+    if (m_searchError)
+        errors.append(tr("The search for registries failed, so some may be missing. %1")
+                          .arg(m_searchError->message()));
+    for (auto each = m_statuses.cbegin(); each != m_statuses.cend(); ++each) {
+        if (!each->error || each->freshness == LiveStatus::Freshness::CatchingUp)
+            continue;
+        errors.append(
+            (each->freshness == LiveStatus::Freshness::Stale ? tr("%1 is not up to date. %2")
+                                                             : tr("%1 can't be shown. %2"))
+                .arg(RegistryTitles(shown()).registry(each.key()), each->error->message()));
+    }
+    return errors;
+}
+
+} // namespace EtcdRegistry

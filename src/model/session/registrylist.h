@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "base/connectionstring.h"
+#include "cluster/foundregistry.h"
+#include "live/livestatus.h"
+
+#include <QMap>
+#include <QObject>
+
+namespace EtcdRegistry {
+
+class LiveCluster;
+
+/// Decides which of a cluster's registries a session shows, and sums up their statuses. Lives in
+/// the session's thread.
+class RegistryList : public QObject
+{
+    Q_OBJECT
+public:
+    /// Registries that the user has shown (true) or hidden (false) explicitly.
+    using Choices = QMap<RegistryId, bool>;
+
+    /// `live` may be in another thread, and must exist whenever a function of this object is
+    /// called.
+    RegistryList(const ConnectionString &connection, LiveCluster &live);
+
+    void start(const Choices &choices); ///< starts the LiveCluster too
+
+    /// Whether detected registries are shown: the connection names no layout and no namespace.
+    bool isAutomatic() const { return m_isAutomatic; }
+    RegistryId own() const { return m_own; } ///< that of the connection; null until it is open
+    QList<RegistryId> shown() const { return m_statuses.keys(); }
+    bool isShown(RegistryId registry) const { return m_statuses.contains(registry); }
+    const Choices &choices() const { return m_choices; }
+    /// The last registry that is shown can't be hidden.
+    void setShown(RegistryId registry, bool shown);
+    /// Shows a registry as if it had been detected.
+    void offer(RegistryId registry);
+
+    /// That of the freshest registry.
+    const LiveStatus &status() const { return m_status; }
+    /// Whether the first search has ended, and every registry was listed or has failed.
+    bool isComplete() const;
+    /// A sentence for each registry that is missing or out of date while others are live.
+    QStringList errors() const;
+    const QStringList &notes() const { return m_notes; } ///< see detectionNotes()
+    const QStringList &gaps() const { return m_gaps; }   ///< those about what was not searched
+
+Q_SIGNALS:
+    void changed();
+    void choicesChanged();
+    void hidden(EtcdRegistry::RegistryId registry); ///< after LiveCluster::unfollow() was queued
+
+private:
+    enum class Search { NotStarted, Running, Done };
+
+    void opened(RegistryId own);
+    void follow(RegistryId registry);
+    void unfollow(RegistryId registry);
+    void search();
+    void searched(const QList<FoundRegistry> &found);
+    void summarize();
+
+    LiveCluster &m_live;
+    const bool m_isAutomatic;
+    const std::optional<Api> m_onlyStore;
+    RegistryId m_own;
+    bool m_isOwnFound = false;
+    Choices m_choices;
+    QMap<RegistryId, LiveStatus> m_statuses;
+    LiveStatus m_status;
+    Search m_search;
+    std::optional<Error> m_searchError;
+    QStringList m_notes;
+    QStringList m_gaps;
+};
+
+} // namespace EtcdRegistry

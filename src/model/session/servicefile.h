@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/rows/servicetracker.h"
+#include "model/session/clusteridentity.h"
+
+#include <QTimer>
+
+namespace EtcdRegistry {
+
+/// Stores a cluster's down services and minimums in a JSON file, which windows and the command line
+/// share. A file belongs to a cluster if the ID and one address match, as IDs are not unique. A
+/// damaged or newer file is reported and never overwritten. Waits for the disk: give it a thread.
+class ServiceFile : public QObject
+{
+    Q_OBJECT
+public:
+    enum class Access { ReadOnly, ReadWrite };
+
+    static constexpr int formatVersion = 1;
+
+    ServiceFile(QString folder, Access access);
+    ~ServiceFile() override; ///< writes the waiting changes
+
+    static QString defaultFolder(); ///< the same for both programs
+
+    /// Finds the cluster's file and emits loaded(), with no records if there is none or an error.
+    void open(const ClusterIdentity &cluster, const ConnectionString &connection);
+    /// Merges the changes into the file a moment later, but not before open().
+    void store(const ServiceRecords &changes);
+    void flush();
+
+Q_SIGNALS:
+    void loaded(const EtcdRegistry::ServiceRecords &records);
+    void errorChanged(const QString &error); ///< in the user's language; empty: it works again
+
+private:
+    QString findFile() const;
+    void setError(const QString &error);
+
+    const QString m_folder;
+    const Access m_access;
+    QString m_clusterId; ///< hexadecimal; empty until open()
+    QSet<QString> m_addresses;
+    ServiceRecords m_unsaved;
+    QString m_error;
+    QTimer m_timer;
+};
+
+} // namespace EtcdRegistry

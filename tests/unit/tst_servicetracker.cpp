@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: MIT
+#include "layout/nativelayout.h"
+#include "model/base/savefile.h"
+#include "model/rows/servicestate.h"
+#include "model/session/servicefile.h"
+#include "model/session/settings.h"
+#include "testmain.h"
+
+#include <QCryptographicHash>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace ServiceTrackerTests {
+
+static ServiceId web()
+{
+    return {nativeLayout().id(Api::V3), {}, u"web"_s};
+}
+
+/// Plays a story about one service. Each word is a letter and a number: instance n joins (j), is
+/// joined by us (o), leaves (l), expires (x), is gone (g), is drained (d) or undrained (u); n
+/// seconds pass (t); the minimum is n (m); the user dismisses the service (k).
+struct Story
+{
+    ServiceTracker tracker;
+    std::map<int, Row> instances;
+    RowsUpdate update;
+    QDateTime now = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
+
+    explicit Story(const QString &words)
+    {
+        tracker.setListed(web().registry, true);
+        play(words);
+    }
+
+    void play(const QString &words)
+    {
+        const QStringList steps = words.split(u' ');
+        for (const QString &step : steps) {
+            const char letter = step[0].toLatin1();
+            const int n = QStringView(step).sliced(1).toInt();
+            if (letter == 't')
+                now = now.addSecs(n);
+            else if (letter == 'm')
+                tracker.setMinimum(web(), n);
+            else if (letter == 'k')
+                tracker.dismiss(web(), update.registered);
+            else
+                change(letter, n);
+            Rows rows;
+            for (const auto &[number, row] : instances)
+                rows.append(row);
+            std::ranges::sort(rows, {}, [](const Row &row) { return row.instance->key; });
+            if (rows != update.registered || tracker.isUpdateDue(now))
+                update = tracker.update(update.rows, rows, now);
+        }
+    }
+
+    void change(char letter, int n)
+    {
+        using enum Change::Kind;
+        const QMap<char, Change::Kind> kinds{
+            {'l', Left}, {'x', Expired}, {'g', Gone}, {'d', Changed}, {'u', Changed}};
+        Row &row = instances[n];
+        Change change{.kind = kinds.value(letter, Joined)};
+        if (!isGone(change.kind)) {
+            const auto [key, value] =
+                nativeLayout().encode({.name = u"web"_s, .hostname = u"h"_s, .port = n}).value();
+            Instance instance = nativeLayout().decode(
+                {.key = key, .value = value, .lease = (1LL << 62) + n, .hasTtl = true}, Api::V3,
+                {});
+            instance.isDrained = letter == 'd';
+            change.before = std::exchange(row.instance, std::make_shared<const Instance>(instance));
+            row.ours = letter == 'o';
+        }
+        change.live.instance = row.instance;
+        if (!row.ours)
+            tracker.record(change, now);
+        if (isGone(change.kind))
+            instances.erase(n);
+    }
+
+    QString outcome() const
+    {
+        const ServiceCounts *service = findService(update.services, web());
+        if (!service)
+            return u"absent"_s;
+        const QString text = shortageText(*service, now);
+        return text.isEmpty() ? stateWord(stateOf(*service))
+                              : stateWord(stateOf(*service)) + u": "_s + text;
+    }
+};
+
+static ServiceRecords openFile(ServiceFile &file, const QString &address, quint64 clusterId = 7)
+{
+    QSignalSpy loaded(&file, &ServiceFile::loaded);
+    file.open({clusterId, {u"a:1"_s, u"b:1"_s}}, ConnectionString::parse(address).value());
+    return loaded.takeFirst().constFirst().value<ServiceRecords>();
+}
+
+class TestServiceTracker : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void judges_data()
+    {
+        QTest::addColumn<QString>("story");
+        QTest::addColumn<QString>("outcome");
+        QTest::addColumn<int>("lastInstances");
+        const auto row = [](const char *name, const char *story, const char *outcome,
+                            int last = 0) {
+            QTest::newRow(name) << QString::fromLatin1(story) << QString::fromLatin1(outcome)
+                                << last;
+        };
+        row("all crash", "j1 j2 j3 x1 t3 x2 t4 x3 t240", "down: Down for 4 min, was 3", 3);
+        row("stays down", "j1 x1 t1200", "down: Down for 20 min, was 1", 1);
+        row("cause unknown", "j1 j2 g1 g2", "down: Down for 0 s, was 2", 2);
+        row("one crashes", "j1 j2 j3 j4 x2 t299", "degraded: 3 up, 1 lost");
+        row("a loss ages", "j1 j2 x2 t300", "healthy");
+        row("a loss is replaced", "j1 j2 x2 j3", "healthy");
+        row("recovers in part", "j1 j2 x1 x2 j3", "degraded: 1 up, 1 lost");
+        row("recovers", "j1 j2 x1 x2 j2 j1", "healthy");
+        row("dismissed", "j1 m1 x1 k0", "absent");
+        row("rolling update", "j1 j2 j3 l1 j4 l2", "healthy");
+        row("scale-down", "j1 j2 j3 l3 l2", "healthy");
+        row("crash after a scale-down", "j1 j2 j3 l3 t5 x1 x2", "down: Down for 0 s, was 2", 2);
+        row("may be restarting", "j1 l1 t9", "unknown");
+        row("restarted", "j1 l1 t9 j2 t9", "healthy");
+        row("all stop", "j1 j2 l1 l2 t10", "down: Down for 10 s, was 2", 2);
+        row("test registration", "o1 x1 t60", "absent");
+        row("a test hides no outage", "j1 x1 o2 t30 l2 t30", "down: Down for 1 min, was 1", 1);
+        row("all drained", "j1 j2 d1 d2 t20", "down: Down for 20 s, was 2");
+        row("drained from the start", "d1", "down: Down, none in traffic");
+        row("drained, then gone", "j1 d1 t20 l1", "down: Down for 20 s, was 1", 1);
+        row("undrained", "j1 j2 d1 d2 u1", "healthy");
+        row("below the minimum", "j1 j2 m2 l2", "degraded: 1 up, minimum 2");
+        row("minimum removed", "j1 m2 m0", "healthy");
+        row("absent with a minimum", "m1", "down: Down, none in traffic");
+    }
+
+    void judges()
+    {
+        QFETCH(QString, story);
+        const Story played(story);
+        QTEST(played.outcome(), "outcome");
+        QTEST(played.update.counts[InstanceState::Down], "lastInstances");
+        QCOMPARE(played.update.counts.total(), int(played.instances.size()));
+    }
+
+    void saysNothingOfAHiddenRegistry()
+    {
+        Story story(u"j1 m1 x1"_s);
+        story.tracker.setListed(web().registry, false);
+        story.play(u"t1"_s);
+        QCOMPARE(story.outcome(), u"absent"_s);
+        QVERIFY(story.update.rows.isEmpty());
+    }
+
+    void survivesARestart()
+    {
+        const QTemporaryDir folder;
+        Story before(u"j1 j2 x1 x2"_s);
+        ServiceFile first(folder.path(), ServiceFile::Access::ReadWrite),
+            second(folder.path(), ServiceFile::Access::ReadWrite);
+        openFile(second, u"b:1"_s);
+        first.store(before.tracker.takeChanges());
+        openFile(first, u"a:1"_s);
+        second.store({.minimums = {{web(), 2}}}); // another window, which keeps the outage
+        second.flush();
+
+        QVERIFY(openFile(first, u"a:1"_s, 8).isEmpty());
+        QVERIFY(openFile(first, u"balancer:1"_s).isEmpty()); // may be a cluster deployed alike
+        Story after(u"t60"_s);
+        after.tracker.restore(openFile(first, u"b:1"_s));
+        after.play(u"t0"_s);
+        QCOMPARE(after.outcome(), u"down: Down for 1 min, was 2"_s);
+        QVERIFY(*after.update.rows.at(1).instance == *before.update.rows.at(1).instance);
+
+        after.play(u"j3"_s);
+        QCOMPARE(after.outcome(), u"degraded: 1 up, minimum 2"_s);
+        first.store(after.tracker.takeChanges());
+        QVERIFY(openFile(first, u"a:1"_s).outages.empty());
+    }
+
+    void keepsAFileThatItCannotRead_data()
+    {
+        QTest::addColumn<QByteArray>("content");
+        QTest::newRow("cut off") << "{"_ba;
+        QTest::newRow("newer") << R"({"version": 2, "services": []})"_ba;
+        QTest::newRow("no registry") << R"({"version": 1, "services": [{}]})"_ba;
+    }
+
+    void keepsAFileThatItCannotRead()
+    {
+        QFETCH(QByteArray, content);
+        const QTemporaryDir folder;
+        QFile stored(folder.filePath(u"7-x.json"_s));
+        QCOMPARE(saveFile(stored.fileName(), content), QString());
+        ServiceFile file(folder.path(), ServiceFile::Access::ReadWrite);
+        QSignalSpy errors(&file, &ServiceFile::errorChanged);
+        file.store({.minimums = {{web(), 2}}});
+        openFile(file, u"a:1"_s);
+        QVERIFY(errors.takeLast().constFirst().toString().contains(stored.fileName()));
+        QVERIFY(stored.open(QFile::ReadOnly));
+        QCOMPARE(stored.readAll(), content);
+        QVERIFY(stored.remove());
+        QCOMPARE(openFile(file, u"a:1"_s).minimums.size(), size_t(1)); // nothing was lost
+    }
+
+    void remembersRegistries()
+    {
+        const QTemporaryDir folder;
+        Settings settings(folder.filePath(u"settings.ini"_s));
+        const auto typed = ConnectionString::parse(u"a:1"_s).value(),
+                   saved = ConnectionString::parse(u"a:1?readonly=true"_s).value();
+        const RegistryId kratos(Api::V3, u"kratos"_s, u"/a:b"_s);
+        const QMap<RegistryId, bool> shown{{kratos, true}}, hidden{{kratos, false}};
+        const QByteArray view =
+            QCryptographicHash::hash(typed.toString().toUtf8(), QCryptographicHash::Sha1)
+                .toHex()
+                .first(12);
+        settings.store().set(u"views/%1/added"_s.arg(QLatin1StringView(view)),
+                             QStringList{u"api=v3&layout=kratos&root=/a:b#Kratos (/a:b)"_s});
+        QCOMPARE(settings.registries({}, typed), shown);
+        settings.setRegistries({}, typed, hidden);
+        QCOMPARE(settings.registries(u"prod"_s, saved), hidden);
+        settings.setRegistries(u"prod"_s, saved, shown);
+        QCOMPARE(settings.registries(u"prod"_s, saved), shown);
+        QCOMPARE(settings.registries({}, typed), hidden);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestServiceTracker)
+
+} // namespace ServiceTrackerTests
+
+#include "tst_servicetracker.moc"
