@@ -4,6 +4,7 @@ etcd_registry_library(cli
     LIBRARIES EtcdRegistry::Model EtcdRegistry::Doctor EtcdRegistry::Scenario EtcdRegistry::Process
     SOURCES
         applycommand.cpp applycommand.h
+        clustercommands.cpp clustercommands.h
         command.cpp command.h
         commandtable.cpp commandtable.h
         completion.cpp
@@ -21,7 +22,9 @@ etcd_registry_library(cli
         profilelist.cpp profilelist.h
         registrationreporter.cpp registrationreporter.h
         runcommand.cpp runcommand.h
+        statuscommand.cpp statuscommand.h
         storechoice.cpp storechoice.h
+        survey.cpp survey.h
         table.cpp table.h
         transfer.cpp transfer.h
         transfercommands.cpp transfercommands.h

@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "cli/applycommand.h"
+#include "cli/clustercommands.h"
 #include "cli/doctorcommand.h"
 #include "cli/instancecommands.h"
 #include "cli/joincommand.h"
@@ -10,6 +11,7 @@
 #include "cli/memberscommand.h"
 #include "cli/output.h"
 #include "cli/runcommand.h"
+#include "cli/statuscommand.h"
 #include "cli/transfercommands.h"
 #include "cli/watchcommand.h"
 #include "layout/layouts.h"
@@ -59,7 +61,13 @@ std::unique_ptr<Command> Command::make(const Options &options)
         {u"join"_s, makeAs<JoinCommand>},       {u"leave"_s, makeAs<LeaveCommand>},
         {u"list"_s, makeAs<ListCommand>},       {u"lookup"_s, makeAs<LookupCommand>},
         {u"members"_s, makeAs<MembersCommand>}, {u"watch"_s, makeAs<WatchCommand>},
+        {u"status"_s, makeAs<StatusCommand>},
     };
+    static decltype(makers) forAllLayouts{{u"export"_s, makeAs<ExportAllCommand>},
+                                          {u"list"_s, makeAs<ListAllCommand>},
+                                          {u"lookup"_s, makeAs<LookupAllCommand>}};
+    if (options.allLayouts && forAllLayouts.contains(options.command))
+        return forAllLayouts[options.command](options);
     if (!options.program.isEmpty())
         return makeAs<RunCommand>(options);
     if (options.writeOnly)

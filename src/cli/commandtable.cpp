@@ -70,15 +70,30 @@ const QList<CommandInfo> &CommandTable::commands()
             "watched for 5 s, and those that reappear are reported on stderr.\n"
             "Without NAME, --url is needed: nothing else says which ones."),
          0, 1, QStringList{u"url"_s, u"yes"_s, u"verbose"_s} + output},
+        {u"status"_s, u"[NAME]"_s, tr("show the state of each service, worst first"),
+         tr("Covers all detected registries, unless a layout or a namespace is given. A service is "
+            "down if no instance is in traffic. It is degraded if instances are late or broken, or "
+            "fewer than the minimum set in the window. It is unknown if some leases could not be "
+            "checked.\n"
+            "Down services that the window has stored for this cluster are included. This command "
+            "cannot know about other services that have vanished: pass NAME to check for one.\n"
+            "The exit status is 0 if all services are healthy. It is 1 if not, if NAME is absent "
+            "or if nothing is registered, and 3 if the cluster can't be read.\n"
+            "As JSON each service has layout, namespace, name, state, instances, late (including "
+            "expiring), unchecked, broken, drained and versions (a count per version)."),
+         0, 1, output},
         {u"list"_s, u"[NAME]"_s, tr("print what is registered"),
          tr("The name of each instance below the namespace of the connection, or of those of one "
             "name; with --verbose their documents, too. On a terminal it is a table with URLs, "
-            "states and the time that each has left, if they have at most 1,000 leases."),
+            "states and the time that each has left, if they have at most 1,000 leases.\n"
+            "With --layout all, each JSON object has layout, namespace, name, url, key, state and "
+            "document."),
          0, 1, QStringList{u"verbose"_s} + output},
         {u"lookup"_s, u"NAME"_s, tr("print one of its instances, chosen at random"),
          tr("Names that differ only in their punctuation share their keys' place; an instance of "
             "the very NAME goes before the others. Instances that are out of traffic are skipped.\n"
-            "With --count, as many lookups as that, and how often each instance was chosen."),
+            "With --count, as many lookups as that, and how often each instance was chosen.\n"
+            "With --layout all, the JSON object has the same fields as in list."),
          1, 1, QStringList{u"count"_s} + output},
         {u"watch"_s, u"[NAME]"_s, tr("print what joins, changes, leaves, expires or is late"),
          tr("One line for each change, from now on until SIGINT or SIGTERM. \"gone\" is what left "
@@ -89,7 +104,7 @@ const QList<CommandInfo> &CommandTable::commands()
             "noise.\n"
             "As JSON each line has time, event, namespace, name, url, key and document; before, "
             "the former document of what changed; and awayMs, for how many milliseconds what "
-            "joins again had been gone."),
+            "joins again had been gone. With --layout all it also has layout."),
          0, 1, QStringList{u"for"_s, u"until"_s, u"verbose"_s} + output},
         {u"members"_s, u""_s, tr("print the nodes of the cluster, and how each is"),
          tr("Every member at each address that it tells clients, and the hosts of the connection "
@@ -113,6 +128,7 @@ const QList<CommandInfo> &CommandTable::commands()
         {u"doctor"_s, u""_s, tr("find what is wrong with registry, cluster and connection"),
          tr("One line for each finding; with --verbose, for each check that found nothing as well. "
             "It writes nothing: whether it may is found out by writes that can't succeed.\n"
+            "It examines one registry and names the others; --layout all examines them all.\n"
             "The exit status is 0 if nothing is found, 1 if something is, and 3 if no node can be "
             "reached."),
          0, 0, QStringList{u"verbose"_s} + output},
@@ -180,7 +196,8 @@ const QList<OptionInfo> &CommandTable::options()
         {u"layout"_s,
          {},
          u"NAME"_s,
-         tr("How the registry keeps services: native, or another framework's, see layouts.")},
+         tr("The registry's format: native, or a framework's (see layouts). With all, commands "
+            "that only read cover every detected registry.")},
         {u"root"_s, {}, u"PREFIX"_s, tr("Where its keys are, if not where they usually are.")},
         {u"color"_s,
          {},

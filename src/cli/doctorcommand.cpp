@@ -6,6 +6,9 @@
 #include "base/plaintext.h"
 #include "cli/output.h"
 #include "cli/table.h"
+#include "cluster/detection.h"
+#include "layout/layouts.h"
+#include "model/rows/registrytitles.h"
 
 #include <QMetaEnum>
 
@@ -51,30 +54,155 @@ QByteArray jsonOf(const Finding &finding)
 
 } // namespace
 
-DoctorCommand::DoctorCommand(const Options &options)
-    : Command(options)
-    , m_doctor(options.connection)
-{}
-
 void DoctorCommand::start()
 {
-    m_doctor.examine() | then(this, [this](const Doctor::Report &report) {
-        Findings findings = report.findings;
-        // An Unknown finding says that a check could not tell, not that something is wrong.
-        const auto isOk = [](const Finding &finding) {
-            return finding.severity <= Severity::Unknown;
-        };
-        const bool isHealthy = std::ranges::all_of(findings, isOk);
-        const bool isSeen =
-            std::ranges::find(findings, Severity::Unknown, &Finding::severity) == findings.end();
-        if (!m_options.verbose)
-            findings.removeIf(isOk);
-        const bool isQuiet = findings.isEmpty() && m_options.output == Options::Output::Default;
-        if (!print(isQuiet ? wellText(isSeen) : text(findings)))
-            finish(Failed);
-        else
-            finish(isHealthy ? Done : report.isReached ? SomethingFound : Failed);
+    SurveyCommand::start();
+    if (!m_options.allLayouts)
+        examine({m_options.connection});
+}
+
+void DoctorCommand::surveyFailed(const Error &)
+{
+    if (m_options.allLayouts) // the doctor explains the error
+        examine({m_options.connection});
+    partDone();
+}
+
+void DoctorCommand::surveyed()
+{
+    if (m_options.allLayouts) {
+        QList<ServiceCounts> services = m_session.services();
+        services.removeIf(
+            [this](const ServiceCounts &each) { return !isSelected(each.id(), m_options); });
+        QList<ConnectionString> connections;
+        const RegistryTitles found(services);
+        for (const RegistryId registry : found.registries())
+            connections.emplace_back(m_session.connectionOf(registry)).nameSpace =
+                m_options.connection.nameSpace;
+        examine(connections.isEmpty() ? QList{m_options.connection} : connections);
+        const QStringList errors = m_session.errors(),
+                          gaps = errors + m_session.registries().gaps();
+        for (const QString &gap : gaps)
+            m_report.findings.append({Finding::Check::Registries,
+                                      errors.contains(gap) ? Severity::Error : Severity::Unknown,
+                                      gap,
+                                      m_options.connection.toString(),
+                                      {}});
+    } else {
+        findUnexamined();
+    }
+    checkLeases([this] {
+        judgeLeases();
+        partDone();
     });
+}
+
+void DoctorCommand::examine(const QList<ConnectionString> &registries)
+{
+    QList<QFuture<Doctor::Report>> examinations;
+    for (const ConnectionString &registry : registries)
+        examinations.append((new Doctor(registry, this))->examine());
+    whenAll(examinations, this) | then(this, [this](const QList<Doctor::Report> &reports) {
+        for (const Doctor::Report &report : reports) {
+            m_report.isReached |= report.isReached;
+            for (const Finding &finding : report.findings) {
+                const bool isAboutNodes = finding.check <= Finding::Check::Alarm;
+                if (!isAboutNodes || &report == &reports.first())
+                    m_report.findings.append(finding);
+            }
+        }
+        partDone();
+    });
+}
+
+void DoctorCommand::findUnexamined()
+{
+    ++m_openParts;
+    auto *detection = new Detection(m_options.connection, this);
+    connect(detection, &Detection::found, this, [this](const Detection::Found &found) {
+        for (const FoundRegistry &each : found.registries) {
+            if (each.id() != m_session.registries().own())
+                m_report.findings.append({Finding::Check::Registries, Severity::Unknown,
+                                          tr("Not examined: %1.").arg(each.toString()),
+                                          each.options(), tr("Use --layout all.")});
+        }
+        partDone();
+    });
+    connect(detection, &Detection::failed, this, [this](const Error &error) {
+        m_report.findings.append(
+            {Finding::Check::Registries,
+             Severity::Unknown,
+             tr("The search for other registries failed. %1").arg(error.message()),
+             m_options.connection.toString(),
+             {}});
+        partDone();
+    });
+    detection->start();
+}
+
+void DoctorCommand::judgeLeases()
+{
+    const auto add = [this](Severity severity, const QString &what, const QString &where,
+                            const QString &advice = {}) {
+        m_report.findings.append({Finding::Check::Lease, severity, what, where, advice});
+    };
+    std::map<ServiceId, QStringList> late; // addresses
+    int leased = 0, unchecked = 0;
+    const Rows rows = selectedRows();
+    for (const Row &row : rows) {
+        if (row.instance->lease == 0)
+            continue;
+        ++leased;
+        unchecked += row.isUnchecked;
+        if (row.state == InstanceState::Late || row.state == InstanceState::Expiring)
+            late[ServiceId::of(*row.instance)].append(row.instance->url);
+    }
+    for (const auto &[service, addresses] : late) {
+        add(Severity::Warning,
+            (addresses.size() == 1 ? tr("The heartbeat of %1 is late.")
+                                   : tr("The heartbeats of %n instances are late, such as %1.",
+                                        nullptr, int(addresses.size())))
+                .arg(addresses.first()),
+            servicePath(service), tr("Check that the process is running and can reach etcd."));
+    }
+    const QString where = m_options.connection.toString();
+    if (unchecked > 0)
+        add(Severity::Unknown,
+            tr("The leases of %1 of %2 instances were not checked.").arg(unchecked).arg(leased),
+            where);
+    else if (leased > 0 && late.empty())
+        add(Severity::Ok, tr("No heartbeat is late."), where);
+}
+
+void DoctorCommand::partDone()
+{
+    if (--m_openParts > 0)
+        return;
+    Findings findings = m_report.findings;
+    std::ranges::stable_sort(findings, {}, &Finding::check);
+    // An Unknown finding says that a check could not tell, not that something is wrong.
+    const auto isOk = [](const Finding &finding) { return finding.severity <= Severity::Unknown; };
+    const bool isHealthy = std::ranges::all_of(findings, isOk);
+    const bool isSeen =
+        std::ranges::find(findings, Severity::Unknown, &Finding::severity) == findings.end();
+    Findings gaps; // shown even without --verbose, but not in the output for scripts
+    if (!m_options.verbose) {
+        std::ranges::copy_if(findings, std::back_inserter(gaps), [](const Finding &each) {
+            return each.check >= Finding::Check::Lease && each.severity == Severity::Unknown;
+        });
+        findings.removeIf(isOk);
+    }
+    QByteArray output = text(findings);
+    if (m_options.output == Options::Output::Default) {
+        output += lines(gaps) + (findings.isEmpty() ? wellText(isSeen) : QByteArray());
+    } else {
+        for (const Finding &gap : std::as_const(gaps))
+            complain(gap.what + u' ' + gap.advice);
+    }
+    finish(!print(output)       ? Failed
+           : isHealthy          ? Done
+           : m_report.isReached ? SomethingFound
+                                : Failed);
 }
 
 QByteArray DoctorCommand::wellText(bool isSeen)

@@ -254,22 +254,43 @@ private:
     bool readLayout()
     {
         ConnectionString &connection = m_result.connection;
-        if (m_parser.isSet(u"layout"_s))
+        if (m_parser.isSet(u"layout"_s)) {
             connection.layout = value(u"layout"_s);
+            connection.isNativeOnly =
+                m_result.command == "status"_L1 && connection.layout == "native"_L1;
+        }
         if (m_parser.isSet(u"root"_s))
             connection.root = value(u"root"_s);
+        if (connection.layout == "all"_L1 && !descriptionOf(connection))
+            return readAllLayouts();
         if (!connection.root.isEmpty() && connection.layout == "native"_L1)
             return fail(tr("--root needs a --layout: the native one begins with services/."));
         if (const Result<void> known = checkLayout(connection); !known)
             return fail(known.error().detail);
-        const QStringList readers{u"copy-as"_s, u"doctor"_s, u"export"_s,
-                                  u"list"_s,    u"lookup"_s, u"watch"_s};
+        const QStringList readers{u"copy-as"_s, u"doctor"_s, u"export"_s, u"list"_s,
+                                  u"lookup"_s,  u"status"_s, u"watch"_s};
         const LayoutDescription *description = descriptionOf(connection);
         m_result.mayUseV2 = description && !description->api && !connection.api
                             && readers.contains(m_result.command);
         connection = withLayout(connection);
-        if (description || m_result.command == "detect"_L1)
+        if (description || m_result.command == "detect"_L1 || m_result.command == "status"_L1)
             m_result.warnings += layoutFileErrors();
+        return true;
+    }
+
+    bool readAllLayouts()
+    {
+        const QStringList commands{u"status"_s, u"list"_s,   u"lookup"_s, u"watch"_s,
+                                   u"export"_s, u"doctor"_s, u"detect"_s, u"members"_s};
+        if (!commands.contains(m_result.command))
+            return fail(tr("%1 needs one layout. --layout all is for %2.")
+                            .arg(m_result.command, commands.join(u", "_s)));
+        if (m_parser.isSet(u"root"_s))
+            return fail(tr("--root can't be used with --layout all, which detects the roots."));
+        m_result.allLayouts = true;
+        m_result.connection.layout = ConnectionString().layout;
+        m_result.connection.root.clear();
+        m_result.warnings += layoutFileErrors();
         return true;
     }
 

@@ -18,7 +18,7 @@ enum ExitStatus : int {
     Done = 0,
     NothingFound = 1,
     Declined = 1,       ///< the user was asked, and said no
-    SomethingFound = 1, ///< doctor found a fault
+    SomethingFound = 1, ///< doctor found a fault, or status a service that is not healthy
     WrongUsage = 2,
     Failed = 3, ///< the cluster was not reachable or refused; also an output that can't be written
 };
@@ -40,7 +40,8 @@ struct Options
     bool check = false;
     bool writeOnly = false;
     bool dryRun = false;
-    bool mayUseV2 = false; ///< the command only reads, and v3 is just its layout's default
+    bool mayUseV2 = false;   ///< the command only reads, and v3 is just its layout's default
+    bool allLayouts = false; ///< --layout all; the connection has the native layout then
     int count = 1;
     QString format; ///< copy-as: a name in copyFormats()
     QString url;

@@ -43,23 +43,28 @@ static void tellUnknownTtls(const Snapshot &snapshot, const ConnectionString &co
     }
 }
 
+QByteArray exportLines(const Snapshot &snapshot, const ConnectionString &connection)
+{
+    tellWhatIsLeftOut(snapshot.instances);
+    tellUnknownTtls(snapshot, connection);
+    QList<Instance> instances = snapshot.instances;
+    for (Instance &instance : instances) {
+        if (instance.hasTtl)
+            instance.ttl = ttlOf(instance, connection);
+    }
+    return toLines(instances, connection);
+}
+
 void ExportCommand::start()
 {
     m_registry.listWithTtls(m_options.name())
         | then(this, [this](const Result<Snapshot> &snapshot) {
               if (!snapshot)
                   return fail(snapshot.error());
-              tellWhatIsLeftOut(snapshot->instances);
-              tellUnknownTtls(*snapshot, m_options.connection);
-              QList<Instance> instances = snapshot->instances;
-              for (Instance &instance : instances) {
-                  if (instance.hasTtl)
-                      instance.ttl = ttlOf(instance, m_options.connection);
-              }
-              const QByteArray lines = toLines(instances, m_options.connection);
+              const QByteArray lines = exportLines(*snapshot, m_options.connection);
               if (!lines.isEmpty())
                   finishWith(lines);
-              else if (!instances.isEmpty()) // and all were left out
+              else if (!snapshot->instances.isEmpty()) // and all were left out
                   finish(NothingFound);
               else
                   finishEmpty({});

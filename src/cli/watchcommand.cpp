@@ -4,11 +4,12 @@
 #include "base/json.h"
 #include "base/plaintext.h"
 #include "cli/output.h"
+#include "cli/survey.h"
 #include "cli/table.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
-#include "layout/servicenames.h"
 #include "model/base/documentdifference.h"
+#include "model/rows/registrytitles.h"
 #include "process/terminationsignals.h"
 
 #include <QDateTime>
@@ -18,9 +19,7 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry::Cli {
 
-/// In v3 a renewal is no event, so only its lease tells whether an instance is late. Asking for
-/// more leases than this would keep the cluster busy; then none is asked for.
-constexpr qsizetype mostLeases = 1000;
+constexpr auto uncheckedPatience = 10s;
 
 static QString eventOf(Change::Kind kind)
 {
@@ -43,23 +42,25 @@ static QString eventOf(Change::Kind kind)
     return {};
 }
 
-static Difference differenceOf(const Instance &before, const Instance &after)
-{
-    const bool hasOtherFields =
-        before.siblings != after.siblings || (after.isText && fieldsOf(before) != fieldsOf(after));
-    return hasOtherFields ? documentDifference(fieldsOf(before), fieldsOf(after))
-                          : documentDifference(before.document, after.document);
-}
-
 WatchCommand::WatchCommand(const Options &options)
     : Command(options)
-    , m_live(options.connection)
+    , m_live(scopeOf(options))
+    , m_registries(scopeOf(options), m_live)
 {
-    connect(&m_live, &LiveRegistry::began, this, &WatchCommand::begin);
-    connect(&m_live, &LiveRegistry::changed, this, &WatchCommand::apply);
-    connect(&m_live, &LiveRegistry::deadlinesRead, this, [this](auto at) { m_looked = at; });
-    connect(&m_live, &LiveRegistry::statusChanged, this, &WatchCommand::tellStatus);
-    connect(&m_live, &LiveRegistry::happened, this, &WatchCommand::tellEvent);
+    connect(&m_live, &LiveCluster::began, this, &WatchCommand::begin);
+    connect(&m_live, &LiveCluster::changed, this, &WatchCommand::apply);
+    connect(&m_live, &LiveCluster::deadlinesRead, this,
+            [this](RegistryId registry, auto at) { m_looked.insert(registry, at); });
+    connect(&m_registries, &RegistryList::changed, this, [this] {
+        m_hasListedAll |= m_begun && m_registries.isComplete();
+        tellStatus(m_registries.status());
+        reportGaps();
+    });
+    connect(&m_live, &LiveCluster::happened, this,
+            [this](RegistryId registry, const LiveEvent &event) {
+                if (registry == m_registries.shown().value(0)) // all report the same
+                    tellEvent(event);
+            });
     connect(&m_lateTimer, &QTimer::timeout, this, &WatchCommand::tellLate);
 }
 
@@ -70,7 +71,7 @@ void WatchCommand::start()
             [this] { finish(m_options.until.isEmpty() ? Done : NothingFound); });
     if (m_options.lasts)
         QTimer::singleShot(*m_options.lasts, this, &WatchCommand::end);
-    m_live.start();
+    m_registries.start({});
 }
 
 /// The time of --for is over, and the event of --until, if there is one, has not happened.
@@ -85,27 +86,30 @@ void WatchCommand::end()
 
 bool WatchCommand::isWanted(const Instance &instance) const
 {
-    if (!m_options.name().isEmpty() && !hasName(instance, m_options.name()))
+    if (!isSelected(ServiceId::of(instance), m_options))
         return false;
     // Nobody can use what is no document: see lookup.
     return m_options.until != "joined"_L1 || instance.problem != Instance::Problem::NotAnObject;
 }
 
-void WatchCommand::begin(const QList<LiveInstance> &instances)
+void WatchCommand::begin(RegistryId registry, const QList<LiveInstance> &instances)
 {
     m_begun = true;
-    for (const LiveInstance &live : instances) {
-        if (isWanted(*live.instance))
-            m_instances.insert(live.instance->key, live);
-    }
     if (m_options.verbose) {
+        const QString prefix =
+            layoutOf(registry).prefix(m_options.connection.nameSpace, m_options.name());
         complain(tr("Watching %1 on %2.")
-                     .arg(layoutOf(m_options.connection)
-                              .prefix(m_options.connection.nameSpace, m_options.name()),
+                     .arg(prefix.isEmpty() ? registry.layout() : prefix,
                           m_options.connection.toString()));
     }
-    if (m_options.until == "joined"_L1 && !m_instances.isEmpty())
-        return tell(u"joined"_s, *m_instances.cbegin()->instance);
+    for (const LiveInstance &live : instances) {
+        if (!isWanted(*live.instance))
+            continue;
+        m_instances.insert(live.instance->id(), live);
+        if (m_hasListedAll || m_options.until == "joined"_L1)
+            tell(u"joined"_s, *live.instance);
+    }
+    m_uncheckedNotice.setRemainingTime(uncheckedPatience);
     lookAtLeases();
     m_lateTimer.start(200ms);
 }
@@ -118,10 +122,10 @@ void WatchCommand::apply(const QList<Change> &changes)
         if (!isWanted(instance))
             continue;
         if (isGone(change.kind)) {
-            m_instances.remove(instance.key);
-            m_late.remove(instance.key);
+            m_instances.remove(instance.id());
+            m_late.remove(instance.id());
         } else {
-            m_instances.insert(instance.key, change.live);
+            m_instances.insert(instance.id(), change.live);
         }
         if (!isNews(change.kind))
             continue;
@@ -132,32 +136,47 @@ void WatchCommand::apply(const QList<Change> &changes)
         lookAtLeases();
 }
 
+/// The leases of one service come first, in case the budget does not cover the whole cluster.
 void WatchCommand::lookAtLeases()
 {
-    const bool areTooMany = m_instances.size() > mostLeases;
-    m_live.setOnScreen(areTooMany ? QStringList() : m_instances.keys());
-    if (!areTooMany || m_toldTooMany || m_instances.begin()->instance->api == Api::V2)
-        return;
-    m_toldTooMany = true;
-    complain(
-        tr("These are more than %1 instances: the v3 API does not tell which of them are late.")
-            .arg(mostLeases));
-    if (m_options.until == "late"_L1)
-        finish(Failed);
+    constexpr qsizetype maxUrgent = 100;
+    if (!m_options.name().isEmpty())
+        m_live.setOnScreen(m_instances.size() > maxUrgent ? QList<InstanceId>()
+                                                          : m_instances.keys());
 }
 
 void WatchCommand::tellLate()
 {
-    for (const LiveInstance &live : std::as_const(m_instances)) {
-        const QString &key = live.instance->key;
-        const auto due = beatDue(live);
-        const bool late = due && lookedAt(*live.instance, m_looked) >= *due;
-        if (!late)
-            m_late.remove(key);
-        else if (!m_late.contains(key)) {
-            m_late.insert(key);
-            tell(u"late"_s, *live.instance);
+    qsizetype unchecked = 0;
+    for (auto live = m_instances.cbegin(); live != m_instances.cend(); ++live) {
+        const InstanceId &id = live.key();
+        const auto due = beatDue(*live);
+        unchecked += live->isUnchecked;
+        if (!due || lookedAt(*live->instance, m_looked.value(id.registry)) < *due) {
+            m_late.remove(id);
+        } else if (!m_late.contains(id)) {
+            m_late.insert(id);
+            tell(u"late"_s, *live->instance);
         }
+    }
+    if (unchecked == 0 || m_freshness != LiveStatus::Freshness::Live) {
+        m_uncheckedNotice.setRemainingTime(uncheckedPatience);
+    } else if (m_uncheckedNotice.hasExpired()) {
+        m_uncheckedNotice.setRemainingTime(5min);
+        complain(tr("The leases of %1 of %2 instances are not checked now, so these may expire "
+                    "without being reported as late.")
+                     .arg(unchecked)
+                     .arg(m_instances.size()));
+    }
+}
+
+void WatchCommand::reportGaps()
+{
+    const QStringList before =
+        std::exchange(m_reportedGaps, m_registries.errors() + m_registries.gaps());
+    for (const QString &gap : std::as_const(m_reportedGaps)) {
+        if (!before.contains(gap))
+            complain(gap);
     }
 }
 
@@ -220,6 +239,8 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
                             {u"url"_s, Json::quoted(instance.url)},
                             {u"key"_s, Json::quoted(instance.key)},
                             {u"document"_s, documentJson(instance)}};
+        if (m_options.allLayouts)
+            fields.insert(2, {u"layout"_s, Json::quoted(instance.registry.layout())});
         if (before)
             fields.append({u"before"_s, documentJson(*before)});
         if (away > 0ms)
@@ -230,12 +251,11 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
     } else if (before && !ends(event) && isNoise(*before, instance)) {
         return;
     } else {
-        const QString path = instance.nameSpace.isEmpty()
-                                 ? instance.service
-                                 : instance.nameSpace + u'/' + instance.service;
+        const QString path = servicePath({m_options.allLayouts ? instance.registry : RegistryId(),
+                                          instance.nameSpace, instance.service});
         QStringList parts{time, event.leftJustified(7), path, instance.url};
         if (before)
-            parts += differenceText(differenceOf(*before, instance));
+            parts += differenceText(instanceDifference(*before, instance));
         if (away > 0ms)
             parts += tr("(back after %1 s)").arg(double(away.count()) / 1000, 0, 'f', 1);
         line = plainText(parts.join(u"  "_s)).toUtf8();

@@ -2,7 +2,8 @@
 #pragma once
 
 #include "cli/command.h"
-#include "live/liveregistry.h"
+#include "live/livecluster.h"
+#include "model/session/registrylist.h"
 
 #include <QHash>
 #include <QSet>
@@ -20,10 +21,11 @@ public:
     void start() override;
 
 private:
-    void begin(const QList<LiveInstance> &instances);
+    void begin(RegistryId registry, const QList<LiveInstance> &instances);
     void apply(const QList<Change> &changes);
     void tellLate();
     void tellStatus(const LiveStatus &status);
+    void reportGaps();
     void tellEvent(const LiveEvent &event);
     void end();
     void tell(const QString &event, const Instance &instance, const Change *change = nullptr);
@@ -31,14 +33,17 @@ private:
     bool isWanted(const Instance &instance) const;
     void lookAtLeases();
 
-    LiveRegistry m_live;
+    LiveCluster m_live;
+    RegistryList m_registries;
     QTimer m_lateTimer;
-    QHash<QString, LiveInstance> m_instances; ///< those that the user asked for, by key
-    QSet<QString> m_late;                     ///< keys of instances that were told to be late
-    Instance::Clock::time_point m_looked;
+    QHash<InstanceId, LiveInstance> m_instances; ///< those that the user asked for
+    QSet<InstanceId> m_late;                     ///< instances that were told to be late
+    QHash<RegistryId, Instance::Clock::time_point> m_looked;
+    QStringList m_reportedGaps;
+    QDeadlineTimer m_uncheckedNotice; ///< until leases that stay unchecked are reported
     LiveStatus::Freshness m_freshness = LiveStatus::Freshness::Connecting;
     bool m_begun = false;
-    bool m_toldTooMany = false;
+    bool m_hasListedAll = false;
     bool m_complained = false; ///< the user was told why nobody answers
 };
 

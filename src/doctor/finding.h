@@ -32,6 +32,8 @@ public:
         Name,       ///< no two service names share one key prefix
         Owner,      ///< no two owners write one key in turns
         Host,       ///< the addresses of instances can be reached from other machines
+        Lease,      ///< every lease is renewed in time
+        Registries, ///< all of the cluster's registries were examined
     };
     Q_ENUM(Check)
     enum class Severity {

@@ -53,6 +53,7 @@ etcd_registry_tests(integration
         clilayouts
         livecluster
         leasechecks
+        clistatus
 )
 add_dependencies(integration_tests documentation etcd-registry localetcdholder)
 

@@ -138,8 +138,9 @@ void TestStress::command()
         cases.append(each);
     };
     // Not found comes first, for short runs: these paths create and destroy the most connections.
-    for (const QString &arguments : {u"list"_s, u"lookup none"_s, u"export"_s,
-                                     u"leave none --yes"_s, u"copy-as etcdctl none"_s})
+    for (const QString &arguments :
+         {u"list"_s, u"lookup none"_s, u"export"_s, u"leave none --yes"_s,
+          u"copy-as etcdctl none"_s, u"status none"_s})
         add({m_empty, arguments, {1}});
     // A watch also ends with 3 if its time is over before it has connected.
     add({m_empty, u"watch --until joined --for 1s"_s, {1, 3}});
@@ -154,6 +155,8 @@ void TestStress::command()
         {m_found, u"lookup orders"_s, {0}},
         {m_found, u"export orders"_s, {0}},
         {m_found, u"copy-as etcdctl orders"_s, {0}},
+        {m_found, u"status orders"_s, {0, 1}},
+        {m_found, u"list orders --layout all"_s, {0}},
         {m_found, u"members"_s, {0}},
         {m_found, u"detect"_s, {0}},
         {m_found, u"doctor"_s, {0, 1}},
