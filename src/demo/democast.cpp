@@ -2,7 +2,7 @@
 #include "demo/democast.h"
 
 #include "base/continuation.h"
-#include "layout/nativelayout.h"
+#include "layout/layouts.h"
 
 #include <QFile>
 
@@ -24,12 +24,16 @@ Scenario scenario(const QString &name)
     const auto parsed = Scenario::parse(file.readAll());
     if (const auto *fault = std::get_if<Scenario::Fault>(&parsed))
         qFatal("%s.json: %s", qPrintable(name), qPrintable(fault->message()));
-    return std::get<Scenario>(parsed);
+    Scenario result = std::get<Scenario>(parsed);
+    for (Scenario::Group &group : result.groups)
+        group.service.ownLease = true; // as if each were a process of its own
+    return result;
 }
 
 Layout::Record recordOf(const Service &service)
 {
-    return nativeLayout().encode(service).value(); // which the scenario's parser has tried
+    // The scenario's parser has tried this.
+    return layoutOf(connectionFor(service, {})).encode(service).value();
 }
 
 Layout::Record neverExpiring(const char *version)
@@ -64,7 +68,10 @@ DemoCast::DemoCast(DemoCluster &cluster, QObject *parent)
                                               .port = 2525,
                                               .protocol = u"smtp"_s})}
 {
-    for (const Scenario::Group &group : scenario(u"cast"_s).groups)
+    QList<Scenario::Group> groups = scenario(u"cast"_s).groups;
+    if (cluster.api() == Api::V3)
+        groups += scenario(u"frameworks"_s).groups;
+    for (const Scenario::Group &group : std::as_const(groups))
         m_services += group.services(m_connection);
 }
 
@@ -113,6 +120,18 @@ void DemoCast::crash()
 {
     if (const auto service = one(u"shop"_s, u"payments"_s))
         m_registry.pause(service->id);
+}
+
+void DemoCast::crashAll()
+{
+    const QString name = u"inventory"_s;
+    if (!one({}, name))
+        return;
+    const QList<Registration> all = m_registry.registrations();
+    for (const Registration &each : all) {
+        if (each.service.name == name)
+            m_registry.pause(each.id);
+    }
 }
 
 void DemoCast::leave()
@@ -240,8 +259,22 @@ void DemoCast::putRight()
 /// does.
 void DemoCast::compare()
 {
-    m_registry.list() | then(this, [this](const Result<Snapshot> &listed) {
-        if (listed && repair(listed->instances)) {
+    QMap<QString, QFuture<Result<Snapshot>>> listings; // by layout
+    for (const Service &service : std::as_const(m_services)) {
+        if (!listings.contains(service.layout))
+            listings.insert(service.layout,
+                            m_registry.beside(connectionFor(service, m_connection)).list());
+    }
+    whenAll(listings.values(), this) | then(this, [this](const QList<Result<Snapshot>> &all) {
+        Result<void> listed;
+        QList<Instance> instances;
+        for (const Result<Snapshot> &each : all) {
+            if (each)
+                instances += each->instances;
+            else
+                listed = each.error();
+        }
+        if (listed && repair(instances)) {
             Q_EMIT righted();
         } else if (--m_roundsLeft > 0) {
             QTimer::singleShot(500ms, this, &DemoCast::compare);

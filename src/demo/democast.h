@@ -24,6 +24,7 @@ public:
 
     // What can happen to services. Where it can't, noted() says why.
     void crash();
+    void crashAll(); ///< every instance of one service; v3 only
     void leave();
     void rollOut();
     void takeAway(); ///< deletes a key whose owner puts it back

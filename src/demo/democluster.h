@@ -18,8 +18,8 @@ int defaultDemoNodes(const QString &memory = QStringLiteral("/proc/meminfo"));
 struct DemoOptions
 {
     int nodes = defaultDemoNodes();
-    std::optional<Api> api = {}; ///< unset: v2 where that etcd serves it, else v3
-    QString etcd = {};           ///< path of the program; empty: the one in PATH
+    std::optional<Api> api = Api::V3; ///< unset: v2 where that etcd serves it, else v3
+    QString etcd = {};                ///< path of the program; empty: the one in PATH
 };
 
 /// The nodes of a demo session: real etcd processes on the loopback address, each of which can be

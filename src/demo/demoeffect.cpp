@@ -49,6 +49,12 @@ QList<DemoEffect> DemoEffectList::make(int nodes, Api api)
         {u"hostile"_s, Group::Documents, tr("Join with a hostile name"),
          tr("The name stands in the tree as plain text, and does nothing.")},
     };
+    if (api == Api::V3) {
+        effects.insert(1, {u"outage"_s, Group::Services, tr("Crash all instances"),
+                           tr("The Kratos service inventory is late, then down. It stays in the "
+                              "tree, in red, with its last instances."),
+                           u""_s, u"inventory"_s});
+    }
     if (nodes > 1) {
         effects += {
             {u"kill-node"_s, Group::Nodes, tr("Kill a node"),

@@ -21,6 +21,7 @@ constexpr Act<DemoCast> withServices[] = {
     {"crash"_L1, &DemoCast::crash},        {"leave"_L1, &DemoCast::leave},
     {"roll-out"_L1, &DemoCast::rollOut},   {"put-back"_L1, &DemoCast::takeAway},
     {"zombie"_L1, &DemoCast::writeZombie}, {"broken"_L1, &DemoCast::writeBroken},
+    {"outage"_L1, &DemoCast::crashAll},
 };
 
 constexpr Act<DemoFaults> withNodes[] = {

@@ -57,6 +57,7 @@ private Q_SLOTS:
         };
         row("crash", {{Tree, u"payments: 3 instances · 1 late"_s},
                       {Journal, u"payments .* (expired|left or expired)"_s}});
+        row("outage", {{Tree, u"inventory: Down for .*, was 3"_s}});
         row("leave", {{Tree, u"cart: 2 instances"_s}, {Journal, u"cart .* left"_s}});
         row("scale", {{Tree, u"catalog: 20 instances"_s}});
         row("roll-out", {{Journal, u"orders .*version.*2\\.15\\.0\\b"_s}});
@@ -94,6 +95,8 @@ private Q_SLOTS:
         QCOMPARE(m_demo->putRight(), u"Everything is as it was at the beginning."_s);
         QCOMPARE(m_demo->effect(effect)->light(), Light::Off);
         QTRY_COMPARE(m_demo->registered(), m_first);
+        QTRY_VERIFY(
+            !m_demo->text(DemoWindow::Tree).contains(QRegularExpression(u"Down|lost|: 0 inst"_s)));
     }
 
     void surviveInAnyOrder()

@@ -42,6 +42,12 @@ private Q_SLOTS:
         QVERIFY(shows(demo, Nodes, u"Leader"_s));
         const DemoWindow::Registered first = demo.registered();
         QVERIFY(first.size() > 30);
+        const Session &session = *demo.window().session();
+        QCOMPARE(session.registries().shown().size(), 3);
+        QSet<qint64> leases; // two entries have none
+        for (const Row &row : session.rows())
+            leases.insert(row.instance->lease);
+        QCOMPARE(leases.size(), session.rows().size() - 1);
 
         demo.press(u"crash"_s);
         QCOMPARE(demo.effect(u"crash"_s)->light(), Light::Waiting);
@@ -50,13 +56,13 @@ private Q_SLOTS:
         QTRY_COMPARE(demo.effect(u"leave"_s)->light(), Light::Seen);
         QCOMPARE(demo.effect(u"crash"_s)->light(), Light::Waiting); // it takes its time
         QVERIFY(shows(demo, Tree, u"payments: 3 instances · 1 expiring"_s));
-        QVERIFY(shows(demo, Tree, u"payments: 2 instances"_s));
+        QVERIFY(shows(demo, Tree, u"payments: 2 up, 1 lost"_s));
         QTRY_COMPARE(demo.effect(u"crash"_s)->light(), Light::Seen);
 
         demo.press(u"no-majority"_s);
         QVERIFY(shows(demo, Banner, u"No leader"_s));
         QTRY_COMPARE(demo.effect(u"no-majority"_s)->light(), Light::Seen);
-        QVERIFY(demo.text(Nodes).contains(u"No answer"_s));
+        QVERIFY(shows(demo, Nodes, u"No answer"_s));
         demo.press(u"kill-node"_s); // which can't be
         QTRY_COMPARE(demo.effect(u"kill-node"_s)->light(), Light::Off);
         QVERIFY(child<QLabel>(demo.window(), u"demoWatch"_s)->text().contains(u"majority"_s));

@@ -138,12 +138,14 @@ QString withoutData(QString text)
                           u"Shop"_s,      u"Dubbo"_s, u"English"_s};
         for (const LayoutDescription &layout : describedLayouts())
             names += {layout.title, u'/' + layout.name + u'/'};
-        QFile demo(u":/demo/cast.json"_s); // names in the registry
-        [[maybe_unused]] const bool isOpen = demo.open(QFile::ReadOnly);
         names += {u"legacy-billing"_s, commandToInstallEtcd()};
-        const auto cast = std::get<Scenario>(Scenario::parse(demo.readAll()));
-        for (const Scenario::Group &group : cast.groups)
-            names += {group.service.name, group.service.nameSpace};
+        for (const QString &file : {u":/demo/cast.json"_s, u":/demo/frameworks.json"_s}) {
+            QFile demo(file); // names in the registry
+            [[maybe_unused]] const bool isOpen = demo.open(QFile::ReadOnly);
+            const auto cast = std::get<Scenario>(Scenario::parse(demo.readAll()));
+            for (const Scenario::Group &group : cast.groups)
+                names += {group.service.name, group.service.nameSpace};
+        }
         names.removeAll(QString());
         std::ranges::sort(names, std::greater(), &QString::size);
         return names;
@@ -152,9 +154,12 @@ QString withoutData(QString text)
         u"<[a-z/][^>]*>|&nbsp;|&|"                             // markup and mnemonics
         "\\w+://[^\\s<]+|[\\d.,:]+/[^\\s<]+|services(/\\S+)?|" // addresses and keys
         "https?$|^version=\\S+\\nweight=\\d+$|" // examples of what can be typed into a field
-        "^version, zone$|node\\d|held:yes|(service|namespace):|state, store, key, port|"
-        "etcd-registry|\\d UTC|"        // the names of a format and of a time zone
-        "no answer within \\d+ m?s"_s); // told on a busy machine, in the language of then
+        "^version, |node\\d|held:yes|(service|namespace):|state, store, key, port|"
+        "etcd-registry|\\d UTC|" // the names of a format and of a time zone
+        "metadata\\.(zone|weight)|^version$|eu-central-1\\w|-beta|-rc1|" // default columns
+        "/microservices/\\S*|\\b[0-9a-f]{12,16}\\b|"                     // keys and lease IDs
+        // Recorded in the language of that moment, if a language change stalls the window for long
+        "no\\sanswer\\swithin\\s\\d+\\sm?s|it does not answer HTTP/2 in time"_s);
     text.remove(QLocale().toString(QDate::currentDate(), QLocale::LongFormat)).remove(formats);
     for (const QString &name : data)
         text.remove(name);

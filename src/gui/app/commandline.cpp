@@ -46,7 +46,10 @@ CommandLine CommandLine::read()
     const QCommandLineOption nodes(
         u"nodes"_s, CommandLineText::tr("Nodes of the demo's etcd: 1 or 3."), u"NUMBER"_s);
     const QCommandLineOption api(
-        u"api"_s, CommandLineText::tr("Store of the demo's services: auto, v2 or v3."), u"API"_s);
+        u"api"_s,
+        CommandLineText::tr(
+            "API of the demo's services: v3 (the default), v2, or auto for v2 where etcd has it."),
+        u"API"_s);
     const QCommandLineOption screenshot(
         u"screenshot"_s,
         CommandLineText::tr("Write a picture of the window once data is shown, print a table "

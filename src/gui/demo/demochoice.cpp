@@ -17,6 +17,8 @@ DemoOptions demoOptions(const Settings &settings, int nodes, const QString &api)
     const QString store = api.isEmpty() ? settings.demoApi.value() : api;
     if (store == "v2"_L1 || store == "v3"_L1)
         options.api = store == "v2"_L1 ? Api::V2 : Api::V3;
+    else if (store == "auto"_L1)
+        options.api.reset();
     return options;
 }
 

@@ -83,6 +83,7 @@ DemoPanel::DemoPanel(DemoSession &demo, Session &session, QWidget *parent)
     connect(m_sightings, &Sightings::seen, this,
             [this](const QString &effect) { m_buttons[effect]->setLight(Light::Seen); });
     connect(&session, &Session::updated, this, &DemoPanel::showProgress);
+    connect(&session, &Session::updated, this, &DemoPanel::dismissRemoved);
     connect(&session, &Session::nodesChanged, this, &DemoPanel::showProgress);
 }
 
@@ -193,6 +194,7 @@ bool DemoPanel::eventFilter(QObject *watched, QEvent *event)
 
 void DemoPanel::begin(const QString &effect)
 {
+    m_resetEcho = {};
     EffectButton *button = m_buttons.value(effect);
     if (!button)
         return;
@@ -257,8 +259,21 @@ void DemoPanel::showProgress()
                       .arg(m_isTouched ? m_firstRows : rows));
 }
 
+/// Services that a reset has removed are not down.
+void DemoPanel::dismissRemoved()
+{
+    if (m_resetEcho.hasExpired())
+        return;
+    for (const ServiceCounts &service : m_session.services()) {
+        if (service.counts.total() == 0 || service.lost > 0)
+            m_session.dismiss(service.id());
+    }
+}
+
 void DemoPanel::beginAgain()
 {
+    m_resetEcho.setRemainingTime(std::chrono::seconds(5));
+    dismissRemoved();
     setPuttingRight(false);
     m_isTouched = false;
     m_begun = nullptr;

@@ -3,6 +3,7 @@
 
 #include "model/rows/instancestate.h"
 
+#include <QDeadlineTimer>
 #include <QHash>
 #include <QWidget>
 
@@ -49,6 +50,7 @@ private:
     void putRight();
     void setPuttingRight(bool isPuttingRight);
     void showProgress();
+    void dismissRemoved();
     void beginAgain(); ///< in the first state
 
     DemoSession &m_demo;
@@ -66,7 +68,8 @@ private:
     qsizetype m_firstRows = 0; ///< how many instances there were before the first effect
     bool m_isTouched = false;  ///< an effect was begun since the first state
     bool m_isPuttingRight = false;
-    bool m_isRight = false; ///< that is done, but was not seen here yet
+    QDeadlineTimer m_resetEcho; ///< until then the deletions of a reset may still arrive
+    bool m_isRight = false;     ///< that is done, but was not seen here yet
 };
 
 } // namespace EtcdRegistry

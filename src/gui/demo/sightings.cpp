@@ -84,6 +84,13 @@ bool changesAgainAndAgain(const Sight &sight)
     });
 }
 
+bool isServiceDown(const Sight &sight)
+{
+    return std::ranges::any_of(sight.session.services(), [&](const ServiceCounts &service) {
+        return service.service == sight.effect.service && service.counts.downServices > 0;
+    });
+}
+
 bool hasTwenty(const Sight &sight)
 {
     return sight.has({EntryKind::Joined})
@@ -118,6 +125,7 @@ constexpr std::pair<QLatin1StringView, bool (*)(const Sight &)> rules[]{
      [](const Sight &sight) {
          return sight.has({EntryKind::Left, EntryKind::Gone});
      }},
+    {"outage"_L1, isServiceDown},
     {"scale"_L1, hasTwenty},
     {"roll-out"_L1, hasNewVersion},
     {"flap"_L1, [](const Sight &sight) { return sight.has({EntryKind::Flapping}); }},
