@@ -115,7 +115,7 @@ void LookupAllCommand::surveyed()
             single.output = Options::Output::JsonLines;
         finishWith(rowsWithStates({*row}, RegistryTitles(m_session.services()), single));
     };
-    checkLeases(report, [chosen](const Row &row) { return hasSameId(*row.instance, chosen); });
+    checkLeases(report, [chosen](const Row &row) { return isSameRow(*row.instance, chosen); });
 }
 
 void LookupAllCommand::reportCounts(const QList<Instance> &candidates)
@@ -143,9 +143,8 @@ void ExportAllCommand::surveyed()
             if (!snapshots[i])
                 return fail(snapshots[i].error());
             Snapshot snapshot = *snapshots[i];
-            snapshot.instances.removeIf([this](const Instance &each) {
-                return !isSelected(ServiceId::of(each), m_options);
-            });
+            snapshot.instances.removeIf(
+                [this](const Instance &each) { return !isSelected(each, m_options); });
             lines += exportLines(snapshot, m_session.connectionOf(registries[i]));
         }
         if (lines.isEmpty())

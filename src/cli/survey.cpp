@@ -2,6 +2,7 @@
 #include "cli/survey.h"
 
 #include "cli/output.h"
+#include "layout/layouts.h"
 #include "layout/servicenames.h"
 #include "layout/titledlayout.h"
 
@@ -22,12 +23,22 @@ ConnectionString scopeOf(const Options &options)
     return connection;
 }
 
-bool isSelected(const ServiceId &service, const Options &options)
+bool isSelected(const Instance &instance, const Options &options)
 {
     const QString &nameSpace = options.connection.nameSpace;
-    return (!options.allLayouts || nameSpace.isEmpty() || isBelow(service.nameSpace, nameSpace))
-           && (options.arguments.isEmpty()
-               || hasName({.service = service.name, .registry = service.registry}, options.name()));
+    if (options.allLayouts && !nameSpace.isEmpty() && !isBelow(instance.nameSpace, nameSpace))
+        return false;
+    return options.arguments.isEmpty() || hasName(instance, options.name());
+}
+
+bool isSelected(const ServiceId &service, const Options &options)
+{
+    return isSelected(
+        Instance{.nameSpace = service.nameSpace,
+                 .service = service.name,
+                 .key = layoutOf(service.registry).prefix(service.nameSpace, service.name),
+                 .registry = service.registry},
+        options);
 }
 
 SurveyCommand::SurveyCommand(const Options &options)
@@ -67,8 +78,7 @@ void SurveyCommand::awaitListing()
 Rows SurveyCommand::selectedRows() const
 {
     Rows rows = m_session.rows();
-    rows.removeIf(
-        [this](const Row &row) { return !isSelected(ServiceId::of(*row.instance), m_options); });
+    rows.removeIf([this](const Row &row) { return !isSelected(*row.instance, m_options); });
     return rows;
 }
 

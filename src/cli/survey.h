@@ -10,7 +10,8 @@ namespace EtcdRegistry::Cli {
 
 /// The connection with which a RegistryList shows the registries that the command covers.
 ConnectionString scopeOf(const Options &options);
-/// Whether the command's NAME and namespace select this service.
+/// Whether the command's NAME and namespace select it.
+bool isSelected(const Instance &instance, const Options &options);
 bool isSelected(const ServiceId &service, const Options &options);
 
 /// Base class of the commands that take one look at what the window would show.

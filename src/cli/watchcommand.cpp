@@ -86,7 +86,7 @@ void WatchCommand::end()
 
 bool WatchCommand::isWanted(const Instance &instance) const
 {
-    if (!isSelected(ServiceId::of(instance), m_options))
+    if (!isSelected(instance, m_options))
         return false;
     // Nobody can use what is no document: see lookup.
     return m_options.until != "joined"_L1 || instance.problem != Instance::Problem::NotAnObject;

@@ -8,6 +8,7 @@
 #include "gui/wall/walltile.h"
 #include "gui/widgets/chip.h"
 #include "gui/widgets/documentview.h"
+#include "gui/widgets/fieldmessage.h"
 #include "layout/nativelayout.h"
 #include "model/rows/servicestate.h"
 #include "model/session/session.h"
@@ -38,6 +39,7 @@ private Q_SLOTS:
     void seesACrashAndTheRecovery();
     void showsBothStoresAndLaterRegistries();
     void joinsTheRegistryInUse();
+    void warnsOfHidingADnsRecord();
     void remembersARegistryThatIsEmptyNow();
 
 private:
@@ -201,6 +203,11 @@ void TestIncident::showsBothStoresAndLaterRegistries()
 
     QVERIFY(open(etcd.connectionString(u"?layout=kratos"_s)));
     QCOMPARE(groups(), QStringList{u"Kratos"_s});
+    const QByteArray member =
+        R"({"conn_url":"postgres://127.0.0.1:1/p","api_url":"http://127.0.0.1:2","state":"running"})";
+    QVERIFY(etcd.put(Api::V2, u"service/db/members/a"_s, member));
+    QVERIFY(open(etcd.connectionString(u"?layout=patroni"_s)));
+    QCOMPARE(groups(), QStringList{u"Patroni"_s});
     QVERIFY(open(etcd.connectionString(u"/shop"_s)));
     QCOMPARE(groups(), QStringList());
 }
@@ -232,6 +239,18 @@ void TestIncident::joinsTheRegistryInUse()
     session().leave({*session().rows().last().instance});
     QTRY_COMPARE(session().rows().size(), 1);
     QCOMPARE(stateOfService(trial), u"absent"_s);
+}
+
+void TestIncident::warnsOfHidingADnsRecord()
+{
+    EtcdCluster etcd;
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    QVERIFY(etcd.put(Api::V3, u"/skydns/test/shop/db"_s, R"({"host":"127.0.0.3"})"));
+    QVERIFY(open(etcd.connectionString()));
+    QCOMPARE(session().counts()[InstanceState::Alive], 1); // permanent keys are normal there
+    child<QAction>(*m_window, u"joinAction"_s)->trigger();
+    child(the<JoinDialog>(), u"name"_s)->setText(u"db.shop.test"_s);
+    QCOMPARE(child<FieldMessage>(*m_window, u"nameMessage"_s)->kind(), FieldMessage::Kind::Warning);
 }
 
 void TestIncident::remembersARegistryThatIsEmptyNow()

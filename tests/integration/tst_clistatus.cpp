@@ -167,9 +167,9 @@ void TestCliStatus::watchesANewRegistry()
     Cli watch(arguments(u"watch db --layout all --until joined -v"_s));
     watch.setProcessChannelMode(QProcess::MergedChannels);
     QVERIFY(watch.startAndRead(3)); // a line for each registry
-    QVERIFY(m_cluster.etcd().put(
-        Api::V3, u"/service/db/members/a"_s,
-        R"({"conn_url":"postgres://127.0.0.1:1/p","api_url":"http://127.0.0.1:2","state":"stopped"})"));
+    const QByteArray member =
+        R"({"conn_url":"postgres://127.0.0.1:1/p","api_url":"http://127.0.0.1:2","state":"stopped"})";
+    QVERIFY(m_cluster.etcd().put(Api::V3, u"/service/db/members/a"_s, member));
     QCOMPARE(watch.end().status(), 0);
     QVERIFY2(watch.output.contains("Patroni/db"), watch.output);
     QCOMPARE(run(u"status db --json"_s), 1);

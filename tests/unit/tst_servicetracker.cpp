@@ -151,6 +151,29 @@ private Q_SLOTS:
         QCOMPARE(played.update.counts.total(), int(played.instances.size()));
     }
 
+    void followsServicesIntoOtherKeys()
+    {
+        const RegistryId moleculer(Api::V3, u"moleculer"_s);
+        ServiceTracker tracker;
+        tracker.setListed(moleculer, true);
+        QDateTime now = QDateTime::currentDateTimeUtc();
+        InstancePtr node;
+        const auto downAfter = [&](const QString &services) {
+            const InstancePtr before = std::exchange(
+                node, std::make_shared<const Instance>(Instance{
+                          .service = services, .key = u"info/node-1"_s, .registry = moleculer}));
+            tracker.record({before ? Change::Kind::Changed : Change::Kind::Joined, {node}, before},
+                           now);
+            now = now.addSecs(30);
+            return tracker.update({}, {Row{{node}}}, now).counts.downServices;
+        };
+        QCOMPARE(downAfter(u"node-1"_s), 0); // no services yet
+        QCOMPARE(downAfter(u"math"_s), 0);
+        QCOMPARE(downAfter(u"math,posts"_s), 0);
+        QCOMPARE(downAfter(u"math,users"_s), 1);
+        QCOMPARE(downAfter(u"math,posts,users"_s), 0);
+    }
+
     void saysNothingOfAHiddenRegistry()
     {
         Story story(u"j1 m1 x1"_s);

@@ -71,6 +71,7 @@ void Commands::join(const Service &prefilled, RegistryId registry, int port)
             dialog->addRegistry(titles.registry(each), m_session.connectionOf(each));
     }
     dialog->setWindowTitle(tr("Join on %1").arg(m_clusterName));
+    dialog->setRegistered(m_session.rows());
     dialog->setTemplate(prefilled, port);
     const auto guard = [this, dialog] { dialog->setProduction(m_session.guards().isProduction); };
     connect(&m_session, &Session::guardsChanged, dialog, guard);

@@ -9,6 +9,7 @@
 #include "gui/widgets/scrollview.h"
 #include "gui/widgets/writeguards.h"
 #include "layout/layouts.h"
+#include "layout/servicenames.h"
 #include "ui_joindialog.h"
 
 #include <QComboBox>
@@ -264,6 +265,13 @@ void JoinDialog::refresh()
     if (m_isProduction && !m_plan.services.isEmpty() && m_plan.services.constFirst().port == 0
         && planned().port.toInt() <= 0 && QUrl(planned().url).port() <= 0)
         m_plan.remarks.insert(JoinPlan::Field::Port, {.text = tr("Required in production.")});
+    if (layout && layout->dns && m_plan.record && !m_plan.remarks.contains(JoinPlan::Field::Name)) {
+        for (const Row &row : std::as_const(m_registered)) {
+            if (const QString warning = hidingWarning(m_plan.record->key, *row.instance);
+                !warning.isEmpty())
+                m_plan.remarks.insert(JoinPlan::Field::Name, {false, warning});
+        }
+    }
     m_takeOver->hide(); // both buttons are about the key before this change
     m_elsewhere->hide();
     showRemarks();

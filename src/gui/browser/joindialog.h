@@ -2,6 +2,7 @@
 #pragma once
 
 #include "model/join/joinplan.h"
+#include "model/rows/row.h"
 
 #include <QDialog>
 
@@ -33,6 +34,9 @@ public:
     /// Offers a registry of the cluster in the selector, which is shown if there are several.
     void addRegistry(const QString &title, const ConnectionString &connection);
     RegistryId registry() const; ///< that is selected
+
+    /// What is registered now, to warn of DNS records that the new one would hide.
+    void setRegistered(const Rows &rows) { m_registered = rows; }
 
     /// Fills the form with this service. `port` takes the place of its own port, unless it is 0.
     void setTemplate(const Service &service, int port = 0);
@@ -83,6 +87,7 @@ private:
     int m_freePort = 0;
     ConnectionString m_connection;
     JoinForm m_given; ///< the form before anything was typed
+    Rows m_registered;
     JoinPlan m_plan;
     bool m_nameDue = false;  ///< an untouched form does not complain that the name is missing
     QList<Service> m_asked;  ///< the services of the last request

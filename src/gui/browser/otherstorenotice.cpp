@@ -16,7 +16,7 @@ OtherStoreNotice::OtherStoreNotice(Session &session)
     , m_session(session)
 {
     m_timer.callOnTimeout(this, &OtherStoreNotice::look);
-    if (!session.registries().isAutomatic() || session.connection().api) // else both are shown
+    if (!session.registries().coversBothStores())
         m_timer.start(1s);
 }
 

@@ -76,10 +76,10 @@ RowsUpdate updateOf(const Rows &before, Rows after)
     for (int i = 0; i < int(update.rows.size()); ++i) {
         const Row &row = std::as_const(update.rows)[i];
         // Mostly both rows share one instance: then no strings are compared.
-        while (old != before.end() && !hasSameId(*old->instance, *row.instance)
+        while (old != before.end() && !isSameRow(*old->instance, *row.instance)
                && clusterLess(*old->instance, *row.instance))
             ++old;
-        if (old == before.end() || !hasSameId(*old->instance, *row.instance)) {
+        if (old == before.end() || !isSameRow(*old->instance, *row.instance)) {
             update.added.push_back(i);
             continue;
         }

@@ -151,7 +151,7 @@ void RowKeeper::remove(const InstancePtr &instance)
 const Row *RowKeeper::shown(const InstancePtr &instance) const
 {
     const auto row = std::lower_bound(m_rows.cbegin(), m_rows.cend(), instance, rowLess);
-    return row != m_rows.cend() && hasSameId(*row->instance, *instance) ? &*row : nullptr;
+    return row != m_rows.cend() && isSameRow(*row->instance, *instance) ? &*row : nullptr;
 }
 
 void RowKeeper::set(const LiveInstance &live, Clock::time_point now)
@@ -380,7 +380,7 @@ Rows RowKeeper::merged() const
         const auto place = std::lower_bound(known, m_rows.cend(), instance, rowLess);
         while (known != place)
             rows.append(*known++);
-        if (known != m_rows.cend() && hasSameId(*known->instance, *instance))
+        if (known != m_rows.cend() && isSameRow(*known->instance, *instance))
             ++known;
         if (row)
             rows.append(*row);

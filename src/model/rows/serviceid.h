@@ -34,9 +34,12 @@ inline bool clusterLess(const Instance &a, const Instance &b)
     return a.registry == b.registry ? instanceLess(a, b) : a.registry < b.registry;
 }
 
-inline bool hasSameId(const Instance &a, const Instance &b)
+/// Whether neither is clusterLess() than the other. The service of a key can change.
+inline bool isSameRow(const Instance &a, const Instance &b)
 {
-    return &a == &b || (a.registry == b.registry && a.key == b.key);
+    return &a == &b
+           || (a.registry == b.registry && a.key == b.key
+               && compareShared(a.service, b.service) == 0);
 }
 
 /// The registry is null unless the service names its store, as those of Session::registrations()

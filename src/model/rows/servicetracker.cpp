@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/rows/servicetracker.h"
+#include "layout/layouts.h"
+#include "layout/servicenames.h"
 
 #include <algorithm>
 #include <span>
@@ -20,6 +22,32 @@ std::span<const Row> rowsOfService(const Rows &rows, const ServiceId &id)
     const Row *const first =
         std::ranges::lower_bound(rows.constData(), end, id, std::less(), serviceOf);
     return {first, std::ranges::upper_bound(first, end, id, std::less(), serviceOf)};
+}
+
+/// Whether one key registers several services, whose names together are Instance::service.
+bool hasSharedKeys(RegistryId registry)
+{
+    const LayoutDescription *layout = descriptionOf(registry);
+    return layout && layout->servicesField >= 0;
+}
+
+/// A node that has no services, as while it starts or stops, is listed under its own name.
+bool offersService(const Instance &instance)
+{
+    return isInTraffic(instance)
+           && !(hasSharedKeys(instance.registry) && instance.key.endsWith(u'/' + instance.service));
+}
+
+/// Whether keys with other combinations of services offer all that this one did.
+bool isServedElsewhere(const ServiceId &id, const Rows &rows)
+{
+    return hasSharedKeys(id.registry)
+           && std::ranges::all_of(id.name.split(serviceSeparator), [&](const QString &name) {
+                  return std::ranges::any_of(rows, [&](const Row &row) {
+                      return row.instance->registry == id.registry && isInTraffic(*row.instance)
+                             && hasName(*row.instance, name);
+                  });
+              });
 }
 
 bool isRowBefore(const Row &a, const Row &b)
@@ -50,21 +78,25 @@ void ServiceTracker::record(const Change &change, const QDateTime &now)
     if (change.kind == Change::Kind::Renewed || change.kind == Change::Kind::DeadlineRead)
         return;
     const InstancePtr &before = isGone(change.kind) ? change.live.instance : change.before;
-    const bool wasIn = before && isInTraffic(*before);
-    const bool isIn = !isGone(change.kind) && isInTraffic(*change.live.instance);
-    if (isIn && !wasIn) {
+    const bool wasIn = before && offersService(*before);
+    const bool isIn = !isGone(change.kind) && offersService(*change.live.instance);
+    if (wasIn && isIn && before->service == change.live.instance->service)
+        return;
+    if (isIn)
         arrive(*change.live.instance);
-    } else if (wasIn && !isIn) {
+    if (wasIn) {
         const ServiceId id = ServiceId::of(*before);
+        const bool isRenamed = id.name != change.live.instance->service;
         History &history = m_histories[id];
         (change.kind == Change::Kind::Expired ? history.expired : history.left)
-            .append({before, now, change.kind});
+            .append({before, now, isRenamed ? Change::Kind::Left : change.kind});
         m_touched.insert(id);
     }
 }
 
 void ServiceTracker::arrive(const Instance &instance)
 {
+    m_isDirty |= hasSharedKeys(instance.registry); // see isServedElsewhere()
     const auto found = m_histories.find(ServiceId::of(instance));
     if (found == m_histories.end())
         return;
@@ -143,9 +175,9 @@ RowsUpdate ServiceTracker::update(const Rows &before, const Rows &registered, co
 void ServiceTracker::review(const ServiceId &id, History &history, const Rows &registered,
                             const QDateTime &now)
 {
-    const bool isUp = std::ranges::any_of(rowsOfService(registered, id), [](const Row &row) {
-        return !row.ours && isInTraffic(*row.instance);
-    });
+    const auto serves = [](const Row &row) { return !row.ours && isInTraffic(*row.instance); };
+    const bool isUp = std::ranges::any_of(rowsOfService(registered, id), serves)
+                      || isServedElsewhere(id, registered);
     if (isUp && history.outage.since.isValid()) {
         m_changes.outages[id] = history.outage = {};
         history.graceEnd = {};
@@ -243,15 +275,15 @@ void ServiceTracker::assess(RowsUpdate &update) const
         if (m_listed.contains(id.registry))
             entryOf(id).minimum = minimum;
     }
-    QSet<ServiceId> restarting;
+    QSet<ServiceId> excused; // restarting, or served under other names
     for (const auto &[id, history] : m_histories) {
         const bool hasOutage = history.outage.since.isValid();
         if (!m_listed.contains(id.registry) || (!hasOutage && history.expired.isEmpty()))
             continue;
         ServiceCounts &service = entryOf(id);
-        if (history.graceEnd.isValid()) {
-            restarting.insert(id);
-        } else {
+        if (history.graceEnd.isValid() || (!hasOutage && service.counts.rows() == 0))
+            excused.insert(id);
+        if (!history.graceEnd.isValid()) {
             service.downSince = history.outage.since;
             service.lost = hasOutage ? history.outage.was : int(history.expired.size());
         }
@@ -259,7 +291,7 @@ void ServiceTracker::assess(RowsUpdate &update) const
     for (ServiceCounts &service : services) {
         StateCounts &counts = service.counts;
         counts.downServices = service.downSince.isValid()
-                              || (service.inTraffic == 0 && !restarting.contains(service.id()));
+                              || (service.inTraffic == 0 && !excused.contains(service.id()));
         counts.shortServices =
             counts.downServices == 0 && (service.lost > 0 || service.inTraffic < service.minimum);
         update.counts.downServices += counts.downServices;

@@ -21,6 +21,12 @@ int freshnessRank(const LiveStatus &status)
     return int(std::ranges::find(order, status.freshness) - order.begin());
 }
 
+bool mayBeInEitherStore(const ConnectionString &connection)
+{
+    const LayoutDescription *layout = descriptionOf(connection);
+    return layout && !layout->api && connection.nameSpace.isEmpty();
+}
+
 bool isSettled(const LiveStatus &status)
 {
     return status.freshness != LiveStatus::Freshness::Connecting || status.error;
@@ -39,8 +45,9 @@ RegistryList::RegistryList(const ConnectionString &connection, LiveCluster &live
     : m_live(live)
     , m_isAutomatic(connection.layout == "native"_L1 && !connection.isNativeOnly
                     && connection.nameSpace.isEmpty())
+    , m_coversBothStores(!connection.api && (m_isAutomatic || mayBeInEitherStore(connection)))
     , m_onlyStore(connection.api)
-    , m_search(m_isAutomatic ? Search::NotStarted : Search::Done)
+    , m_search(m_isAutomatic || m_coversBothStores ? Search::NotStarted : Search::Done)
 {
     connect(&live, &LiveCluster::openFailed, this, [this](const Error &error) {
         m_status.error = error;
@@ -83,7 +90,7 @@ void RegistryList::start(const Choices &choices)
 void RegistryList::opened(RegistryId own)
 {
     m_own = own;
-    if (m_choices.value(own, true) || !m_isAutomatic)
+    if (m_choices.value(own, true) || m_search == Search::Done)
         follow(own);
     else
         search();
@@ -121,7 +128,9 @@ void RegistryList::setShown(RegistryId registry, bool shown)
 void RegistryList::offer(RegistryId registry)
 {
     m_isOwnFound |= registry == m_own;
-    if (m_isAutomatic && m_choices.value(registry, true)
+    const bool isOwnElsewhere = m_coversBothStores && registry.layout() == m_own.layout()
+                                && registry.root() == m_own.root();
+    if ((m_isAutomatic || isOwnElsewhere) && m_choices.value(registry, true)
         && m_onlyStore.value_or(registry.api()) == registry.api())
         follow(registry);
 }

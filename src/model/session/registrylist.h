@@ -29,6 +29,7 @@ public:
 
     /// Whether detected registries are shown: the connection names no layout and no namespace.
     bool isAutomatic() const { return m_isAutomatic; }
+    bool coversBothStores() const { return m_coversBothStores; }
     RegistryId own() const { return m_own; } ///< that of the connection; null until it is open
     QList<RegistryId> shown() const { return m_statuses.keys(); }
     bool isShown(RegistryId registry) const { return m_statuses.contains(registry); }
@@ -64,6 +65,7 @@ private:
 
     LiveCluster &m_live;
     const bool m_isAutomatic;
+    const bool m_coversBothStores;
     const std::optional<Api> m_onlyStore;
     RegistryId m_own;
     bool m_isOwnFound = false;
