@@ -464,6 +464,7 @@ void TestSecure::saysOnceThatARightIsGone()
     using State = Registration::State;
     QVERIFY(grant("READ"));
     QVERIFY(waitForTtl(etcd, Api::V3, 2 * 4s));
+    QTRY_VERIFY(told.isEmpty() || told.last().state != State::Rejoining);
     QList<State> states;
     for (const Registration &each : std::as_const(told)) {
         if (each.state == State::Alive) // a beat that was under way
@@ -471,7 +472,8 @@ void TestSecure::saysOnceThatARightIsGone()
         states += each.state;
         QCOMPARE(each.lastError->code, Error::Code::PermissionDenied);
     }
-    if (!states.isEmpty())
+    // etcd may report the end of the lease just before our own timer does.
+    if (!states.isEmpty() && states != QList{State::Late, State::Rejoining, State::Lost})
         QCOMPARE(states, (QList{State::Late, State::Lost, State::Rejoining, State::Lost}));
 
     QVERIFY(grant("READWRITE"));
