@@ -88,7 +88,7 @@ void DoctorCommand::surveyed()
                                       gap,
                                       m_options.connection.toString(),
                                       {}});
-    } else {
+    } else if (!m_session.status().error) { // else the doctor has a finding that comes first
         findUnexamined();
     }
     checkLeases([this] {
@@ -121,10 +121,12 @@ void DoctorCommand::findUnexamined()
     auto *detection = new Detection(m_options.connection, this);
     connect(detection, &Detection::found, this, [this](const Detection::Found &found) {
         for (const FoundRegistry &each : found.registries) {
-            if (each.id() != m_session.registries().own())
+            // The check Api looks at the same registry in the other store.
+            const RegistryId own = m_session.registries().own();
+            if (each.layout != own.layout() || each.id().root() != own.root())
                 m_report.findings.append({Finding::Check::Registries, Severity::Unknown,
                                           tr("Not examined: %1.").arg(each.toString()),
-                                          each.options(), tr("Use --layout all.")});
+                                          u"layout="_s + each.layout, tr("Use --layout all.")});
         }
         partDone();
     });

@@ -36,6 +36,7 @@ etcd_registry_library(model
         journal/presence.cpp journal/presence.h
         rows/arrangement.cpp rows/arrangement.h
         rows/comparerows.cpp rows/comparerows.h
+        rows/countdown.h
         rows/instancecolumn.h
         rows/instancefilter.cpp rows/instancefilter.h
         rows/instancestate.cpp rows/instancestate.h

@@ -45,7 +45,7 @@ void TestNpmLife::beatsQuietlyThenCrashes()
     connect(&session, &Session::updated, this, [&](const RowsUpdatePtr &update) {
         added += int(update->added.size());
         changed += int(update->changed.size());
-        if (update->rows.isEmpty()) {
+        if (update->registered.isEmpty()) {
             if (added > 0)
                 gone = Clock::now();
         } else {

@@ -115,7 +115,7 @@ void TestConnectionString::good_data()
     row("a?refresh=&api=&layout=", "http://a:4001");
     row("a/ns?api=v2", "http://a:4001/ns?api=v2");
     row("a?api=v3&api=auto", "http://a:4001");
-    row("a?layout=native&api=auto&wire=auto", "http://a:4001");
+    row("a?layout=native&api=auto&wire=auto", "http://a:4001?layout=native");
     row("a?wire=gateway", "http://a:4001?wire=gateway");
     row("a?timeout=300&deadline=2000", "http://a:4001?timeout=300&deadline=2000");
     row("a?layout=kratos&root=/my/team", "http://a:4001?layout=kratos&root=/my/team");

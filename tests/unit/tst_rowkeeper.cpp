@@ -171,7 +171,8 @@ void TestRowKeeper::comesToBeLateByTimeAlone()
     RowKeeper keeper;
     QSignalSpy updated(&keeper, &RowKeeper::updated);
     QSignalSpy late(&keeper, &RowKeeper::late);
-    keeper.begin({live(u"x"_s, 1, "{}", 3s)}); // due 250 ms ago, as nobody knew
+    keeper.setStatus({.heard = Clock::now() - 2s}); // stops its clock before a row is expiring
+    keeper.begin({live(u"x"_s, 1, "{}", 3s)});      // due 250 ms ago, as nobody knew
     keeper.taken();
     QCOMPARE(updated[0][0].value<RowsUpdatePtr>()->rows[0].state, InstanceState::Late);
 

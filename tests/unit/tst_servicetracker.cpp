@@ -174,6 +174,20 @@ private Q_SLOTS:
         QCOMPARE(downAfter(u"math,posts,users"_s), 0);
     }
 
+    void hidesAnOldCountdown()
+    {
+        using namespace std::chrono_literals;
+        const auto read = Instance::Clock::now();
+        const Row row{{std::make_shared<const Instance>(Instance{.api = Api::V3,
+                                                                 .lease = 1,
+                                                                 .hasTtl = true,
+                                                                 .ttl = 30s,
+                                                                 .expires = read + 25s,
+                                                                 .observed = read})}};
+        QVERIFY(stateSentence(row, read + 1s).contains("24 s"_L1));
+        QVERIFY(stateSentence(row, read + 60s).contains("not known"_L1));
+    }
+
     void saysNothingOfAHiddenRegistry()
     {
         Story story(u"j1 m1 x1"_s);

@@ -41,6 +41,7 @@ RegistriesDialog::RegistriesDialog(const ConnectionString &connection, RegistryL
     m_list->setAccessibleName(tr("Registries"));
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
+    m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_list->ensurePolished(); // so that frameWidth() is right
     m_list->setFixedHeight(m_list->header()->sizeHint().height() + 2 * m_list->frameWidth()

@@ -403,6 +403,8 @@ void InstancePanel::tellVisibleKeys()
     const auto [first, last] = m_table->visibleRows();
     for (int row = first; row >= 0 && row <= last; ++row)
         ids.append(m_model.row(row).instance->id());
+    if (const auto row = currentRow()) // its details are shown
+        ids.append(row->instance->id());
     m_session.setOnScreen(ids);
 }
 

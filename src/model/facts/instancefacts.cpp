@@ -69,9 +69,10 @@ QString ttlText(const Instance &instance)
 
 QString timeLeftText(const Instance &instance, Instance::Clock::time_point now)
 {
-    return !instance.hasTtl   ? InstanceFactsText::tr("it never expires by itself")
-           : instance.expires ? durationText(duration_cast<milliseconds>(*instance.expires - now))
-                              : InstanceFactsText::tr("not known yet");
+    return !instance.hasTtl ? InstanceFactsText::tr("it never expires by itself")
+           : instance.expires && (instance.lease == 0 || *instance.expires > now)
+               ? durationText(duration_cast<milliseconds>(*instance.expires - now))
+               : InstanceFactsText::tr("not known yet");
 }
 
 QString nameSpaceText(const Instance &instance)
@@ -90,17 +91,14 @@ QString beatsText(const LiveInstance &live)
 {
     if (!live.instance->hasTtl)
         return InstanceFactsText::tr("none, as it has no TTL");
-    const QString note =
-        live.instance->api == Api::V3
-            ? InstanceFactsText::tr("; v3 tells of beats only while it is in sight")
-            : QString();
     if (!hasCadence(live))
-        return InstanceFactsText::tr("not known yet") + note;
+        return live.instance->api == Api::V3
+                   ? InstanceFactsText::tr("not known yet; measured while it is on screen")
+                   : InstanceFactsText::tr("not known yet");
     const double perMinute = 60'000.0 / double(live.cadence.count());
     return InstanceFactsText::tr("%1 a minute, every %2")
-               .arg(QLocale().toString(perMinute, 'f', perMinute < 9.95 ? 1 : 0),
-                    durationText(live.cadence))
-           + note;
+        .arg(QLocale().toString(perMinute, 'f', perMinute < 9.95 ? 1 : 0),
+             durationText(live.cadence));
 }
 
 } // namespace

@@ -6,6 +6,7 @@
 #include "layout/semantics.h"
 #include "model/base/savefile.h"
 #include "model/rows/arrangement.h"
+#include "model/rows/countdown.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>
@@ -65,17 +66,21 @@ Json::Fields cellsOf(const Row &row, const InstanceTable &table)
             cells.append({u"url"_s, Json::quoted(instance.url)});
             break;
         case InstanceColumn::UpFor:
-            cells.append({u"seenForSeconds"_s, seconds(table.now - row.firstSeen)});
+            cells.append({u"seenForSeconds"_s, row.state == InstanceState::Down
+                                                   ? unknown
+                                                   : seconds(table.now - row.firstSeen)});
             break;
         case InstanceColumn::LivesOn:
             cells.append({u"expiresInSeconds"_s, !instance.hasTtl ? "\"never\""
-                                                 : instance.expires
+                                                 : hasCountdown(row, table.now)
                                                      ? seconds(*instance.expires - table.now)
                                                      : unknown});
             break;
         case InstanceColumn::LastBeat: {
             const auto beat = lastBeat(instance);
-            cells.append({u"lastBeatSecondsAgo"_s, beat ? seconds(table.now - *beat) : unknown});
+            cells.append({u"lastBeatSecondsAgo"_s, beat && hasCountdown(row, table.now)
+                                                       ? seconds(table.now - *beat)
+                                                       : unknown});
             break;
         }
         case InstanceColumn::Store:

@@ -3,6 +3,7 @@
 
 #include "base/plaintext.h"
 #include "model/base/durationtext.h"
+#include "model/rows/countdown.h"
 
 #include <QHash>
 
@@ -339,7 +340,7 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
     case GoneRole:
         return isGone;
     case LifeRole:
-        return isGone ? QVariant() : life(*row.instance);
+        return isGone || !hasCountdown(row, m_now) ? QVariant() : life(*row.instance);
     case FreshnessRole:
         return freshness(row);
     default:
@@ -373,12 +374,12 @@ QString InstanceModel::text(const Row &row, int column) const
             return tr("gone");
         if (!instance.hasTtl)
             return tr("never");
-        return instance.expires && !m_silentSince
+        return hasCountdown(row, m_now) && !m_silentSince
                    ? durationText(duration_cast<milliseconds>(*instance.expires - m_now))
                    : tr("–");
     case LastBeat: {
         const auto beat = lastBeat(instance);
-        return beat && !m_silentSince ? since(*beat) : tr("–");
+        return beat && hasCountdown(row, m_now) && !m_silentSince ? since(*beat) : tr("–");
     }
     case Store:
         return instance.api == Api::V2 ? u"v2"_s : u"v3"_s;

@@ -5,6 +5,7 @@
 #include "layout/semantics.h"
 #include "model/base/durationtext.h"
 #include "model/base/timetext.h"
+#include "model/rows/countdown.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/row.h"
 
@@ -188,7 +189,7 @@ QString stateSentence(const Row &row, Instance::Clock::time_point now,
     if (!instance.hasTtl || row.state == InstanceState::NoTtl)
         return sentence(InstanceStateText::tr(
             "it never expires by itself; it stays until someone deletes it."));
-    if (!instance.expires || !instance.ttl) {
+    if (!hasCountdown(row, now) || !instance.ttl) {
         return row.state == InstanceState::Paused
                    ? sentence(InstanceStateText::tr("we hold it and do not beat; it will expire."))
                    : sentence(
@@ -232,7 +233,7 @@ QString spokenRow(const Row &row, Instance::Clock::time_point now,
                                   : stateName(row.state)};
     if (row.ours)
         parts.append(InstanceStateText::tr("held by this window"));
-    if (instance.expires && !silentSince) {
+    if (hasCountdown(row, now) && !silentSince) {
         const auto left = duration_cast<milliseconds>(*instance.expires - now);
         const double seconds = std::max(0.0, double(left.count()) / 1000);
         parts.append(
