@@ -13,6 +13,10 @@ target_compile_definitions(etcd-registry-options INTERFACE
     QT_NO_KEYWORDS QT_NO_CONTEXTLESS_CONNECT ETCD_REGISTRY_VERSION="${PROJECT_VERSION}")
 # Designated initializers leave fields out on purpose.
 target_compile_options(etcd-registry-options INTERFACE -Wall -Wextra -Wno-missing-field-initializers)
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+    # It reports every call such as layoutOf(temporary), whose result does not refer to the argument.
+    target_compile_options(etcd-registry-options INTERFACE -Wno-dangling-reference)
+endif()
 if(ETCD_REGISTRY_WARNINGS_AS_ERRORS)
     target_compile_options(etcd-registry-options INTERFACE -Werror)
 endif()
