@@ -60,6 +60,13 @@ public:
                                  .what = tr("Whether the registry may be written was not asked: "
                                             "the connection is read-only."),
                                  .where = where()};
+            else if (prefix().isEmpty() && !m_seen.write
+                     && m_seen.write.error().code == Code::PermissionDenied)
+                m_all += Finding{.check = Check::Write,
+                                 .severity = Severity::Unknown,
+                                 .what = tr("Write access is not known: this layout has no key "
+                                            "prefix, and the user may not write all keys."),
+                                 .where = where()};
             else
                 concludeRight(Check::Write, m_seen.write, tr("The registry may be written."),
                               tr("The registry may be read, but not written: %1."));
@@ -130,7 +137,9 @@ private:
             finding.advice = tr("Put user:password@ before the host.");
             break;
         case Code::PermissionDenied:
-            finding.advice = tr("Ask for the right on %1.").arg(prefix());
+            finding.advice = prefix().isEmpty()
+                                 ? tr("Ask for access to all keys: this layout has no key prefix.")
+                                 : tr("Ask for the right on %1.").arg(prefix());
             break;
         case Code::LoginRefused:
             finding.advice =

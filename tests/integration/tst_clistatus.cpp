@@ -113,6 +113,7 @@ void TestCliStatus::doctorNamesWhatItSkips()
                  && !m_output.contains(key.toUtf8()),
              m_output);
     QCOMPARE(run(u"doctor --layout all"_s), 1);
+    QVERIFY2(!m_output.contains("not written"), m_output);
     QVERIFY2(m_output.contains(key.toUtf8()) && !m_output.contains("Not examined"), m_output);
     QCOMPARE(run(u"status --json"_s), 1);
     const QJsonObject worst = array().first().toObject();

@@ -80,7 +80,8 @@ void TestLeaseChecks::coversMoreThanTheBudgetAcrossAnElection()
     SeenCluster seen(etcd.connectionString());
     seen.cluster.setLeaseBudget(50);
     QTRY_COMPARE(seen.instances.size(), 1000);
-    seen.cluster.setOnScreen(seen.instances.keys().first(300));
+    const QList<InstanceId> ids = seen.instances.keys();
+    seen.cluster.setOnScreen(ids.first(300));
     QTRY_COMPARE(seen.unchecked(), 0);
     const int calls = callsOf(etcd, "LeaseTimeToLive") + callsOf(etcd, "LeaseLeases");
     QCOMPARE_LE(calls, 50 * (elapsed.elapsed() / 1000 + 1));

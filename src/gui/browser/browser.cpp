@@ -353,7 +353,7 @@ void Browser::chooseInstance(const QString &key, const QString &nameSpace, const
             return m_details->setRow({}); // whether it has gone is not known
         return m_details->setGone(wanted);
     }
-    const Row row = *found;
+    const Row &row = *found;
     m_tree->setScope(Scope::of(ServiceId::of(*row.instance)));
     m_instances->select(row.instance->id());
     m_details->setRow(row); // even if the filter hides it in the table

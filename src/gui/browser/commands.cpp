@@ -105,6 +105,11 @@ void Commands::join(JoinDialog *dialog, const QList<Service> &services, bool tak
                     return;
                 if (error.code == Error::Code::Taken)
                     taken(dialog, registry, services[done], error);
+                else if (error.code == Error::Code::PermissionDenied && !isNative(registry))
+                    dialog->failed(tr("This user may not write %1. Ask for that permission, or "
+                                      "select another registry.")
+                                       .arg(plainLine(layoutOf(registry).prefix(
+                                           services[done].nameSpace, services[done].name))));
                 else if (error.code == Error::Code::PermissionDenied && !(takeOver && done == 0))
                     dialog->taken(error.message(), 0); // perhaps only reading is not permitted
                 else

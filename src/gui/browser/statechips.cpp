@@ -54,7 +54,7 @@ void StateChips::fit(int width)
         needed += chip->widthFor(false) + Measures::narrowGap();
     using enum InstanceState;
     for (const std::optional<InstanceState> state :
-         {NoTtl, Expiring, Broken, Unchecked, Late, Down}) {
+         {NoTtl, Broken, Unchecked, Expiring, Late, Down}) {
         Chip *chip = *std::ranges::find(m_chips, state, &Chip::state);
         chip->setCompact(needed > width);
         needed -= chip->widthFor(false) - chip->sizeHint().width();

@@ -55,9 +55,10 @@ QString newsText(const JournalEntry &entry, const QDateTime &now)
 {
     using namespace std::chrono;
     const milliseconds ago(entry.time.msecsTo(now));
-    return ago < 1min ? WallText::tr("%1 just now", "late just now").arg(kindName(entry.kind))
-                      : WallText::tr("%1 %2 ago", "joined 3 min ago")
-                            .arg(kindName(entry.kind), durationText(floor<minutes>(ago)));
+    return ago < 1min
+               ? WallText::tr("one %1 just now", "one late just now").arg(kindName(entry.kind))
+               : WallText::tr("one %1 %2 ago", "one joined 3 min ago")
+                     .arg(kindName(entry.kind), durationText(floor<minutes>(ago)));
 }
 
 QString othersText(int count, int inTrouble)

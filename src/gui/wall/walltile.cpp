@@ -7,6 +7,8 @@
 
 #include <QPainter>
 
+#include <algorithm>
+
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
@@ -91,10 +93,20 @@ void WallTile::paintEvent(QPaintEvent *)
     QRectF line(padding, (this->height() - height) / 2, width() - 2 * padding,
                 largeMetrics.height());
     const auto text = [&](const QString &text, const QColor &color, Qt::Alignment alignment = {}) {
+        painter.save();
+        // Below the name, a line shrinks by up to a third before it is cut.
+        if (const double share = line.width() / (metrics.horizontalAdvance(text) + 1);
+            share < 1 && painter.font().weight() != large.weight()) {
+            QFont smaller = font();
+            smaller.setPixelSize(
+                int(QFontInfo(smaller).pixelSize() * std::max(share * 0.97, 0.67)));
+            painter.setFont(smaller);
+        }
         painter.setPen(color);
         painter.drawText(
             line, int(Qt::AlignVCenter | alignment),
             QFontMetricsF(painter.font()).elidedText(text, Qt::ElideRight, line.width()));
+        painter.restore();
     };
 
     QRectF sign = line;

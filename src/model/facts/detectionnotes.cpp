@@ -9,7 +9,8 @@ QStringList detectionNotes(const Detection::Found &found)
 {
     QStringList notes;
     for (const auto &[program, keys] : found.others)
-        notes.append(Detection::tr("%1: %2 keys, not a service registry")
+        notes.append((keys == 1 ? Detection::tr("%1: %2 key, not shown")
+                                : Detection::tr("%1: %2 keys, not shown"))
                          .arg(program, QLocale().toString(keys)));
     if (found.isPartial)
         notes.append(Detection::tr("Only keys you may read were searched"));

@@ -168,7 +168,7 @@ std::vector<int> Arrangement::matching() const
     for (const ServiceCounts &service : m_services) {
         int passing = 0;
         for (const int end = i + service.counts.rows(); i < end; ++i)
-            passing += passes(i);
+            passing += m_rows[i].state != InstanceState::Down && passes(i);
         matching.push_back(passing);
     }
     return matching;

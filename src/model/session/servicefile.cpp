@@ -75,7 +75,8 @@ QStringList sortedAddresses(const QSet<QString> &addresses)
 QByteArray storedServicesJson(const StoredServices &stored)
 {
     QJsonArray services;
-    for (auto [id, entry] : stored.services) {
+    for (const auto &[id, fields] : stored.services) {
+        QJsonObject entry = fields;
         if (!entry.contains("down"_L1) && !entry.contains("minimum"_L1))
             continue;
         entry.insert("registry"_L1, id.registry.toString());
