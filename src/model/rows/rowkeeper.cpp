@@ -16,15 +16,13 @@ constexpr auto maxWatchDelay = 10s;
 /// When the row's state changes next if nothing but time passes.
 Instance::Clock::time_point nextState(const Row &row)
 {
-    // v3: only a lease query makes an instance late, and that arrives as a change
-    const auto due = row.instance->api == Api::V2 ? beatDue(row) : std::nullopt;
     const auto never = Instance::Clock::time_point::max();
+    // v3: only a lease query makes an instance late, and that arrives as a change
+    const auto due = row.instance->api == Api::V2 ? beatDue(row).value_or(never) : never;
     switch (row.state) {
     case InstanceState::Alive:
     case InstanceState::Drained:
-        return row.instance->cutShort > 0ms
-                   ? std::min(due.value_or(never), directoryEndsSoon(*row.instance))
-                   : due.value_or(never);
+        return row.instance->cutShort > 0ms ? std::min(due, directoryEndsSoon(*row.instance)) : due;
     case InstanceState::Late:
         return *row.instance->expires - *row.instance->ttl / 5;
     default:
