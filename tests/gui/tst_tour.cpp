@@ -230,11 +230,16 @@ void TestTour::doStep(MainWindow &window, Tour &tour, Hand hand)
             qFatal("%s: %s", qPrintable(tour.place().text), qPrintable(fault));
         if (!tour.isDone() && tour.target() && !tour.place().isWaiting
             && tour.place().text != acted) {
-            acted = tour.place().text;
             QWidget *top = tour.target().widget->window();
-            top->activateWindow(); // as a window manager would, where a dialog was closed
-            if (QTest::qWaitForWindowActive(top))
-                hand(window, tour);
+            if (const QWidget *modal = QApplication::activeModalWidget(); modal && modal != top)
+                return false; // it is about to close
+            // Not isActiveWindow(), which is true while a closed dialog still has the focus
+            if (QApplication::activeWindow() != top) {
+                top->activateWindow(); // as a window manager would
+                return false;
+            }
+            acted = tour.place().text;
+            hand(window, tour);
         }
         return tour.isDone();
     };

@@ -242,9 +242,7 @@ void TestWindowTexts::tellsBeats_data()
     QTest::newRow("no TTL") << Api::V2 << false << false << u"none, as it has no TTL"_s;
     QTest::newRow("not yet") << Api::V2 << true << false << u"not known yet"_s;
     QTest::newRow("v2") << Api::V2 << true << true << u"12 a minute, every 5.0 s"_s;
-    QTest::newRow("v3")
-        << Api::V3 << true << true
-        << u"12 a minute, every 5.0 s; v3 tells of beats only while it is in sight"_s;
+    QTest::newRow("v3") << Api::V3 << true << true << u"12 a minute, every 5.0 s"_s;
 }
 
 void TestWindowTexts::tellsBeats()
