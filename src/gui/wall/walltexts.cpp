@@ -56,8 +56,8 @@ QString newsText(const JournalEntry &entry, const QDateTime &now)
     using namespace std::chrono;
     const milliseconds ago(entry.time.msecsTo(now));
     return ago < 1min
-               ? WallText::tr("one %1 just now", "one late just now").arg(kindName(entry.kind))
-               : WallText::tr("one %1 %2 ago", "one joined 3 min ago")
+               ? WallText::tr("last: %1 just now", "last: late just now").arg(kindName(entry.kind))
+               : WallText::tr("last: %1 %2 ago", "last: joined 3 min ago")
                      .arg(kindName(entry.kind), durationText(floor<minutes>(ago)));
 }
 

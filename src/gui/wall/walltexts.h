@@ -10,7 +10,7 @@ namespace EtcdRegistry {
 
 /// "4 instances" or, if one is in trouble, "1 of 4 late"; or its shortageText().
 QString tileText(const ServiceCounts &service);
-/// What changed last, and when in the steps that people count in: "one joined 3 min ago".
+/// What changed last, and when in the steps that people count in: "last: joined 3 min ago".
 QString newsText(const JournalEntry &entry, const QDateTime &now);
 QString othersText(int count, int inTrouble); ///< "and 37 more, all well"
 
