@@ -144,6 +144,8 @@ void TestCliStatus::includesStoredOutages()
     {
         ConnectionString oneNode = ConnectionString::parse(m_cluster.connectionString()).value();
         oneNode.endpoints.resize(1);
+        oneNode.user = u"root"_s; // who sees more of the nodes than the operator
+        oneNode.credentials = std::make_shared<KnownSecrets>(u"root"_s);
         Session window(oneNode);
         window.storeServicesIn(m_data.filePath(u"etcd-registry-browser/services"_s),
                                ServiceFile::Access::ReadWrite);

@@ -435,6 +435,9 @@ QFuture<Result<QList<Node>>> Members::survey()
                             removeSpare(nodes, members, m_transport.pool().order());
                             nodes = introduced(nodes, members);
                             for (Node &node : nodes) {
+                                // Only root may see a status, but the member list has the ID too.
+                                if (node.clusterId == 0 && node.reachable && !node.name.isEmpty())
+                                    node.clusterId = m_transport.pool().clusterId();
                                 if (isForeign(node))
                                     beForeign(node);
                             }
