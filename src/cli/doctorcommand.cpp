@@ -56,8 +56,9 @@ QByteArray jsonOf(const Finding &finding)
 
 void DoctorCommand::start()
 {
-    SurveyCommand::start();
-    if (!m_options.allLayouts)
+    if (m_options.allLayouts)
+        SurveyCommand::start();
+    else
         examine({m_options.connection});
 }
 
@@ -88,7 +89,7 @@ void DoctorCommand::surveyed()
                                       gap,
                                       m_options.connection.toString(),
                                       {}});
-    } else if (!m_session.status().error) { // else the doctor has a finding that comes first
+    } else {
         findUnexamined();
     }
     checkLeases([this] {
@@ -112,6 +113,16 @@ void DoctorCommand::examine(const QList<ConnectionString> &registries)
             }
         }
         partDone();
+        if (m_options.allLayouts)
+            return;
+        // Leases and other registries can be read only from a cluster with a leader.
+        const bool isLeaderless = std::ranges::any_of(m_report.findings, [](const Finding &each) {
+            return each.check == Finding::Check::Leader && each.severity > Severity::Unknown;
+        });
+        if (m_report.isReached && !isLeaderless)
+            SurveyCommand::start();
+        else
+            partDone();
     });
 }
 
