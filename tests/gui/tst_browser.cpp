@@ -234,6 +234,8 @@ void TestBrowser::keepsEverythingInPlace()
     QCOMPARE(selected.size(), 3);
 
     for (int round = 0; round < 6; ++round) {
+        // Else changed rows are sorted again after a second, which a slow first round takes.
+        static_cast<InstanceModel *>(m_table->model())->setHeld(round == 0);
         Rows next;
         for (int i = 0; i < all.size(); ++i) { // some come, some go, some change
             const QString &key = all[i].instance->key;

@@ -404,6 +404,7 @@ void TestRun::check()
     QTRY_VERIFY(!isRegistered(store));
     ::kill(serverPid(), SIGUSR2);
     QTRY_VERIFY(isRegistered(store));
+    QTRY_VERIFY(cli.errorSoFar().endsWith(" is registered.\n"));
     ::kill(pid_t(cli.processId()), SIGINT);
     QCOMPARE(cli.end().status(), 7);
     QVERIFY2(cli.error.contains("is left: ") && cli.error.endsWith(" is registered.\n"), cli.error);
@@ -476,6 +477,7 @@ void TestRun::registryIsDown()
     QVERIFY2(told.contains("could not be registered"), told);
     QVERIFY2(etcd.restart(0), qPrintable(etcd.error()));
     QTRY_VERIFY_WITH_TIMEOUT(isRegistered(store, &etcd), 60000);
+    QTRY_VERIFY(cli.errorSoFar().contains("is registered"));
     QCOMPARE(loggedAt("SIGTERM"), 0);
     ::kill(pid_t(cli.processId()), SIGINT);
     QCOMPARE(cli.end().status(), 7);
