@@ -50,9 +50,10 @@ void TestTraefikPeer::initTestCase()
     if (!isInstalled("traefik"))
         QSKIP("traefik is not installed");
     QVERIFY2(m_etcd.start(), qPrintable(m_etcd.error()));
-    for (int i = 0; i < int(m_backends.size()); ++i) {
-        QVERIFY(m_backends[i].listen(QHostAddress::LocalHost));
-        connect(&m_backends[i], &QTcpServer::newConnection, this, [this, i] {
+    int next = 0;
+    for (QTcpServer &backend : m_backends) {
+        QVERIFY(backend.listen(QHostAddress::LocalHost));
+        connect(&backend, &QTcpServer::newConnection, this, [this, i = next++] {
             QTcpSocket *socket = m_backends[i].nextPendingConnection();
             connect(socket, &QTcpSocket::readyRead, socket, [socket, body = url(i).toUtf8()] {
                 socket->write("HTTP/1.0 200 OK\r\n\r\n" + body + '\n');

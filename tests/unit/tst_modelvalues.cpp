@@ -188,7 +188,7 @@ void TestModelValues::sentences()
     edit(row, [](Instance &i) { i.expires.reset(); });
     QCOMPARE(stateSentence(row, start), u"Paused: we hold it and do not beat; it will expire."_s);
     row.state = InstanceState::Alive;
-    QCOMPARE(stateSentence(row, start), u"Alive: it has a TTL; the time left is not known yet."_s);
+    QCOMPARE(stateSentence(row, start), u"Alive: time left not known yet."_s);
     row.state = InstanceState::NoTtl;
     QVERIFY(stateSentence(row, start).startsWith(u"No TTL: it never expires"_s));
     row.state = InstanceState::Broken;

@@ -178,7 +178,7 @@ QString stateSentence(const Row &row, Instance::Clock::time_point now,
         return sentence(InstanceStateText::tr("it gets no traffic (%1).")
                             .arg(plainText(drainReason(instance), 100)));
     if (row.state == InstanceState::Unchecked)
-        return sentence(InstanceStateText::tr("it is not known whether its heartbeats arrive."));
+        return sentence(InstanceStateText::tr("it may be late."));
     if (instance.cutShort.count() > 0) {
         const auto left = duration_cast<milliseconds>(*instance.expires - now);
         return sentence(
@@ -192,8 +192,7 @@ QString stateSentence(const Row &row, Instance::Clock::time_point now,
     if (!hasCountdown(row, now) || !instance.ttl) {
         return row.state == InstanceState::Paused
                    ? sentence(InstanceStateText::tr("we hold it and do not beat; it will expire."))
-                   : sentence(
-                       InstanceStateText::tr("it has a TTL; the time left is not known yet."));
+                   : sentence(InstanceStateText::tr("time left not known yet."));
     }
 
     const auto left = duration_cast<milliseconds>(*instance.expires - now);
