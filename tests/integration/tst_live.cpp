@@ -112,7 +112,9 @@ void TestLive::tellsWhatHappens()
     QVERIFY(m_etcd.put(api, was, documentOf(u"was"_s, 1, R"({"weight":2})")));
     QTRY_VERIFY(seen.last(was, Kind::Changed));
     QVERIFY(seen.last(was, Kind::Changed)->before->document == documentOf(u"was"_s, 1));
-    QVERIFY(m_etcd.put(api, dies, documentOf(u"dies"_s, 3), 2));
+    // On v3, expiry is inferred from a reading taken while the lease was late. The TTL makes that
+    // interval several seconds long, so that a busy machine does not miss it.
+    QVERIFY(m_etcd.put(api, dies, documentOf(u"dies"_s, 3), api == Api::V3 ? 20 : 2));
     QTRY_VERIFY(seen.last(dies, Kind::Joined));
     seen.live.setOnScreen({dies});
     QVERIFY(m_etcd.remove(api, comes));
