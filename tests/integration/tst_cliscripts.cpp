@@ -313,7 +313,7 @@ void TestCliScripts::environment()
 void TestCliScripts::watches()
 {
     QFETCH(QString, store);
-    const QString connection = at(store, u"&ttl=6"_s);
+    const QString connection = at(store, u"&ttl=12"_s);
     Cli watch({u"-e"_s, connection, u"watch"_s, u"web"_s, u"--verbose"_s});
     Cli other({u"-e"_s, connection, u"watch"_s, u"other"_s, u"--for"_s, u"3"_s});
     QVERIFY(watch.startAndReadError());

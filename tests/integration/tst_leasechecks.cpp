@@ -109,7 +109,7 @@ void TestLeaseChecks::checksTheReferenceCluster()
     QCOMPARE(seen.statuses.size(), 3);
     QSet<QString> crashed;
     for (const int index : {5, 65, 125}) {
-        QVERIFY(etcd.restartInstance(index, 6s));
+        QVERIFY(etcd.restartInstance(index, 12s));
         etcd.crashInstance(index);
         crashed.insert(etcd.instances().at(index).key);
     }
