@@ -45,7 +45,11 @@ room(gui/browser ${gui/journal} gui/journal process)
 room(gui/demo ${gui/widgets} gui/widgets demo process)
 room(gui/page ${gui/browser} gui/browser ${gui/scenario} gui/scenario ${gui/demo} gui/demo)
 room(gui/tour ${gui/page} gui/page)
-room(gui/app ${gui/tour} gui/tour gui/wall doctor)
+room(gui/connections ${gui/page} gui/page doctor)
+room(gui/actions ${gui/connections} gui/connections)
+room(gui/settings ${gui/actions} gui/actions)
+room(gui/window ${gui/settings} gui/settings gui/tour gui/wall)
+room(gui/app ${gui/window} gui/window)
 
 # The folder of a path below src or of what stands in an include, which leaves "client/" out.
 function(room_of path result)

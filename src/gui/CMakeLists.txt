@@ -87,33 +87,33 @@ etcd_registry_library(gui
         tour/tourpointer.cpp tour/tourpointer.h
         tour/tourstep.cpp tour/tourstep.h
         tour/tourtarget.cpp tour/tourtarget.h
-        app/aboutbox.cpp app/aboutbox.h
-        app/actions.cpp app/actions.h
-        app/appearance.cpp app/appearance.h
+        connections/connectionbutton.cpp connections/connectionbutton.h
+        connections/profiledialog.cpp connections/profiledialog.h
+        connections/registriesdialog.cpp connections/registriesdialog.h
+        connections/savedconnections.cpp connections/savedconnections.h
+        connections/startpage.cpp connections/startpage.h
+        connections/testdialog.cpp connections/testdialog.h
+        actions/actions.cpp actions/actions.h
+        actions/pageactions.cpp actions/pageactions.h
+        actions/palette.cpp actions/palette.h
+        actions/paletteentries.cpp actions/paletteentries.h
+        actions/shortcutsdialog.cpp actions/shortcutsdialog.h
+        settings/appearance.cpp settings/appearance.h
+        settings/language.cpp settings/language.h
+        settings/pseudolanguage.cpp settings/pseudolanguage.h
+        settings/settingsdialog.cpp settings/settingsdialog.h
+        settings/windowplace.cpp settings/windowplace.h
+        window/aboutbox.cpp window/aboutbox.h
+        window/mainwindow.cpp window/mainwindow.h
+        window/mainwindowpages.cpp
+        window/signsdialog.cpp window/signsdialog.h
+        window/statusline.cpp window/statusline.h
+        window/toolbars.cpp window/toolbars.h
         app/commandline.cpp app/commandline.h
-        app/connectionbutton.cpp app/connectionbutton.h
-        app/language.cpp app/language.h
         app/leaveandexit.cpp app/leaveandexit.h
-        app/mainwindow.cpp app/mainwindow.h
-        app/mainwindowpages.cpp
-        app/pageactions.cpp app/pageactions.h
-        app/palette.cpp app/palette.h
-        app/paletteentries.cpp app/paletteentries.h
-        app/profiledialog.cpp app/profiledialog.h
-        app/pseudolanguage.cpp app/pseudolanguage.h
-        app/savedconnections.cpp app/savedconnections.h
         app/savepicture.cpp app/savepicture.h
         app/screenshot.cpp app/screenshot.h
-        app/settingsdialog.cpp app/settingsdialog.h
-        app/shortcutsdialog.cpp app/shortcutsdialog.h
-        app/signsdialog.cpp app/signsdialog.h
-        app/startpage.cpp app/startpage.h
-        app/statusline.cpp app/statusline.h
-        app/registriesdialog.cpp app/registriesdialog.h
-        app/testdialog.cpp app/testdialog.h
-        app/toolbars.cpp app/toolbars.h
         app/tourpictures.cpp app/tourpictures.h
-        app/windowplace.cpp app/windowplace.h
 )
 
 qt_add_resources(etcd-registry-gui tour PREFIX /tour BASE ${PROJECT_SOURCE_DIR}/resources/tour

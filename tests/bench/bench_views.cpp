@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/palette.h"
+#include "gui/actions/palette.h"
 #include "gui/browser/browser.h"
 #include "gui/browser/filterfield.h"
 #include "gui/browser/instancepanel.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "startbench.h"
 
-#include "gui/app/appearance.h"
-#include "gui/app/mainwindow.h"
 #include "gui/browser/instancepanel.h"
+#include "gui/settings/appearance.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/tableview.h"
+#include "gui/window/mainwindow.h"
 #include "model/session/settings.h"
 
 #include <QApplication>

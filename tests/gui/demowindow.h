@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "gui/app/mainwindow.h"
 #include "gui/demo/demochoice.h"
 #include "gui/demo/effectbutton.h"
+#include "gui/window/mainwindow.h"
 #include "model/session/settings.h"
 
 #include <QSignalSpy>

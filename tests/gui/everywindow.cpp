@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "everywindow.h"
 
-#include "gui/app/mainwindow.h"
-#include "gui/app/testdialog.h"
 #include "gui/browser/filterfield.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/joindialog.h"
 #include "gui/browser/leavedialog.h"
 #include "gui/browser/servicetree.h"
+#include "gui/connections/testdialog.h"
 #include "gui/demo/missingetcd.h"
 #include "gui/page/secretdialog.h"
 #include "gui/page/secretprompter.h"
@@ -17,6 +16,7 @@
 #include "gui/style/theme.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
+#include "gui/window/mainwindow.h"
 #include "layout/layoutdescription.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "demo/demosession.h"
-#include "gui/app/pseudolanguage.h"
+#include "gui/settings/pseudolanguage.h"
 
 #include <QFont>
 #include <QSize>

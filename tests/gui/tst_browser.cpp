@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/appearance.h"
 #include "gui/browser/browser.h"
 #include "gui/browser/detailspanel.h"
 #include "gui/browser/heldpanel.h"
@@ -10,6 +9,7 @@
 #include "gui/browser/servicetree.h"
 #include "gui/browser/statechips.h"
 #include "gui/journal/journalpanel.h"
+#include "gui/settings/appearance.h"
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
 #include "gui/style/motion.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "demowindow.h"
-#include "gui/app/startpage.h"
+#include "gui/connections/startpage.h"
 #include "gui/demo/demopanel.h"
 #include "gui/demo/missingetcd.h"
 #include "gui/page/sessionpage.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "everywindow.h"
 
-#include "gui/app/mainwindow.h"
 #include "gui/scenario/scenariodialog.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/tableview.h"
+#include "gui/window/mainwindow.h"
 #include "layout/layoutdescription.h"
 #include "layout/layouts.h"
 #include "paths.h"

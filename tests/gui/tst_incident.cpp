@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/mainwindow.h"
 #include "gui/browser/browser.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/joindialog.h"
@@ -9,6 +8,7 @@
 #include "gui/widgets/chip.h"
 #include "gui/widgets/documentview.h"
 #include "gui/widgets/fieldmessage.h"
+#include "gui/window/mainwindow.h"
 #include "layout/nativelayout.h"
 #include "model/rows/servicestate.h"
 #include "model/session/session.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/mainwindow.h"
 #include "gui/browser/filterfield.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/tableview.h"
+#include "gui/window/mainwindow.h"
 #include "layout/nativelayout.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "gui/style/measures.h"
 
-#include "gui/app/startpage.h"
 #include "gui/browser/joindialog.h"
+#include "gui/connections/startpage.h"
 #include "gui/page/closedialog.h"
 #include "gui/scenario/scenariodialog.h"
 #include "gui/style/fonts.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "demo/demosession.h"
-#include "gui/app/mainwindow.h"
 #include "gui/page/sessionpage.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/noticebar.h"
+#include "gui/window/mainwindow.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
 #include "testmain.h"

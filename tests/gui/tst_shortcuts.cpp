@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/actions.h"
-#include "gui/app/mainwindow.h"
-#include "gui/app/settingsdialog.h"
-#include "gui/app/shortcutsdialog.h"
+#include "gui/actions/actions.h"
+#include "gui/actions/shortcutsdialog.h"
+#include "gui/settings/settingsdialog.h"
 #include "gui/style/theme.h"
+#include "gui/window/mainwindow.h"
 #include "model/session/settings.h"
 
 #include "testmain.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/startpage.h"
+#include "gui/connections/startpage.h"
 #include "gui/style/colors.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/factsview.h"

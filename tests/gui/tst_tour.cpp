@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "etcdcluster.h"
-#include "gui/app/mainwindow.h"
 #include "gui/browser/filterfield.h"
 #include "gui/style/theme.h"
 #include "gui/tour/tour.h"
 #include "gui/tour/tourbubble.h"
 #include "gui/tour/tourpointer.h"
+#include "gui/window/mainwindow.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
 #include "testmain.h"

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "etcdcluster.h"
 #include "fill.h"
-#include "gui/app/mainwindow.h"
 #include "gui/style/theme.h"
 #include "gui/wall/wall.h"
 #include "gui/wall/wallpage.h"
 #include "gui/wall/walltexts.h"
 #include "gui/wall/walltile.h"
+#include "gui/window/mainwindow.h"
 #include "hostiletexts.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: MIT
 #include "files.h"
-#include "gui/app/mainwindow.h"
 #include "gui/app/savepicture.h"
 #include "gui/browser/browser.h"
 #include "gui/browser/instancecolumns.h"
@@ -8,6 +7,7 @@
 #include "gui/scenario/scenariodialog.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
+#include "gui/window/mainwindow.h"
 #include "model/base/savefile.h"
 #include "model/journal/journalentry.h"
 #include "model/journal/journalfile.h"

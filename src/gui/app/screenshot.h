@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "gui/app/mainwindow.h"
+#include "gui/window/mainwindow.h"
 
 namespace EtcdRegistry {
 

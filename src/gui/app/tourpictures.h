@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "gui/app/mainwindow.h"
 #include "gui/tour/tour.h"
+#include "gui/window/mainwindow.h"
 
 #include <QElapsedTimer>
 #include <QTimer>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/savedconnections.h"
+#include "gui/connections/savedconnections.h"
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
-#include "gui/app/profiledialog.h"
-#include "gui/app/testdialog.h"
+#include "gui/connections/profiledialog.h"
+#include "gui/connections/testdialog.h"
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"

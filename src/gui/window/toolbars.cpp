@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/toolbars.h"
+#include "gui/window/toolbars.h"
 
 #include "gui/style/measures.h"
 #include "ui_mainwindow.h"

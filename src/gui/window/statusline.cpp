@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/statusline.h"
+#include "gui/window/statusline.h"
 
 #include "base/plaintext.h"
 #include "gui/style/measures.h"

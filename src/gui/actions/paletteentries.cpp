@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/paletteentries.h"
+#include "gui/actions/paletteentries.h"
 
-#include "gui/app/actions.h"
+#include "gui/actions/actions.h"
 #include "model/connections/profiles.h"
 #include "model/rows/registrytitles.h"
 #include "model/session/session.h"

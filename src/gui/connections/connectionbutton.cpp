@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/connectionbutton.h"
+#include "gui/connections/connectionbutton.h"
 
 #include "base/plaintext.h"
 #include "gui/style/colors.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/windowplace.h"
+#include "gui/settings/windowplace.h"
 
 #include "gui/style/measures.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/shortcutsdialog.h"
+#include "gui/actions/shortcutsdialog.h"
 
-#include "gui/app/actions.h"
+#include "gui/actions/actions.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/rowdelegate.h"

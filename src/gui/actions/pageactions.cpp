@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/pageactions.h"
+#include "gui/actions/pageactions.h"
 
 #include "gui/browser/browser.h"
 #include "gui/browser/commands.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/aboutbox.h"
+#include "gui/window/aboutbox.h"
 
 #include <QCoreApplication>
 #include <QPushButton>

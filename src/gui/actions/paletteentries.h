@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "gui/app/palette.h"
+#include "gui/actions/palette.h"
 
 namespace EtcdRegistry {
 

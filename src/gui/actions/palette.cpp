@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/palette.h"
+#include "gui/actions/palette.h"
 
 #include "base/plaintext.h"
 #include "gui/style/measures.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/profiledialog.h"
+#include "gui/connections/profiledialog.h"
 
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"

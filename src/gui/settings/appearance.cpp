@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/appearance.h"
+#include "gui/settings/appearance.h"
 
 #include "gui/style/measures.h"
 #include "gui/style/motion.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/settingsdialog.h"
+#include "gui/settings/settingsdialog.h"
 
-#include "gui/app/actions.h"
-#include "gui/app/appearance.h"
-#include "gui/app/language.h"
-#include "gui/app/windowplace.h"
+#include "gui/actions/actions.h"
 #include "gui/browser/instancecolumns.h"
+#include "gui/settings/appearance.h"
+#include "gui/settings/language.h"
+#include "gui/settings/windowplace.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
 #include "model/journal/journal.h"

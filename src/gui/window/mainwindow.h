@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/connectionstring.h"
-#include "gui/app/palette.h"
+#include "gui/actions/palette.h"
 #include "model/connections/profile.h"
 
 #include <QMainWindow>

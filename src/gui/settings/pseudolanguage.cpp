@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/pseudolanguage.h"
+#include "gui/settings/pseudolanguage.h"
 
 #include <QRegularExpression>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/registriesdialog.h"
+#include "gui/connections/registriesdialog.h"
 
 #include "base/plaintext.h"
 #include "gui/style/measures.h"

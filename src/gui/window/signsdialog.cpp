@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/signsdialog.h"
+#include "gui/window/signsdialog.h"
 
 #include "gui/style/measures.h"
 #include "gui/widgets/scrollview.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/testdialog.h"
+#include "gui/connections/testdialog.h"
 
 #include "base/plaintext.h"
 #include "gui/style/measures.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/language.h"
+#include "gui/settings/language.h"
 
-#include "gui/app/pseudolanguage.h"
+#include "gui/settings/pseudolanguage.h"
 
 #include <QCoreApplication>
 #include <QDir>

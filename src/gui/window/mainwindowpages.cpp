@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
 // The members of MainWindow that open, show and close the page of a connection.
 #include "demo/demosession.h"
-#include "gui/app/connectionbutton.h"
-#include "gui/app/mainwindow.h"
-#include "gui/app/pageactions.h"
+#include "gui/actions/pageactions.h"
 #include "gui/browser/browser.h"
 #include "gui/browser/instancepanel.h"
+#include "gui/connections/connectionbutton.h"
 #include "gui/demo/demochoice.h"
 #include "gui/page/sessionpage.h"
 #include "gui/widgets/tableview.h"
+#include "gui/window/mainwindow.h"
 #include "model/session/settings.h"
 #include "ui_mainwindow.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/actions.h"
+#include "gui/actions/actions.h"
 
 #include "model/session/settings.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/app/startpage.h"
+#include "gui/connections/startpage.h"
 
 #include "base/connectionstring.h"
 #include "base/plaintext.h"
