@@ -46,9 +46,9 @@ room(gui/demo ${gui/widgets} gui/widgets demo process)
 room(gui/page ${gui/browser} gui/browser ${gui/scenario} gui/scenario ${gui/demo} gui/demo)
 room(gui/tour ${gui/page} gui/page)
 room(gui/connections ${gui/page} gui/page doctor)
-room(gui/actions ${gui/connections} gui/connections)
+room(gui/actions ${gui/connections} gui/connections gui/wall)
 room(gui/settings ${gui/actions} gui/actions)
-room(gui/window ${gui/settings} gui/settings gui/tour gui/wall)
+room(gui/window ${gui/settings} gui/settings gui/tour)
 room(gui/app ${gui/window} gui/window)
 
 # The folder of a path below src or of what stands in an include, which leaves "client/" out.
