@@ -96,7 +96,7 @@ void DemoCast::enter()
     }
     for (const Layout::Record &record : std::as_const(m_records)) {
         m_cluster.put(record.key, record.value, [done](bool written) {
-            done(written ? QString() : tr("The sample services can't be written."));
+            done(written ? QString() : tr("Cannot register the sample services."));
         });
     }
 }
@@ -112,7 +112,7 @@ std::optional<Registration> DemoCast::one(const QString &nameSpace, const QStrin
     });
     if (found != all.cend())
         return *found;
-    Q_EMIT noted(tr("No instance of %1 is left for this. Put everything right first.").arg(name));
+    Q_EMIT noted(tr("No instance of %1 is available. Reset the demo first.").arg(name));
     return {};
 }
 
@@ -180,7 +180,7 @@ void DemoCast::invite(const QString &name)
 {
     std::unique_ptr<ScenarioRunner> &runner = m_invited[name];
     if (runner && runner->alive() > 0) {
-        Q_EMIT noted(tr("This goes on already. Put everything right to begin it anew."));
+        Q_EMIT noted(tr("This simulation is already running. Reset the demo to start it again."));
         return;
     }
     if (runner) { // all of them have crashed
@@ -222,7 +222,7 @@ void DemoCast::write(const Layout::Record &record)
     m_added += record.key;
     m_cluster.put(record.key, record.value, [this](bool written) {
         if (!written)
-            Q_EMIT noted(tr("etcd did not take the entry. Look at its nodes."));
+            Q_EMIT noted(tr("etcd rejected the write. Check the Nodes tab."));
     });
 }
 
@@ -279,7 +279,7 @@ void DemoCast::compare()
         } else if (--m_roundsLeft > 0) {
             QTimer::singleShot(500ms, this, &DemoCast::compare);
         } else {
-            Q_EMIT failed(listed ? tr("Some services could not be brought back. Try it again.")
+            Q_EMIT failed(listed ? tr("Some services could not be restored. Try again.")
                                  : listed.error().message());
         }
     });

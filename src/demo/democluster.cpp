@@ -81,7 +81,7 @@ void DemoCluster::tellWhenWhole()
         return;
     if (!std::exchange(m_isStarted, true)) {
         if (m_options.api == Api::V2 && !m_nodes.front().etcd->servesV2())
-            Q_EMIT failed(tr("This etcd has no v2 API any more. Choose v3 for the demo session."));
+            Q_EMIT failed(tr("This etcd version has no v2 API. Select v3 for the demo session."));
         else
             Q_EMIT started();
     } else if (std::exchange(m_isRestoring, false)) {

@@ -41,8 +41,7 @@ bool DemoFaults::canSpareOne()
         return false;
     if (m_cluster.running().size() > m_cluster.majority())
         return true;
-    Q_EMIT noted(
-        tr("With one node more away there would be no majority. Restart the nodes first."));
+    Q_EMIT noted(tr("Losing another node would break quorum. Restart the nodes first."));
     return false;
 }
 
@@ -74,7 +73,7 @@ void DemoFaults::killLeader()
         return;
     m_cluster.findLeader([this](int leader) {
         if (leader < 0)
-            Q_EMIT noted(tr("The cluster has no leader just now. Try it again."));
+            Q_EMIT noted(tr("The cluster currently has no leader. Try again."));
         else if (canSpareOne())
             m_cluster.kill(leader);
     });
@@ -90,7 +89,7 @@ void DemoFaults::takeMajority()
 void DemoFaults::restore()
 {
     if (m_cluster.running().size() == m_cluster.size())
-        Q_EMIT noted(tr("All nodes are there already."));
+        Q_EMIT noted(tr("All nodes are already running."));
     else
         m_cluster.restore();
 }
@@ -110,16 +109,17 @@ void DemoFaults::write(int number)
     static const QString megabyte = base64(QByteArray(1 << 20, ' '));
     const QJsonObject request{{u"key"_s, base64("demo/fill/" + QByteArray::number(number))},
                               {u"value"_s, megabyte}};
-    m_cluster.ask(nodes.first(), u"kv/put"_s, request,
-                  [this, number, resets = m_resets](const Answer &written) {
-                      if (resets != m_resets) // a write can wait for a leader until a reset is over
-                          return;
-                      if (written)
-                          write(number + 1);
-                      else if (number == 1)
-                          Q_EMIT noted(
-                              tr("The store takes nothing: it is full, or has no leader."));
-                  });
+    m_cluster.ask(
+        nodes.first(), u"kv/put"_s, request,
+        [this, number, resets = m_resets](const Answer &written) {
+            if (resets != m_resets) // a write can wait for a leader until a reset is over
+                return;
+            if (written)
+                write(number + 1);
+            else if (number == 1)
+                Q_EMIT noted(
+                    tr("etcd rejects writes: its storage quota is exceeded, or it has no leader."));
+        });
 }
 
 void DemoFaults::cutOffWatches(const std::function<void()> &done)

@@ -80,11 +80,9 @@ void DemoSession::populate()
 void DemoSession::judgeLoss()
 {
     if (!m_isReady || m_cluster.running().size() < m_cluster.majority())
-        fail(tr("The etcd of the demo session has ended. Start the demo again."));
+        fail(tr("The demo's etcd has exited. Start the demo again."));
     else
-        Q_EMIT noted(
-            tr("A node of the demo session has ended by itself. Restart the nodes to bring it "
-               "back."));
+        Q_EMIT noted(tr("A demo node exited unexpectedly. Restart the nodes to restore it."));
 }
 
 /// An effect can fail after a reset has begun. Its message would read as the result of the reset.
@@ -118,7 +116,7 @@ QList<DemoEffect> DemoSession::effects() const
 void DemoSession::perform(const QString &effect)
 {
     if (!m_isReady || m_isRighting) {
-        Q_EMIT noted(tr("The demo session is being prepared. Try it again in a moment."));
+        Q_EMIT noted(tr("The demo session is being prepared. Try again in a moment."));
         return;
     }
     m_hasEffects = true;

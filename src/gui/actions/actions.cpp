@@ -210,7 +210,7 @@ QString Actions::refusal(const QKeySequence &keys, const QAction *action)
     const Qt::KeyboardModifiers modifiers = keys[0].keyboardModifiers();
     const Qt::Key key = keys[0].key();
     if (modifiers == Qt::AltModifier && key < Qt::Key_Escape)
-        return tr("Alt with a letter or a digit belongs to menus and buttons.");
+        return tr("Alt with a letter or digit is reserved for menus and buttons.");
     const bool isPlain = !(modifiers & ~Qt::ShiftModifier);
     const bool moves =
         isPlain && (key == Qt::Key_Space || (key >= Qt::Key_Home && key <= Qt::Key_PageDown));
@@ -218,7 +218,8 @@ QString Actions::refusal(const QKeySequence &keys, const QAction *action)
         (isPlain && (key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Delete))
         || keys == QKeySequence::Copy || keys == QKeySequence::SelectAll;
     if (moves || (acts && action->shortcutContext() != Qt::WidgetShortcut))
-        return tr("Tables and text fields need %1.").arg(keys.toString(QKeySequence::NativeText));
+        return tr("%1 is reserved for tables and text fields.")
+            .arg(keys.toString(QKeySequence::NativeText));
     return {};
 }
 

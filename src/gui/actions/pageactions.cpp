@@ -53,7 +53,7 @@ void PageActions::setPage(SessionPage *page)
         };
         const bool isAnyPaused = page->state() == SessionPage::State::Open
                                  && page->browser()->instances()->isAnySelected(isPaused);
-        m_ui.beatAction->setText(isAnyPaused ? tr("Resume &beat") : tr("Pause &beat"));
+        m_ui.beatAction->setText(isAnyPaused ? tr("Resume heart&beat") : tr("Pause heart&beat"));
     });
 
     if (DemoPanel *panel = page->demoPanel()) {

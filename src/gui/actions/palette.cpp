@@ -34,7 +34,7 @@ Palette::Palette(const QList<PaletteEntry> &entries, QWidget *parent)
 
     m_field->setPlaceholderText(tr("An action, service, namespace, connection or setting"));
     m_field->setAccessibleName(tr("Name"));
-    m_list->setAccessibleName(tr("What was found"));
+    m_list->setAccessibleName(tr("Search results"));
     m_list->setColumnCount(2);
     m_list->setHeaderHidden(true);
     m_list->setRootIsDecorated(false);

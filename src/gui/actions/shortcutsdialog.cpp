@@ -69,7 +69,7 @@ ShortcutsDialog::ShortcutsDialog(Actions &actions, QWidget *parent)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Keyboard shortcuts"));
-    m_search->setPlaceholderText(tr("Find an action or its keys"));
+    m_search->setPlaceholderText(tr("Search actions and shortcuts"));
     m_search->setAccessibleName(m_search->placeholderText());
     m_search->setClearButtonEnabled(true);
     connect(m_search, &QLineEdit::textChanged, this, &ShortcutsDialog::search);
@@ -86,7 +86,7 @@ ShortcutsDialog::ShortcutsDialog(Actions &actions, QWidget *parent)
     said->addWidget(m_message, 1);
     said->addWidget(m_answer);
     layout->addLayout(said);
-    m_message->setHelp(tr("Press the new keys in one of the fields. Backspace removes them."));
+    m_message->setHelp(tr("Press the new shortcut in either field. Backspace clears it."));
     connect(m_answer, &QPushButton::clicked, this, [this] {
         m_list->setFocus();
         m_next();
@@ -97,7 +97,7 @@ ShortcutsDialog::ShortcutsDialog(Actions &actions, QWidget *parent)
     m_allDefaults = buttons->addButton(tr("&All defaults"), QDialogButtonBox::ResetRole);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_allDefaults, &QPushButton::clicked, this, [this] {
-        ask(tr("What you have chosen gives way to the defaults."), tr("&Reset all"), [this] {
+        ask(tr("All custom shortcuts will be reset to their defaults."), tr("&Reset all"), [this] {
             m_actions.resetShortcuts();
             showShortcuts();
         });
@@ -229,7 +229,7 @@ void ShortcutsDialog::propose(const QList<QKeySequence> &shortcuts)
         others.append(tr("%1 (%2)").arg(Actions::nameOf(*other), Actions::keysOf(*other)));
     if (others.isEmpty())
         return give();
-    ask(tr("Used by %1, which would lose it.").arg(others.join(tr(", "))), tr("&Take it"), give);
+    ask(tr("Already used by %1.").arg(others.join(tr(", "))), tr("Reassign shor&tcut"), give);
 }
 
 void ShortcutsDialog::ask(const QString &warning, const QString &answer,

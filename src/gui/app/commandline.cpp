@@ -37,32 +37,33 @@ CommandLine CommandLine::read()
         CommandLineText::tr("See every service registered in an etcd cluster."));
     parser.addHelpOption();
     parser.addVersionOption();
-    parser.addPositionalArgument(u"CONNECTION"_s,
-                                 CommandLineText::tr("Connect to it at once, for example "
-                                                     "http://127.0.0.1:2379/shop."),
-                                 u"[CONNECTION]"_s);
+    parser.addPositionalArgument(
+        u"CONNECTION"_s,
+        CommandLineText::tr(
+            "Connection to open at startup, for example http://127.0.0.1:2379/shop."),
+        u"[CONNECTION]"_s);
     const QCommandLineOption demo(
         u"demo"_s, CommandLineText::tr("Start a private etcd with sample services."));
     const QCommandLineOption nodes(
-        u"nodes"_s, CommandLineText::tr("Nodes of the demo's etcd: 1 or 3."), u"NUMBER"_s);
+        u"nodes"_s, CommandLineText::tr("Number of etcd nodes in the demo: 1 or 3."), u"NUMBER"_s);
     const QCommandLineOption api(
         u"api"_s,
         CommandLineText::tr(
-            "API of the demo's services: v3 (the default), v2, or auto for v2 where etcd has it."),
+            "etcd API for the demo: v3 (the default), v2, or auto (v2 if available)."),
         u"API"_s);
     const QCommandLineOption screenshot(
         u"screenshot"_s,
-        CommandLineText::tr("Write a picture of the window once data is shown, print a table "
-                            "of the services, and end."),
+        CommandLineText::tr(
+            "Save a screenshot once data is loaded, print a table of the services, and exit."),
         u"FILE"_s);
     const QCommandLineOption scheme(
-        u"scheme"_s, CommandLineText::tr("Colours: light, dark or system."), u"SCHEME"_s);
+        u"scheme"_s, CommandLineText::tr("Colour scheme: light, dark or system."), u"SCHEME"_s);
     const QCommandLineOption select(u"select"_s,
-                                    CommandLineText::tr("Choose this service once data is shown."),
+                                    CommandLineText::tr("Select this service once data is loaded."),
                                     u"NAMESPACE/SERVICE"_s);
     const QCommandLineOption tour(
         u"tour"_s,
-        CommandLineText::tr("Walk the guided tour, write a picture of each step, and end."),
+        CommandLineText::tr("Run the guided tour, save a screenshot of each step, and exit."),
         u"FOLDER"_s);
     parser.addOptions({demo, nodes, api, screenshot, scheme, select, tour});
 
@@ -87,22 +88,22 @@ CommandLine CommandLine::read()
     if (parser.isSet(scheme))
         line.scheme = schemeNamed(parser.value(scheme));
     if (arguments.size() > 1)
-        line.fault =
-            CommandLineText::tr("One connection at a time: %1 is one too many.").arg(arguments[1]);
+        line.fault = CommandLineText::tr("Unexpected argument: %1. Specify only one connection.")
+                         .arg(arguments[1]);
     else if (line.demo && !arguments.isEmpty())
-        line.fault = CommandLineText::tr("Either --demo or a connection, not both.");
+        line.fault = CommandLineText::tr("Use either --demo or a connection, not both.");
     else if (parser.isSet(screenshot) && !line.demo && arguments.isEmpty())
         line.fault = CommandLineText::tr("--screenshot needs a connection, or --demo.");
     else if (parser.isSet(tour) && !line.demo)
         line.fault = CommandLineText::tr("--tour needs --demo: it changes the cluster.");
     else if (!line.demo && (parser.isSet(nodes) || parser.isSet(api)))
-        line.fault = CommandLineText::tr("--nodes and --api are for --demo.");
+        line.fault = CommandLineText::tr("--nodes and --api require --demo.");
     else if (parser.isSet(nodes) && line.nodes != 1 && line.nodes != 3)
         line.fault = CommandLineText::tr("A demo session has 1 or 3 nodes.");
     else if (parser.isSet(api) && !QStringList{u"auto"_s, u"v2"_s, u"v3"_s}.contains(line.api))
-        line.fault = CommandLineText::tr("No such store: %1. Say auto, v2 or v3.").arg(line.api);
+        line.fault = CommandLineText::tr("Unknown API: %1. Use auto, v2 or v3.").arg(line.api);
     else if (parser.isSet(scheme) && !line.scheme)
-        line.fault = CommandLineText::tr("No such colours: %1. Say light, dark or system.")
+        line.fault = CommandLineText::tr("Unknown colour scheme: %1. Use light, dark or system.")
                          .arg(parser.value(scheme));
     return line;
 }

@@ -43,8 +43,8 @@ void leaveAndExit(Session *session)
     QTimer::singleShot(longest, pending, [end, session = QPointer(session)] {
         const auto held = session ? session->registry().registrations().size() : 0;
         end(held == 0 ? QString()
-                      : Session::tr("%n registrations could not be left in time. They expire "
-                                    "by themselves.",
+                      : Session::tr("%n registrations could not be removed in time. They will "
+                                    "expire after their TTL.",
                                     nullptr, int(held)));
     });
     session->leaveAll();

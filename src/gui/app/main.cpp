@@ -72,7 +72,8 @@ private:
             complain(s_fault);
             std::_Exit(usageError);
         }
-        complain(MainText::tr("No window can be opened: %1. The command etcd-registry needs none.")
+        complain(MainText::tr(
+                     "Cannot open a window: %1. The etcd-registry command works without a display.")
                      .arg(s_heard.first().second));
         std::_Exit(EXIT_FAILURE);
     }

@@ -64,9 +64,9 @@ void Screenshot::take()
     printTable(out, *m_window.session());
     if (const QString error = savePicture(m_file, m_window.grab()); !error.isEmpty()) {
         out.flush();
-        return fail(tr("Cannot write a picture. %1").arg(error));
+        return fail(tr("Cannot save the screenshot. %1").arg(error));
     }
-    out << tr("The picture is in %1.").arg(m_file) << '\n';
+    out << tr("Screenshot saved to %1.").arg(m_file) << '\n';
     QCoreApplication::exit(0);
 }
 

@@ -82,8 +82,7 @@ TourPictures::TourPictures(MainWindow &window, const QString &folder)
 void TourPictures::walk()
 {
     if (m_waiting.elapsed() > patience)
-        return fail(
-            tr("The step %1 of the tour can't be done.").arg(m_tour->steps()[m_tour->at()].name));
+        return fail(tr("Cannot complete tour step %1.").arg(m_tour->steps()[m_tour->at()].name));
     // A place must have been there for a while: then all is at rest.
     if (const TourStep::Place place = m_tour->place(); place != std::exchange(m_place, place))
         return;
@@ -134,7 +133,7 @@ bool TourPictures::take(const QString &suffix)
     QDir().mkpath(m_folder);
     const QString error = savePicture(file, picture);
     if (!error.isEmpty())
-        fail(tr("Cannot write a picture. %1").arg(error));
+        fail(tr("Cannot save the screenshot. %1").arg(error));
     return error.isEmpty();
 }
 

@@ -102,7 +102,7 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
 void Browser::setUpTabs()
 {
     m_tabs->setDocumentMode(true);
-    m_tabs->setAccessibleName(tr("Journal, what is held here, and nodes"));
+    m_tabs->setAccessibleName(tr("Journal, my registrations and nodes"));
     m_tabs->tabBar()->setDrawBase(false);
     m_tabs->addTab(m_journal, tr("Jo&urnal"));
     m_tabs->addTab(m_held, {});
@@ -113,7 +113,9 @@ void Browser::setUpTabs()
         m_tabs->setTabText(m_tabs->indexOf(tab), count.isEmpty() ? title : counted.arg(count));
         placeTools();
     };
-    const auto countHeld = [this, count] { count(m_held, tr("Hel&d here"), tr("Hel&d here  %1")); };
+    const auto countHeld = [this, count] {
+        count(m_held, tr("My registrati&ons"), tr("My registrati&ons  %1"));
+    };
     const auto countNodes = [this, count] { count(m_nodes, tr("Nod&es"), tr("Nod&es  %1")); };
     countHeld();
     countNodes();

@@ -57,8 +57,8 @@ void Commands::join(const Service &prefilled, RegistryId registry, int port)
 {
     constexpr qsizetype mostEdited = 100'000; // layout time grows with the square of a line
     if (prefilled.document.size() > mostEdited || prefilled.name.size() > longestLine) {
-        return m_notice->show(tr("Its document or its name is too long to be edited here. Write it "
-                                 "to a file, and join it with etcd-registry join --doc."),
+        return m_notice->show(tr("The document or name is too long to edit here. Save the document "
+                                 "to a file and register it with etcd-registry join --doc."),
                               tr("Copy document"), [document = prefilled.document] {
                                   QGuiApplication::clipboard()->setText(
                                       QString::fromUtf8(plainJson(document)));
@@ -106,8 +106,8 @@ void Commands::join(JoinDialog *dialog, const QList<Service> &services, bool tak
                 if (error.code == Error::Code::Taken)
                     taken(dialog, registry, services[done], error);
                 else if (error.code == Error::Code::PermissionDenied && !isNative(registry))
-                    dialog->failed(tr("This user may not write %1. Ask for that permission, or "
-                                      "select another registry.")
+                    dialog->failed(tr("This user has no write permission for %1. Request access, "
+                                      "or select another registry.")
                                        .arg(plainLine(layoutOf(registry).prefix(
                                            services[done].nameSpace, services[done].name))));
                 else if (error.code == Error::Code::PermissionDenied && !(takeOver && done == 0))
@@ -221,7 +221,7 @@ void Commands::leaveNow(const QList<Instance> &instances)
     const auto tell = [this, of = instances.size()](int done) {
         if (of < many || m_leaveTimer.isActive()) // whose notice has the button that matters more
             return;
-        m_undo->show(tr("%1 of %2 keys are deleted on %3.").arg(done).arg(of).arg(m_clusterName),
+        m_undo->show(tr("Deleted %1 of %2 keys on %3.").arg(done).arg(of).arg(m_clusterName),
                      tr("&Stop"), [this] { keepTheRest(); });
     };
     const auto end = [this, batch](bool isDone) {
@@ -238,8 +238,8 @@ void Commands::leaveNow(const QList<Instance> &instances)
     connect(batch, &Batch::finished, this, [end] { end(true); });
     connect(batch, &Batch::failed, this, [this, instances, end](const Error &error, int done) {
         // What was left already may have been registered again meanwhile, and is not touched.
-        m_notice->show(tr("Not all could be left. %1").arg(error.message()), tr("Try again"),
-                       [this, rest = instances.mid(done)]() mutable {
+        m_notice->show(tr("Some instances could not be deregistered. %1").arg(error.message()),
+                       tr("Try again"), [this, rest = instances.mid(done)]() mutable {
                            for (Instance &instance : rest) { // as they are shown now
                                if (const auto row = m_session.row(instance))
                                    instance = *row->instance;
@@ -263,9 +263,10 @@ void Commands::whenLeft(const std::function<void()> &next)
 {
     if (!isLeaving())
         return next();
-    auto *box = new QMessageBox(QMessageBox::NoIcon, tr("Leave"),
-                                tr("Keys are still to be deleted on %1.").arg(m_clusterName),
-                                QMessageBox::NoButton, m_window);
+    auto *box =
+        new QMessageBox(QMessageBox::NoIcon, tr("Leave"),
+                        tr("Some keys are still waiting to be deleted on %1.").arg(m_clusterName),
+                        QMessageBox::NoButton, m_window);
     box->setAttribute(Qt::WA_DeleteOnClose);
     const QPushButton *all = box->addButton(tr("&Delete them"), QMessageBox::AcceptRole);
     const QPushButton *none = box->addButton(tr("&Keep them"), QMessageBox::DestructiveRole);
@@ -301,8 +302,8 @@ void Commands::copyAs(const CopyFormat &format, const QList<Row> &rows)
         texts.append(format.text(*row.instance, m_session.connectionOf(row.instance->registry)));
     texts.removeAll(QString());
     if (texts.isEmpty())
-        return m_notice->show(tr("No such command can register it again: its value is no JSON "
-                                 "object, or its name can be no argument."),
+        return m_notice->show(tr("Cannot copy this instance as a command: its value is not a JSON "
+                                 "object, or its name is not a valid argument."),
                               tr("Copy documents"), [rows] {
                                   QStringList documents;
                                   for (const Row &row : rows)
@@ -346,7 +347,7 @@ void Commands::exportTo(const QString &path, const InstanceTable &table)
     m_workers.run(write) | then(this, [this, path, table](const QString &error) {
         if (error.isEmpty())
             Q_EMIT done(
-                tr("%1 are in %2.")
+                tr("Exported %1 to %2.")
                     .arg(instancesText(int(table.rows.size())), QDir::toNativeSeparators(path)));
         else
             m_notice->show(error, tr("Export &again..."), [this, path, table] {

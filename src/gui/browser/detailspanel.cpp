@@ -33,7 +33,7 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
 {
     setAutoFillBackground(true);
     setBackgroundRole(QPalette::Base);
-    auto *hint = new QLabel(tr("Choose an instance to see its document."));
+    auto *hint = new QLabel(tr("Select an instance to see its document."));
     hint->setAlignment(Qt::AlignCenter);
     hint->setForegroundRole(QPalette::PlaceholderText);
 
@@ -44,7 +44,7 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
         buttons->addWidget(button);
     }
     buttons->addStretch();
-    m_leave->setToolTip(tr("Delete it from the cluster"));
+    m_leave->setToolTip(tr("Deregister this instance by deleting its key"));
     m_leave->setShortcut(QKeySequence(u"Alt+Shift+L"_s)); // the window has no letter left
     connect(m_beat, &QPushButton::clicked, this,
             [this] { m_session.toggleBeats({m_row->instance->id()}); });
@@ -78,7 +78,7 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
     m_document->setAccessibleName(tr("Document"));
     m_facts->setAccessibleName(tr("Facts"));
     m_document->document()->setDocumentMargin(Measures::documentMargin());
-    m_document->setPlaceholderText(tr("It has no document."));
+    m_document->setPlaceholderText(tr("No document."));
     m_splitter->setHandleWidth(1);
     m_splitter->setChildrenCollapsible(false);
     m_splitter->addWidget(m_document);
@@ -104,7 +104,7 @@ void DetailsPanel::setRow(const std::optional<Row> &row)
         // Texts made anew each time would flicker, by the noise between the two clocks.
         m_times = seenTimes(*row, Instance::Clock::now(), QDateTime::currentDateTime());
     }
-    m_document->setPlaceholderText(tr("It has no document."));
+    m_document->setPlaceholderText(tr("No document."));
     m_document->setDocument(row->instance->document);
     showState();
     m_facts->setFacts(shortFacts(*m_row, m_times));
@@ -125,7 +125,7 @@ void DetailsPanel::setGone(const Instance &instance)
     m_row = row;
     m_here = false;
     m_stack->setCurrentIndex(1);
-    m_document->setPlaceholderText(tr("Its document has gone with it."));
+    m_document->setPlaceholderText(tr("Last value not recorded."));
     m_document->setDocument({});
     showState();
     m_facts->setFacts(placeFacts(*row.instance));
@@ -167,7 +167,7 @@ void DetailsPanel::showState()
         return m_state->setText(stateSentence(*m_row, m_session.now(), silentSince));
     const QString gone = goneText(m_session.howItWent(m_row->instance->id()));
     m_state->setText(
-        m_row->instance->document.isEmpty() ? gone : gone + u' ' + tr("This is what it was."));
+        m_row->instance->document.isEmpty() ? gone : gone + u' ' + tr("Showing last known value."));
 }
 
 void DetailsPanel::showButtons()
@@ -180,13 +180,13 @@ void DetailsPanel::showButtons()
     m_beat->setEnabled(!m_session.isReadOnly());
     m_leave->setEnabled(!m_session.isReadOnly());
     const bool isPaused = m_row->state == InstanceState::Paused;
-    const QString text = isPaused ? tr("Resume beat") : tr("Pause beat");
+    const QString text = isPaused ? tr("Resume heartbeat") : tr("Pause heartbeat");
     if (m_beat->text() == text)
         return;
     m_beat->setText(text);
     m_beat->setShortcut(QKeySequence(u"Alt+Shift+B"_s)); // setText() clears the shortcut
-    m_beat->setToolTip(isPaused ? tr("Keep it alive again")
-                                : tr("Let it expire, as if it had crashed"));
+    m_beat->setToolTip(isPaused ? tr("Resume sending heartbeats")
+                                : tr("Let the instance expire, as if it had crashed"));
 }
 
 void DetailsPanel::showPresence()

@@ -17,13 +17,10 @@ FilterField::FilterField(QWidget *parent)
 {
     setObjectName(u"filter"_s);
     setPlaceholderText(tr("Filter   /regex/   !not   field:value"));
-    setToolTip(tr("Words are looked for in names, hosts, URLs and documents; all must be found.\n"
-                  "/regex/   a regular expression\n"
-                  "!word   not this\n"
-                  "field:value   in this field of the document; also %1, ...\n"
-                  "%2   what this window holds\n"
-                  "field:\"value\"   this is all of it\n"
-                  "field:/regex/   a regular expression for it")
+    setToolTip(tr("Searches names, hosts, URLs and documents. All terms must match.\n/regex/   "
+                  "regular expression\n!word   exclude matches\nfield:value   search one document "
+                  "field; also %1, ...\n%2   registered by this app\nfield:\"value\"   exact "
+                  "match\nfield:/regex/   regular expression on one field")
                    .arg("state, store, key, port"_L1, "held:yes"_L1));
     setAccessibleName(tr("Filter the instances"));
     setClearButtonEnabled(true);

@@ -49,7 +49,7 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
     , m_model(session.connection())
     , m_table(new TableView)
     , m_stack(new PageLayout(this))
-    , m_beat(new QPushButton(tr("Pause &beat")))
+    , m_beat(new QPushButton(tr("Pause heart&beat")))
     , m_leave(new QPushButton(tr("Le&ave...")))
     , m_beatAction(new QAction(m_table))
     , m_leaveAction(new QAction(m_table))
@@ -57,7 +57,7 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
     setAutoFillBackground(true);
     setBackgroundRole(QPalette::Base);
     m_table->setModel(&m_model);
-    m_table->setAccessibleName(tr("Held here"));
+    m_table->setAccessibleName(tr("My registrations"));
     m_table->setItemDelegate(
         new SignDelegate(RegistrationModel::State, signOfRegistration, m_table));
     m_table->setColumnWidths({20, 18, 15, 27, 13, 14, 10, 10, 16});
@@ -69,7 +69,7 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
                       {RegistrationModel::Url, 22}},
                      {RegistrationModel::Sent, RegistrationModel::Ttl, RegistrationModel::Missed,
                       RegistrationModel::LastBeat, RegistrationModel::NameSpace});
-    m_leave->setToolTip(tr("Delete the chosen registrations from the cluster"));
+    m_leave->setToolTip(tr("Deregister the selected instances by deleting their keys"));
     m_leaveAction->setShortcut(Qt::Key_Delete);
     m_leaveAction->setShortcutContext(Qt::WidgetShortcut);
     m_table->addActions({m_beatAction, m_leaveAction});
@@ -77,7 +77,8 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
     connect(m_beatAction, &QAction::triggered, m_beat, &QPushButton::click);
     connect(m_leaveAction, &QAction::triggered, m_leave, &QPushButton::click);
 
-    for (const QString &text : {tr("Resume &beat"), tr("Pause &beat")}) { // it has room for both
+    for (const QString &text :
+         {tr("Resume heart&beat"), tr("Pause heart&beat")}) { // it has room for both
         m_beat->setText(text);
         m_beat->setMinimumWidth(std::max(m_beat->minimumWidth(), m_beat->sizeHint().width()));
     }
@@ -98,10 +99,10 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
     layout->addLayout(buttons);
 
     auto *empty = new EmptyState;
-    empty->setText(tr("Nothing is held here"),
-                   tr("What you join is kept alive as long as this window is open. Its beat can be "
-                      "paused, to see how clients take a crash."));
-    m_join = empty->addButton(tr("J&oin a service..."));
+    empty->setText(tr("You have no registrations"),
+                   tr("Instances you register are kept alive while this window is open. Pause a "
+                      "heartbeat to see how clients handle a crash."));
+    m_join = empty->addButton(tr("A&dd a registration..."));
     m_stack->addWidget(empty);
     m_stack->addWidget(filled);
 
@@ -153,9 +154,10 @@ void HeldPanel::updateButtons()
 {
     const QList<InstanceId> ids = selectedIds();
     const bool paused = m_session.isAnyBeatPaused(ids);
-    m_beat->setText(paused ? tr("Resume &beat") : tr("Pause &beat"));
-    m_beat->setToolTip(paused ? tr("Keep the chosen registrations alive again")
-                              : tr("Let the chosen registrations expire, as if they had crashed"));
+    m_beat->setText(paused ? tr("Resume heart&beat") : tr("Pause heart&beat"));
+    m_beat->setToolTip(paused
+                           ? tr("Resume heartbeats for the selected registrations")
+                           : tr("Let the selected registrations expire, as if they had crashed"));
     for (const auto &[button, action] :
          {std::pair(m_beat, m_beatAction), std::pair(m_leave, m_leaveAction)}) {
         button->setEnabled(!ids.isEmpty() && !m_session.isReadOnly());

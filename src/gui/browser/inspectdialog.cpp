@@ -96,7 +96,7 @@ void InspectDialog::setRow(const std::optional<Row> &row)
     if (!row) {
         if (m_clock.isActive())
             m_ui->gone->say(FieldMessage::Kind::Warning,
-                            tr("Gone since %1: it was left, or has expired. This is what it was.")
+                            tr("Deregistered or expired at %1. Showing last known value.")
                                 .arg(clockText(QDateTime::currentDateTime())));
         m_clock.stop();
         return;

@@ -29,7 +29,7 @@ void addColumnSwitches(QMenu &menu, int hidden, const InstanceColumns *table, QO
             columns.headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
         const bool hasRoom = !table || table->hasRoom(column);
         QAction *action = menu.addAction(
-            hasRoom ? title : InstanceColumns::tr("%1 (no room now)", "a column").arg(title));
+            hasRoom ? title : InstanceColumns::tr("%1 (does not fit)", "a column").arg(title));
         action->setCheckable(true);
         action->setChecked(hasRoom && !(hidden >> column & 1));
         QObject::connect(action, &QAction::toggled, context, [toggle, column] { toggle(column); });

@@ -87,7 +87,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     m_columns = new InstanceColumns(*m_table, m_model, this);
     m_times = new InstanceTimes(*m_table, m_model, *delegate, session, this);
 
-    auto *join = m_nothingJoined->addButton(tr("Join the &first service..."));
+    auto *join = m_nothingJoined->addButton(tr("Register the &first service..."));
     const auto guard = [this, join] { showRefusal(join, m_session.writeRefusal()); };
     connect(&session, &Session::guardsChanged, join, guard);
     guard();
@@ -278,19 +278,20 @@ void InstancePanel::summarize()
         tellEmpty();
         m_stack->setCurrentWidget(m_nothingJoined);
     } else if (!m_filterFault.isEmpty()) {
-        m_nothingMatches->setText(tr("The filter can't be read"), m_filterFault);
+        m_nothingMatches->setText(tr("Invalid filter"), m_filterFault);
         m_stack->setCurrentWidget(m_nothingMatches);
     } else if (counts.rows() > 0) {
-        QString hint = tr("%1 here do not match.").arg(instancesText(counts.rows()));
+        QString hint = tr("The filter hides %1.").arg(instancesText(counts.rows()));
         if (m_session.rows().size() <= fewDocuments) {
             for (const QString &field : m_filter.unknownFields(m_session.rows()))
-                hint += u' ' + tr("None has a field %1.").arg(field);
+                hint += u' ' + tr("No instance has the field %1.").arg(field);
         }
         m_nothingMatches->setText(tr("Nothing matches the filter"), hint);
         m_stack->setCurrentWidget(m_nothingMatches);
     } else {
-        m_nothingLeft->setText(tr("No instance of %1").arg(plainText(scopeText(m_model), 100)),
-                               tr("All have left or expired. They appear here when they join."));
+        m_nothingLeft->setText(
+            tr("No instance of %1").arg(plainText(scopeText(m_model), 100)),
+            tr("All instances have left or expired. New instances appear here when they join."));
         m_stack->setCurrentWidget(m_nothingLeft);
     }
     showOutage();
@@ -305,7 +306,7 @@ void InstancePanel::showOutage()
     QString text = shortageText(*service) + u'.';
     if (service->downSince.isValid())
         text += u' '
-                + tr("The last instance went out of traffic on %1 at %2.")
+                + tr("The last instance stopped receiving traffic on %1 at %2.")
                       .arg(shownTime(service->downSince).date().toString(Qt::ISODate),
                            clockText(service->downSince));
     m_outage->setNextStep(canDismiss(*service) ? tr("Dismiss") : QString(),
@@ -317,8 +318,8 @@ void InstancePanel::showOutage()
 void InstancePanel::tellEmpty()
 {
     if (m_session.freshness() == Session::Freshness::Stale) {
-        m_nothingJoined->setText(tr("Nothing is known of this registry now"),
-                                 tr("It was empty when it was last heard of."));
+        m_nothingJoined->setText(tr("Registry state unknown"),
+                                 tr("The registry was empty at the last update."));
         return;
     }
     if (!m_session.registries().isComplete())
@@ -328,7 +329,7 @@ void InstancePanel::tellEmpty()
         return m_nothingJoined->setText(tr("No services are shown"),
                                         tr("You have hidden a registry of this cluster."));
     }
-    const QString hint = tr("Services that join it appear here by themselves.");
+    const QString hint = tr("Services appear here automatically when they join.");
     const QString &elsewhere = m_session.elsewhere();
     m_nothingJoined->setText(tr("This registry is empty"),
                              elsewhere.isEmpty() ? hint : elsewhere + u'\n' + hint);

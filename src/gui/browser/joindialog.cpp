@@ -66,7 +66,7 @@ JoinDialog::JoinDialog(const ConnectionString &connection, QWidget *parent)
         new QCompleter(QStringList{u"http"_s, u"https"_s, u"grpc"_s, u"tcp"_s}, this));
     m_ui->document->setPlaceholderText(u"version=2.4.1\nweight=10"_s);
     m_ui->document->setFont(Theme::documentFont());
-    m_ui->keyView->setPlaceholderText(tr("What will be written shows here."));
+    m_ui->keyView->setPlaceholderText(tr("A preview of the key appears here."));
     m_ui->keyView->setFont(Theme::documentFont());
     m_ui->keyView->setWordWrapMode(QTextOption::WrapAnywhere);
     m_ui->keyView->setFixedHeight(3 * m_ui->keyView->fontMetrics().lineSpacing()
@@ -163,12 +163,12 @@ void JoinDialog::reject()
 {
     if (m_busy || form() == m_given)
         return discard();
-    auto *box = new QMessageBox(QMessageBox::NoIcon, tr("Join"), tr("Discard what you have typed?"),
+    auto *box = new QMessageBox(QMessageBox::NoIcon, tr("Join"), tr("Discard your input?"),
                                 QMessageBox::NoButton, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
     QPushButton *discarding = box->addButton(tr("&Discard"), QMessageBox::DestructiveRole);
-    box->setDefaultButton(box->addButton(tr("&Keep"), QMessageBox::RejectRole));
+    box->setDefaultButton(box->addButton(tr("&Keep editing"), QMessageBox::RejectRole));
     connect(discarding, &QPushButton::clicked, this, &JoinDialog::discard);
     box->open();
 }
@@ -192,10 +192,11 @@ void JoinDialog::joined(int done, int of)
 void JoinDialog::failed(const QString &message)
 {
     m_joined += m_asked.first(m_done);
-    m_ui->outcome->say(Kind::Error,
-                       m_asked.size() > 1
-                           ? tr("%1 of %2 joined. %3").arg(m_done).arg(m_asked.size()).arg(message)
-                           : message);
+    m_ui->outcome->say(
+        Kind::Error,
+        m_asked.size() > 1
+            ? tr("Registered %1 of %2. %3").arg(m_done).arg(m_asked.size()).arg(message)
+            : message);
     setBusy(false);
     m_joinButton->setFocus();
 }
@@ -325,15 +326,15 @@ void JoinDialog::setBusy(bool busy)
 void JoinDialog::showButtons()
 {
     if (m_busy) {
-        m_joinButton->setText(m_asked.size() > 1
-                                  ? tr("Joining %1 of %2...").arg(m_done + 1).arg(m_asked.size())
-                                  : tr("Joining..."));
+        m_joinButton->setText(
+            m_asked.size() > 1 ? tr("Registering %1 of %2...").arg(m_done + 1).arg(m_asked.size())
+                               : tr("Registering..."));
         return;
     }
     // With an error in the form nothing is planned, and the button shows the number in the form.
     const auto count = m_plan.services.isEmpty() ? m_ui->count->value() : missing().size();
-    m_joinButton->setText(count == 1 ? tr("&Join 1 instance")
-                                     : tr("&Join %n instances", nullptr, int(count)));
+    m_joinButton->setText(count == 1 ? tr("Regist&er 1 instance")
+                                     : tr("Regist&er %n instances", nullptr, int(count)));
     m_joinButton->setEnabled(count > 0);
 }
 

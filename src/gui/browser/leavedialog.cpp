@@ -26,7 +26,7 @@ namespace {
 
 constexpr int mostCharactersWide = 132;
 constexpr int visibleKeys = 8;
-constexpr int longestName = 40; ///< on a button
+constexpr int longestName = 40; ///< that must be typed
 constexpr int mostNamed = 3;    ///< services that a warning is about
 
 enum class Keeper { Us, Owner, Nobody };
@@ -75,8 +75,8 @@ LeaveDialog::LeaveDialog(const QList<Instance> &instances, const QSet<InstanceId
         if (keeper == Keeper::Owner)
             owned[ifLeft(instance)].append(plainLine(service));
         auto *item = new QTreeWidgetItem({plainLine(service), plainLine(instance.host),
-                                          keeper == Keeper::Us      ? tr("this window")
-                                          : keeper == Keeper::Owner ? tr("its owner")
+                                          keeper == Keeper::Us      ? tr("this app")
+                                          : keeper == Keeper::Owner ? tr("external client")
                                                                     : tr("nobody"),
                                           plainLine(instance.key)});
         item->setToolTip(3, plainTip(instance.key));
@@ -116,28 +116,28 @@ LeaveDialog::LeaveDialog(const QList<Instance> &instances, const QSet<InstanceId
                    : tr("%1: %2").arg(services.mid(0, mostNamed).join(tr(", ")) + more, sentence);
     };
     for (auto each = owned.cbegin(); each != owned.cend(); ++each)
-        addNote(
-            FieldMessage::Kind::Warning,
-            !each.key().isEmpty() ? followsFor(each.key(), each.value())
-            : one ? tr("Someone else keeps it alive: its owner will put it back at its next beat.")
-            : each->size() == 1
-                ? tr("Someone else keeps 1 of them alive: its owner will put it back at its next "
-                     "beat.")
-                : tr("Someone else keeps %n of them alive: their owners will put them back at "
-                     "their next beat.",
-                     nullptr, int(each->size())));
+        addNote(FieldMessage::Kind::Warning,
+                !each.key().isEmpty() ? followsFor(each.key(), each.value())
+                : one ? tr("An external client registered this instance. If that client is "
+                           "running, the instance reappears at the next heartbeat.")
+                : each->size() == 1
+                    ? tr("An external client registered 1 of these instances. If that client is "
+                         "running, the instance reappears at the next heartbeat.")
+                    : tr("External clients registered %n of these instances. If those clients are "
+                         "running, the instances reappear at the next heartbeat.",
+                         nullptr, int(each->size())));
     if (held > 0)
         addNote(FieldMessage::Kind::Help,
-                one ? tr("This window stops its heartbeat.")
-                    : tr("This window stops the heartbeat of those that it keeps alive."));
+                one ? tr("This app will stop sending heartbeats for the instance.")
+                    : tr("This app will stop sending heartbeats for the instances it registered."));
     if (orphaned > 0)
-        addNote(FieldMessage::Kind::Help,
-                one ? tr("Nobody keeps it alive, so it will not come back by itself.")
-                    : tr("Those that nobody keeps alive will not come back by themselves."));
+        addNote(
+            FieldMessage::Kind::Help,
+            one ? tr("This instance has no heartbeat, so it will not re-register automatically.")
+                : tr("Instances without a heartbeat will not re-register automatically."));
     layout->addStretch();
 
     auto *buttons = new QDialogButtonBox;
-    const auto literal = [](QString name) { return name.replace(u'&', u"&&"_s); };
     const auto sameService = [&](const Instance &instance) {
         return instance.service == instances.first().service;
     };
@@ -145,13 +145,10 @@ LeaveDialog::LeaveDialog(const QList<Instance> &instances, const QSet<InstanceId
     const bool canBeTyped =
         !service.isEmpty() && service == plainText(service, longestName).trimmed();
     m_name = canBeTyped && std::ranges::all_of(instances, sameService) ? service : clusterName;
-    m_leave = buttons->addButton(
-        one ? tr("&Leave %1 on %2")
-                  .arg(literal(plainText(instances.first().service, longestName)),
-                       literal(clusterName))
-            : tr("&Leave %n instances on %1", nullptr, int(instances.size()))
-                  .arg(literal(clusterName)),
-        QDialogButtonBox::AcceptRole);
+    m_leave =
+        buttons->addButton(one ? tr("&Deregister 1 instance")
+                               : tr("&Deregister %n instances", nullptr, int(instances.size())),
+                           QDialogButtonBox::AcceptRole);
     m_leave->setObjectName(u"leaveButton"_s);
     auto *cancel = buttons->addButton(tr("&Cancel"), QDialogButtonBox::RejectRole);
     cancel->setDefault(true);
@@ -169,7 +166,7 @@ void LeaveDialog::askForName()
 {
     auto *name = new QLineEdit;
     auto *question =
-        new QLabel(tr("&Type %1 to go on:").arg(QString(m_name).replace(u'&', u"&&"_s)));
+        new QLabel(tr("&Type \"%1\" to confirm:").arg(QString(m_name).replace(u'&', u"&&"_s)));
     question->setTextFormat(Qt::PlainText);
     question->setBuddy(name);
     m_leave->setEnabled(false);

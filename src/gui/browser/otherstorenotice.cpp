@@ -39,7 +39,7 @@ void OtherStoreNotice::look()
 void OtherStoreNotice::tell(Api store)
 {
     m_timer.stop();
-    show(tr("Some instances are only in the cluster's %1 store.")
+    show(tr("Some instances exist only in the cluster's %1 keyspace.")
              .arg(store == Api::V2 ? u"v2"_s : u"v3"_s),
          tr("Show the&m"), [this, store] { Q_EMIT storeRequested(store); });
 }

@@ -35,8 +35,8 @@ Panels::Panels(QWidget *parent)
     auto *separator = new QAction(this);
     separator->setSeparator(true);
     addAction(separator);
-    m_detailsAside = addSwitch(u"detailsAside"_s, tr("Details at the &right"));
-    m_tabsAside = addSwitch(u"tabsAside"_s, tr("Journal and &nodes at the right"));
+    m_detailsAside = addSwitch(u"detailsAside"_s, tr("Details on the &right"));
+    m_tabsAside = addSwitch(u"tabsAside"_s, tr("Journal and &nodes on the right"));
     for (QSplitter *splitter : {static_cast<QSplitter *>(this), m_below, m_side}) {
         splitter->setHandleWidth(1);
         splitter->setChildrenCollapsible(false);

@@ -27,8 +27,8 @@ QString nameOf(quint8 seen)
     if (seen & Presence::Late)
         names.append(PresenceStrip::tr("late"));
     if (seen & Presence::Present)
-        names.append(PresenceStrip::tr("there"));
-    return names.isEmpty() ? PresenceStrip::tr("not known") : names.join(PresenceStrip::tr(", "));
+        names.append(PresenceStrip::tr("present"));
+    return names.isEmpty() ? PresenceStrip::tr("unknown") : names.join(PresenceStrip::tr(", "));
 }
 
 /// Sums up the strip for people who can't see it: how many minutes there are of each kind.
@@ -39,12 +39,11 @@ QString summaryOf(const Presence::Steps &steps)
         if (const auto count = std::ranges::count_if(steps, is))
             parts.append(phrase.arg(QLocale().toString(double(count) / 2, 'g', 3)));
     };
-    add(PresenceStrip::tr("there for %1"), [](quint8 seen) { return seen == Presence::Present; });
+    add(PresenceStrip::tr("present for %1"), [](quint8 seen) { return seen == Presence::Present; });
     add(PresenceStrip::tr("late in %1"), [](quint8 seen) { return (seen & Presence::Late) != 0; });
     add(PresenceStrip::tr("gone in %1"),
         [](quint8 seen) { return (seen & Presence::Absent) != 0; });
-    add(PresenceStrip::tr("not known for %1"),
-        [](quint8 seen) { return seen == Presence::Nothing; });
+    add(PresenceStrip::tr("unknown for %1"), [](quint8 seen) { return seen == Presence::Nothing; });
     return PresenceStrip::tr("The last hour: %1 minutes").arg(parts.join(PresenceStrip::tr(", ")));
 }
 

@@ -22,8 +22,7 @@ ServiceMenu::ServiceMenu(Session &session, ServiceTree &tree)
     , m_session(session)
     , m_tree(tree)
     , m_join(tree.addAction(tr("&Join here..."), this, &ServiceMenu::joinRequested))
-    , m_leave(
-          tree.addAction(tr("&Leave all that are shown..."), this, &ServiceMenu::leaveRequested))
+    , m_leave(tree.addAction(tr("Deregister a&ll shown..."), this, &ServiceMenu::leaveRequested))
     , m_dismiss(tree.addAction(tr("&Dismiss alerts"), this, &ServiceMenu::dismiss))
     , m_minimum(tree.addAction(tr("Set &minimum instances..."), this, &ServiceMenu::askForMinimum))
     , m_hide(tree.addAction(tr("&Hide this registry"), this, [this] {
@@ -70,8 +69,8 @@ void ServiceMenu::askForMinimum()
     auto *dialog = new QInputDialog(&m_tree);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Minimum instances"));
-    dialog->setLabelText(tr("&Minimum for %1 (0 for none).\nWith fewer instances in traffic, the "
-                            "service is degraded.")
+    dialog->setLabelText(tr("&Minimum for %1 (0 for none).\nIf fewer instances receive traffic, "
+                            "the service is degraded.")
                              .arg(plainText(id.name, maxNameLength).replace(u'&', u"&&"_s)));
     dialog->findChild<QLabel *>()->setTextFormat(Qt::PlainText);
     dialog->setIntRange(0, maxMinimum);

@@ -87,7 +87,7 @@ void ProfileDialog::addMain(const Profile &profile, const QStringList &folders)
     m_environment->setCurrentIndex(m_environment->findData(int(profile.environment)));
     m_form->addRow(tr("&Environment"), m_environment);
     m_color = new QComboBox;
-    m_color->addItem(tr("by name"), QString());
+    m_color->addItem(tr("Automatic"), QString());
     for (const auto &[keyword, name] : Theme::identityColors()) {
         QPixmap swatch(Measures::signWidth(), Measures::signWidth());
         swatch.fill(Theme::identityColor(keyword, palette()));
@@ -104,7 +104,7 @@ void ProfileDialog::addMain(const Profile &profile, const QStringList &folders)
     m_form->addRow({}, m_message);
     connect(m_connection, &QLineEdit::textEdited, this, &ProfileDialog::readConnection);
     connect(m_connection, &QLineEdit::editingFinished, this, &ProfileDialog::takeSecretsApart);
-    m_readOnly = new QCheckBox(tr("&Read-only: nothing on it can be changed by this program"));
+    m_readOnly = new QCheckBox(tr("&Read-only: block all changes from this app"));
     m_form->addRow({}, m_readOnly);
     connect(m_readOnly, &QCheckBox::clicked, this, [this](bool on) {
         change([on](ConnectionString &connection) { connection.readOnly = on; });
@@ -138,7 +138,7 @@ void ProfileDialog::addFile(const QString &label, QString ConnectionString::*opt
     delete former.labelItem;
     delete former.fieldItem;
     connect(browse, &QPushButton::clicked, this, [this, line, option] {
-        auto *dialog = new QFileDialog(this, tr("Choose a file"), line->text());
+        auto *dialog = new QFileDialog(this, tr("Select a file"), line->text());
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         connect(dialog, &QFileDialog::fileSelected, this, [=, this](const QString &path) {
             line->setText(path);
@@ -150,19 +150,20 @@ void ProfileDialog::addFile(const QString &label, QString ConnectionString::*opt
 
 void ProfileDialog::addOptions()
 {
-    const QString kept = Keychain::isBuiltIn() ? tr("as kept in the keychain; else it is asked for")
-                                               : tr("is asked for in each session");
+    const QString kept = Keychain::isBuiltIn()
+                             ? tr("Leave blank to use the keychain or be prompted")
+                             : tr("Prompted for in each session");
     addOption(tr("&User"), &ConnectionString::user, tr("none"));
     m_password = addLine(tr("Pass&word"), kept);
-    addFile(tr("&Authorities"), &ConnectionString::caFile);
-    addFile(tr("Cert&ificate"), &ConnectionString::certFile);
-    addFile(tr("&Key"), &ConnectionString::keyFile);
-    m_passphrase = addLine(tr("Its &passphrase"), kept);
+    addFile(tr("C&A certificate"), &ConnectionString::caFile);
+    addFile(tr("Client cert&ificate"), &ConnectionString::certFile);
+    addFile(tr("Client &key"), &ConnectionString::keyFile);
+    m_passphrase = addLine(tr("Key &passphrase"), kept);
     for (QLineEdit *secret : {m_password, m_passphrase}) {
         secret->setEchoMode(QLineEdit::Password);
         secret->setEnabled(Keychain::isBuiltIn());
     }
-    addOption(tr("Ser&ver's name"), &ConnectionString::serverName, tr("that of the host"));
+    addOption(tr("TLS ser&ver name"), &ConnectionString::serverName, tr("defaults to host"));
     addOption(tr("Pro&xy"), &ConnectionString::proxy, u"socks5://127.0.0.1:1080"_s);
     addOption(tr("SS&H tunnel"), &ConnectionString::tunnel, tr("ops@bastion"));
 }
@@ -249,7 +250,7 @@ void ProfileDialog::save()
     const Profile profile = this->profile();
     if (profile.name.isEmpty()) {
         m_name->setFocus();
-        return fail(tr("Type a name, by which you find the connection again."));
+        return fail(tr("Enter a name for the connection."));
     }
     if (!ConnectionString::parse(profile.connection)) {
         m_connection->setFocus();
@@ -270,12 +271,12 @@ void ProfileDialog::reject()
 {
     if (profile() == m_given)
         return QDialog::reject();
-    auto *box = new QMessageBox(QMessageBox::NoIcon, windowTitle(),
-                                tr("Discard what you have changed?"), QMessageBox::NoButton, this);
+    auto *box = new QMessageBox(QMessageBox::NoIcon, windowTitle(), tr("Discard your changes?"),
+                                QMessageBox::NoButton, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
     QPushButton *discarding = box->addButton(tr("&Discard"), QMessageBox::DestructiveRole);
-    box->setDefaultButton(box->addButton(tr("&Keep"), QMessageBox::RejectRole));
+    box->setDefaultButton(box->addButton(tr("&Keep editing"), QMessageBox::RejectRole));
     connect(discarding, &QPushButton::clicked, this, [this] { QDialog::reject(); });
     box->open();
 }

@@ -46,7 +46,7 @@ RegistriesDialog::RegistriesDialog(const ConnectionString &connection, RegistryL
     m_list->ensurePolished(); // so that frameWidth() is right
     m_list->setFixedHeight(m_list->header()->sizeHint().height() + 2 * m_list->frameWidth()
                            + visibleRegistries * Measures::rowHeight());
-    m_message->setHelp(tr("Looking at some of the keys..."));
+    m_message->setHelp(tr("Sampling keys..."));
 
     auto *buttons = new QDialogButtonBox;
     m_show = buttons->addButton(tr("&Show only this one"), QDialogButtonBox::AcceptRole);

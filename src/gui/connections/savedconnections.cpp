@@ -95,7 +95,7 @@ SavedConnections::SavedConnections(QWidget *parent, const QString &file)
     m_caption->setFont(strong);
     m_caption->setBuddy(m_list);
     m_filter->setPlaceholderText(tr("Search"));
-    m_filter->setAccessibleName(tr("Search in the saved connections"));
+    m_filter->setAccessibleName(tr("Search saved connections"));
     m_filter->setClearButtonEnabled(true);
     m_filter->setMaximumWidth(Measures::characters(24));
     auto *create = new QPushButton(tr("Ne&w..."));
@@ -282,7 +282,8 @@ void SavedConnections::keep(Credentials::Secret secret, const QString &text, con
         return;
     Keychain::write(name, secret, text) | then(this, [this](const QString &why) {
         if (!why.isEmpty())
-            tell(tr("The keychain does not keep it: %1. It is asked for when you connect.")
+            tell(tr("Cannot save the secret in the keychain: %1. You will be prompted when you "
+                    "connect.")
                      .arg(why));
     });
     if (isRenamed)

@@ -34,9 +34,9 @@ QString examplesText(const QPalette &palette)
     const std::array<std::pair<QString, QString>, 3> examples{{
         {u"127.0.0.1:2379"_s, StartPage::tr("one node")},
         {u"10.0.0.1:2379,10.0.0.2:2379/shop?refresh=true"_s,
-         StartPage::tr("more nodes, one namespace")},
+         StartPage::tr("several nodes, one namespace")},
         {u"https://user:password@etcd.example.com:2379/?ca=/etc/ssl/ca.pem"_s,
-         StartPage::tr("TLS and a login")},
+         StartPage::tr("TLS and authentication")},
     }};
     QString rows;
     for (const auto &[example, meaning] : examples)
@@ -74,7 +74,7 @@ StartPage::StartPage(QWidget *parent)
     m_ui->recentCaption->setFont(strong);
     m_ui->examples->setTextFormat(Qt::RichText);
     m_ui->examples->setWordWrap(true);
-    m_ui->understood->setAccessibleName(tr("What was understood"));
+    m_ui->understood->setAccessibleName(tr("Parsed connection"));
     m_ui->examples->setText(examplesText(palette()));
     m_ui->advice->setFixedHeight(adviceRows * (fontMetrics().height() + 2 * Measures::hairGap()));
 

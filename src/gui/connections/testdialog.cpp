@@ -26,8 +26,8 @@ TestDialog::TestDialog(const ConnectionString &connection, QWidget *parent)
     , m_test(connection)
 {
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Test of %1").arg(plainLine(clusterName(connection))));
-    m_steps->setHeaderLabels({tr("Step"), tr("Result"), tr("Took")});
+    setWindowTitle(tr("Connection test: %1").arg(plainLine(clusterName(connection))));
+    m_steps->setHeaderLabels({tr("Step"), tr("Result"), tr("Duration")});
     m_steps->setAccessibleName(tr("Steps"));
     m_steps->setRootIsDecorated(false);
     m_steps->setUniformRowHeights(true);
@@ -40,7 +40,7 @@ TestDialog::TestDialog(const ConnectionString &connection, QWidget *parent)
     m_steps->ensurePolished(); // so that frameWidth() is right
     m_steps->setFixedHeight(m_steps->header()->sizeHint().height() + 2 * m_steps->frameWidth()
                             + stepCount * Measures::rowHeight());
-    m_result->setHelp(tr("Nothing on the cluster is changed."));
+    m_result->setHelp(tr("The test changes nothing on the cluster."));
 
     auto *buttons = new QDialogButtonBox;
     buttons->addButton(tr("&Close"), QDialogButtonBox::RejectRole);

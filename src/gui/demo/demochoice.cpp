@@ -26,7 +26,7 @@ DemoChoice::DemoChoice(QWidget *parent)
     : QPushButton(parent)
 {
     setProperty("flat", true);
-    setAccessibleName(tr("Nodes and store of the demo session"));
+    setAccessibleName(tr("Node count and API of the demo session"));
     setMenu(new QMenu(this));
 }
 
@@ -34,9 +34,9 @@ void DemoChoice::setSettings(Settings &settings)
 {
     offer<int>({{3, tr("&Three nodes")}, {1, tr("&One node")}}, settings.demoNodes,
                demoOptions(settings).nodes);
-    offer<QString>({{u"auto"_s, tr("v2 &store, or v3 where etcd has no other")},
-                    {u"v2"_s, tr("v&2 store")},
-                    {u"v3"_s, tr("v&3 store")}},
+    offer<QString>({{u"auto"_s, tr("v2 API if &supported, otherwise v3")},
+                    {u"v2"_s, tr("v&2 API")},
+                    {u"v3"_s, tr("v&3 API")}},
                    settings.demoApi, settings.demoApi.value());
     connect(menu()->addAction(tr("&Another etcd...")), &QAction::triggered, this,
             &DemoChoice::programRequested);
@@ -65,8 +65,8 @@ void DemoChoice::showChoice(const Settings &settings)
     const DemoOptions options = demoOptions(settings);
     const QString nodes = options.nodes == 1 ? tr("&1 node") : tr("&3 nodes");
     setText(!options.api             ? nodes
-            : options.api == Api::V2 ? tr("%1, v2 store").arg(nodes)
-                                     : tr("%1, v3 store").arg(nodes));
+            : options.api == Api::V2 ? tr("%1, v2 API").arg(nodes)
+                                     : tr("%1, v3 API").arg(nodes));
 }
 
 } // namespace EtcdRegistry

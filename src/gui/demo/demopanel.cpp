@@ -54,11 +54,11 @@ DemoPanel::DemoPanel(DemoSession &demo, Session &session, QWidget *parent)
     , m_effects(new QWidget)
     , m_title(new ElidedLabel)
     , m_watch(new SignLabel)
-    , m_putRight(new QPushButton(tr("Put everything righ&t")))
+    , m_putRight(new QPushButton(tr("Rese&t demo")))
 {
     setObjectName(u"demoPanel"_s);
     m_watch->setObjectName(u"demoWatch"_s);
-    setAccessibleName(tr("Demo: let something happen"));
+    setAccessibleName(tr("Demo simulations"));
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(0);
@@ -93,13 +93,13 @@ QWidget *DemoPanel::makeHeading()
     heading->setObjectName(u"heading"_s);
     heading->setAttribute(Qt::WA_StyledBackground);
     heading->setFixedHeight(Measures::headingHeight());
-    auto *title = new QLabel(tr("Let something happen"));
+    auto *title = new QLabel(tr("Simulate"));
     title->setFont(strong(title->font()));
     auto *close = new QToolButton;
     close->setObjectName(u"closeDemoPanel"_s);
     close->setText(u"×"_s);
     close->setAccessibleName(tr("Hide the demo panel"));
-    close->setToolTip(tr("Hide this panel; the View menu shows it again"));
+    close->setToolTip(tr("Hide this panel. Reopen it from the View menu."));
     close->setFocusPolicy(Qt::TabFocus);
     connect(close, &QToolButton::clicked, this, &DemoPanel::closeRequested);
     auto *row = new QHBoxLayout(heading);
@@ -222,8 +222,8 @@ void DemoPanel::tell(const EffectButton *button)
     m_watch->setSign(isNoted ? m_noteSign : std::nullopt);
     m_watch->setText(isNoted  ? m_note
                      : button ? button->effect().watch
-                              : tr("Point at a button to read what to watch, and where. Its light "
-                                   "goes on when this window has seen it."));
+                              : tr("Hover over a button to see what it does. Its indicator lights "
+                                   "up when the effect is observed."));
 }
 
 // ---- putting everything right
@@ -252,7 +252,7 @@ void DemoPanel::showProgress()
     if (m_isRight && answering == nodes.size())
         return beginAgain();
     const auto rows = m_session.rows().size();
-    note(nullptr, tr("%1 of %2 nodes answer. %3 instances, %4 at the beginning.")
+    note(nullptr, tr("%1 of %2 nodes reachable. %3 instances, initially %4.")
                       .arg(answering)
                       .arg(nodes.size())
                       .arg(rows)
@@ -280,7 +280,7 @@ void DemoPanel::beginAgain()
     m_sightings->forget();
     for (EffectButton *button : std::as_const(m_buttons))
         button->setLight(Light::Off);
-    note(nullptr, tr("Everything is as it was at the beginning."));
+    note(nullptr, tr("The demo has been reset."));
 }
 
 } // namespace EtcdRegistry

@@ -49,9 +49,9 @@ QString lightText(EffectButton::Light light)
     case EffectButton::Light::Off:
         return {};
     case EffectButton::Light::Waiting:
-        return EffectButton::tr("waiting to be seen");
+        return EffectButton::tr("waiting for the effect");
     case EffectButton::Light::Seen:
-        return EffectButton::tr("seen");
+        return EffectButton::tr("effect observed");
     }
     Q_UNREACHABLE();
 }

@@ -28,9 +28,9 @@ MissingEtcd::MissingEtcd(QWidget *parent)
     connect(m_copy, &QPushButton::clicked, this,
             [] { QGuiApplication::clipboard()->setText(commandToInstallEtcd()); });
     m_path->setObjectName(u"etcdPath"_s);
-    m_path->setPlaceholderText(tr("Path of the etcd program; empty: the installed one"));
-    m_path->setAccessibleName(tr("Path of the etcd program"));
-    auto *browse = new QPushButton(tr("Choose fi&le..."));
+    m_path->setPlaceholderText(tr("Path to etcd (blank for the installed version)"));
+    m_path->setAccessibleName(tr("Path to the etcd executable"));
+    auto *browse = new QPushButton(tr("Select fi&le..."));
     connect(browse, &QPushButton::clicked, this, &MissingEtcd::browse);
 
     auto *layout = new QGridLayout(this);
@@ -63,7 +63,7 @@ void MissingEtcd::ask(const QString &message)
 
 void MissingEtcd::browse()
 {
-    auto *dialog = new QFileDialog(window(), tr("Choose the etcd program"), m_path->text());
+    auto *dialog = new QFileDialog(window(), tr("Select the etcd executable"), m_path->text());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
         m_path->setText(path);

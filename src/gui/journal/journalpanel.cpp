@@ -52,8 +52,9 @@ JournalPanel::JournalPanel(JournalModel &model, QWidget *parent)
     setUpTable();
 
     auto *nothing = new EmptyState;
-    nothing->setText(tr("Nothing has happened yet"),
-                     tr("What joins, changes, leaves or is late is written down here."));
+    nothing->setText(
+        tr("No events yet"),
+        tr("The journal records instances that join, change, leave or miss a heartbeat."));
     m_nothingMatches->setText(tr("Nothing in the journal matches the filter"), {});
     connect(m_nothingMatches->addButton(tr("Sho&w all")), &QPushButton::clicked, this,
             &JournalPanel::clearFilter);
@@ -84,7 +85,7 @@ void JournalPanel::setUpTools()
     }
     for (QWidget *tool : {static_cast<QWidget *>(m_text), static_cast<QWidget *>(m_export)})
         tool->setProperty("small", true);
-    m_export->setToolTip(tr("Write the entries shown to a file"));
+    m_export->setToolTip(tr("Export the visible entries to a file"));
 
     auto *menu = new QMenu(m_kinds);
     QAction *all = menu->addAction(tr("All kinds"));
@@ -104,15 +105,15 @@ void JournalPanel::setUpTools()
     m_kinds->setPopupMode(QToolButton::InstantPopup);
     m_kinds->setText(all->text());
     m_kinds->setShortcut(QKeySequence(u"Alt+K"_s));
-    m_kinds->setToolTip(tr("Which kinds of entries are shown"));
+    m_kinds->setToolTip(tr("Filter entries by kind"));
     m_kinds->setFocusPolicy(Qt::TabFocus);
 
     m_text->setPlaceholderText(tr("Filter the journal"));
     m_text->setAccessibleName(tr("Filter the journal"));
-    m_text->setToolTip(tr("Words are looked for in services, instances and what happened; all must "
-                          "be found.\n!word   not this\n%1:word   in the name of the service\n"
-                          "%2:word   in its namespace")
-                           .arg("service"_L1, "namespace"_L1));
+    m_text->setToolTip(
+        tr("Searches services, instances and event text. All terms must match.\n!word   exclude "
+           "matches\n%1:word   search service names\n%2:word   search namespaces")
+            .arg("service"_L1, "namespace"_L1));
     m_kinds->setAccessibleName(tr("Kinds of entries"));
     m_text->setClearButtonEnabled(true);
     m_text->setMinimumWidth(Measures::characters(18));
@@ -138,7 +139,7 @@ void JournalPanel::setUpTable()
     m_table->header()->setSectionResizeMode(JournalModel::Text, QHeaderView::Stretch);
     m_table->setObjectName(u"journal"_s);
     m_table->setAccessibleName(tr("Journal"));
-    m_table->setAccessibleDescription(tr("What happened, the newest first"));
+    m_table->setAccessibleDescription(tr("Event history, newest first"));
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     auto *copy = new QAction(tr("&Copy"), m_table);
     copy->setShortcut(QKeySequence::Copy);
@@ -311,7 +312,7 @@ void JournalPanel::exportTo(const QString &path)
     m_workers.run(write) | then(this, [this, path, count = entries.size()](const QString &error) {
         if (error.isEmpty())
             m_message->say(FieldMessage::Kind::Help,
-                           tr("%1 entries are in %2.")
+                           tr("Exported %1 entries to %2.")
                                .arg(QLocale().toString(count), QDir::toNativeSeparators(path)));
         else
             m_message->say(FieldMessage::Kind::Error, error);

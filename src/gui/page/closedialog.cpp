@@ -15,22 +15,21 @@ CloseDialog::CloseDialog(int held, const QString &clusterName, bool closing, QWi
     : QDialog(parent)
 {
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(closing ? tr("Close") : tr("Disconnect"));
+    setWindowTitle(closing ? tr("Quit") : tr("Disconnect"));
 
     auto *question = new QLabel(
-        held == 0 ? tr("Disconnect from %1?").arg(clusterName)
-        : held == 1
-            ? tr("This window holds 1 registration on %1.").arg(clusterName)
-            : tr("This window holds %n registrations on %1.", nullptr, held).arg(clusterName));
+        held == 0   ? tr("Disconnect from %1?").arg(clusterName)
+        : held == 1 ? tr("You have 1 registration on %1.").arg(clusterName)
+                    : tr("You have %n registrations on %1.", nullptr, held).arg(clusterName));
     QFont strong = question->font();
     strong.setWeight(QFont::DemiBold);
     question->setFont(strong);
     auto *choice = new QLabel(
-        held == 0   ? tr("This window then shows it no longer. Its journal stays on the disk.")
-        : held == 1 ? tr("Leave it, so that it is gone at once, or let it expire, so that clients "
-                         "see it until its TTL has run out, as after a crash?")
-                    : tr("Leave them, so that they are gone at once, or let them expire, so that "
-                         "clients see them until their TTL has run out, as after a crash?"));
+        held == 0   ? tr("The connection will be closed. Journal files are kept.")
+        : held == 1 ? tr("Deregister it now, or let it expire? If you let it expire, clients see "
+                         "it until its TTL runs out, as after a crash.")
+                    : tr("Deregister them now, or let them expire? If you let them expire, clients "
+                         "see them until their TTL runs out, as after a crash."));
     for (QLabel *label : {question, choice}) {
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);
@@ -52,9 +51,7 @@ CloseDialog::CloseDialog(int held, const QString &clusterName, bool closing, QWi
         addAnswer(held == 1 ? tr("Let it &expire") : tr("Let them &expire"),
                   QDialogButtonBox::DestructiveRole, &CloseDialog::expireChosen);
         const QString label =
-            closing ? held == 1 ? tr("&Leave and close") : tr("&Leave %n and close", nullptr, held)
-            : held == 1 ? tr("&Leave and disconnect")
-                        : tr("&Leave %n and disconnect", nullptr, held);
+            closing ? tr("&Deregister and quit") : tr("&Deregister and disconnect");
         addAnswer(label, QDialogButtonBox::AcceptRole, &CloseDialog::leaveChosen);
     }
     buttons->addButton(tr("&Cancel"), QDialogButtonBox::RejectRole);

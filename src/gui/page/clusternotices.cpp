@@ -19,8 +19,8 @@ ClusterNotices::ClusterNotices(Session &session, NoticeBar *bar, QObject *parent
     connect(&session.registry(), &Registry::registrationsChanged, this,
             &ClusterNotices::lookAtOurs);
     connect(&session.registry(), &Registry::clusterReplaced, this, [this] {
-        m_bar->show(tr("The cluster was rebuilt: its nodes answer as another one. What this window "
-                       "holds is registered there again."),
+        m_bar->show(tr("The cluster was rebuilt: its nodes report a new cluster ID. Your instances "
+                       "are re-registered automatically."),
                     tr("Show the &journal"), [this] { Q_EMIT journalRequested(); });
     });
     lookAtNodes();
@@ -56,11 +56,11 @@ void ClusterNotices::lookAtOurs(const QList<Registration> &registrations)
     if (names.isEmpty())
         return;
     m_bar->show(names.size() == 1
-                    ? tr("Two owners fight over %1: another program writes another document to "
-                         "its key. Leave it, or join on another port.")
+                    ? tr("Write conflict on %1: another process writes a different document to its "
+                         "key. Deregister your instance, or use another port.")
                           .arg(names.first())
-                    : tr("Two owners fight over %1 of our registrations: another program writes "
-                         "other documents to their keys. Leave them, or join on other ports.")
+                    : tr("Write conflict on %1 of your registrations: another process writes "
+                         "different documents to their keys. Deregister them, or use other ports.")
                           .arg(names.size()),
                 tr("Show the &journal"), [this] { Q_EMIT journalRequested(); });
 }
@@ -79,14 +79,14 @@ void ClusterNotices::lookAtNodes()
     }
     if (names.isEmpty())
         return;
-    m_bar->show(names.size() == 1
-                    ? tr("%1 belongs to another cluster, so it is not used. Take it out of the "
-                         "connection.")
-                          .arg(names.first())
-                    : tr("%1 belong to another cluster, so they are not used. Take them out of the "
-                         "connection.")
-                          .arg(names.join(tr(", "))),
-                tr("Sho&w the nodes"), [this] { Q_EMIT nodesRequested(); });
+    m_bar->show(
+        names.size() == 1
+            ? tr("%1 belongs to another cluster, so it is not used. Remove it from the connection.")
+                  .arg(names.first())
+            : tr("%1 belong to another cluster, so they are not used. Remove them from the "
+                 "connection.")
+                  .arg(names.join(tr(", "))),
+        tr("Sho&w the nodes"), [this] { Q_EMIT nodesRequested(); });
 }
 
 } // namespace EtcdRegistry

@@ -30,7 +30,7 @@ void Recordings::record()
 {
     m_recorder = std::make_unique<DemoRecorder>(m_demo, m_session.registry());
     Q_EMIT changed();
-    Q_EMIT done(tr("The demo is recorded, until you save the recording."));
+    Q_EMIT done(tr("Recording started. Save the recording to stop."));
 }
 
 void Recordings::save()

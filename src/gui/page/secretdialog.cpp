@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 SecretDialog::SecretDialog(const QString &question, bool isRefused, bool canKeep, QWidget *parent)
     : QDialog(parent)
     , m_text(new QLineEdit)
-    , m_keep(new QCheckBox(tr("&Keep it in the system's keychain")))
+    , m_keep(new QCheckBox(tr("Save in the system &keychain")))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Connect"));
@@ -31,7 +31,7 @@ SecretDialog::SecretDialog(const QString &question, bool isRefused, bool canKeep
     auto *refused = new FieldMessage(this);
     refused->setBuddy(m_text);
     if (isRefused)
-        refused->say(FieldMessage::Kind::Error, tr("It was refused. Type it again."));
+        refused->say(FieldMessage::Kind::Error, tr("Authentication failed. Try again."));
 
     auto *buttons = new QDialogButtonBox;
     buttons->addButton(tr("&Cancel"), QDialogButtonBox::RejectRole);

@@ -44,8 +44,8 @@ void SecretPrompter::prompt(Credentials::Secret secret)
     const auto literal = [](QString name) { return name.replace(u'&', u"&&"_s); }; // no mnemonics
     auto *dialog = new SecretDialog(
         isPassword
-            ? tr("&Password of %1 on %2").arg(literal(connection.user), literal(m_page.title()))
-            : tr("&Passphrase of %1").arg(literal(file)),
+            ? tr("&Password for %1 on %2").arg(literal(connection.user), literal(m_page.title()))
+            : tr("&Passphrase for %1").arg(literal(file)),
         isPassword && m_isRefused, canKeep, m_page.window());
     connect(dialog, &SecretDialog::answered, this, [this, secret](const QString &text, bool keep) {
         if (keep && !text.isNull())
@@ -63,7 +63,7 @@ void SecretPrompter::accept()
             | then(this, [this](const QString &why) {
                   if (!why.isEmpty())
                       Q_EMIT keychainFailed(
-                          tr("The keychain does not keep the password: %1.").arg(why));
+                          tr("Cannot save the password in the keychain: %1.").arg(why));
               });
     }
 }

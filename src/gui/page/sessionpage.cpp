@@ -147,7 +147,7 @@ void SessionPage::openDemo(const DemoOptions &options)
     connect(m_demo.get(), &DemoSession::waiting, this, &SessionPage::waiting);
     connect(m_demo.get(), &DemoSession::failed, this, [this](const QString &message) {
         if (m_state == State::Open) // what was seen last stays
-            m_notice->show(message, tr("Begin a&new"), [this] { Q_EMIT demoRequested(); });
+            m_notice->show(message, tr("Start ove&r"), [this] { Q_EMIT demoRequested(); });
         else if (m_state == State::Opening) // else it was told already
             Q_EMIT failed(message);
     });

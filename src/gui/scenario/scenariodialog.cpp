@@ -117,7 +117,7 @@ bool ScenarioDialog::load(const QString &path)
         setText(QString::fromUtf8(m_fileContent), path);
         return true;
     }
-    m_ui->message->say(Kind::Error, tr("%1 can't be read: %2. Choose another file.")
+    m_ui->message->say(Kind::Error, tr("%1 can't be read: %2. Select another file.")
                                         .arg(QDir::toNativeSeparators(path), file.errorString()));
     m_ui->goButton->hide();
     return false;
@@ -183,8 +183,9 @@ void ScenarioDialog::whenSaved(const std::function<void()> &next)
         m_path.isEmpty() ? tr("Save the new scenario?")
                          : tr("Save the changes to %1?").arg(QFileInfo(m_path).fileName()),
         QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, this);
-    box->setInformativeText(m_path.isEmpty() ? tr("It is lost otherwise.")
-                                             : tr("They are lost otherwise."));
+    box->setInformativeText(m_path.isEmpty()
+                                ? tr("The scenario will be lost if you do not save it.")
+                                : tr("Your changes will be lost if you do not save them."));
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->button(QMessageBox::Save)->setText(tr("&Save"));
     box->button(QMessageBox::Discard)->setText(tr("&Discard"));

@@ -85,8 +85,8 @@ void Scenarios::showRunning()
     const ScenarioReport &report = m_runner->report();
     QStringList parts{tr("%1 alive").arg(m_runner->alive())};
     if (report.away > 0)
-        parts += tr("%1 away").arg(report.away);
-    QString text = tr("%1 now. %2.", "3 alive, 1 away").arg(parts.join(tr(", ")), report.text());
+        parts += tr("%1 offline").arg(report.away);
+    QString text = tr("%1 now. %2.", "3 alive, 1 offline").arg(parts.join(tr(", ")), report.text());
     if (!m_error.isEmpty())
         text += u' ' + m_error;
     m_dialog->showState(State::Running, text);
@@ -114,7 +114,7 @@ void Scenarios::stopped(const Result<void> &left)
     QString text = tr("Stopped. %1.").arg(m_runner->report().text());
     if (!left) {
         text += u' '
-                + tr("Not all could be left: what remains expires by itself. %1")
+                + tr("Some instances could not be deregistered and will expire after their TTL. %1")
                       .arg(left.error().message());
     }
     m_dialog->showState(State::Idle, text);

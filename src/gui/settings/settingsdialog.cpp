@@ -40,7 +40,7 @@ SettingsDialog::SettingsDialog(const Ui::MainWindow &ui, Settings &settings,
     , m_scrolled(new QScrollArea)
     , m_form(new QFormLayout)
     , m_folder(new QLineEdit)
-    , m_nothing(new QLabel(tr("No setting has these words.")))
+    , m_nothing(new QLabel(tr("No matching settings.")))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Settings"));
@@ -97,7 +97,7 @@ void SettingsDialog::fit()
 void SettingsDialog::addAppearance(const Ui::MainWindow &ui)
 {
     addSection(tr("Appearance"));
-    QList<std::pair<QString, QString>> spoken{{tr("As the system"), u"system"_s}};
+    QList<std::pair<QString, QString>> spoken{{tr("System default"), u"system"_s}};
     for (const QString &code : languages())
         spoken.append({languageName(code), code});
     m_language =
@@ -131,14 +131,14 @@ void SettingsDialog::addAppearance(const Ui::MainWindow &ui)
     addRow({}, flash);
 
     addRow(tr("Mo&tion"),
-           choice(m_settings.motion, {{tr("As the system"), true}, {tr("Off"), false}},
+           choice(m_settings.motion, {{tr("System default"), true}, {tr("Off"), false}},
                   [this] { applyAppearance(m_settings); }));
 }
 
 /// Without a connection, new ones get these columns.
 void SettingsDialog::addColumns(InstanceColumns *columns)
 {
-    addSection(tr("Table of instances"));
+    addSection(tr("Instance table"));
     ViewSettings *byDefault = &m_settings.lastView;
     QObject *context = columns ? static_cast<QObject *>(columns) : this;
     auto *shown = new QPushButton(tr("Colum&ns"));
@@ -170,8 +170,9 @@ void SettingsDialog::addColumns(InstanceColumns *columns)
         byDefault->hasDefaultFields.set(names.isEmpty());
     });
     addRow(tr("Col&umns from the document"), fields,
-           columns ? tr("Each connection keeps its own columns.")
-                   : tr("For new connections. Each keeps its own columns from then on."));
+           columns
+               ? tr("Each connection keeps its own columns.")
+               : tr("Default for new connections. Each connection then keeps its own columns."));
 }
 
 void SettingsDialog::addTimes()
@@ -201,12 +202,12 @@ void SettingsDialog::addLeases()
 void SettingsDialog::addJournal()
 {
     addSection(tr("Journal"));
-    addSwitch(tr("&Keep the journal in files"), m_settings.journalIsKept,
+    addSwitch(tr("&Keep the journal on disk"), m_settings.journalIsKept,
               [this] { Q_EMIT sessionSettingsChanged(); });
     m_folder->setText(QDir::toNativeSeparators(m_settings.journalFolder.value()));
     m_folder->setReadOnly(true);
     m_folder->setCursorPosition(0);
-    m_folder->setAccessibleName(tr("Folder of the journal"));
+    m_folder->setAccessibleName(tr("Journal folder"));
     auto *change = new QPushButton(tr("C&hange..."));
     connect(change, &QPushButton::clicked, this, &SettingsDialog::chooseFolder);
     auto *both = new QWidget;
@@ -216,7 +217,7 @@ void SettingsDialog::addJournal()
     row->addWidget(m_folder, 1);
     row->addWidget(change);
     both->setFocusProxy(m_folder);
-    addRow(tr("&Folder"), both, tr("What was written before stays where it is."));
+    addRow(tr("&Folder"), both, tr("Existing journal files are not moved."));
     auto *size = new QSpinBox;
     size->setRange(1, 10'000);
     size->setSuffix(tr(" MB"));
@@ -227,9 +228,9 @@ void SettingsDialog::addJournal()
         m_settings.journalSize.set(megabytes);
         Q_EMIT sessionSettingsChanged();
     });
-    addRow(tr("&At most"), size, tr("For each cluster. What is oldest goes first."));
+    addRow(tr("M&aximum size"), size, tr("Per cluster. The oldest entries are deleted first."));
     addRow(tr("&Delete entries"), choice(m_settings.journalDays,
-                                         {{tr("When there is no room"), 0},
+                                         {{tr("When the size limit is reached"), 0},
                                           {tr("After a week"), 7},
                                           {tr("After a month"), 30},
                                           {tr("After three months"), 90},
@@ -239,11 +240,12 @@ void SettingsDialog::addJournal()
 
 void SettingsDialog::addQuestions()
 {
-    addSection(tr("Questions"));
-    addSwitch(tr("Ask &before instances are left"), m_settings.confirmLeaving, [] {});
+    addSection(tr("Confirmations"));
+    addSwitch(tr("Ask &before deregistering instances"), m_settings.confirmLeaving, [] {});
     addSwitch(
-        tr("Ask b&efore a connection is closed"), m_settings.confirmClosing, [] {},
-        tr("Clusters in production always ask. Unasked, what is held is left."));
+        tr("Ask b&efore closing a connection"), m_settings.confirmClosing, [] {},
+        tr("If off, your registrations are removed without asking. Production clusters always "
+           "require confirmation."));
 }
 
 void SettingsDialog::addKeyboard(const Ui::MainWindow &ui)
@@ -322,7 +324,7 @@ void SettingsDialog::addSwitch(const QString &text, Setting<bool> &setting,
 /// it.
 void SettingsDialog::chooseFolder()
 {
-    auto *dialog = new QFileDialog(this, tr("Where to keep the journal"));
+    auto *dialog = new QFileDialog(this, tr("Select the journal folder"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::Directory);
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {

@@ -172,7 +172,7 @@ void Tour::tell()
          .text = tourText(m_place.text),
          .note = m_page.isDemo() || m_at > 0
                      ? QString()
-                     : tr("This is a real cluster: the steps that change something are left out."),
+                     : tr("This is a real cluster, so steps that change data are skipped."),
          .hasPrevious = m_at > 0,
          .canGoOn = isDone() || step.isOptional,
          .isLast = m_at == m_steps.size() - 1});

@@ -38,7 +38,7 @@ private:
         for (const QString &name : names) {
             if (!known.contains(name))
                 fail(value,
-                     u"there is no field \"%1\", there are %2"_s.arg(name, known.join(u' ')));
+                     u"unknown field \"%1\", expected one of %2"_s.arg(name, known.join(u' ')));
         }
         return object;
     }
@@ -90,7 +90,7 @@ private:
         for (const QJsonValue &each : places)
             step.places.append(place(each));
         if (step.name.isEmpty() || step.places.isEmpty() || step.until.isEmpty())
-            fail(value, u"a step needs a name, places, and until when it lasts"_s);
+            fail(value, u"a step needs a name, places and an until condition"_s);
         return step;
     }
 };

@@ -66,7 +66,7 @@ void Wall::setUpLayout()
 {
     for (QLabel *label : {m_titleLabel, m_counts})
         label->setTextFormat(Qt::PlainText);
-    auto *leave = new QPushButton(tr("E&xit"), this);
+    auto *leave = new QPushButton(tr("E&xit full screen"), this);
     leave->setToolTip(tr("Escape"));
     connect(leave, &QPushButton::clicked, this, &QWidget::close);
 

@@ -63,8 +63,8 @@ QString newsText(const JournalEntry &entry, const QDateTime &now)
 
 QString othersText(int count, int inTrouble)
 {
-    return inTrouble == 0 ? WallText::tr("and %Ln more, all well", nullptr, count)
-                          : WallText::tr("and %Ln more, %1 of them in trouble", nullptr, count)
+    return inTrouble == 0 ? WallText::tr("and %Ln more, all healthy", nullptr, count)
+                          : WallText::tr("and %Ln more, %1 with problems", nullptr, count)
                                 .arg(QLocale().toString(inTrouble));
 }
 
@@ -78,7 +78,7 @@ QString captionText(const JournalEntry &entry, bool isMasked)
     masked.instance = entry.key.isEmpty() ? WallText::tr("a node") : WallText::tr("an instance");
     masked.error.reset(); // it names nodes, and quotes them
     const QString what = entry.kind == JournalEntry::Kind::Changed
-                             ? WallText::tr("the document of an instance has changed")
+                             ? WallText::tr("an instance's document changed")
                              : masked.text();
     return WallText::tr("%1: %2").arg(withoutAddresses(subject), what);
 }

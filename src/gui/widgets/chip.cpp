@@ -64,7 +64,7 @@ void Chip::updateText()
             ? tr("Show only services that are down, with their last instances")
         : m_state
             ? tr("Show only instances in this state: %1. %2").arg(name, stateMeaning(*m_state))
-            : tr("Show the instances in any state"));
+            : tr("Show instances in all states"));
     updateGeometry();
 }
 

@@ -69,7 +69,8 @@ void ColumnFitter::fit()
         header.resizeSection(each.column, narrow);
     }
     header.setStretchLastSection(true);
-    header.setToolTip(names.isEmpty() ? QString() : tr("No room for: %1").arg(names.join(u", "_s)));
+    header.setToolTip(names.isEmpty() ? QString()
+                                      : tr("Columns that do not fit: %1").arg(names.join(u", "_s)));
     if (const QModelIndex current = m_table.currentIndex();
         m_table.isColumnHidden(current.column())) // it could not be scrolled to
         m_table.selectionModel()->setCurrentIndex(current.siblingAtColumn(0),

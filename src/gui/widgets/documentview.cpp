@@ -80,7 +80,7 @@ void DocumentView::setDocument(const QByteArray &json)
     m_json = json;
     QString text = readable(json);
     if (text.size() > mostShown) {
-        const QString note = tr("Cut here: it has %1 characters. A copy has them all.")
+        const QString note = tr("Truncated. Copy the document to get all %1 characters.")
                                  .arg(QLocale().toString(text.size()));
         text = text.first(mostShown) + u"\n\u2026\n"_s + note;
     }

@@ -7,12 +7,12 @@
 namespace EtcdRegistry {
 
 AboutBox::AboutBox(QWidget *parent)
-    : QMessageBox(
-        NoIcon, tr("About"),
-        tr("<b>etcd registry browser %1</b><p>See every service registered in an etcd cluster: "
-           "the format of the npm package etcd-registry, in either of etcd's stores.<p>MIT licence")
-            .arg(QCoreApplication::applicationVersion()),
-        Close, parent)
+    : QMessageBox(NoIcon, tr("About"),
+                  tr("<b>etcd registry browser %1</b><p>See every service registered in an etcd "
+                     "cluster. Supports the format of the npm package etcd-registry over the v2 "
+                     "and v3 APIs.<p>MIT licence")
+                      .arg(QCoreApplication::applicationVersion()),
+                  Close, parent)
 {
     setTextFormat(Qt::RichText);
     button(Close)->setText(tr("&Close"));

@@ -20,7 +20,7 @@ SignsDialog::SignsDialog(QWidget *parent)
     : QDialog(parent)
 {
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Signs and words"));
+    setWindowTitle(tr("Legend"));
 
     auto *page = new QWidget;
     auto *rows = new QGridLayout(page);
@@ -49,12 +49,11 @@ SignsDialog::SignsDialog(QWidget *parent)
         tr("A service with late, broken or recently expired instances, or with fewer than its "
            "minimum."),
         InstanceState::Late);
-    add(tr("Blue edge"),
-        tr("A row that begins with it is held by this window, which renews it. The "
-           "filter %1 shows only those.")
-            .arg("held:yes"_L1));
-    add(tr("Pale row"),
-        tr("What it was: it has gone, or nothing is heard of the cluster at the moment."));
+    add(tr("Blue edge"), tr("The instance is registered and kept alive by this app. The filter %1 "
+                            "shows only these instances.")
+                             .arg("held:yes"_L1));
+    add(tr("Pale row"), tr("Last known value: the instance is no longer registered, or the cluster "
+                           "is not responding."));
     const InstanceModel columns;
     for (int column = 0; column < InstanceModel::FixedColumns; ++column) {
         const auto say = [&](int role) {
@@ -64,8 +63,8 @@ SignsDialog::SignsDialog(QWidget *parent)
             add(say(Qt::DisplayRole), say(Qt::ToolTipRole));
     }
     add(tr("Instance"), tr("One running copy of a service: a key in etcd, with its address."));
-    add(tr("Join, leave"),
-        tr("To register an instance, and to deregister it: its key is written, or deleted."));
+    add(tr("Join, leave"), tr("An instance joins when its key is written (registered) and leaves "
+                              "when its key is deleted (deregistered)."));
     for (const auto &[word, meaning] : explainedWords())
         add(word, meaning);
 

@@ -174,10 +174,10 @@ QString differenceText(const Difference &difference)
     for (const auto &[name, before, after] : difference.fields) {
         const QString was = QString::fromUtf8(before), is = QString::fromUtf8(after);
         if (name.isNull())
-            texts.append(before.isNull() ? DifferenceText::tr("no JSON object any more: %1").arg(is)
+            texts.append(before.isNull() ? DifferenceText::tr("no longer a JSON object: %1").arg(is)
                          : after.isNull()
-                             ? DifferenceText::tr("a JSON object now; it was: %1").arg(was)
-                             : DifferenceText::tr("no JSON object: %1 → %2").arg(was, is));
+                             ? DifferenceText::tr("now a JSON object; was: %1").arg(was)
+                             : DifferenceText::tr("not a JSON object: %1 → %2").arg(was, is));
         else
             texts.append(before.isNull()  ? DifferenceText::tr("%1 added %2").arg(name, is)
                          : after.isNull() ? DifferenceText::tr("%1 removed").arg(name)
@@ -185,7 +185,7 @@ QString differenceText(const Difference &difference)
     }
     if (difference.more)
         texts.append(DifferenceText::tr("%1 more").arg(difference.more));
-    return texts.isEmpty() ? DifferenceText::tr("the same fields, written differently")
+    return texts.isEmpty() ? DifferenceText::tr("same fields, different formatting")
                            : texts.join(DifferenceText::tr(", "));
 }
 

@@ -19,7 +19,7 @@ QFuture<QString> Keychain::read(const QString &, Credentials::Secret)
 QFuture<QString> Keychain::write(const QString &, Credentials::Secret, const QString &)
 {
     return ready(QCoreApplication::translate("EtcdRegistry::Keychain",
-                                             "this program is built without a keychain"));
+                                             "this build has no keychain support"));
 }
 
 } // namespace EtcdRegistry

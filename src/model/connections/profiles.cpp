@@ -128,7 +128,7 @@ QString parse(const QByteArray &json, QList<Profile> &all)
                    : ProfilesText::tr("%1 at byte %2").arg(fault.errorString()).arg(fault.offset);
     }
     if (document["version"_L1].toInt() > version)
-        return ProfilesText::tr("a newer version of this program has written it");
+        return ProfilesText::tr("it was written by a newer version of this program");
     const QJsonValue profiles = document["profiles"_L1];
     if (!profiles.isArray())
         return ProfilesText::tr("it has no saved connections");
@@ -146,10 +146,9 @@ QString parse(const QByteArray &json, QList<Profile> &all)
     });
     if (error.endsWith(u'.'))
         error.chop(1);
-    return error.isEmpty() ? error
-                           : ProfilesText::tr("connection %1 in it is not valid: %2")
-                                 .arg(all.size())
-                                 .arg(error);
+    return error.isEmpty()
+               ? error
+               : ProfilesText::tr("connection %1 is not valid: %2").arg(all.size()).arg(error);
 }
 
 } // namespace
@@ -214,7 +213,7 @@ QString Profiles::load()
         return {};
     m_all.clear();
     return ProfilesText::tr(
-               "The saved connections in %1 can't be used: %2. The file is left as it is.")
+               "The saved connections in %1 can't be used: %2. The file was not changed.")
         .arg(QDir::toNativeSeparators(m_file), fault);
 }
 
@@ -257,7 +256,7 @@ QString Profiles::save(const Profile &profile, const QString &formerName,
         const auto former = std::ranges::find(all, formerName, &Profile::name);
         const auto same = std::ranges::find(all, profile.name, &Profile::name);
         if (same != all.end() && same != former)
-            return ProfilesText::tr("There is a connection named %1 already: choose another name.")
+            return ProfilesText::tr("A connection named %1 already exists. Choose another name.")
                 .arg(profile.name);
         if (former == all.end())
             all.append(profile);

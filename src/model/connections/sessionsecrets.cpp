@@ -61,13 +61,14 @@ void SessionSecrets::answer(Secret secret, const QString &text)
     Known &known = this->known(secret);
     known.text = text;
     for (QPromise<Result<QString>> &promise : std::exchange(known.waiting, {})) {
-        promise.addResult(text.isNull() ? Result<QString>(Error{
-                              .code = Error::Code::InvalidArgument,
-                              .detail = secret == Secret::Password
-                                            ? tr("Without a password there is no connection.")
-                                            : tr("Without the passphrase of its key the client "
-                                                 "certificate can't be used.")})
-                                        : Result<QString>(text));
+        promise.addResult(
+            text.isNull() ? Result<QString>(Error{
+                .code = Error::Code::InvalidArgument,
+                .detail =
+                    secret == Secret::Password
+                        ? tr("A password is required to connect.")
+                        : tr("The key passphrase is required to use the client certificate.")})
+                          : Result<QString>(text));
         promise.finish();
     }
 }

@@ -44,21 +44,21 @@ QList<Fact> connectionFacts(const ConnectionString &connection, const QString &t
     const QString api = connection.api == Api::V2 ? u"v2"_s
                         : connection.api == Api::V3
                             ? u"v3"_s
-                            : ConnectionFactsText::tr("v2 where the cluster serves it, else v3");
+                            : ConnectionFactsText::tr("v2 if available, otherwise v3");
     const QString login = connection.user.isEmpty() ? ConnectionFactsText::tr("none")
                           : !connection.credentials
                               ? ConnectionFactsText::tr("%1, without a password")
                               : ConnectionFactsText::tr("%1, with a password");
     QList<Fact> facts{
-        {ConnectionFactsText::tr("Nodes"),
-         connection.discovery.isEmpty()
-             ? nodes.join(u", "_s)
-             : ConnectionFactsText::tr("those that %1 names").arg(connection.discovery.toString())},
+        {ConnectionFactsText::tr("Nodes"), connection.discovery.isEmpty()
+                                               ? nodes.join(u", "_s)
+                                               : ConnectionFactsText::tr("discovered through %1")
+                                                     .arg(connection.discovery.toString())},
         {ConnectionFactsText::tr("Namespace"),
          connection.nameSpace.isEmpty() ? ConnectionFactsText::tr("none, the whole registry")
                                         : connection.nameSpace},
         {ConnectionFactsText::tr("API"), api},
-        {ConnectionFactsText::tr("Login"),
+        {ConnectionFactsText::tr("Credentials"),
          login.contains(u"%1"_s) ? login.arg(connection.user) : login},
     };
     if (const LayoutDescription *layout = descriptionOf(connection)) {
@@ -66,13 +66,12 @@ QList<Fact> connectionFacts(const ConnectionString &connection, const QString &t
         facts.append({ConnectionFactsText::tr("Registry"),
                       root.isEmpty()
                           ? layout->title
-                          : ConnectionFactsText::tr("%1, below %2").arg(layout->title, root)});
+                          : ConnectionFactsText::tr("%1, key prefix %2").arg(layout->title, root)});
     }
     if (!portsAreTyped)
-        facts.insert(1,
-                     {ConnectionFactsText::tr("Port"),
-                      ConnectionFactsText::tr("%1 where none is given; etcd itself listens on 2379")
-                          .arg(defaultPort)});
+        facts.insert(1, {ConnectionFactsText::tr("Port"),
+                         ConnectionFactsText::tr("%1 if omitted; etcd's standard port is 2379")
+                             .arg(defaultPort)});
     return facts;
 }
 

@@ -13,7 +13,7 @@ QStringList detectionNotes(const Detection::Found &found)
                                 : Detection::tr("%1: %2 keys, not shown"))
                          .arg(program, QLocale().toString(keys)));
     if (found.isPartial)
-        notes.append(Detection::tr("Only keys you may read were searched"));
+        notes.append(Detection::tr("Only keys you have permission to read were searched"));
     if (found.hasMore)
         notes.append(Detection::tr("Not all keys were searched"));
     return notes;

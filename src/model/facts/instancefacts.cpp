@@ -46,7 +46,7 @@ QString expectedKey(const Instance &instance)
 QString leaseText(const Instance &instance)
 {
     if (instance.api == Api::V2 && instance.hasTtl)
-        return InstanceFactsText::tr("none, the v2 store has a TTL for each key");
+        return InstanceFactsText::tr("none (v2 sets a TTL per key)");
     return instance.lease == 0 ? InstanceFactsText::tr("none")
                                : InstanceFactsText::tr("%1 (%2 in etcdctl)")
                                      .arg(instance.lease)
@@ -69,7 +69,7 @@ QString ttlText(const Instance &instance)
 
 QString timeLeftText(const Instance &instance, Instance::Clock::time_point now)
 {
-    return !instance.hasTtl ? InstanceFactsText::tr("it never expires by itself")
+    return !instance.hasTtl ? InstanceFactsText::tr("never")
            : instance.expires && (instance.lease == 0 || *instance.expires > now)
                ? durationText(duration_cast<milliseconds>(*instance.expires - now))
                : InstanceFactsText::tr("not known yet");
@@ -90,13 +90,13 @@ QString timeText(const QDateTime &time, const QDateTime &now)
 QString beatsText(const LiveInstance &live)
 {
     if (!live.instance->hasTtl)
-        return InstanceFactsText::tr("none, as it has no TTL");
+        return InstanceFactsText::tr("none (no TTL)");
     if (!hasCadence(live))
         return live.instance->api == Api::V3
-                   ? InstanceFactsText::tr("not known yet; measured while it is on screen")
+                   ? InstanceFactsText::tr("not known yet; measured while the instance is visible")
                    : InstanceFactsText::tr("not known yet");
     const double perMinute = 60'000.0 / double(live.cadence.count());
-    return InstanceFactsText::tr("%1 a minute, every %2")
+    return InstanceFactsText::tr("%1 per minute, every %2")
         .arg(QLocale().toString(perMinute, 'f', perMinute < 9.95 ? 1 : 0),
              durationText(live.cadence));
 }
@@ -115,13 +115,13 @@ QList<Fact> instanceFacts(const Instance &instance, Instance::Clock::time_point 
         {InstanceFactsText::tr("Host"), instance.hostname},
         {InstanceFactsText::tr("Port"), instance.port},
         {InstanceFactsText::tr("URL"), endpointsOf(instance).join(u", "_s)},
-        {InstanceFactsText::tr("Store"), instance.api == Api::V2 ? u"v2"_s : u"v3"_s},
+        {InstanceFactsText::tr("API"), instance.api == Api::V2 ? u"v2"_s : u"v3"_s},
         {InstanceFactsText::tr("Revision"), revisionText(instance)},
         {InstanceFactsText::tr("Lease"), leaseText(instance)},
         {InstanceFactsText::tr("TTL"), ttlText(instance)},
-        {InstanceFactsText::tr("Lives on"),
-         isSilent ? InstanceFactsText::tr("not known now") : timeLeftText(instance, now)},
-        {InstanceFactsText::tr("Listed"),
+        {InstanceFactsText::tr("Expires in"),
+         isSilent ? InstanceFactsText::tr("unknown") : timeLeftText(instance, now)},
+        {InstanceFactsText::tr("Loaded"),
          InstanceFactsText::tr("%1 ago").arg(
              durationText(duration_cast<milliseconds>(now - instance.observed)))},
     };
@@ -146,9 +146,9 @@ SeenTimes seenTimes(const LiveInstance &live, Instance::Clock::time_point now,
     const QString first = text(live.firstSeen);
     const bool hasChanged =
         live.changed != Instance::Clock::time_point() && live.changed > live.firstSeen;
-    return {live.older ? InstanceFactsText::tr("%1, when this window connected").arg(first) : first,
+    return {live.older ? InstanceFactsText::tr("%1, when this app connected").arg(first) : first,
             hasChanged   ? text(live.changed)
-            : live.older ? InstanceFactsText::tr("not since this window connected")
+            : live.older ? InstanceFactsText::tr("not since this app connected")
                          : InstanceFactsText::tr("not since it joined")};
 }
 
@@ -160,15 +160,15 @@ QList<Fact> shortFacts(const Row &row, const SeenTimes &times)
                 {InstanceFactsText::tr("Revision"), revisionText(instance)},
                 {InstanceFactsText::tr("Lease"), leaseText(instance)}};
     }
-    QList<Fact> facts{{InstanceFactsText::tr("Key"), instance.key},
-                      {InstanceFactsText::tr("Owner"), row.ours
-                                                           ? InstanceFactsText::tr("this window")
-                                                           : InstanceFactsText::tr("someone else")},
-                      {InstanceFactsText::tr("First seen"), times.first},
-                      {InstanceFactsText::tr("Last changed"), times.changed},
-                      {InstanceFactsText::tr("Beats"), beatsText(row)},
-                      {InstanceFactsText::tr("Revision"), revisionText(instance)},
-                      {InstanceFactsText::tr("Lease"), leaseText(instance)}};
+    QList<Fact> facts{
+        {InstanceFactsText::tr("Key"), instance.key},
+        {InstanceFactsText::tr("Registered by"),
+         row.ours ? InstanceFactsText::tr("this app") : InstanceFactsText::tr("external client")},
+        {InstanceFactsText::tr("First seen"), times.first},
+        {InstanceFactsText::tr("Last changed"), times.changed},
+        {InstanceFactsText::tr("Heartbeats"), beatsText(row)},
+        {InstanceFactsText::tr("Revision"), revisionText(instance)},
+        {InstanceFactsText::tr("Lease"), leaseText(instance)}};
     if (const QStringList endpoints = endpointsOf(instance); endpoints.size() > 1)
         facts.insert(1, {InstanceFactsText::tr("Endpoints"), endpoints.join(u", "_s)});
     return facts;
@@ -178,10 +178,10 @@ QList<Fact> explainedWords()
 {
     return {{InstanceFactsText::tr("TTL"),
              InstanceFactsText::tr(
-                 "Time to live: without a beat, etcd deletes the key after that time.")},
-            {InstanceFactsText::tr("Beats"),
-             InstanceFactsText::tr("Whoever registered the instance renews its TTL again and "
-                                   "again: its heartbeat.")},
+                 "Time to live: etcd deletes the key after this long without a heartbeat.")},
+            {InstanceFactsText::tr("Heartbeats"),
+             InstanceFactsText::tr(
+                 "Periodic TTL renewals, sent by the client that registered the instance.")},
             {InstanceFactsText::tr("Lease"),
              InstanceFactsText::tr("With the v3 API, the TTL that one or more keys share.")}};
 }
@@ -189,8 +189,8 @@ QList<Fact> explainedWords()
 QString meaningOfLabel(const QString &label)
 {
     const QList<Fact> columns{
-        {InstanceFactsText::tr("Lives on"), InstanceModel::meaningOf(InstanceModel::LivesOn)},
-        {InstanceFactsText::tr("Store"), InstanceModel::meaningOf(InstanceModel::Store)}};
+        {InstanceFactsText::tr("Expires in"), InstanceModel::meaningOf(InstanceModel::LivesOn)},
+        {InstanceFactsText::tr("API"), InstanceModel::meaningOf(InstanceModel::Store)}};
     for (const auto &[word, meaning] : explainedWords() + columns) {
         if (word == label)
             return meaning;
@@ -200,9 +200,9 @@ QString meaningOfLabel(const QString &label)
 
 QString goneText(std::optional<Change::Kind> how)
 {
-    return how == Change::Kind::Left      ? InstanceFactsText::tr("Gone: it has left.")
-           : how == Change::Kind::Expired ? InstanceFactsText::tr("Gone: it has expired.")
-                                          : InstanceFactsText::tr("Gone: it has left or expired.");
+    return how == Change::Kind::Left      ? InstanceFactsText::tr("Deregistered.")
+           : how == Change::Kind::Expired ? InstanceFactsText::tr("Expired.")
+                                          : InstanceFactsText::tr("Deregistered or expired.");
 }
 
 } // namespace EtcdRegistry

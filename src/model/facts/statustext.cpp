@@ -26,12 +26,14 @@ struct StatusTexts
 QString liveText(const LiveStatus &status, Instance::Clock::time_point now)
 {
     if (status.means == LiveStatus::Means::Polls) {
-        return StatusTexts::tr("Live by looking each 2 s: something between here and etcd holds "
-                               "back events (a proxy that buffers?)");
+        return StatusTexts::tr(
+            "Polling every 2 s: watch events are delayed, possibly by a buffering proxy");
     }
+    if (status.means != LiveStatus::Means::Listings && now - status.heard < std::chrono::seconds(1))
+        return StatusTexts::tr("Connected, updated just now");
     const QString text = status.means == LiveStatus::Means::Listings
-                             ? StatusTexts::tr("Live by listings, %1 behind")
-                             : StatusTexts::tr("Live, heard %1 ago");
+                             ? StatusTexts::tr("Polling, updated %1 ago")
+                             : StatusTexts::tr("Connected, updated %1 ago");
     return text.arg(
         durationText(std::chrono::duration_cast<std::chrono::milliseconds>(now - status.heard)));
 }
@@ -46,7 +48,7 @@ StatusText statusText(const LiveStatus &status, bool isPaused, Instance::Clock::
     if (status.isSilent(now)) {
         const QString since = clockText(status.heardAt);
         return {InstanceState::Late, why.isEmpty()
-                                         ? StatusTexts::tr("Nothing heard since %1").arg(since)
+                                         ? StatusTexts::tr("No response since %1").arg(since)
                                          : StatusTexts::tr("Stale since %1: %2").arg(since, why)};
     }
     if (status.freshness == LiveStatus::Freshness::CatchingUp)
@@ -60,25 +62,25 @@ StatusText statusText(const LiveStatus &status, bool isPaused, Instance::Clock::
 
 QString pausedText(int waiting)
 {
-    return waiting == 0   ? StatusTexts::tr("Paused: nothing has changed since.")
-           : waiting == 1 ? StatusTexts::tr("Paused: 1 change waits.")
-                          : StatusTexts::tr("Paused: %Ln changes wait.", nullptr, waiting);
+    return waiting == 0   ? StatusTexts::tr("Paused: no pending changes.")
+           : waiting == 1 ? StatusTexts::tr("Paused: 1 pending change.")
+                          : StatusTexts::tr("Paused: %Ln pending changes.", nullptr, waiting);
 }
 
 QString clusterText(const LiveStatus &status, qsizetype nodeCount, Instance::Clock::time_point now)
 {
     QStringList parts;
     if (!status.endpoint.isEmpty()) {
-        parts << (status.isSilent(now) ? StatusTexts::tr("%1 answered last")
-                                       : StatusTexts::tr("%1 answers"))
+        parts << (status.isSilent(now) ? StatusTexts::tr("Last response from %1")
+                                       : StatusTexts::tr("Endpoint %1"))
                      .arg(QUrl(status.endpoint).authority());
     }
     parts << (nodeCount == 1 ? StatusTexts::tr("1 node")
                              : StatusTexts::tr("%n nodes", nullptr, int(nodeCount)));
     if (status.cluster) {
         parts << StatusTexts::tr("etcd %1").arg(status.cluster->version);
-        parts << (status.cluster->api == Api::V2 ? StatusTexts::tr("v2 store")
-                                                 : StatusTexts::tr("v3 store"));
+        parts << (status.cluster->api == Api::V2 ? StatusTexts::tr("v2 API")
+                                                 : StatusTexts::tr("v3 API"));
     }
     return parts.join(u" · ");
 }
@@ -152,32 +154,31 @@ static QString awayText(const LiveStatus &status, const QList<Node> &nodes)
     if (away.isEmpty())
         return {};
     if (isNoneThere(nodes))
-        return StatusTexts::tr("No node answers. %1 What is shown is from %2.")
+        return StatusTexts::tr("No node is reachable. %1 Showing data from %2.")
             .arg(failureText(away), clockText(status.heardAt));
     QStringList names;
     for (const Node &node : away)
         names.append(node.endpoint.authority());
     const QString reason = away.first().lastError->reason();
     return names.size() == 1
-               ? StatusTexts::tr("%1 does not answer%2. Other nodes do.")
+               ? StatusTexts::tr("%1 is unreachable%2. Other nodes are responding.")
                      .arg(names.first(), reason.isEmpty() ? QString() : u" (%1)"_s.arg(reason))
-               : StatusTexts::tr("%1 do not answer. Other nodes do.")
+               : StatusTexts::tr("%1 are unreachable. Other nodes are responding.")
                      .arg(names.join(StatusTexts::tr(", ")));
 }
 
 QString troubleText(const LiveStatus &status, const QList<Node> &nodes)
 {
     if (hasNoLeader(status))
-        return StatusTexts::tr(
-                   "No leader: most nodes of this cluster are away. Nothing expires, and nothing "
-                   "can be joined or left, until they are back. What is shown is from %1.")
+        return StatusTexts::tr("Quorum lost: the cluster has no leader. Instances cannot join, "
+                               "leave or expire until quorum is restored. Showing data from %1.")
             .arg(clockText(status.heardAt));
     const auto [node, alarm] = alarmOf(status, nodes);
     if (!node)
         return awayText(status, nodes);
     return tellsNoSpace(alarm)
-               ? StatusTexts::tr("The store of %1 is full: nothing can be joined. Compact and "
-                                 "defragment etcd, then disarm its alarm.")
+               ? StatusTexts::tr("Storage quota exceeded on %1: new instances cannot join. Compact "
+                                 "and defragment etcd, then disarm the alarm.")
                      .arg(node->endpoint.authority())
                : StatusTexts::tr("%1 has raised an alarm: %2. See etcdctl alarm list.")
                      .arg(node->endpoint.authority(), plainLine(alarm));
@@ -188,15 +189,15 @@ StatusText farText(const LiveStatus &status, const QList<Node> &nodes, bool isPa
 {
     if (hasNoLeader(status))
         return {InstanceState::Broken,
-                StatusTexts::tr("No leader: nothing expires, nothing can be joined or left")};
+                StatusTexts::tr("Quorum lost: instances cannot join, leave or expire")};
     if (status.isSilent(now))
-        return {
-            InstanceState::Broken,
-            StatusTexts::tr("Cut off: this is how it was at %1").arg(clockText(status.heardAt))};
+        return {InstanceState::Broken, StatusTexts::tr("Connection lost: showing data from %1")
+                                           .arg(clockText(status.heardAt))};
     if (const auto [node, alarm] = alarmOf(status, nodes); node)
         return {InstanceState::Broken,
-                tellsNoSpace(alarm) ? StatusTexts::tr("The store is full: nothing can be joined")
-                                    : StatusTexts::tr("A node has raised an alarm")};
+                tellsNoSpace(alarm)
+                    ? StatusTexts::tr("Storage quota exceeded: new instances cannot join")
+                    : StatusTexts::tr("A node has raised an alarm")};
     if (isPaused)
         return {InstanceState::Paused, pausedText(waiting)};
     if (status.freshness != LiveStatus::Freshness::Live)
@@ -205,10 +206,11 @@ StatusText farText(const LiveStatus &status, const QList<Node> &nodes, bool isPa
         nodes, [](const Node &node) { return node.reachable || !node.asked; });
     if (answering < nodes.size())
         return {InstanceState::Late,
-                StatusTexts::tr("%1 of %2 nodes answer").arg(answering).arg(nodes.size())};
-    return {InstanceState::Alive, nodes.size() == 1 ? StatusTexts::tr("Live, its node answers")
-                                                    : StatusTexts::tr("Live, %n nodes answer",
-                                                                      nullptr, int(nodes.size()))};
+                StatusTexts::tr("%1/%2 members healthy").arg(answering).arg(nodes.size())};
+    return {InstanceState::Alive,
+            nodes.size() == 1
+                ? StatusTexts::tr("Connected, 1/1 members healthy")
+                : StatusTexts::tr("Connected, %n/%n members healthy", nullptr, int(nodes.size()))};
 }
 
 } // namespace EtcdRegistry

@@ -321,11 +321,12 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
         if (index.column() != State && index.column() != LivesOn)
             return meaningOf(index.column());
         if (isGone)
-            return tr("It has left or expired. Its row goes when the pointer leaves the table.");
+            return tr(
+                "Deregistered or expired. The row is removed when the pointer leaves the table.");
         if (row.state == InstanceState::Drained) // its sentence quotes the document
             return plainTip(stateSentence(row, m_now, m_silentSince));
         return row.ours
-                   ? tr("%1 This window holds it.").arg(stateSentence(row, m_now, m_silentSince))
+                   ? tr("%1 Registered by this app.").arg(stateSentence(row, m_now, m_silentSince))
                    : stateSentence(row, m_now, m_silentSince);
     case Qt::AccessibleDescriptionRole:
         return isGone ? tr("%1, %2, gone")
@@ -406,15 +407,14 @@ QString InstanceModel::meaningOf(int column)
 {
     switch (column) {
     case UpFor:
-        return tr("For how long this window has seen it. With > it was there before.");
+        return tr("Time since this app first saw the instance. > means it was registered before "
+                  "this app connected.");
     case LivesOn:
-        return tr("The time until it expires, unless its owner renews it before.");
+        return tr("Time until the instance expires, unless a heartbeat renews it.");
     case LastBeat:
-        return tr("The time since its owner has renewed it.");
+        return tr("Time since the last heartbeat.");
     case Store:
-        return tr(
-            "etcd keeps the keys of its v2 and of its v3 API apart: who uses one does not see "
-            "the other.");
+        return tr("The etcd API used for the key. v2 and v3 have separate keyspaces.");
     default:
         return {};
     }
@@ -444,13 +444,13 @@ QVariant InstanceModel::headerData(int section, Qt::Orientation orientation, int
     case Url:
         return tr("URL");
     case UpFor:
-        return tr("Up for");
+        return tr("Seen for");
     case LivesOn:
-        return tr("Lives on");
+        return tr("Expires in");
     case LastBeat:
-        return tr("Last beat");
+        return tr("Last heartbeat");
     case Store:
-        return tr("Store");
+        return tr("API");
     default:
         return plainLine(m_fields[section - FixedColumns]);
     }

@@ -143,15 +143,15 @@ QVariant RegistrationModel::headerData(int section, Qt::Orientation orientation,
     case Url:
         return tr("URL");
     case LastBeat:
-        return tr("Last beat");
+        return tr("Last heartbeat");
     case Sent:
-        return tr("Beats sent");
+        return tr("Heartbeats");
     case Missed:
         return tr("Missed");
     case Ttl:
         return tr("TTL");
     case Cause:
-        return tr("Why");
+        return tr("Reason");
     default:
         return {};
     }

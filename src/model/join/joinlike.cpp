@@ -68,9 +68,8 @@ QString takenText(const Layout::Record &ours, const QByteArray &theirs, const Ro
         const auto ago = std::chrono::duration_cast<std::chrono::milliseconds>(
             Instance::Clock::now() - row->firstSeen);
         since = clockText(QDateTime::currentDateTime().addMSecs(-ago.count()));
-        since = row->older
-                    ? JoinLikeText::tr(", since before this window connected at %1").arg(since)
-                    : JoinLikeText::tr(", since %1").arg(since);
+        since = row->older ? JoinLikeText::tr(" (before this app connected at %1)").arg(since)
+                           : JoinLikeText::tr(" (at %1)").arg(since);
     }
     // An error quotes only the beginning of a document, which can't be compared with ours.
     const bool isWhole = QJsonDocument::fromJson(theirs).isObject();
@@ -78,8 +77,8 @@ QString takenText(const Layout::Record &ours, const QByteArray &theirs, const Ro
                                    differenceText(documentDifference(theirs, ours.value))))
                                        : QString();
     return JoinLikeText::tr(
-               "Somebody else has registered this name and URL already%1, with another "
-               "document%2. Taking it over replaces that; its owner may write it again.")
+               "An external client already registered this name and URL%1 with a different "
+               "document%2. Taking over replaces the document, but that client may write it again.")
         .arg(since, difference);
 }
 

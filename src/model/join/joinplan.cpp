@@ -76,7 +76,7 @@ Result<QByteArray> documentOf(const QString &text, const ConnectionString &conne
             return refused(JoinPlanText::tr("Line %1: %2").arg(i + 1).arg(field.error().message()));
         if (names.contains(field->name))
             return refused(
-                JoinPlanText::tr("Line %1: %2 stands above already.").arg(i + 1).arg(field->name));
+                JoinPlanText::tr("Line %1: duplicate field %2.").arg(i + 1).arg(field->name));
         names.insert(field->name);
         setTypedField(fields, *field, connection);
     }
@@ -135,7 +135,7 @@ private:
     {
         m_service.name = m_form.name.trimmed();
         if (m_service.name.isEmpty())
-            refuse(Field::Name, JoinPlanText::tr("Give the service a name."));
+            refuse(Field::Name, JoinPlanText::tr("Enter a service name."));
     }
 
     void checkNameSpace()
@@ -145,18 +145,17 @@ private:
         const QString &looked = m_connection.nameSpace;
         if (segments.contains(u"."_s) || segments.contains(u".."_s))
             refuse(Field::NameSpace,
-                   JoinPlanText::tr(
-                       "No part of it can be . or .., which etcd reads as another path."));
+                   JoinPlanText::tr("A namespace cannot contain . or .. as a path segment."));
         else if (m_connection.api != Api::V3
                  && std::any_of(segments.begin(), segments.end(),
                                 [](const QString &segment) { return segment.startsWith(u'_'); }))
-            warn(Field::NameSpace,
-                 JoinPlanText::tr(
-                     "The v2 store never lists what begins with _, so it would not be found."));
+            warn(Field::NameSpace, JoinPlanText::tr("The v2 API hides names that start with _, so "
+                                                    "clients would not find this instance."));
         else if (!looked.isEmpty()
                  && !QString(m_service.nameSpace + u'/').startsWith(looked + u'/'))
             warn(Field::NameSpace,
-                 JoinPlanText::tr("Outside %1, so it will not show in this window.").arg(looked));
+                 JoinPlanText::tr("Outside %1, so the instance will not appear in this window.")
+                     .arg(looked));
     }
 
     void checkHostname()
@@ -164,13 +163,13 @@ private:
         static const QRegularExpression strange(uR"([\s/@?#])"_s);
         m_service.hostname = m_form.hostname.trimmed();
         if (m_service.hostname.contains(strange))
-            refuse(
-                Field::Hostname,
-                JoinPlanText::tr("Only a name or an address, without protocol, path or blanks."));
+            refuse(Field::Hostname,
+                   JoinPlanText::tr(
+                       "Enter a hostname or IP address, without protocol, path or spaces."));
         else if (m_service.hostname.contains(u':') && !m_service.hostname.endsWith(u']'))
             refuse(Field::Hostname,
                    JoinPlanText::tr(
-                       "The port has its own field; an IPv6 address stands in [brackets]."));
+                       "Enter the port in the Port field. Put an IPv6 address in [brackets]."));
     }
 
     void checkProtocol()
@@ -178,7 +177,8 @@ private:
         static const QRegularExpression scheme(uR"(^[A-Za-z][A-Za-z0-9+.-]*$)"_s);
         m_service.protocol = m_form.protocol.trimmed();
         if (!m_service.protocol.isEmpty() && !scheme.match(m_service.protocol).hasMatch())
-            refuse(Field::Protocol, JoinPlanText::tr("Only a word such as http, https or grpc."));
+            refuse(Field::Protocol,
+                   JoinPlanText::tr("Enter a protocol name such as http, https or grpc."));
     }
 
     void checkPort()
@@ -186,8 +186,7 @@ private:
         if (const auto port = portOf(m_form.port.trimmed()))
             m_service.port = *port;
         else
-            refuse(Field::Port,
-                   JoinPlanText::tr("A port is a whole number from 1 to %1.").arg(maxPort));
+            refuse(Field::Port, JoinPlanText::tr("Enter a port number from 1 to %1.").arg(maxPort));
     }
 
     void checkDocument()
@@ -201,7 +200,7 @@ private:
     void makeServices()
     {
         if (m_service.port > 0 && m_service.port + m_form.count - 1 > maxPort) {
-            refuse(Field::Count, JoinPlanText::tr("From port %1 on there are only %2 ports.")
+            refuse(Field::Count, JoinPlanText::tr("Only %2 ports are available starting at %1.")
                                      .arg(m_service.port)
                                      .arg(maxPort - m_service.port + 1));
             return;
@@ -218,12 +217,12 @@ private:
             m_plan.services.append(service);
         }
         if (keys.size() < written)
-            refuse(Field::Count,
-                   m_service.port == 0
-                       ? JoinPlanText::tr(
-                           "Without a port they would all have the same key. Set the first one's.")
-                       : JoinPlanText::tr("The further fields set host or url, so they "
-                                          "would all have the same key."));
+            refuse(
+                Field::Count,
+                m_service.port == 0 ? JoinPlanText::tr(
+                    "Without a port, all instances would have the same key. Enter the first port.")
+                                    : JoinPlanText::tr("The additional fields set host or url, so "
+                                                       "all instances would have the same key."));
     }
 
     void checkTimes()
@@ -232,7 +231,7 @@ private:
             m_service.ttl = *ttl;
             checkTtl(*ttl);
         } else {
-            refuse(Field::Ttl, JoinPlanText::tr("Write a number of seconds, such as 10."));
+            refuse(Field::Ttl, JoinPlanText::tr("Enter a number of seconds, such as 10."));
         }
         if (m_plan.remarks.value(Field::Ttl, {false, {}}).error)
             return;
@@ -242,14 +241,15 @@ private:
         const auto heartbeat = typed.isEmpty() ? longest : seconds(typed);
         if (!heartbeat)
             refuse(Field::Heartbeat,
-                   JoinPlanText::tr("Write a number of seconds, such as 5 or 2.5."));
+                   JoinPlanText::tr("Enter a number of seconds, such as 5 or 2.5."));
         else if (*heartbeat < minHeartbeat)
             refuse(Field::Heartbeat,
                    JoinPlanText::tr("At least %1 s.").arg(secondsText(minHeartbeat)));
         else if (*heartbeat > longest)
             refuse(
                 Field::Heartbeat,
-                JoinPlanText::tr("At most half the TTL, %1 s, so that one lost beat does no harm.")
+                JoinPlanText::tr(
+                    "At most half the TTL (%1 s), so the instance survives one missed heartbeat.")
                     .arg(secondsText(longest)));
         else
             m_service.heartbeat = *heartbeat;
@@ -258,13 +258,13 @@ private:
     void checkTtl(milliseconds ttl)
     {
         if (ttl < minTtl || ttl > maxTtl)
-            refuse(Field::Ttl, JoinPlanText::tr("From %1 s to %2 s, which is a year.")
+            refuse(Field::Ttl, JoinPlanText::tr("Must be between %1 s and %2 s (one year).")
                                    .arg(secondsText(minTtl), secondsText(maxTtl)));
         else if (ttl < minV3Ttl && m_connection.api != Api::V2)
-            warn(Field::Ttl, JoinPlanText::tr("The v3 store grants no less than %1 s.")
+            warn(Field::Ttl, JoinPlanText::tr("The minimum TTL with the v3 API is %1 s.")
                                  .arg(secondsText(minV3Ttl)));
         else if (ttl % 1s != 0ms)
-            warn(Field::Ttl, JoinPlanText::tr("etcd counts whole seconds: this becomes %1 s.")
+            warn(Field::Ttl, JoinPlanText::tr("etcd uses whole seconds: rounded up to %1 s.")
                                  .arg(secondsText(std::chrono::ceil<std::chrono::seconds>(ttl))));
     }
 

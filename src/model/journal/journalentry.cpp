@@ -34,58 +34,53 @@ QString oursText(const JournalEntry &entry)
     const QString who = entry.instance;
     switch (entry.what) {
     case What::NotJoined:
-        return withReason(JournalEntryText::tr("%1 could not be joined by this window").arg(who),
+        return withReason(JournalEntryText::tr("this app could not register %1").arg(who),
                           entry.error);
     case What::BeatPaused:
-        return JournalEntryText::tr("the beat of %1 is paused by this window").arg(who);
+        return JournalEntryText::tr("this app paused the heartbeat of %1").arg(who);
     case What::BeatResumed:
-        return JournalEntryText::tr("the beat of %1 is resumed by this window").arg(who);
+        return JournalEntryText::tr("this app resumed the heartbeat of %1").arg(who);
     case What::BeatFailed:
-        return withReason(JournalEntryText::tr("a beat of %1 by this window failed").arg(who),
+        return withReason(JournalEntryText::tr("this app's heartbeat for %1 failed").arg(who),
                           entry.error);
     case What::BeatsAgain:
-        return JournalEntryText::tr("the beats of %1 by this window come through again").arg(who);
+        return JournalEntryText::tr("this app's heartbeat for %1 recovered").arg(who);
     case What::Lost:
         return withReason(
-            JournalEntryText::tr("%1 has expired, as no beat of this window came through").arg(who),
-            entry.error);
-    case What::Rejoined:
-        return JournalEntryText::tr("%1 had gone, and was joined again by this window").arg(who);
-    case What::BeatOverdue:
-        return JournalEntryText::tr(
-                   "no beat of %1 was sent in time: this machine was asleep, or is too busy")
-            .arg(who);
-    case What::KeyTaken:
-        return JournalEntryText::tr(
-                   "somebody else deleted or replaced the key of %1: this window joins it "
-                   "again")
-            .arg(who);
-    case What::LeaseRevoked:
-        return JournalEntryText::tr(
-                   "somebody else revoked the lease of %1: this window joins it again")
-            .arg(who);
-    case What::LetGo:
-        return JournalEntryText::tr(
-                   "somebody else deleted or replaced the key of %1: this window lets it go")
-            .arg(who);
-    case What::NotLeft:
-        return withReason(
-            JournalEntryText::tr("%1 could not be left by this window, and expires by itself")
+            JournalEntryText::tr("%1 expired because no heartbeat from this app reached etcd")
                 .arg(who),
             entry.error);
-    case What::LeftAgain:
+    case What::Rejoined:
+        return JournalEntryText::tr("%1 was missing and was re-registered by this app").arg(who);
+    case What::BeatOverdue:
+        return JournalEntryText::
+            tr("the heartbeat for %1 was not sent in time: this machine was asleep or overloaded")
+                .arg(who);
+    case What::KeyTaken:
         return JournalEntryText::tr(
-                   "a delayed write had brought %1 back: this window has left it again")
+                   "an external client deleted or overwrote the key of %1; re-registering")
+            .arg(who);
+    case What::LeaseRevoked:
+        return JournalEntryText::tr("an external client revoked the lease of %1; re-registering")
+            .arg(who);
+    case What::LetGo:
+        return JournalEntryText::tr("an external client deleted or overwrote the key of %1; this "
+                                    "app will not re-register it")
+            .arg(who);
+    case What::NotLeft:
+        return withReason(JournalEntryText::tr(
+                              "this app could not deregister %1, which will expire after its TTL")
+                              .arg(who),
+                          entry.error);
+    case What::LeftAgain:
+        return JournalEntryText::tr("a delayed write restored %1; this app deregistered it again")
             .arg(who);
     case What::DirectoryGone:
-        return JournalEntryText::tr(
-                   "the directory of %1 has expired, or was deleted: this window joins it "
-                   "again")
+        return JournalEntryText::tr("the directory of %1 expired or was deleted; re-registering")
             .arg(who);
     case What::TwoOwners:
-        return JournalEntryText::tr(
-                   "two owners fight over the key of %1: this window, and another program "
-                   "that writes another document there")
+        return JournalEntryText::tr("write conflict on %1: this app and another process write "
+                                    "different documents to its key")
             .arg(who);
     default:
         return who;
@@ -96,12 +91,12 @@ QString nodeText(const JournalEntry &entry)
 {
     switch (entry.what) {
     case What::NoAnswer:
-        return withReason(JournalEntryText::tr("%1 does not answer").arg(entry.instance),
+        return withReason(JournalEntryText::tr("%1 is unreachable").arg(entry.instance),
                           entry.error);
     case What::Answers:
-        return JournalEntryText::tr("%1 answers again").arg(entry.instance);
+        return JournalEntryText::tr("%1 is reachable again").arg(entry.instance);
     case What::Leads:
-        return JournalEntryText::tr("%1 leads the cluster now").arg(entry.instance);
+        return JournalEntryText::tr("%1 elected leader").arg(entry.instance);
     default:
         return entry.instance;
     }
@@ -118,49 +113,47 @@ QString watchText(const JournalEntry &entry)
         if (entry.count == 0) // other registries may have some
             return JournalEntryText::tr("connected to %1").arg(entry.instance);
         return entry.count == 1
-                   ? JournalEntryText::tr("connected; %1 has listed 1 instance").arg(entry.instance)
-                   : JournalEntryText::tr("connected; %1 has listed %Ln instances", nullptr,
+                   ? JournalEntryText::tr("connected to %1; loaded 1 instance").arg(entry.instance)
+                   : JournalEntryText::tr("connected to %1; loaded %Ln instances", nullptr,
                                           entry.count)
                          .arg(entry.instance);
     case What::Moved:
-        return withReason(by(JournalEntryText::tr("moved to %1")), entry.error);
+        return withReason(by(JournalEntryText::tr("switched to %1")), entry.error);
     case What::Resynchronised:
-        return withReason(JournalEntryText::tr("everything was listed again, by %1; it showed %2")
+        return withReason(JournalEntryText::tr("reloaded all instances from %1; found %2")
                               .arg(entry.instance, changes),
                           entry.error);
     case What::Repaired:
-        return JournalEntryText::tr("a listing by %1 showed %2 that no event had told")
+        return JournalEntryText::tr("a reload from %1 found %2 that the watch had missed")
             .arg(entry.instance, changes);
     case What::CutOff:
-        return withReason(JournalEntryText::tr("cut off"), entry.error);
+        return withReason(JournalEntryText::tr("connection lost"), entry.error);
     case What::Recovered:
-        return JournalEntryText::tr("connected again, by %1; %2 meanwhile")
+        return JournalEntryText::tr("reconnected to %1; %2 while disconnected")
             .arg(entry.instance, changes);
     case What::Paced:
-        return by(JournalEntryText::tr(
-            "too many events for a stream; %1 is asked for listings from now on"));
+        return by(JournalEntryText::tr("too many watch events; switched to polling %1"));
     case What::Streaming:
-        return by(JournalEntryText::tr("back to a stream of events, from %1"));
+        return by(JournalEntryText::tr("resumed watching %1"));
     case What::HeldBack:
         return withReason(
-            JournalEntryText::tr("live by looking each 2 s: something between here and etcd "
-                                 "holds back events (a proxy that buffers?)"),
+            JournalEntryText::tr(
+                "polling every 2 s: watch events are delayed, possibly by a buffering proxy"),
             entry.error);
     case What::NoLeader:
         return withReason(
-            JournalEntryText::tr("no leader: nothing expires, and nothing can be joined or left"),
+            JournalEntryText::tr("quorum lost: instances cannot join, leave or expire"),
             entry.error);
     case What::Led:
-        return JournalEntryText::tr("the cluster has a leader again; %1 meanwhile").arg(changes);
+        return JournalEntryText::tr("quorum restored; %1 during the outage").arg(changes);
     case What::Replaced:
         return JournalEntryText::tr(
-                   "this is another cluster now, set up anew at the same addresses; all was "
-                   "listed again by %1: %Ln instances",
+                   "the cluster was rebuilt at the same addresses; reloaded %Ln instances from %1",
                    nullptr, entry.count)
             .arg(entry.instance);
     case What::NotWritten:
         return JournalEntryText::tr(
-                   "the journal can't be written to disk: %1 It goes on in memory.")
+                   "the journal can't be written to disk: %1 New entries are kept in memory.")
             .arg(entry.error ? entry.error->detail : QString());
     default:
         return entry.instance;
@@ -170,7 +163,7 @@ QString watchText(const JournalEntry &entry)
 QString instanceText(const JournalEntry &entry)
 {
     if (entry.what == What::PutBack && entry.duration) {
-        return JournalEntryText::tr("%1 is back: its owner put it back after %2")
+        return JournalEntryText::tr("%1 was re-registered by its owner after %2")
             .arg(entry.instance, durationText(*entry.duration));
     }
     switch (entry.kind) {
@@ -192,11 +185,11 @@ QString instanceText(const JournalEntry &entry)
         return goneText(entry, JournalEntryText::tr("%1 left or expired"),
                         JournalEntryText::tr("%1 left or expired after %2"));
     case Kind::Late:
-        return entry.duration ? JournalEntryText::tr("%1 missed its beat, which comes every %2")
+        return entry.duration ? JournalEntryText::tr("%1 missed a heartbeat (expected every %2)")
                                     .arg(entry.instance, durationText(*entry.duration))
-                              : JournalEntryText::tr("%1 missed its beat").arg(entry.instance);
+                              : JournalEntryText::tr("%1 missed a heartbeat").arg(entry.instance);
     case Kind::Flapping:
-        return JournalEntryText::tr("%1 joined again %2 times within 10 minutes")
+        return JournalEntryText::tr("%1 rejoined %2 times within 10 minutes")
             .arg(entry.instance)
             .arg(entry.count);
     default:
@@ -209,7 +202,7 @@ QString instanceText(const JournalEntry &entry)
 QString JournalEntry::text() const
 {
     if (what == What::LeftHere)
-        return JournalEntryText::tr("%1: this window left it for its owner")
+        return JournalEntryText::tr("%1: deregistered manually from this app")
             .arg(instanceText(*this));
     switch (kind) {
     case Kind::Ours:
@@ -220,7 +213,7 @@ QString JournalEntry::text() const
         return watchText(*this);
     case Kind::Joined:
     case Kind::Left:
-        return ours ? JournalEntryText::tr("%1, by this window").arg(instanceText(*this))
+        return ours ? JournalEntryText::tr("%1 (this app)").arg(instanceText(*this))
                     : instanceText(*this);
     default:
         return instanceText(*this);

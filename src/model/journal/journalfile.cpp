@@ -183,7 +183,7 @@ QString JournalFile::open()
     if (!folder.exists()) {
         const QString above = QFileInfo(folder.absolutePath()).path();
         if (!QDir().mkpath(above) || !QDir().mkdir(folder.absolutePath(), ours | QFile::ExeOwner))
-            return errorText(m_folder, JournalFileText::tr("the folder can't be made"));
+            return errorText(m_folder, JournalFileText::tr("the folder can't be created"));
     }
     bool isShared = false;
     const QFileInfoList entries = folder.entryInfoList(QDir::AllEntries | QDir::NoDotAndDotDot);
@@ -200,7 +200,7 @@ QString JournalFile::open()
         lock->setStaleLockTime(staleLockAge);
         if (!lock->tryLock()) {
             return lock->error() == QLockFile::LockFailedError
-                       ? JournalFileText::tr("another window writes the journal of this cluster.")
+                       ? JournalFileText::tr("another window is writing this cluster's journal.")
                        : errorText(m_folder,
                                    JournalFileText::tr(
                                        "the folder can't be written to, or the disk is full"));

@@ -212,7 +212,7 @@ QVariant JournalModel::headerData(int section, Qt::Orientation orientation, int 
     case Subject:
         return tr("Service");
     case Text:
-        return tr("What happened");
+        return tr("Event");
     default:
         return {};
     }

@@ -203,7 +203,7 @@ Result<InstanceFilter> InstanceFilter::parse(const QString &text)
                                             QRegularExpression::CaseInsensitiveOption);
             if (!term.regex.isValid()) {
                 return Error{.code = Error::Code::InvalidArgument,
-                             .detail = InstanceFilterText::tr("%1 is no regular expression: %2.")
+                             .detail = InstanceFilterText::tr("Invalid regular expression %1: %2.")
                                            .arg(wanted, term.regex.errorString())};
             }
         } else if (isEnclosed(wanted, u'"')) {

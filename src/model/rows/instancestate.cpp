@@ -41,11 +41,10 @@ QString problemSentence(Instance::Problem problem)
     case Instance::Problem::KeyShape:
         return InstanceStateText::tr("its key is not <namespace>/<service>/<sha1>.");
     case Instance::Problem::Unfit:
-        return InstanceStateText::tr(
-            "clients of its registry can't read it: a field is missing, is "
-            "of another type, or says something else than the key.");
+        return InstanceStateText::tr("clients can't read it: a field is missing, has the wrong "
+                                     "type, or does not match the key.");
     case Instance::Problem::KeyMismatch:
-        return InstanceStateText::tr("its key is not the one that its name and URL give.");
+        return InstanceStateText::tr("its key does not match its name and URL.");
     }
     return {};
 }
@@ -133,25 +132,27 @@ QString stateMeaning(InstanceState state)
 {
     switch (state) {
     case InstanceState::Alive:
-        return InstanceStateText::tr("Its owner renews it in time.");
+        return InstanceStateText::tr("Heartbeats arrive on time.");
     case InstanceState::Paused:
         return InstanceStateText::tr(
-            "This window holds it and has paused its heartbeat: it will expire.");
+            "Registered by this app, with its heartbeat paused. It will expire.");
     case InstanceState::NoTtl:
-        return InstanceStateText::tr("It never expires by itself, even if its owner has crashed.");
+        return InstanceStateText::tr("The instance never expires, even if its owner has crashed.");
     case InstanceState::Late:
-        return InstanceStateText::tr("Its next beat is overdue, by its own usual pace.");
+        return InstanceStateText::tr(
+            "A heartbeat is overdue, based on the instance's usual interval.");
     case InstanceState::Expiring:
         return InstanceStateText::tr(
-            "Its beat is overdue, and less than a fifth of its time is left.");
+            "A heartbeat is overdue, and less than a fifth of the TTL remains.");
     case InstanceState::Broken:
-        return InstanceStateText::tr("Clients can't read it, or look for it under another key.");
+        return InstanceStateText::tr(
+            "Clients can't read the value, or expect it under a different key.");
     case InstanceState::Drained:
         return InstanceStateText::tr("It is registered, but its framework sends it no traffic.");
     case InstanceState::Unchecked:
         return InstanceStateText::tr("Its lease has not been checked recently, so it may be late.");
     case InstanceState::Down:
-        return InstanceStateText::tr("Its service has no instance in traffic.");
+        return InstanceStateText::tr("No instance of the service receives traffic.");
     }
     Q_UNREACHABLE();
 }
@@ -181,18 +182,18 @@ QString stateSentence(const Row &row, Instance::Clock::time_point now,
         return sentence(InstanceStateText::tr("it may be late."));
     if (instance.cutShort.count() > 0) {
         const auto left = duration_cast<milliseconds>(*instance.expires - now);
-        return sentence(
-            InstanceStateText::tr("a directory above it expires in %1, and takes it along whatever "
-                                  "its owner does.")
-                .arg(durationText(left)));
+        return sentence(InstanceStateText::tr("a parent directory expires in %1, which deletes "
+                                              "this key regardless of heartbeats.")
+                            .arg(durationText(left)));
     }
     if (!instance.hasTtl || row.state == InstanceState::NoTtl)
-        return sentence(InstanceStateText::tr(
-            "it never expires by itself; it stays until someone deletes it."));
+        return sentence(
+            InstanceStateText::tr("it never expires and stays registered until it is deleted."));
     if (!hasCountdown(row, now) || !instance.ttl) {
         return row.state == InstanceState::Paused
-                   ? sentence(InstanceStateText::tr("we hold it and do not beat; it will expire."))
-                   : sentence(InstanceStateText::tr("time left not known yet."));
+                   ? sentence(InstanceStateText::tr(
+                       "this app is not sending heartbeats; the instance will expire."))
+                   : sentence(InstanceStateText::tr("remaining TTL not known yet."));
     }
 
     const auto left = duration_cast<milliseconds>(*instance.expires - now);
@@ -203,21 +204,21 @@ QString stateSentence(const Row &row, Instance::Clock::time_point now,
     case InstanceState::Paused:
         return sentence(
             (isGuessed
-                 ? InstanceStateText::tr("we hold it and do not beat; %1 of about %2 are left.")
-                 : InstanceStateText::tr("we hold it and do not beat; %1 of its %2 are left."))
+                 ? InstanceStateText::tr("this app is not sending heartbeats; TTL %1 / about %2.")
+                 : InstanceStateText::tr("this app is not sending heartbeats; TTL %1 / %2."))
                 .arg(leftText, ttlText));
     case InstanceState::Late:
     case InstanceState::Expiring: {
         const auto overdue = *instance.ttl - left - beatInterval(row);
         return left.count() > 0
-                   ? sentence(InstanceStateText::tr("its beat is %1 overdue; it expires in %2.")
+                   ? sentence(InstanceStateText::tr("heartbeat %1 overdue; expires in %2.")
                                   .arg(durationText(overdue), leftText))
-                   : sentence(InstanceStateText::tr("its beat is %1 overdue, and its time is up.")
+                   : sentence(InstanceStateText::tr("heartbeat %1 overdue; the TTL has run out.")
                                   .arg(durationText(overdue)));
     }
     default:
-        return sentence((isGuessed ? InstanceStateText::tr("%1 of about %2 are left.")
-                                   : InstanceStateText::tr("%1 of its %2 are left."))
+        return sentence((isGuessed ? InstanceStateText::tr("TTL %1 / about %2.")
+                                   : InstanceStateText::tr("TTL %1 / %2."))
                             .arg(leftText, ttlText));
     }
 }
@@ -231,14 +232,13 @@ QString spokenRow(const Row &row, Instance::Clock::time_point now,
                                         .arg(clockText(*silentSince), stateName(row.state))
                                   : stateName(row.state)};
     if (row.ours)
-        parts.append(InstanceStateText::tr("held by this window"));
+        parts.append(InstanceStateText::tr("registered by this app"));
     if (hasCountdown(row, now) && !silentSince) {
         const auto left = duration_cast<milliseconds>(*instance.expires - now);
         const double seconds = std::max(0.0, double(left.count()) / 1000);
-        parts.append(
-            left < 1min
-                ? InstanceStateText::tr("%1 seconds left").arg(QLocale().toString(seconds, 'f', 1))
-                : InstanceStateText::tr("%1 left").arg(durationText(left)));
+        parts.append(left < 1min ? InstanceStateText::tr("expires in %1 seconds")
+                                       .arg(QLocale().toString(seconds, 'f', 1))
+                                 : InstanceStateText::tr("expires in %1").arg(durationText(left)));
     }
     return parts.join(u", "_s);
 }

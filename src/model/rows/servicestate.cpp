@@ -45,7 +45,7 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
     if (service.counts.downServices > 0) {
         const QString down = stateName(InstanceState::Down);
         if (!service.downSince.isValid())
-            return {ServiceStateText::tr("Down, none in traffic"), down};
+            return {ServiceStateText::tr("Down, no traffic"), down};
         const qint64 seconds = std::max<qint64>(service.downSince.secsTo(now), 0);
         const QString time = seconds < 10 ? ServiceStateText::tr("%1 s").arg(seconds) // no tenths
                                           : durationText(std::chrono::seconds(seconds));

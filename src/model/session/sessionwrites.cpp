@@ -112,8 +112,9 @@ void Session::leaveAll()
         names.removeDuplicates();
         const std::optional<Error> &error = notLeft.first().lastError;
         Q_EMIT leavingFailed(
-            tr("Could not be left: %1. %2 What remains expires by itself.")
-                .arg(names.join(tr(", ")), error ? error->message() : tr("No answer in time.")));
+            tr("Could not deregister %1. %2 Remaining registrations will expire after their TTL.")
+                .arg(names.join(tr(", ")),
+                     error ? error->message() : tr("The request timed out.")));
     });
 }
 
