@@ -180,7 +180,7 @@ const QList<Step> &laterSteps()
         {"password",
          [](MainWindow &window) {
              const QString question =
-                 SecretPrompter::tr("&Password of %1 on %2").arg(u"local"_s, u"Shop EU"_s);
+                 SecretPrompter::tr("&Password for %1 on %2").arg(u"local"_s, u"Shop EU"_s);
              (new SecretDialog(question, true, true, &window))->open();
          }},
         {"test",

@@ -828,7 +828,7 @@ void TestBrowser::hasRoomForWhatIsAskedFor()
     auto *columns = m_browser->instances()->columns();
     const int store = InstanceModel::Store, upFor = InstanceModel::UpFor;
     QTRY_VERIFY(!columns->hasRoom(store) && m_table->isColumnHidden(store));
-    QVERIFY(m_table->header()->toolTip().contains(u"Store"_s));
+    QVERIFY(m_table->header()->toolTip().contains(u"API"_s));
     columns->toggle(store);
     QVERIFY(!m_table->isColumnHidden(store) && m_table->isColumnHidden(upFor));
     QCOMPARE(m_table->horizontalScrollBar()->maximum(), 0);
@@ -892,9 +892,9 @@ void TestBrowser::isPaleInSilence()
 /// The table beside the button keeps its width.
 void TestBrowser::hasRoomForBothBeats()
 {
-    QPushButton *beat = button(*m_browser->findChild<HeldPanel *>(), u"Pause beat"_s);
+    QPushButton *beat = button(*m_browser->findChild<HeldPanel *>(), u"Pause heartbeat"_s);
     const int width = beat->minimumWidth();
-    beat->setText(u"Resume &beat"_s);
+    beat->setText(u"Resume heart&beat"_s);
     QVERIFY(beat->sizeHint().width() <= width);
 }
 
@@ -927,9 +927,9 @@ void TestBrowser::hasButtonsForWhatIsHeld()
         m_table->setCurrentIndex(m_table->model()->index(row, 0));
     };
     choose(1);
-    QVERIFY(button(*details, u"Pause beat"_s)->isVisible());
+    QVERIFY(button(*details, u"Pause heartbeat"_s)->isVisible());
     choose(2);
-    QVERIFY(button(*details, u"Resume beat"_s)->isVisible());
+    QVERIFY(button(*details, u"Resume heartbeat"_s)->isVisible());
     QPushButton *leave = button(*details, u"Leave..."_s);
     const QSignalSpy asked(m_browser.get(), &Browser::leaveRequested);
     QTest::mouseClick(leave, Qt::LeftButton);
@@ -948,9 +948,9 @@ void TestBrowser::explainsItsWords()
     const auto tipOf = [facts](const QString &text) {
         return facts->document()->find(text).charFormat().toolTip();
     };
-    QVERIFY(tipOf(u"Beats"_s).contains(u"heartbeat"_s));
+    QVERIFY(tipOf(u"Heartbeats"_s).contains(u"TTL renewals"_s));
     QVERIFY(tipOf(u"Lease"_s).contains(u"share"_s));
-    QCOMPARE(tipOf(u"someone else"_s), QString());
+    QCOMPARE(tipOf(u"external client"_s), QString());
 }
 
 void TestBrowser::copiesNodes()

@@ -252,7 +252,7 @@ void TestConnections::showsOtherRegistries()
     child<QPlainTextEdit>(*dialog, u"document"_s)->setPlainText(u"metadata=none"_s);
     QCOMPARE(child<FieldMessage>(*dialog, u"documentMessage"_s)->kind(), FieldMessage::Kind::Error);
     child<QPlainTextEdit>(*dialog, u"document"_s)->clear();
-    QTest::mouseClick(button(*dialog, u"Join 1 instance"_s), Qt::LeftButton);
+    QTest::mouseClick(button(*dialog, u"Register 1 instance"_s), Qt::LeftButton);
     QTRY_COMPARE(page->session()->rows().size(), 2);
     QVERIFY(m_open.remove(Api::V3, mine));
     page->session()->leaveAll();
@@ -295,7 +295,7 @@ void TestConnections::showsRegistriesSideBySide()
     child<QLineEdit>(*dialog, u"port"_s)->setText(u"91"_s);
     const QString key = child<QPlainTextEdit>(*dialog, u"keyView"_s)->toPlainText();
     QVERIFY2(key.startsWith(u"/microservices/web/"_s), qPrintable(key));
-    QTest::mouseClick(button(*dialog, u"Join 1 instance"_s), Qt::LeftButton);
+    QTest::mouseClick(button(*dialog, u"Register 1 instance"_s), Qt::LeftButton);
     QTRY_COMPARE(places().count(u"Kratos/web"_s), 2);
     QCOMPARE(session->registry().registrations().size(), 1);
     QVERIFY(m_open.get(Api::V3, key));
@@ -384,7 +384,7 @@ void TestConnections::production()
     const auto leave = [this] {
         action(u"leaveAction"_s)->trigger();
         auto *dialog = the<LeaveDialog>();
-        auto *go = button(*dialog, u"Leave 2 instances on Shop (production)"_s);
+        auto *go = button(*dialog, u"Deregister 2 instances"_s);
         QVERIFY(!go->isEnabled());
         QTest::keyClicks(dialog->findChild<QLineEdit *>(), u"pay"_s);
         QVERIFY(go->isEnabled());
@@ -426,8 +426,7 @@ void TestConnections::closesWhileKeysAreToBeDeleted()
     action(u"leaveAction"_s)->trigger();
     QPointer<LeaveDialog> dialog = the<LeaveDialog>();
     QTest::keyClicks(dialog->findChild<QLineEdit *>(), u"bulk"_s);
-    QTest::mouseClick(button(*dialog, u"Leave 25 instances on Shop (production)"_s),
-                      Qt::LeftButton);
+    QTest::mouseClick(button(*dialog, u"Deregister 25 instances"_s), Qt::LeftButton);
     QTRY_VERIFY(!dialog);
     m_window->close();
     QVERIFY(m_window->isVisible());
@@ -464,8 +463,8 @@ void TestConnections::asksForWhatItShows()
         if (label->buddy() == field)
             question = withoutMnemonic(label->text());
     }
-    field->setText(question.mid(5).chopped(10)); // between "Type " and " to go on:"
-    QVERIFY2(button(dialog, u"Leave 2 instances on Shop"_s)->isEnabled(), qPrintable(question));
+    field->setText(question.section(u'"', 1, -2)); // between the quotes
+    QVERIFY2(button(dialog, u"Deregister 2 instances"_s)->isEnabled(), qPrintable(question));
 }
 
 QTEST_MAIN(TestConnections)

@@ -61,21 +61,21 @@ private Q_SLOTS:
         row("leave", {{Tree, u"cart: 2 instances"_s}, {Journal, u"cart .* left"_s}});
         row("scale", {{Tree, u"catalog: 20 instances"_s}});
         row("roll-out", {{Journal, u"orders .*version.*2\\.15\\.0\\b"_s}});
-        row("flap", {{Journal, u"recommendations .* joined again 3 times"_s}});
+        row("flap", {{Journal, u"recommendations .* rejoined 3 times"_s}});
         row("put-back", {{Tree, u"auth: 2 instances"_s}, {Journal, u"auth .* joined"_s}});
         row("fight", {{Journal, u"gateway .*1\\.28\\.0(.*\n)*.*gateway .*1\\.28\\.0"_s}});
         row("zombie", {{Tree, u"promotions: 1 instance · 1 without TTL"_s}});
         row("broken", {{Tree, u"search: 3 instances · 1 broken"_s}});
         row("hostile", {{Tree, u"<b>free</b>"_s}});
-        row("kill-node", {{Nodes, u"No answer"_s}, {Journal, u"does not answer"_s}});
-        row("hang-node", {{Nodes, u"No answer"_s}, {Journal, u"does not answer"_s}});
-        row("restart-node", {{Journal, u"answers again"_s}}, {u"kill-node"_s});
-        row("kill-leader", {{Journal, u"leads the cluster now"_s}, {Nodes, u"No answer"_s}});
-        row("no-majority", {{Banner, u"No leader"_s}});
-        row("majority", {{Journal, u"has a leader again"_s}}, {u"no-majority"_s});
-        row("full", {{Banner, u"is full"_s}, {Nodes, u"NOSPACE"_s}});
+        row("kill-node", {{Nodes, u"No answer"_s}, {Journal, u"is unreachable"_s}});
+        row("hang-node", {{Nodes, u"No answer"_s}, {Journal, u"is unreachable"_s}});
+        row("restart-node", {{Journal, u"is reachable again"_s}}, {u"kill-node"_s});
+        row("kill-leader", {{Journal, u"elected leader"_s}, {Nodes, u"No answer"_s}});
+        row("no-majority", {{Banner, u"Quorum lost"_s}});
+        row("majority", {{Journal, u"quorum restored"_s}}, {u"no-majority"_s});
+        row("full", {{Banner, u"Storage quota exceeded"_s}, {Nodes, u"NOSPACE"_s}});
         row("compaction",
-            {{Journal, u"everything was listed again"_s}, {Journal, u"legacy-billing .*0\\.5"_s}});
+            {{Journal, u"reloaded all instances"_s}, {Journal, u"legacy-billing .*0\\.5"_s}});
     }
 
     void showsWhatItPromises()
@@ -92,7 +92,7 @@ private Q_SLOTS:
         QVERIFY(showsAll(expected));
         QTRY_COMPARE(m_demo->effect(effect)->light(), Light::Seen);
 
-        QCOMPARE(m_demo->putRight(), u"Everything is as it was at the beginning."_s);
+        QCOMPARE(m_demo->putRight(), u"The demo has been reset."_s);
         QCOMPARE(m_demo->effect(effect)->light(), Light::Off);
         QTRY_COMPARE(m_demo->registered(), m_first);
         QTRY_VERIFY(
@@ -107,7 +107,7 @@ private Q_SLOTS:
             m_demo->press(buttons[random.bounded(buttons.size())]->effect().id);
             QTest::qWait(random.bounded(longestDemoPause()));
         }
-        QCOMPARE(m_demo->putRight(), u"Everything is as it was at the beginning."_s);
+        QCOMPARE(m_demo->putRight(), u"The demo has been reset."_s);
         QTRY_COMPARE(m_demo->registered(), m_first);
     }
 };

@@ -60,14 +60,14 @@ private Q_SLOTS:
         QTRY_COMPARE(demo.effect(u"crash"_s)->light(), Light::Seen);
 
         demo.press(u"no-majority"_s);
-        QVERIFY(shows(demo, Banner, u"No leader"_s));
+        QVERIFY(shows(demo, Banner, u"Quorum lost"_s));
         QTRY_COMPARE(demo.effect(u"no-majority"_s)->light(), Light::Seen);
         QVERIFY(shows(demo, Nodes, u"No answer"_s));
         demo.press(u"kill-node"_s); // which can't be
         QTRY_COMPARE(demo.effect(u"kill-node"_s)->light(), Light::Off);
-        QVERIFY(child<QLabel>(demo.window(), u"demoWatch"_s)->text().contains(u"majority"_s));
+        QVERIFY(child<QLabel>(demo.window(), u"demoWatch"_s)->text().contains(u"break quorum"_s));
 
-        QCOMPARE(demo.putRight(), u"Everything is as it was at the beginning."_s);
+        QCOMPARE(demo.putRight(), u"The demo has been reset."_s);
         for (const char *effect : {"crash", "leave", "no-majority"})
             QCOMPARE(demo.effect(QString::fromLatin1(effect))->light(), Light::Off);
         QTRY_COMPARE(demo.registered(), first);
@@ -114,10 +114,10 @@ private Q_SLOTS:
         QVERIFY(!etcd.isEmpty() && !etcd.contains(u'\n'));
         QProcess::execute(u"kill"_s, {u"-9"_s, etcd});
 
-        QVERIFY(shows(demo, Banner, u"has ended"_s));
+        QVERIFY(shows(demo, Banner, u"has exited"_s));
         QVERIFY(!demo.window().findChild<DemoPanel *>()->isEnabled());
         QSignalSpy connected(&demo.window(), &MainWindow::connected);
-        button(demo.window(), u"Begin anew"_s)->click();
+        button(demo.window(), u"Start over"_s)->click();
         QVERIFY(connected.wait(hangLimit));
         QVERIFY(demo.window().findChild<DemoPanel *>()->isEnabled());
     }

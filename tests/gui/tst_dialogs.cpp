@@ -73,25 +73,27 @@ private Q_SLOTS:
         QTest::addColumn<int>("orphans");
         QTest::addColumn<QString>("buttonText");
         QTest::addColumn<QStringList>("notes");
-        QTest::newRow("ours") << 1 << 0 << 0 << u"Leave web on R&D"_s
-                              << QStringList{u"This window stops its heartbeat."_s};
+        QTest::newRow("ours") << 1 << 0 << 0 << u"Deregister 1 instance"_s
+                              << QStringList{
+                                     u"This app will stop sending heartbeats for the instance."_s};
         QTest::newRow("somebody's")
-            << 0 << 1 << 0 << u"Leave web on R&D"_s
+            << 0 << 1 << 0 << u"Deregister 1 instance"_s
             << QStringList{
-                   u"Someone else keeps it alive: its owner will put it back at its next beat."_s};
+                   u"An external client registered this instance. If that client is running, the instance reappears at the next heartbeat."_s};
         QTest::newRow("nobody's")
-            << 0 << 0 << 1 << u"Leave web on R&D"_s
-            << QStringList{u"Nobody keeps it alive, so it will not come back by itself."_s};
+            << 0 << 0 << 1 << u"Deregister 1 instance"_s
+            << QStringList{
+                   u"This instance has no heartbeat, so it will not re-register automatically."_s};
         QTest::newRow("three")
-            << 1 << 1 << 1 << u"Leave 3 instances on R&D"_s
+            << 1 << 1 << 1 << u"Deregister 3 instances"_s
             << QStringList{
-                   u"Someone else keeps 1 of them alive: its owner will put it back at its next beat."_s,
-                   u"This window stops the heartbeat of those that it keeps alive."_s,
-                   u"Those that nobody keeps alive will not come back by themselves."_s};
+                   u"An external client registered 1 of these instances. If that client is running, the instance reappears at the next heartbeat."_s,
+                   u"This app will stop sending heartbeats for the instances it registered."_s,
+                   u"Instances without a heartbeat will not re-register automatically."_s};
         QTest::newRow("two of somebody")
-            << 0 << 2 << 0 << u"Leave 2 instances on R&D"_s
+            << 0 << 2 << 0 << u"Deregister 2 instances"_s
             << QStringList{
-                   u"Someone else keeps 2 of them alive: their owners will put them back at their next beat."_s};
+                   u"External clients registered 2 of these instances. If those clients are running, the instances reappear at the next heartbeat."_s};
     }
     void leave()
     {
@@ -152,7 +154,7 @@ private Q_SLOTS:
                 button(*dialog, text)->click();
             return std::pair(int(left.size()), int(expired.size()));
         };
-        QCOMPARE(answers(u"Leave 3 and close"_s), std::pair(1, 0));
+        QCOMPARE(answers(u"Deregister and quit"_s), std::pair(1, 0));
         QCOMPARE(answers(u"Let them expire"_s), std::pair(0, 1));
         QCOMPARE(answers(u"Cancel"_s), std::pair(0, 0));
         QCOMPARE(answers({}), std::pair(1, 0)); // the default
@@ -214,7 +216,7 @@ private Q_SLOTS:
         QCOMPARE(chosen.size(), 1);
         dialog = new CloseDialog(2, u"demo cluster"_s, false);
         dialog->open();
-        QVERIFY(button(*dialog, u"Leave 2 and disconnect"_s));
+        QVERIFY(button(*dialog, u"Deregister and disconnect"_s));
         dialog->reject();
     }
 
@@ -224,7 +226,7 @@ private Q_SLOTS:
         auto *dialog = new LeaveDialog({instanceOf(u"web"_s, 80)}, {}, u"demo cluster"_s);
         dialog->open();
         QSignalSpy requested(dialog, &LeaveDialog::leaveRequested);
-        auto *leave = button(*dialog, u"Leave web on demo cluster"_s);
+        auto *leave = button(*dialog, u"Deregister 1 instance"_s);
         leave->setFocus();
         QTest::keyClick(leave, Qt::Key_Return);
         QCOMPARE(requested.size(), 1);
@@ -263,7 +265,7 @@ private Q_SLOTS:
         dialog.show();
         const auto *facts = child<FactsView>(dialog, u"facts"_s);
         advanceBootClock(1s);
-        static const QRegularExpression lessThanNine(u"Lives on\n[0-8]\\."_s);
+        static const QRegularExpression lessThanNine(u"Expires in\n[0-8]\\."_s);
         QTRY_VERIFY(facts->toPlainText().contains(lessThanNine));
         dialog.setRow({});
         const QString before = facts->toPlainText();

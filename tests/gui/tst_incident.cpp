@@ -231,7 +231,7 @@ void TestIncident::joinsTheRegistryInUse()
     QTest::keyClick(selector, Qt::Key_Up);
     const QString written = key();
     QVERIFY(written.startsWith("/microservices/trial/"_L1));
-    button(dialog, u"Join 1 instance"_s)->click();
+    button(dialog, u"Register 1 instance"_s)->click();
     const ServiceId trial{payment().registry, {}, u"trial"_s};
     QTRY_COMPARE(stateOfService(trial), u"healthy"_s);
     QVERIFY(etcd.get(Api::V3, written));

@@ -45,14 +45,14 @@ private Q_SLOTS:
                               const QString &connection = u"localhost"_s) {
             row(tag, field, typed, Kind::Help, {}, connection);
         };
-        row("no name", u"name"_s, u""_s, Kind::Error, u"Give the service a name."_s);
-        row("blank name", u"name"_s, u"  "_s, Kind::Error, u"Give the service a name."_s);
+        row("no name", u"name"_s, u""_s, Kind::Error, u"Enter a service name."_s);
+        row("blank name", u"name"_s, u"  "_s, Kind::Error, u"Enter a service name."_s);
         good("any name", u"name"_s, u"größe / 1"_s);
         good("no namespace", u"nameSpace"_s, u""_s);
         good("namespace with slashes", u"nameSpace"_s, u"/shop//eu/"_s);
-        row("dots", u"nameSpace"_s, u"shop/../x"_s, Kind::Error, u"another path"_s);
-        row("hidden", u"nameSpace"_s, u"shop/_eu"_s, Kind::Warning, u"never lists"_s);
-        row("hidden in v2", u"nameSpace"_s, u"_eu"_s, Kind::Warning, u"never lists"_s,
+        row("dots", u"nameSpace"_s, u"shop/../x"_s, Kind::Error, u"path segment"_s);
+        row("hidden", u"nameSpace"_s, u"shop/_eu"_s, Kind::Warning, u"hides names"_s);
+        row("hidden in v2", u"nameSpace"_s, u"_eu"_s, Kind::Warning, u"hides names"_s,
             u"localhost?api=v2"_s);
         good("not hidden in v3", u"nameSpace"_s, u"_eu"_s, u"localhost?api=v3"_s);
         good("within", u"nameSpace"_s, u"shop/eu"_s, u"localhost/shop"_s);
@@ -61,7 +61,7 @@ private Q_SLOTS:
         good("host name", u"hostname"_s, u"web-1.example.com"_s);
         good("IPv6", u"hostname"_s, u"[fe80::1]"_s);
         row("bare IPv6", u"hostname"_s, u"fe80::1"_s, Kind::Error, u"[brackets]"_s);
-        row("port in host", u"hostname"_s, u"web:80"_s, Kind::Error, u"own field"_s);
+        row("port in host", u"hostname"_s, u"web:80"_s, Kind::Error, u"Port field"_s);
         row("URL as host", u"hostname"_s, u"http://web"_s, Kind::Error, u"without protocol"_s);
         good("no port", u"port"_s, u""_s);
         good("last port", u"port"_s, u"65535"_s);
@@ -69,26 +69,26 @@ private Q_SLOTS:
         row("port 65536", u"port"_s, u"65536"_s, Kind::Error, u"from 1 to 65535"_s);
         row("port word", u"port"_s, u"http"_s, Kind::Error, u"from 1 to 65535"_s);
         good("protocol", u"protocol"_s, u"grpc"_s);
-        row("protocol with colon", u"protocol"_s, u"http:"_s, Kind::Error, u"Only a word"_s);
+        row("protocol with colon", u"protocol"_s, u"http:"_s, Kind::Error, u"a protocol name"_s);
         good("TTL", u"ttl"_s, u"30"_s);
         row("no TTL", u"ttl"_s, u""_s, Kind::Error, u"number of seconds"_s);
         row("TTL word", u"ttl"_s, u"ten"_s, Kind::Error, u"number of seconds"_s);
         row("TTL not a number", u"ttl"_s, u"nan"_s, Kind::Error, u"number of seconds"_s);
-        row("TTL 0", u"ttl"_s, u"0"_s, Kind::Error, u"From 1 s"_s);
-        row("huge TTL", u"ttl"_s, u"1e9"_s, Kind::Error, u"From 1 s"_s);
-        row("fraction", u"ttl"_s, u"2,5"_s, Kind::Warning, u"becomes 3 s"_s);
-        row("short TTL", u"ttl"_s, u"1"_s, Kind::Warning, u"no less than 2 s"_s);
+        row("TTL 0", u"ttl"_s, u"0"_s, Kind::Error, u"between 1 s"_s);
+        row("huge TTL", u"ttl"_s, u"1e9"_s, Kind::Error, u"between 1 s"_s);
+        row("fraction", u"ttl"_s, u"2,5"_s, Kind::Warning, u"rounded up to 3 s"_s);
+        row("short TTL", u"ttl"_s, u"1"_s, Kind::Warning, u"with the v3 API is 2 s"_s);
         good("short TTL in v2", u"ttl"_s, u"1"_s, u"localhost?api=v2"_s);
         good("heartbeat by itself", u"heartbeat"_s, u""_s);
         good("half the TTL", u"heartbeat"_s, u"5"_s);
         row("more than half the TTL", u"heartbeat"_s, u"5.1"_s, Kind::Error,
-            u"At most half the TTL, 5 s"_s);
+            u"At most half the TTL (5 s)"_s);
         row("heartbeat 0", u"heartbeat"_s, u"0"_s, Kind::Error, u"At least 0.1 s"_s);
         row("heartbeat word", u"heartbeat"_s, u"often"_s, Kind::Error, u"number of seconds"_s);
         row("not JSON", u"document"_s, u"{\n  \"a\": 1,\n}"_s, Kind::Error, u"line 3, column 1"_s);
         row("no equals sign", u"document"_s, u"a=1\nb"_s, Kind::Error, u"Line 2"_s);
         row("no JSON after :=", u"document"_s, u"a:=1.0.2"_s, Kind::Error, u"Line 1: a: 1.0.2"_s);
-        row("twice", u"document"_s, u"a=1\na=2"_s, Kind::Error, u"Line 2: a stands above"_s);
+        row("twice", u"document"_s, u"a=1\na=2"_s, Kind::Error, u"Line 2: duplicate field a"_s);
     }
     void joinRemarks()
     {
@@ -110,7 +110,7 @@ private Q_SLOTS:
         QVERIFY2(remark->text().contains(message), qPrintable(remark->text()));
         const bool isError = remark->kind() == FieldMessage::Kind::Error;
         QCOMPARE(child<QWidget>(dialog, field)->property("invalid").toBool(), isError);
-        button(dialog, u"Join 1 instance"_s)->click();
+        button(dialog, u"Register 1 instance"_s)->click();
         QCOMPARE(requested.size(), isError ? 0 : 1);
     }
 
@@ -125,11 +125,11 @@ private Q_SLOTS:
         child(dialog, u"port"_s)->setText(u"65534"_s);
         QCOMPARE(remark->text(), QString());
         count->setValue(3);
-        QCOMPARE(remark->text(), u"From port 65534 on there are only 2 ports."_s);
+        QCOMPARE(remark->text(), u"Only 2 ports are available starting at 65534."_s);
         child(dialog, u"port"_s)->setText(u"80"_s);
         QCOMPARE(remark->text(), QString());
         child<QPlainTextEdit>(dialog, u"document"_s)->setPlainText(u"url=http://web/"_s);
-        QVERIFY(remark->text().startsWith(u"The further fields set host or url"));
+        QVERIFY(remark->text().startsWith(u"The additional fields set host or url"));
     }
 
     void followsTheLayout()
@@ -149,7 +149,7 @@ private Q_SLOTS:
         dialog.show();
         const auto *remark = child<FieldMessage>(dialog, u"nameMessage"_s);
         QVERIFY(!remark->isVisible());
-        button(dialog, u"Join 1 instance"_s)->click();
+        button(dialog, u"Register 1 instance"_s)->click();
         QVERIFY(remark->isVisible());
         QCOMPARE(dialog.focusWidget()->objectName(), u"name"_s);
         QCOMPARE(child(dialog, u"nameSpace"_s)->text(), u"shop"_s);
@@ -180,7 +180,7 @@ private Q_SLOTS:
         child(dialog, u"heartbeat"_s)->setText(u"2.5"_s);
         child<QPlainTextEdit>(dialog, u"document"_s)->setPlainText(typed);
         QSignalSpy requested(&dialog, &JoinDialog::joinRequested);
-        button(dialog, u"Join 1 instance"_s)->click();
+        button(dialog, u"Register 1 instance"_s)->click();
 
         Service expected;
         expected.name = u"order service"_s;
@@ -215,7 +215,7 @@ private Q_SLOTS:
         QCOMPARE(child<QCheckBox>(*dialog, u"rejoins"_s)->isChecked(), !rejoins);
         child<QCheckBox>(*dialog, u"rejoins"_s)->click();
         QSignalSpy requested(dialog, &JoinDialog::joinRequested);
-        button(*dialog, u"Join 1 instance"_s)->click();
+        button(*dialog, u"Register 1 instance"_s)->click();
         const auto services = requested.takeFirst().first().value<QList<Service>>();
         QCOMPARE(services.first().whenTaken == Service::WhenTaken::Rejoin, rejoins);
         dialog->joined(1, 1);
@@ -230,7 +230,7 @@ private Q_SLOTS:
         child<QSpinBox>(*dialog, u"count"_s)->setValue(3);
         QCOMPARE(child<QLabel>(*dialog, u"others"_s)->text(), u"and 2 more on ports 8081-8082"_s);
         QSignalSpy requested(dialog, &JoinDialog::joinRequested);
-        auto *join = button(*dialog, u"Join 3 instances"_s);
+        auto *join = button(*dialog, u"Register 3 instances"_s);
         QVERIFY(join);
         join->click();
         const auto services = requested.takeFirst().first().value<QList<Service>>();
@@ -241,18 +241,18 @@ private Q_SLOTS:
             QCOMPARE(services[i].heartbeat, 4000ms);
         }
 
-        QCOMPARE(join->text(), u"Joining 1 of 3..."_s);
+        QCOMPARE(join->text(), u"Registering 1 of 3..."_s);
         QVERIFY(!join->isEnabled());
         dialog->reject();
         QVERIFY(dialog->isVisible()); // it has to tell how it went
         dialog->joined(1, 3);
-        QCOMPARE(join->text(), u"Joining 2 of 3..."_s);
+        QCOMPARE(join->text(), u"Registering 2 of 3..."_s);
         dialog->failed(u"No answer."_s);
-        QCOMPARE(child<QLabel>(*dialog, u"outcome"_s)->text(), u"1 of 3 joined. No answer."_s);
+        QCOMPARE(child<QLabel>(*dialog, u"outcome"_s)->text(), u"Registered 1 of 3. No answer."_s);
         QVERIFY(child<QLabel>(*dialog, u"outcome"_s)->isVisible());
         QCOMPARE(child(*dialog, u"name"_s)->text(), u"web"_s);
         QCOMPARE(child(*dialog, u"port"_s)->text(), u"8080"_s);
-        QCOMPARE(withoutMnemonic(join->text()), u"Join 2 instances"_s);
+        QCOMPARE(withoutMnemonic(join->text()), u"Register 2 instances"_s);
 
         join->click();
         QCOMPARE(requested.takeFirst().first().value<QList<Service>>(), services.mid(1));
@@ -280,7 +280,7 @@ private Q_SLOTS:
         QTest::keyClick(dialog, Qt::Key_Escape);
         QTRY_VERIFY(!dialog); // what was given is not typed
 
-        for (const QString &answer : {u"Keep"_s, u"Discard"_s}) {
+        for (const QString &answer : {u"Keep editing"_s, u"Discard"_s}) {
             if (!dialog)
                 dialog = new JoinDialog(connectionTo(u"localhost"_s));
             dialog->open();
@@ -289,7 +289,7 @@ private Q_SLOTS:
             QVERIFY(dialog && dialog->isVisible());
             button(*dialog, answer)->click();
             QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-            QCOMPARE(!dialog.isNull(), answer == u"Keep");
+            QCOMPARE(!dialog.isNull(), answer == u"Keep editing");
         }
     }
 
@@ -302,7 +302,7 @@ private Q_SLOTS:
         child(dialog, u"name"_s)->setText(u"web"_s);
         child(dialog, u"port"_s)->setText(u"80"_s);
         QSignalSpy requested(&dialog, &JoinDialog::joinRequested);
-        button(dialog, u"Join 1 instance"_s)->click();
+        button(dialog, u"Register 1 instance"_s)->click();
         QCOMPARE(requested.takeFirst().last().toBool(), false);
         dialog.taken(u"Somebody else has it."_s, 81);
         QCOMPARE(child<QLabel>(dialog, u"outcome"_s)->text(), u"Somebody else has it."_s);
@@ -330,7 +330,7 @@ private Q_SLOTS:
         child(dialog, u"port"_s)->setText(u"80"_s);
         child<QSpinBox>(dialog, u"count"_s)->setValue(3);
         QSignalSpy requested(&dialog, &JoinDialog::joinRequested);
-        button(dialog, u"Join 3 instances"_s)->click();
+        button(dialog, u"Register 3 instances"_s)->click();
         requested.clear();
         dialog.joined(1, 3);
         dialog.taken(u"Somebody else has it."_s, 90);

@@ -327,7 +327,7 @@ void TestJournalPanel::browserSaysThatItHasGone()
     table->setFocus();
     table->setCurrentIndex(session.journal().index(0, 0));
     const auto *details = browser.findChild<DetailsPanel *>();
-    QVERIFY(details->findChild<SignLabel *>()->text().startsWith(u"Gone"));
+    QVERIFY(details->findChild<SignLabel *>()->text().startsWith(u"Deregistered."));
     QVERIFY(details->findChild<QTextEdit *>()->toPlainText().contains(u"services/shop/orders/7"));
     QCOMPARE(browser.joinTemplate().name, QString()); // the scope is what it was
     QCOMPARE(QApplication::focusWidget(), table);
@@ -348,18 +348,18 @@ void TestJournalPanel::detailsShowTheHour()
     row.older = true;
     details.setRow(row);
     QVERIFY(facts().contains(u"not known yet"));
-    QVERIFY(facts().contains(u"not since this window connected"));
+    QVERIFY(facts().contains(u"not since this app connected"));
     row.cadence = 5s;
     row.beats = 3;
     row.changed = Instance::Clock::now();
     details.setRow(row);
-    QVERIFY2(facts().contains(u"12 a minute, every 5.0 s"), qPrintable(facts()));
+    QVERIFY2(facts().contains(u"12 per minute, every 5.0 s"), qPrintable(facts()));
     QVERIFY(!facts().contains(u"not since"));
     const auto *strip = details.findChild<PresenceStrip *>();
     QVERIFY(strip->isVisible());
-    QVERIFY2(strip->accessibleDescription().startsWith(u"The last hour: there for "),
+    QVERIFY2(strip->accessibleDescription().startsWith(u"The last hour: present for "),
              qPrintable(strip->accessibleDescription()));
-    QVERIFY(strip->accessibleDescription().contains(u"not known for"));
+    QVERIFY(strip->accessibleDescription().contains(u"unknown for"));
 }
 
 void TestJournalPanel::stripTellsTimes()
@@ -372,9 +372,9 @@ void TestJournalPanel::stripTellsTimes()
     strip.setSteps(steps, QDateTime(QDate(2026, 1, 1), QTime(12, 0)));
     QCOMPARE(strip.textAt(359), u"11:59:30 – 12:00:00: late"_s);
     QCOMPARE(strip.textAt(354), u"11:59:00 – 11:59:30: gone, there"_s);
-    QCOMPARE(strip.textAt(0), u"11:00:00 – 11:00:30: not known"_s);
+    QCOMPARE(strip.textAt(0), u"11:00:00 – 11:00:30: unknown"_s);
     QCOMPARE(strip.accessibleDescription(),
-             u"The last hour: late in 0.5, gone in 0.5, not known for 59 minutes"_s);
+             u"The last hour: late in 0.5, gone in 0.5, unknown for 59 minutes"_s);
     const QImage image = strip.grab().toImage();
     const auto colorAt = [&](int step, int y) { return image.pixelColor(step * 3, y); };
     QCOMPARE(colorAt(119, 2), Theme::color(InstanceState::Late, strip.palette()));

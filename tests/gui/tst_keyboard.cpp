@@ -180,7 +180,7 @@ void TestKeyboard::walksTheWindow()
     fill(u"2"_s);
     QVERIFY(tabTo(u"count"_s));
     fill(u"3"_s);
-    QVERIFY(tabToButton(u"Join 3"_s));
+    QVERIFY(tabToButton(u"Register 3"_s));
     press(Qt::Key_Return);
     QTRY_VERIFY(isBack());
     QTRY_COMPARE(rows(), u"cart mine mine mine orders search"_s);
@@ -201,7 +201,7 @@ void TestKeyboard::walksTheWindow()
     QTRY_COMPARE(rows(), u"mine"_s);
     press(Qt::Key_Delete);
     QTRY_VERIFY(isInDialog());
-    QVERIFY(tabToButton(u"Leave"_s));
+    QVERIFY(tabToButton(u"Deregister"_s));
     press(Qt::Key_Return);
     QTRY_VERIFY(isBack());
     QTRY_COMPARE(rows(), QString());
@@ -230,7 +230,7 @@ void TestKeyboard::walksTheWindow()
     // Disconnect: the next connection can be typed at once
     press(Qt::Key_D, Qt::ControlModifier);
     QTRY_VERIFY(isInDialog());
-    QVERIFY(tabToButton(u"Leave"_s));
+    QVERIFY(tabToButton(u"Deregister"_s));
     press(Qt::Key_Return);
     QTRY_VERIFY(!m_window->session() && isBack());
     QCOMPARE(focus()->objectName(), u"connectionField"_s);

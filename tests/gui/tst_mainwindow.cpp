@@ -260,7 +260,7 @@ void TestMainWindow::join(const QString &nameSpace, const QString &name, int por
     type(u"hostname"_s, u"10.9.8.7"_s);
     type(u"port"_s, QString::number(port));
     type(u"ttl"_s, ttl);
-    QPushButton *button = buttonIn(dialog, u"Join"_s);
+    QPushButton *button = buttonIn(dialog, u"Register"_s);
     QVERIFY(button && button->isEnabled());
     QTest::mouseClick(button, Qt::LeftButton);
     QVERIFY2(eventually([&] { return !open || !open->isVisible(); }),
@@ -287,7 +287,7 @@ void TestMainWindow::livesALife()
 {
     QFETCH(QString, api);
     connectTo(m_cluster.connectionString(u"/life?api="_s + api));
-    QVERIFY(buttonIn(the<InstancePanel>(), u"Join the first service"_s)->isVisible());
+    QVERIFY(buttonIn(the<InstancePanel>(), u"Register the first service"_s)->isVisible());
     join(u"life/eu"_s, u"web"_s, 8080, u"4"_s);
     join(u"life/eu"_s, u"web"_s, 8081, u"4"_s);
 
@@ -320,16 +320,16 @@ void TestMainWindow::livesALife()
     auto *held = the<HeldPanel>();
     auto *heldTable = held->findChild<TableView *>();
     heldTable->setCurrentIndex(heldTable->model()->index(0, 0));
-    QTest::mouseClick(buttonIn(held, u"Pause beat"_s), Qt::LeftButton);
+    QTest::mouseClick(buttonIn(held, u"Pause heartbeat"_s), Qt::LeftButton);
     QTRY_COMPARE(heldTable->model()->index(0, 0).data().toString(), u"Paused"_s);
     QVERIFY(waitForRows(1));
-    QTRY_VERIFY(textIn(inspector).contains(u"gone"_s, Qt::CaseInsensitive));
+    QTRY_VERIFY(textIn(inspector).contains(u"Deregistered or expired"_s, Qt::CaseInsensitive));
     QVERIFY(the<InstancePanel>()->selectedRows().isEmpty()); // no other in its place
     QCOMPARE(heldTable->model()->rowCount(), 2);
 
     // It comes back with its beat
-    QVERIFY(buttonIn(the<DetailsPanel>(), u"Resume beat"_s)->isVisible());
-    QTest::mouseClick(buttonIn(held, u"Resume beat"_s), Qt::LeftButton);
+    QVERIFY(buttonIn(the<DetailsPanel>(), u"Resume heartbeat"_s)->isVisible());
+    QTest::mouseClick(buttonIn(held, u"Resume heartbeat"_s), Qt::LeftButton);
     QVERIFY(waitForRows(2));
 
     // Leave
@@ -339,7 +339,7 @@ void TestMainWindow::livesALife()
     QTest::keyClick(table(), Qt::Key_Delete);
     auto *leaving = the<LeaveDialog>();
     QVERIFY(leaving);
-    QTest::mouseClick(buttonIn(leaving, u"Leave"_s), Qt::LeftButton);
+    QTest::mouseClick(buttonIn(leaving, u"Deregister"_s), Qt::LeftButton);
     QVERIFY(waitForRows(0));
     QTRY_COMPARE(heldTable->model()->rowCount(), 0);
     QCOMPARE(m_resets, 0);
@@ -453,10 +453,10 @@ void TestMainWindow::showsWhatIsOurs()
 
     QTRY_VERIFY(action("beatAction")->isEnabled());
     action("beatAction")->trigger();
-    QTRY_COMPARE(action("beatAction")->text(), u"Resume &beat"_s);
+    QTRY_COMPARE(action("beatAction")->text(), u"Resume heart&beat"_s);
     action("beatAction")->trigger();
-    QTRY_COMPARE(action("beatAction")->text(), u"Pause &beat"_s);
-    for (const QString &text : {u"Pause beat"_s, u"Resume beat"_s}) {
+    QTRY_COMPARE(action("beatAction")->text(), u"Pause heart&beat"_s);
+    for (const QString &text : {u"Pause heartbeat"_s, u"Resume heartbeat"_s}) {
         const QString before = action("beatAction")->text();
         QTRY_VERIFY(buttonIn(the<DetailsPanel>(), text));
         QTest::mouseClick(buttonIn(the<DetailsPanel>(), text), Qt::LeftButton);
@@ -479,7 +479,7 @@ void TestMainWindow::showsWhatIsOurs()
     const auto isExplained = [this] {
         const auto labels = the<InstancePanel>()->findChildren<QLabel *>();
         return std::ranges::any_of(labels, [](const QLabel *label) {
-            return label->isVisible() && label->text() == u"The filter can't be read"_s;
+            return label->isVisible() && label->text() == u"Invalid filter"_s;
         });
     };
     QTRY_VERIFY(isExplained());
@@ -561,7 +561,7 @@ void TestMainWindow::exportsTheTable()
     const QString path = m_folder.filePath(u"shown.json"_s);
     dialog->selectFile(path);
     static_cast<QDialog *>(dialog)->accept();
-    QTRY_VERIFY(the<StatusLine>()->currentMessage().startsWith(u"1 instance"_s));
+    QTRY_VERIFY(the<StatusLine>()->currentMessage().startsWith(u"Exported 1 instance"_s));
     QFile file(path);
     QVERIFY(file.open(QIODevice::ReadOnly));
     const auto shown = QJsonDocument::fromJson(file.readAll()).array();
@@ -594,7 +594,7 @@ void TestMainWindow::goesStaleAndRecovers()
     const auto state = [this] {
         return textIn(the<DetailsPanel>()->findChild<QWidget *>(u"details"_s));
     };
-    QTRY_VERIFY(textIn(line).contains(u"Live"_s));
+    QTRY_VERIFY(textIn(line).contains(u"Connected,"_s));
     QVERIFY(!state().contains(u"Unknown"_s));
     const auto placeOfTable = [this] { return table()->mapTo(m_window.get(), QPoint()).y(); };
     const int place = placeOfTable();
@@ -604,8 +604,8 @@ void TestMainWindow::goesStaleAndRecovers()
     else
         QVERIFY(cluster.kill(0));
     QTRY_VERIFY(state().contains(u"Unknown since"_s));
-    QVERIFY(!textIn(line).contains(u"Live"_s));
-    QVERIFY2(textIn(line).contains(u"answered last"_s), qPrintable(textIn(line)));
+    QVERIFY(!textIn(line).contains(u"Connected,"_s));
+    QVERIFY2(textIn(line).contains(u"Last response from"_s), qPrintable(textIn(line)));
     QCOMPARE(table()->model()->rowCount(), 1);
     QCOMPARE(textAt(0, InstanceModel::LivesOn), u"–"_s);
     const auto *trouble = the<NoticeBar>(u"trouble"_s);
@@ -622,7 +622,7 @@ void TestMainWindow::goesStaleAndRecovers()
         QVERIFY(cluster.restart(0));
     if (QPushButton *retry = buttonIn(trouble, u"Retry now"_s)) // else the node is heard already
         QTest::mouseClick(retry, Qt::LeftButton);
-    QTRY_VERIFY(textIn(line).contains(u"Live"_s));
+    QTRY_VERIFY(textIn(line).contains(u"Connected,"_s));
     QTRY_VERIFY(!trouble->isVisible());
     QTRY_VERIFY(!state().contains(u"Unknown"_s));
     QTRY_COMPARE(placeOfTable(), place);
@@ -638,14 +638,14 @@ void TestMainWindow::pausesWithABacklog()
     for (int i = 1; i <= 3; ++i)
         QVERIFY(m_cluster.put(Api::V3, u"services/paused/web/%1"_s.arg(i), "{}"));
     const auto *page = the<SessionPage>();
-    QTRY_VERIFY(textIn(page).contains(u"Paused: 3 changes wait."_s));
+    QTRY_VERIFY(textIn(page).contains(u"Paused: 3 pending changes."_s));
     QCOMPARE(action("pauseAction")->iconText(), u"&Resume view"_s);
     QCOMPARE(table()->model()->rowCount(), 0);
     QTest::mouseClick(buttonIn(page, u"Resume view"_s), Qt::LeftButton);
     QVERIFY(!textIn(page).contains(u"Paused"_s));
     QCOMPARE(action("pauseAction")->iconText(), u"&Pause view"_s);
     QVERIFY(waitForRows(3));
-    QVERIFY(textIn(the<StatusLine>()).contains(u"Live"_s));
+    QVERIFY(textIn(the<StatusLine>()).contains(u"Connected,"_s));
     QCOMPARE(m_resets, 0);
 }
 
@@ -859,7 +859,7 @@ void TestMainWindow::staysUntilAnotherIsThere()
     QTRY_VERIFY(!first);
     QTRY_COMPARE(m_window->findChildren<InstancePanel *>().size(), 1);
     QVERIFY(!m_window->findChild<QPushButton *>(u"backButton"_s)->isVisible());
-    QVERIFY(textIn(the<StatusLine>()).contains(u"v3 store"_s));
+    QVERIFY(textIn(the<StatusLine>()).contains(u"v3 API"_s));
 }
 
 void TestMainWindow::asksBeforeItTakesAKey_data()
@@ -871,7 +871,7 @@ void TestMainWindow::asksBeforeItTakesAKey_data()
     const QByteArray large = R"({"owner":")" + QByteArray(2000, 'x') + R"("})";
     QTest::newRow("of a row in sight") << u"/taken?api=v3"_s << small << u"owner removed"_s;
     QTest::newRow("out of sight") << u"/elsewhere?api=v3"_s << small << u"owner removed"_s;
-    QTest::newRow("a large one") << u"/elsewhere?api=v3"_s << large << u"another document. "_s;
+    QTest::newRow("a large one") << u"/elsewhere?api=v3"_s << large << u"a different document. "_s;
     QTest::newRow("v2") << u"/elsewhere?api=v2"_s << small << u"owner removed"_s;
 }
 
@@ -901,7 +901,7 @@ void TestMainWindow::asksBeforeItTakesAKey()
     type(u"nameSpace"_s, u"taken"_s);
     type(u"hostname"_s, u"10.9.8.7"_s);
     type(u"port"_s, u"80"_s);
-    QTest::mouseClick(buttonIn(dialog, u"Join 1"_s), Qt::LeftButton);
+    QTest::mouseClick(buttonIn(dialog, u"Register 1"_s), Qt::LeftButton);
     auto *takeOver = buttonIn(dialog, u"Take over"_s);
     QTRY_VERIFY(takeOver->isVisible());
     QVERIFY2(textIn(dialog).contains(said), qPrintable(textIn(dialog)));
@@ -1201,8 +1201,8 @@ void TestMainWindow::saysWhatTheOtherStoreHas()
     connectTo(m_cluster.connectionString(u"/%1?api=%2"_s.arg(nameSpace, api)));
     const auto *notice = the<OtherStoreNotice>();
     QTRY_VERIFY(notice->isVisible());
-    QVERIFY(textIn(notice).contains(isV2 ? u"only in the cluster's v3 store"_s
-                                         : u"only in the cluster's v2 store"_s));
+    QVERIFY(textIn(notice).contains(isV2 ? u"only in the cluster's v3 keyspace"_s
+                                         : u"only in the cluster's v2 keyspace"_s));
     QSignalSpy connected(m_window.get(), &MainWindow::connected);
     QTest::mouseClick(buttonIn(notice, u"Show them"_s), Qt::LeftButton);
     QVERIFY(connected.wait(hangLimit));
@@ -1224,7 +1224,7 @@ void TestMainWindow::tellsAnAlarm()
     QVERIFY(alarm("ACTIVATE"));
     auto *notice = the<NoticeBar>(u"trouble"_s);
     QTRY_VERIFY(notice->isVisible());
-    QVERIFY2(textIn(notice).contains(u"is full"_s), qPrintable(textIn(notice)));
+    QVERIFY2(textIn(notice).contains(u"Storage quota exceeded"_s), qPrintable(textIn(notice)));
     QVERIFY(alarm("DEACTIVATE"));
     QTRY_VERIFY(!notice->isVisible());
 }
@@ -1247,7 +1247,7 @@ void TestMainWindow::tellsOfTwoOwners()
         QTRY_COMPARE(m_cluster.get(Api::V3, record.key), record.value);
     }
     QTRY_VERIFY(notice->isVisible());
-    QVERIFY2(textIn(notice).contains(u"Two owners fight over web"_s), qPrintable(textIn(notice)));
+    QVERIFY2(textIn(notice).contains(u"Write conflict on web"_s), qPrintable(textIn(notice)));
     QTest::mouseClick(buttonIn(notice, u"Show the journal"_s), Qt::LeftButton);
     QVERIFY(the<JournalPanel>()->isVisible());
     QVERIFY(!notice->isVisible());

@@ -121,7 +121,7 @@ void TestReferenceWindow::mainJob()
         child(*dialog, field)->clear();
         QTest::keyClicks(child(*dialog, field), text);
     }
-    QVERIFY(clickButton(*dialog, u"^Join"_s));
+    QVERIFY(clickButton(*dialog, u"^Register"_s));
     QTRY_VERIFY_WITH_TIMEOUT(!dialog || !dialog->isVisible(), patience);
     QTRY_COMPARE_WITH_TIMEOUT(rows(), usual + 1, patience);
     const QString ours = selectPort(panel, 8080);

@@ -141,16 +141,16 @@ void TestSettings::appliesAndKeepsEach()
     QCOMPARE(clockText(time), time.toString(u"HH:mm:ss"_s));
     box(dialog, u"Flash changes"_s)->setChecked(false);
     QVERIFY(!m_window->findChild<QAction *>(u"flashAction"_s)->isChecked());
-    box(dialog, u"Keep the journal in files"_s)->setChecked(false);
-    field<QSpinBox>(dialog, u"At most"_s)->setValue(25);
+    box(dialog, u"Keep the journal on disk"_s)->setChecked(false);
+    field<QSpinBox>(dialog, u"Maximum size"_s)->setValue(25);
     auto *columns = field<QLineEdit>(dialog, u"Columns from the document"_s);
     QTest::keyClicks(columns, u"zone, weight"_s);
     QTest::keyClick(columns, Qt::Key_Return);
     choose(field<QComboBox>(dialog, u"Delete entries"_s), u"After a month"_s);
     choose(field<QComboBox>(dialog, u"Motion"_s), u"Off"_s);
     QVERIFY(Motion::isOff());
-    box(dialog, u"Ask before instances are left"_s)->setChecked(false);
-    box(dialog, u"Ask before a connection is closed"_s)->setChecked(false);
+    box(dialog, u"Ask before deregistering instances"_s)->setChecked(false);
+    box(dialog, u"Ask before closing a connection"_s)->setChecked(false);
 
     restart();
     QCOMPARE(QFontInfo(QApplication::font()).pointSizeF(), 2 * size);
@@ -160,16 +160,16 @@ void TestSettings::appliesAndKeepsEach()
     QCOMPARE(field<QComboBox>(dialog, u"Zoom"_s)->currentText(), u"200 %"_s);
     QCOMPARE(field<QComboBox>(dialog, u"Show times in"_s)->currentText(), u"UTC"_s);
     QVERIFY(!box(dialog, u"Flash changes"_s)->isChecked());
-    QVERIFY(!box(dialog, u"Keep the journal in files"_s)->isChecked());
-    QCOMPARE(field<QSpinBox>(dialog, u"At most"_s)->value(), 25);
+    QVERIFY(!box(dialog, u"Keep the journal on disk"_s)->isChecked());
+    QCOMPARE(field<QSpinBox>(dialog, u"Maximum size"_s)->value(), 25);
     QCOMPARE(field<QLineEdit>(dialog, u"Columns from the document"_s)->text(), u"zone, weight"_s);
     QCOMPARE(field<QComboBox>(dialog, u"Delete entries"_s)->currentText(), u"After a month"_s);
     QCOMPARE(m_settings->journalDays.value(), 30);
     QCOMPARE(field<QComboBox>(dialog, u"Motion"_s)->currentText(), u"Off"_s);
     QVERIFY(Motion::isOff());
-    QVERIFY(!box(dialog, u"Ask before instances are left"_s)->isChecked());
+    QVERIFY(!box(dialog, u"Ask before deregistering instances"_s)->isChecked());
     QVERIFY(!m_settings->confirmLeaving.value());
-    QVERIFY(!box(dialog, u"Ask before a connection is closed"_s)->isChecked());
+    QVERIFY(!box(dialog, u"Ask before closing a connection"_s)->isChecked());
     QVERIFY(!m_settings->confirmClosing.value());
     Theme::apply(*qApp, Theme::Scheme::Light);
 }
@@ -302,8 +302,8 @@ void TestSettings::isNarrowedByWords()
     };
     QVERIFY(shown({}).size() > 8);
     QCOMPARE(shown(u"utc"_s), QStringList({u"Times"_s, u"Show times in"_s}));
-    QVERIFY(shown(u"journal"_s).contains(u"At most"_s)); // it stands below that title
-    QCOMPARE(shown(u"nothing like this"_s), QStringList(u"No setting has these words."_s));
+    QVERIFY(shown(u"journal"_s).contains(u"Maximum size"_s)); // it stands below that title
+    QCOMPARE(shown(u"nothing like this"_s), QStringList(u"No matching settings."_s));
 }
 
 void TestSettings::survivesABrokenFile_data()

@@ -139,7 +139,7 @@ void TestShortcuts::givesAndTakes()
     QVERIFY(says(u"Join (Ctrl+J)"_s));
     QCOMPARE(keysOf("joinAction"), u"Ctrl+J"_s);
     QCOMPARE(keysOf("refreshAction"), u"Ctrl+R"_s);
-    pressButton(u"Take it"_s);
+    pressButton(u"Reassign shortcut"_s);
     QCOMPARE(keysOf("joinAction"), QString());
     QCOMPARE(keysOf("refreshAction"), u"Ctrl+J"_s);
     QVERIFY(action("refreshAction")->toolTip().endsWith(u"Ctrl+J"_s));
@@ -188,7 +188,7 @@ void TestShortcuts::refusesWhatOthersNeed_data()
     QTest::addColumn<QString>("keys");
     QTest::addColumn<QString>("refusal");
     QTest::newRow("opens menus") << u"refreshAction"_s << u"Alt+V"_s << u"Alt with a letter"_s;
-    QTest::newRow("moves") << u"refreshAction"_s << u"Down"_s << u"need Down"_s;
+    QTest::newRow("moves") << u"refreshAction"_s << u"Down"_s << u"Down is reserved"_s;
     QTest::newRow("copies") << u"refreshAction"_s << u"Ctrl+C"_s << u"need Ctrl+C"_s;
     QTest::newRow("selects all") << u"refreshAction"_s << u"Ctrl+A"_s << u"need Ctrl+A"_s;
     QTest::newRow("presses buttons") << u"refreshAction"_s << u"Return"_s << u"need Return"_s;

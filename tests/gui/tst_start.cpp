@@ -57,15 +57,15 @@ private Q_SLOTS:
         row({u"--demo"_s, u"--help"_s}, 0, "--screenshot");
         row({u"--nonsense"_s}, 2, "Unknown option 'nonsense'.\n");
         row({u"--screenshot"_s}, 2, "--screenshot");
-        row({u"--scheme"_s, u"pink"_s}, 2, "No such colours: pink.");
-        row({u"a"_s, u"b"_s}, 2, "One connection at a time");
-        row({u"a"_s, u"--demo"_s}, 2, "Either --demo or a connection");
+        row({u"--scheme"_s, u"pink"_s}, 2, "Unknown colour scheme: pink.");
+        row({u"a"_s, u"b"_s}, 2, "Specify only one connection");
+        row({u"a"_s, u"--demo"_s}, 2, "Use either --demo or a connection");
         row({u"--demo"_s, u"--nodes"_s, u"2"_s}, 2, "A demo session has 1 or 3 nodes");
-        row({u"--demo"_s, u"--api"_s, u"v4"_s}, 2, "No such store: v4.");
-        row({u"a"_s, u"--nodes"_s, u"3"_s}, 2, "--nodes and --api are for --demo.");
-        row({}, 1, "No window can be opened: could not connect to display");
-        row({u"127.0.0.1:1"_s}, 1, "No window can be opened");
-        row({u"-platform"_s, u"nonsense"_s}, 1, "No window can be opened");
+        row({u"--demo"_s, u"--api"_s, u"v4"_s}, 2, "Unknown API: v4.");
+        row({u"a"_s, u"--nodes"_s, u"3"_s}, 2, "--nodes and --api require --demo.");
+        row({}, 1, "Cannot open a window: could not connect to display");
+        row({u"127.0.0.1:1"_s}, 1, "Cannot open a window");
+        row({u"-platform"_s, u"nonsense"_s}, 1, "Cannot open a window");
     }
 
     void withoutADisplay()

@@ -76,7 +76,7 @@ private Q_SLOTS:
         row("api", u"localhost?api=v3"_s, Kind::Help, u"v3"_s);
         row("login", u"ops:hunter2@localhost"_s, Kind::Help, u"ops, with a password"_s);
         row("discovery", u"https://discovery.etcd.io/0123abcd"_s, Kind::Help,
-            u"those that https://discovery.etcd.io/0123abcd names"_s);
+            u"discovered through https://discovery.etcd.io/0123abcd"_s);
         row("port", u"localhost:99999"_s, Kind::Error, u"1 to 65535"_s);
         row("protocol", u"ftp://localhost"_s, Kind::Error, u"ftp"_s);
         row("unknown option", u"localhost?refesh=true"_s, Kind::Warning, u"refesh"_s);

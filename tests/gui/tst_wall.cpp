@@ -255,12 +255,12 @@ void TestWall::countsTheRest()
     };
     QTRY_VERIFY2(isShown(u"zombie"_s), qPrintable(textsIn(*wall).join(u'\n')));
     const QString others =
-        u"and %1 more, all well"_s.arg(QLocale().toString(2002 - tilesOf(*wall).size()));
+        u"and %1 more, all healthy"_s.arg(QLocale().toString(2002 - tilesOf(*wall).size()));
     QTRY_VERIFY2(isShown(others), qPrintable(textsIn(*wall).join(u'\n')));
 
     // To the next page, and back
     QTest::keyClick(wall.get(), Qt::Key_Right);
-    QVERIFY(!isShown(u"zombie"_s) && isShown(u"in trouble"_s));
+    QVERIFY(!isShown(u"zombie"_s) && isShown(u"with problems"_s));
     QTest::keyClick(wall.get(), Qt::Key_Left);
     QVERIFY(isShown(u"zombie"_s));
 }
@@ -287,7 +287,7 @@ void TestWall::tellsWhatHappens()
     // One key, and strangers see no address and no document
     QTest::keyClick(wall.get(), Qt::Key_M);
     QVERIFY(m_settings->masked.value());
-    QVERIFY(says(u"the document of an instance has changed"_s));
+    QVERIFY(says(u"an instance's document changed"_s));
     for (const char *secret : {"second", "10.0.0.7", "127.0.0.1", "8080"})
         QVERIFY2(!says(QString::fromLatin1(secret)), secret);
     m_session->leave({Instance{.key = held.key}});
@@ -295,9 +295,9 @@ void TestWall::tellsWhatHappens()
     QVERIFY(!says(u"10.0.0.7"_s));
 
     m_cluster.suspend(0);
-    QTRY_VERIFY(says(u"Cut off"_s));
+    QTRY_VERIFY(says(u"Connection lost"_s));
     m_cluster.resume(0);
-    QTRY_VERIFY(says(u"Live"_s));
+    QTRY_VERIFY(says(u"Connected,"_s));
 }
 
 void TestWall::staysPlain()

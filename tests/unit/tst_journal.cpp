@@ -123,9 +123,9 @@ void TestJournal::entriesSayWhatHappened()
         fixture.texts().first(8),
         (QStringList{u"joined: a:80 joined, TTL 10 s"_s, u"changed: a:80  weight 10 → 5"_s,
                      u"left: a:80 left after 41 s"_s, u"expired: a:80 expired after 41 s"_s,
-                     u"gone: a:80 left or expired"_s, u"late: a:80 missed its beat"_s,
-                     u"late: a:80 missed its beat, which comes every 5.0 s"_s,
-                     u"watch: moved to b:2379: "_s
+                     u"gone: a:80 left or expired"_s, u"late: a:80 missed a heartbeat"_s,
+                     u"late: a:80 missed a heartbeat (expected every 5.0 s)"_s,
+                     u"watch: switched to b:2379: "_s
                          + Error{.code = Error::Code::Protocol, .detail = u"so."_s}.message()}));
 
     // Wall time is that of when it happened, not of when we heard of it.
@@ -148,9 +148,9 @@ void TestJournal::knowsWhatIsOurs()
     fixture.journal.recordRegistrations({ours(State::Leaving)});
     fixture.journal.recordRegistrations({ours(State::Left)});
     fixture.journal.recordChanges({change(Change::Kind::Left, now + 1s)}); // after
-    QCOMPARE(fixture.texts(), (QStringList{u"joined: a:80 joined, TTL 10 s, by this window"_s,
+    QCOMPARE(fixture.texts(), (QStringList{u"joined: a:80 joined, TTL 10 s (this app)"_s,
                                            u"joined: b:80 joined, TTL 10 s"_s,
-                                           u"left: a:80 left after 41 s, by this window"_s}));
+                                           u"left: a:80 left after 41 s (this app)"_s}));
     fixture.journal.recordChanges({change(Change::Kind::Joined, now + 1min)});
     QCOMPARE(fixture.texts(), QStringList{u"joined: a:80 joined, TTL 10 s"_s});
 }
@@ -164,11 +164,13 @@ void TestJournal::tellsWhoseLeaveItWas()
     fixture.journal.expectLeave(left.live.instance->id());
     fixture.journal.recordChanges({left, change(Change::Kind::Joined, now + 4500ms)});
     const QStringList texts = fixture.texts();
-    QVERIFY2(texts.first().contains(u"this window left it for its owner"_s),
+    QVERIFY2(texts.first().contains(u"deregistered manually from this app"_s),
              qPrintable(texts.first()));
-    QVERIFY2(texts.last().contains(u"its owner put it back after 4."_s), qPrintable(texts.last()));
+    QVERIFY2(texts.last().contains(u"re-registered by its owner after 4."_s),
+             qPrintable(texts.last()));
     fixture.journal.recordChanges({left, change(Change::Kind::Joined, now + 9s)}); // not ours
-    QVERIFY(!fixture.texts().join(u'|').contains(u"owner"_s));
+    const QString later = fixture.texts().join(u'|');
+    QVERIFY2(!later.contains(u"owner"_s) && !later.contains(u"manually"_s), qPrintable(later));
 }
 
 void TestJournal::tellsOfTheCluster()
@@ -180,12 +182,12 @@ void TestJournal::tellsOfTheCluster()
         fixture.journal.recordEvent({.kind = kind, .error = error, .count = 2, .at = Clock::now()});
     fixture.journal.flush();
     QCOMPARE(fixture.recorded.size(), 4);
-    QVERIFY(fixture.recorded.at(0).text().startsWith(u"no leader: nothing expires"_s));
+    QVERIFY(fixture.recorded.at(0).text().startsWith(u"quorum lost: instances cannot"_s));
     QVERIFY(fixture.recorded.at(0).isTrouble());
-    QVERIFY(fixture.recorded.at(1).text().contains(u"has a leader again"_s));
+    QVERIFY(fixture.recorded.at(1).text().contains(u"quorum restored"_s));
     QVERIFY(!fixture.recorded.at(1).isTrouble());
-    QVERIFY(fixture.recorded.at(2).text().contains(u"a proxy that buffers?"_s));
-    QVERIFY(fixture.recorded.at(3).text().contains(u"another cluster"_s));
+    QVERIFY(fixture.recorded.at(2).text().contains(u"a buffering proxy"_s));
+    QVERIFY(fixture.recorded.at(3).text().contains(u"the cluster was rebuilt"_s));
     for (const JournalEntry &entry : std::as_const(fixture.recorded)) // as the file has it
         QCOMPARE(JournalEntry::fromJson(entry.toJson())->what, entry.what);
 }
@@ -209,35 +211,34 @@ void TestJournal::tellsHowOurBeatsFare()
     const auto is = [](const QString &text) { return QStringList{u"ours: "_s + text}; };
     QCOMPARE(become(State::Joining, Cause::Asked), QStringList());
     QCOMPARE(become(State::Alive), QStringList());
-    QCOMPARE(become(State::Paused, Cause::Asked),
-             is(u"the beat of a:80 is paused by this window"_s));
-    QCOMPARE(become(State::Late, Cause::Asked),
-             is(u"the beat of a:80 is resumed by this window"_s));
+    QCOMPARE(become(State::Paused, Cause::Asked), is(u"this app paused the heartbeat of a:80"_s));
+    QCOMPARE(become(State::Late, Cause::Asked), is(u"this app resumed the heartbeat of a:80"_s));
     QCOMPARE(become(State::Alive), QStringList());
     QCOMPARE(become(State::Late, Cause::BeatFailed, u"No."_s),
-             is(u"a beat of a:80 by this window failed: No."_s));
+             is(u"this app's heartbeat for a:80 failed: No."_s));
     QCOMPARE(become(State::Late, Cause::BeatFailed, u"No again."_s), QStringList());
-    QCOMPARE(become(State::Alive), is(u"the beats of a:80 by this window come through again"_s));
-    QCOMPARE(become(State::Late, Cause::Overdue),
-             is(u"no beat of a:80 was sent in time: this machine was asleep, or is too busy"_s));
+    QCOMPARE(become(State::Alive), is(u"this app's heartbeat for a:80 recovered"_s));
+    QCOMPARE(
+        become(State::Late, Cause::Overdue),
+        is(u"the heartbeat for a:80 was not sent in time: this machine was asleep or overloaded"_s));
     QCOMPARE(become(State::Lost, Cause::Expired, u"No."_s),
-             is(u"a:80 has expired, as no beat of this window came through: No."_s));
+             is(u"a:80 expired because no heartbeat from this app reached etcd: No."_s));
     QCOMPARE(become(State::Rejoining, Cause::Expired), QStringList());
     each.rejoins = 1;
-    QCOMPARE(become(State::Alive), is(u"a:80 had gone, and was joined again by this window"_s));
-    QCOMPARE(
-        become(State::Rejoining, Cause::KeyGone),
-        is(u"somebody else deleted or replaced the key of a:80: this window joins it again"_s));
+    QCOMPARE(become(State::Alive), is(u"a:80 was missing and was re-registered by this app"_s));
+    QCOMPARE(become(State::Rejoining, Cause::KeyGone),
+             is(u"an external client deleted or overwrote the key of a:80; re-registering"_s));
     each.rejoins = 2;
-    QCOMPARE(become(State::Alive), is(u"a:80 had gone, and was joined again by this window"_s));
+    QCOMPARE(become(State::Alive), is(u"a:80 was missing and was re-registered by this app"_s));
     QCOMPARE(become(State::Rejoining, Cause::LeaseGone),
-             is(u"somebody else revoked the lease of a:80: this window joins it again"_s));
-    QCOMPARE(become(State::Left, Cause::KeyGone),
-             is(u"somebody else deleted or replaced the key of a:80: this window lets it go"_s));
+             is(u"an external client revoked the lease of a:80; re-registering"_s));
+    QCOMPARE(
+        become(State::Left, Cause::KeyGone),
+        is(u"an external client deleted or overwrote the key of a:80; this app will not re-register it"_s));
     each.id = 8;
     become(State::Joining, Cause::Asked);
     QCOMPARE(become(State::Failed, Cause::Refused, u"No."_s),
-             is(u"a:80 could not be joined by this window: No."_s));
+             is(u"this app could not register a:80: No."_s));
     each.id = 9;
     become(State::Joining, Cause::Asked);
     each.state = State::Failed;
@@ -248,10 +249,10 @@ void TestJournal::tellsHowOurBeatsFare()
     become(State::Alive);
     become(State::Leaving, Cause::Asked);
     QCOMPARE(become(State::Failed, Cause::Refused, u"No."_s),
-             is(u"a:80 could not be left by this window, and expires by itself: No."_s));
+             is(u"this app could not deregister a:80, which will expire after its TTL: No."_s));
     fixture.journal.recordLeftAgain(each);
     QCOMPARE(fixture.texts(),
-             is(u"a delayed write had brought a:80 back: this window has left it again"_s));
+             is(u"a delayed write restored a:80; this app deregistered it again"_s));
 }
 
 void TestJournal::tellsOfNodesWhatIsNew()
@@ -270,12 +271,12 @@ void TestJournal::tellsOfNodesWhatIsNew()
     one.reachable = false;
     one.lastError = Error{.code = Error::Code::InvalidArgument, .detail = u"No."_s};
     two.leader = true;
-    QCOMPARE(texts(), (QStringList{u"node: 10.0.0.1:2379 does not answer: No."_s,
-                                   u"node: 10.0.0.2:2379 leads the cluster now"_s}));
+    QCOMPARE(texts(), (QStringList{u"node: 10.0.0.1:2379 is unreachable: No."_s,
+                                   u"node: 10.0.0.2:2379 elected leader"_s}));
     QCOMPARE(texts(), QStringList());
     one.reachable = true;
     one.leader = false;
-    QCOMPARE(texts(), QStringList{u"node: 10.0.0.1:2379 answers again"_s});
+    QCOMPARE(texts(), QStringList{u"node: 10.0.0.1:2379 is reachable again"_s});
 }
 
 void TestJournal::tellsOfFlappingOnce()
@@ -290,7 +291,7 @@ void TestJournal::tellsOfFlappingOnce()
         texts.removeIf([](const QString &text) { return !text.startsWith(u"flapping"); });
         return texts;
     };
-    const QStringList flaps{u"flapping: a:80 joined again 3 times within 10 minutes"_s};
+    const QStringList flaps{u"flapping: a:80 rejoined 3 times within 10 minutes"_s};
     fixture.journal.recordChanges({change(Change::Kind::Joined, now)}); // not again
     QCOMPARE(bounce(2min), QStringList());
     QCOMPARE(bounce(2min), QStringList());
@@ -457,7 +458,7 @@ void TestJournal::letsOneWindowWrite()
     auto first = std::make_unique<JournalFile>(folder.path(), cluster, 1000);
     JournalFile second(folder.path(), cluster, 1000);
     QCOMPARE(first->append("one\n"), QString());
-    QCOMPARE(second.append("two\n"), u"another window writes the journal of this cluster."_s);
+    QCOMPARE(second.append("two\n"), u"another window is writing this cluster's journal."_s);
     first.reset();
     QCOMPARE(second.append("three\n"), QString());
     QCOMPARE(second.lastLines(9), (QList<QByteArray>{"one", "three"}));

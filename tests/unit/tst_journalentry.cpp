@@ -33,7 +33,7 @@ void TestJournalEntry::differences_data()
     QTest::addColumn<QString>("text");
     const auto row = [](const char *name, const QByteArray &before, const QByteArray &after,
                         const QString &text) { QTest::newRow(name) << before << after << text; };
-    const QString sameFields = u"the same fields, written differently"_s;
+    const QString sameFields = u"same fields, different formatting"_s;
     row("changed", R"({"weight":10})", R"({"weight":5})", u"weight 10 → 5"_s);
     row("added", R"({"a":1})", R"({"a":1,"zone":"eu"})", u"zone added \"eu\""_s);
     row("removed", R"({"a":1,"tags":[]})", R"({"a":1})", u"tags removed"_s);
@@ -52,10 +52,10 @@ void TestJournalEntry::differences_data()
         u"b added 0, a added 2"_s);
     row("unicode", R"({"größe":"ü"})", R"({"größe":"日本"})", u"größe \"ü\" → \"日本\""_s);
     row("empty name", R"({"":1})", R"({"":2})", u" 1 → 2"_s);
-    row("no object any more", R"({"a":1})", "hello", u"no JSON object any more: hello"_s);
-    row("an object now", "[1]", R"({"a":1})", u"a JSON object now; it was: [1]"_s);
-    row("never an object", "hello", "", u"no JSON object: hello → "_s);
-    row("emptied", R"({"a":1})", "", u"no JSON object any more: "_s);
+    row("no object any more", R"({"a":1})", "hello", u"no longer a JSON object: hello"_s);
+    row("an object now", "[1]", R"({"a":1})", u"now a JSON object; was: [1]"_s);
+    row("never an object", "hello", "", u"not a JSON object: hello → "_s);
+    row("emptied", R"({"a":1})", "", u"no longer a JSON object: "_s);
 }
 
 void TestJournalEntry::differences()

@@ -169,26 +169,27 @@ void TestModelValues::beatsAreDue()
 void TestModelValues::sentences()
 {
     Row row = makeRows({u"a/x/1"_s}, start)[0];
-    QCOMPARE(stateSentence(row, start), u"Alive: 8.0 s of about 10 s are left."_s);
+    QCOMPARE(stateSentence(row, start), u"Alive: TTL 8.0 s / about 10 s."_s);
     edit(row, [](Instance &i) { i.ttlTold = true; }); // v2 tells a listing only what is left
-    QCOMPARE(stateSentence(row, start), u"Alive: 8.0 s of its 10 s are left."_s);
+    QCOMPARE(stateSentence(row, start), u"Alive: TTL 8.0 s / 10 s."_s);
     edit(row, [](Instance &i) { i.expires = start + 3400ms; });
     row.state = InstanceState::Late;
-    QCOMPARE(stateSentence(row, start), u"Late: its beat is 1.6 s overdue; it expires in 3.4 s."_s);
+    QCOMPARE(stateSentence(row, start), u"Late: heartbeat 1.6 s overdue; expires in 3.4 s."_s);
     row.cadence = 2s;
     row.beats = 3;
     row.state = InstanceState::Expiring;
     QCOMPARE(stateSentence(row, start + 3s),
-             u"Expiring: its beat is 7.6 s overdue; it expires in 0.4 s."_s);
+             u"Expiring: heartbeat 7.6 s overdue; expires in 0.4 s."_s);
     QCOMPARE(stateSentence(row, start + 5s),
-             u"Expiring: its beat is 9.6 s overdue, and its time is up."_s);
+             u"Expiring: heartbeat 9.6 s overdue; the TTL has run out."_s);
     row.state = InstanceState::Paused;
     QCOMPARE(stateSentence(row, start),
-             u"Paused: we hold it and do not beat; 3.4 s of its 10 s are left."_s);
+             u"Paused: this app is not sending heartbeats; TTL 3.4 s / 10 s."_s);
     edit(row, [](Instance &i) { i.expires.reset(); });
-    QCOMPARE(stateSentence(row, start), u"Paused: we hold it and do not beat; it will expire."_s);
+    QCOMPARE(stateSentence(row, start),
+             u"Paused: this app is not sending heartbeats; the instance will expire."_s);
     row.state = InstanceState::Alive;
-    QCOMPARE(stateSentence(row, start), u"Alive: time left not known yet."_s);
+    QCOMPARE(stateSentence(row, start), u"Alive: remaining TTL not known yet."_s);
     row.state = InstanceState::NoTtl;
     QVERIFY(stateSentence(row, start).startsWith(u"No TTL: it never expires"_s));
     row.state = InstanceState::Broken;

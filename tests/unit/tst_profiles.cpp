@@ -113,13 +113,13 @@ void TestProfiles::leavesOddFilesAlone_data()
     QTest::newRow("newer") << QByteArray("{\"version\":2,\"profiles\":[]}") << u"newer version"_s;
     QTest::newRow("another program's") << QByteArray("[1]") << u"no saved connections"_s;
     QTest::newRow("no name") << QByteArray(R"({"version":1,"profiles":[{"connection":"a:1"}]})")
-                             << u"connection 1 in it"_s;
+                             << u"connection 1 is not valid"_s;
     QTest::newRow("no connection")
         << QByteArray(R"({"version":1,"profiles":[{"name":"a","connection":"ftp://b"}]})")
-        << u"connection 1 in it"_s;
+        << u"connection 1 is not valid"_s;
     QTest::newRow("environment of a newer version") << QByteArray(
         R"({"version":1,"profiles":[{"name":"a","connection":"b:1","environment":"moon"}]})")
-                                                    << u"connection 1 in it"_s;
+                                                    << u"connection 1 is not valid"_s;
 }
 
 void TestProfiles::leavesOddFilesAlone()

@@ -134,12 +134,12 @@ private Q_SLOTS:
         row("test registration", "o1 x1 t60", "absent");
         row("a test hides no outage", "j1 x1 o2 t30 l2 t30", "down: Down for 1 min, was 1", 1);
         row("all drained", "j1 j2 d1 d2 t20", "down: Down for 20 s, was 2");
-        row("drained from the start", "d1", "down: Down, none in traffic");
+        row("drained from the start", "d1", "down: Down, no traffic");
         row("drained, then gone", "j1 d1 t20 l1", "down: Down for 20 s, was 1", 1);
         row("undrained", "j1 j2 d1 d2 u1", "healthy");
         row("below the minimum", "j1 j2 m2 l2", "degraded: 1 up, minimum 2");
         row("minimum removed", "j1 m2 m0", "healthy");
-        row("absent with a minimum", "m1", "down: Down, none in traffic");
+        row("absent with a minimum", "m1", "down: Down, no traffic");
     }
 
     void judges()

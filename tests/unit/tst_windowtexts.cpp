@@ -87,13 +87,13 @@ void TestWindowTexts::tellsHowFreshItIs_data()
     };
     row("connecting", Freshness::Connecting, Means::Watch, false, shown, {}, u"Connecting..."_s);
     row("live", Freshness::Live, Means::Watch, false, shown, InstanceState::Alive,
-        u"Live, heard 1.5 s ago"_s);
+        u"Connected, updated 1.5 s ago"_s);
     row("stream", Freshness::Live, Means::Stream, false, shown, InstanceState::Alive,
-        u"Live, heard 1.5 s ago"_s);
+        u"Connected, updated 1.5 s ago"_s);
     row("listings", Freshness::Live, Means::Listings, false, shown, InstanceState::Alive,
-        u"Live by listings, 1.5 s behind"_s);
+        u"Polling, updated 1.5 s ago"_s);
     row("looks", Freshness::Live, Means::Polls, false, shown, InstanceState::Alive,
-        u"Live by looking each 2 s: something between here and etcd holds back events (a proxy that buffers?)"_s);
+        u"Polling every 2 s: watch events are delayed, possibly by a buffering proxy"_s);
     row("paused", Freshness::Live, Means::Watch, false, true, InstanceState::Paused, u"Paused"_s);
     row("catching up", Freshness::CatchingUp, Means::Watch, false, shown, InstanceState::Expiring,
         u"Catching up..."_s);
@@ -131,14 +131,15 @@ void TestWindowTexts::tellsSilence()
     LiveStatus status{.freshness = LiveStatus::Freshness::Live, .endpoint = u"http://a:2379"_s};
     status.heard = start;
     status.heardAt = noon;
-    QCOMPARE(statusText(status, false, start + 5s).text, u"Nothing heard since 12:00:00"_s);
+    QCOMPARE(statusText(status, false, start + 500ms).text, u"Connected, updated just now"_s);
+    QCOMPARE(statusText(status, false, start + 5s).text, u"No response since 12:00:00"_s);
     status.freshness = LiveStatus::Freshness::CatchingUp;
     status.error = Error{.code = Error::Code::Timeout};
     QVERIFY(statusText(status, false, start + 1s).text.startsWith("Catching up: "_L1));
     QVERIFY(statusText(status, false, start + 5s).text.startsWith("Stale since 12:00:00: "_L1));
-    QCOMPARE(clusterText(status, 3, start + 5s), u"a:2379 answered last · 3 nodes"_s);
+    QCOMPARE(clusterText(status, 3, start + 5s), u"Last response from a:2379 · 3 nodes"_s);
     QCOMPARE(farText(status, {}, false, 0, start + 5s).text,
-             u"Cut off: this is how it was at 12:00:00"_s);
+             u"Connection lost: showing data from 12:00:00"_s);
 }
 
 void TestWindowTexts::tellsWhoAnswers()
@@ -147,11 +148,11 @@ void TestWindowTexts::tellsWhoAnswers()
     status.heard = start;
     QCOMPARE(clusterText(status, 1, start), u"1 node"_s);
     status.endpoint = u"http://node1:2379"_s;
-    QCOMPARE(clusterText(status, 3, start), u"node1:2379 answers · 3 nodes"_s);
+    QCOMPARE(clusterText(status, 3, start), u"Endpoint node1:2379 · 3 nodes"_s);
     status.freshness = LiveStatus::Freshness::Stale;
     status.cluster = Cluster{.api = Api::V3, .version = u"3.5.9"_s};
     QCOMPARE(clusterText(status, 3, start),
-             u"node1:2379 answered last · 3 nodes · etcd 3.5.9 · v3 store"_s);
+             u"Last response from node1:2379 · 3 nodes · etcd 3.5.9 · v3 API"_s);
 }
 
 /// The v2 store is never full; another alarm may stand behind that one.
@@ -163,7 +164,7 @@ void TestWindowTexts::tellsAlarmsThatMatter()
     v2.cluster = Cluster{.api = Api::V2, .version = u"3.4.23"_s};
     v3.cluster = Cluster{.api = Api::V3, .version = u"3.4.23"_s};
     QCOMPARE(troubleText(v2, {node}), QString());
-    QVERIFY(troubleText(v3, {node}).contains(u"node1:2379 is full"_s));
+    QVERIFY(troubleText(v3, {node}).contains(u"Storage quota exceeded on node1:2379"_s));
     node.troubles += u"memberID:7 alarm:CORRUPT"_s;
     QVERIFY(troubleText(v2, {node}).contains(u"CORRUPT"_s));
 }
@@ -180,17 +181,16 @@ void TestWindowTexts::tellsWhoIsAway()
     QCOMPARE(troubleText(status, {}), QString());
     QCOMPARE(troubleText(status, {node(u"a"_s, true)}), QString()); // it was away once
     QCOMPARE(troubleText(status, {node(u"a"_s, false), node(u"b"_s, true)}),
-             u"a:2379 does not answer (refused). Other nodes do."_s);
+             u"a:2379 is unreachable (refused). Other nodes are responding."_s);
     QCOMPARE(troubleText(status, {node(u"a"_s, false), node(u"b"_s, false), node(u"c"_s, true)}),
-             u"a:2379, b:2379 do not answer. Other nodes do."_s);
+             u"a:2379, b:2379 are unreachable. Other nodes are responding."_s);
     Node silent = node(u"c"_s, false);
     silent.lastError = Error{.code = Error::Code::Timeout};
     const QList<Node> allAway{node(u"a"_s, false), node(u"b"_s, false), silent};
     QVERIFY(isNoneThere(allAway));
-    QCOMPARE(troubleText(status, allAway),
-             u"No node answers. Can't connect to a:2379, b:2379 (refused). Check address and port, "
-             "and that etcd runs there. No answer in time from c:2379. Check node and network, and "
-             "try again. What is shown is from 12:00:00."_s);
+    QCOMPARE(
+        troubleText(status, allAway),
+        u"No node is reachable. Can't connect to a:2379, b:2379 (refused). Check address and port, and that etcd runs there. No answer in time from c:2379. Check node and network, and try again. Showing data from 12:00:00."_s);
     QVERIFY(!isNoneThere({node(u"a"_s, false), node(u"b"_s, true)}));
     Node stranger = node(u"b"_s, true);
     stranger.lastError->code = Error::Code::OtherCluster;
@@ -205,8 +205,8 @@ void TestWindowTexts::tellsTimes()
     QCOMPARE(times.changed, u"not since it joined"_s);
     row.older = true;
     times = seenTimes(row, start, noon);
-    QCOMPARE(times.first, u"today 11:59:00, when this window connected"_s);
-    QCOMPARE(times.changed, u"not since this window connected"_s);
+    QCOMPARE(times.first, u"today 11:59:00, when this app connected"_s);
+    QCOMPARE(times.changed, u"not since this app connected"_s);
     row.changed = start - 10s;
     QCOMPARE(seenTimes(row, start, noon).changed, u"today 11:59:50"_s);
     row.firstSeen = start - 13h; // it was yesterday
@@ -223,13 +223,13 @@ void TestWindowTexts::readsRowsOut()
     Instance instance = *row.instance;
     instance.expires = start + 2400ms;
     row.instance = std::make_shared<const Instance>(instance);
-    QCOMPARE(spokenRow(row, start), u"orders, 10.0.0.5:8080, Late, 2.4 seconds left"_s);
+    QCOMPARE(spokenRow(row, start), u"orders, 10.0.0.5:8080, Late, expires in 2.4 seconds"_s);
     row.ours = true;
     QCOMPARE(spokenRow(row, start - 2min),
-             u"orders, 10.0.0.5:8080, Late, held by this window, 2 min left"_s);
-    QCOMPARE(spokenRow(row, start, noon),
-             u"orders, 10.0.0.5:8080, unknown since 12:00:00, last seen: Late, held by this "
-             "window"_s);
+             u"orders, 10.0.0.5:8080, Late, registered by this app, expires in 2 min"_s);
+    QCOMPARE(
+        spokenRow(row, start, noon),
+        u"orders, 10.0.0.5:8080, unknown since 12:00:00, last seen: Late, registered by this app"_s);
     QCOMPARE(stateSentence(row, start, noon), u"Unknown since 12:00:00. Last seen: Late."_s);
 }
 
@@ -239,10 +239,10 @@ void TestWindowTexts::tellsBeats_data()
     QTest::addColumn<bool>("hasTtl");
     QTest::addColumn<bool>("hasCadence");
     QTest::addColumn<QString>("text");
-    QTest::newRow("no TTL") << Api::V2 << false << false << u"none, as it has no TTL"_s;
+    QTest::newRow("no TTL") << Api::V2 << false << false << u"none (no TTL)"_s;
     QTest::newRow("not yet") << Api::V2 << true << false << u"not known yet"_s;
-    QTest::newRow("v2") << Api::V2 << true << true << u"12 a minute, every 5.0 s"_s;
-    QTest::newRow("v3") << Api::V3 << true << true << u"12 a minute, every 5.0 s"_s;
+    QTest::newRow("v2") << Api::V2 << true << true << u"12 per minute, every 5.0 s"_s;
+    QTest::newRow("v3") << Api::V3 << true << true << u"12 per minute, every 5.0 s"_s;
 }
 
 void TestWindowTexts::tellsBeats()
@@ -255,7 +255,7 @@ void TestWindowTexts::tellsBeats()
         row.cadence = 5s;
         row.beats = 3;
     }
-    QTEST(factOf(shortFacts(row, {}), u"Beats"_s), "text");
+    QTEST(factOf(shortFacts(row, {}), u"Heartbeats"_s), "text");
 }
 
 void TestWindowTexts::saysTheSameOfALease_data()
@@ -263,7 +263,7 @@ void TestWindowTexts::saysTheSameOfALease_data()
     QTest::addColumn<Instance>("instance");
     QTest::addColumn<QString>("text");
     QTest::newRow("v2") << Instance{.api = Api::V2, .hasTtl = true}
-                        << u"none, the v2 store has a TTL for each key"_s;
+                        << u"none (v2 sets a TTL per key)"_s;
     QTest::newRow("v2 without a TTL") << Instance{.api = Api::V2} << u"none"_s;
     QTest::newRow("v3") << Instance{.api = Api::V3, .lease = 26, .hasTtl = true}
                         << u"26 (1a in etcdctl)"_s;
