@@ -101,6 +101,7 @@ etcd_registry_library(client
         cluster/members.cpp cluster/members.h
         cluster/node.cpp cluster/node.h
         cluster/nodeanswers.cpp cluster/nodeanswers.h
+        cluster/nodelimits.cpp cluster/nodelimits.h
         cluster/nodeprobe.cpp cluster/nodeprobe.h
         cluster/nodes.cpp cluster/nodes.h
         cluster/sharedconnection.cpp cluster/sharedconnection.h

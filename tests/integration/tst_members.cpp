@@ -223,8 +223,8 @@ void TestMembers::saysWhatItMayNotSee_data()
     QTest::addColumn<QString>("leader");
     QTest::addColumn<QString>("status");
     QTest::newRow("nothing") << false << QByteArray() << u"could not be seen"_s
-                             << u"could not be seen"_s;
-    QTest::newRow("the leader") << true << QByteArray() << u" yes "_s << u"could not be seen"_s;
+                             << u"alarms unknown"_s;
+    QTest::newRow("the leader") << true << QByteArray() << u" yes "_s << u"alarms unknown"_s;
     QTest::newRow("an alarm") << true
                               << QByteArray(R"({"health":"false","reason":"ALARM NOSPACE"})")
                               << u" yes "_s << u"NOSPACE"_s;

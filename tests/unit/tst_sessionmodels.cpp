@@ -116,8 +116,8 @@ void TestSessionModels::listsNodes()
     c.asked = c.reachable = true;
     c.unseen = Error{.code = Error::Code::PermissionDenied};
     model.setNodes({c});
-    QCOMPARE(model.index(0, NodeModel::Leader).data().toString(), u"could not be seen"_s);
-    QVERIFY(model.index(0, NodeModel::LastError).data().toString().contains(u"not be seen"_s));
+    QCOMPARE(model.index(0, NodeModel::Leader).data().toString(), u"Unknown"_s);
+    QVERIFY(model.index(0, NodeModel::LastError).data().toString().contains(u"alarms unknown"_s));
     c.unseen.reset();
     c.troubles = QStringList{u"alarm:NOSPACE"_s};
     c.learner = true;

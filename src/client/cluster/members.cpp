@@ -219,16 +219,22 @@ QFuture<Node> Members::askWithoutLogin(const Node &node)
              });
 }
 
-/// Adds the alarm that /health tells, if any. If it tells none there may still be one.
+/// Adds the first alarm, which /health reports to users who may not read the status. Listing the
+/// alarms would add an entry to the raft log with each poll.
 QFuture<Node> Members::askHealth(const Node &node)
 {
     return m_transport.ask(node.endpoint, {.path = "/health?serializable=true", .withLogin = false})
            | then(this, [node = node](const Result<HttpReply> &reply) mutable {
-                 const QString reason =
-                     reply ? QJsonDocument::fromJson(reply->body)["reason"_L1].toString()
-                           : QString();
-                 if (reply && reply->status == 503 && !reason.isEmpty())
+                 if (!reply)
+                     return node;
+                 const QJsonDocument health = QJsonDocument::fromJson(reply->body);
+                 const QString reason = health["reason"_L1].toString();
+                 if (reply->status == 503 && !reason.isEmpty())
                      node.troubles += quotable(reason);
+                 if (reply->status == 200 && health["health"_L1] == "true"_L1
+                     && node.hasLeader.has_value()
+                     && node.unseen->code == Error::Code::PermissionDenied)
+                     node.unseen.reset();
                  return node;
              });
 }
@@ -298,12 +304,12 @@ QFuture<Node> Members::identify(const Node &node)
                  };
                  node.server = spoken.server;
                  if (spoken.http2)
-                     is(Node::Kind::GrpcOnly, tr("it speaks gRPC only, and HTTP at the address of "
+                     is(Node::Kind::GrpcOnly, tr("this port serves gRPC only; HTTP is served at "
                                                  "--listen-client-http-urls"));
                  else if (spoken.tls && !isTls)
-                     is(Node::Kind::WantsHttps, tr("it wants https"));
+                     is(Node::Kind::WantsHttps, tr("the server requires https"));
                  else if (spoken.http && isTls && !spoken.tls)
-                     is(Node::Kind::WantsHttp, tr("it speaks http, not https"));
+                     is(Node::Kind::WantsHttp, tr("the server uses http, not https"));
                  else if (spoken.http && node.lastError.value_or(Error()).code != Error::Code::Tls)
                      is(Node::Kind::WebServer,
                         spoken.server.isEmpty()
@@ -320,7 +326,7 @@ QFuture<Error> Members::explained(const Error &error)
     using Code = Error::Code;
     if (error.detail.contains("for learner"_L1)) {
         Error better = error;
-        better.detail = tr("it is a learner: name a voting member");
+        better.detail = tr("the node is a learner: connect to a voting member");
         return m_transport.later(better);
     }
     const QUrl endpoint(error.endpoint.section(", "_L1, 0, 0));

@@ -32,7 +32,7 @@ QString conditionOf(const Node &node)
     if (!node.troubles.isEmpty())
         return node.troubles.join("; "_L1);
     if (const QString why = whyUnseen(node); !why.isEmpty())
-        return NodeText::tr("alarms could not be seen: %1").arg(why);
+        return NodeText::tr("alarms unknown: %1").arg(why);
     return {};
 }
 
@@ -41,7 +41,7 @@ QString wireOf(const Node &node)
     if (!node.wire)
         return {};
     if (node.wire == Wire::Grpc)
-        return NodeText::tr("v3 by gRPC");
+        return NodeText::tr("v3 over gRPC");
     return node.whyNotGrpc.isEmpty()
                ? NodeText::tr("v3 through the JSON gateway")
                : NodeText::tr("v3 through the JSON gateway (%1)").arg(node.whyNotGrpc);
@@ -52,13 +52,13 @@ QString whyUnseen(const Node &node)
     if (!node.unseen)
         return {};
     if (node.servesV3 == false)
-        return NodeText::tr("it serves no v3");
+        return NodeText::tr("the node does not serve the v3 API");
     switch (node.unseen->code) {
     case Error::Code::LoginRequired:
     case Error::Code::LoginRefused:
-        return NodeText::tr("it tells them to users only, and has no login of ours");
+        return NodeText::tr("the node status requires authentication");
     case Error::Code::PermissionDenied:
-        return NodeText::tr("it tells them to root only");
+        return NodeText::tr("the node status requires the root role");
     default:
         return node.unseen->reason();
     }

@@ -13,6 +13,25 @@
 
 namespace EtcdRegistry {
 
+/// The validity period of a certificate. Both times are invalid if it is unknown.
+struct CertificateValidity
+{
+    QDateTime from;
+    QDateTime until;
+
+    bool operator==(const CertificateValidity &) const = default;
+};
+
+/// What rarely changes about a node, and takes extra requests to find out.
+struct NodeLimits
+{
+    qint64 quota = 0; ///< of the v3 database, in bytes; 0: unknown; negative: disabled
+    CertificateValidity serverCertificate{};
+    CertificateValidity clientCertificate{}; ///< the one that this client presents
+
+    bool operator==(const NodeLimits &) const = default;
+};
+
 /// The state of one node of the cluster, as far as asking it has told.
 struct Node
 {
@@ -53,6 +72,13 @@ struct Node
         unseen; ///< why the node does not tell its troubles: some versions tell root only
     std::optional<Error> lastError; ///< stays after the node has recovered
     QDateTime lastErrorAt;
+    qint64 databaseSize = 0;   ///< of the v3 database file, in bytes; 0: unknown
+    qint64 committedIndex = 0; ///< of the raft log; 0: unknown
+    qint64 appliedIndex = 0;   ///< 0: unknown
+    /// A lower bound of the committed raft entries that the node has not applied. Only known
+    /// while nodes are polled.
+    std::optional<qint64> raftLag{};
+    NodeLimits limits{}; ///< complete only while nodes are polled
 
     bool operator==(const Node &) const = default;
 };

@@ -13,6 +13,9 @@
 #include <QJsonObject>
 #include <QRegularExpression>
 
+#include <algorithm>
+#include <cmath>
+
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
@@ -88,7 +91,7 @@ Result<QList<Member>> membersIn(const Result<HttpReply> &reply, Api api)
     return Error{.code = reply->grpcStatus ? Error::Code::NotServed : Error::Code::Protocol,
                  .httpStatus = reply->status,
                  .endpoint = reply->endpoint.toString(),
-                 .detail = QCoreApplication::translate("Error", "no members in the answer")};
+                 .detail = QCoreApplication::translate("Error", "no members in the response")};
 }
 
 std::optional<std::chrono::milliseconds> clockAhead(const HttpReply &reply,
@@ -120,6 +123,10 @@ void readStatus(Node &node, const Answer &status)
     node.learner = status.integer(ApiV3::Status::isLearner) != 0;
     node.id = idText(self);
     node.clusterId = header.id(ApiV3::Header::clusterId);
+    node.databaseSize = std::max<qint64>(status.integer(ApiV3::Status::dbSize), 0);
+    node.committedIndex = status.integer(ApiV3::Status::raftIndex);
+    node.appliedIndex = status.integer(ApiV3::Status::raftAppliedIndex);
+    node.limits.quota = status.integer(ApiV3::Status::dbSizeQuota);
     const QStringList errors = status.texts(ApiV3::Status::errors);
     for (const QString &error : errors.mid(0, 10))
         node.troubles += quotable(error);
@@ -127,14 +134,26 @@ void readStatus(Node &node, const Answer &status)
 
 void readMetrics(Node &node, const QByteArray &metrics)
 {
-    const auto figure = [&metrics](const char *name) -> std::optional<bool> {
+    const auto figure = [&metrics](const char *name) -> std::optional<qint64> {
         const QByteArray line = '\n' + QByteArray(name) + ' ';
         const qsizetype at = metrics.indexOf(line);
-        return at < 0 ? std::nullopt : std::optional(metrics.mid(at + line.size(), 1) != "0");
+        if (at < 0)
+            return {};
+        const qsizetype begin = at + line.size();
+        bool isNumber = false;
+        const double value =
+            metrics.mid(begin, metrics.indexOf('\n', begin) - begin).toDouble(&isNumber);
+        return isNumber && std::abs(value) < 1e18 ? std::optional(qint64(value)) : std::nullopt;
     };
-    node.hasLeader = figure("etcd_server_has_leader");
-    node.leader = figure("etcd_server_is_leader").value_or(false);
-    node.learner = figure("etcd_server_is_learner").value_or(false);
+    if (const auto hasLeader = figure("etcd_server_has_leader"))
+        node.hasLeader = *hasLeader != 0;
+    node.leader = figure("etcd_server_is_leader") == 1;
+    node.learner = figure("etcd_server_is_learner") == 1;
+    node.databaseSize = std::max<qint64>(figure("etcd_mvcc_db_total_size_in_bytes").value_or(0), 0);
+    node.limits.quota = figure("etcd_server_quota_backend_bytes").value_or(0);
+    // Despite their names, these two are raft indexes.
+    node.committedIndex = figure("etcd_server_proposals_committed_total").value_or(0);
+    node.appliedIndex = figure("etcd_server_proposals_applied_total").value_or(0);
     static const QRegularExpression self(
         u"\\netcd_server_id\\{server_id=\"([0-9a-f]{1,16})\"\\} 1"_s);
     const QString id = self.match(QString::fromLatin1(metrics)).captured(1);

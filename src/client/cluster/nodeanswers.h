@@ -41,10 +41,11 @@ QString memberIdIn(const Result<HttpReply> &reply);
 std::optional<std::chrono::milliseconds> clockAhead(const HttpReply &reply,
                                                     BootClock::time_point sent);
 
-/// Reads leader, learner, ids and troubles from the answer to a status request of v3.
+/// Reads leader, learner, ids, sizes, raft indexes and troubles from the answer to a status request
+/// of v3.
 void readStatus(Node &node, const Answer &status);
-/// Reads leader, learner and id from /metrics: every version tells them there without a login,
-/// among 100 KB of other figures.
+/// Reads the same, except for troubles and the cluster ID, from /metrics: every version tells them
+/// there without a login, among 100 KB of other figures.
 void readMetrics(Node &node, const QByteArray &metrics);
 
 } // namespace EtcdRegistry

@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "cluster/connection.h"
+#include "cluster/nodelimits.h"
 
 #include <algorithm>
 #include <functional>
@@ -17,6 +18,7 @@ constexpr auto membershipInterval = 10s;
 constexpr auto membershipIntervalInTrouble = 1s;
 constexpr auto membershipTrouble = 30s; ///< how long trouble lasts after its latest sign
 constexpr auto doubtInterval = 500ms;
+constexpr auto limitsInterval = 10min;
 
 Nodes::Nodes(Connection &connection, QObject *parent)
     : QObject(parent)
@@ -69,6 +71,8 @@ void Nodes::failed(Node &node, const Error &error)
     const bool isNews = !node.asked || node.reachable || !node.lastError
                         || node.lastErrorAt.addDuration(membershipTrouble) < now;
     node.asked = true;
+    if (error.code == Error::Code::Unreachable) // it may restart with other settings
+        m_limitsDue.remove(node.endpoint);
     if (error.code != Error::Code::Unavailable && error.code != Error::Code::NoLeader)
         node.reachable = node.leader = false;
     node.lastError = error;
@@ -96,6 +100,7 @@ void Nodes::setInterval(std::chrono::milliseconds interval)
         m_doubtTimer.stop();
         return;
     }
+    m_limitsDue.clear();
     m_askTimer.start(interval);
     m_doubtTimer.start(std::min<std::chrono::milliseconds>(interval, doubtInterval));
     ask();
@@ -125,6 +130,12 @@ void Nodes::askDoubted()
 void Nodes::askNode(const QUrl &endpoint, bool asksFormerLeader)
 {
     m_asking.insert(endpoint);
+    // Nodes respond at different times. Only entries committed before this request count as lag.
+    qint64 committed = 0;
+    for (const Node &other : std::as_const(m_nodes)) {
+        if (other.reachable && other.kind == Node::Kind::Etcd && other.endpoint != endpoint)
+            committed = std::max(committed, other.committedIndex);
+    }
     m_members.ask(endpoint) | then(this, [=, this](Node answer) {
         m_asking.remove(endpoint);
         Node &asked = node(endpoint);
@@ -134,7 +145,15 @@ void Nodes::askNode(const QUrl &endpoint, bool asksFormerLeader)
             answer.lastErrorAt = asked.lastErrorAt;
             if (asked.kind == Node::Kind::Foreign && asked.id == answer.id)
                 answer.kind = asked.kind; // until the membership says otherwise
+            if (answer.appliedIndex > 0 && answer.kind == Node::Kind::Etcd)
+                answer.raftLag = std::max({committed, answer.committedIndex, answer.appliedIndex})
+                                 - answer.appliedIndex;
+            const NodeLimits limits = asked.limits;
             asked = answer;
+            asked.limits = limits;
+            if (answer.limits.quota != 0)
+                asked.limits.quota = answer.limits.quota;
+            refreshLimits(answer);
             if (answer.leader)
                 followLeader(answer, asksFormerLeader);
         } else {
@@ -144,6 +163,19 @@ void Nodes::askNode(const QUrl &endpoint, bool asksFormerLeader)
         }
         Q_EMIT changed();
     });
+}
+
+void Nodes::refreshLimits(const Node &answer)
+{
+    if (BootClock::now() < m_limitsDue.value(answer.endpoint))
+        return;
+    m_limitsDue.insert(answer.endpoint, BootClock::now() + limitsInterval);
+    queryLimits(m_connection, answer, &m_members)
+        | then(this, [this, endpoint = answer.endpoint](const NodeLimits &limits) {
+              const auto known = std::ranges::find(m_nodes, endpoint, &Node::endpoint);
+              if (known != m_nodes.end() && std::exchange(known->limits, limits) != limits)
+                  Q_EMIT changed();
+          });
 }
 
 /// A cluster has one leader: who led before has stepped down, or is gone, which is asked at once.

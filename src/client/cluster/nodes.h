@@ -4,6 +4,7 @@
 #include "base/bootclock.h"
 #include "cluster/members.h"
 
+#include <QHash>
 #include <QObject>
 #include <QSet>
 #include <QTimer>
@@ -42,6 +43,7 @@ private:
     void ask();
     void askDoubted();
     void askNode(const QUrl &endpoint, bool asksFormerLeader = true);
+    void refreshLimits(const Node &answer);
     void followLeader(const Node &leader, bool asksFormer);
     QFuture<Result<QList<Member>>> listMembers();
     void askNames();
@@ -56,6 +58,7 @@ private:
     Members m_members;
     QList<Node> m_nodes;
     QSet<QUrl> m_asking;
+    QHash<QUrl, BootClock::time_point> m_limitsDue; ///< missing: now
     QTimer m_askTimer;
     QTimer m_doubtTimer;
     QTimer m_membershipTimer;

@@ -164,9 +164,13 @@ constexpr Field isLearner{5, "isLearner"};
 
 namespace Status {
 constexpr Field version{2, "version"};
+constexpr Field dbSize{3, "dbSize"};
 constexpr Field leader{4, "leader"};
+constexpr Field raftIndex{5, "raftIndex"};
+constexpr Field raftAppliedIndex{7, "raftAppliedIndex"};
 constexpr Field errors{8, "errors"};
 constexpr Field isLearner{10, "isLearner"};
+constexpr Field dbSizeQuota{12, "dbSizeQuota"}; ///< since 3.6
 } // namespace Status
 
 /// A request to a node, which goes by gRPC or to the JSON gateway. path: of the latter, "/v3", or

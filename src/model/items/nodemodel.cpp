@@ -2,6 +2,7 @@
 #include "model/items/nodemodel.h"
 
 #include "base/plaintext.h"
+#include "cluster/nodelimits.h"
 #include "model/base/timetext.h"
 
 #include <QLocale>
@@ -17,13 +18,64 @@ bool endpointLess(const Node &a, const Node &b)
     return a.endpoint < b.endpoint;
 }
 
+/// Empty: there is none.
+QString nodeWarning(const Node &node)
+{
+    if (std::ranges::any_of(node.troubles, tellsNoLeader))
+        return NodeModel::tr("No leader");
+    if (!node.troubles.isEmpty())
+        return NodeModel::tr("Alarm");
+    if (isNearQuota(node))
+        return NodeModel::tr("Low space");
+    return expiresSoon(node.limits.serverCertificate) ? NodeModel::tr("Cert. expiring") : QString();
+}
+
 NodeModel::NodeState stateOf(const Node &node)
 {
     if (!node.asked)
         return NodeModel::NotAsked;
     if (!node.reachable || node.kind != Node::Kind::Etcd)
         return NodeModel::Fails;
-    return node.troubles.isEmpty() ? NodeModel::Answers : NodeModel::InTrouble;
+    return nodeWarning(node).isEmpty() ? NodeModel::Answers : NodeModel::InTrouble;
+}
+
+QString nodeStatus(const Node &node)
+{
+    switch (stateOf(node)) {
+    case NodeModel::NotAsked:
+        return NodeModel::tr("Checking...");
+    case NodeModel::Answers:
+        return node.unseen ? NodeModel::tr("Reachable") : NodeModel::tr("Healthy");
+    case NodeModel::InTrouble:
+        return nodeWarning(node);
+    case NodeModel::Fails:
+        break;
+    }
+    return node.reachable ? NodeModel::tr("Other cluster") : NodeModel::tr("Unreachable");
+}
+
+QString databaseText(const Node &node)
+{
+    if (node.databaseSize == 0)
+        return NodeModel::tr("Unknown");
+    const auto bytes = [](qint64 count) {
+        return QLocale().formattedDataSize(count, count < (1 << 30) ? 0 : 1);
+    };
+    const QString size = bytes(node.databaseSize);
+    const qint64 quota = node.limits.quota;
+    if (quota < 0)
+        return NodeModel::tr("%1 (no quota)").arg(size);
+    if (quota == 0)
+        return NodeModel::tr("%1 / %2 (assumed)").arg(size, bytes(defaultQuota));
+    return NodeModel::tr("%1 / %2 (%3%)")
+        .arg(size, bytes(quota),
+             QLocale().toString(100 * double(node.databaseSize) / double(quota), 'f', 0));
+}
+
+int nodeAlignment(int column)
+{
+    const bool isNumber = column == NodeModel::Latency || column == NodeModel::RaftLag;
+    return int(Qt::AlignVCenter | (isNumber ? Qt::AlignRight : Qt::AlignLeft));
 }
 
 } // namespace
@@ -60,7 +112,7 @@ QVariant NodeModel::data(const QModelIndex &index, int role) const
     case Qt::DisplayRole:
         return plainLine(text(node, index.column()));
     case Qt::TextAlignmentRole:
-        return int(Qt::AlignVCenter | (index.column() == Latency ? Qt::AlignRight : Qt::AlignLeft));
+        return nodeAlignment(index.column());
     case Qt::ToolTipRole:
         return index.column() == LastError ? plainTip(text(node, LastError))
                : index.column() == Version ? plainTip(wireOf(node))
@@ -83,7 +135,7 @@ QString NodeModel::text(const Node &node, int column) const
     case Name:
         return node.name;
     case Reachable:
-        return !node.asked ? tr("Asking...") : answers ? tr("Answers") : tr("No answer");
+        return nodeStatus(node);
     case Latency:
         return answers ? tr("%1 ms").arg(
                    QLocale().toString(double(node.latency.count()) / 1000, 'f', 1))
@@ -95,9 +147,19 @@ QString NodeModel::text(const Node &node, int column) const
             return tr("Leader");
         if (node.learner)
             return tr("Learner");
-        return node.unseen && !node.hasLeader ? tr("could not be seen") : QString();
+        return node.hasLeader.has_value() ? tr("Follower") : tr("Unknown");
     case Version:
         return node.version;
+    case Database:
+        return answers ? databaseText(node) : QString();
+    case RaftLag:
+        if (!answers)
+            return {};
+        return node.raftLag ? QLocale().toString(*node.raftLag) : tr("Unknown");
+    case Certificate:
+        if (const QDateTime &until = node.limits.serverCertificate.until; until.isValid())
+            return shownTime(until).date().toString(Qt::ISODate);
+        return node.endpoint.scheme() == u"https" ? tr("Unknown") : tr("No TLS");
     case LastError:
         if (const QString condition = conditionOf(node); !condition.isEmpty())
             return condition;
@@ -114,12 +176,20 @@ static QString meaningOf(int column)
 {
     switch (column) {
     case NodeModel::Reachable:
-        return NodeModel::tr("Whether it answered this window when it was asked last.");
+        return NodeModel::tr("Result of the last status request from this app.");
     case NodeModel::Latency:
-        return NodeModel::tr("How long its last answer took.");
+        return NodeModel::tr("Round-trip time of the last request.");
     case NodeModel::Leader:
         return NodeModel::tr(
-            "Writes go through the leader. A learner copies them, and has no vote.");
+            "Writes go through the leader. A learner replicates them but does not vote.");
+    case NodeModel::Database:
+        return NodeModel::tr("Size of the v3 database. etcd rejects writes above the quota. If the "
+                             "node does not report its quota, the etcd default is assumed.");
+    case NodeModel::RaftLag:
+        return NodeModel::tr(
+            "Committed raft entries that the node has not applied yet (a lower bound).");
+    case NodeModel::Certificate:
+        return NodeModel::tr("Expiry date of the server certificate.");
     default:
         return {};
     }
@@ -130,7 +200,7 @@ QVariant NodeModel::headerData(int section, Qt::Orientation orientation, int rol
     if (orientation != Qt::Horizontal)
         return {};
     if (role == Qt::TextAlignmentRole)
-        return int(Qt::AlignVCenter | (section == Latency ? Qt::AlignRight : Qt::AlignLeft));
+        return nodeAlignment(section);
     if (role == Qt::ToolTipRole)
         return meaningOf(section);
     if (role != Qt::DisplayRole)
@@ -141,13 +211,19 @@ QVariant NodeModel::headerData(int section, Qt::Orientation orientation, int rol
     case Name:
         return tr("Name");
     case Reachable:
-        return tr("Reachable");
+        return tr("Status");
     case Latency:
         return tr("Latency");
     case Leader:
         return tr("Role");
     case Version:
         return tr("Version");
+    case Database:
+        return tr("Database / quota");
+    case RaftLag:
+        return tr("Raft lag");
+    case Certificate:
+        return tr("Certificate expiry");
     case LastError:
         return tr("Last error");
     default:

@@ -13,7 +13,19 @@ class NodeModel : public MergingModel<QAbstractTableModel>
 {
     Q_OBJECT
 public:
-    enum Column { Endpoint, Name, Reachable, Latency, Leader, Version, LastError, ColumnCount };
+    enum Column {
+        Endpoint,
+        Name,
+        Reachable,
+        Latency,
+        Leader,
+        Version,
+        Database,
+        RaftLag,
+        Certificate,
+        LastError,
+        ColumnCount
+    };
     enum Role { NodeStateRole = Qt::UserRole + 1 };
     enum NodeState { NotAsked, Answers, InTrouble, Fails }; ///< InTrouble: it reports troubles
 
