@@ -90,6 +90,7 @@ etcd_registry_library(client
         cluster/cluster.h
         cluster/clusterchoice.cpp cluster/clusterchoice.h
         cluster/connection.cpp cluster/connection.h
+        cluster/deniedkeys.cpp cluster/deniedkeys.h
         cluster/detection.cpp cluster/detection.h
         cluster/detectionv2.cpp cluster/detectionv2.h
         cluster/detectionv3.cpp cluster/detectionv3.h

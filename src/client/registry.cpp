@@ -5,6 +5,7 @@
 #include "base/ready.h"
 #include "base/workers.h"
 #include "cluster/connection.h"
+#include "cluster/deniedkeys.h"
 #include "cluster/elsewhere.h"
 #include "cluster/keyscope.h"
 #include "cluster/nodes.h"
@@ -232,7 +233,12 @@ QFuture<Result<bool>> Registry::remove(const Instance &seen)
     const Entry entry{.key = seen.key, .value = seen.document, .modRevision = seen.modRevision};
     const ConnectionString text = connectionFor(seen.registry, connection());
     Connection &target = (isSameRegistry(text, connection()) ? *this : beside(text)).d->connection;
-    return target.withStore<bool>([&target, entry] { return target.store().remove(entry); });
+    return target.withStore<bool>([&target, entry] { return target.store().remove(entry); })
+           | then(this, [text, seen](const Result<bool> &removed) -> Result<bool> {
+                 if (!removed)
+                     return withDeniedKeys(removed.error(), text, seen.nameSpace, seen.service);
+                 return removed;
+             });
 }
 
 QFuture<Result<Registry::WrittenOnce>> Registry::write(const Service &service)
@@ -242,20 +248,21 @@ QFuture<Result<Registry::WrittenOnce>> Registry::write(const Service &service)
     const Result<Layout::Record> record = layoutOf(connection()).encode(service);
     if (!record)
         return d->connection.transport().later(Result<WrittenOnce>(record.error()));
-    return d->connection.withStore<WrittenOnce>([this, record = *record, ttl = service.ttl,
-                                                 isPermanent = service.isPermanent,
-                                                 whenThere = service.whenThere] {
-        return (isPermanent ? ready(Result<Lease>(Lease())) : d->connection.store().grant(ttl))
+    return d->connection.withStore<WrittenOnce>([this, record = *record, service] {
+        return (service.isPermanent ? ready(Result<Lease>(Lease()))
+                                    : d->connection.store().grant(service.ttl))
                | then(this,
-                      [this, record, whenThere](const Result<Lease> &lease) {
+                      [this, record, whenThere = service.whenThere](const Result<Lease> &lease) {
                           return lease ? d->connection.store().put(
                                      record.key, {.value = record.value}, *lease, whenThere)
                                        : ready(Result<Written>(lease.error()));
                       })
                | then(this,
-                      [this, key = record.key](const Result<Written> &put) -> Result<WrittenOnce> {
+                      [this, service,
+                       key = record.key](const Result<Written> &put) -> Result<WrittenOnce> {
                           if (!put)
-                              return put.error();
+                              return withDeniedKeys(put.error(), connection(), service.nameSpace,
+                                                    service.name);
                           if (put->refused)
                               return Error{.code = Error::Code::Taken};
                           WrittenOnce written{.key = key};
@@ -309,12 +316,13 @@ QFuture<Result<Snapshot>> Registry::list(const QString &name)
     return d->connection.withStore<Listing>([this, name] {
         return d->list(layoutOf(connection()).prefix(connection().nameSpace, name));
     }) | then(this, [this, name](const Result<Listing> &listing) {
-               if (listing && listing->noLeader)
+               if (!listing)
+                   return ready(Result<Snapshot>(withDeniedKeys(listing.error(), connection(),
+                                                                connection().nameSpace, name)));
+               if (listing->noLeader)
                    Q_EMIT noLeader(*listing->noLeader);
                return d->decoders->run([listing, name, api = d->connection.cluster().api,
                                         &layout = layoutOf(connection())]() -> Result<Snapshot> {
-                   if (!listing)
-                       return listing.error();
                    QList<Instance> instances =
                        layout.decodeAll(listing->entries, api, listing->observed);
                    // Not every layout can tell a service by the beginning of its keys.

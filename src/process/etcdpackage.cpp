@@ -40,7 +40,8 @@ QString howToInstallEtcd(const QString &osRelease)
 {
     const QString command = commandToInstallEtcd(osRelease);
     return command.isEmpty()
-               ? QCoreApplication::translate("EtcdRegistry::LocalEtcd", "How to install it: %1")
+               ? QCoreApplication::translate("EtcdRegistry::LocalEtcd",
+                                             "Installation instructions: %1")
                      .arg("https://etcd.io/docs/latest/install/"_L1)
                : QCoreApplication::translate("EtcdRegistry::LocalEtcd", "Install it with: %1")
                      .arg(command);

@@ -62,7 +62,7 @@ LocalEtcd::LocalEtcd(Options options, QObject *parent)
     m_startTimer.setInterval(m_options.startTimeout);
     connect(&m_startTimer, &QTimer::timeout, this, [this] {
         const QString reason = reasonFromLog();
-        fail(tr("etcd did not answer within %1 s on %2. %3")
+        fail(tr("etcd did not respond within %1 s on %2. %3")
                  .arg(m_options.startTimeout.count() / 1000)
                  .arg(clientUrl().toString(), reason)
                  .trimmed());
@@ -190,7 +190,7 @@ void LocalEtcd::startGuard()
             [this] { fail(tr("The shell /bin/sh can't be run: %1").arg(m_guard->errorString())); });
     connect(m_guard.get(), &QProcess::finished, this, [this](int, QProcess::ExitStatus status) {
         if (status == QProcess::NormalExit)
-            fail(tr("No temporary folder could be made: %1").arg(m_folder));
+            fail(tr("Can't create the temporary folder %1").arg(m_folder));
     });
     m_guard->start(u"/bin/sh"_s, QStringList{u"-c"_s, QString::fromLatin1(guardScript),
                                              u"etcd-guard"_s, m_folder, m_program}
@@ -288,7 +288,7 @@ void LocalEtcd::processEnded()
         return;
     }
     Q_EMIT ended();
-    fail(tr("The private etcd ended as soon as it was started. %1").arg(reason).trimmed());
+    fail(tr("The local etcd exited during startup. %1").arg(reason).trimmed());
 }
 
 void LocalEtcd::ask()

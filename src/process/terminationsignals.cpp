@@ -34,7 +34,7 @@ TerminationSignals::TerminationSignals(QObject *parent, Tell tell)
     : QObject(parent)
 {
     if (pipe(pipeEnds) != 0)
-        qFatal("No pipe for signals: too many files are open");
+        qFatal("Can't create the signal pipe: too many open files");
     for (const int end : pipeEnds)
         fcntl(end, F_SETFD, FD_CLOEXEC); // processes that we start must not inherit them
     auto *notifier = new QSocketNotifier(pipeEnds[0], QSocketNotifier::Read, this);

@@ -30,7 +30,7 @@ QString ScenarioReport::text() const
           std::pair(pauses, ScenarioReportText::tr("pauses: %1")),
           std::pair(flaps, ScenarioReportText::tr("flaps: %1")),
           std::pair(changes, ScenarioReportText::tr("changes: %1")),
-          std::pair(leaves, ScenarioReportText::tr("left by themselves: %1")),
+          std::pair(leaves, ScenarioReportText::tr("graceful shutdowns: %1")),
           std::pair(failures, ScenarioReportText::tr("failures: %1"))}) {
         if (count > 0)
             counts += what.arg(count);

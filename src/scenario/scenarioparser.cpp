@@ -56,7 +56,7 @@ public:
                 {"marks", list([this](QByteArrayView each) { mark(each); })}});
         if (m_scenario.groups.isEmpty() && m_scenario.marks.isEmpty())
             fail(QByteArrayView(m_text).trimmed(),
-                 tr("%1 is missing in this object").arg("registrations"_L1));
+                 tr("the required field %1 is missing").arg("registrations"_L1));
         if (m_reason.isEmpty())
             return m_scenario;
         return Scenario::Fault{Json::position(text, m_offset), m_reason};
@@ -91,28 +91,28 @@ private:
     void object(QByteArrayView text, const QList<Member> &members)
     {
         if (!text.startsWith('{'))
-            return fail(text, tr("an object is expected here, in braces"));
+            return fail(text, tr("expected an object"));
         QStringList names, read;
         for (const Member &member : members)
             names += QString::fromLatin1(member.name);
-        const auto parsed = Json::forEachField(text, [&](QByteArrayView name,
-                                                         QByteArrayView value) {
-            const QString given = Json::text(name);
-            const auto known = names.indexOf(given);
-            if (known < 0)
-                return fail(
-                    name,
-                    tr("there is no field %1 here; there are %2").arg(given, names.join(u", "_s)));
-            if (read.contains(given))
-                return fail(name, tr("%1 is here for the second time").arg(given));
-            read += given;
-            members[known].read(value);
-        });
+        const auto parsed =
+            Json::forEachField(text, [&](QByteArrayView name, QByteArrayView value) {
+                const QString given = Json::text(name);
+                const auto known = names.indexOf(given);
+                if (known < 0)
+                    return fail(
+                        name,
+                        tr("unknown field %1; expected one of %2").arg(given, names.join(u", "_s)));
+                if (read.contains(given))
+                    return fail(name, tr("duplicate field %1").arg(given));
+                read += given;
+                members[known].read(value);
+            });
         Q_ASSERT(parsed);
         for (const Member &member : members) {
             const QString name = QString::fromLatin1(member.name);
             if (member.need == Required && !read.contains(name))
-                fail(text, tr("%1 is missing in this object").arg(name));
+                fail(text, tr("the required field %1 is missing").arg(name));
         }
     }
 
@@ -127,7 +127,7 @@ private:
                 each(element);
             });
             if (count == 0)
-                fail(value, tr("a list of at least one is expected here, in brackets"));
+                fail(value, tr("expected a non-empty array"));
         };
     }
 
@@ -136,7 +136,7 @@ private:
         return [this, &to](QByteArrayView value) {
             to = Json::text(value);
             if (!value.startsWith('"') || to.isEmpty())
-                fail(value, tr("a text is expected here, in double quotes"));
+                fail(value, tr("expected a non-empty string"));
         };
     }
 
@@ -146,8 +146,7 @@ private:
             bool ok = false;
             to = value.toInt(&ok);
             if (!ok || to < least || to > most)
-                fail(value,
-                     tr("a whole number from %1 to %2 is expected here").arg(least).arg(most));
+                fail(value, tr("expected an integer from %1 to %2").arg(least).arg(most));
         };
     }
 
@@ -160,8 +159,7 @@ private:
             if (ok && seconds >= least && seconds <= year)
                 to = milliseconds(std::llround(seconds * 1000));
             else
-                fail(value,
-                     tr("a number of seconds from %1 to %2 is expected here").arg(least).arg(year));
+                fail(value, tr("expected a number of seconds from %1 to %2").arg(least).arg(year));
         };
     }
 
@@ -190,7 +188,7 @@ private:
         if (service.ttl > milliseconds(0) && service.heartbeat > service.ttl / 2)
             fail(heartbeat, tr("the heartbeat must be at most half the ttl"));
         if (service.port + group.count - 1 > lastPort) {
-            fail(text, tr("%1 ports from %2 on are more than there are")
+            fail(text, tr("%1 consecutive ports starting at %2 would exceed port 65535")
                            .arg(group.count)
                            .arg(service.port));
         }
@@ -207,7 +205,7 @@ private:
         object(text, {{"after", seconds(mark.after), Required},
                       {"effect", placed(this->text(mark.effect), effect), Required}});
         if (!m_effects.isEmpty() && !m_effects.contains(mark.effect))
-            fail(effect, tr("there is no effect %1 here; there are %2")
+            fail(effect, tr("unknown effect %1; expected one of %2")
                              .arg(mark.effect, m_effects.join(u", "_s)));
         m_scenario.marks += mark;
     }
@@ -227,7 +225,7 @@ private:
             if (value.startsWith('{'))
                 to = Json::compact(value);
             else
-                fail(value, tr("an object is expected here, in braces"));
+                fail(value, tr("expected an object"));
         };
     }
 
@@ -235,7 +233,7 @@ private:
     {
         return [this, &to](QByteArrayView value) {
             if (value != R"("v2")" && value != R"("v3")")
-                fail(value, tr("\"v2\" or \"v3\" is expected here"));
+                fail(value, tr("expected \"v2\" or \"v3\""));
             to = value == R"("v2")" ? Api::V2 : Api::V3;
         };
     }
@@ -244,7 +242,7 @@ private:
     {
         return [this, &to](QByteArrayView value) {
             if (value != "\"rejoin\"" && value != "\"let-go\"")
-                fail(value, tr("\"rejoin\" or \"let-go\" is expected here"));
+                fail(value, tr("expected \"rejoin\" or \"let-go\""));
             if (value == "\"let-go\"")
                 to = Service::WhenTaken::LetGo;
         };
@@ -272,7 +270,7 @@ private:
         object(text,
                {{"every", seconds(to.every), Required}, {"for", seconds(to.length), Required}});
         if (to.length >= to.every)
-            fail(text, tr("what flaps must be away for less time than from flap to flap"));
+            fail(text, tr("in a flap, \"for\" must be less than \"every\""));
     }
 
     void change(QByteArrayView text, Scenario::Behaviour::FieldChange &to)
@@ -292,9 +290,9 @@ private:
         if (const Result<void> known = EtcdRegistry::checkLayout(own); !known)
             return fail(layout, known.error());
         if (description && description->written.isEmpty())
-            return fail(layout, tr("%1 is read only").arg(description->title));
+            return fail(layout, tr("the %1 layout is read-only").arg(description->title));
         if (!description && !service.root.isEmpty())
-            fail(root, tr("a root needs a layout other than the native one"));
+            fail(root, tr("root needs a layout other than native"));
     }
 
     /// Checks that each instance has a key of its own as long as it is there, and keeps it when its
@@ -304,7 +302,8 @@ private:
         const ConnectionString own = connectionFor(group.service, m_connection);
         const Layout &layout = layoutOf(own);
         if (m_keys.size() + group.count > Scenario::mostInstances)
-            return fail(text, tr("these are more than %1 instances").arg(Scenario::mostInstances));
+            return fail(text,
+                        tr("the scenario has more than %1 instances").arg(Scenario::mostInstances));
         const Scenario::Behaviour &behaviour = group.behaviour;
         const milliseconds begin = behaviour.joinAfter.value_or(milliseconds(0));
         const milliseconds end =
@@ -320,10 +319,11 @@ private:
                 layout.decode({.key = record->key, .value = record->value}, Api::V2, {});
             if (const auto taken = m_keys.constFind(record->key);
                 taken != m_keys.cend() && begin < taken->until) {
-                return fail(text, tr("%1 would have the URL %2 of one at line %3: give it another "
-                                     "port")
-                                      .arg(service.name, instance.url)
-                                      .arg(Json::position(m_text, taken->offset).line));
+                return fail(
+                    text,
+                    tr("%1 already has an instance with the URL %2 at line %3: use another port")
+                        .arg(service.name, instance.url)
+                        .arg(Json::position(m_text, taken->offset).line));
             }
             if (hostname.isEmpty())
                 checkChange(text, layout, service, record->key, behaviour.change);
@@ -344,7 +344,8 @@ private:
             if (!record)
                 return fail(text, record.error());
             if (record->key != key)
-                return fail(text, tr("%1 can't change: the URL would, too").arg(change->field));
+                return fail(text, tr("the field %1 can't change, because the key depends on it")
+                                      .arg(change->field));
         }
     }
 

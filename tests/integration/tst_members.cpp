@@ -131,7 +131,7 @@ void TestMembers::showsWhoDoesNotAnswer()
     QCOMPARE(members[dead]["name"_L1].toString(), u"node2"_s);
     QCOMPARE(members[dead]["status"_L1].toString(), u"Connection refused"_s);
     QVERIFY(members[dead]["latency"_L1].isNull());
-    QCOMPARE(members[hung]["status"_L1].toString(), u"no answer within 1000 ms"_s);
+    QCOMPARE(members[hung]["status"_L1].toString(), u"no response within 1000 ms"_s);
     QVERIFY(!members[hung]["id"_L1].toString().isEmpty());
 }
 
@@ -222,8 +222,7 @@ void TestMembers::saysWhatItMayNotSee_data()
     QTest::addColumn<QByteArray>("health");
     QTest::addColumn<QString>("leader");
     QTest::addColumn<QString>("status");
-    QTest::newRow("nothing") << false << QByteArray() << u"could not be seen"_s
-                             << u"alarms unknown"_s;
+    QTest::newRow("nothing") << false << QByteArray() << u" unknown "_s << u"alarms unknown"_s;
     QTest::newRow("the leader") << true << QByteArray() << u" yes "_s << u"alarms unknown"_s;
     QTest::newRow("an alarm") << true
                               << QByteArray(R"({"health":"false","reason":"ALARM NOSPACE"})")
@@ -271,7 +270,7 @@ void TestMembers::wrongPassword()
     const QString host = etcd.endpoints()[0].authority();
     Cli cli({u"-e"_s, u"http://ops:wrong@"_s + host + u"?api=v3"_s, u"members"_s});
     QCOMPARE(cli.run().status(), 3);
-    QVERIFY2(cli.error.contains("refuses this user or password"), cli.error);
+    QVERIFY2(cli.error.contains("Authentication failed"), cli.error);
 }
 
 void TestMembers::alarm()
@@ -328,7 +327,7 @@ void TestMembers::oddNodes()
            FakeServer::reply(200, R"({"header":{"member_id":"7"},"leader":"8"})"));
     QVERIFY(membersOf(sound + u',' + old.url().authority())[old.url().toString()]["status"_L1]
                 .toString()
-                .contains(u"serves no v2"_s));
+                .contains(u"v2 API disabled"_s));
 }
 
 /// A member that was told to speak gRPC at one address and HTTP at another is one member.

@@ -97,7 +97,7 @@ void TestMisconfigured::isExplained_data()
         return parsed(m_plain.connectionString(suffix));
     };
     row("nobody listens", parsed(u"http://127.0.0.1:1"_s), Step::Port,
-        {u"127.0.0.1:1"_s, u"refused"_s, u"Check address and port"_s});
+        {u"127.0.0.1:1"_s, u"refused"_s, u"Check the address and port"_s});
     row("the proxy is down", plain(u"?proxy=socks5://127.0.0.1:1"_s), Step::Port,
         {u"roxy"_s, u"Check"_s});
     row("no tunnel", plain(u"?tunnel=nobody@127.0.0.1:1"_s), Step::Port,
@@ -108,7 +108,7 @@ void TestMisconfigured::isExplained_data()
     row("v2 is off", parsed(m_withoutV2.connectionString(u"?api=v2"_s)), Step::Api,
         {u"does not serve this API"_s, u"api=auto"_s});
     row("a node that hangs", parsed(m_hung.connectionString()), Step::Api,
-        {u"No answer in time"_s, u"Check node"_s});
+        {u"Timed out"_s, u"Check the node"_s});
     row("https where http is spoken",
         parsed(m_plain.connectionString().replace(u"http:"_s, u"https:"_s)), Step::Tls,
         {u"plain http"_s});
@@ -131,24 +131,25 @@ void TestMisconfigured::isExplained_data()
         row(tag, changed, Step::Tls, words);
     };
     const QString ca = u"ca.pem"_s, client = u"client.pem"_s, key = u"client.key"_s;
-    withFiles("no authority", {}, client, key, {u"certificate"_s, u"Check https and the ca"_s});
+    withFiles("no authority", {}, client, key, {u"certificate"_s, u"check the ca, cert and key"_s});
     withFiles("another authority", u"other-ca.pem"_s, client, key,
-              {u"certificate"_s, u"Check https and the ca"_s});
+              {u"certificate"_s, u"check the ca, cert and key"_s});
     withFiles("the authority's file is missing", u"gone.pem"_s, client, key,
               {u"gone.pem"_s, u"No such file"_s});
     withFiles("a key as authority", key, client, key, {u"client.key"_s, u"no certificate"_s});
     withFiles("no client certificate", ca, {}, {}, {u"client certificate"_s});
     withFiles("a stranger's certificate", ca, u"stranger.pem"_s, u"stranger.key"_s,
               {u"client certificate"_s});
-    withFiles("an expired certificate", ca, u"old.pem"_s, key, {u"old.pem"_s, u"has expired on"_s});
+    withFiles("an expired certificate", ca, u"old.pem"_s, key, {u"old.pem"_s, u"expired on"_s});
     withFiles("a certificate of tomorrow", ca, u"early.pem"_s, key,
-              {u"early.pem"_s, u"is valid from"_s});
+              {u"early.pem"_s, u"is not valid before"_s});
     withFiles("a certificate for servers", ca, u"for-servers.pem"_s, u"for-servers.key"_s,
-              {u"is not for clients"_s});
-    withFiles("the key of another one", ca, client, u"stranger.key"_s, {u"is not the key of"_s});
-    withFiles("a locked key", ca, client, u"locked.key"_s, {u"locked.key has a passphrase"_s});
+              {u"is not a client certificate"_s});
+    withFiles("the key of another one", ca, client, u"stranger.key"_s,
+              {u"does not match the certificate"_s});
+    withFiles("a locked key", ca, client, u"locked.key"_s, {u"locked.key is encrypted"_s});
     withFiles("a wrong passphrase", ca, client, u"locked.key"_s,
-              {u"the passphrase does not open"_s, u"locked.key"_s}, u"y"_s);
+              {u"wrong passphrase for"_s, u"locked.key"_s}, u"y"_s);
     ConnectionString otherName = tls;
     otherName.serverName = u"elsewhere"_s;
     row("another server's name", otherName, Step::Tls, {u"host name"_s});
@@ -156,12 +157,12 @@ void TestMisconfigured::isExplained_data()
     const auto login = [&](const QString &user) {
         return parsed(m_logins.connectionString(u"?api=v3"_s).replace(u"://"_s, u"://"_s + user));
     };
-    row("no login", login({}), Step::Read, {u"asks for a login"_s, u"user:password@"_s});
+    row("no login", login({}), Step::Read, {u"Authentication is required"_s, u"user:password@"_s});
     row("a wrong password", login(u"viewer:y@"_s), Step::Read,
-        {u"refuses this user or password"_s, u"Check both"_s});
-    row("an unknown user", login(u"nobody:x@"_s), Step::Read, {u"refuses this user"_s});
+        {u"Authentication failed"_s, u"Check the user name and password"_s});
+    row("an unknown user", login(u"nobody:x@"_s), Step::Read, {u"Authentication failed"_s});
     row("no right to write", login(u"viewer:x@"_s), Step::Write,
-        {u"may not do that"_s, u"Ask for the right on services/"_s});
+        {u"Permission denied"_s, u"grant this user access"_s});
 }
 
 void TestMisconfigured::isExplained()

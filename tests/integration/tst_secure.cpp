@@ -295,8 +295,8 @@ void TestSecure::saysWhichProtocol_data()
 {
     QTest::addColumn<bool>("tls");
     QTest::addColumn<QString>("words");
-    QTest::newRow("http to https") << true << u"it may want https"_s;
-    QTest::newRow("https to http") << false << u"it may speak plain http"_s;
+    QTest::newRow("http to https") << true << u"may require https"_s;
+    QTest::newRow("https to http") << false << u"may be using plain http"_s;
 }
 
 void TestSecure::saysWhichProtocol()
@@ -358,11 +358,11 @@ void TestSecure::loginIsRefused()
     const QString message = joined.error().message();
     QVERIFY2(!message.contains(u"hunter"_s), qPrintable(message));
     // v2 has one answer to all, and who has given no login is told to.
-    const QString right = u"the right on services/safe/."_s;
-    const QString advice = login.isEmpty()  ? u"asks for a login"_s
+    const QString right = u"key prefix services/safe/)"_s;
+    const QString advice = login.isEmpty()  ? u"Authentication is required"_s
                            : api == Api::V2 ? right
                            : joined.error().code == Error::Code::LoginRefused
-                               ? u"user or password"_s
+                               ? u"user name and password"_s
                                : right;
     QVERIFY2(message.contains(advice), qPrintable(message));
     QCOMPARE(code == Error::Code::LoginRequired, login.isEmpty());

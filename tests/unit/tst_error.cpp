@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "base/error.h"
+#include "cluster/deniedkeys.h"
 #include "testmain.h"
 
 #include <QTest>
@@ -34,22 +35,23 @@ void TestError::perCode_data()
     QTest::addColumn<bool>("retryable");
     QTest::addColumn<QString>("words");
     QTest::newRow("NotFound") << Code::NotFound << false << u"no longer"_s;
-    QTest::newRow("Taken") << Code::Taken << false << u"take it over"_s;
+    QTest::newRow("Taken") << Code::Taken << false << u"overwrite"_s;
     QTest::newRow("Conflict") << Code::Conflict << false << u"changed"_s;
     QTest::newRow("LoginRequired") << Code::LoginRequired << false << u"user:password@"_s;
     QTest::newRow("LoginRefused") << Code::LoginRefused << false << u"password"_s;
-    QTest::newRow("PermissionDenied") << Code::PermissionDenied << false << u"may not"_s;
+    QTest::newRow("PermissionDenied") << Code::PermissionDenied << false << u"Permission denied"_s;
     QTest::newRow("Unreachable") << Code::Unreachable << true << u"Can't connect"_s;
-    QTest::newRow("Timeout") << Code::Timeout << true << u"No answer in time"_s;
-    QTest::newRow("Unavailable") << Code::Unavailable << true << u"can't serve"_s;
+    QTest::newRow("Timeout") << Code::Timeout << true << u"Timed out"_s;
+    QTest::newRow("Unavailable") << Code::Unavailable << true << u"unavailable"_s;
     QTest::newRow("NoLeader") << Code::NoLeader << true << u"no leader"_s;
     QTest::newRow("Tls") << Code::Tls << true << u"ca, cert and key"_s;
-    QTest::newRow("OutOfSpace") << Code::OutOfSpace << false << u"no room"_s;
+    QTest::newRow("OutOfSpace") << Code::OutOfSpace << false << u"quota exceeded"_s;
     QTest::newRow("TooLarge") << Code::TooLarge << false << u"1.5 MiB"_s;
     QTest::newRow("NotServed") << Code::NotServed << false << u"api=auto"_s;
     QTest::newRow("OtherCluster") << Code::OtherCluster << true << u"another cluster"_s;
-    QTest::newRow("Unidentified") << Code::Unidentified << true << u"does not say to which"_s;
-    QTest::newRow("Protocol") << Code::Protocol << true << u"not etcd's"_s;
+    QTest::newRow("Unidentified") << Code::Unidentified << true
+                                  << u"does not report a cluster ID"_s;
+    QTest::newRow("Protocol") << Code::Protocol << true << u"Unexpected response"_s;
 }
 
 /// Each says what, where and why in one line.
@@ -79,7 +81,7 @@ void TestError::invalidArgument()
     QVERIFY(!error.retryable());
 
     const Error said{.code = Code::InvalidArgument, .endpoint = u"http://h:1"_s, .detail = u"no"_s};
-    QCOMPARE(said.message(), u"http://h:1 refuses the request (no)."_s);
+    QCOMPARE(said.message(), u"http://h:1 rejected the request (no)."_s);
 }
 
 void TestError::quotesNodes_data()
@@ -128,28 +130,35 @@ void TestError::saysWhatToDo_data()
         error.endpoint = u"http://h:1"_s;
         QTest::newRow(tag) << error << words;
     };
-    row("a right on all", {.code = Code::PermissionDenied}, u"the right on services/."_s);
-    row("a right on a namespace", {.code = Code::PermissionDenied, .nameSpace = u"shop/eu"_s},
-        u"the right on services/shop/eu/."_s);
-    row("hostile namespace", {.code = Code::PermissionDenied, .nameSpace = u"a\u202e\n%1%2"_s},
-        u"on services/a\ufffd %1%2/."_s);
-    row("v2's only refusal", {.code = Code::LoginRefused, .etcdCode = 110, .nameSpace = u"shop"_s},
-        u"Check both, and the right on services/shop/."_s);
-    row("v3's password", {.code = Code::LoginRefused, .etcdCode = 3}, u". Check both."_s);
+    const Error denied{.code = Code::PermissionDenied};
+    row("unknown keys", denied,
+        u"by http://h:1. Ask an etcd administrator to grant this user access."_s);
+    row("the native registry", withDeniedKeys(denied, {}, {}), u"(key prefix services/)"_s);
+    row("a namespace", withDeniedKeys(denied, {}, u"shop/eu"_s),
+        u"(key prefix services/shop/eu/)"_s);
+    row("hostile namespace", withDeniedKeys(denied, {}, u"a\u202e\n%1%2"_s),
+        u"prefix services/a\ufffd %1%2/)"_s);
+    row("a custom root", withDeniedKeys(denied, {.layout = u"kratos"_s, .root = u"/team"_s}, {}),
+        u"(key prefix /team/)"_s);
+    row("v2's only refusal",
+        withDeniedKeys({.code = Code::LoginRefused, .etcdCode = 110}, {}, u"shop"_s),
+        u"services/shop/). Check the user name, password and permissions."_s);
+    row("v3's password", {.code = Code::LoginRefused, .etcdCode = 3},
+        u". Check the user name and password."_s);
     row("a common name", {.code = Code::Tls, .httpStatus = 400},
-        u"takes no certificate with a common name"_s);
+        u"rejects client certificates that have a common name"_s);
     row("a page", {.code = Code::Protocol, .httpStatus = 404, .detail = u"<html>no</html>"_s},
         u"a web server or a proxy, not etcd (HTTP status 404)"_s);
     row("Go's https",
         {.code = Code::Protocol,
          .httpStatus = 400,
          .detail = u"Client sent an HTTP request to an HTTPS server."_s},
-        u"wants https"_s);
+        u"requires https"_s);
     row("nginx's https",
         {.code = Code::Protocol,
          .httpStatus = 400,
          .detail = u"<html> <head><title>400 The plain HTTP request was sent to HTTPS port"_s},
-        u"wants https (HTTP status 400)"_s);
+        u"requires https (HTTP status 400)"_s);
     row("a status", {.code = Code::Protocol, .httpStatus = 401}, u"(HTTP status 401)"_s);
     row("a learner",
         {.code = Code::NotServed,

@@ -90,7 +90,7 @@ void TestJson::badFields_data()
     row("two documents", "{}{}", u"line 1"_s);
     row("on the third line", "{\n\"a\": 1,\n\"b\": tru }", u"line 3"_s);
     row("column counts characters", "{\"äöü\": \"\\q\"}", u"line 1, column 11"_s);
-    row("unknown escape", R"({"a":"\x41"})", u"no such escape, at line 1, column 8"_s);
+    row("unknown escape", R"({"a":"\x41"})", u"invalid escape sequence, at line 1, column 8"_s);
     row("line break in a string", "{\"a\":\"x\ny\"}", u"must be escaped"_s);
     row("tab in a name", "{\"a\tb\":1}", u"must be escaped"_s);
     row("leading zero", R"({"a":007})", u"line 1"_s);
@@ -103,15 +103,15 @@ void TestJson::badFields_data()
     row("comment", "{/* x */}", u"line 1"_s);
     row("not UTF-8", "{\"a\":\"\xff\xfe\"}", u"line 1"_s);
     row("binary", QByteArray("\0\1\2", 3), u"line 1"_s);
-    row("half an escape", R"({"a":"\u12"})", u"no such escape"_s);
-    row("escape at the end", R"({"a":"\)", u"no such escape"_s);
-    row("word", R"({"a":nul})", u"no value"_s);
+    row("half an escape", R"({"a":"\u12"})", u"invalid escape sequence"_s);
+    row("escape at the end", R"({"a":"\)", u"invalid escape sequence"_s);
+    row("word", R"({"a":nul})", u"invalid value"_s);
     row("word and more", R"({"a":nullx})", u"comma or }"_s);
     row("name without quotes", "{a:1}", u"double quotes"_s);
     row("no colon", R"({"a" 1})", u"colon"_s);
     row("no comma", R"({"a":[1 2]})", u"comma or ]"_s);
     row("wrong bracket", R"({"a":[1}})", u"comma or ]"_s);
-    row("byte order mark", "\xEF\xBB\xBF{}", u"no value"_s); // JSON.parse refuses it, too
+    row("byte order mark", "\xEF\xBB\xBF{}", u"invalid value"_s); // JSON.parse refuses it, too
     row("two minuses", R"({"a":--1})", u"line 1"_s);
 }
 

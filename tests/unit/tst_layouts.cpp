@@ -286,23 +286,23 @@ void TestLayouts::refusesWhatWouldBreakClients_data()
         return service;
     };
     QTest::newRow("metadata") << u"kratos"_s << with(R"({"metadata":{"weight":10}})")
-                              << u"\"metadata\" has to be an object whose fields are texts"_s;
+                              << u"\"metadata\" must be an object with string values"_s;
     QTest::newRow("another name") << u"kratos"_s << with(R"({"id":"x"})")
-                                  << u"\"id\" follows from the service"_s;
+                                  << u"\"id\" is set automatically"_s;
     for (const char *document :
          {R"({"weight":0.5})", R"({"Weight":1e2})", R"({"TTL":"30"})", R"({"ttl":-1})",
           R"({"ttl":4294967296})", R"({"priority":9223372036854775808})",
           R"({"target\u017ftrip":"1"})"})
-        QTest::newRow(document) << u"skydns"_s << with(document) << u"has to be an integer"_s;
+        QTest::newRow(document) << u"skydns"_s << with(document) << u"must be an integer"_s;
     QTest::newRow("a wrong type that a later field replaces")
         << u"skydns"_s
         << Service{.name = u"b.a"_s, .document = R"({"TTL":"1","ttl":1})", .key = u"/skydns/a/b"_s}
-        << u"has to be an integer"_s;
+        << u"must be an integer"_s;
     QTest::newRow("invalid DNS host")
         << u"skydns"_s << with(R"({"host":"a..b"})") << u"a DNS name"_s;
     QTest::newRow("invalid DNS name")
         << u"skydns"_s << Service{.name = u"my web.test"_s} << u"valid DNS name"_s;
-    QTest::newRow("capitals") << u"kratos"_s << with(R"({"Version":2})") << u"has to be a text"_s;
+    QTest::newRow("capitals") << u"kratos"_s << with(R"({"Version":2})") << u"must be a string"_s;
     for (const QString &host : {u"::1"_s, u"[::1]"_s, u"a,b"_s})
         QTest::newRow(qPrintable(host))
             << u"goframe"_s << Service{.name = u"web"_s, .hostname = host, .port = 1} << u"IPv4"_s;
@@ -314,12 +314,12 @@ void TestLayouts::refusesWhatWouldBreakClients_data()
     QTest::newRow("namespace") << u"kratos"_s << shop << u"no namespaces"_s;
     QTest::newRow("a slash") << u"kitex"_s
                              << Service{.name = u"a/b"_s, .hostname = u"h"_s, .port = 1}
-                             << u"can't have this key"_s;
+                             << u"Invalid key"_s;
     QTest::newRow("no port") << u"kitex"_s << Service{.name = u"web"_s, .hostname = u"h"_s}
                              << u"set a port"_s;
     QTest::newRow("no port in a text")
         << u"go-zero"_s << Service{.name = u"web"_s, .hostname = u"h"_s} << u"with a port"_s;
-    QTest::newRow("read only") << u"patroni"_s << web << u"read only"_s;
+    QTest::newRow("read only") << u"patroni"_s << web << u"read-only"_s;
     QTest::newRow("no JSON") << u"kratos"_s << with("[]") << u"object"_s;
 }
 
@@ -341,24 +341,24 @@ void TestLayouts::saysWhereADescriptionIsWrong_data()
         QTest::newRow(json) << QByteArray(json) << QString::fromLatin1(fault);
     };
     row("{", "line 1");
-    row("{\"name\":\"x\",\n \"keys\":1}", "line 2, column 9: keys is not known");
+    row("{\"name\":\"x\",\n \"keys\":1}", "line 2, column 9: unknown field keys");
     row(R"({"name":"x","key":"{instance}"})", "{service} is missing");
-    row(R"({"name":"x","key":"{service}{instance}"})", "between two parts");
-    row(R"({"name":"x","key":"{service:word}/{a}"})", "a part is a number");
+    row(R"({"name":"x","key":"{service}{instance}"})", "need a separator");
+    row(R"({"name":"x","key":"{service:word}/{a}"})", "must be number");
     row(R"({"name":"x","key":"{service*}/{a*}"})", "only one part");
-    row(R"({"name":"x","key":"{service}/{A}"})", "a part is {name}");
+    row(R"({"name":"x","key":"{service}/{A}"})", "a part must be {name}");
     row(R"({"name":"x","key":"{service}/{a}","url":"{b}"})", "no part {b}");
     row(R"({"name":"x","key":"{service}/{a}","fields":{"/a":"text"}})", "one of any, array");
     row(R"({"name":"x","key":"{service}/{a}","value":"yaml"})", "one of any, json");
     row(R"({"name":"x","key":"{service}/{a}","heartbeat":10})", "below the ttl");
     row(R"({"name":"x","key":"{service}/{a}","drained":[{}]})", "needs a condition");
-    row(R"({"name":"x","key":"{service}/{a}","noise":"/a"})", "a list");
+    row(R"({"name":"x","key":"{service}/{a}","noise":"/a"})", "an array");
     row(R"({"name":"x","key":"{service}/{a}","permanent":1})", "false, true");
     row(R"({"name":"x","key":"{service}/{a}","dns":{"instanceLabel":"["}})", "regular expression");
     row(R"({"key":"{service}/{a}"})", "name and key");
     row(R"({"name":"x","key":"{service}/{a}","write":"text"})", "an object for JSON");
     row(R"({"name":"x","key":"{service}/{a}","value":"text","write":{}})", "an object for JSON");
-    row(R"({"name":"x","key":"{service}/{a}","same":{"a":"service"}})", "named as in");
+    row(R"({"name":"x","key":"{service}/{a}","same":{"a":"service"}})", "JSON pointer");
 }
 
 void TestLayouts::saysWhereADescriptionIsWrong()

@@ -178,67 +178,73 @@ void TestScenario::tellsWhereItIsWrong_data()
     row("nothing", "", "Line 1, column 1: a value is missing");
     row("no JSON", "{\n  registrations: []}", "Line 2, column 3: a name in double quotes");
     row("no end", "{\n\"registrations\": [{}", "Line 2, column 21: a comma or ]");
-    row("an open comment", "{} /* ", "Line 1, column 4: something follows");
+    row("an open comment", "{} /* ", "Line 1, column 4: unexpected text");
     row("two commas", "{\"$schema\":1,,}", "Line 1, column 15: a name in double quotes");
     row("not UTF-8", "{\"a\":\"\xff\"}", "not UTF-8");
     row("not UTF-8 behind a line", "\n\xff{}", "not UTF-8");
     row("nothing", "", "Line 1, column 1");
     row("a line", "\n", "Line 2, column 1");
-    row("a list", "\n []", "Line 2, column 2: an object is expected here");
-    row("empty", "{}", "Line 1, column 1: registrations is missing");
-    row("none", R"({"registrations":[]})", "Line 1, column 18: a list of at least one");
-    row("no list", R"({"registrations":{}})", "Line 1, column 18: a list of at least one");
-    row("no object", R"({"registrations":[1]})", "Line 1, column 19: an object is expected");
-    row("no name", R"({"registrations":[{"port":1}]})", "Line 1, column 19: name is missing");
-    row("unknown", "{\"registration\":\n[]}", "Line 1, column 2: there is no field registration");
-    row("the first of two", "{\"a\":1,\n\"b\":2}", "Line 1, column 2: there is no field a");
-    one("unknown here", R"( "port":1, "Count":1)", "Line 3, column 12: there is no field Count");
-    one("twice", R"("port":1,"port":2)", "Line 3, column 10: port is here for the second time");
-    one("a name", R"("namespace":1)", "Line 3, column 13: a text");
-    one("an empty text", R"("hostname":"")", "Line 3, column 12: a text");
-    one("a port", R"("port":"80")", "Line 3, column 8: a whole number from 1 to 65535");
-    one("a fraction", R"("count":1.5)", "Line 3, column 9: a whole number");
-    one("too few", R"("count":0)", "Line 3, column 9: a whole number");
-    one("a negative time", R"("ttl":-1)", "Line 3, column 7: a number of seconds from 1 to");
-    one("a short time", R"("heartbeat":0.01)", "Line 3, column 13: a number of seconds from 0.1");
-    one("a time as a text", R"("ttl":"3s")", "Line 3, column 7: a number of seconds");
-    one("a long time", R"("ttl":1e9)", "Line 3, column 7: a number of seconds");
-    one("no document", R"("document":"{}")", "Line 3, column 12: an object is expected");
-    one("taken", R"("whenTaken":"leave")", "Line 3, column 13: \"rejoin\" or \"let-go\"");
+    row("a list", "\n []", "Line 2, column 2: expected an object");
+    row("empty", "{}", "Line 1, column 1: the required field registrations is missing");
+    row("none", R"({"registrations":[]})", "Line 1, column 18: expected a non-empty array");
+    row("no list", R"({"registrations":{}})", "Line 1, column 18: expected a non-empty array");
+    row("no object", R"({"registrations":[1]})", "Line 1, column 19: expected an object");
+    row("no name", R"({"registrations":[{"port":1}]})",
+        "Line 1, column 19: the required field name is missing");
+    row("unknown", "{\"registration\":\n[]}", "Line 1, column 2: unknown field registration");
+    row("the first of two", "{\"a\":1,\n\"b\":2}", "Line 1, column 2: unknown field a");
+    one("unknown here", R"( "port":1, "Count":1)", "Line 3, column 12: unknown field Count");
+    one("twice", R"("port":1,"port":2)", "Line 3, column 10: duplicate field port");
+    one("a name", R"("namespace":1)", "Line 3, column 13: expected a non-empty string");
+    one("an empty text", R"("hostname":"")", "Line 3, column 12: expected a non-empty string");
+    one("a port", R"("port":"80")", "Line 3, column 8: expected an integer from 1 to 65535");
+    one("a fraction", R"("count":1.5)", "Line 3, column 9: expected an integer");
+    one("too few", R"("count":0)", "Line 3, column 9: expected an integer");
+    one("a negative time", R"("ttl":-1)",
+        "Line 3, column 7: expected a number of seconds from 1 to");
+    one("a short time", R"("heartbeat":0.01)",
+        "Line 3, column 13: expected a number of seconds from 0.1");
+    one("a time as a text", R"("ttl":"3s")", "Line 3, column 7: expected a number of seconds");
+    one("a long time", R"("ttl":1e9)", "Line 3, column 7: expected a number of seconds");
+    one("no document", R"("document":"{}")", "Line 3, column 12: expected an object");
+    one("taken", R"("whenTaken":"leave")", "Line 3, column 13: expected \"rejoin\" or \"let-go\"");
     one("a slow heartbeat", R"("ttl":4,"heartbeat":3)", "Line 3, column 21: the heartbeat must be");
-    one("many ports", R"("port":65535,"count":2)", "Line 2, column 1: 2 ports from 65535 on");
-    one("no ports", R"("count":2)", "Line 2, column 1: a would have the URL http://");
-    one("a dot", R"("namespace":"a/..")", "Line 2, column 1: A part of a namespace");
-    one("no such layout", R"( "layout":"x")", "Line 3, column 11: There is no layout x. There are");
+    one("many ports", R"("port":65535,"count":2)",
+        "Line 2, column 1: 2 consecutive ports starting at 65535");
+    one("no ports", R"("count":2)",
+        "Line 2, column 1: a already has an instance with the URL http://");
+    one("a dot", R"("namespace":"a/..")", "Line 2, column 1: A namespace segment");
+    one("no such layout", R"( "layout":"x")", "Line 3, column 11: Unknown layout x. Available");
     one("a layout that is only read", R"("layout":"patroni")",
-        "Line 3, column 10: Patroni is read");
-    one("a root of the native one", R"("root":"/x")", "Line 3, column 8: a root needs a layout");
+        "Line 3, column 10: the Patroni layout is read-only");
+    one("a root of the native one", R"("root":"/x")", "Line 3, column 8: root needs a layout");
     one("no namespaces there", R"("layout":"kratos","namespace":"eu")",
         "Line 2, column 1: Kratos has no namespaces.");
     one("another type there", R"("layout":"kratos","document":{"version":2})",
-        "Line 2, column 1: Clients of Kratos could not read it");
-    one("no behaviour", R"("behaviour":[])", "Line 3, column 13: an object is expected");
+        "Line 2, column 1: Clients of Kratos would reject this document");
+    one("no behaviour", R"("behaviour":[])", "Line 3, column 13: expected an object");
     const auto behaves = [&](const char *name, const QByteArray &behaviour, const char *words) {
         one(name, "\"behaviour\":{\n" + behaviour + '}', words);
     };
-    behaves("unknown there", R"("crash":1)", "Line 4, column 1: there is no field crash here");
-    behaves("at once", R"("crashAfter":0)", "Line 4, column 14: a number of seconds");
-    behaves("half a pause", R"("pause":{"after":1})", "Line 4, column 9: for is missing");
-    behaves("away for ever", R"("flap":{"every":1,"for":1})", "Line 4, column 8: what flaps");
+    behaves("unknown there", R"("crash":1)", "Line 4, column 1: unknown field crash");
+    behaves("at once", R"("crashAfter":0)", "Line 4, column 14: expected a number of seconds");
+    behaves("half a pause", R"("pause":{"after":1})",
+            "Line 4, column 9: the required field for is missing");
+    behaves("away for ever", R"("flap":{"every":1,"for":1})", "Line 4, column 8: in a flap");
     behaves("no values", R"("change":{"field":"x","every":1,"values":[]})",
-            "Line 4, column 42: a list of at least one");
+            "Line 4, column 42: expected a non-empty array");
     behaves("another host", R"("change":{"field":"host","every":1})",
-            "Line 2, column 1: host can't change");
+            "Line 2, column 1: the field host can't change");
     row("the same key", R"({"registrations":[
         {"name":"a","port":1,"count":3,"hostname":"h"},
         {"name":"b","port":1,"count":3,"hostname":"h"},
         {"name":"a","document":{"port":3,"hostname":"h"}}]})",
-        "Line 4, column 9: a would have the URL http://h:3 of one at line 2");
+        "Line 4, column 9: a already has an instance with the URL http://h:3 at line 2");
     row("no such effect", R"({"marks":[{"after":1,"effect":"boom"}]})",
-        "Line 1, column 31: there is no effect boom here; there are crash, leave");
+        "Line 1, column 31: unknown effect boom; expected one of crash, leave");
     row("too many", R"({"registrations":[
         {"name":"a","port":1,"count":65535},{"name":"b","port":1,"count":34466}]})",
-        "Line 2, column 45: these are more than 100000 instances");
+        "Line 2, column 45: the scenario has more than 100000 instances");
 }
 
 void TestScenario::tellsWhereItIsWrong()
@@ -259,7 +265,7 @@ void TestScenario::usesAKeyAgain()
                      + joinAfter + "}}]}");
     };
     QCOMPARE(again("3"), QString());
-    QVERIFY(again("2.9").contains(u"a would have the URL http://h of one at line 2"_s));
+    QVERIFY(again("2.9").contains(u"a already has an instance with the URL http://h at line 2"_s));
 }
 
 /// Columns in UTF-16, whatever stands in comments and texts before.
@@ -439,13 +445,13 @@ void TestScenario::theSchemaSaysTheSame()
         QVERIFY(!object.schema["additionalProperties"_L1].toBool(true));
         const QJsonObject properties = object.schema["properties"_L1].toObject();
         const QString unknown = fault(object.before + R"("?":0)" + object.after);
-        QStringList known = unknown.section(u"there are "_s, 1).chopped(1).split(u", "_s);
+        QStringList known = unknown.section(u"expected one of "_s, 1).chopped(1).split(u", "_s);
         known.sort();
         QCOMPARE(known, properties.keys());
 
         QStringList required; // what the parser misses, one after the other
         QByteArray fields;
-        static const QRegularExpression missing(u": (\\w+) is missing"_s);
+        static const QRegularExpression missing(u"field (\\w+) is missing"_s);
         for (;;) {
             const QString name =
                 missing.match(fault(object.before + fields + object.after)).captured(1);
@@ -473,7 +479,7 @@ void TestScenario::theSchemaSaysTheSame()
             };
             const double least = rules["minimum"_L1].toDouble();
             const double most = rules["maximum"_L1].toDouble();
-            const QString range = u"from %1 to %2 is expected here"_s.arg(least).arg(int(most));
+            const QString range = u"from %1 to %2."_s.arg(least).arg(int(most));
             for (const double bad : {least / 2, most + 1})
                 QVERIFY2(with(bad).contains(range), qPrintable(property.key() + with(bad)));
             for (const double good : {least, most})

@@ -139,7 +139,8 @@ void TestStores::tellsOfTheRequest()
 
     HttpReply large = reply(400, R"({"code":3,"message":"etcdserver: request is too large"})");
     large.requestSize = 4 * 1024 * 1024;
-    QVERIFY(errorFromReply(large).message().contains(u"request is too large; this has 3.00 MiB"_s));
+    QVERIFY(errorFromReply(large).message().contains(
+        u"request is too large; request size: 3.00 MiB"_s));
 }
 
 /// A key may have any bytes, and each of them is one of its own.

@@ -118,10 +118,10 @@ void TestTlsFiles::passphrase()
     QVERIFY(wantsPassphrase(connection));
     const auto none = tlsConfiguration(connection);
     QVERIFY(!none);
-    QCOMPARE(none.error().detail, locked + u" has a passphrase, and none is known"_s);
+    QCOMPARE(none.error().detail, locked + u" is encrypted, and no passphrase was given"_s);
     const auto wrong = tlsConfiguration(connection, u"y"_s);
     QVERIFY(!wrong);
-    QCOMPARE(wrong.error().detail, u"the passphrase does not open "_s + locked);
+    QCOMPARE(wrong.error().detail, u"wrong passphrase for "_s + locked);
     const auto right = tlsConfiguration(connection, u"x"_s);
     QVERIFY2(right, qPrintable(right ? QString() : right.error().message()));
     QVERIFY(!right->privateKey().isNull());
@@ -195,21 +195,21 @@ void TestTlsFiles::files_data()
     row(u"does-not-say.pem"_s, u"does-not-say.key"_s);
 
     for (const QString &other : {u"b.key"_s, u"rsa.key"_s, u"ed.key"_s})
-        row(u"client.pem"_s, other, u"%2 is not the key of %1"_s);
-    row(u"rsa.pem"_s, u"client.key"_s, u"%2 is not the key of %1"_s);
-    row(u"ed.pem"_s, u"ed448.key"_s, u"%2 is not the key of %1"_s);
-    row(u"turned-chain.pem"_s, u"client.key"_s, u"%2 is not the key of %1"_s);
-    row(u"old.pem"_s, u"client.key"_s, u"%1 has expired on 2026-01-02 03:04 UTC"_s);
-    row(u"early.pem"_s, u"client.key"_s, u"%1 is valid from 2096-01-02 03:04 UTC on"_s);
-    row(u"for-servers.pem"_s, u"for-servers.key"_s, u"%1 is not for clients"_s);
-    row(u"client.pem"_s, u"locked.key"_s, u"%2 has a passphrase"_s);
-    row(u"rsa.pem"_s, u"locked1.key"_s, u"%2 has a passphrase"_s);
-    row(u"ed.pem"_s, u"locked-ed.key"_s, u"%2 has a passphrase"_s);
-    row(u"client.key"_s, u"client.pem"_s, u"%1 holds a key and no certificate"_s);
-    row(u"client.pem"_s, u"client.pem"_s, u"%2 holds a certificate and no key"_s);
-    row(u"client.pem"_s, u"der.key"_s, u"%2 holds no PEM key"_s);
-    row(u"client.pem"_s, u"empty"_s, u"%2 holds no PEM key"_s);
-    row(u"empty"_s, u"client.key"_s, u"%1 holds no PEM certificate"_s);
+        row(u"client.pem"_s, other, u"the key %2 does not match the certificate %1"_s);
+    row(u"rsa.pem"_s, u"client.key"_s, u"the key %2 does not match the certificate %1"_s);
+    row(u"ed.pem"_s, u"ed448.key"_s, u"the key %2 does not match the certificate %1"_s);
+    row(u"turned-chain.pem"_s, u"client.key"_s, u"the key %2 does not match the certificate %1"_s);
+    row(u"old.pem"_s, u"client.key"_s, u"%1 expired on 2026-01-02 03:04 UTC"_s);
+    row(u"early.pem"_s, u"client.key"_s, u"%1 is not valid before 2096-01-02 03:04 UTC"_s);
+    row(u"for-servers.pem"_s, u"for-servers.key"_s, u"%1 is not a client certificate"_s);
+    row(u"client.pem"_s, u"locked.key"_s, u"%2 is encrypted"_s);
+    row(u"rsa.pem"_s, u"locked1.key"_s, u"%2 is encrypted"_s);
+    row(u"ed.pem"_s, u"locked-ed.key"_s, u"%2 is encrypted"_s);
+    row(u"client.key"_s, u"client.pem"_s, u"%1 contains a key but no certificate"_s);
+    row(u"client.pem"_s, u"client.pem"_s, u"%2 contains a certificate but no key"_s);
+    row(u"client.pem"_s, u"der.key"_s, u"%2 contains no PEM key"_s);
+    row(u"client.pem"_s, u"empty"_s, u"%2 contains no PEM key"_s);
+    row(u"empty"_s, u"client.key"_s, u"%1 contains no PEM certificate"_s);
     row(u"client.pem"_s, u"missing"_s, u"can't read %2"_s);
 }
 

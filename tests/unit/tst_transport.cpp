@@ -612,7 +612,7 @@ void TestTransport::saysHowLongItWaited()
     Transport transport(nodes({&hung}, u"timeout=100&deadline=1000"_s));
     const auto reply = await(transport.send({.path = path}));
     QVERIFY(!reply);
-    const QRegularExpression seconds(u"no answer within (0\\.[89]|1|1\\.[0-9]) s"_s);
+    const QRegularExpression seconds(u"no response within (0\\.[89]|1|1\\.[0-9]) s"_s);
     QVERIFY2(reply.error().detail.contains(seconds), qPrintable(reply.error().detail));
 }
 

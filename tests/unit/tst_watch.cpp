@@ -116,7 +116,7 @@ void TestWatch::compareInAllPieces(Api api, const QByteArray &body, Then then,
     // Bytes in a write, and in an HTTP chunk.
     constexpr std::pair<int, int> pieces[] = {{0, 0}, {0, 1}, {0, 100000}, {1, 0},
                                               {2, 3}, {3, 7}, {7, 100000}, {64, 100}};
-    const bool timesOut = expected.join(u' ').contains("no answer in time"_L1);
+    const bool timesOut = expected.join(u' ').contains("no response in time"_L1);
     std::vector<std::unique_ptr<Run>> runs;
     for (const auto &[written, chunk] : pieces) {
         auto &run = *runs.emplace_back(std::make_unique<Run>());
@@ -234,7 +234,7 @@ void TestWatch::v3_data()
             {QString::fromLatin1(told) + QLatin1StringView(reason)});
     }
     row("canceled, and nothing says why", created + event + v3Line(18, R"(,"canceled":true)"),
-        Then::KeepOpen, told + QStringList{u"broken Unavailable: the node canceled the watch"_s});
+        Then::KeepOpen, told + QStringList{u"broken Unavailable: the node cancelled the watch"_s});
 
     const QByteArray noLeader34 =
         R"({"error":{"grpc_code":14,"http_code":503,"message":"etcdserver: no leader","http_status":"Service Unavailable"}})";
@@ -282,7 +282,7 @@ void TestWatch::v3_data()
     for (const QByteArray garbage : {"<html><body>Welcome</body></html>", "{}", "[1,2]", "null",
                                      R"({"result":{}})", R"({"result":{"header":{}})", "\x1f\x8b"})
         row("garbage: " + garbage, created + event + garbage + '\n', Then::KeepOpen,
-            told + QStringList{u"broken Protocol: not a line of a watch"_s});
+            told + QStringList{u"broken Protocol: invalid watch response"_s});
 }
 
 void TestWatch::v3()
@@ -361,7 +361,7 @@ void TestWatch::v2_data()
     for (const QByteArray garbage : {"<html><body>Welcome</body></html>", "{}", "[1,2]", "null",
                                      R"({"node":{}})", R"({"action":"set","node":{"key":"/a")"})
         row("garbage: " + garbage, event + garbage + '\n', Then::KeepOpen,
-            told + QStringList{u"broken Protocol: not an event of a stream"_s});
+            told + QStringList{u"broken Protocol: invalid watch event"_s});
 }
 
 void TestWatch::v2()
@@ -386,10 +386,10 @@ void TestWatch::answersOtherThanStreams_data()
     const auto reply = [](int status, const QByteArray &body) {
         return FakeServer::reply(status, body);
     };
-    row("silence", FakeServer::hang(), "broken Timeout: no answer in time");
-    row("half a head", {"HTTP/1.1 200 OK\r\nConte"}, "broken Timeout: no answer in time");
+    row("silence", FakeServer::hang(), "broken Timeout: no response in time");
+    row("half a head", {"HTTP/1.1 200 OK\r\nConte"}, "broken Timeout: no response in time");
     row("half a refusal", {reply(401, "Unauthorized").bytes.chopped(3)},
-        "broken Timeout: no answer in time");
+        "broken Timeout: no response in time");
     row("reset", FakeServer::reset(), "broken Unreachable: ");
     row("drop", FakeServer::drop(), "broken Unreachable: ");
     row("not HTTP", {"SSH-2.0-OpenSSH_9.2\r\n", Then::Close}, "broken Unreachable: ");
@@ -432,8 +432,8 @@ void TestWatch::answersOtherThanStreams_data()
             R"({"errorCode":401,"message":"The event in requested index is outdated and cleared","cause":"","index":1138})"),
         "compacted InvalidArgument: The event in requested index is outdated and cleared");
     row("200, and HTML", FakeServer::reply(200, "<html></html>\n", "text/html"),
-        "broken Protocol: not a line of a watch",
-        "opened 0\nbroken Protocol: not an event of a stream");
+        "broken Protocol: invalid watch response",
+        "opened 0\nbroken Protocol: invalid watch event");
 }
 
 void TestWatch::answersOtherThanStreams()
@@ -468,7 +468,7 @@ void TestWatch::endlessLine()
     transport.setClassifier(etcdClassifier());
     Told told;
     listen(told, transport, server, api);
-    QTRY_VERIFY(told.lines.join(u'\n').contains("has no end"_L1));
+    QTRY_VERIFY(told.lines.join(u'\n').contains("is too large"_L1));
     QVERIFY(told.lines.last().startsWith("broken Protocol"_L1));
 }
 

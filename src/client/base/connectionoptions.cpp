@@ -33,12 +33,15 @@ public:
         : m_mayHaveTls(mayHaveTls)
         , m_result(result)
     {
+        const QList<ConnectionOption> known = connectionOptions();
         const auto items = query.split(u'&', Qt::SkipEmptyParts);
         for (const auto &item : items) {
             const QString name = Percent::decoded(item.section(u'=', 0, 0));
             const QString value = Percent::decoded(item.section(u'=', 1));
             if (spellsReadOnly(name))
                 m_readOnlyValues += value;
+            else if (std::ranges::find(known, name, &ConnectionOption::name) == known.end())
+                m_unknown.insert(name, value);
             else
                 m_options.insert(name, value);
             m_suggestsReadOnly |= hidesReadOnly(value);
@@ -62,8 +65,8 @@ public:
         m_result.isNativeOnly = layout == "native"_L1;
         m_result.root = m_options.take(u"root"_s);
         if (!m_result.root.isEmpty() && m_result.layout == "native"_L1)
-            return fail(
-                tr("The option root needs a layout: the native one begins with services/."));
+            return fail(tr("The option root needs a layout other than native, whose key prefix is "
+                           "always services/."));
         return readUnknown();
     }
 
@@ -82,7 +85,7 @@ private:
         static const QRegularExpression certificate(
             uR"(^\W*(tls|ssl)?[-_]?(ca|cert|ca[-_]?cert)([-_]?file)?\s*$)"_s,
             QRegularExpression::CaseInsensitiveOption);
-        for (auto option = m_options.cbegin(); option != m_options.cend(); ++option) {
+        for (auto option = m_unknown.cbegin(); option != m_unknown.cend(); ++option) {
             const bool isEncrypted =
                 m_result.requiresTls() || m_result.endpoints.value(0).scheme() == "https"_L1;
             if (!isEncrypted && option.key().contains(certificate))
@@ -91,8 +94,7 @@ private:
             if (resemblesReadOnly(option.key()) || resemblesReadOnly(option.value()))
                 m_suggestsReadOnly = true;
             else
-                m_result.warnings +=
-                    tr("The option %1 is not known and is ignored.").arg(option.key());
+                m_result.warnings += tr("The unknown option %1 is ignored.").arg(option.key());
         }
         if (m_suggestsReadOnly)
             assumeReadOnly(m_result);
@@ -135,7 +137,7 @@ private:
         const auto value = m_options.take(u"wire"_s);
 #ifdef ETCD_REGISTRY_WITHOUT_GRPC
         if (value == "grpc"_L1)
-            return fail(tr("This program is built without gRPC: leave wire=grpc out."));
+            return fail(tr("This program was built without gRPC: remove wire=grpc."));
 #endif
         if (value == "grpc"_L1)
             m_result.wire = Wire::Grpc;
@@ -168,7 +170,8 @@ private:
         const auto longest = m_result.ttl / 2;
         if (hasHeartbeat && m_result.heartbeat > longest)
             m_result.warnings +=
-                tr("The heartbeat is shortened to half the ttl, %1 seconds.").arg(seconds(longest));
+                tr("The heartbeat interval is reduced to half the ttl, %1 seconds.")
+                    .arg(seconds(longest));
         if (!hasHeartbeat || m_result.heartbeat > longest)
             m_result.heartbeat = longest;
         return true;
@@ -207,7 +210,7 @@ private:
         m_result.pin = QByteArray::fromHex(pin.toLatin1());
         return m_result.certFile.isEmpty() == m_result.keyFile.isEmpty()
                || (m_result.keyFile.isEmpty() && isPkcs12(m_result.certFile))
-               || fail(tr("The options cert and key go together: give both."));
+               || fail(tr("The options cert and key must be set together."));
     }
 
     bool readProxy()
@@ -219,9 +222,8 @@ private:
                || ((url.scheme() == "http"_L1 || url.scheme() == "socks5"_L1)
                    && !url.host().isEmpty() && url.port() > 0 && url.userInfo().isEmpty()
                    && (url.path().isEmpty() || url.path() == "/"_L1))
-               || fail(
-                   tr("The proxy must be system, http://host:port or socks5://host:port, without "
-                      "a login."));
+               || fail(tr("The proxy must be system, http://host:port or socks5://host:port, "
+                          "without credentials."));
     }
 
     bool readTunnel()
@@ -229,20 +231,59 @@ private:
         m_result.tunnel = m_options.take(u"tunnel"_s);
         static const QRegularExpression host(u"^[^-:/\\s][^:/\\s]*(:\\d{1,5})?$"_s);
         if (!m_result.tunnel.isEmpty() && !m_result.proxy.isEmpty())
-            return fail(tr("Either a proxy or a tunnel, not both."));
+            return fail(tr("Use either a proxy or a tunnel, not both."));
         return m_result.tunnel.isEmpty() || m_result.tunnel.contains(host)
-               || fail(tr("The tunnel must be a host for ssh, such as %1.").arg(u"ops@bastion"_s));
+               || fail(
+                   tr("The tunnel must be an ssh destination, such as %1.").arg(u"ops@bastion"_s));
     }
 
     const bool m_mayHaveTls;
     ConnectionString &m_result;
     QMap<QString, QString> m_options; ///< those that have not been read yet
+    QMap<QString, QString> m_unknown;
     QStringList m_readOnlyValues;
     bool m_suggestsReadOnly = false;
     QString m_error;
 };
 
 } // namespace
+
+QList<ConnectionOption> connectionOptions()
+{
+    return {
+        {u"api"_s, u"auto|v2|v3"_s,
+         OptionsReader::tr("etcd API. The default, auto, uses v2 where the cluster serves it, "
+                           "unless the layout prefers v3.")},
+        {u"wire"_s, u"auto|grpc|gateway"_s,
+         OptionsReader::tr("Transport for v3. The default, auto, prefers gRPC.")},
+        {u"refresh"_s, u"true|false"_s,
+         OptionsReader::tr("Follow changes in cluster membership (default: false).")},
+        {u"layout"_s, u"NAME"_s, OptionsReader::tr("Registry layout (default: native).")},
+        {u"root"_s, u"PREFIX"_s,
+         OptionsReader::tr("Key prefix of the registry (default: the layout's).")},
+        {u"readonly"_s, u"true|false"_s, OptionsReader::tr("Refuse all writes (default: false).")},
+        {u"ca"_s, u"FILE"_s, OptionsReader::tr("CA certificate, in PEM format.")},
+        {u"cert"_s, u"FILE"_s,
+         OptionsReader::tr(
+             "Client certificate, in PEM format, or in PKCS#12 format with its key.")},
+        {u"key"_s, u"FILE"_s, OptionsReader::tr("Client key, in PEM format.")},
+        {u"servername"_s, u"NAME"_s, OptionsReader::tr("TLS server name (default: the host).")},
+        {u"pin"_s, u"SHA256"_s,
+         OptionsReader::tr("Fingerprint of a server certificate to trust without a CA.")},
+        {u"proxy"_s, u"URL"_s,
+         OptionsReader::tr("http://HOST:PORT, socks5://HOST:PORT, system or none (default).")},
+        {u"tunnel"_s, u"[USER@]HOST[:PORT]"_s, OptionsReader::tr("Connect through this ssh host.")},
+        {u"timeout"_s, u"MS"_s,
+         OptionsReader::tr("Time limit for one attempt on one node (default: 1000).")},
+        {u"deadline"_s, u"MS"_s,
+         OptionsReader::tr("Time limit for an operation, including retries (default: 5000).")},
+        {u"ttl"_s, u"SECONDS"_s, OptionsReader::tr("TTL of new registrations (default: 10).")},
+        {u"heartbeat"_s, u"SECONDS"_s,
+         OptionsReader::tr("Heartbeat interval (default and maximum: half the TTL).")},
+        {u"cache"_s, u"N"_s,
+         OptionsReader::tr("No effect. Accepted for compatibility with the npm package.")},
+    };
+}
 
 QString readOptions(const QString &query, bool mayHaveTls, ConnectionString &connection)
 {

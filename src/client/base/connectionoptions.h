@@ -5,6 +5,16 @@
 
 namespace EtcdRegistry {
 
+struct ConnectionOption
+{
+    QString name;
+    QString value; ///< its placeholder or choices, such as "FILE"
+    QString text;  ///< in the user's language
+};
+
+/// The options of a connection string. readOptions() treats any other as unknown.
+QList<ConnectionOption> connectionOptions();
+
 /// Reads the options of a connection string, which stand behind its `?`, into the connection.
 /// Returns why it can't, in the user's language; empty: it could. `mayHaveTls`: nodes may be asked
 /// by https.

@@ -71,13 +71,15 @@ private:
     bool split(const QString &text)
     {
         if (text.isEmpty())
-            return fail(tr("Type the address of a node, such as %1.").arg(u"127.0.0.1:4001"_s));
+            return fail(tr("Enter the address of a node, such as %1.").arg(u"127.0.0.1:4001"_s));
         static const QRegularExpression control(u"[\\x00-\\x1f\\x7f]"_s);
         if (text.contains(control))
-            return fail(tr("There is a line break or another control character in it."));
+            return fail(
+                tr("The connection string contains a line break or another control character."));
         static const QRegularExpression badEscape(u"%(?![0-9A-Fa-f]{2})"_s);
         if (text.contains(badEscape))
-            return fail(tr("Write %25 for a percent sign: two hexadecimal digits come after a %."));
+            return fail(
+                tr("Write %25 for a percent sign: % must be followed by two hexadecimal digits."));
 
         static const QRegularExpression scheme(u"^([^:/?@,]*)://"_s);
         const auto schemeMatch = scheme.match(text);
@@ -107,14 +109,14 @@ private:
 
     static QString badLogin()
     {
-        return tr("Write / and ? in a user or password as %2F and %3F, and an @ that does not end "
-                  "them as %40.");
+        return tr("In a user name or password, write / as %2F and ? as %3F. Write @ as %40, except "
+                  "directly before the host.");
     }
 
     static QString userInTheMiddle()
     {
-        return tr("Write the user only once, before the first host, and an @ and a comma in a "
-                  "password as %40 and %2C.");
+        return tr("Write the user only once, before the first host. In a password, write @ as %40 "
+                  "and a comma as %2C.");
     }
 
     /// Reads the login, `user:password@`, before the first host and removes it from `hosts`. The
@@ -134,7 +136,7 @@ private:
         if (login.contains(u'/'))
             return fail(badLogin());
         if (user.isEmpty())
-            return fail(tr("The user's name before : and @ is missing."));
+            return fail(tr("The user name is missing: write user:password@ before the host."));
         m_login = login;
         m_result.user = Percent::decoded(user);
         if (login.contains(u':'))
@@ -155,13 +157,14 @@ private:
             m_path = m_hosts.sliced(domain.size());
             m_result.discovery = QUrl("srv://"_L1 + domain, QUrl::StrictMode);
             return (!m_result.discovery.host().isEmpty() && m_result.discovery.port() < 0)
-                   || fail(tr("Behind %1 stands one domain, without a port.").arg(u"srv://"_s));
+                   || fail(
+                       tr("%1 must be followed by one domain, without a port.").arg(u"srv://"_s));
         }
         const auto path = m_hosts.indexOf(u'/');
         m_result.discovery = QUrl(m_scheme + "://"_L1 + m_hosts, QUrl::StrictMode);
         return (m_result.discovery.isValid() && !m_result.discovery.host().isEmpty() && path >= 0
                 && path + 1 < m_hosts.size() && !m_result.discovery.hasFragment())
-               || fail(tr("A discovery address is one URL with a token, such as %1.")
+               || fail(tr("A discovery address must be a single URL with a token, such as %1.")
                            .arg(u"https://discovery.etcd.io/3e86b59982e49066c5d813af1c2e2579"_s));
     }
 
@@ -174,8 +177,8 @@ private:
         for (auto match = next.match(m_hosts); match.hasMatch();
              match = next.match(m_hosts, begin)) {
             if (match.captured(1).trimmed().toLower() != m_scheme) {
-                return fail(tr("All hosts have one protocol, http or https: write the same before "
-                               "each, or one before the first."));
+                return fail(tr("All hosts must use the same protocol, http or https. Write it "
+                               "before the first host or before every host."));
             }
             if (!readPart(m_hosts.sliced(begin, match.capturedStart() - begin)))
                 return false;
@@ -188,7 +191,7 @@ private:
     bool readPart(QString hosts)
     {
         if (!m_path.isEmpty())
-            return fail(tr("The namespace stands only once, behind the last host."));
+            return fail(tr("Write the namespace only once, after the last host."));
         if (!readUser(hosts))
             return false;
         static const QRegularExpression comma(u"[/\\s]*,\\s*"_s), open(u"/\\s*,\\s*$"_s);
@@ -198,8 +201,8 @@ private:
         const bool endsOpen = m_path.isEmpty() && authority.contains(open);
         authority.replace(comma, u","_s);
         if (authority.endsWith(u':') && m_path.startsWith("//"_L1)) {
-            return fail(tr("A protocol stands in the middle: write it before a host, and commas "
-                           "between hosts."));
+            return fail(tr("Misplaced protocol: write it directly before a host, and separate "
+                           "hosts with commas."));
         }
         if (endsOpen && authority.endsWith(u',')) // etcdctl takes "http://a:2379/,"
             authority.chop(1);
@@ -228,7 +231,7 @@ private:
         if (!match.hasMatch()) {
             static const QRegularExpression separator(u"[\\s;]"_s);
             fail(text.contains(separator)
-                     ? tr("Write commas between hosts, and nothing else.")
+                     ? tr("Separate hosts with commas.")
                      : tr("Write an IPv6 address in brackets, such as %1.").arg(u"[::1]:2379"_s));
             return {};
         }
@@ -241,7 +244,7 @@ private:
         endpoint.setScheme(m_scheme);
         endpoint.setHost(host, QUrl::StrictMode);
         if (endpoint.host().isEmpty()) {
-            fail(tr("%1 is not a host's name or address.").arg(host));
+            fail(tr("%1 is not a valid host name or IP address.").arg(host));
             return {};
         }
         endpoint.setPort(match.hasCaptured(2) ? match.captured(2).toUShort() : defaultPort);
@@ -256,7 +259,7 @@ private:
     {
         const auto segments = Percent::decoded(m_path).split(u'/', Qt::SkipEmptyParts);
         if (segments.contains("."_L1) || segments.contains(".."_L1))
-            return fail(tr("A part of a namespace can't be . or .. alone."));
+            return fail(tr("A namespace segment can't be \".\" or \"..\"."));
         m_result.nameSpace = segments.join(u'/');
         static const QRegularExpression ofHosts(u"[,@]|://"_s), option(u"[&;]\\w+="_s);
         if (m_path.contains(ofHosts) || std::ranges::any_of(m_path.split(u'/'), looksLikeHost)) {
@@ -287,13 +290,14 @@ private:
         const QString meant = segments.join(u'/');
         if (meant == m_result.nameSpace)
             return;
-        const QString keys = tr("Keys begin with services/ anyway, and with the namespace %1 so "
-                                "with services/%1/.")
+        const QString keys = tr("The prefix services/ is added automatically, so the namespace %1 "
+                                "selects keys under services/%1/.")
                                  .arg(m_result.nameSpace);
         m_result.warnings +=
             keys + u' '
-            + (meant.isEmpty() ? tr("Leave the namespace out if that is not meant.")
-                               : tr("Write /%1 behind the hosts if that is not meant.").arg(meant));
+            + (meant.isEmpty()
+                   ? tr("If that is not intended, omit the namespace.")
+                   : tr("If that is not intended, write /%1 after the hosts.").arg(meant));
     }
 
     ConnectionString m_result;

@@ -76,94 +76,96 @@ QString Error::message() const
     const auto where = endpoint.isEmpty() ? ErrorText::tr("the cluster") : withoutSecrets(endpoint);
     const auto why = reason();
     const auto because = why.isEmpty() ? QString() : u" (%1)"_s.arg(why);
-    const auto keys =
-        nameSpace.isEmpty() ? u"services/"_s : u"services/%1/"_s.arg(quotable(nameSpace));
 
     switch (code) {
     case Code::InvalidArgument:
         return endpoint.isEmpty() ? withoutSecrets(detail)
-                                  : ErrorText::tr("%1 refuses the request%2.").arg(where, because);
+                                  : ErrorText::tr("%1 rejected the request%2.").arg(where, because);
     case Code::NotFound:
-        return ErrorText::tr("It is no longer on %1%2. Refresh, and try again.")
+        return ErrorText::tr("The requested item no longer exists on %1%2. Refresh and try again.")
             .arg(where, because);
     case Code::Conflict:
-        return ErrorText::tr("It was changed meanwhile on %1%2. Refresh, and try again.")
+        return ErrorText::tr(
+                   "The key has changed on %1 since it was read%2. Refresh and try again.")
             .arg(where, because);
     case Code::Taken:
-        return ErrorText::tr("Another registration of this name and URL is on %1 already%2. Choose "
-                             "another port, or take it over.")
+        return ErrorText::tr("An instance with this name and URL is already registered on %1%2. "
+                             "Choose another port, or overwrite the existing key.")
             .arg(where, because);
     case Code::LoginRequired:
-        return ErrorText::tr("%1 asks for a login%2. Put user:password@ before the host.")
+        return ErrorText::tr(
+                   "Authentication is required by %1%2. Put user:password@ before the host.")
             .arg(where, because);
     case Code::LoginRefused:
         // v2 has one answer to a wrong password and to a missing right.
-        return (etcdCode == 110
-                    ? ErrorText::tr(
-                          "%1 refuses this user or password%2. Check both, and the right on %3.")
-                          .arg(where, because, keys)
-                    : ErrorText::tr("%1 refuses this user or password%2. Check both.")
-                          .arg(where, because));
+        return (
+            etcdCode == 110
+                ? ErrorText::tr(
+                      "Access denied by %1%2. Check the user name, password and permissions.")
+                      .arg(where, because)
+                : ErrorText::tr("Authentication failed on %1%2. Check the user name and password.")
+                      .arg(where, because));
     case Code::PermissionDenied:
-        return ErrorText::tr("This user may not do that on %1%2. Ask for the right on %3.")
-            .arg(where, because, keys);
+        return ErrorText::
+            tr("Permission denied by %1%2. Ask an etcd administrator to grant this user access.")
+                .arg(where, because);
     case Code::ReadOnly:
         return detail.isEmpty()
                    ? ErrorText::tr("This connection is read-only: nothing was changed.")
                    : detail;
     case Code::Unreachable:
         return ErrorText::tr(
-                   "Can't connect to %1%2. Check address and port, and that etcd runs there.")
+                   "Can't connect to %1%2. Check the address and port, and that etcd is running.")
             .arg(where, because);
     case Code::Timeout:
-        return ErrorText::tr("No answer in time from %1%2. Check node and network, and try again.")
+        return ErrorText::tr(
+                   "Timed out waiting for %1%2. Check the node and the network, and try again.")
             .arg(where, because);
     case Code::Unavailable:
-        return ErrorText::tr("%1 can't serve now%2. Check that most nodes are up, and try again.")
+        return ErrorText::tr(
+                   "etcd is unavailable on %1%2. Check that the cluster has quorum, and try again.")
             .arg(where, because);
     case Code::NoLeader:
-        return ErrorText::tr(
-                   "The cluster has no leader, says %1%2. Most of its nodes must be up: start "
-                   "the others.")
+        return ErrorText::tr("The cluster has no leader, as reported by %1%2. Start or reconnect "
+                             "members to restore quorum.")
             .arg(where, because);
     case Code::Tls:
         if (httpStatus != 0) { // the node answered, so the TLS connection works
             return ErrorText::tr(
-                       "%1 takes no certificate with a common name for its JSON API where "
-                       "logins are on%2. Use one without.")
+                       "With authentication enabled, the JSON gateway of %1 rejects client "
+                       "certificates that have a common name%2. Use a certificate without one.")
                 .arg(where, because);
         }
-        return ErrorText::tr(
-                   "No secure connection to %1%2. Check https and the ca, cert and key files.")
+        return ErrorText::tr("TLS connection to %1 failed%2. Check that it serves https, and check "
+                             "the ca, cert and key files.")
             .arg(where, because);
     case Code::OutOfSpace:
-        return ErrorText::tr(
-                   "%1 has no room for it%2. Compact and defragment etcd, then disarm its alarm.")
+        return ErrorText::tr("Storage quota exceeded on %1%2. Compact and defragment etcd, then "
+                             "disarm the NOSPACE alarm.")
             .arg(where, because);
     case Code::TooLarge:
-        return ErrorText::tr(
-                   "That is more than %1 takes%2. etcd takes 1.5 MiB at once, unless it was "
-                   "started with --max-request-bytes.")
+        return ErrorText::tr("The request is too large for %1%2. The limit is 1.5 MiB, unless etcd "
+                             "was started with --max-request-bytes.")
             .arg(where, because);
     case Code::NotServed:
         if (detail.contains("for learner"_L1))
-            return ErrorText::tr("%1 is a learner%2. Name a voting member.").arg(where, because);
-        return ErrorText::tr("%1 does not serve this API%2. Choose api=auto and wire=auto, or "
-                             "start etcd with it, which has v2 up to 3.5.")
+            return ErrorText::tr("%1 is a learner%2. Connect to a voting member.")
+                .arg(where, because);
+        return ErrorText::tr("%1 does not serve this API%2. Use api=auto and wire=auto, or enable "
+                             "the API in etcd (v2 was removed in 3.6).")
             .arg(where, because);
     case Code::OtherCluster:
-        return ErrorText::tr(
-                   "%1 belongs to another cluster and is not used%2. Take it out of the list "
-                   "of hosts.")
-            .arg(where, because);
+        return ErrorText::
+            tr("%1 belongs to another cluster and is not used%2. Remove it from the list of hosts.")
+                .arg(where, because);
     case Code::Unidentified:
-        return ErrorText::tr(
-                   "%1 does not say to which cluster it belongs, and is not used%2. Check "
-                   "that the address is a client URL of this cluster.")
+        return ErrorText::tr("%1 does not report a cluster ID and is not used%2. Check that the "
+                             "address is a client URL of this cluster.")
             .arg(where, because);
     case Code::Protocol:
         if (httpStatus == 400 && detail.contains("HTTPS"_L1)) // Go and nginx say so
-            return ErrorText::tr("%1 wants https%2. Write https:// before it.").arg(where, because);
+            return ErrorText::tr("%1 requires https%2. Write https:// before the host.")
+                .arg(where, because);
         if (httpStatus >= 300) {
             return ErrorText::tr(
                        "%1 is a web server or a proxy, not etcd%2. Check that the address is a "
@@ -171,7 +173,7 @@ QString Error::message() const
                 .arg(where, because);
         }
         return ErrorText::tr(
-                   "The answer from %1 is not etcd's%2. Check that the address is a client URL.")
+                   "Unexpected response from %1%2. Check that the address is an etcd client URL.")
             .arg(where, because);
     }
     Q_UNREACHABLE();

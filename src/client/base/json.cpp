@@ -207,15 +207,16 @@ Result<Field> typedField(const QString &key, const QString &value)
     const QString name = key.chopped(isJson).trimmed();
     if (name.isEmpty())
         return Error{.code = Error::Code::InvalidArgument,
-                     .detail =
-                         JsonText::tr("Write key=text, or key:=json for a number and the like.")};
+                     .detail = JsonText::tr(
+                         "Write key=text for a string, or key:=json for any other type.")};
     if (!isJson)
         return Field{name, quoted(value)};
     const QByteArray json = value.toUtf8();
     if (const auto fault = Json::fault(json))
-        return Error{.code = Error::Code::InvalidArgument,
-                     .detail =
-                         JsonText::tr("%1: %2 is no JSON: %3.").arg(name, value, fault->reason)};
+        return Error{
+            .code = Error::Code::InvalidArgument,
+            .detail =
+                JsonText::tr("%1: %2 is not valid JSON: %3.").arg(name, value, fault->reason)};
     return Field{name, compact(json)};
 }
 

@@ -117,7 +117,7 @@ private:
     bool atEnd()
     {
         skipBlanks();
-        return m_at == m_text.end() || fail(JsonText::tr("something follows its end"));
+        return m_at == m_text.end() || fail(JsonText::tr("unexpected text after the value"));
     }
 
     bool value(int depth)
@@ -164,7 +164,7 @@ private:
     bool members(int depth, const Visit &visit)
     {
         if (depth > deepest)
-            return fail(JsonText::tr("too many levels"));
+            return fail(JsonText::tr("nested too deeply"));
         ++m_at; // the brace
         if (skip('}'))
             return true;
@@ -191,7 +191,7 @@ private:
     bool elements(int depth, const Visit &visit)
     {
         if (depth > deepest)
-            return fail(JsonText::tr("too many levels"));
+            return fail(JsonText::tr("nested too deeply"));
         ++m_at; // the bracket
         if (skip(']'))
             return true;
@@ -215,9 +215,9 @@ private:
             if (uchar(*m_at) < ' ')
                 return fail(JsonText::tr("a control character in a string must be escaped"));
             if (*m_at == '\\' && !escape())
-                return fail(JsonText::tr("there is no such escape"));
+                return fail(JsonText::tr("invalid escape sequence"));
         }
-        return fail(JsonText::tr("a string has no end"));
+        return fail(JsonText::tr("unterminated string"));
     }
 
     /// Moves from the backslash to the last character of the escape; false if it is invalid.
@@ -237,7 +237,7 @@ private:
     bool literal(QByteArrayView word)
     {
         if (!QByteArrayView(m_at, m_text.end()).startsWith(word))
-            return fail(JsonText::tr("this is no value"));
+            return fail(JsonText::tr("invalid value"));
         m_at += word.size();
         return true;
     }
@@ -259,9 +259,9 @@ private:
         const bool zero = m_at != m_text.end() && *m_at == '0';
         const auto whole = digits();
         if (whole == 0)
-            return fail(JsonText::tr("this is no value"));
+            return fail(JsonText::tr("invalid value"));
         if (zero && whole > 1)
-            return fail(JsonText::tr("a number begins with a zero"));
+            return fail(JsonText::tr("a number has a leading zero"));
         if (take(".") && digits() == 0)
             return fail(JsonText::tr("digits are missing"));
         if (take("eE")) {

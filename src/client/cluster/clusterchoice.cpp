@@ -207,7 +207,7 @@ void ClusterChoice::use(qsizetype chosen)
         if (!error || laterWithMember(host) >= 0)
             continue;
         Error told = *error;
-        told.detail = tr("it is no member of the cluster of %1, which is used")
+        told.detail = tr("not a member of the cluster at %1, which is used instead")
                           .arg(m_hosts[chosen].endpoint.authority());
         Q_EMIT passedOver(told);
     }

@@ -88,7 +88,7 @@ static QFuture<Result<QList<QUrl>>> askPeers(Transport &transport, const QUrl &d
             Error{.code = Error::Code::Unreachable,
                   .endpoint = discovery.toString(QUrl::RemoveUserInfo),
                   .detail = QCoreApplication::translate(
-                      "Discovery", "no member that is registered there answers")}));
+                      "Discovery", "none of the discovered members responded")}));
     }
     return transport.ask(peers.takeFirst(), {.path = "/members"})
            | then(&transport,
@@ -128,7 +128,7 @@ static QFuture<Result<QList<QUrl>>> askDns(Transport &transport, const QString &
                 .code = Error::Code::Unreachable,
                 .endpoint = service,
                 .detail = lookup->error() == QDnsLookup::NoError
-                              ? QCoreApplication::translate("Discovery", "DNS names no nodes there")
+                              ? QCoreApplication::translate("Discovery", "no DNS SRV records found")
                               : lookup->errorString()});
         } else {
             promise->addResult(nodes);

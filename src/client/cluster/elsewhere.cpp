@@ -134,10 +134,10 @@ bool Elsewhere::findInNamespaces(const QList<Entry> &entries, const ConnectionSt
     const QString store = text.api == m_api ? QString() : text.api == Api::V2 ? u"v2"_s : u"v3"_s;
     for (const auto &[nameSpace, names] : services.asKeyValueRange()) {
         const QString plain = plainLine(nameSpace);
-        m_found.append(
-            tr("%1 is a namespace: it belongs behind the hosts, as in HOST/%2, and the name is %3.")
-                .arg(plain, store.isEmpty() ? plain : plain + u"?api="_s + store,
-                     someOf(names, tr(" or "))));
+        m_found.append(tr("%1 is a namespace. Write it after the hosts, as in HOST/%2, and use the "
+                          "service name %3.")
+                           .arg(plain, store.isEmpty() ? plain : plain + u"?api="_s + store,
+                                someOf(names, tr(" or "))));
     }
     if (!others.isEmpty())
         m_found.append(tr("%1 is registered in other namespaces: %2%3.")
@@ -150,15 +150,14 @@ void Elsewhere::lookBehindSlash()
 {
     const ConnectionString &text = m_v3.text();
     const QString prefix = u'/' + layoutOf(text).prefix(text.nameSpace, m_name);
-    m_v3.withStore<Fingerprint>([this, prefix] {
-        return m_v3.store().fingerprint(prefix, 0);
-    }) | then(this, [this, prefix](const Result<Fingerprint> &fingerprint) {
-        const qint64 count = fingerprint ? fingerprint->count : 0;
-        found(count == 0 ? QString()
-                         : tr("The v3 store has %1 below %2, with a slash before it: clients of "
-                              "the registry do not look there.")
-                               .arg(QLocale().toString(count), prefix));
-    });
+    m_v3.withStore<Fingerprint>([this, prefix] { return m_v3.store().fingerprint(prefix, 0); })
+        | then(this, [this, prefix](const Result<Fingerprint> &fingerprint) {
+              const qint64 count = fingerprint ? fingerprint->count : 0;
+              found(count == 0 ? QString()
+                               : tr("Keys under %2 in the v3 store: %1. Registry clients ignore "
+                                    "them because of the leading slash.")
+                                     .arg(QLocale().toString(count), prefix));
+          });
 }
 
 void Elsewhere::found(const QString &sentence)

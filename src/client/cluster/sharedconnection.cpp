@@ -165,7 +165,7 @@ QFuture<Result<Cluster>> SharedConnection::readVersion(std::optional<Api> api,
         return ready(Result<Cluster>(Error{.code = Error::Code::Protocol,
                                            .httpStatus = versionReply->status,
                                            .endpoint = versionReply->endpoint.toString(),
-                                           .detail = tr("it answers, but not as etcd does")}));
+                                           .detail = tr("the server is not etcd")}));
     }
     m_version = quotable(text, 40);
     m_gatewayPath = version >= QVersionNumber(3, 4) ? "/v3" : "/v3beta";

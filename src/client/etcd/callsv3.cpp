@@ -109,7 +109,8 @@ Result<QByteArray> CallsV3::tokenIn(const Result<HttpReply> &reply)
     const auto isFit = [](char c) { return c > ' ' && c < '\x7f'; };
     if (token.isEmpty() || token.size() > longest || !std::ranges::all_of(token, isFit)) {
         Error error = GatewayJson::protocolError(*reply);
-        error.detail = QCoreApplication::translate("Error", "no token in the answer to a login");
+        error.detail =
+            QCoreApplication::translate("Error", "no token in the authentication response");
         return error;
     }
     return token;

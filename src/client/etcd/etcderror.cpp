@@ -88,7 +88,7 @@ static Error::Code codeOfText(const HttpReply &reply)
 static void explainSize(Error &error, const HttpReply &reply)
 {
     if (error.code == Error::Code::TooLarge && reply.requestSize > 0) {
-        error.detail += QCoreApplication::translate("Error", "; this has %1")
+        error.detail += QCoreApplication::translate("Error", "; request size: %1")
                             .arg(QLocale::c().formattedDataSize(reply.requestSize * 3 / 4));
     }
 }

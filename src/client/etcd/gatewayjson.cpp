@@ -115,7 +115,7 @@ Error protocolError(const HttpReply &reply)
     return {.code = Error::Code::Protocol,
             .httpStatus = reply.status,
             .endpoint = reply.endpoint.toString(),
-            .detail = QCoreApplication::translate("Error", "not an answer of its JSON gateway")};
+            .detail = QCoreApplication::translate("Error", "invalid JSON gateway response")};
 }
 
 Result<QJsonObject> objectOf(const Result<HttpReply> &reply)

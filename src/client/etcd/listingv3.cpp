@@ -217,8 +217,7 @@ Result<void> ListingV3::Pages::add(const HttpReply &reply)
     const QByteArray begin = behind(listing.entries.constLast());
     if (begin <= next.begin) {
         Error error = protocolError(reply);
-        error.detail =
-            QCoreApplication::translate("Error", "a page of the listing that was there before");
+        error.detail = QCoreApplication::translate("Error", "the listing repeated a page");
         return error;
     }
     next.begin = begin;

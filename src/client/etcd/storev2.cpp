@@ -171,7 +171,7 @@ Result<Listing> StoreV2::decode(const HttpReply &reply)
                      .httpStatus = reply.status,
                      .endpoint = listing.endpoint,
                      .detail = first.read ? QCoreApplication::translate(
-                                   "Error", "no node in the answer to a listing")
+                                   "Error", "the listing response has no \"node\" field")
                                           : first.read.error().detail};
     }
     if (!listing.directories.isEmpty())

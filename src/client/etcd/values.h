@@ -64,8 +64,7 @@ struct Listing
     {
         return {.code = Error::Code::Protocol,
                 .endpoint = endpoint,
-                .detail = QStringLiteral(
-                    "a listing of more than a million keys, or of more than 256 MiB")};
+                .detail = QStringLiteral("the listing exceeds a million keys or 256 MiB")};
     }
 };
 

@@ -38,7 +38,7 @@ void WatchV2::read(const QByteArray &bytes)
     if (!told.isEmpty())
         Q_EMIT events(told, told.last().entry.modRevision);
     if (m_lines.isTooLong())
-        end({.code = Error::Code::Protocol, .detail = tr("an event of the stream has no end")});
+        end({.code = Error::Code::Protocol, .detail = tr("a watch event is too large")});
 }
 
 void WatchV2::end(Error error)
@@ -85,7 +85,7 @@ Result<Event> WatchV2::decode(const QByteArray &line)
     if (isError)
         return errorFromReply({.status = 400, .body = line});
     return Error{.code = Error::Code::Protocol,
-                 .detail = QCoreApplication::translate("Error", "not an event of a stream")};
+                 .detail = QCoreApplication::translate("Error", "invalid watch event")};
 }
 
 } // namespace EtcdRegistry

@@ -66,7 +66,8 @@ void WatchV3::read(const QByteArray &bytes)
         }
     }
     if (m_lines.isTooLong() || m_messages.isBroken(LineSplitter::longestLine))
-        end({.code = Error::Code::Protocol, .detail = tr("a line of the watch has no end")});
+        end({.code = Error::Code::Protocol,
+             .detail = tr("a watch response is too large or malformed")});
 }
 
 void WatchV3::take(const Result<Line> &line)
@@ -83,7 +84,7 @@ void WatchV3::take(const Result<Line> &line)
     if (line->canceled) {
         const QString &reason = line->cancelReason;
         return end({.code = codeOfReason(reason),
-                    .detail = reason.isEmpty() ? tr("the node canceled the watch") : reason});
+                    .detail = reason.isEmpty() ? tr("the node cancelled the watch") : reason});
     }
     if (const auto objection = m_stream->objectionTo(line->clusterId))
         return end(*objection);
@@ -138,7 +139,7 @@ Result<WatchV3::Line> WatchV3::decode(const QByteArray &line)
     if (read && isError)
         return errorFromReply({.status = 200, .body = line});
     return Error{.code = Error::Code::Protocol,
-                 .detail = QCoreApplication::translate("Error", "not a line of a watch")};
+                 .detail = QCoreApplication::translate("Error", "invalid watch response")};
 }
 
 Result<WatchV3::Line> WatchV3::decodeMessage(const QByteArray &message)
@@ -175,7 +176,7 @@ Result<WatchV3::Line> WatchV3::decodeMessage(const QByteArray &message)
     }
     if (field.isBroken() || isBroken || result.clusterId == 0)
         return Error{.code = Error::Code::Protocol,
-                     .detail = QCoreApplication::translate("Error", "not a message of a watch")};
+                     .detail = QCoreApplication::translate("Error", "invalid watch message")};
     return result;
 }
 

@@ -55,7 +55,7 @@ static std::optional<Error> errorIn(const HttpReply &reply)
     return Error{.code = Error::Code::Protocol,
                  .httpStatus = reply.status,
                  .endpoint = reply.endpoint.toString(),
-                 .detail = QCoreApplication::translate("Error", "not an answer to a write")};
+                 .detail = QCoreApplication::translate("Error", "invalid response to a write")};
 }
 
 WritesV2::WritesV2(Transport &transport, LeadersV2 &leaders)

@@ -213,7 +213,7 @@ void Heartbeat::beaten(Clock::time_point sent, const Result<Renewal> &renewal)
         QStringList taken = lost ? *lost : QStringList();
         taken.removeIf([&](const QString &key) { return self->m_changedInBeat.contains(key); });
         if (!lost) {
-            qCInfo(logRegistry) << "no look at the keys:" << lost.error().detail;
+            qCInfo(logRegistry) << "could not check the keys:" << lost.error().detail;
             if (lost.error().code == Error::Code::PermissionDenied)
                 self->m_noLook.setRemainingTime(1min); // rights change
         }

@@ -27,7 +27,7 @@ void Holding::close()
 Error Holding::notHeld()
 {
     return {.code = Error::Code::NotFound,
-            .detail = tr("This registration is not held here any more.")};
+            .detail = tr("This client no longer keeps the registration alive.")};
 }
 
 QFuture<Result<void>> Holding::change(qint64 id, const QByteArray &document)
@@ -45,11 +45,10 @@ QFuture<Result<void>> Holding::change(qint64 id, const QByteArray &document)
     if (!record)
         return later(record.error());
     if (record->key != registration.key) {
-        return later(
-            Error{.code = Error::Code::InvalidArgument,
-                  .detail = tr("The URL of %1 would change, and with it its key. Leave it, "
-                               "and join another one.")
-                                .arg(service.name)});
+        return later(Error{.code = Error::Code::InvalidArgument,
+                           .detail = tr("This edit would change the URL of %1, and therefore its "
+                                        "key. Deregister the instance and register a new one.")
+                                         .arg(service.name)});
     }
     registration.service = service;
     registration.document = record->value;

@@ -2,6 +2,7 @@
 #include "holding/joining.h"
 
 #include "base/continuation.h"
+#include "cluster/deniedkeys.h"
 #include "layout/layouts.h"
 
 using namespace std::chrono_literals;
@@ -28,12 +29,12 @@ QFuture<Result<Registration>> Joining::join(const Service &service)
         return refuse(record.error());
     if (service.ttl <= 0ms) {
         return refuse({.code = Error::Code::InvalidArgument,
-                       .detail = tr("%1 needs a TTL of a second at least.").arg(service.name)});
+                       .detail = tr("%1 needs a TTL of at least 1 second.").arg(service.name)});
     }
     if (m_table.contains(record->key)) {
         return refuse({.code = Error::Code::InvalidArgument,
-                       .detail = tr("%1 is already joined here with this URL. Leave it first, or "
-                                    "choose another port.")
+                       .detail = tr("This client has already registered %1 with this URL. "
+                                    "Deregister it first, or choose another port.")
                                      .arg(service.name)});
     }
 
@@ -82,11 +83,15 @@ Result<Registration> Joining::joined(qint64 id, const Result<void> &put)
     HeldRegistration *held = m_table.find(id);
     if (!held || held->registration.state != Registration::State::Joining) {
         return Error{.code = Error::Code::InvalidArgument,
-                     .detail = tr("It was left before it had joined.")};
+                     .detail =
+                         tr("The instance was deregistered before its registration completed.")};
     }
     Registration &registration = held->registration;
     if (!put) {
-        registration.lastError = put.error();
+        const Error error =
+            withDeniedKeys(put.error(), m_connection.text(), registration.service.nameSpace,
+                           registration.service.name);
+        registration.lastError = error;
         held->happen(RegistrationEvent::Refused, Registration::Cause::Refused);
         if (held->heartbeat) {
             if (held->heartbeat->hasLease() && held->heartbeat->isUncertain(registration.key))
@@ -95,7 +100,7 @@ Result<Registration> Joining::joined(qint64 id, const Result<void> &put)
         }
         Q_EMIT m_table.changed({registration});
         m_table.forget({id});
-        return put.error();
+        return error;
     }
     held->happen(RegistrationEvent::Written, Registration::Cause::Beat);
     registration.joinedAt = registration.lastBeat = QDateTime::currentDateTimeUtc();

@@ -42,7 +42,7 @@ QFuture<void> LateWrites::undo()
                       Q_EMIT unseen(lease);
                   if (!removed || !*removed)
                       return;
-                  qCInfo(logRegistry) << "a delayed write had brought back" << left.key;
+                  qCInfo(logRegistry) << "a delayed write recreated" << left.key;
                   Q_EMIT leftAgain(left);
               }));
     }

@@ -24,23 +24,23 @@ QString causeText(const Registration &registration)
     case Registration::Cause::BeatFailed:
         if (registration.lastError
             && registration.lastError->code == Error::Code::PermissionDenied) {
-            return RegistrationText::tr("The right to write it was revoked.") + u' ' + error;
+            return RegistrationText::tr("Write permission for its key was revoked.") + u' ' + error;
         }
         return error;
     case Registration::Cause::Refused:
         return error;
     case Registration::Cause::Overdue:
-        return RegistrationText::tr("No heartbeat was sent in time. This machine was asleep, or "
-                                    "is too busy.");
+        return RegistrationText::tr(
+            "No heartbeat was sent in time. This machine was suspended or is overloaded.");
     case Registration::Cause::Expired:
-        return RegistrationText::tr("No heartbeat got through within its TTL.")
+        return RegistrationText::tr("No heartbeat succeeded within the TTL.")
                + (error.isEmpty() ? error : u' ' + error);
     case Registration::Cause::KeyGone:
-        return RegistrationText::tr("Its key was deleted or replaced by somebody else.");
+        return RegistrationText::tr("Its key was deleted or overwritten by another client.");
     case Registration::Cause::DirectoryGone:
-        return RegistrationText::tr("Its directory has expired, or was deleted.");
+        return RegistrationText::tr("Its v2 directory expired or was deleted.");
     case Registration::Cause::LeaseGone:
-        return RegistrationText::tr("Its lease was revoked by somebody else.");
+        return RegistrationText::tr("Its lease was revoked by another client.");
     }
     Q_UNREACHABLE();
 }

@@ -126,13 +126,13 @@ Result<HttpReply> Attempt::outcome()
     if (m_tooLong) {
         failure.code = Error::Code::Protocol;
         failure.httpStatus = m_exchange->status();
-        failure.detail = QCoreApplication::translate("Transport", "the answer has more than %1 MiB")
+        failure.detail = QCoreApplication::translate("Transport", "the response exceeds %1 MiB")
                              .arg(longest() / 1024 / 1024);
         return failure;
     }
     if (m_timedOut) {
         failure.code = Error::Code::Timeout;
-        failure.detail = QCoreApplication::translate("Transport", "no answer within %1 ms")
+        failure.detail = QCoreApplication::translate("Transport", "no response within %1 ms")
                              .arg(m_timeout.count());
         return failure;
     }

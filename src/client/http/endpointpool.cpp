@@ -103,7 +103,7 @@ void EndpointPool::revived(const QUrl &endpoint)
     if (node == m_nodes.end())
         return;
     if (node->failures > 0)
-        qCDebug(logTransport) << endpoint << "answers again";
+        qCDebug(logTransport) << endpoint << "is reachable again";
     node->tried = true;
     node->doubted = false;
     node->silent = false;
@@ -118,7 +118,7 @@ void EndpointPool::failed(const QUrl &endpoint, const Error &error)
         return;
     const auto backOff = std::chrono::duration_cast<Clock::duration>(
         m_jitter() * std::min(250ms * (1 << std::min(node->failures, 4)), 4000ms));
-    qCDebug(logTransport) << error.message() << "It is not preferred for"
+    qCDebug(logTransport) << error.message() << "Backing off for"
                           << std::chrono::duration_cast<std::chrono::milliseconds>(backOff).count()
                           << "ms";
     node->tried = true;

@@ -46,7 +46,7 @@ Error Failures::summary(std::chrono::duration<double> took, std::chrono::millise
 {
     if (m_errors.isEmpty()) {
         return {.code = Error::Code::InvalidArgument,
-                .detail = QCoreApplication::translate("Transport", "no node to ask is known")};
+                .detail = QCoreApplication::translate("Transport", "No etcd endpoint is known.")};
     }
     Error error = *std::ranges::max_element(m_errors, {}, &weightOf);
     QStringList alike, others;
@@ -55,11 +55,11 @@ Error Failures::summary(std::chrono::duration<double> took, std::chrono::millise
     error.endpoint = alike.join(", "_L1);
     if (error.code == Error::Code::Timeout && took > timeout) {
         error.detail =
-            QCoreApplication::translate("Transport", "no answer within %1 s")
+            QCoreApplication::translate("Transport", "no response within %1 s")
                 .arg(took < 2s ? std::round(10 * took.count()) / 10 : std::round(took.count()));
     }
     if (!others.isEmpty()) {
-        error.detail = QCoreApplication::translate("Transport", "%1; nor did %2")
+        error.detail = QCoreApplication::translate("Transport", "%1; also failed: %2")
                            .arg(error.detail, others.join(", "_L1));
     }
     return error;

@@ -26,7 +26,7 @@ bool GrpcNodes::isSpokenBy(const QUrl &) const
 
 QString GrpcNodes::whyNotSpokenBy(const QUrl &) const
 {
-    return QCoreApplication::translate("Transport", "this program is built without it");
+    return QCoreApplication::translate("Transport", "this program was built without gRPC");
 }
 
 std::unique_ptr<Exchange> GrpcNodes::call(const QUrl &, const HttpRequest &, const QByteArray &,

@@ -138,7 +138,7 @@ Http2Connection::Http2Connection(const QUrl &endpoint, Route &route,
     m_greeting.setSingleShot(true);
     m_greeting.setTimerType(Qt::PreciseTimer);
     connect(&m_greeting, &QTimer::timeout, this,
-            [this] { end(Http2ConnectionText::tr("it does not answer HTTP/2 in time")); });
+            [this] { end(Http2ConnectionText::tr("the HTTP/2 handshake timed out")); });
     m_greeting.start(greeting);
     connectSocket(route);
 }
@@ -172,7 +172,8 @@ void Http2Connection::connectSocket(Route &route)
                 flush();
             else // the end comes from the event loop, as all others do
                 QMetaObject::invokeMethod(
-                    this, [this] { end(Http2ConnectionText::tr("it speaks HTTP/1.1 only")); },
+                    this,
+                    [this] { end(Http2ConnectionText::tr("the server supports only HTTP/1.1")); },
                     Qt::QueuedConnection);
         });
     } else {
@@ -250,7 +251,7 @@ void Http2Connection::submit(Http2Exchange &exchange)
                                                &message, &exchange);
     if (exchange.m_stream < 0) { // the numbers of streams are used up
         exchange.m_stream = 0;
-        exchange.finish(Http2ConnectionText::tr("the connection takes no more calls"), true);
+        exchange.finish(Http2ConnectionText::tr("the connection has run out of stream IDs"), true);
         m_progressed.emplace_back(&exchange);
         retire();
         QMetaObject::invokeMethod(this, &Http2Connection::deliver, Qt::QueuedConnection);
@@ -284,7 +285,7 @@ void Http2Connection::read()
             break;
         if (m_received == 0 && QByteArrayView(m_buffer).first(size).startsWith("HTTP/")) {
             m_hasAnswered = true;
-            return end(Http2ConnectionText::tr("it speaks HTTP/1.1 only"));
+            return end(Http2ConnectionText::tr("the server supports only HTTP/1.1"));
         }
         m_received += quint64(size);
         const ssize_t used = nghttp2_session_mem_recv(

@@ -91,7 +91,7 @@ void Http2Exchange::finish(const QString &why, bool untouched)
         m_isUntouched = true;
         m_failure = Error{.code = Error::Code::NotServed,
                           .detail = QCoreApplication::translate(
-                              "Transport", "it does not serve etcd's gRPC API")};
+                              "Transport", "the server does not provide etcd's gRPC API")};
     } else if (!why.isEmpty()) {
         m_failure = Error{.code = Error::Code::Unreachable, .detail = why};
     } else if (hasFirstMessage()) {
@@ -99,7 +99,7 @@ void Http2Exchange::finish(const QString &why, bool untouched)
     } else if (!grpcStatus() || (grpcStatus() == 0 && !hasItsMessage())) {
         m_failure =
             Error{.code = Error::Code::Unreachable,
-                  .detail = QCoreApplication::translate("Transport", "the answer broke off")};
+                  .detail = QCoreApplication::translate("Transport", "the response was truncated")};
     }
 }
 

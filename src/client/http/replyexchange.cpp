@@ -72,18 +72,18 @@ std::optional<Error> ReplyExchange::failure() const
     // they may come with a status, too, when the answer broke off.
     if (status() > 0 && isWhole && (error == QNetworkReply::NoError || error > 200))
         return {};
-    Error failure{.code = Error::Code::Unreachable,
-                  .detail = isWhole
-                                ? m_reply->errorString()
-                                : QCoreApplication::translate("Transport", "the answer broke off")};
+    Error failure{
+        .code = Error::Code::Unreachable,
+        .detail = isWhole ? m_reply->errorString()
+                          : QCoreApplication::translate("Transport", "the response was truncated")};
     if (status() > 0)
         return failure;
     if (m_reply->url().scheme() == "https"_L1) {
         blameTls(failure);
     } else if (m_isFresh && error == QNetworkReply::RemoteHostClosedError) {
-        failure.detail =
-            QCoreApplication::translate("Transport", "it may want https, or serve gRPC only: %1")
-                .arg(failure.detail);
+        failure.detail = QCoreApplication::translate(
+                             "Transport", "the server may require https, or serve gRPC only: %1")
+                             .arg(failure.detail);
     }
     return failure;
 }
@@ -104,13 +104,13 @@ void ReplyExchange::blameTls(Error &failure) const
         return;
     QString hint = u"%1"_s;
     if (!isHandshake) {
-        hint =
-            QCoreApplication::translate("Transport", "the node ended the connection; it may want "
-                                                     "another client certificate: %1");
+        hint = QCoreApplication::translate(
+            "Transport",
+            "the node closed the connection; it may require a different client certificate: %1");
     } else if (!m_tlsDetail.isEmpty()) {
         failure.detail = m_tlsDetail;
     } else if (isClosed || failure.detail.contains("wrong version number"_L1)) {
-        hint = QCoreApplication::translate("Transport", "it may speak plain http: %1");
+        hint = QCoreApplication::translate("Transport", "the server may be using plain http: %1");
     }
     failure.code = Error::Code::Tls;
     failure.detail = hint.arg(failure.detail);

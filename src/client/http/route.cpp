@@ -75,7 +75,8 @@ std::optional<Error> Route::fault() const
         return Error{
             .code = Error::Code::InvalidArgument,
             .detail = QCoreApplication::translate(
-                "Route", "TLS options need https: use it for every host, or remove them.")};
+                "Route",
+                "TLS options need https: use https for every host, or remove the options.")};
     }
     return m_tls && !*m_tls ? std::optional(m_tls->error()) : std::nullopt;
 }

@@ -105,10 +105,10 @@ Error Stream::outcome() const
     }
     Error error{.code = Error::Code::Unreachable,
                 .endpoint = m_endpoint.toString(),
-                .detail = QCoreApplication::translate("Stream", "the node ended the stream")};
+                .detail = QCoreApplication::translate("Stream", "the node closed the stream")};
     if (m_timedOut) {
         error.code = Error::Code::Timeout;
-        error.detail = QCoreApplication::translate("Stream", "no answer in time");
+        error.detail = QCoreApplication::translate("Stream", "no response in time");
     } else if (const std::optional<Error> failure = m_exchange->failure()) {
         error.code = failure->code;
         error.detail = failure->detail;

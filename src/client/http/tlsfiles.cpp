@@ -51,8 +51,8 @@ Result<QList<QSslCertificate>> certificates(const QString &path)
     if (!all.isEmpty())
         return all;
     return tlsError(holdsKey(*text)
-                        ? TlsFilesText::tr("%1 holds a key and no certificate").arg(path)
-                        : TlsFilesText::tr("%1 holds no PEM certificate").arg(path));
+                        ? TlsFilesText::tr("%1 contains a key but no certificate").arg(path)
+                        : TlsFilesText::tr("%1 contains no PEM certificate").arg(path));
 }
 
 /// Calls functions of OpenSSL that Qt does not offer. They read keys that are neither RSA nor EC,
@@ -156,8 +156,8 @@ bool isEncrypted(const QByteArray &text)
 Error lockedError(const QString &path, const QByteArray &passphrase)
 {
     return tlsError(passphrase.isEmpty()
-                        ? TlsFilesText::tr("%1 has a passphrase, and none is known").arg(path)
-                        : TlsFilesText::tr("the passphrase does not open %1").arg(path));
+                        ? TlsFilesText::tr("%1 is encrypted, and no passphrase was given").arg(path)
+                        : TlsFilesText::tr("wrong passphrase for %1").arg(path));
 }
 
 Result<QSslKey> privateKey(const QString &path, const QByteArray &text,
@@ -173,8 +173,8 @@ Result<QSslKey> privateKey(const QString &path, const QByteArray &text,
     if (isEncrypted(text))
         return lockedError(path, passphrase);
     if (!holdsKey(text) && text.contains("CERTIFICATE-----"))
-        return tlsError(TlsFilesText::tr("%1 holds a certificate and no key").arg(path));
-    return tlsError(TlsFilesText::tr("%1 holds no PEM key").arg(path));
+        return tlsError(TlsFilesText::tr("%1 contains a certificate but no key").arg(path));
+    return tlsError(TlsFilesText::tr("%1 contains no PEM key").arg(path));
 }
 
 /// Why a server would refuse the certificate, if so. Its own refusal would tell us less.
@@ -187,13 +187,14 @@ std::optional<Error> faultOf(const QSslCertificate &certificate, const QString &
     };
     if (certificate.expiryDate() < now)
         return tlsError(
-            TlsFilesText::tr("%1 has expired on %2").arg(path, told(certificate.expiryDate())));
+            TlsFilesText::tr("%1 expired on %2").arg(path, told(certificate.expiryDate())));
     if (certificate.effectiveDate() > now) {
-        return tlsError(TlsFilesText::tr("%1 is valid from %2 on")
+        return tlsError(TlsFilesText::tr("%1 is not valid before %2")
                             .arg(path, told(certificate.effectiveDate())));
     }
     if (!crypto.isForClients(certificate))
-        return tlsError(TlsFilesText::tr("%1 is not for clients: it lacks clientAuth").arg(path));
+        return tlsError(
+            TlsFilesText::tr("%1 is not a client certificate: it lacks clientAuth").arg(path));
     return {};
 }
 
@@ -235,7 +236,7 @@ Result<Identity> identityOf(const ConnectionString &connection, const QByteArray
     if (!key)
         return key.error();
     if (!crypto.isKeyOf(chain->first(), *text, passphrase)) {
-        return tlsError(TlsFilesText::tr("%1 is not the key of %2")
+        return tlsError(TlsFilesText::tr("the key %1 does not match the certificate %2")
                             .arg(connection.keyFile, connection.certFile));
     }
     return Identity{*chain, *key};

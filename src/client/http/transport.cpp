@@ -56,7 +56,7 @@ Transport::Transport(const ConnectionString &connection, QObject *parent)
 {
     connect(&m_hedging, &Hedging::due, this, &Transport::hedge);
     connect(&m_identityCheck, &IdentityCheck::followed, this, [this] {
-        qCWarning(logTransport) << "another cluster is ours now:" << m_pool.clusterId();
+        qCWarning(logTransport) << "switched to a new cluster:" << m_pool.clusterId();
         Q_EMIT clusterReplaced();
     });
 }
@@ -374,7 +374,7 @@ void Transport::handedBack(const QUrl &endpoint, const std::shared_ptr<Operation
         operation->failures.add(
             {.code = Error::Code::Timeout,
              .endpoint = endpoint.toString(),
-             .detail = QCoreApplication::translate("Transport", "no answer in time")});
+             .detail = QCoreApplication::translate("Transport", "no response in time")});
         dispatch();
         return giveUp(*operation);
     }

@@ -189,7 +189,7 @@ Result<Layout::Record> DescribedLayout::encode(const Service &service) const
     if (m_about.written.isEmpty())
         return refusal(m_about.readOnlyReason());
     if (service.name.isEmpty())
-        return refusal(DescribedLayoutText::tr("The service has no name: give it one."));
+        return refusal(DescribedLayoutText::tr("A service name is required."));
     if (!service.nameSpace.isEmpty() && m_nameSpace < 0)
         return refusal(DescribedLayoutText::tr("%1 has no namespaces.").arg(m_about.title));
     const QString name =
@@ -319,10 +319,9 @@ Result<void> DescribedLayout::check(const Record &record, const QString &name) c
     const Instance read = decode({.key = record.key, .value = record.value}, Api::V3, {});
     if (!has(record.key) || read.service != name) {
         return refusal(
-            (m_about.dns
-                 ? DescribedLayoutText::tr("%1 can't have this key: %2. Use a valid DNS name.")
-                 : DescribedLayoutText::tr(
-                     "%1 can't have this key: %2. Check the name, and set a port."))
+            (m_about.dns ? DescribedLayoutText::tr("Invalid key for %1: %2. Use a valid DNS name.")
+                         : DescribedLayoutText::tr(
+                             "Invalid key for %1: %2. Check the name, and set a port."))
                 .arg(m_about.title, record.key));
     }
     // Clients find the other parts of such a key by their position.
@@ -345,11 +344,11 @@ Result<void> DescribedLayout::check(const Record &record, const QString &name) c
     }
     const LayoutDescription::Field &field = m_about.fields[fault->field];
     if (fault->contradictsKey)
-        return refusal(DescribedLayoutText::tr("In %1 the field %2 follows from the service: leave "
-                                               "it out.")
+        return refusal(DescribedLayoutText::tr(
+                           "In %1, the field %2 is set automatically: remove it from the document.")
                            .arg(m_about.title, QString::fromUtf8(field.path.join('.'))));
     return refusal(
-        DescribedLayoutText::tr("Clients of %1 could not read it: %2 has to be %3.")
+        DescribedLayoutText::tr("Clients of %1 would reject this document: %2 must be %3.")
             .arg(m_about.title, QString::fromUtf8(field.path.join('.')), nameOf(field.type)));
 }
 

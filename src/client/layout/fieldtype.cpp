@@ -75,7 +75,7 @@ QString nameOf(LayoutDescription::Type type)
     using Type = LayoutDescription::Type;
     switch (type) {
     case Type::String:
-        return FieldTypeText::tr("a text");
+        return FieldTypeText::tr("a string");
     case Type::Number:
         return FieldTypeText::tr("a number");
     case Type::Integer:
@@ -87,11 +87,11 @@ QString nameOf(LayoutDescription::Type type)
     case Type::Bool:
         return FieldTypeText::tr("true or false");
     case Type::Array:
-        return FieldTypeText::tr("a list");
+        return FieldTypeText::tr("an array");
     case Type::Strings:
-        return FieldTypeText::tr("a list of texts");
+        return FieldTypeText::tr("an array of strings");
     case Type::Texts:
-        return FieldTypeText::tr("an object whose fields are texts");
+        return FieldTypeText::tr("an object with string values");
     case Type::Any:
     case Type::Object:
         break;

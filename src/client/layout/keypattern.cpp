@@ -48,11 +48,11 @@ Result<KeyPattern> KeyPattern::parse(const QString &whole, Qt::CaseSensitivity s
     for (auto match = part.match(pattern); match.hasMatch(); match = part.match(pattern, end)) {
         const auto kind = kinds.constFind(match.captured(3));
         if (kind == kinds.cend())
-            return fail(KeyPatternText::tr("%1: a part is a number, hex, an address, encoded or a "
-                                           "domain"));
+            return fail(KeyPatternText::tr(
+                "%1: the kind of a part must be number, hex, address, encoded or domain"));
         const QString before = pattern.sliced(end, match.capturedStart() - end);
         if (before.isEmpty() && !result.m_parts.isEmpty())
-            return fail(KeyPatternText::tr("%1: something has to stand between two parts"));
+            return fail(KeyPatternText::tr("%1: adjacent parts need a separator"));
         result.m_parts.append({.before = before,
                                .name = match.captured(1),
                                .kind = *kind,
@@ -68,7 +68,7 @@ Result<KeyPattern> KeyPattern::parse(const QString &whole, Qt::CaseSensitivity s
         return between.contains(u'{') || between.contains(u'}');
     };
     if (isGarbled(result.m_behind) || std::ranges::any_of(result.m_parts, isGarbled, &Part::before))
-        return fail(KeyPatternText::tr("%1: a part is {name}, {name*} or {name:kind}"));
+        return fail(KeyPatternText::tr("%1: a part must be {name}, {name*} or {name:kind}"));
     return result;
 }
 

@@ -36,11 +36,12 @@ public:
         for (auto each = fields.cbegin(); each != fields.cend(); ++each)
             take(each.key(), *each);
         if (m_result.name.isEmpty() || m_result.key.indexOf(u"service") < 0)
-            fail(m_text, tr("name and key are needed"));
+            fail(m_text, tr("name and key are required"));
         const bool isObject = m_result.written.startsWith('{');
         if (!m_result.written.isEmpty()
             && (m_result.value == Value::Json ? !isObject : !m_result.written.startsWith('"')))
-            fail(fields.value(u"write"_s), tr("this has to be an object for JSON, else a text"));
+            fail(fields.value(u"write"_s),
+                 tr("expected an object for JSON values, or a string for other values"));
         if (!m_error.isEmpty())
             return Error{.code = Error::Code::InvalidArgument, .detail = m_error};
         return m_result;
@@ -147,7 +148,7 @@ private:
         else if (name == "noise"_L1)
             to.noise = pathsIn(value);
         else
-            fail(value, tr("%1 is not known").arg(name));
+            fail(value, tr("unknown field %1").arg(name));
     }
 
     bool boolean(QByteArrayView value)
@@ -160,14 +161,14 @@ private:
         if (list.startsWith('['))
             Json::forEachElement(list, visit);
         else
-            fail(list, tr("this has to be a list"));
+            fail(list, tr("expected an array"));
     }
 
     QString pointerIn(QByteArrayView value)
     {
         QString pointer = Json::text(value);
         if (!pointer.startsWith(u'/'))
-            fail(value, tr("a field is named as in /metadata/weight"));
+            fail(value, tr("expected a JSON pointer, such as /metadata/weight"));
         return pointer;
     }
 
@@ -187,7 +188,7 @@ private:
         if (percent > 0 && percent < 100)
             m_result.heartbeatPercent = quint8(percent);
         else
-            fail(value, tr("this has to be a number of seconds above 0 and below the ttl"));
+            fail(value, tr("expected a number of seconds above 0 and below the ttl"));
     }
 
     void readKeyFields(QByteArrayView value)
@@ -207,7 +208,7 @@ private:
                 dns.instanceLabel.setPattern(
                     QRegularExpression::anchoredPattern(Json::text(value)));
             else
-                fail(at, tr("%1 is not known").arg(name));
+                fail(at, tr("unknown field %1").arg(name));
         });
         if (!dns.instanceLabel.isValid())
             fail(object, tr("invalid regular expression: %1").arg(dns.instanceLabel.errorString()));
@@ -223,7 +224,7 @@ private:
             else if (name == "if"_L1 || name == "unless"_L1)
                 readConditions(value, name == "unless"_L1, rule);
             else
-                fail(at, tr("%1 is not known").arg(name));
+                fail(at, tr("unknown field %1").arg(name));
         });
         if (rule.conditions.isEmpty())
             fail(object, tr("a rule needs a condition in \"if\" or \"unless\""));
@@ -251,7 +252,7 @@ private:
         const auto found = known.constFind(Json::text(value));
         if (found != known.cend())
             return *found;
-        fail(value, tr("this has to be one of %1").arg(known.keys().join(u", "_s)));
+        fail(value, tr("expected one of %1").arg(known.keys().join(u", "_s)));
         return {};
     }
 
@@ -282,7 +283,7 @@ private:
         const Result<void> read = Json::forEachField(
             object, [&](auto name, auto value) { visit(name, Json::text(name), value); });
         if (!read)
-            fail(object, tr("this has to be an object"));
+            fail(object, tr("expected an object"));
     }
 
     /// The place of the field in the list; it is appended if nobody has named it before.
@@ -314,13 +315,13 @@ private:
             {u"host"_s, Type::Host}};
         forEach(value, [&](QByteArrayView at, const QString &pointer, QByteArrayView type) {
             if (!pointer.startsWith(u'/'))
-                return fail(at, tr("a field is named as in /metadata/weight"));
+                return fail(at, tr("expected a JSON pointer, such as /metadata/weight"));
             QString name = Json::text(type);
             const bool isOptional = name.endsWith(u'?');
             name.chop(isOptional);
             const QStringList known = types.keys();
             if (!known.contains(name))
-                return fail(type, tr("this has to be one of %1, with a ? if it may be missing")
+                return fail(type, tr("expected one of %1, followed by ? if the field is optional")
                                       .arg(known.join(u", "_s)));
             LayoutDescription::Field &field = m_result.fields[fieldAt(pointer)];
             field.type = types[name];
@@ -332,7 +333,7 @@ private:
     {
         forEach(value, [&](QByteArrayView at, const QString &pointer, QByteArrayView part) {
             if (!pointer.startsWith(u'/'))
-                return fail(at, tr("a field is named as in /metadata/weight"));
+                return fail(at, tr("expected a JSON pointer, such as /metadata/weight"));
             m_result.fields[fieldAt(pointer)].samePart = partAt(part, Json::text(part));
         });
     }
@@ -399,7 +400,7 @@ QString LayoutDescription::translated(const QString &sentence)
 
 QString LayoutDescription::readOnlyReason() const
 {
-    return DescriptionParser::tr("The layout %1 is read only: nothing was changed. Use the tools "
+    return DescriptionParser::tr("The layout %1 is read-only: nothing was changed. Use the tools "
                                  "of the program that owns these keys.")
         .arg(name);
 }

@@ -182,7 +182,8 @@ Result<void> checkLayout(const ConnectionString &connection)
     if (description && !connection.nameSpace.isEmpty()
         && description->key.indexOf(u"namespace") < 0) {
         return Error{.code = Error::Code::InvalidArgument,
-                     .detail = LayoutsText::tr("%1 has no namespaces: leave out /%2.")
+                     .detail = LayoutsText::tr(
+                                   "%1 has no namespaces: remove /%2 from the connection string.")
                                    .arg(description->title, connection.nameSpace)};
     }
     if (description || connection.layout == nativeName)
@@ -193,7 +194,7 @@ Result<void> checkLayout(const ConnectionString &connection)
     for (const LayoutDescription &each : descriptions().all)
         names.append(each.name);
     QStringList sentences = layoutFileErrors(); // one of these files may be the layout
-    sentences.prepend(LayoutsText::tr("There is no layout %1. There are %2.")
+    sentences.prepend(LayoutsText::tr("Unknown layout %1. Available layouts: %2.")
                           .arg(connection.layout, names.join(u", "_s)));
     return Error{.code = Error::Code::InvalidArgument, .detail = sentences.join(u' ')};
 }

@@ -174,11 +174,11 @@ Result<Layout::Record> NativeLayout::encode(const Service &service) const
 {
     if (service.name.isEmpty())
         return Error{.code = Error::Code::InvalidArgument,
-                     .detail = LayoutText::tr("The service has no name: give it one.")};
+                     .detail = LayoutText::tr("A service name is required.")};
     const auto segments = service.nameSpace.split(u'/');
     if (segments.contains("."_L1) || segments.contains(".."_L1))
         return Error{.code = Error::Code::InvalidArgument,
-                     .detail = LayoutText::tr("A part of a namespace can't be . or .. alone.")};
+                     .detail = LayoutText::tr("A namespace segment can't be \".\" or \"..\".")};
     auto document = Json::fields(service.document);
     if (!document)
         return document.error();
@@ -202,8 +202,9 @@ Result<Layout::Record> NativeLayout::encode(const Service &service) const
     const auto key =
         prefix(service.nameSpace, service.name) + QLatin1StringView(hash(service.name, url));
     if (!service.key.isEmpty() && service.key != key)
-        return Error{.code = Error::Code::InvalidArgument,
-                     .detail = LayoutText::tr("The key of this document would be %1.").arg(key)};
+        return Error{
+            .code = Error::Code::InvalidArgument,
+            .detail = LayoutText::tr("The key does not match the document: expected %1.").arg(key)};
     return Record{key, Json::object(fields)};
 }
 

@@ -101,9 +101,9 @@ QString hidingWarning(const QString &key, const Instance &existing)
 {
     if (!key.startsWith(existing.key + u'/') || !isDnsRecord(existing))
         return {};
-    return QCoreApplication::translate(
-               "EtcdRegistry::ServiceNames",
-               "This registration hides the record %1: DNS answers %2 only with the keys below it.")
+    return QCoreApplication::translate("EtcdRegistry::ServiceNames",
+                                       "This registration hides the record %1: DNS queries for %2 "
+                                       "return only the keys under it.")
         .arg(quotable(existing.key), quotable(existing.service));
 }
 

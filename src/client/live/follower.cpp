@@ -21,7 +21,7 @@ Follower::Follower(Connection &connection, KeyScope &scope, const LiveTable &tab
     connect(&m_unopenedTimer, &QTimer::timeout, this, [this] {
         end({.code = Error::Code::Timeout,
              .endpoint = endpoint().toString(),
-             .detail = tr("no watch in time")});
+             .detail = tr("the watch did not start in time")});
     });
     m_caughtUpTimer.setSingleShot(true);
     m_caughtUpTimer.setInterval(caughtUpAfter);
@@ -162,8 +162,9 @@ void Follower::giveUp()
     else if (had.silent)
         Q_EMIT stuck(Obstacle::HeldBack, *had.silent);
     else
-        Q_EMIT stuck(Obstacle::NoNode, had.last.value_or(Error{.code = Error::Code::Unreachable,
-                                                               .detail = tr("no node")}));
+        Q_EMIT stuck(Obstacle::NoNode,
+                     had.last.value_or(Error{.code = Error::Code::Unreachable,
+                                             .detail = tr("no node is available")}));
 }
 
 } // namespace EtcdRegistry

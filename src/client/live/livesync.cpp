@@ -2,6 +2,7 @@
 #include "live/livesync.h"
 
 #include "base/continuation.h"
+#include "cluster/deniedkeys.h"
 #include "layout/layouts.h"
 using namespace std::chrono_literals;
 
@@ -135,7 +136,8 @@ void LiveSync::listed(const Result<Listing> &listing, milliseconds sinceLast)
     if (!listing && m_follower.isOpen() && !m_isListingNecessary)
         return; // the listing was only a check of a watch that works
     if (!listing)
-        return cutOff(listing.error());
+        return cutOff(
+            withDeniedKeys(listing.error(), m_connection.text(), m_connection.text().nameSpace));
 
     if (!m_follower.isFollowing() || byListings())
         m_report.setEndpoint(listing->endpoint);
@@ -323,7 +325,7 @@ void LiveSync::nothingChanged(const Fingerprint &fingerprint)
 void LiveSync::listingLate()
 {
     if (m_report.status().means == Means::Listings)
-        m_report.doubted(failure(Error::Code::Timeout, tr("no listing since")));
+        m_report.doubted(failure(Error::Code::Timeout, tr("the latest poll is overdue")));
 }
 
 // ---- checking
@@ -366,9 +368,9 @@ void LiveSync::repaired(int news, bool neverTells)
 {
     m_report.happen(LiveEvent::Kind::Repaired, news);
     if (neverTells)
-        followByPolling(failure(Error::Code::Timeout, tr("its watches tell no events")));
+        followByPolling(failure(Error::Code::Timeout, tr("watches deliver no events")));
     else
-        m_follower.end(failure(Error::Code::Protocol, tr("events were missing")));
+        m_follower.end(failure(Error::Code::Protocol, tr("watch events were missing")));
 }
 
 /// The cluster was rebuilt: revisions and instances of the old one mean nothing there.

@@ -41,7 +41,7 @@ void Pulse::beat()
     if (m_follower.isFollowing()) {
         m_follower.end({.code = Error::Code::Timeout,
                         .endpoint = m_follower.endpoint().toString(),
-                        .detail = tr("this machine was asleep")});
+                        .detail = tr("this machine was suspended")});
     } else {
         Q_EMIT awoke();
     }

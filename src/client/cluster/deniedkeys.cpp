@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: MIT
+#include "cluster/deniedkeys.h"
+
+#include "cluster/keyscope.h"
+#include "layout/layouts.h"
+
+#include <QCoreApplication>
+
+namespace EtcdRegistry {
+
+Error withDeniedKeys(Error error, const ConnectionString &registry, const QString &nameSpace,
+                     const QString &service)
+{
+    constexpr int unauthorizedInV2 = 110; // a wrong password or a missing permission
+    if (error.code != Error::Code::PermissionDenied
+        && (error.code != Error::Code::LoginRefused || error.etcdCode != unauthorizedInV2))
+        return error;
+    const Layout &layout = layoutOf(registry);
+    QString prefix = layout.prefix(nameSpace);
+    if (KeyScope::isRootless(prefix))
+        prefix = layout.prefix(nameSpace, service);
+    if (prefix.isEmpty())
+        return error;
+    if (!error.detail.isEmpty())
+        error.detail += QLatin1StringView("; ");
+    error.detail += QCoreApplication::translate("Error", "key prefix %1").arg(quotable(prefix));
+    return error;
+}
+
+} // namespace EtcdRegistry

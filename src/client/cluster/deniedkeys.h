@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "base/connectionstring.h"
+#include "base/error.h"
+
+namespace EtcdRegistry {
+
+/// Adds the key prefix of a namespace to the detail of a permission error, and returns other errors
+/// unchanged. A store cannot do this, because registries share it. In a layout without a root, the
+/// prefix is that of `service`.
+Error withDeniedKeys(Error error, const ConnectionString &registry, const QString &nameSpace,
+                     const QString &service = {});
+
+} // namespace EtcdRegistry
