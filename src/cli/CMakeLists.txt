@@ -28,6 +28,7 @@ etcd_registry_library(cli
         table.cpp table.h
         transfer.cpp transfer.h
         transfercommands.cpp transfercommands.h
+        unknowncommand.cpp unknowncommand.h
         watchcommand.cpp watchcommand.h
 )
 

@@ -35,14 +35,15 @@ Command::Command(Options options)
     connect(&m_registry, &Registry::strangerFound, this,
             [](const Error &error) { complain(error.message()); });
     connect(&m_registry, &Registry::clusterReplaced, this, [] {
-        complain(
-            tr("The cluster was rebuilt: its nodes answer as another one. What is held here is "
-               "registered there again."));
+        complain(tr("The cluster ID has changed: the cluster was rebuilt. Any registrations of "
+                    "this process will be written again."));
     });
     connect(&m_registry, &Registry::noLeader, this, [this](const Error &error) {
         if (!std::exchange(m_toldLeaderless, true))
-            complain(error.message() + u' '
-                     + tr("This is what it has; nothing expires meanwhile."));
+            complain(
+                error.message() + u' '
+                + tr(
+                    "This data may be out of date, and no key expires until a leader is elected."));
     });
 }
 
@@ -85,14 +86,15 @@ void Command::finishEmpty(const QList<Instance> &others)
     const QString name = m_options.name();
     if (!m_options.url.isEmpty() && !others.isEmpty()) {
         complain(name.isEmpty()
-                     ? tr("No instance here has the URL %1.").arg(m_options.url)
-                     : tr("No instance of %1 here has the URL %2.").arg(name, m_options.url));
+                     ? tr("No instance in this namespace has the URL %1.").arg(m_options.url)
+                     : tr("No instance of %1 in this namespace has the URL %2.")
+                           .arg(name, m_options.url));
         return finish(NothingFound);
     }
     m_registry.elsewhere(name) | then(this, [=, this](const QStringList &elsewhere) {
         const ConnectionString &text = m_options.connection;
         if (!tellBroken(others))
-            complain(tr("Nothing found below %1 on %2. Check name and namespace.")
+            complain(tr("Nothing found under %1 on %2. Check the name and namespace.")
                          .arg(layoutOf(text).prefix(text.nameSpace, name), text.toString()));
         for (const QString &sentence : elsewhere)
             complain(sentence);
@@ -108,7 +110,7 @@ void Command::finishBeside(const QList<Instance> &shown, ExitStatus status)
     m_registry.otherStore(keys, m_options.name())
         | then(this, [this, status](const std::optional<Api> &store) {
               if (store)
-                  complain(tr("Some instances are only in the %1 store: api=%1.")
+                  complain(tr("Some instances are only in the %1 store. Use api=%1 to see them.")
                                .arg(*store == Api::V2 ? u"v2"_s : u"v3"_s));
               finish(status);
           });
@@ -120,8 +122,9 @@ bool Command::tellBroken(const QList<Instance> &instances) const
     const auto broken =
         std::ranges::count(instances, Instance::Problem::NotAnObject, &Instance::problem);
     if (broken > 0)
-        complain(broken == 1 ? tr("1 value is no document: see doctor.")
-                             : tr("%n values are no documents: see doctor.", {}, int(broken)));
+        complain(broken == 1
+                     ? tr("1 value is invalid: run doctor for details.")
+                     : tr("%n values are invalid: run doctor for details.", {}, int(broken)));
     return broken > 0;
 }
 

@@ -34,12 +34,30 @@ struct CommandInfo
     QStringList options;
     QStringList choices = {}; ///< all allowed values of the first argument; empty: any
     bool file = false;        ///< the first argument is a file's name
+    QString alias = {};       ///< a second name; empty: none
+
+    QStringList names() const;   ///< the name, then the alias
+    QString description() const; ///< summary, alias and text, as paragraphs
+};
+
+/// An entry of a reference list.
+struct Definition
+{
+    QString term;
+    QString text;
 };
 
 const QList<CommandInfo> &commandTable();
 const QList<OptionInfo> &optionTable();
+QList<Definition> connectionOptionTable();
+QList<Definition> environmentTable();
+QList<Definition> exitStatusTable();
 
-const CommandInfo *findCommand(const QString &name); ///< null: there is none
+inline constexpr QLatin1StringView
+    connectionSyntax("[http[s]://][USER[:PASSWORD]@]HOST[:PORT][,...][/NAMESPACE][?OPTION&...]");
+QString connectionDescription(); ///< explains connectionSyntax
+
+const CommandInfo *findCommand(const QString &name); ///< also by alias; null: there is none
 const OptionInfo &option(const QString &name);       ///< precondition: there is such an option
 
 /// The options that all commands have, and then those of this command; null: just the former.

@@ -22,10 +22,24 @@ QStringList optionWords(const CommandInfo *command)
     return words;
 }
 
+/// The command table with each alias as a command of its own.
+const QList<CommandInfo> &commandsAndAliases()
+{
+    static const QList<CommandInfo> table = [] {
+        QList<CommandInfo> all = commandTable();
+        for (const CommandInfo &command : commandTable()) {
+            if (!command.alias.isEmpty())
+                all.emplace_back(command).name = command.alias;
+        }
+        return all;
+    }();
+    return table;
+}
+
 QStringList commandNames()
 {
     QStringList names;
-    for (const CommandInfo &command : commandTable())
+    for (const CommandInfo &command : commandsAndAliases())
         names += command.name;
     return names;
 }
@@ -142,7 +156,7 @@ QString bash()
         values += u"    %1) %2 ;;\n"_s.arg(wordsOf(option).join(u'|'),
                                            option.file ? files : array(option.choices));
     }
-    for (const CommandInfo &command : commandTable()) {
+    for (const CommandInfo &command : commandsAndAliases()) {
         const QString arguments = command.file                            ? files
                                   : command.name == "help"_L1             ? array(commandNames())
                                   : !command.choices.isEmpty()            ? array(command.choices)
@@ -166,7 +180,7 @@ QString zshText(const QString &text)
 QString zsh()
 {
     QString commands, cases;
-    for (const CommandInfo &command : commandTable())
+    for (const CommandInfo &command : commandsAndAliases())
         commands += u"        "_s + quoted(command.name + u':' + zshText(command.summary)) + u'\n';
     const auto specifications = [](const CommandInfo *command) {
         QString result;
@@ -186,7 +200,7 @@ QString zsh()
         }
         return result;
     };
-    for (const CommandInfo &command : commandTable()) {
+    for (const CommandInfo &command : commandsAndAliases()) {
         const QString argument =
             command.file                 ? u"1:file:_files"_s
             : command.name == "help"_L1  ? u"1:command:("_s + commandNames().join(u' ') + u')'
@@ -273,7 +287,7 @@ QString fish()
     const auto conditionOf = [](const CommandInfo &command) {
         return u" -n 'contains %1 (__etcd_registry_command)'"_s.arg(command.name);
     };
-    for (const CommandInfo &command : commandTable()) {
+    for (const CommandInfo &command : commandsAndAliases()) {
         result += u"complete -c etcd-registry -n 'not __etcd_registry_command >/dev/null' -a %1 "
                   "-d %2\n"_s.arg(command.name, quoted(command.summary));
         const QString arguments = command.name == "help"_L1    ? commandNames().join(u' ')
@@ -299,7 +313,7 @@ QString fish()
     };
     for (const OptionInfo &option : optionsOf(nullptr))
         result += line({}, option);
-    for (const CommandInfo &command : commandTable()) {
+    for (const CommandInfo &command : commandsAndAliases()) {
         for (const OptionInfo &option : ownOptions(command))
             result += line(conditionOf(command), option);
     }

@@ -221,8 +221,8 @@ void DoctorCommand::partDone()
 QByteArray DoctorCommand::wellText(bool isSeen)
 {
     const QString text =
-        isSeen ? tr("Nothing is wrong. -v tells what was looked at.")
-               : tr("Nothing wrong was found, but not all could be seen: -v tells what.");
+        isSeen ? tr("No problems found. Use -v to list the checks.")
+               : tr("No problems found, but some checks could not run. Use -v to list them.");
     return text.toUtf8() + '\n';
 }
 

@@ -47,8 +47,9 @@ Result<Source> savedConnection(const QString &name)
     QStringList names;
     for (const Profile &profile : profiles.all())
         names.append(profile.name);
-    return wrong(names.isEmpty() ? CommandLineText::tr("No connection is saved as %1.").arg(name)
-                                 : CommandLineText::tr("No connection is saved as %1, but as %2.")
+    return wrong(names.isEmpty() ? CommandLineText::tr("No saved connection is named %1.").arg(name)
+                                 : CommandLineText::tr(
+                                       "No saved connection is named %1. Saved connections: %2.")
                                        .arg(name, names.join(u", "_s)));
 }
 
@@ -56,7 +57,7 @@ Result<Source> savedConnection(const QString &name)
 Result<Source> chosen(const ConnectionOptions &options)
 {
     if (options.etcd && options.profile)
-        return wrong(CommandLineText::tr("Either --etcd or --profile, not both."));
+        return wrong(CommandLineText::tr("Use either --etcd or --profile, not both."));
     if (options.profile)
         return savedConnection(*options.profile);
     if (options.etcd)
@@ -130,11 +131,11 @@ Result<QString> findPassword(ConnectionString &connection, const ConnectionOptio
     if (password.isNull())
         password = kept(options.profile, Credentials::Secret::Password);
     if (password.isNull())
-        password = typed(CommandLineText::tr("Password of %1: ").arg(connection.user));
+        password = typed(CommandLineText::tr("Password for %1: ").arg(connection.user));
     if (password.isNull()) {
         connection.warnings +=
-            CommandLineText::tr("There is no password for %1: set ETCD_REGISTRY_PASSWORD, "
-                                "or name a file with --password-file.")
+            CommandLineText::tr(
+                "No password was given for %1: set ETCD_REGISTRY_PASSWORD or use --password-file.")
                 .arg(connection.user);
     }
     return password;
@@ -149,7 +150,7 @@ QString findPassphrase(const ConnectionString &connection, const ConnectionOptio
     if (passphrase.isNull())
         passphrase = kept(options.profile, Credentials::Secret::Passphrase);
     const QString &file = connection.keyFile.isEmpty() ? connection.certFile : connection.keyFile;
-    return passphrase.isNull() ? typed(CommandLineText::tr("Passphrase of %1: ").arg(file))
+    return passphrase.isNull() ? typed(CommandLineText::tr("Passphrase for %1: ").arg(file))
                                : passphrase;
 }
 
@@ -194,7 +195,7 @@ Result<ConnectionString> connectionFrom(const ConnectionOptions &options)
     ConnectionString connection = *known;
     if (connection.credentials && options.etcd && isatty(STDERR_FILENO)) { // for people
         connection.warnings +=
-            CommandLineText::tr("The list of processes shows the password. Set "
+            CommandLineText::tr("The password is visible in the process list. Set "
                                 "ETCD_REGISTRY_PASSWORD instead, or use --password-file.");
     }
     variables.complete(connection);
@@ -202,7 +203,7 @@ Result<ConnectionString> connectionFrom(const ConnectionOptions &options)
         return guarded.error();
     if (connection.certFile.isEmpty() != connection.keyFile.isEmpty()
         && !isPkcs12(connection.certFile))
-        return wrong(CommandLineText::tr("ETCDCTL_CERT and ETCDCTL_KEY go together: set both."));
+        return wrong(CommandLineText::tr("ETCDCTL_CERT and ETCDCTL_KEY must be set together."));
     const Result<QString> password = findPassword(connection, options, variables);
     if (!password)
         return password.error();
@@ -219,7 +220,7 @@ Result<ConnectionString> connectionFrom(const ConnectionOptions &options)
             qputenv(name, QString(text).replace(secret, u"@"_s).toLocal8Bit());
     }
     for (const QString &name : variables.left())
-        connection.warnings += CommandLineText::tr("%1 is set and not used.").arg(name);
+        connection.warnings += CommandLineText::tr("%1 is set but ignored.").arg(name);
     return connection;
 }
 

@@ -63,41 +63,41 @@ QString optionLines(const QList<OptionInfo> &options)
     return result;
 }
 
+QString definitionLines(const QList<Definition> &definitions, qsizetype margin)
+{
+    QString result;
+    for (const Definition &each : definitions)
+        result += line(each.term, each.text, margin);
+    return result;
+}
+
 } // namespace
 
 QString helpText(const CommandInfo *command)
 {
     if (command) {
-        QString text = HelpText::tr("Usage: %1").arg(u"etcd-registry [options] "_s + command->name)
-                       + (command->arguments.isEmpty() ? QString() : u' ' + command->arguments)
-                       + u"\n\n"_s + command->summary.at(0).toUpper() + command->summary.mid(1)
-                       + u".\n"_s;
-        if (!command->text.isEmpty())
-            text += wrapped(command->text, 0, 0) + u'\n';
+        const QString text =
+            HelpText::tr("Usage: %1").arg(u"etcd-registry [options] "_s + command->name)
+            + (command->arguments.isEmpty() ? QString() : u' ' + command->arguments) + u"\n\n"_s
+            + wrapped(command->description(), 0, 0) + u'\n';
         return text + u'\n' + HelpText::tr("Options:") + u'\n' + optionLines(optionsOf(command));
     }
     QString text = HelpText::tr("Usage: etcd-registry [options] COMMAND ...") + u"\n\n"_s
-                   + wrapped(HelpText::tr("Registers services in etcd and finds them, like the npm "
-                                          "package etcd-registry."),
-                             0, 0)
+                   + wrapped(HelpText::tr("Register, discover and monitor services in etcd."), 0, 0)
                    + u"\n\n"_s + HelpText::tr("Commands:") + u'\n';
     for (const CommandInfo &each : commandTable())
-        text += line(each.name, each.summary, 14);
-    text +=
-        u'\n'
-        + HelpText::tr("Options of all of them (etcd-registry help COMMAND tells the others):")
-        + u'\n' + optionLines(optionsOf(nullptr)) + u'\n'
-        + wrapped(HelpText::tr("Exit status: 0 done, 1 nothing found, 2 wrong usage, 3 the cluster "
-                               "could not be reached or refused."),
-                  0, 0)
-        + u"\n\n"_s
-        + wrapped(HelpText::tr("CONNECTION is "
-                               "[http[s]://][USER:PASSWORD@]HOST[:PORT][,...][/NAMESPACE]"
-                               "[?OPTIONS], OPTIONS joined by &: refresh=true, api=auto|v2|v3, "
-                               "wire=auto|grpc|gateway, ca=FILE, cert=FILE, key=FILE, "
-                               "timeout=MS, deadline=MS, ttl=SECONDS, heartbeat=SECONDS."),
-                  0, 0)
-        + u'\n';
+        text += line(each.name,
+                     each.alias.isEmpty()
+                         ? each.summary
+                         : HelpText::tr("%1 (alias: %2)").arg(each.summary, each.alias),
+                     14);
+    text += u'\n'
+            + HelpText::tr("Global options (for command options, see etcd-registry help COMMAND):")
+            + u'\n' + optionLines(optionsOf(nullptr)) + u'\n' + HelpText::tr("Connection string:")
+            + u"\n  "_s + connectionSyntax + u"\n  "_s + wrapped(connectionDescription(), 2, 2)
+            + u"\n\n"_s + HelpText::tr("Connection options:") + u'\n'
+            + definitionLines(connectionOptionTable(), 27) + u'\n' + HelpText::tr("Exit status:")
+            + u'\n' + definitionLines(exitStatusTable(), 7);
     return text;
 }
 

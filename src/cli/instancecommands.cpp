@@ -143,9 +143,11 @@ bool LeaveCommand::confirm(const QList<Instance> &instances) const
     for (const Instance &instance : instances)
         complain(u"  %1  %2"_s.arg(instance.service, instance.url));
     complain(deleteConsequence(instances.constFirst().registry));
-    std::cerr
-        << tr("Deregister these on %1? [y/N] ").arg(m_options.connection.toString()).toStdString()
-        << std::flush;
+    const QString question =
+        instances.size() == 1 ? tr("Deregister 1 instance on %1 by deleting its key? [y/N] ")
+                              : tr("Deregister %n instances on %1 by deleting their keys? [y/N] ",
+                                   nullptr, int(instances.size()));
+    std::cerr << question.arg(m_options.connection.toString()).toStdString() << std::flush;
     std::string answer;
     std::getline(std::cin, answer);
     const QString given = QString::fromStdString(answer).trimmed().toLower();
@@ -193,7 +195,7 @@ void LeaveCommand::tellWhatIsGone()
     if (!gone.isEmpty() && !print(text(gone, m_options, Options::Output::Default)))
         return finish(Failed);
     if (m_error) {
-        complain(tr("%1 of %2 are gone.").arg(gone.size()).arg(m_instances.size()));
+        complain(tr("Deregistered %1 of %2 instances.").arg(gone.size()).arg(m_instances.size()));
         return fail(*m_error);
     }
     // An instance with a TTL may have an owner, who finds it missing at the next heartbeat.
@@ -220,7 +222,7 @@ void LeaveCommand::lookForOwners()
         m_instances.removeIf([&](const Instance &gone) {
             const bool isBack = there.value(gone.key, gone.createRevision) != gone.createRevision;
             if (isBack) {
-                complain(tr("%1  %2 is back: its owner put it back after %3 s.")
+                complain(tr("%1  %2 was re-registered by its owner after %3 s.")
                              .arg(gone.service, gone.url, after));
             }
             return isBack;

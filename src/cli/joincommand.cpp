@@ -71,7 +71,7 @@ void JoinCommand::tellJoined()
         instances += RegistrationReporter::instanceOf(layoutOf(own).encode(service).value(), own);
     }
     if (!instances.isEmpty())
-        complain(tr("Permanent keys written: %1. They stay when this command ends.")
+        complain(tr("Permanent keys written: %1. They remain after this command exits.")
                      .arg(instances.size()));
     const auto registrations = m_registry.registrations();
     for (const auto &registration : registrations)

@@ -66,9 +66,9 @@ void DetectCommand::tell(const Detection::Found &found)
         lines += plainLine(each.toString()) + u'\n';
     }
     if (found.isPartial)
-        complain(tr("This user may not read everything: only the usual places were looked at."));
+        complain(tr("Only keys that this user may read were searched."));
     if (found.hasMore)
-        complain(tr("The store has more parts than were looked at."));
+        complain(tr("Not all keys were searched: the keyspace is too large."));
     if (m_options.output == Output::Json || m_options.output == Output::JsonLines)
         return finishWith(jsonObjects(objects, m_options.output));
     for (const auto &[name, keys] : found.others)

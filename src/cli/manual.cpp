@@ -44,6 +44,14 @@ QString optionList(const QList<OptionInfo> &options)
     return result;
 }
 
+QString definitionList(const QList<Definition> &definitions)
+{
+    QString result;
+    for (const Definition &each : definitions)
+        result += u".TP\n\\fB%1\\fR\n%2\n"_s.arg(escaped(each.term), escaped(each.text));
+    return result;
+}
+
 } // namespace
 
 QString manualPage()
@@ -52,58 +60,25 @@ QString manualPage()
         u".\\\" SPDX-License-Identifier: MIT\n"
         ".TH ETCD-REGISTRY 1 \"\" \"etcd-registry-browser " ETCD_REGISTRY_VERSION "\" "
         "\"User Commands\"\n.SH NAME\netcd-registry \\- "_s
-        + ManualText::tr("join, leave, list and look up services in an etcd registry")
+        + ManualText::tr("register, discover and monitor services in etcd")
         + u"\n.SH SYNOPSIS\n.B etcd-registry\n.RI [ OPTIONS ]\n.I COMMAND\n.RI [ ARGUMENTS ]\n"
           ".SH DESCRIPTION\n"_s
         + paragraphs(ManualText::tr(
-            "A registry is a part of an etcd cluster in which services write where their instances "
-            "can be reached. Each instance keeps its entry alive by a heartbeat; the entry of one "
-            "that has died expires. The format is that of the npm package etcd-registry 2.1.1."))
+            "A registry is a set of etcd keys in which service instances publish their addresses. "
+            "Each instance keeps its key alive with heartbeats; the key expires when they stop. "
+            "The native layout is that of the npm package etcd-registry 2.1.1. Use --layout for "
+            "the registries of other frameworks."))
         + u".SH COMMANDS\n"_s;
     for (const CommandInfo &command : commandTable()) {
         text += u".SS "_s + escaped(command.name) + u' ' + escaped(command.arguments) + u'\n'
-                + escaped(command.summary.at(0).toUpper() + command.summary.mid(1) + u'.') + u'\n';
-        if (!command.text.isEmpty())
-            text += u".PP\n"_s + paragraphs(command.text);
+                + paragraphs(command.description());
         text += optionList(ownOptions(command));
     }
-    return text + u".SH OPTIONS OF ALL COMMANDS\n"_s + optionList(optionsOf(nullptr))
-           + u".SH CONNECTION STRING\n"
-             ".RI [ PROTOCOL ://][ USER : PASSWORD @] HOST [: PORT \"][, \" ...][/ NAMESPACE "
-             "\"][?\" "
-             "OPTION = VALUE & ...]\n.PP\n"_s
-           + paragraphs(ManualText::tr(
-               "The protocol is http or https, the port 4001 unless it is given. The options are "
-               "api (auto, v2 or v3), wire (auto, grpc or gateway: how v3 is spoken), refresh "
-               "(true follows the membership of the cluster), ca, cert and key (PEM files, for "
-               "https), timeout and deadline (milliseconds for one attempt, and for an operation "
-               "with all its attempts), ttl and heartbeat (seconds), servername and pin (the name "
-               "or the "
-               "SHA-256 fingerprint of the servers' certificate), proxy (http://host:port, "
-               "socks5://host:port or system), tunnel (a host that ssh can log in to) and readonly "
-               "(true refuses whatever would change the cluster)."))
-           + u".SH ENVIRONMENT\n.TP\n.B ETCD_REGISTRY\n"_s
-           + escaped(ManualText::tr("The connection, where --etcd is not given."))
-           + u"\n.TP\n.BR ETCD_REGISTRY_PASSWORD \", \" ETCD_REGISTRY_PASSPHRASE\n"_s
-           + escaped(
-               ManualText::tr("The password of the connection's user, and the passphrase of the "
-                              "client certificate's key."))
-           + u"\n.TP\n.BR ETCDCTL_ENDPOINTS \", \" ETCDCTL_CACERT \", \" ETCDCTL_CERT \", \" "
-             "ETCDCTL_KEY \", \" ETCDCTL_USER \", \" ETCDCTL_PASSWORD\n"_s
-           + escaped(ManualText::tr(
-               "etcdctl's variables count for what neither of them says. Where they name a "
-               "certificate, hosts without a protocol are https. The password of a user without "
-               "one is asked for on a terminal. What else is set of etcdctl's and not used is "
-               "told on standard error."))
-           + u"\n.TP\n.B NO_COLOR\n"_s
-           + escaped(ManualText::tr("If set, colours only with --color always."))
-           + u"\n.SH EXIT STATUS\n.TP\n.B 0\n"_s + ManualText::tr("Done.") + u"\n.TP\n.B 1\n"_s
-           + ManualText::tr(
-               "Nothing was found, or a leave was declined; or, by doctor, something was.")
-           + u"\n.TP\n.B 2\n"_s + ManualText::tr("The command line is wrong.") + u"\n.TP\n.B 3\n"_s
-           + ManualText::tr("The cluster can't be reached, or it refused.") + u"\n.PP\n"_s
-           + escaped(ManualText::tr("join with a COMMAND ends with the status of that."))
-           + u"\n.SH EXAMPLES\n.nf\n"_s
+    return text + u".SH GLOBAL OPTIONS\n"_s + optionList(optionsOf(nullptr))
+           + u".SH CONNECTION STRING\n.nf\n"_s + escaped(connectionSyntax) + u"\n.fi\n.PP\n"_s
+           + paragraphs(connectionDescription()) + definitionList(connectionOptionTable())
+           + u".SH ENVIRONMENT\n"_s + definitionList(environmentTable()) + u".SH EXIT STATUS\n"_s
+           + definitionList(exitStatusTable()) + u".SH EXAMPLES\n.nf\n"_s
            + escaped(
                u"etcd-registry -e 10.0.0.1:2379,10.0.0.2:2379/shop list\n"
                "etcd-registry -e 10.0.0.1:2379/shop join orders -- node server.js\n"

@@ -34,7 +34,7 @@ QString status(const Node &node, const QList<Node> &all)
     if (const QString condition = conditionOf(node); !condition.isEmpty())
         told += condition;
     if (lacksV2(node, all))
-        told += MembersCommand::tr("serves no v2");
+        told += MembersCommand::tr("v2 API disabled");
     return told.isEmpty() ? u"ok"_s : told.join("; "_L1);
 }
 
@@ -50,7 +50,7 @@ QString role(const Node &node)
         return MembersCommand::tr("yes");
     if (node.learner)
         return MembersCommand::tr("learner");
-    return isRoleUnseen(node) ? MembersCommand::tr("could not be seen") : QString();
+    return isRoleUnseen(node) ? MembersCommand::tr("unknown") : QString();
 }
 
 /// As the connection string has it.

@@ -8,6 +8,7 @@
 #include "cli/layoutcommands.h"
 #include "cli/profilelist.h"
 #include "cli/transfer.h"
+#include "cli/unknowncommand.h"
 #include "layout/documentfields.h"
 #include "layout/layouts.h"
 
@@ -62,7 +63,8 @@ public:
             return listProfiles(m_result);
         if (understood && words.value(0) == "layouts"_L1 && readCommand(words) && readOutput())
             return listLayouts(m_result);
-        if (!understood)
+        // An unknown command explains its unknown options.
+        if (!understood && (words.isEmpty() || std::ranges::any_of(words, findCommand)))
             fail(m_parser.errorText());
         else if (readCommand(words) && readOutput() && readNumbers() && readConnection())
             readServices();
@@ -86,7 +88,7 @@ private:
         const CommandInfo *command = findCommand(words.value(0));
         const bool lacksName =
             command && command->most > 0 && words.size() <= std::max(command->least, 1);
-        return words.value(0) != "join"_L1
+        return (!command || command->name != "join"_L1)
                && (lacksName || m_result.program.value(0).startsWith(u'-'));
     }
 
@@ -111,20 +113,19 @@ private:
             return fail(tr("A command is missing: %1.").arg(names.join(u", "_s)));
         const CommandInfo *command = findCommand(words[0]);
         if (!command || words[0] == "help"_L1)
-            return fail(tr("Unknown command %1.").arg(words.last()));
-        m_result.command = words[0];
+            return fail(unknownCommandText(words.value(command ? 1 : 0)));
+        m_result.command = command->name;
         m_result.arguments = words.mid(1);
         if (m_result.arguments.size() < command->least)
             return fail(tr("%1 needs %2.").arg(words[0], command->arguments));
         // As of a variable that is not set: nobody means all services, or all URLs, by that.
         if (m_result.arguments.contains(QString()))
-            return fail(tr("An argument is empty: leave it out, or say what is meant."));
+            return fail(tr("An argument is empty: omit it or give a value."));
         const auto isAddress = [](const QString &word) { return word.contains("://"_L1); };
-        const auto address = std::ranges::find_if(m_result.arguments, isAddress);
-        if (address != m_result.arguments.end())
-            return fail(tr("%1 is an address: the cluster is named by --etcd.").arg(*address));
+        if (std::ranges::any_of(m_result.arguments, isAddress))
+            return fail(tr("Unexpected URL argument. Pass a connection string with --etcd."));
         if (m_result.arguments.size() > command->most) {
-            return fail(tr("%1 is one word too many: put a name with blanks in quotes.")
+            return fail(tr("Unexpected argument %1. Quote a name that contains spaces.")
                             .arg(m_result.arguments[command->most]));
         }
         const QList<OptionInfo> known = optionsOf(command);
@@ -136,7 +137,7 @@ private:
                 return fail(tr("%1 has no option %2.").arg(words[0], name));
             if (!option->value.isEmpty() && option->name != "etcd"_L1
                 && m_parser.values(name).contains(QString()))
-                return fail(tr("--%1 is empty: leave it out, or give a value.").arg(option->name));
+                return fail(tr("--%1 is empty: omit it or give a value.").arg(option->name));
         }
         m_result.verbose = m_parser.isSet(u"verbose"_s);
         m_result.yes = m_parser.isSet(u"yes"_s);
@@ -152,12 +153,12 @@ private:
                                      command->choices.join(u", "_s), m_result.format));
             }
         }
-        return words[0] == "join"_L1 ? readProgram()
-               : words[0] == "leave"_L1
+        return command->name == "join"_L1 ? readProgram()
+               : command->name == "leave"_L1
                    ? readLeave()
                    : m_result.program.isEmpty()
-                         || fail(
-                             tr("%1 runs no command: leave out what follows --.").arg(words[0]));
+                         || fail(tr("%1 does not run a command: remove the arguments after --.")
+                                     .arg(words[0]));
     }
 
     bool readProgram()
@@ -166,8 +167,8 @@ private:
         if (server.isEmpty())
             return true;
         if (!server.endsWith(".js"_L1) || !m_result.program.isEmpty())
-            return fail(tr("%1 is one word too many: put a command after --, and a name with "
-                           "blanks in quotes.")
+            return fail(tr("Unexpected argument %1. Put a command after --, and quote a name that "
+                           "contains spaces.")
                             .arg(server));
         m_result.program = QStringList{u"node"_s, server};
         return true;
@@ -176,11 +177,11 @@ private:
     bool readLeave()
     {
         if (m_result.name().isEmpty() && m_result.url.isEmpty()) {
-            return fail(tr("leave needs the NAME of a service, or --url: this command holds no "
-                           "registrations of its own that it could leave."));
+            return fail(tr("Select the instances to deregister with a service NAME or --url."));
         }
         return m_result.yes || isatty(STDIN_FILENO)
-               || fail(tr("leave asks first, and there is no terminal to answer on: add --yes."));
+               || fail(tr("Can't ask for confirmation without a terminal. Add --yes to deregister "
+                          "the instances."));
     }
 
     /// The index of an option's value among its choices, -1 if it has no value; nothing (and an
@@ -264,7 +265,8 @@ private:
         if (connection.layout == "all"_L1 && !descriptionOf(connection))
             return readAllLayouts();
         if (!connection.root.isEmpty() && connection.layout == "native"_L1)
-            return fail(tr("--root needs a --layout: the native one begins with services/."));
+            return fail(tr("--root needs a --layout other than native, whose key prefix is always "
+                           "services/."));
         if (const Result<void> known = checkLayout(connection); !known)
             return fail(known.error().detail);
         const QStringList readers{u"copy-as"_s, u"doctor"_s, u"export"_s, u"list"_s,
@@ -320,7 +322,7 @@ private:
                                                         : 1e3);
         if (match.hasMatch() && milliseconds < std::numeric_limits<int>::max())
             return std::chrono::milliseconds(qint64(milliseconds));
-        fail(tr("--%1 must be a time like 30s, 500ms, 5m or 1h, not %2.")
+        fail(tr("--%1 must be a duration such as 500ms, 30s, 5m or 1h, not %2.")
                  .arg(option, value(option)));
         return {};
     }
@@ -367,7 +369,7 @@ private:
         if (!services)
             return fail(m_result.arguments[0] + u": "_s + services.error().message());
         if (services->isEmpty())
-            return fail(tr("%1: there is nothing in it.").arg(m_result.arguments[0]));
+            return fail(tr("%1 contains no instances.").arg(m_result.arguments[0]));
         m_result.services = *services;
         return true;
     }
@@ -391,13 +393,16 @@ private:
             return false;
         const int count = m_result.count;
         if (count > 1 && !m_result.program.isEmpty())
-            return fail(tr("--count does not go with a command, which has one port."));
+            return fail(tr("--count can't be used with a command, which gets a single port."));
         if (m_result.output != Options::Output::Default && !m_result.program.isEmpty())
-            return fail(tr("--output does not go with a command, whose output is its own."));
+            return fail(tr("--output and --json can't be used with a command, which writes to "
+                           "stdout itself."));
         if (count > 1 && *port == 0)
-            return fail(tr("--count needs --port: instances differ by their port."));
+            return fail(tr("--count needs --port, because each instance gets its own port."));
         if (*port + count - 1 > lastPort)
-            return fail(tr("%1 ports from %2 on are more than there are.").arg(count).arg(*port));
+            return fail(tr("%1 consecutive ports starting at %2 would exceed port 65535.")
+                            .arg(count)
+                            .arg(*port));
 
         service.name = m_result.name();
         service.hostname = value(u"hostname"_s);

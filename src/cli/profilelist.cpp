@@ -29,8 +29,8 @@ Message listProfiles(const Options &options)
         return {Failed, fault};
     if (profiles.all().isEmpty())
         return {NothingFound,
-                ProfileListText::tr("No connection is saved. etcd-registry-browser saves them, "
-                                    "on its first page.")};
+                ProfileListText::tr(
+                    "No saved connections. Save one on the start page of etcd-registry-browser.")};
     Table table({ProfileListText::tr("NAME"), ProfileListText::tr("FOLDER"),
                  ProfileListText::tr("ENVIRONMENT"), ProfileListText::tr("CONNECTION")});
     QByteArrayList objects;

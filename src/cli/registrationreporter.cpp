@@ -52,7 +52,7 @@ Instance RegistrationReporter::instanceOf(const Registration &registration,
 
 QString RegistrationReporter::replacedText(const QString &name, const Instance &found)
 {
-    return tr("%1 was registered already, with another document, which is replaced: %2")
+    return tr("%1 was already registered with a different document, which was overwritten: %2")
         .arg(name, documentOf(found));
 }
 
@@ -79,15 +79,16 @@ void RegistrationReporter::tell(const Registration &registration)
     told.states.insert(registration.state);
     switch (registration.state) {
     case State::Late:
-        return complain(tr("%1 is late with its heartbeat. %2").arg(name, cause));
+        return complain(tr("%1 missed a heartbeat. %2").arg(name, cause));
     case State::Lost:
-        return complain(tr("%1 is lost until a heartbeat gets through. %2").arg(name, cause));
+        return complain(
+            tr("%1 is presumed expired until a heartbeat succeeds. %2").arg(name, cause));
     case State::Rejoining:
-        return complain(tr("%1 is being joined again. %2").arg(name, cause));
+        return complain(tr("%1 is being re-registered. %2").arg(name, cause));
     case State::Left:
         if (wasLeaving)
             return;
-        complain(tr("%1 is let go. %2").arg(name, cause));
+        complain(tr("%1 will not be re-registered. %2").arg(name, cause));
         Q_EMIT letGo();
         return;
     case State::Failed:
@@ -109,8 +110,7 @@ void RegistrationReporter::tellFound(const Registration &registration, Told &tol
     const bool wasThere = !std::exchange(told.found, true) && registration.state == State::Joining
                           && registration.service.whenThere == WhenThere::Replace;
     if (registration.contested && !std::exchange(told.contested, true)) {
-        complain(tr("%1: two owners fight over it. Another program writes another document there: "
-                    "%2")
+        complain(tr("Write conflict on %1. Another client keeps writing a different document: %2")
                      .arg(nameOf(registration, m_registry.connection()),
                           documentOf(*registration.found)));
     } else if (wasThere) {
@@ -120,11 +120,11 @@ void RegistrationReporter::tellFound(const Registration &registration, Told &tol
 
 void RegistrationReporter::tellNotLeft(const Registration &registration) const
 {
-    complain(tr("%1 could not be left, and expires by itself within %2 s. %3")
+    complain(tr("%1 could not be deregistered and will expire within %2 s. %3")
                  .arg(nameOf(registration, m_registry.connection()))
                  .arg(std::chrono::ceil<std::chrono::seconds>(registration.service.ttl).count())
                  .arg(registration.lastError ? registration.lastError->message()
-                                             : tr("The cluster does not answer.")));
+                                             : tr("The cluster is not responding.")));
 }
 
 QFuture<bool> RegistrationReporter::shutDown()

@@ -39,9 +39,9 @@ void RunCommand::start()
     const Instance instance = RegistrationReporter::instanceOf(*record, m_options.connection);
     const quint16 port = instance.port.toUShort();
     if (isPortTaken(port)) {
-        complain(tr("Port %1 is taken: another program accepts connections on it. Stop that, or "
-                    "choose another --port.")
-                     .arg(port));
+        complain(
+            tr("Port %1 is in use by another program. Stop that program or choose another --port.")
+                .arg(port));
         return finish(WrongUsage);
     }
     warnAbout({m_service});
@@ -61,8 +61,8 @@ void RunCommand::prepare(const QString &hostname, quint16 port)
     connect(&m_retryTimer, &QTimer::timeout, this, &RunCommand::update);
     connect(&m_silenceTimer, &QTimer::timeout, this, [this, port] {
         m_tellJoined = true;
-        complain(tr("%1 is not registered yet: the command accepts no connections on port %2, "
-                    "which is PORT in its environment.")
+        complain(tr("%1 is not registered yet: the command is not accepting connections on port %2 "
+                    "(PORT in its environment).")
                      .arg(m_name)
                      .arg(port));
     });
@@ -83,9 +83,10 @@ void RunCommand::startServer(const QString &hostname, quint16 port)
         if (error != QProcess::FailedToStart)
             return;
         const int status = m_server.status();
-        complain(status == ChildProcess::notFound
-                     ? tr("%1 was not found. Install it, or tell its path.").arg(m_server.program())
-                     : tr("%1 can't be run. %2.").arg(m_server.program(), m_server.errorString()));
+        complain(
+            status == ChildProcess::notFound
+                ? tr("%1 was not found. Install it or give its full path.").arg(m_server.program())
+                : tr("%1 can't be run. %2.").arg(m_server.program(), m_server.errorString()));
         finish(ExitStatus(status));
     });
     m_silenceTimer.start(silence);
@@ -130,8 +131,7 @@ void RunCommand::join()
         m_registry.explained(joined.error()) | then(this, [this](const Error &error) {
             const QString reason = error.message();
             if (std::exchange(m_whyNotJoined, reason) != reason)
-                complain(
-                    tr("%1 could not be registered; this is tried again. %2").arg(m_name, reason));
+                complain(tr("%1 could not be registered; retrying. %2").arg(m_name, reason));
         });
         m_retryTimer.start(m_retryDelay);
         m_retryDelay = std::min(2 * m_retryDelay, longestRetry);
@@ -154,17 +154,17 @@ void RunCommand::tellWhereItListens(const Instance &instance)
                 socket->deleteLater();
                 if (error != QAbstractSocket::ConnectionRefusedError)
                     return;
-                complain(tr("%1: the command accepts connections from this machine only, and "
-                            "nobody else reaches it at %2. Let it listen on 0.0.0.0, or register "
-                            "it with --hostname 127.0.0.1.")
-                             .arg(m_name, instance.host));
+                complain(
+                    tr("%1 is unreachable from other hosts: the command refuses connections at %2. "
+                       "Make it listen on 0.0.0.0, or register it with --hostname 127.0.0.1.")
+                        .arg(m_name, instance.host));
             });
     socket->connectToHost(address, instance.port.toUShort());
 }
 
 void RunCommand::leaveMeanwhile()
 {
-    complain(tr("%1 is left: the command accepts no connections any more.").arg(m_name));
+    complain(tr("Deregistering %1: the command no longer accepts connections.").arg(m_name));
     m_tellJoined = true;
     m_isLeaving = true;
     m_registry.leaveAll() | then(this, [this](const Result<void> &) { // m_reporter tells errors

@@ -5,6 +5,7 @@
 #include "base/plaintext.h"
 #include "cli/output.h"
 #include "cli/table.h"
+#include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
@@ -113,7 +114,13 @@ void StatusCommand::report()
     if ((!all.empty() || m_options.output == Options::Output::Json)
         && !print(listed(table, objects, serviceNames, m_options)))
         return finish(Failed);
-    const bool isWhole = reportGaps();
+    bool isWhole = reportGaps();
+    // With a layout, the result does not depend on finding other registries.
+    if (!descriptionOf(m_options.connection) && !m_session.registries().gaps().isEmpty()) {
+        complain(tr("Services in undetected registries may be unhealthy. Use --layout NAME to "
+                    "check a single registry."));
+        isWhole = false;
+    }
     if (all.empty())
         reportNothingFound();
     finish(isWhole && !all.empty() && all.front().state == ServiceState::Healthy ? Done

@@ -117,7 +117,7 @@ bool SurveyCommand::reportGaps() const
 {
     QStringList errors = m_session.errors();
     if (const auto &error = m_session.status().error)
-        errors.append(tr("This may be out of date. %1").arg(error->message()));
+        errors.append(tr("The results may be out of date. %1").arg(error->message()));
     const QStringList lines = errors + m_session.registries().gaps();
     for (const QString &line : lines)
         complain(line);

@@ -57,17 +57,19 @@ Result<Line> lineIn(const QByteArray &text)
             bool ok = false;
             const double seconds = field.value.toDouble(&ok);
             if (!ok || !(seconds >= 1) || seconds > 1e9)
-                return refusal(TransferText::tr("ttl must be a number of seconds, 1 at least"));
+                return refusal(
+                    TransferText::tr("ttl must be a number of seconds from 1 to 1000000000"));
             line.ttl = std::chrono::milliseconds(std::llround(seconds * 1000));
         } else if (field.name == "ttl"_L1) {
             line.neverExpires = true;
         } else {
-            return refusal(TransferText::tr("%1 is none of layout, root, key, ttl and document")
-                               .arg(field.name));
+            return refusal(
+                TransferText::tr("unknown field %1; expected layout, root, key, ttl or document")
+                    .arg(field.name));
         }
     }
     if (!line.key.isValidUtf16())
-        return refusal(TransferText::tr("key is no text"));
+        return refusal(TransferText::tr("key is not valid Unicode"));
     return line;
 }
 
@@ -139,7 +141,7 @@ Result<Service> serviceIn(const QByteArray &text, const Service &preset,
     }
     service.nameSpace = line->key.isEmpty() ? to.nameSpace : instance.nameSpace;
     if (!to.nameSpace.isEmpty() && !(service.nameSpace + u'/').startsWith(to.nameSpace + u'/')) {
-        return refusal(TransferText::tr("%1 is not below the namespace of the connection, %2")
+        return refusal(TransferText::tr("%1 is outside the connection's namespace, %2")
                            .arg(line->key, to.nameSpace));
     }
     if (from.layout == to.layout) {
@@ -149,7 +151,7 @@ Result<Service> serviceIn(const QByteArray &text, const Service &preset,
             service.key.replace(0, source.prefix({}).size(), target.prefix({}));
     } else if (!line->key.isEmpty()
                && (instance.problem == Instance::Problem::KeyShape || instance.url.isEmpty())) {
-        return refusal(TransferText::tr("%1 tells no address").arg(line->key));
+        return refusal(TransferText::tr("%1 has no address").arg(line->key));
     } else {
         setFrom(service, instance, source, target);
     }

@@ -20,13 +20,12 @@ static void tellWhatIsLeftOut(const QList<Instance> &instances)
         std::ranges::count(instances, Instance::Problem::NotAnObject, &Instance::problem);
     const auto all = instances.size() - std::ranges::count_if(instances, isWhole);
     if (broken > 0) {
-        complain(broken == 1 ? ExportCommand::tr("1 value that is no document was left out.")
-                             : ExportCommand::tr("%n values that are no documents were left out.",
-                                                 {}, int(broken)));
+        complain(broken == 1 ? ExportCommand::tr("Skipped 1 invalid value.")
+                             : ExportCommand::tr("Skipped %n invalid values.", {}, int(broken)));
     }
     if (all > broken) {
-        complain(all - broken == 1 ? ExportCommand::tr("1 key that is no UTF-8 was left out.")
-                                   : ExportCommand::tr("%n keys that are no UTF-8 were left out.",
+        complain(all - broken == 1 ? ExportCommand::tr("Skipped 1 key that is not valid UTF-8.")
+                                   : ExportCommand::tr("Skipped %n keys that are not valid UTF-8.",
                                                        {}, int(all - broken)));
     }
 }
@@ -37,8 +36,7 @@ static void tellUnknownTtls(const Snapshot &snapshot, const ConnectionString &co
     const auto isUnknown = [](const Instance &each) { return each.hasTtl && !each.ttl; };
     if (std::ranges::any_of(snapshot.instances, isUnknown)) {
         complain(
-            ExportCommand::tr("TTLs could not be read: where one is written, it is that of the "
-                              "connection, %1 s.")
+            ExportCommand::tr("TTLs could not be read. Using the connection's TTL, %1 s, instead.")
                 .arg(std::chrono::ceil<std::chrono::seconds>(connection.ttl).count()));
     }
 }
@@ -87,7 +85,7 @@ void WriteCommand::writeNext()
                   return;
               if (!written) {
                   complain(
-                      tr("%1 of %2 were written.").arg(m_written).arg(m_options.services.size()));
+                      tr("Wrote %1 of %2 keys.").arg(m_written).arg(m_options.services.size()));
                   return fail(written.error());
               }
               if (written->replaced)
@@ -122,13 +120,13 @@ void CopyAsCommand::start()
                   without += command.isEmpty();
               }
               if (without > 0) {
-                  complain(
-                      without == 1
-                          ? tr("1 value has no such command: it is broken or belongs into another "
-                               "store, or its key or name can be no argument.")
-                          : tr("%n values have no such command: they are broken or belong into "
-                               "another store, or their keys or names can be no argument.",
-                               {}, without));
+                  complain(without == 1 ? tr("Skipped 1 instance that this format can't express: "
+                                             "it is broken, needs the other etcd API, or has a key "
+                                             "or name that can't be passed as an argument.")
+                                        : tr("Skipped %n instances that this format can't express: "
+                                             "they are broken, need the other etcd API, or have "
+                                             "keys or names that can't be passed as arguments.",
+                                             {}, without));
               }
               if (!text.isEmpty())
                   finishWith(text);

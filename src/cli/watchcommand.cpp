@@ -80,7 +80,7 @@ void WatchCommand::end()
     if (m_begun)
         return finish(m_options.until.isEmpty() ? Done : NothingFound);
     if (!m_complained)
-        complain(tr("%1 has not answered yet.").arg(m_options.connection.toString()));
+        complain(tr("%1 has not responded yet.").arg(m_options.connection.toString()));
     finish(Failed);
 }
 
@@ -163,8 +163,8 @@ void WatchCommand::tellLate()
         m_uncheckedNotice.setRemainingTime(uncheckedPatience);
     } else if (m_uncheckedNotice.hasExpired()) {
         m_uncheckedNotice.setRemainingTime(5min);
-        complain(tr("The leases of %1 of %2 instances are not checked now, so these may expire "
-                    "without being reported as late.")
+        complain(tr("The leases of %1 of %2 instances are currently unchecked, so these instances "
+                    "may expire without being reported as late.")
                      .arg(unchecked)
                      .arg(m_instances.size()));
     }
@@ -185,7 +185,7 @@ void WatchCommand::tellStatus(const LiveStatus &status)
     using Freshness = LiveStatus::Freshness;
     const Freshness before = std::exchange(m_freshness, status.freshness);
     if (status.freshness == Freshness::Live && before == Freshness::Stale)
-        complain(tr("%1 answers again.").arg(status.endpoint));
+        complain(tr("Reconnected to %1.").arg(status.endpoint));
     if (!status.error)
         return;
     if (status.freshness == Freshness::Connecting && !status.error->retryable())
@@ -194,7 +194,7 @@ void WatchCommand::tellStatus(const LiveStatus &status)
     if (status.freshness == before && (before != Freshness::Connecting || isTold))
         return;
     if (status.freshness == Freshness::Stale || status.freshness == Freshness::Connecting)
-        complain(status.error->message() + u' ' + tr("It is tried again."));
+        complain(status.error->message() + u' ' + tr("Retrying."));
     m_complained = true;
 }
 
@@ -202,13 +202,13 @@ void WatchCommand::tellEvent(const LiveEvent &event)
 {
     switch (event.kind) {
     case LiveEvent::Kind::HeldBack:
-        return complain(tr("Live by looking each 2 s: something between here and etcd holds back "
-                           "events (a proxy that buffers?)."));
+        return complain(tr("Polling every 2 s: watch events are not arriving, possibly because a "
+                           "proxy buffers them."));
     case LiveEvent::Kind::Streaming:
-        return complain(tr("Live by events again, from %1.").arg(event.endpoint));
+        return complain(tr("Receiving watch events again from %1.").arg(event.endpoint));
     case LiveEvent::Kind::Replaced:
-        return complain(tr("This is another cluster now, set up anew at the same addresses. All "
-                           "was listed again."));
+        return complain(
+            tr("A new cluster is running at the same addresses. All instances were reloaded."));
     default:
         return;
     }

@@ -110,7 +110,8 @@ void TestApply::usage_data()
     QTest::newRow("no file") << QByteArray() << QByteArray("Can't read /does/not/exist: ");
     QTest::newRow("no JSON") << QByteArray("{\n  'a'") << QByteArray("Line 2, column 3: a name");
     QTest::newRow("no ttl") << QByteArray(R"({"registrations":[{"name":"a","ttl":-1}]})")
-                            << QByteArray("Line 1, column 37: a number of seconds from 1 to");
+                            << QByteArray(
+                                   "Line 1, column 37: expected a number of seconds from 1 to");
 }
 
 void TestApply::usage()
@@ -224,7 +225,7 @@ void TestApply::behaves()
     QCOMPARE(cli.end().status(), 0);
     QCOMPARE(documents(api), QByteArrayList());
     QVERIFY2(cli.error.contains("3 of 3 joined; pauses: 1, changes: ")
-                 && cli.error.contains(", left by themselves: 1."),
+                 && cli.error.contains(", graceful shutdowns: 1."),
              cli.error);
 }
 
@@ -271,7 +272,8 @@ void TestApply::isStoppedWhileItJoins()
     if (cli.status() == 0)
         QCOMPARE(documents(api), QByteArrayList());
     else // three seconds were not enough, and it said so
-        QVERIFY2(cli.error.contains("could not be left, and expires"), cli.error.left(300));
+        QVERIFY2(cli.error.contains("could not be deregistered and will expire"),
+                 cli.error.left(300));
     QTRY_COMPARE(documents(api), QByteArrayList());
 }
 

@@ -128,11 +128,11 @@ void TestCli::usage_data()
     row("", "command is missing");
     row("frobnicate", "frobnicate");
     row("--frobnicate list", "frobnicate");
-    row("list a b", "one word too many");
+    row("list a b", "Unexpected argument b");
     row("list http://127.0.0.1:2379", "--etcd");
     row("list --port 1", "list has no option port");
     row("list --output xml", "table, json, jsonl, names");
-    row("list web -- true", "leave out what follows --");
+    row("list web -- true", "remove the arguments after --");
     row("help frobnicate", "frobnicate");
     row("join", "NAME");
     row("lookup", "NAME");
@@ -150,7 +150,7 @@ void TestCli::usage_data()
     row("join web --field x", "key=text");
     row("join web --field =x", "key=text");
     row("join web --field :=1", "key=text");
-    row("join web --field n:=1x", "1x is no JSON");
+    row("join web --field n:=1x", "1x is not valid JSON");
     row("join web --doc /does/not/exist", "/does/not/exist");
 }
 
@@ -200,7 +200,7 @@ void TestCli::helpAndVersion()
         help.run();
         QCOMPARE(help.status(), 0);
         QVERIFY(help.output.startsWith("Usage: etcd-registry [options] COMMAND"));
-        QVERIFY(help.output.simplified().contains("Exit status: 0 done, 1 nothing found, 2 wrong"));
+        QVERIFY(help.output.simplified().contains("Exit status: 0 Success. 1 Nothing was found"));
         QCOMPARE(help.error, QByteArray());
     }
     for (const auto &arguments :
@@ -352,11 +352,11 @@ void TestCli::isTaken()
     Cli leave(at(store, u"taken"_s, {u"leave"_s, u"web"_s, u"--yes"_s}));
     QCOMPARE(leave.run().status(), 0);
     QCOMPARE(letsGo.end().status(), 3);
-    QVERIFY2(letsGo.error.contains("is let go"), letsGo.error);
+    QVERIFY2(letsGo.error.contains("will not be re-registered"), letsGo.error);
     QCOMPARE(Cli(at(store, u"taken"_s, {u"list"_s})).run().status(), 0);
     holds.terminate();
     QCOMPARE(holds.end().status(), 0);
-    QVERIFY2(holds.error.contains("is being joined again")
+    QVERIFY2(holds.error.contains("is being re-registered")
                  && holds.error.contains("is alive again"),
              holds.error);
 }
@@ -377,17 +377,17 @@ void TestCli::takesOver()
     Cli second(join({}));
     QVERIFY(second.startAndRead(1));
     for (Cli *each : {&first, &second})
-        QTRY_VERIFY(each->errorSoFar().contains("two owners fight"));
+        QTRY_VERIFY(each->errorSoFar().contains("Write conflict"));
     QVERIFY(waitForTtl(m_etcd, Api::V3, 3s)); // both go on writing
     for (Cli *each : {&first, &second}) {
         each->terminate();
         QCOMPARE(each->end().status(), 0);
-        QVERIFY2(each->error.count("two owners fight") == 1, each->error);
+        QVERIFY2(each->error.count("Write conflict") == 1, each->error);
         QVERIFY2(each->error.count('\n') <= 5, each->error);
     }
-    QVERIFY2(second.error.count("was registered already") == 1 && second.error.contains("prod"),
+    QVERIFY2(second.error.count("was already registered") == 1 && second.error.contains("prod"),
              second.error);
-    QVERIFY(!first.error.contains("was registered already"));
+    QVERIFY(!first.error.contains("was already registered"));
 }
 
 /// A key that went while the store is full is said to be joined again once, when it is.
@@ -412,7 +412,7 @@ void TestCli::saysOnceThatThereIsNoRoom()
     QTRY_VERIFY(join.errorSoFar().contains("is alive again"));
     join.terminate();
     QCOMPARE(join.end().status(), 0);
-    QVERIFY2(join.error.count("is being joined again") == 1
+    QVERIFY2(join.error.count("is being re-registered") == 1
                  && join.error.count("is alive again") == 1,
              join.error);
     QVERIFY2(join.error.count('\n') <= 3, join.error);
@@ -431,7 +431,7 @@ void TestCli::holdsInV2WhereV3IsFull()
     };
     Cli refused(join(u"v3"_s));
     QCOMPARE(refused.run().status(), 3);
-    QVERIFY2(refused.error.contains("has no room for it"), refused.error);
+    QVERIFY2(refused.error.contains("Storage quota exceeded"), refused.error);
     Held held(join(u"v2"_s));
     QVERIFY(held.joined);
     QVERIFY(waitForTtl(etcd, Api::V2, 2s));
@@ -517,10 +517,10 @@ void TestCli::leave()
     QVERIFY2(isOneLine(other.error), other.error);
     Cli otherUrl(leave({u"a.b"_s, u"--url"_s, u"http://4"_s}));
     QCOMPARE(otherUrl.run().status(), 1);
-    QCOMPARE(otherUrl.error, "No instance of a.b here has the URL http://4.\n");
+    QCOMPARE(otherUrl.error, "No instance of a.b in this namespace has the URL http://4.\n");
     Cli noUrl(leave({u"--url"_s, u"http://9"_s}));
     QCOMPARE(noUrl.run().status(), 1);
-    QCOMPARE(noUrl.error, "No instance here has the URL http://9.\n");
+    QCOMPARE(noUrl.error, "No instance in this namespace has the URL http://9.\n");
 
     Cli one(leave({u"a.b"_s, u"--url"_s, u"http://2"_s}));
     QCOMPARE(one.run().status(), 0);
@@ -560,6 +560,9 @@ void TestCli::leaveAsks()
     const auto key = u"services/ask/web/1"_s;
     const QByteArray document = R"({"name":"web","url":"http://1"})";
     QVERIFY(m_etcd.put(Api::V3, key, document));
+    const int count = answer == "yes\n" ? 2 : 1;
+    if (count == 2)
+        QVERIFY(m_etcd.put(Api::V3, key + u'b', document));
 
     const int terminal = posix_openpt(O_RDWR | O_NOCTTY);
     QVERIFY(terminal >= 0 && grantpt(terminal) == 0 && unlockpt(terminal) == 0);
@@ -575,9 +578,14 @@ void TestCli::leaveAsks()
 
     QCOMPARE(cli.status(), left ? 0 : 1);
     QVERIFY2(cli.error.contains("web  http://1\n"), cli.error);
-    QVERIFY2(cli.error.contains("[y/N]"), cli.error);
+    QVERIFY2(
+        cli.error.contains(count == 1 ? "Deregister 1 instance on " : "Deregister 2 instances on "),
+        cli.error);
+    QVERIFY2(cli.error.contains(count == 1 ? "by deleting its key? [y/N]"
+                                           : "by deleting their keys? [y/N]"),
+             cli.error);
     QCOMPARE(cli.error.endsWith("Nothing was deleted.\n"), !left);
-    QCOMPARE(cli.output, left ? "web http://1\n" : "");
+    QCOMPARE(cli.output, QByteArray("web http://1\n").repeated(left ? count : 0));
     QCOMPARE(m_etcd.get(Api::V3, key).has_value(), !left);
 }
 
@@ -601,22 +609,22 @@ void TestCli::saysWhereANameIs()
     QVERIFY(says(u"v3"_s, u"here"_s, {u"list"_s, u"lamp"_s}, lamp + '.'));
     QVERIFY(says(u"v2"_s, u"here"_s, {u"list"_s, u"lamp"_s}, lamp + " (v3 store: api=v3)."));
 
-    const QByteArray there = "there is a namespace: it belongs behind the hosts, as in HOST/there";
+    const QByteArray there = "there is a namespace. Write it after the hosts, as in HOST/there";
     const QStringList leave{u"leave"_s, u"there"_s, u"--yes"_s};
-    QVERIFY(says(u"v3"_s, {}, leave, there + ", and the name is bulb or lamp."));
+    QVERIFY(says(u"v3"_s, {}, leave, there + ", and use the service name bulb or lamp."));
     QVERIFY(says(u"v3"_s, {}, leave, "there is registered in other namespaces: other."));
     QVERIFY(m_etcd.get(Api::V3, u"services/there/lamp/1"_s));
     QVERIFY(says(u"v3"_s, {}, {u"leave"_s, u"above"_s, u"--yes"_s},
-                 "above is a namespace: it belongs behind the hosts, as in HOST/above, and the "
-                 "name is lamp."));
+                 "above is a namespace. Write it after the hosts, as in HOST/above, and use the "
+                 "service name lamp."));
 
     const QStringList both{u"lookup"_s, u"there/lamp"_s};
-    QVERIFY(says(u"v3"_s, {}, both, there + ", and the name is lamp."));
-    QVERIFY(says(u"v3"_s, u"there"_s, both, there + ", and the name is lamp."));
-    QVERIFY(says(u"v2"_s, {}, both, there + "?api=v3, and the name is lamp."));
+    QVERIFY(says(u"v3"_s, {}, both, there + ", and use the service name lamp."));
+    QVERIFY(says(u"v3"_s, u"there"_s, both, there + ", and use the service name lamp."));
+    QVERIFY(says(u"v2"_s, {}, both, there + "?api=v3, and use the service name lamp."));
     QVERIFY(says(u"v3"_s, u"there"_s, {u"list"_s, u"eu/lamp"_s},
-                 "there/eu is a namespace: it belongs behind the hosts, as in HOST/there/eu, and "
-                 "the name is lamp."));
+                 "there/eu is a namespace. Write it after the hosts, as in HOST/there/eu, and use "
+                 "the service name lamp."));
 }
 
 /// Who leaves what lives elsewhere learns that it did not last.
@@ -629,7 +637,7 @@ void TestCli::leavesWhatLives()
     Cli left(at(store, u"lives"_s, {u"leave"_s, u"--yes"_s, u"web"_s}));
     QCOMPARE(left.run().status(), 0);
     QCOMPARE(left.output, "web http://10.0.0.1:80\n");
-    QVERIFY2(left.error.contains("its owner put it back after "), left.error);
+    QVERIFY2(left.error.contains("re-registered by its owner after "), left.error);
     QVERIFY2(isOneLine(left.error), left.error);
     held.end(SIGKILL);
     Cli dead(at(store, u"lives"_s, {u"leave"_s, u"--yes"_s, u"web"_s}, u"&ttl=2"_s));
@@ -657,7 +665,7 @@ void TestCli::leaveFailsInTheMiddle()
     Cli cli({u"-e"_s, etcd.url().toString() + u"?api=v2"_s, u"leave"_s, u"--yes"_s, u"web"_s});
     QCOMPARE(cli.runAside().status(), 3);
     QCOMPARE(cli.output, "web http://1\n");
-    QVERIFY2(cli.error.startsWith("1 of 2 are gone.\n"), cli.error);
+    QVERIFY2(cli.error.startsWith("Deregistered 1 of 2 instances.\n"), cli.error);
 }
 
 /// Names with the same slug share their keys' folder.
@@ -730,28 +738,26 @@ void TestCli::saysWhereElse()
         Cli cli(at(store, nameSpace, arguments));
         return cli.run().status() == 1 ? cli.error : QByteArray("status");
     };
-    const QByteArray inV3 = "Some instances are only in the v3 store: api=v3.";
+    const QByteArray inV3 = "Some instances are only in the v3 store. Use api=v3 to see them.";
     QVERIFY(errorOf(u"v2"_s, u"else"_s, {u"list"_s}).contains(inV3));
     QVERIFY(errorOf(u"v2"_s, u"else"_s, {u"lookup"_s, u"web"_s}).contains(inV3));
     QVERIFY(!errorOf(u"v2"_s, u"else"_s, {u"lookup"_s, u"mail"_s}).contains("only in"));
     QVERIFY(errorOf(u"v3"_s, u"slash"_s, {u"list"_s}).contains("/services/slash/"));
     QVERIFY(errorOf(u"v2"_s, u"slash"_s, {u"list"_s}).contains("/services/slash/"));
     QVERIFY(errorOf(u"v3"_s, u"former"_s, {u"list"_s})
-                .contains("Some instances are only in the v2 store: api=v2."));
+                .contains("Some instances are only in the v2 store. Use api=v2 to see them."));
 
     QVERIFY(m_etcd.put(Api::V2, u"services/broken/web/1"_s, "worker_processes 1;"));
     QVERIFY(m_etcd.put(Api::V2, u"services/broken/web/2"_s, "[1]"));
-    const QByteArray broken = "2 values are no documents: see doctor.\n";
+    const QByteArray broken = "2 values are invalid: run doctor for details.\n";
     QCOMPARE(errorOf(u"v2"_s, u"broken"_s, {u"list"_s}), broken);
     const QByteArray lookup = errorOf(u"v2"_s, u"broken"_s, {u"lookup"_s, u"web"_s});
     QVERIFY2(lookup.startsWith(broken) && !lookup.contains("Nothing found"), lookup);
-    QCOMPARE(errorOf(u"v2"_s, u"broken"_s, {u"export"_s}),
-             "2 values that are no documents were left out.\n");
+    QCOMPARE(errorOf(u"v2"_s, u"broken"_s, {u"export"_s}), "Skipped 2 invalid values.\n");
     QVERIFY(m_etcd.remove(Api::V2, u"services/broken/web/2"_s));
-    QCOMPARE(errorOf(u"v2"_s, u"broken"_s, {u"export"_s}),
-             "1 value that is no document was left out.\n");
+    QCOMPARE(errorOf(u"v2"_s, u"broken"_s, {u"export"_s}), "Skipped 1 invalid value.\n");
     QVERIFY(errorOf(u"v2"_s, u"broken"_s, {u"copy-as"_s, u"curl-v2"_s, u"web"_s})
-                .startsWith("1 value has no such command: it is broken "));
+                .startsWith("Skipped 1 instance that this format can't express: it is broken"));
 }
 
 /// To people, who have a terminal, if they did not choose the store.
@@ -774,7 +780,7 @@ void TestCli::saysWhatTheOtherStoreHas()
         return isDone && output.readAll().count("web") == 1 ? terminal.readAllStandardOutput()
                                                             : QByteArray("no output");
     };
-    const QByteArray more = "Some instances are only in the v3 store: api=v3.\r\n";
+    const QByteArray more = "Some instances are only in the v3 store. Use api=v3 to see them.\r\n";
     QCOMPARE(errorOf(u"auto"_s, {u"list"_s}), more);
     QCOMPARE(errorOf(u"auto"_s, {u"list"_s, u"web"_s, u"--json"_s}), more);
     QCOMPARE(errorOf(u"v2"_s, {u"list"_s}), QByteArray());
@@ -855,7 +861,7 @@ void TestCli::hangs()
     cli.run();
     m_etcd.resume(0);
     QCOMPARE(cli.status(), 3);
-    QVERIFY2(isOneLine(cli.error) && cli.error.contains("No answer in time"), cli.error);
+    QVERIFY2(isOneLine(cli.error) && cli.error.contains("Timed out"), cli.error);
 }
 
 void TestCli::refused()
@@ -871,7 +877,8 @@ void TestCli::refused()
     };
     Cli without(cli({}, {u"list"_s}));
     QCOMPARE(without.run().status(), 3);
-    QVERIFY2(isOneLine(without.error) && without.error.contains("login"), without.error);
+    QVERIFY2(isOneLine(without.error) && without.error.contains("Authentication is required"),
+             without.error);
     Cli wrong(cli(u"reader:secret@"_s, {u"list"_s}));
     QCOMPARE(wrong.run().status(), 3);
     QVERIFY2(isOneLine(wrong.error) && wrong.error.contains("password"), wrong.error);
@@ -881,7 +888,7 @@ void TestCli::refused()
     QVERIFY2(!right.error.contains("right"), right.error);
     Cli join(cli(u"reader:right@"_s, {u"join"_s, u"web"_s}));
     QCOMPARE(join.run().status(), 3);
-    QVERIFY2(isOneLine(join.error) && join.error.contains("may not"), join.error);
+    QVERIFY2(isOneLine(join.error) && join.error.contains("Permission denied"), join.error);
 }
 
 QTEST_GUILESS_MAIN(TestCli)

@@ -84,7 +84,7 @@ void TestCliConnection::tellsAFailureOnce()
                           "\n")
                    .repeated(9));
     QCOMPARE(import.status(), 3);
-    QCOMPARE(import.error.count("0 of 9 were written"), 1);
+    QCOMPARE(import.error.count("Wrote 0 of 9 keys"), 1);
     QCOMPARE(import.error.count("127.0.0.1:1"), 1);
 }
 
@@ -157,9 +157,8 @@ void TestCliConnection::tellsWhatIsNotUsed()
                           {u"ETCDCTL_API"_s, u"3"_s}},
                          list);
     QCOMPARE(cli->output, "web\n");
-    QCOMPARE(cli->error, "ETCDCTL_API is set and not used.\n"
-                         "ETCDCTL_INSECURE_SKIP_TLS_VERIFY is set and not used.\n"
-                         "ETCDCTL_PASSWORD is set and not used.\n");
+    QCOMPARE(cli->error, "ETCDCTL_API is set but ignored.\nETCDCTL_INSECURE_SKIP_TLS_VERIFY is set "
+                         "but ignored.\nETCDCTL_PASSWORD is set but ignored.\n");
 }
 
 void TestCliConnection::takesAPassword_data()
@@ -188,7 +187,7 @@ void TestCliConnection::takesAPassword()
     }
     const auto without = ran({}, {u"-e"_s, withUser, u"list"_s});
     QCOMPARE(without->status(), 3);
-    QVERIFY2(without->error.startsWith("There is no password for ops"), without->error);
+    QVERIFY2(without->error.startsWith("No password was given for ops"), without->error);
 }
 
 void TestCliConnection::asksForAPassword()

@@ -84,7 +84,7 @@ void TestCliGuards::readOnlyLayoutIsNotChanged()
     QVERIFY(m_etcd.put(Api::V3, key, "http://127.0.0.1:8080"));
     const auto leave = run(u"--layout traefik leave web --yes"_s);
     QCOMPARE(leave->status(), 3);
-    QVERIFY2(leave->error.contains("traefik is read only"), leave->error);
+    QVERIFY2(leave->error.contains("traefik is read-only"), leave->error);
 
     Registry registry(*ConnectionString::parse(host() + "?layout=traefik"_L1));
     const auto listed = await(registry.list());

@@ -429,7 +429,7 @@ void TestCliScripts::watchBeginsAnew()
     watch.terminate();
     QCOMPARE(watch.end().status(), 0);
     QCOMPARE(eventsIn(watch.output), QByteArrayList{"joined"});
-    QVERIFY2(watch.error.count("set up anew") == 1, watch.error);
+    QVERIFY2(watch.error.count("A new cluster") == 1, watch.error);
 }
 
 // ---- without a majority
@@ -500,7 +500,7 @@ void TestCliScripts::exportsAndImports()
     QCOMPARE(ask(e + QStringList{u"list"_s, u"--json"_s}), documents);
     QCOMPARE(written.run(exported).error, QByteArray());
     const QByteArray other = QByteArray(exported).replace("12345678901234567890", "1");
-    QVERIFY2(written.run(other).error.contains("another document, which is replaced"),
+    QVERIFY2(written.run(other).error.contains("a different document, which was overwritten"),
              written.error);
     QCOMPARE(Cli(e + QStringList{u"leave"_s, u"web"_s, u"--yes"_s}).run().status(), 0);
 
@@ -634,24 +634,25 @@ void TestCliScripts::importsWhatIsRight_data()
     QTest::addColumn<QByteArray>("words");
     const QByteArray good = R"({"document":{"name":"a","port":1}})"
                             "\n";
-    QTest::newRow("nothing") << QByteArray("\n\n") << QByteArray("nothing in it");
+    QTest::newRow("nothing") << QByteArray("\n\n") << QByteArray("contains no instances");
     QTest::newRow("no JSON") << good + "x\n" << QByteArray("line 2: ");
     QTest::newRow("no name") << QByteArray(R"({"document":{"port":1}})") << QByteArray("line 1: ");
     QTest::newRow("no document") << QByteArray(R"({"key":"services/a"})") << QByteArray("line 1: ");
     QTest::newRow("another field")
-        << QByteArray(R"({"document":{"name":"a"},"x":1})") << QByteArray("x is none of");
+        << QByteArray(R"({"document":{"name":"a"},"x":1})") << QByteArray("unknown field x");
     QTest::newRow("no time") << QByteArray(R"({"document":{"name":"a"},"ttl":-1})")
                              << QByteArray("ttl");
     QTest::newRow("another namespace")
         << QByteArray(R"({"key":"services/prod/a/4e","document":{"name":"a"}})")
-        << QByteArray("not below the namespace");
+        << QByteArray("outside the connection's namespace");
     QTest::newRow("no text") << QByteArray(
         R"({"key":"services/importsWhatIsRight-v3/\udcff/a/4e","document":{"name":"a"}})")
-                             << QByteArray("key is no text");
+                             << QByteArray("key is not valid Unicode");
     QTest::newRow("another key")
         << QByteArray(
                R"({"key":"services/importsWhatIsRight-v3/a/4e","document":{"name":"a","url":"u"}})")
-        << QByteArray("The key of this document would be services/importsWhatIsRight-v3/a/");
+        << QByteArray(
+               "The key does not match the document: expected services/importsWhatIsRight-v3/a/");
 }
 
 void TestCliScripts::importsWhatIsRight()
@@ -783,6 +784,8 @@ void TestCliScripts::completes_data()
     row("-e list:1 co", "completion copy-as");
     row("copy-as cu", "curl-v2 curl-v3");
     row("help w", "watch");
+    row("reg", "register");
+    row("deregister --y", "--yes");
     row("leave --y", "--yes");
     row("list --y", "");
     row("-e 'http://127.0.0.1:2379/shop?api=v3&ttl=4' copy-as cu", "curl-v2 curl-v3");

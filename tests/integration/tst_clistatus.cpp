@@ -29,6 +29,7 @@ private Q_SLOTS:
     void reportsALateInstance();
     void includesStoredOutages();
     void watchesANewRegistry();
+    void reportsWhatARestrictedUserCannotRead();
 
 private:
     QStringList arguments(const QString &words) const
@@ -179,6 +180,32 @@ void TestCliStatus::watchesANewRegistry()
     QCOMPARE(array().first()["state"_L1].toString(), u"down"_s);
     QCOMPARE(array().first()["drained"_L1].toInt(), 1);
     QCOMPARE(run(u"lookup db --layout all"_s), 1);
+}
+
+void TestCliStatus::reportsWhatARestrictedUserCannotRead()
+{
+    EtcdCluster etcd({.v2 = false});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    QVERIFY(etcd.put(Api::V3, u"services/web/1"_s, R"({"name":"web","url":"http:\/\/h:1"})"));
+    QVERIFY(etcd.put(Api::V3, u"/skydns/local/web/x1"_s, R"({"host":"127.0.0.1"})"));
+    QVERIFY(etcd.enableAuth(Api::V3, u"ops"_s, u"secret"_s));
+    QVERIFY(etcd.permit(EtcdCluster::Access::Read, u"/skydns/"_s));
+    const QString asOps =
+        u"-e %1 "_s.arg(etcd.connectionString().replace(u"://"_s, u"://ops:secret@"_s));
+    QCOMPARE(run(asOps + u"status"_s), 1);
+    QVERIFY2(m_output.count("healthy") == 2 && m_error.contains("undetected"), m_output + m_error);
+    QCOMPARE(run(asOps + u"status --layout native"_s), 0);
+    QCOMPARE(run(asOps + u"status --layout skydns"_s), 0);
+
+    for (const auto &[words, prefix] :
+         {std::pair(u"kratos list"_s, "prefix /microservices/)"),
+          std::pair(u"kratos status"_s, "prefix /microservices/)"),
+          std::pair(u"kratos register web -p 80"_s, "prefix /microservices/)"),
+          std::pair(u"go-zero register web.rpc -p 80"_s, "prefix web.rpc/)"),
+          std::pair(u"skydns deregister web.local --yes"_s, "prefix /skydns/)")}) {
+        QVERIFY2(run(asOps + u"--layout "_s + words) == 3, words.toUtf8() + m_error);
+        QVERIFY2(m_error.contains(prefix) && !m_error.contains(" services/"), m_error);
+    }
 }
 
 QTEST_GUILESS_MAIN(TestCliStatus)

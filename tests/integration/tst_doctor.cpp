@@ -143,7 +143,7 @@ void TestDoctor::healthy()
     };
     const auto before = contents();
     Cli quiet({u"-e"_s, connection, u"doctor"_s});
-    QCOMPARE(quiet.run().output, "Nothing is wrong. -v tells what was looked at.\n");
+    QCOMPARE(quiet.run().output, "No problems found. Use -v to list the checks.\n");
     QCOMPARE(quiet.error, QByteArray());
     QCOMPARE(quiet.status(), 0);
     Cli verbose({u"-e"_s, connection, u"doctor"_s, u"-v"_s});

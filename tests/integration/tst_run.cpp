@@ -278,7 +278,7 @@ void TestRun::listensOnOneAddress()
     QVERIFY(cli.readLine().endsWith(" is registered.\n"));
     if (QHostAddress(address).isLoopback() && !QHostAddress(localAddress()).isLoopback()) {
         QVERIFY(cli.canReadLine() || cli.waitForReadyRead(hangLimit));
-        QVERIFY(cli.readLine().contains("from this machine only"));
+        QVERIFY(cli.readLine().contains("unreachable from other hosts"));
     }
     ::kill(pid_t(cli.processId()), SIGINT);
     QCOMPARE(cli.end().status(), 7);
@@ -407,7 +407,8 @@ void TestRun::check()
     QTRY_VERIFY(cli.errorSoFar().endsWith(" is registered.\n"));
     ::kill(pid_t(cli.processId()), SIGINT);
     QCOMPARE(cli.end().status(), 7);
-    QVERIFY2(cli.error.contains("is left: ") && cli.error.endsWith(" is registered.\n"), cli.error);
+    QVERIFY2(cli.error.contains("Deregistering ") && cli.error.endsWith(" is registered.\n"),
+             cli.error);
     QVERIFY(!isRegistered(store));
 }
 

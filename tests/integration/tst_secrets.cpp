@@ -180,7 +180,7 @@ void TestSecrets::warnsWhereOthersSeeIt()
                     QProcess::nullDevice()});
     QVERIFY(terminal.waitForFinished());
     const QByteArray shown = terminal.readAll();
-    QVERIFY2(shown.contains("The list of processes shows the password."), shown);
+    QVERIFY2(shown.contains("The password is visible in the process list."), shown);
 }
 
 void TestSecrets::savedConnection()
@@ -195,7 +195,8 @@ void TestSecrets::savedConnection()
     Cli other({u"--profile"_s, u"Unsafe"_s, u"list"_s});
     other.run();
     QCOMPARE(other.exitCode(), 2);
-    QVERIFY2(other.error.contains("No connection is saved as Unsafe, but as Safe."), other.error);
+    QVERIFY2(other.error.contains("No saved connection is named Unsafe. Saved connections: Safe."),
+             other.error);
 }
 
 QTEST_GUILESS_MAIN(TestSecrets)

@@ -53,6 +53,7 @@ etcd_registry_tests(unit
         leaseschedule
         servicetracker
         nestedfields
+        commandtable
     ${grpc}
 )
 

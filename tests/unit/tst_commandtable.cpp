@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: MIT
+#include "base/connectionoptions.h"
+#include "cli/help.h"
+#include "cli/options.h"
+#include "paths.h"
+#include "testmain.h"
+
+#include <QFile>
+#include <QProcess>
+#include <QTest>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace CommandTableTests {
+
+using namespace EtcdRegistry::Cli;
+
+class TestCommandTable : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void acceptsAliases();
+    void suggestsACommand_data();
+    void suggestsACommand();
+    void documentsEveryConnectionOption();
+    void referenceIsCurrent();
+};
+
+static std::variant<Options, Cli::Message> parsed(const QString &line)
+{
+    return parseCommandLine(QProcess::splitCommand(u"etcd-registry "_s + line));
+}
+
+/// Empty if the line would run a command.
+static QString messageOf(const QString &line)
+{
+    const auto result = parsed(line);
+    const auto *message = std::get_if<Cli::Message>(&result);
+    return message ? message->text : QString();
+}
+
+void TestCommandTable::acceptsAliases()
+{
+    const auto join = std::get<Options>(parsed(u"register web server.js"_s));
+    QCOMPARE(join.command, u"join"_s);
+    QCOMPARE(join.program, (QStringList{u"node"_s, u"server.js"_s}));
+    QCOMPARE(std::get<Options>(parsed(u"deregister web --yes"_s)).command, u"leave"_s);
+    QVERIFY(messageOf(u"deregister --yes"_s).contains(u"NAME or --url"));
+    QVERIFY(messageOf(u"register -- true"_s).contains(u"register needs NAME"));
+    QCOMPARE(messageOf(u"help deregister"_s), helpText(findCommand(u"leave"_s)));
+    QVERIFY(helpText().contains(u"(alias: register)"));
+    QVERIFY(manualPage().contains(u"Alias: deregister."));
+    QVERIFY(completionScript(u"zsh"_s).contains(u" deregister)\n"));
+}
+
+void TestCommandTable::suggestsACommand_data()
+{
+    QTest::addColumn<QString>("start");
+    const auto row = [](const char *line, const char *word, const char *meant) {
+        QTest::newRow(line) << u"Unknown command \"%1\". Did you mean \"%2\"?"_s.arg(
+            QLatin1StringView(word), QLatin1StringView(meant));
+    };
+    row("get /config", "get", "lookup");
+    row("del --prefix /config", "del", "deregister");
+    row("help lsit web", "lsit", "list");
+    row("member list", "member", "members");
+    row("regster web", "regster", "register");
+    row("STATUS", "STATUS", "status");
+    QTest::newRow("x y") << u"Unknown command \"x\". See"_s;
+    QTest::newRow("ops:secret@host list") << u"Expected a command."_s;
+    QTest::newRow("list http://ops:secret@host") << u"Unexpected URL argument."_s;
+}
+
+void TestCommandTable::suggestsACommand()
+{
+    QFETCH(QString, start);
+    const QString message = messageOf(QString::fromLatin1(QTest::currentDataTag()));
+    QVERIFY2(message.startsWith(start) && !message.contains(u"secret"), qPrintable(message));
+}
+
+void TestCommandTable::documentsEveryConnectionOption()
+{
+    const QString help = helpText(), manual = manualPage();
+    const QList<ConnectionOption> options = connectionOptions();
+    QVERIFY(!options.isEmpty());
+    for (const ConnectionOption &each : options) {
+        const QString term = each.name + u'=';
+        QVERIFY2(help.contains(term) && manual.contains(term), qPrintable(term));
+        // The parser rejects this value or stores it.
+        const auto connection = ConnectionString::parse(u"https://h?%1-7"_s.arg(term));
+        QVERIFY2(!connection || connection->toString().contains(term), qPrintable(term));
+    }
+}
+
+static QString markdownTable(const QString &title, const QList<Definition> &rows)
+{
+    QString text = u"\n| %1 | Meaning |\n|---|---|\n"_s.arg(title);
+    for (Definition row : rows)
+        text += u"| `%1` | %2 |\n"_s.arg(row.term.replace(u'|', u"\\|"_s), row.text);
+    return rows.isEmpty() ? QString() : text;
+}
+
+static QString markdownTable(const QList<OptionInfo> &options)
+{
+    QList<Definition> rows;
+    for (const OptionInfo &each : options) {
+        const QString letter = each.letter.isEmpty() ? QString() : u"-%1, "_s.arg(each.letter);
+        rows.append({u"%1--%2 %3"_s.arg(letter, each.name, each.value).trimmed(), each.text});
+    }
+    return markdownTable(u"Option"_s, rows);
+}
+
+static QString reference()
+{
+    QString text = u"\n## Global options\n"_s + markdownTable(optionsOf(nullptr));
+    text += u"\n## Commands\n"_s;
+    for (const CommandInfo &command : commandTable()) {
+        text += u"\n### %1\n\n`%2`\n\n%3\n"_s.arg(
+            command.name, u"etcd-registry %1 %2"_s.arg(command.name, command.arguments).trimmed(),
+            command.description().replace(u'\n', u"\n\n"_s));
+        text += markdownTable(ownOptions(command));
+    }
+    text +=
+        u"\n## Connection string\n\n`%1`\n\n%2\n"_s.arg(connectionSyntax, connectionDescription());
+    text += markdownTable(u"Option"_s, connectionOptionTable());
+    text += u"\n## Environment\n"_s + markdownTable(u"Variable"_s, environmentTable());
+    text += u"\n## Exit status\n"_s + markdownTable(u"Status"_s, exitStatusTable());
+    return text + u'\n';
+}
+
+void TestCommandTable::referenceIsCurrent()
+{
+    QFile page(sourcePath("docs/cli.md"));
+    QVERIFY(page.open(QFile::ReadOnly));
+    const QByteArray text = page.readAll();
+    const qsizetype begin = text.indexOf("\n## Global options");
+    const qsizetype end = text.indexOf("<!-- End of generated text");
+    QVERIFY(begin > 0 && end > begin);
+    const QByteArray expected = text.first(begin) + reference().toUtf8() + text.sliced(end);
+    if (text == expected)
+        return;
+    QFile updated(buildPath() + u"/cli.md"_s);
+    QVERIFY(updated.open(QFile::WriteOnly) && updated.write(expected) == expected.size());
+    QFAIL(qPrintable(u"docs/cli.md is out of date: replace it with "_s + updated.fileName()));
+}
+
+QTEST_GUILESS_MAIN(TestCommandTable)
+
+} // namespace CommandTableTests
+
+#include "tst_commandtable.moc"
