@@ -2,12 +2,16 @@
 #include "doctor/connectiontest.h"
 
 #include "base/continuation.h"
+#include "cluster/detection.h"
 #include "doctor/watchtrial.h"
 #include "layout/layouts.h"
 
 #include <QHostInfo>
+#include <QLocale>
 #include <QTcpSocket>
 #include <QTimer>
+
+#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
@@ -17,21 +21,21 @@ QString ConnectionTest::nameOf(Step step)
 {
     switch (step) {
     case Step::Name:
-        return tr("Look up the host");
+        return tr("DNS lookup");
     case Step::Port:
-        return tr("Reach its port");
+        return tr("TCP connect");
     case Step::Tls:
-        return tr("Agree on certificates");
+        return tr("TLS handshake");
     case Step::Api:
-        return tr("Find etcd and its API");
+        return tr("etcd version and API");
     case Step::Cluster:
-        return tr("Recognise the cluster");
+        return tr("Cluster ID");
     case Step::Read:
-        return tr("Log in and read");
+        return tr("Read access");
     case Step::Watch:
         return tr("Watch");
     case Step::Write:
-        return tr("May write");
+        return tr("Write access");
     }
     Q_UNREACHABLE();
 }
@@ -83,7 +87,6 @@ void ConnectionTest::begin(Step step)
     m_timer.start();
     Q_EMIT began(step);
     const ConnectionString &text = m_connection.text();
-    const QString prefix = layoutOf(m_connection.text()).prefix(text.nameSpace);
     switch (step) {
     case Step::Name:
         return lookUp();
@@ -101,18 +104,19 @@ void ConnectionTest::begin(Step step)
         });
     case Step::Cluster: {
         const quint64 id = m_connection.transport().pool().clusterId();
-        return pass(id == 0 ? tr("it does not say which it is") : QString::number(id, 16));
+        return pass(id == 0 ? tr("not reported") : QString::number(id, 16));
     }
     case Step::Read:
-        return take(m_connection.store().list(prefix), [prefix](const Listing &listing) {
-            return tr("%1 instances below %2").arg(listing.entries.size()).arg(prefix);
-        });
+        m_prefix = layoutOf(text).prefix(text.nameSpace);
+        m_connection.store().list(m_prefix)
+            | then(this, [this](const Result<Listing> &own) { detect(own); });
+        return;
     case Step::Watch:
         return tryToWatch();
     case Step::Write:
         if (!checkWritable(text))
-            return pass(tr("not asked: the connection is read-only"));
-        return take(m_connection.store().mayWrite(prefix));
+            return pass(tr("not checked: the connection is read-only"));
+        return take(m_connection.store().mayWrite(m_prefix));
     }
 }
 
@@ -138,7 +142,7 @@ void ConnectionTest::lookUp()
 {
     const QString host = m_endpoint.host();
     if (m_connection.transport().route().proxyTo(m_endpoint).type() != QNetworkProxy::DefaultProxy)
-        return pass(tr("left to the proxy"));
+        return pass(tr("resolved by the proxy"));
     QHostInfo::lookupHost(host, this, [this, host](const QHostInfo &found) {
         if (found.error() != QHostInfo::NoError) {
             return fail({.code = Error::Code::Unreachable,
@@ -171,8 +175,7 @@ void ConnectionTest::reachPort()
     connect(
         socket, &QTcpSocket::errorOccurred, this, [end, socket] { end(socket->errorString()); },
         Qt::QueuedConnection);
-    QTimer::singleShot(m_connection.text().deadline, socket,
-                       [end] { end(tr("no answer in time")); });
+    QTimer::singleShot(m_connection.text().deadline, socket, [end] { end(tr("timed out")); });
     route.connect(*socket, plain);
 }
 
@@ -188,10 +191,52 @@ void ConnectionTest::greet()
           });
 }
 
+void ConnectionTest::detect(const Result<Listing> &own)
+{
+    if (!own && own.error().code != Error::Code::PermissionDenied)
+        return explain(own.error());
+    auto *detection = new Detection(m_connection.text(), this);
+    connect(detection, &Detection::found, this, [this, own](const Detection::Found &found) {
+        reportRegistries(own, found.registries);
+    });
+    connect(detection, &Detection::failed, this, [this, own] { reportRegistries(own, {}); });
+    detection->start();
+}
+
+void ConnectionTest::reportRegistries(const Result<Listing> &own, const QList<FoundRegistry> &found)
+{
+    const ConnectionString &text = m_connection.text();
+    const Api api = m_connection.cluster().api;
+    const bool showsAll = !descriptionOf(text) && !text.isNativeOnly && text.nameSpace.isEmpty();
+    const qsizetype ownCount = own ? layoutOf(text).ownOf(own->entries).size() : 0;
+    const auto largest = std::ranges::find(found, api, &FoundRegistry::api);
+    if (!own && (!showsAll || largest == found.end()))
+        return explain(own.error());
+    if (!own) // the user's permissions are for another registry
+        m_prefix = layoutOf(largest->id()).prefix({});
+
+    const auto counted = [](qint64 count) {
+        return count == 1 ? tr("1 instance") : tr("%1 instances").arg(QLocale().toString(count));
+    };
+    QStringList names;
+    qint64 total = 0;
+    for (const FoundRegistry &each : found) {
+        names += tr("%1 (%2)").arg(each.title, QLocale().toString(each.instances));
+        total += each.instances;
+    }
+    const QString here =
+        m_prefix.isEmpty() ? counted(ownCount) : tr("%1 under %2").arg(counted(ownCount), m_prefix);
+    if (found.isEmpty())
+        pass(here);
+    else if (showsAll)
+        pass(tr("%1: %2").arg(counted(total), names.join(u", "_s)));
+    else
+        pass(tr("%1; detected: %2").arg(here, names.join(u", "_s)));
+}
+
 void ConnectionTest::tryToWatch()
 {
-    const QString prefix = layoutOf(m_connection.text()).prefix(m_connection.text().nameSpace);
-    m_watch = m_connection.store().watch(m_connection.transport().lastAnswered(), prefix, 0);
+    m_watch = m_connection.store().watch(m_connection.transport().lastAnswered(), m_prefix, 0);
     take(opened(*m_watch, m_connection.text().deadline));
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cluster/connection.h"
+#include "cluster/foundregistry.h"
 #include "cluster/members.h"
 #include "etcd/watch.h"
 
@@ -62,11 +63,14 @@ private:
     void lookUp();
     void reachPort();
     void greet();
+    void detect(const Result<Listing> &own);
+    void reportRegistries(const Result<Listing> &own, const QList<FoundRegistry> &found);
     void tryToWatch();
 
     Connection m_connection;
     Members m_members;
-    QUrl m_endpoint; ///< the first that is asked
+    QUrl m_endpoint;  ///< the first that is asked
+    QString m_prefix; ///< of the registry whose permissions are tested
     std::unique_ptr<Watch> m_watch;
     Step m_step = Step::Name;
     Step m_last = Step::Write;

@@ -29,52 +29,53 @@ public:
     Findings all()
     {
         const auto isTls = [](const QUrl &endpoint) { return endpoint.scheme() == "https"_L1; };
-        conclude(Check::Reach, reach(m_seen), tr("All nodes answer."));
+        conclude(Check::Reach, reach(m_seen), tr("All nodes are reachable."));
         conclude(Check::Tls, tls(m_seen),
                  std::ranges::any_of(m_seen.connection.endpoints, isTls)
-                     ? tr("Certificates are accepted on both sides.")
-                     : tr("No certificates are in use."));
+                     ? tr("The TLS handshake succeeds.")
+                     : tr("TLS is not in use."));
         if (m_seen.isReached()) {
-            conclude(
-                Check::Membership, membership(m_seen), tr("Members are where they say."),
-                m_seen.membersUnseen
-                    ? tr("The members could not be seen: %1.").arg(m_seen.membersUnseen->reason())
-                    : QString());
-            conclude(Check::Version, versions(m_seen), tr("All nodes have one version."));
-            conclude(Check::Clock, clocks(m_seen), tr("The clocks of the nodes are right."),
+            conclude(Check::Membership, membership(m_seen),
+                     tr("The member list matches the endpoints."),
+                     m_seen.membersUnseen ? tr("The member list could not be checked: %1.")
+                                                .arg(m_seen.membersUnseen->reason())
+                                          : QString());
+            conclude(Check::Version, versions(m_seen), tr("All nodes run the same etcd version."));
+            conclude(Check::Clock, clocks(m_seen), tr("The node clocks match the local clock."),
                      clocksUnseen(m_seen));
-            conclude(Check::Leader, leader(m_seen), tr("There is a leader."), leaderUnseen(m_seen));
-            conclude(Check::Alarm, alarms(m_seen), tr("There are no alarms."),
+            conclude(Check::Leader, leader(m_seen), tr("The cluster has a leader."),
+                     leaderUnseen(m_seen));
+            conclude(Check::Alarm, alarms(m_seen), tr("No alarms are active."),
                      alarmsUnseen(m_seen));
             if (!isRefused())
                 conclude(Check::Api, api(), whyApi() + wires());
         }
         if (m_seen.opened || isRefused()) {
             concludeRight(Check::Read, m_seen.opened ? m_seen.registry : m_seen.opened.error(),
-                          tr("The registry may be read."), tr("The registry can't be read: %1."));
+                          tr("Read access is granted."), tr("Cannot read the registry: %1."));
         }
         if (m_seen.opened && m_seen.registry) {
             if (!checkWritable(m_seen.connection))
-                m_all += Finding{.check = Check::Write,
-                                 .severity = Severity::Unknown,
-                                 .what = tr("Whether the registry may be written was not asked: "
-                                            "the connection is read-only."),
-                                 .where = where()};
+                m_all += Finding{
+                    .check = Check::Write,
+                    .severity = Severity::Unknown,
+                    .what = tr("Write access was not checked: the connection is read-only."),
+                    .where = where()};
             else if (prefix().isEmpty() && !m_seen.write
                      && m_seen.write.error().code == Code::PermissionDenied)
                 m_all += Finding{.check = Check::Write,
                                  .severity = Severity::Unknown,
-                                 .what = tr("Write access is not known: this layout has no key "
-                                            "prefix, and the user may not write all keys."),
+                                 .what = tr("Write access is unknown: this layout has no key "
+                                            "prefix, and the user cannot write to all keys."),
                                  .where = where()};
             else
-                concludeRight(Check::Write, m_seen.write, tr("The registry may be written."),
-                              tr("The registry may be read, but not written: %1."));
+                concludeRight(Check::Write, m_seen.write, tr("Write access is granted."),
+                              tr("Cannot write to the registry: %1."));
             if (m_seen.isWatchSilent && !isExplained({.code = Code::Timeout}))
-                m_all += silentWatch();
+                m_all += silentWatch(where());
             else
-                concludeRight(Check::Watch, m_seen.watch, tr("The registry may be watched."),
-                              tr("The registry may be read, but not watched: %1."));
+                concludeRight(Check::Watch, m_seen.watch, tr("Watching the registry works."),
+                              tr("Cannot watch the registry: %1."));
             examine(*m_seen.registry);
         }
         return m_all;
@@ -134,16 +135,18 @@ private:
         Finding finding{.check = check, .severity = Severity::Error, .where = error.endpoint};
         switch (error.code) {
         case Code::LoginRequired:
-            finding.advice = tr("Put user:password@ before the host.");
+            finding.advice = tr("Add user:password@ before the host.");
             break;
         case Code::PermissionDenied:
-            finding.advice = prefix().isEmpty()
-                                 ? tr("Ask for access to all keys: this layout has no key prefix.")
-                                 : tr("Ask for the right on %1.").arg(prefix());
+            finding.advice =
+                prefix().isEmpty()
+                    ? tr("Request permission for all keys: this layout has no key prefix.")
+                    : tr("Request permission for %1.").arg(prefix());
             break;
         case Code::LoginRefused:
             finding.advice =
-                tr("Check user and password, and the user's right on %1.").arg(prefix());
+                tr("Check the user name, the password and the user's permission for %1.")
+                    .arg(prefix());
             break;
         default:
             finding.what = error.message();
@@ -170,13 +173,13 @@ private:
         const bool isV2 = m_seen.opened->api == Api::V2;
         found += Finding{.check = Check::Api,
                          .severity = Severity::Warning,
-                         .what = tr("Of etcd's two stores, which share nothing, the one in use "
-                                    "(%1) holds %2 of the registrations, and the other holds %3.")
+                         .what = tr("v2 and v3 have separate keyspaces. Registrations in the one "
+                                    "in use (%1): %2; in the other: %3.")
                                      .arg(isV2 ? u"v2"_s : u"v3"_s)
                                      .arg(here)
                                      .arg(m_seen.inOtherStore),
                          .where = prefix(),
-                         .advice = tr("Let all clients use the same one: api=v2 or api=v3.")};
+                         .advice = tr("Configure all clients for the same API: api=v2 or api=v3.")};
         return found;
     }
 
@@ -188,8 +191,8 @@ private:
         if (descriptionOf(m_seen.connection)) // which may have chosen the store
             return tr("%1 is in use.").arg(isV2 ? u"v2"_s : u"v3"_s);
         if (m_seen.connection.api)
-            return isV2 ? tr("v2 is in use, as the connection says.")
-                        : tr("v3 is in use, as the connection says.");
+            return isV2 ? tr("v2 is in use, as set in the connection string.")
+                        : tr("v3 is in use, as set in the connection string.");
         return isV2 ? tr("v2 is in use, because the cluster serves it.")
                     : tr("v3 is in use, because the cluster does not serve v2.");
     }
@@ -206,43 +209,27 @@ private:
         return isV3 ? u' ' + told.join("; "_L1) : QString();
     }
 
-    void examine(const Snapshot &registry)
+    void examine(const Snapshot &snapshot)
     {
+        InstanceRefs registry;
+        for (const Instance &instance : snapshot.instances)
+            registry += &instance;
         const LayoutDescription *layout = descriptionOf(m_seen.connection);
-        conclude(Check::Namespace, nameSpace(), tr("No other namespace looks meant."),
-                 m_seen.namespacesUnseen ? tr("Other namespaces could not be seen: %1.")
+        conclude(Check::Namespace, nameSpace(), tr("No sign of a mistyped namespace."),
+                 m_seen.namespacesUnseen ? tr("Other namespaces could not be checked: %1.")
                                                .arg(m_seen.namespacesUnseen->reason())
                                          : QString());
         conclude(Check::Ttl, withoutTtl(registry) + mortalDirectories(m_seen.directoryTtls),
                  layout && layout->mayBePermanent
                      ? tr("Keys without a TTL are normal in this registry.")
                      : tr("All instances have a TTL."));
-        conclude(Check::Document, brokenDocuments(registry), tr("All documents can be read."));
-        conclude(Check::Name,
-                 !layout       ? sharedPlaces(registry)
-                 : layout->dns ? hiddenRecords(registry)
-                               : Findings(),
-                 tr("No two names have one place."));
+        conclude(Check::Document, brokenDocuments(registry), tr("All documents are valid."));
+        conclude(Check::Name, nameCollisions(registry, m_seen.connection),
+                 tr("No service names collide."));
         conclude(Check::Owner, contestedKeys(m_seen.contested),
-                 tr("No two owners write one key in turns."));
-        conclude(Check::Host,
-                 loopbackHosts(registry, m_seen.connection)
-                     + (layout ? Findings() // their addresses need no URL
-                               : impossibleAddresses(registry)),
-                 tr("No host is a loopback address that should not be one."));
-    }
-
-    Finding silentWatch() const
-    {
-        return {.check = Check::Watch,
-                .severity = Severity::Error,
-                .what = tr("The registry may be read, but a watch never begins: %1. Something "
-                           "between holds answers back until they are whole, and those of a watch "
-                           "never are.")
-                            .arg(m_seen.watch ? QString() : m_seen.watch.error().reason()),
-                .where = where(),
-                .advice = tr("Tell the proxy to pass on what comes: for nginx proxy_buffering off; "
-                             "or connect to etcd itself.")};
+                 tr("No write conflicts were observed."));
+        conclude(Check::Host, AddressCheck().run(registry, m_seen.connection),
+                 tr("No unusable instance addresses were found."));
     }
 
     Findings nameSpace() const
@@ -256,17 +243,17 @@ private:
                              .advice = advice};
         };
         if (!m_seen.otherNamespaces.isEmpty())
-            add(tr("There is nothing below this namespace, but below others: %1.")
+            add(tr("This namespace is empty. Namespaces with instances: %1.")
                     .arg(m_seen.otherNamespaces.mid(0, 5).join(u", "_s)),
-                tr("Check how it is written."));
+                tr("Check the spelling of the namespace."));
         if (m_seen.withLeadingSlash > 0)
             add(m_seen.withLeadingSlash == 1
-                    ? tr("v3 holds 1 key below /services/, with a slash before it: clients of this "
-                         "registry don't find it.")
-                    : tr("v3 holds %n keys below /services/, with a slash before it: clients of "
-                         "this registry don't find them.",
+                    ? tr("v3 has 1 key under /services/. Clients of this registry ignore it "
+                         "because of the leading slash.")
+                    : tr("v3 has %n keys under /services/. Clients of this registry ignore them "
+                         "because of the leading slash.",
                          nullptr, int(m_seen.withLeadingSlash)),
-                tr("Write to %1 without that slash.").arg(prefix()));
+                tr("Register under %1, without a leading slash.").arg(prefix()));
         return found;
     }
 

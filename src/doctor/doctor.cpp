@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "base/json.h"
+#include "cluster/nodelimits.h"
 #include "doctor/watchtrial.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
@@ -80,7 +81,7 @@ void Doctor::askNodes()
 {
     question(m_members.survey(), [this](const Result<QList<Node>> &nodes) {
         if (nodes)
-            m_seen.nodes = *nodes;
+            takeNodes(*nodes);
         else
             askHosts(nodes.error());
     });
@@ -90,7 +91,17 @@ void Doctor::askHosts(const Error &membersUnseen)
 {
     m_seen.membersUnseen = membersUnseen;
     question(m_members.askAll(m_connection.transport().pool().order()),
-             [this](const QList<Node> &nodes) { m_seen.nodes = nodes; });
+             [this](const QList<Node> &nodes) { takeNodes(nodes); });
+}
+
+void Doctor::takeNodes(const QList<Node> &nodes)
+{
+    m_seen.nodes = nodes;
+    for (qsizetype i = 0; i < nodes.size(); ++i) {
+        if (nodes[i].reachable)
+            question(queryLimits(m_connection, nodes[i], &m_members),
+                     [this, i](const NodeLimits &limits) { m_seen.nodes[i].limits = limits; });
+    }
 }
 
 void Doctor::askStore()

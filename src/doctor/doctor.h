@@ -47,6 +47,7 @@ private:
     void answered();
     void askNodes();
     void askHosts(const Error &membersUnseen);
+    void takeNodes(const QList<Node> &nodes);
     void askStore();
     void askOtherStore();
     void take(const Result<Listing> &listing);

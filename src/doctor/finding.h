@@ -3,7 +3,7 @@
 
 #include <QList>
 #include <QObject>
-#include <QString>
+#include <QStringList>
 
 namespace EtcdRegistry {
 
@@ -34,6 +34,8 @@ public:
         Host,       ///< the addresses of instances can be reached from other machines
         Lease,      ///< every lease is renewed in time
         Registries, ///< all of the cluster's registries were examined
+        Down,       ///< every service has an instance in traffic (window only)
+        Degraded,   ///< no service has lost instances or is below its minimum (window only)
     };
     Q_ENUM(Check)
     enum class Severity {
@@ -47,12 +49,18 @@ public:
     Check check = Check::Reach;
     Severity severity = Severity::Ok;
     QString what;
-    QString where;  ///< an endpoint, a connection string, a key or a prefix of keys
-    QString advice; ///< what to do about it; empty if `what` makes that clear
+    QString where;      ///< an endpoint, a connection string, a key or a prefix of keys
+    QString advice;     ///< what to do about it; empty if `what` makes that clear
+    QStringList keys{}; ///< of the affected instances, if it is about instances
+    QString nameSpace{};
+    QString service{}; ///< of these instances; empty if they have several
 
     bool operator==(const Finding &) const = default;
 };
 
 using Findings = QList<Finding>;
+
+/// The heading for the faults that a check finds, in the user's language.
+QString titleOf(Finding::Check check);
 
 } // namespace EtcdRegistry

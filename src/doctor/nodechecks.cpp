@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/nodechecks.h"
 
-#include "doctor/registrychecks.h"
+#include "cluster/nodelimits.h"
+#include "doctor/addressfaults.h"
 
 #include <QCoreApplication>
+#include <QLocale>
 #include <QMap>
 #include <QVersionNumber>
 
@@ -54,18 +56,17 @@ QString adviceOn(Kind kind)
     case Kind::Foreign:
         return {};
     case Kind::PeerPort:
-        return NodeChecksText::tr("Give the client port instead.");
+        return NodeChecksText::tr("Use the client port instead.");
     case Kind::GrpcOnly:
-        return NodeChecksText::tr("Give the address of --listen-client-http-urls instead.");
+        return NodeChecksText::tr("Use the address from --listen-client-http-urls instead.");
     case Kind::WantsHttps:
         return NodeChecksText::tr(
-            "Write https:// before the host, with ca, cert and key where etcd asks for "
-            "them.");
+            "Use https://, and set the ca, cert and key options if etcd requires them.");
     case Kind::WantsHttp:
-        return NodeChecksText::tr("Write http:// before the host.");
+        return NodeChecksText::tr("Use http:// for this endpoint.");
     case Kind::WebServer:
         return NodeChecksText::tr(
-            "Check host and port; a proxy has to pass everything on to etcd.");
+            "Check the host and port. A proxy must forward all paths to etcd.");
     }
     Q_UNREACHABLE();
 }
@@ -75,6 +76,52 @@ bool isServed(const Observations &seen, std::optional<bool> Node::*api)
 {
     return std::ranges::any_of(seen.nodes,
                                [api](const Node &node) { return (node.*api).value_or(false); });
+}
+
+Findings expiringCertificates(const Observations &seen)
+{
+    Findings found;
+    const auto add = [&](const CertificateValidity &validity, const QString &what,
+                         const QString &where) {
+        if (!expiresSoon(validity))
+            return;
+        const Finding finding{
+            .check = Check::Tls,
+            .severity = Severity::Warning,
+            .what = what.arg(validity.until.toUTC().toString(u"yyyy-MM-dd hh:mm 'UTC'"_s)),
+            .where = where,
+            .advice = NodeChecksText::tr(
+                "Renew the certificate. New connections fail once it has expired.")};
+        if (!found.contains(finding))
+            found += finding;
+    };
+    for (const Node &node : seen.nodes) {
+        add(node.limits.serverCertificate,
+            NodeChecksText::tr("The server certificate is only valid until %1."),
+            node.endpoint.toString());
+        add(node.limits.clientCertificate,
+            NodeChecksText::tr("The client certificate is only valid until %1."),
+            seen.connection.certFile);
+    }
+    return found;
+}
+
+Findings nearlyFullDatabases(const Observations &seen)
+{
+    Findings found;
+    for (const Node &node : seen.nodes) {
+        if (!isNearQuota(node) || std::ranges::any_of(node.troubles, tellsNoSpace))
+            continue;
+        found += Finding{.check = Check::Alarm,
+                         .severity = Severity::Warning,
+                         .what = NodeChecksText::tr("The database uses %1 of its %2 quota.")
+                                     .arg(QLocale().formattedDataSize(node.databaseSize, 1),
+                                          QLocale().formattedDataSize(node.limits.quota, 1)),
+                         .where = node.endpoint.toString(),
+                         .advice = NodeChecksText::tr(
+                             "Compact and defragment etcd, or raise --quota-backend-bytes.")};
+    }
+    return found;
 }
 
 } // namespace
@@ -87,13 +134,12 @@ Findings reach(const Observations &seen)
             || isMisleading(node, seen) || node.kind == Kind::WantsHttp)
             continue;
         if (const QString advice = adviceOn(node.kind); !advice.isEmpty()) {
-            found += Finding{
-                .check = Check::Reach,
-                .severity = Severity::Error,
-                .what =
-                    NodeChecksText::tr("Clients can't use it: %1.").arg(node.lastError->reason()),
-                .where = node.endpoint.toString(),
-                .advice = advice};
+            found += Finding{.check = Check::Reach,
+                             .severity = Severity::Error,
+                             .what = NodeChecksText::tr("The endpoint is unusable: %1.")
+                                         .arg(node.lastError->reason()),
+                             .where = node.endpoint.toString(),
+                             .advice = advice};
             continue;
         }
         const bool seed = isSeed(node, seen);
@@ -101,13 +147,13 @@ Findings reach(const Observations &seen)
             .check = Check::Reach,
             .severity = seed ? Severity::Error : Severity::Warning,
             .what =
-                NodeChecksText::tr("The node does not answer: %1.").arg(node.lastError->reason()),
+                NodeChecksText::tr("The node is unreachable: %1.").arg(node.lastError->reason()),
             .where = node.endpoint.toString(),
             .advice =
-                seed ? NodeChecksText::tr("Check that etcd runs there, and the network between.")
-                     : NodeChecksText::tr(
-                         "A member says that it is there: check that it is, or what "
-                         "etcd was told by --advertise-client-urls.")};
+                seed ? NodeChecksText::tr(
+                    "Check that etcd is running and that the network allows the connection.")
+                     : NodeChecksText::tr("A member advertises this address. Check that it is "
+                                          "running, and check its --advertise-client-urls.")};
     }
     if (seen.nodes.isEmpty() && seen.opened.error().code != Code::Tls) {
         found += Finding{.check = Check::Reach,
@@ -127,34 +173,34 @@ Findings tls(const Observations &seen)
             found += Finding{
                 .check = Check::Tls,
                 .severity = Severity::Error,
-                .what = NodeChecksText::tr("etcd's JSON API takes no certificate with a common "
-                                           "name where logins are on."),
+                .what = NodeChecksText::tr("With authentication enabled, the JSON gateway rejects "
+                                           "client certificates that have a common name."),
                 .where = where,
-                .advice = NodeChecksText::tr("Use a client certificate without one.")};
+                .advice = NodeChecksText::tr("Use a client certificate without a common name.")};
         } else if (error && error->code == Code::Tls) {
             found += Finding{
                 .check = Check::Tls,
                 .severity = Severity::Error,
-                .what = NodeChecksText::tr("No secure connection: %1.").arg(error->reason()),
+                .what = NodeChecksText::tr("The TLS connection failed: %1.").arg(error->reason()),
                 .where = where,
-                .advice = NodeChecksText::tr("Check https and the files of ca, cert and key.")};
+                .advice =
+                    NodeChecksText::tr("Check the URL scheme and the ca, cert and key files.")};
         }
     };
     for (const Node &node : seen.nodes) {
         if (node.kind == Kind::WantsHttp)
-            found += Finding{
-                .check = Check::Tls,
-                .severity = Severity::Error,
-                .what =
-                    NodeChecksText::tr("No secure connection: %1.").arg(node.lastError->reason()),
-                .where = node.endpoint.toString(),
-                .advice = adviceOn(node.kind)};
+            found += Finding{.check = Check::Tls,
+                             .severity = Severity::Error,
+                             .what = NodeChecksText::tr("The TLS connection failed: %1.")
+                                         .arg(node.lastError->reason()),
+                             .where = node.endpoint.toString(),
+                             .advice = adviceOn(node.kind)};
         else if (node.kind == Kind::Etcd)
             add(node.lastError ? node.lastError : node.unseen, node.endpoint.toString());
     }
     if (seen.nodes.isEmpty())
         add(seen.opened.error(), seen.connection.toString());
-    return found;
+    return found + expiringCertificates(seen);
 }
 
 Findings membership(const Observations &seen)
@@ -171,28 +217,28 @@ Findings membership(const Observations &seen)
         const QString endpoint = node.endpoint.toString();
         if (node.endpoint.isEmpty()) {
             add(seen.connection.toString(),
-                NodeChecksText::tr("The member %1 has not started yet.").arg(node.id),
-                NodeChecksText::tr("Start it, or remove it from the cluster."));
+                NodeChecksText::tr("Member %1 has not started yet.").arg(node.id),
+                NodeChecksText::tr("Start the member, or remove it from the cluster."));
         } else if (isMisleading(node, seen)) {
             add(endpoint,
-                NodeChecksText::tr(
-                    "The member %1 says that clients reach it at this loopback address.")
+                NodeChecksText::tr("Member %1 advertises a loopback address, which is unreachable "
+                                   "from other hosts.")
                     .arg(node.name),
-                NodeChecksText::tr("Tell etcd by --advertise-client-urls where others reach it."));
+                NodeChecksText::tr(
+                    "Set --advertise-client-urls to an address that clients can reach."));
         } else if (node.reachable && node.lastError) {
             add(endpoint, NodeChecksText::tr("The node %1.").arg(node.lastError->reason()),
                 node.name.isEmpty()
                     ? NodeChecksText::tr(
-                        "Check which cluster you mean, and leave it out of the connection.")
-                    : NodeChecksText::tr("It has the address of a member: if that has lost its "
-                                         "data, remove the member and add it again."));
+                        "Remove the endpoints of other clusters from the connection string.")
+                    : NodeChecksText::tr("This is a member's address. If the member lost its data, "
+                                         "remove it and add it again."));
         } else if (node.learner && isSeed(node, seen)) {
             add(endpoint,
                 NodeChecksText::tr(
-                    "The member %1 is a learner, which has no vote yet and serves almost "
-                    "nothing.")
+                    "Member %1 is a learner: it does not vote and rejects most requests.")
                     .arg(node.name.isEmpty() ? node.id : node.name),
-                NodeChecksText::tr("Name a voting member."));
+                NodeChecksText::tr("Connect to a voting member."));
             if (reachesOnlyLearners(seen))
                 found.last().severity = Severity::Error;
         }
@@ -220,25 +266,24 @@ Findings versions(const Observations &seen)
         const auto version = QVersionNumber::fromString(it.key());
         const QString where = it->join(u", "_s);
         if (version.isNull()) {
-            add(Severity::Error, where,
-                NodeChecksText::tr("The node answers, but not as etcd does."),
-                NodeChecksText::tr("Check that this is a client URL of etcd."));
+            add(Severity::Error, where, NodeChecksText::tr("The server responds, but is not etcd."),
+                NodeChecksText::tr("Check that this is an etcd client URL."));
         } else if (seen.opened->api == Api::V3 && version < QVersionNumber(3, 3)) {
             add(Severity::Error, where,
-                NodeChecksText::tr("etcd %1 has no v3 API that this client speaks.").arg(it.key()),
-                NodeChecksText::tr("Upgrade it to 3.4 or later, or use api=v2."));
+                NodeChecksText::tr("The v3 API of etcd %1 is not supported.").arg(it.key()),
+                NodeChecksText::tr("Upgrade etcd to 3.4 or later, or use api=v2."));
         } else if (seen.opened->api == Api::V2 && isWithoutV2(version)) {
             add(Severity::Error, where,
-                NodeChecksText::tr("etcd %1 has no v2 API any more.").arg(it.key()),
+                NodeChecksText::tr("etcd %1 no longer has the v2 API.").arg(it.key()),
                 NodeChecksText::tr("Use api=v3."));
         }
     }
     endpoints.remove({});
     if (endpoints.size() > 1) {
         add(Severity::Warning, seen.connection.toString(),
-            NodeChecksText::tr("The nodes have different versions: %1.")
+            NodeChecksText::tr("The nodes run different etcd versions: %1.")
                 .arg(QStringList(endpoints.keyBegin(), endpoints.keyEnd()).join(u", "_s)),
-            NodeChecksText::tr("Bring the upgrade of the cluster to its end."));
+            NodeChecksText::tr("Finish upgrading the cluster."));
     }
     return found;
 }
@@ -254,11 +299,14 @@ Findings clocks(const Observations &seen)
         found += Finding{
             .check = Check::Clock,
             .severity = Severity::Warning,
-            .what = off > 0 ? NodeChecksText::tr("Its clock is %1 s ahead of ours.").arg(off)
-                            : NodeChecksText::tr("Its clock is %1 s behind ours.").arg(-off),
+            .what = off > 0
+                        ? NodeChecksText::tr("The node's clock is %1 s ahead of the local clock.")
+                              .arg(off)
+                        : NodeChecksText::tr("The node's clock is %1 s behind the local clock.")
+                              .arg(-off),
             .where = node.endpoint.toString(),
-            .advice = NodeChecksText::tr("Set both by NTP: v2 tells by its clock when something "
-                                         "expires, and certificates are judged by ours.")};
+            .advice = NodeChecksText::tr("Synchronize both clocks with NTP. v2 expiry times and "
+                                         "certificate validation depend on them.")};
     }
     return found;
 }
@@ -268,7 +316,7 @@ QString clocksUnseen(const Observations &seen)
     const auto tells = [](const Node &node) { return node.reachable && node.clockAhead; };
     return std::ranges::any_of(seen.nodes, tells)
                ? QString()
-               : NodeChecksText::tr("The clocks could not be seen.");
+               : NodeChecksText::tr("The node clocks could not be checked.");
 }
 
 Findings oddApis(const Observations &seen)
@@ -286,15 +334,17 @@ Findings oddApis(const Observations &seen)
                              .advice = advice};
         };
         if (node.servesV2 == false && isServed(seen, &Node::servesV2)) {
-            add(NodeChecksText::tr("This node serves no v2, and others do."),
+            add(NodeChecksText::tr("This node does not serve the v2 API, but other nodes do."),
                 isWithoutV2(QVersionNumber::fromString(node.version))
-                    ? NodeChecksText::tr("Use api=v3 everywhere: from etcd 3.6 on there is no v2.")
-                    : NodeChecksText::tr("Start it with --enable-v2, or use api=v3 everywhere."));
+                    ? NodeChecksText::tr("Use api=v3 in all clients: etcd 3.6 removed the v2 API.")
+                    : NodeChecksText::tr(
+                        "Start the node with --enable-v2, or use api=v3 in all clients."));
         }
         if (node.servesV3 == false && !isV2)
-            add(NodeChecksText::tr("This node serves no v3: the JSON gateway is off "
+            add(NodeChecksText::tr("This node does not serve the v3 API: the JSON gateway is off "
                                    "(--enable-grpc-gateway=false)."),
-                NodeChecksText::tr("Start it without that, or use api=v2 if it serves v2."));
+                NodeChecksText::tr(
+                    "Restart the node without that flag, or use api=v2 if it is enabled."));
     }
     return found;
 }
@@ -307,7 +357,7 @@ QString leaderUnseen(const Observations &seen)
     };
     if (std::ranges::any_of(seen.nodes, tells) || (seen.opened && seen.registry && seen.write))
         return {};
-    return NodeChecksText::tr("The leader could not be seen.");
+    return NodeChecksText::tr("The leader could not be checked.");
 }
 
 /// One node that tells its alarms is enough: it knows those of the whole cluster.
@@ -322,8 +372,8 @@ QString alarmsUnseen(const Observations &seen)
         if (why.isEmpty() || isSeed(node, seen)) // other members may get no login of ours
             why = whyUnseen(node);
     }
-    return why.isEmpty() ? NodeChecksText::tr("Alarms could not be seen.")
-                         : NodeChecksText::tr("Alarms could not be seen: %1.").arg(why);
+    return why.isEmpty() ? NodeChecksText::tr("Alarms could not be checked.")
+                         : NodeChecksText::tr("Alarms could not be checked: %1.").arg(why);
 }
 
 Findings leader(const Observations &seen)
@@ -336,15 +386,16 @@ Findings leader(const Observations &seen)
     const bool isOut = seen.opened && !seen.write && isOutage(seen.write.error());
     if (!isOut && std::ranges::none_of(seen.nodes, hasLost))
         return {};
-    return {Finding{
-        .check = Check::Leader,
-        .severity = Severity::Error,
-        .what = NodeChecksText::tr("The nodes have no leader, or do not agree: nothing can be "
-                                   "written, and nothing expires until they do. %1 of %2 answer.")
-                    .arg(std::ranges::count(seen.nodes, true, &Node::reachable))
-                    .arg(seen.nodes.size()),
-        .where = seen.connection.toString(),
-        .advice = NodeChecksText::tr("Start the others: more than half of them are needed.")}};
+    return {
+        Finding{.check = Check::Leader,
+                .severity = Severity::Error,
+                .what = NodeChecksText::tr("No leader or no quorum: writes fail and nothing "
+                                           "expires. Reachable nodes: %1 of %2.")
+                            .arg(std::ranges::count(seen.nodes, true, &Node::reachable))
+                            .arg(seen.nodes.size()),
+                .where = seen.connection.toString(),
+                .advice = NodeChecksText::tr("Restart or reconnect the unavailable members. Quorum "
+                                             "requires more than half of all voting members.")}};
 }
 
 Findings alarms(const Observations &seen)
@@ -365,19 +416,30 @@ Findings alarms(const Observations &seen)
                     !isFull
                         ? NodeChecksText::tr("The cluster has raised an alarm: %1.").arg(trouble)
                     : isV2
-                        ? NodeChecksText::tr(
-                              "The v3 store is full: %1. The v2 store, which is in use, "
-                              "still takes registrations.")
+                        ? NodeChecksText::tr("The v3 storage quota is exceeded: %1. The v2 API, "
+                                             "which is in use, still accepts registrations.")
                               .arg(trouble)
-                        : NodeChecksText::tr("The store is full, and takes no registrations: %1.")
+                        : NodeChecksText::tr(
+                              "The storage quota is exceeded, so etcd rejects registrations: %1.")
                               .arg(trouble),
                 .where = node.endpoint.toString(),
                 .advice = isFull ? NodeChecksText::tr(
-                              "Compact and defragment etcd, then disarm its alarm.")
-                                 : NodeChecksText::tr("See etcdctl alarm list.")};
+                              "Compact and defragment etcd, then run etcdctl alarm disarm.")
+                                 : NodeChecksText::tr("Run etcdctl alarm list for details.")};
         }
     }
-    return found;
+    return found + nearlyFullDatabases(seen);
+}
+
+Finding silentWatch(const QString &where)
+{
+    return {.check = Check::Watch,
+            .severity = Severity::Error,
+            .what = NodeChecksText::tr("Reads succeed, but watch events do not arrive. A proxy is "
+                                       "probably buffering the responses."),
+            .where = where,
+            .advice = NodeChecksText::tr("Disable response buffering (nginx: proxy_buffering off), "
+                                         "or connect to etcd directly.")};
 }
 
 bool reachesOnlyLearners(const Observations &seen)

@@ -19,6 +19,9 @@ Findings alarms(const Observations &seen);
 /// Nodes that do not serve v2 although others do, or do not serve v3 and v2 is not in use.
 Findings oddApis(const Observations &seen);
 
+/// Reads succeed, but a watch is neither accepted nor refused.
+Finding silentWatch(const QString &where);
+
 // Each returns why the nodes did not tell enough for that check; empty if they did.
 QString clocksUnseen(const Observations &seen);
 QString leaderUnseen(const Observations &seen);

@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/registrychecks.h"
 
+#include "layout/layouts.h"
 #include "layout/semantics.h"
 
 #include <QCoreApplication>
-#include <QHostAddress>
 #include <QMap>
 #include <QSet>
 #include <QUrl>
 
 #include <algorithm>
-#include <functional>
 
 using namespace Qt::StringLiterals;
 
@@ -31,20 +30,32 @@ QString placeOf(const Instance &instance)
     return instance.key.left(instance.key.lastIndexOf(u'/') + 1);
 }
 
+Finding about(const InstanceRefs &instances, Finding finding)
+{
+    finding.nameSpace = instances.first()->nameSpace;
+    finding.service = instances.first()->service;
+    for (const Instance *instance : instances) {
+        finding.keys += instance->key;
+        if (instance->service != finding.service)
+            finding.service.clear();
+    }
+    return finding;
+}
+
 /// A copy of `finding` for each place with instances for which `applies` is true. It names the
 /// place, or the key if there is only one such instance.
 template <typename Applies>
-Findings onePerPlace(const Snapshot &registry, const Finding &finding, Applies applies)
+Findings onePerPlace(const InstanceRefs &registry, const Finding &finding, Applies applies)
 {
-    QMap<QString, QStringList> keys; // by place
-    for (const Instance &instance : registry.instances) {
-        if (applies(instance))
-            keys[placeOf(instance)] += instance.key;
+    QMap<QString, InstanceRefs> places;
+    for (const Instance *instance : registry) {
+        if (applies(*instance))
+            places[placeOf(*instance)] += instance;
     }
     Findings findings;
-    for (auto it = keys.cbegin(); it != keys.cend(); ++it) {
-        Finding one = finding;
-        one.where = it->size() == 1 ? it->first() : it.key();
+    for (auto it = places.cbegin(); it != places.cend(); ++it) {
+        Finding one = about(*it, finding);
+        one.where = it->size() == 1 ? it->first()->key : it.key();
         if (it->size() > 1)
             one.what += u' ' + RegistryChecksText::tr("(%n instances)", nullptr, int(it->size()));
         findings += one;
@@ -52,97 +63,31 @@ Findings onePerPlace(const Snapshot &registry, const Finding &finding, Applies a
     return findings;
 }
 
-/// Host and port, as clients read them from the fields of a document.
-struct Address
+QString directoryAdvice()
 {
-    QString host;
-    int port = -1;
-};
-
-/// The address in "10.0.0.1:80", "[::1]:80" or a host alone.
-Address addressIn(const QString &host)
-{
-    const QUrl url(u"http://"_s + host, QUrl::StrictMode);
-    return {url.host(), url.port()};
-}
-
-bool isBare6(const QString &host)
-{
-    return QHostAddress(host).protocol() == QAbstractSocket::IPv6Protocol;
-}
-
-/// True if an IPv6 address lacks the brackets that separate it from the port.
-bool lacksBrackets(const Instance &instance)
-{
-    const auto lacks = [](const QString &authority) {
-        return !authority.startsWith(u'[') && authority.count(u':') > 1;
-    };
-    const QString authority =
-        instance.url.section(u"://"_s, 1, 1).section(u'/', 0, 0).section(u'@', -1);
-    return lacks(instance.host) || lacks(authority);
-}
-
-bool isUnspecified(const QString &host)
-{
-    const QHostAddress address(host);
-    return address == QHostAddress::AnyIPv4 || address == QHostAddress::AnyIPv6
-           || address == QHostAddress(u"::ffff:0.0.0.0"_s);
-}
-
-bool isNoUrl(const Instance &instance)
-{
-    const QUrl url(instance.url, QUrl::StrictMode);
-    return !url.isValid() || url.scheme().isEmpty() || url.host().isEmpty();
-}
-
-int portOf(const QUrl &url)
-{
-    return url.port(url.scheme() == "https"_L1 ? 443 : url.scheme() == "http"_L1 ? 80 : -1);
-}
-
-/// True if the URL disagrees with the other fields: some clients use the one, some the others.
-bool contradictsItself(const Instance &instance)
-{
-    const QUrl url(instance.url);
-    const auto isOther = [&](const Address &address) {
-        return (!address.host.isEmpty() && address.host.compare(url.host(), Qt::CaseInsensitive))
-               || (address.port > 0 && address.port != portOf(url));
-    };
-    const Address host = addressIn(instance.host);
-    const Address hostname{isBare6(instance.hostname) ? instance.hostname
-                                                      : addressIn(instance.hostname).host,
-                           instance.port.toInt()};
-    return isOther(host) || isOther(hostname);
-}
-
-QString hostOf(const Instance &instance)
-{
-    const QString host = QUrl(instance.url).host();
-    return host.isEmpty() ? QString(instance.hostname).remove(u'[').remove(u']') : host;
+    return RegistryChecksText::tr("Remove the directory's TTL (etcdctl updatedir in etcd 3.4), or "
+                                  "register in a directory without a TTL.");
 }
 
 } // namespace
 
-bool isLoopback(const QString &host)
-{
-    return host == "localhost"_L1 || host.endsWith(".localhost"_L1)
-           || QHostAddress(host).isLoopback();
-}
-
-Findings withoutTtl(const Snapshot &registry)
+Findings withoutTtl(const InstanceRefs &registry)
 {
     return onePerPlace(
         registry,
         {.check = Check::Ttl,
          .severity = Severity::Warning,
-         .what = RegistryChecksText::tr("It has no TTL, and stays when its service has died."),
+         .what = RegistryChecksText::tr(
+             "The key has no TTL, so it stays registered if the service dies."),
          .advice = RegistryChecksText::tr(
              "If the service is dead, delete the key. Otherwise register it with a TTL.")},
         [](const Instance &instance) { return !instance.hasTtl && !instance.mayBePermanent; });
 }
 
-Findings brokenDocuments(const Snapshot &registry)
+Findings brokenDocuments(const InstanceRefs &registry)
 {
+    if (registry.isEmpty())
+        return {};
     const auto isGarbled = [](const Instance &instance) {
         return !instance.key.isValidUtf16(); // see GatewayJson::keyFrom()
     };
@@ -156,122 +101,143 @@ Findings brokenDocuments(const Snapshot &registry)
                 return instance.problem == problem && !isGarbled(instance);
             });
     };
-    const Findings unreadable =
-        onePerPlace(registry,
-                    {.check = Check::Document,
-                     .severity = Severity::Warning,
-                     .what = RegistryChecksText::tr(
-                         "The key is not UTF-8: it is shown with \ufffd, and can't be left or "
-                         "exported by that name."),
-                     .advice = RegistryChecksText::tr("Delete it with etcdctl.")},
-                    isGarbled);
-    const QString consequence = u' ' + brokenConsequence(registry.instances.value(0).registry);
+    const Findings unreadable = onePerPlace(
+        registry,
+        {.check = Check::Document,
+         .severity = Severity::Warning,
+         .what = RegistryChecksText::tr("The key is not valid UTF-8. It is shown with \ufffd and "
+                                        "cannot be deregistered or exported by that name."),
+         .advice = RegistryChecksText::tr("Delete the key with etcdctl.")},
+        isGarbled);
+    const QString consequence = u' ' + brokenConsequence(registry.first()->registry);
     return unreadable
            + having(Problem::NotAnObject, Severity::Error,
                     RegistryChecksText::tr("The value is not a JSON object.") + consequence,
-                    RegistryChecksText::tr("Delete the key, or write the document again."))
-           + having(Problem::Unfit, Severity::Error,
-                    RegistryChecksText::tr("The value is invalid: a field is missing, has the "
-                                           "wrong type or contradicts the key.")
-                        + consequence,
-                    RegistryChecksText::tr("Delete the key, or let its owner register again."))
-           + having(Problem::KeyShape, Severity::Warning,
                     RegistryChecksText::tr(
-                        "The key is not namespace, service and SHA-1, so its owner is no "
-                        "client of this registry."),
-                    RegistryChecksText::tr("Keep other things out of services/."))
+                        "Delete the key, or replace its value with a valid document."))
+           + having(
+               Problem::Unfit, Severity::Error,
+               RegistryChecksText::tr("The value is invalid: a field is missing, has the "
+                                      "wrong type or contradicts the key.")
+                   + consequence,
+               RegistryChecksText::tr("Delete the key, or fix the service and register it again."))
+           + having(
+               Problem::KeyShape, Severity::Warning,
+               RegistryChecksText::tr("The key does not have the form namespace/service/SHA-1."),
+               RegistryChecksText::tr("Move unrelated keys out of services/."))
            + having(Problem::KeyMismatch, Severity::Warning,
-                    RegistryChecksText::tr(
-                        "The key is not that of the document's name and URL, so leaving and "
-                        "joining again miss it."),
-                    RegistryChecksText::tr(
-                        "Delete it and join again; then change documents only by joining."));
+                    RegistryChecksText::tr("The key does not match the document's name and URL, so "
+                                           "clients cannot update or deregister it."),
+                    RegistryChecksText::tr("Delete the key and register the instance again. Do not "
+                                           "edit its name or URL in place."));
 }
 
-Findings sharedPlaces(const Snapshot &registry)
+static Findings sharedPlaces(const InstanceRefs &registry)
 {
-    QMap<QString, QStringList> names; // by place
-    for (const Instance &instance : registry.instances) {
-        QStringList &known = names[placeOf(instance)];
-        if (instance.problem == Instance::Problem::None && !known.contains(instance.service))
-            known += instance.service;
+    QMap<QString, InstanceRefs> places;
+    for (const Instance *instance : registry) {
+        if (instance->problem == Instance::Problem::None)
+            places[placeOf(*instance)] += instance;
     }
     Findings findings;
-    for (auto it = names.cbegin(); it != names.cend(); ++it) {
-        if (it->size() > 1) {
-            findings +=
-                Finding{.check = Check::Name,
-                        .severity = Severity::Warning,
-                        .what = RegistryChecksText::tr(
-                                    "These names share one place, and a lookup of one finds the "
-                                    "others, too: %1.")
-                                    .arg(it->mid(0, 5).join(u", "_s)),
-                        .where = it.key(),
-                        .advice = RegistryChecksText::tr(
-                            "Choose names that differ in their letters and digits.")};
+    for (auto it = places.cbegin(); it != places.cend(); ++it) {
+        QStringList names;
+        for (const Instance *instance : *it) {
+            if (names.size() < 5 && !names.contains(instance->service))
+                names += instance->service;
         }
+        if (names.size() < 2)
+            continue;
+        findings += about(
+            *it, {.check = Check::Name,
+                  .severity = Severity::Warning,
+                  .what = RegistryChecksText::tr("These service names share a key prefix, so a "
+                                                 "lookup of one also returns the others: %1.")
+                              .arg(names.join(u", "_s)),
+                  .where = it.key(),
+                  .advice = RegistryChecksText::tr(
+                      "Use names that differ in letters or digits, not only in punctuation.")});
     }
     return findings;
 }
 
-Findings hiddenRecords(const Snapshot &registry)
+static Findings hiddenRecords(const InstanceRefs &registry)
 {
     QSet<QString> parents;
-    for (const Instance &instance : registry.instances) {
-        for (auto end = instance.key.indexOf(u'/'); end >= 0;
-             end = instance.key.indexOf(u'/', end + 1))
-            parents.insert(instance.key.first(end));
+    for (const Instance *instance : registry) {
+        for (auto end = instance->key.indexOf(u'/'); end >= 0;
+             end = instance->key.indexOf(u'/', end + 1))
+            parents.insert(instance->key.first(end));
     }
     return onePerPlace(
         registry,
         {.check = Check::Name,
          .severity = Severity::Warning,
          .what = RegistryChecksText::tr(
-             "The record is hidden: DNS answers its name only with the keys below it."),
-         .advice = RegistryChecksText::tr("Move it to a key below its name, such as x1.")},
+             "The record is hidden: a DNS query for its name returns only the keys under it."),
+         .advice = RegistryChecksText::tr("Move the record to a key under its name, such as x1.")},
         [&](const Instance &instance) { return parents.contains(instance.key); });
 }
 
-Findings impossibleAddresses(const Snapshot &registry)
+Findings nameCollisions(const InstanceRefs &registry, const ConnectionString &connection)
 {
-    using Applies = std::function<bool(const Instance &)>;
-    const auto isDocument = [](const Instance &instance) {
-        return instance.problem == Instance::Problem::None
-               || instance.problem == Instance::Problem::KeyMismatch;
-    };
-    QSet<QString> told; // keys: of each instance only the first fault counts
+    const LayoutDescription *layout = descriptionOf(connection);
+    if (!layout)
+        return sharedPlaces(registry);
+    return layout->dns ? hiddenRecords(registry) : Findings();
+}
+
+Findings AddressCheck::run(const InstanceRefs &registry, const ConnectionString &connection)
+{
+    using Form = AddressFaults::Form;
+    using Host = AddressFaults::Host;
+    const bool needsUrl = !descriptionOf(connection);
+    bool isOneMachine = std::ranges::all_of(
+        connection.endpoints, [](const QUrl &node) { return isLoopback(node.host()); });
+    InstanceRefs loopback;
+    QMap<Form, InstanceRefs> malformed;
+    const auto before = std::exchange(m_cache, {});
+    m_cache.reserve(before.size());
+    for (const Instance *instance : registry) {
+        const size_t key = AddressFaults::cacheKey(*instance);
+        const auto known = before.constFind(key);
+        const AddressFaults faults =
+            known == before.cend() ? AddressFaults::of(*instance, needsUrl) : *known;
+        m_cache.insert(key, faults);
+        isOneMachine &= faults.host != Host::Remote;
+        if (faults.host == Host::Loopback)
+            loopback += instance;
+        if (faults.form != Form::Valid)
+            malformed[faults.form] += instance;
+    }
+
     Findings findings;
-    const auto add = [&](const QString &what, const QString &advice, const Applies &applies) {
+    const auto add = [&](const InstanceRefs &instances, const QString &what,
+                         const QString &advice) {
         findings += onePerPlace(
-            registry,
+            instances,
             {.check = Check::Host, .severity = Severity::Warning, .what = what, .advice = advice},
-            [&](const Instance &instance) {
-                if (!isDocument(instance) || told.contains(instance.key) || !applies(instance))
-                    return false;
-                told.insert(instance.key);
-                return true;
-            });
+            [](const Instance &) { return true; });
     };
-    add(RegistryChecksText::tr(
-            "Its host stands for all addresses of a machine, and is none that others can "
-            "reach."),
-        RegistryChecksText::tr("Join with a hostname that others can reach."),
-        [](const Instance &instance) {
-            return isUnspecified(hostOf(instance)) || isUnspecified(instance.hostname);
-        });
-    add(RegistryChecksText::tr("Its IPv6 address lacks the brackets that keep the port apart."),
-        RegistryChecksText::tr("Write [address]:port in host and url."), &lacksBrackets);
-    add(RegistryChecksText::tr("Its URL can't be read as one."),
-        RegistryChecksText::tr("Join with a URL like http://host:port."), &isNoUrl);
-    add(RegistryChecksText::tr(
-            "Its URL and its host, hostname or port contradict each other: some clients take "
-            "the one, some the other."),
-        RegistryChecksText::tr("Join with values that agree."), &contradictsItself);
-    add(RegistryChecksText::tr("It has no port."),
-        RegistryChecksText::tr("Join with the port where it serves."),
-        [](const Instance &instance) {
-            return QUrl(instance.url).port() < 0 && instance.port.isEmpty();
-        });
+    if (!isOneMachine)
+        add(loopback,
+            RegistryChecksText::tr(
+                "The host is a loopback address, which is unreachable from other hosts."),
+            RegistryChecksText::tr("Register with an address that other hosts can reach."));
+    add(malformed[Form::Wildcard],
+        RegistryChecksText::tr("The host is a wildcard address, which clients cannot connect to."),
+        RegistryChecksText::tr("Register the host's own address, not the listen address."));
+    add(malformed[Form::NoBrackets],
+        RegistryChecksText::tr("The IPv6 address is not enclosed in brackets."),
+        RegistryChecksText::tr("Use [address]:port in the host and url fields."));
+    add(malformed[Form::InvalidUrl], RegistryChecksText::tr("The URL is invalid."),
+        RegistryChecksText::tr("Register with a URL such as http://host:port."));
+    add(malformed[Form::Contradictory],
+        RegistryChecksText::tr("The URL contradicts the host, hostname or port field, so clients "
+                               "may use different addresses."),
+        RegistryChecksText::tr("Register with the same address in all fields."));
+    add(malformed[Form::NoPort], RegistryChecksText::tr("The address has no port."),
+        RegistryChecksText::tr("Register with the port that the service listens on."));
     return findings;
 }
 
@@ -279,17 +245,14 @@ Findings mortalDirectories(const QMap<QString, int> &ttls)
 {
     Findings findings;
     for (auto it = ttls.cbegin(); it != ttls.cend(); ++it) {
-        findings += Finding{
-            .check = Check::Ttl,
-            .severity = Severity::Error,
-            .what = RegistryChecksText::tr(
-                        "The directory expires in %1 s, and all below it goes with it, alive "
-                        "or not.")
-                        .arg(it.value()),
-            .where = it.key(),
-            .advice = RegistryChecksText::tr(
-                "Delete it and join again below one without a TTL; in etcd 3.4 "
-                "etcdctl updatedir takes the TTL away.")};
+        findings +=
+            Finding{.check = Check::Ttl,
+                    .severity = Severity::Error,
+                    .what = RegistryChecksText::tr("The directory expires in %1 s, which deletes "
+                                                   "all instances in it, including healthy ones.")
+                                .arg(it.value()),
+                    .where = it.key(),
+                    .advice = directoryAdvice()};
     }
     return findings;
 }
@@ -301,31 +264,49 @@ Findings contestedKeys(const QStringList &keys)
         findings += Finding{
             .check = Check::Owner,
             .severity = Severity::Error,
-            .what = RegistryChecksText::tr("Two owners write this key in turns, each with a "
-                                           "document of its own."),
+            .what = RegistryChecksText::tr(
+                "Write conflict: two clients keep overwriting this key with different documents."),
             .where = key,
-            .advice = RegistryChecksText::tr("Let one of them join with another port or name.")};
+            .advice = RegistryChecksText::tr("Register one of them with a different port or name."),
+            .keys = {key}};
     }
     return findings;
 }
 
-Findings loopbackHosts(const Snapshot &registry, const ConnectionString &connection)
+Findings expiringWithDirectory(const InstanceRefs &instances)
 {
-    const auto isLocal = [](const Instance &instance) { return isLoopback(hostOf(instance)); };
-    const auto isLocalNode = [](const QUrl &node) { return isLoopback(node.host()); };
-    if (std::ranges::all_of(connection.endpoints, isLocalNode)
-        && std::ranges::all_of(registry.instances, [&](const Instance &instance) {
-               return isLocal(instance) || hostOf(instance).isEmpty();
-           }))
-        return {};
-    return onePerPlace(
-        registry,
-        {.check = Check::Host,
-         .severity = Severity::Warning,
-         .what = RegistryChecksText::tr(
-             "Its host is a loopback address, which leads to whoever looks it up."),
-         .advice = RegistryChecksText::tr("Join with a hostname that others can reach.")},
-        isLocal);
+    return onePerPlace(instances,
+                       {.check = Check::Ttl,
+                        .severity = Severity::Error,
+                        .what = RegistryChecksText::tr(
+                            "A parent directory is about to expire, which deletes the key."),
+                        .advice = directoryAdvice()},
+                       [](const Instance &) { return true; });
+}
+
+Finding lateHeartbeats(const InstanceRefs &late, const QString &where)
+{
+    const QString what =
+        late.size() == 1
+            ? RegistryChecksText::tr("The heartbeat of %1 is late.")
+            : RegistryChecksText::tr("The heartbeats of %n instances are late, such as %1.",
+                                     nullptr, int(late.size()));
+    return about(late, {.check = Check::Lease,
+                        .severity = Severity::Warning,
+                        .what = what.arg(late.first()->url),
+                        .where = where,
+                        .advice = RegistryChecksText::tr(
+                            "Check that the process is running and can reach etcd.")});
+}
+
+Finding uncheckedLeases(int unchecked, int total, const QString &where)
+{
+    return {.check = Check::Lease,
+            .severity = Severity::Unknown,
+            .what = RegistryChecksText::tr("The leases of %1 of %2 instances were not checked.")
+                        .arg(unchecked)
+                        .arg(total),
+            .where = where};
 }
 
 } // namespace EtcdRegistry

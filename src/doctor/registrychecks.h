@@ -2,9 +2,10 @@
 #pragma once
 
 #include "base/connectionstring.h"
+#include "doctor/addressfaults.h"
 #include "doctor/finding.h"
-#include "layout/snapshot.h"
 
+#include <QHash>
 #include <QMap>
 
 namespace EtcdRegistry {
@@ -12,19 +13,25 @@ namespace EtcdRegistry {
 // Checks of the registrations. Instances of one service that have the same fault share a finding.
 // Pure functions; any thread.
 
-Findings withoutTtl(const Snapshot &registry);
-Findings brokenDocuments(const Snapshot &registry);
-Findings sharedPlaces(const Snapshot &registry);
-/// DNS records that are not returned for their own name, because there are keys below them.
-Findings hiddenRecords(const Snapshot &registry);
+/// Instances of one registry. They must outlive the call; findings do not refer to them.
+using InstanceRefs = QList<const Instance *>;
 
-/// Instances at loopback addresses, which can't be reached from other machines. That is no fault if
-/// all hosts of the connection and all instances have such: then everything is on one machine.
-Findings loopbackHosts(const Snapshot &registry, const ConnectionString &connection);
+Findings withoutTtl(const InstanceRefs &registry);
+Findings brokenDocuments(const InstanceRefs &registry);
+/// Names that share a key prefix, and DNS records that are hidden by keys under them.
+Findings nameCollisions(const InstanceRefs &registry, const ConnectionString &connection);
 
-/// Instances whose address is wrong for clients on any machine: 0.0.0.0, an IPv6 address without
-/// brackets, an invalid URL, no port, or fields that contradict each other.
-Findings impossibleAddresses(const Snapshot &registry);
+/// Finds the AddressFaults of one registry. Loopback addresses are no fault if all endpoints and
+/// all instances have them. Parsing is slow, so a run reuses the results of the previous one. One
+/// thread at a time.
+class AddressCheck
+{
+public:
+    Findings run(const InstanceRefs &registry, const ConnectionString &connection);
+
+private:
+    QHash<size_t, AddressFaults> m_cache;
+};
 
 /// Directories of v2 that expire. `ttls`: the seconds left of each.
 Findings mortalDirectories(const QMap<QString, int> &ttls);
@@ -32,6 +39,9 @@ Findings mortalDirectories(const QMap<QString, int> &ttls);
 /// Keys whose values two owners write in turns.
 Findings contestedKeys(const QStringList &keys);
 
-bool isLoopback(const QString &host);
+// These describe what the caller has found by watching.
+Findings expiringWithDirectory(const InstanceRefs &instances);
+Finding lateHeartbeats(const InstanceRefs &late, const QString &where); ///< at least one instance
+Finding uncheckedLeases(int unchecked, int total, const QString &where);
 
 } // namespace EtcdRegistry

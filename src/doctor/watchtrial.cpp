@@ -26,7 +26,7 @@ QFuture<Result<void>> opened(Watch &watch, std::chrono::milliseconds within)
         conclude(Error{.code = Error::Code::Timeout,
                        .endpoint = endpoint.toString(),
                        .detail = QCoreApplication::translate("EtcdRegistry::Doctor",
-                                                             "the watch does not begin")});
+                                                             "the watch did not start")});
     });
     return promise->future();
 }

@@ -213,7 +213,7 @@ void TestDoctor::bothStores()
     QVERIFY(registered(m_cluster, Api::V3, both));
     const Visit visit(m_cluster.connectionString(u"/both"_s));
     QCOMPARE(visit.outcome, u"1 api"_s);
-    QVERIFY2(visit.cli.output.contains("holds 1 of the registrations"), visit.cli.output);
+    QVERIFY2(visit.cli.output.contains("(v2): 1; in the other: 1"), visit.cli.output);
 }
 
 // ---- in the cluster
@@ -306,7 +306,7 @@ void TestDoctor::alarm()
     QCOMPARE(visit.outcome, u"1 alarm"_s);
     QVERIFY(visit.cli.output.contains("disarm"));
     const QByteArray effect =
-        api == Api::V2 ? "still takes registrations" : "takes no registrations";
+        api == Api::V2 ? "still accepts registrations" : "rejects registrations";
     QVERIFY2(visit.cli.output.contains(effect), visit.cli.output);
 }
 
@@ -388,7 +388,7 @@ void TestDoctor::leadingSlash()
     QVERIFY(m_cluster.remove(Api::V3, key));
     // The other one is that there are other namespaces.
     QCOMPARE(visit.outcome, u"1 namespace namespace"_s);
-    QVERIFY2(visit.cli.output.contains("v3 holds 1 key below "), visit.cli.output);
+    QVERIFY2(visit.cli.output.contains("v3 has 1 key under "), visit.cli.output);
 }
 
 void TestDoctor::directoryTtl()

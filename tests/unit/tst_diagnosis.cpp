@@ -392,7 +392,7 @@ void TestDiagnosis::saysWhatWasNotSeen()
     for (const Finding &finding : diagnose(seen)) {
         if (finding.severity == Finding::Severity::Unknown) {
             unknown += finding.check;
-            QVERIFY2(finding.what.contains(u"could not be seen"_s), qPrintable(finding.what));
+            QVERIFY2(finding.what.contains(u"could not be checked"_s), qPrintable(finding.what));
         }
     }
     QCOMPARE(unknown, (QList{Check::Membership, Check::Leader, Check::Alarm, Check::Namespace}));
@@ -414,7 +414,7 @@ void TestDiagnosis::saysWhatToDo()
     QVERIFY(faultsIn(seen).constFirst().advice.contains(u"proxy_buffering off"_s));
     seen = healthy();
     seen.write = error(Code::PermissionDenied);
-    QVERIFY(faultsIn(seen).constFirst().advice.contains(u"right on services/shop/"_s));
+    QVERIFY(faultsIn(seen).constFirst().advice.contains(u"permission for services/shop/"_s));
     seen = healthy();
     seen.nodes[0].learner = true;
     QVERIFY(faultsIn(seen).constFirst().advice.contains(u"voting member"_s));

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: MIT
+#include "doctor/addressfaults.h"
+
+#include <QHostAddress>
+#include <QUrl>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+namespace {
+
+/// Host and port, as clients read them from the fields of a document.
+struct Address
+{
+    QString host;
+    int port = -1;
+};
+
+/// The address in "10.0.0.1:80", "[::1]:80" or a host alone.
+Address addressIn(const QString &host)
+{
+    const QUrl url(u"http://"_s + host, QUrl::StrictMode);
+    return {url.host(), url.port()};
+}
+
+bool isBare6(const QString &host)
+{
+    return QHostAddress(host).protocol() == QAbstractSocket::IPv6Protocol;
+}
+
+/// True if an IPv6 address lacks the brackets that separate it from the port.
+bool lacksBrackets(const Instance &instance)
+{
+    const auto lacks = [](const QString &authority) {
+        return !authority.startsWith(u'[') && authority.count(u':') > 1;
+    };
+    const QString authority =
+        instance.url.section(u"://"_s, 1, 1).section(u'/', 0, 0).section(u'@', -1);
+    return lacks(instance.host) || lacks(authority);
+}
+
+bool isUnspecified(const QString &host)
+{
+    const QHostAddress address(host);
+    return address == QHostAddress::AnyIPv4 || address == QHostAddress::AnyIPv6
+           || address == QHostAddress(u"::ffff:0.0.0.0"_s);
+}
+
+bool isNoUrl(const Instance &instance)
+{
+    const QUrl url(instance.url, QUrl::StrictMode);
+    return !url.isValid() || url.scheme().isEmpty() || url.host().isEmpty();
+}
+
+int portOf(const QUrl &url)
+{
+    return url.port(url.scheme() == "https"_L1 ? 443 : url.scheme() == "http"_L1 ? 80 : -1);
+}
+
+/// True if the URL disagrees with the other fields: some clients use the one, some the others.
+bool contradictsItself(const Instance &instance)
+{
+    const QUrl url(instance.url);
+    const auto isOther = [&](const Address &address) {
+        return (!address.host.isEmpty() && address.host.compare(url.host(), Qt::CaseInsensitive))
+               || (address.port > 0 && address.port != portOf(url));
+    };
+    const Address host = addressIn(instance.host);
+    const Address hostname{isBare6(instance.hostname) ? instance.hostname
+                                                      : addressIn(instance.hostname).host,
+                           instance.port.toInt()};
+    return isOther(host) || isOther(hostname);
+}
+
+QString hostOf(const Instance &instance)
+{
+    const QString host = QUrl(instance.url).host();
+    return host.isEmpty() ? QString(instance.hostname).remove(u'[').remove(u']') : host;
+}
+
+} // namespace
+
+bool isLoopback(const QString &host)
+{
+    return host == "localhost"_L1 || host.endsWith(".localhost"_L1)
+           || QHostAddress(host).isLoopback();
+}
+
+AddressFaults AddressFaults::of(const Instance &instance, bool needsUrl)
+{
+    AddressFaults faults;
+    const QString name = hostOf(instance);
+    if (!name.isEmpty())
+        faults.host = isLoopback(name) ? Host::Loopback : Host::Remote;
+    const bool isDocument = instance.problem == Instance::Problem::None
+                            || instance.problem == Instance::Problem::KeyMismatch;
+    if (!needsUrl || !isDocument)
+        return faults;
+    if (isUnspecified(name) || isUnspecified(instance.hostname))
+        faults.form = Form::Wildcard;
+    else if (lacksBrackets(instance))
+        faults.form = Form::NoBrackets;
+    else if (isNoUrl(instance))
+        faults.form = Form::InvalidUrl;
+    else if (contradictsItself(instance))
+        faults.form = Form::Contradictory;
+    else if (instance.port.isEmpty() && QUrl(instance.url).port() < 0)
+        faults.form = Form::NoPort;
+    return faults;
+}
+
+size_t AddressFaults::cacheKey(const Instance &instance)
+{
+    return qHashMulti(0, instance.url, instance.host, instance.hostname, instance.port,
+                      int(instance.problem));
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "layout/instance.h"
+
+namespace EtcdRegistry {
+
+/// What is wrong with the address of an instance.
+struct AddressFaults
+{
+    enum class Host : quint8 { None, Loopback, Remote };
+    enum class Form : quint8 { Valid, Wildcard, NoBrackets, InvalidUrl, Contradictory, NoPort };
+
+    Host host = Host::None;
+    Form form = Form::Valid; ///< the first fault
+
+    /// `needsUrl`: whether to check the form; only the native layout prescribes one. Any thread.
+    static AddressFaults of(const Instance &instance, bool needsUrl);
+    static size_t cacheKey(const Instance &instance); ///< a hash of everything that of() reads
+};
+
+bool isLoopback(const QString &host);
+
+} // namespace EtcdRegistry
