@@ -45,6 +45,12 @@ etcd_registry_library(gui
         wall/walltiles.cpp wall/walltiles.h
         journal/journaldelegate.cpp journal/journaldelegate.h
         journal/journalpanel.cpp journal/journalpanel.h
+        problems/clusterfindings.cpp problems/clusterfindings.h
+        problems/problemfinder.cpp problems/problemfinder.h
+        problems/problemmodel.cpp problems/problemmodel.h
+        problems/problemmonitor.cpp problems/problemmonitor.h
+        problems/problemsview.cpp problems/problemsview.h
+        problems/titleline.cpp problems/titleline.h
         scenario/scenariodialog.cpp scenario/scenariodialog.h
         scenario/scenarioeditor.cpp scenario/scenarioeditor.h
         scenario/scenariofile.cpp scenario/scenariofile.h

@@ -1,15 +1,25 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/nodespanel.h"
 
+#include "gui/journal/journaldelegate.h"
+#include "gui/problems/titleline.h"
+#include "gui/style/measures.h"
 #include "gui/widgets/columnfitter.h"
+#include "gui/widgets/factsview.h"
 #include "gui/widgets/signdelegate.h"
 #include "gui/widgets/tableview.h"
+#include "model/base/timetext.h"
 #include "model/session/session.h"
 
+#include <QAbstractTextDocumentLayout>
 #include <QAction>
 #include <QClipboard>
 #include <QGuiApplication>
+#include <QHeaderView>
 #include <QVBoxLayout>
+
+#include <algorithm>
+#include <numeric>
 
 namespace EtcdRegistry {
 
@@ -31,27 +41,100 @@ std::optional<InstanceState> signOfNode(const QModelIndex &index)
     }
 }
 
+bool isFailover(const JournalEntry &entry)
+{
+    using What = JournalEntry::What;
+    return entry.what == What::Leads || entry.what == What::Moved || entry.what == What::NoLeader
+           || entry.what == What::Led;
+}
+
+QString alarmsText(const QList<Node> &nodes)
+{
+    QStringList active;
+    QString unknown = NodesPanel::tr("no node is reachable");
+    bool isKnown = false;
+    for (const Node &node : nodes) {
+        if (!node.reachable || node.kind != Node::Kind::Etcd)
+            continue;
+        active += node.troubles;
+        isKnown |= !node.unseen;
+        unknown = whyUnseen(node);
+    }
+    active.removeIf(tellsNoLeader);
+    active.removeDuplicates();
+    if (!active.isEmpty())
+        return active.join(u"; ");
+    return isKnown ? NodesPanel::tr("None") : NodesPanel::tr("Unknown: %1").arg(unknown);
+}
+
+QList<Fact> nodeFacts(const QList<Node> &nodes)
+{
+    QList<Fact> facts{{NodesPanel::tr("Alarms"), alarmsText(nodes)}};
+    QDateTime until;
+    for (const Node &node : nodes)
+        until = std::max(until, node.limits.clientCertificate.until);
+    if (until.isValid())
+        facts.append({NodesPanel::tr("Client certificate"),
+                      NodesPanel::tr("Valid until %1")
+                          .arg(shownTime(until).toString(u"yyyy-MM-dd hh:mm"_s))});
+    for (const Node &node : nodes) {
+        if (node.lastError)
+            facts.append({NodesPanel::tr("Last error"),
+                          NodesPanel::tr("%1  %2").arg(clockText(node.lastErrorAt),
+                                                       node.lastError->message())});
+    }
+    return facts;
+}
+
 } // namespace
 
 NodesPanel::NodesPanel(Session &session, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
+    , m_title(new TitleLine(tr("Nodes")))
+    , m_table(new TableView)
+    , m_facts(new FactsView)
+    , m_failoversTitle(new TitleLine(tr("Recent failovers"), TitleLine::Level::Section))
+    , m_failoversTable(new TableView)
 {
-    auto *table = new TableView;
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->setSpacing(0);
+    layout->addWidget(m_title);
+    // The nodes and the facts get room first, up to the height of their contents.
+    layout->addWidget(m_table, 100);
+    auto *facts = new QVBoxLayout;
+    layout->addLayout(facts, 50);
+    facts->setContentsMargins(QMargins() + (Measures::cellPadding() - Measures::hairGap()));
+    facts->addWidget(m_facts);
+    layout->addWidget(m_failoversTitle);
+    layout->addWidget(m_failoversTable, 1);
+
+    m_facts->setAccessibleName(tr("Alarms, client certificate and errors"));
+    connect(m_facts->document()->documentLayout(),
+            &QAbstractTextDocumentLayout::documentSizeChanged, m_facts,
+            [view = m_facts](QSizeF size) { view->setMaximumHeight(view->heightFor(size)); });
+    setUpNodes();
+    setUpFailovers();
+    connect(&session, &Session::nodesChanged, this, &NodesPanel::showNodes);
+    showNodes();
+}
+
+void NodesPanel::setUpNodes()
+{
+    TableView *table = m_table;
     table->setModel(&m_model);
     table->setObjectName(u"nodes"_s);
     table->setAccessibleName(tr("Nodes"));
     setFocusProxy(table);
     table->setItemDelegate(new SignDelegate(NodeModel::Endpoint, signOfNode, table));
-    table->setColumnWidths({34, 15, 17, 12, 13, 12, 17});
-    auto *fitter = new ColumnFitter(*table,
-                                    {{NodeModel::Reachable, 13},
-                                     {NodeModel::Latency, 11},
-                                     {NodeModel::Name, 9},
-                                     {NodeModel::Version, 9},
-                                     {NodeModel::Leader, 11},
-                                     {NodeModel::Endpoint, 26}},
-                                    {NodeModel::Version, NodeModel::Name, NodeModel::Latency});
+    table->setColumnWidths({0, 0, 0, 11, 0, 0, 0, 0, 0});
+    table->hideColumn(NodeModel::LastError); // too long for a cell: see nodeFacts()
+    m_fitter = new ColumnFitter(*table, {{NodeModel::Name, 12}, {NodeModel::Endpoint, 34}},
+                                {NodeModel::Latency, NodeModel::Name, NodeModel::Version,
+                                 NodeModel::RaftLag, NodeModel::Certificate, NodeModel::Database});
     auto *copyEndpoint = new QAction(tr("Copy &endpoint"), table);
     auto *copyRows = new QAction(tr("Copy &rows"), table);
     copyRows->setShortcut(QKeySequence::Copy);
@@ -63,22 +146,72 @@ NodesPanel::NodesPanel(Session &session, QWidget *parent)
             QGuiApplication::clipboard()->setText(text);
     };
     connect(copyEndpoint, &QAction::triggered, table, [copy] { copy({NodeModel::Endpoint}); });
-    connect(copyRows, &QAction::triggered, table, [copy, table, fitter] {
-        fitter->widen(); // those that have no room are copied, too
-        copy(table->visibleColumns());
-        fitter->fit();
+    connect(copyRows, &QAction::triggered, table, [copy] {
+        std::vector<int> all(NodeModel::ColumnCount); // including hidden ones
+        std::iota(all.begin(), all.end(), 0);
+        copy(all);
     });
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->addWidget(table);
-    connect(&session, &Session::nodesChanged, this, &NodesPanel::showNodes);
-    showNodes();
+}
+
+void NodesPanel::setUpFailovers()
+{
+    m_failoversTable->setModel(&m_failovers);
+    m_failoversTable->setObjectName(u"failovers"_s);
+    m_failoversTable->setAccessibleName(tr("Recent failovers"));
+    m_failoversTable->setItemDelegate(new JournalDelegate(m_failoversTable));
+    m_failoversTable->setHeaderHidden(true);
+    m_failoversTable->hideColumn(JournalModel::Subject);
+    m_failoversTable->header()->setSectionResizeMode(JournalModel::Time,
+                                                     QHeaderView::ResizeToContents);
+    const JournalModel &journal = m_session.journal();
+    connect(&journal, &JournalModel::appended, this, &NodesPanel::addFailovers);
+    addFailovers({journal.entries().begin(), journal.entries().end()});
+}
+
+void NodesPanel::addFailovers(const QList<JournalEntry> &entries)
+{
+    QList<JournalEntry> failovers;
+    std::ranges::copy_if(entries, std::back_inserter(failovers), isFailover);
+    if (!failovers.isEmpty())
+        m_failovers.append(failovers);
+    m_failoversTitle->setSummary(
+        m_failovers.size() == 0 ? tr("None seen by this app")
+                                : tr("Leader elections and endpoint switches seen by this app"));
+}
+
+void NodesPanel::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    showDetails();
 }
 
 void NodesPanel::showNodes()
 {
     m_model.setNodes(m_session.nodes());
+    if (isVisible())
+        showDetails();
     Q_EMIT countChanged();
+}
+
+void NodesPanel::showDetails()
+{
+    const QList<Node> &nodes = m_session.nodes();
+    m_title->setSummary(std::ranges::none_of(nodes, &Node::asked)
+                            ? tr("Checking...")
+                            : tr("%1 of %2 reachable")
+                                  .arg(std::ranges::count(nodes, true, &Node::reachable))
+                                  .arg(nodes.size()));
+    m_facts->setFacts(nodeFacts(nodes));
+    m_table->setMaximumHeight(Measures::headerHeight() + m_model.rowCount() * Measures::rowHeight()
+                              + Measures::gap());
+    // Columns only grow, so that they do not move with each poll.
+    m_fitter->widen();
+    for (int column = 0; column < NodeModel::Certificate; ++column) {
+        const int before = m_table->columnWidth(column);
+        m_table->resizeColumnToContents(column);
+        m_table->setColumnWidth(column, std::max(before, m_table->columnWidth(column)));
+    }
+    m_fitter->fit();
 }
 
 QString NodesPanel::countText() const

@@ -2,14 +2,19 @@
 #pragma once
 
 #include "model/items/nodemodel.h"
+#include "model/journal/journalmodel.h"
 
 #include <QWidget>
 
 namespace EtcdRegistry {
 
+class ColumnFitter;
+class FactsView;
 class Session;
+class TableView;
+class TitleLine;
 
-/// Lists the nodes of the cluster, and how each of them answers.
+/// A page with the health of the cluster's nodes, its alarms and its recent failovers.
 class NodesPanel : public QWidget
 {
     Q_OBJECT
@@ -22,11 +27,25 @@ public:
 Q_SIGNALS:
     void countChanged();
 
+protected:
+    void showEvent(QShowEvent *event) override;
+
 private:
+    void setUpNodes();
+    void setUpFailovers();
     void showNodes();
+    void showDetails();
+    void addFailovers(const QList<JournalEntry> &entries);
 
     Session &m_session;
     NodeModel m_model;
+    JournalModel m_failovers{100};
+    TitleLine *m_title;
+    TableView *m_table;
+    ColumnFitter *m_fitter = nullptr;
+    FactsView *m_facts;
+    TitleLine *m_failoversTitle;
+    TableView *m_failoversTable;
 };
 
 } // namespace EtcdRegistry

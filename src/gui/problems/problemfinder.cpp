@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: MIT
+#include "gui/problems/problemfinder.h"
+
+#include "layout/layouts.h"
+#include "model/base/timetext.h"
+#include "model/rows/registrytitles.h"
+#include "model/rows/servicestate.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Problem problemOf(Finding finding, RegistryId registry = {}, const RegistryTitles &titles = {})
+{
+    Problem problem;
+    if (!finding.service.isEmpty())
+        problem.subject = titles.service({registry, finding.nameSpace, finding.service});
+    else
+        problem.subject = finding.where.isEmpty() ? ProblemFinder::tr("Cluster") : finding.where;
+    const QStringList keys = std::exchange(finding.keys, {});
+    for (const QString &key : keys)
+        problem.instances.append({registry, key});
+    // Counts and times change `what`, but each rule has its own constant advice.
+    problem.identity = QStringList{registry.toString(), finding.nameSpace,
+                                   finding.service.isEmpty() ? finding.where : finding.service,
+                                   QString::number(int(finding.check)), finding.advice}
+                           .join(u'\n');
+    problem.finding = std::move(finding);
+    return problem;
+}
+
+Problem headingOf(const std::vector<const Problem *> &group)
+{
+    const Finding &first = group.front()->finding;
+    const bool isUnknown = first.severity == Finding::Severity::Unknown;
+    Problem heading{
+        .finding = {.check = first.check, .severity = first.severity, .advice = first.advice},
+        .subject = isUnknown ? ProblemFinder::tr("Not checked") : titleOf(first.check),
+        .groupSize = int(group.size())};
+    for (const Problem *problem : group) {
+        if (problem->finding.advice != first.advice)
+            heading.finding.advice.clear();
+    }
+    return heading;
+}
+
+} // namespace
+
+bool Problem::isAboutNodes() const
+{
+    return finding.check <= Finding::Check::Watch;
+}
+
+int Problem::group() const
+{
+    using enum Finding::Check;
+    constexpr int perSeverity = 100;
+    const int base = -perSeverity * int(finding.severity);
+    if (finding.severity == Finding::Severity::Unknown)
+        return base;
+    constexpr std::array urgent{Leader, Read, Down, Alarm, Degraded, Lease};
+    const auto rank = std::ranges::find(urgent, finding.check) - urgent.begin();
+    return base + int(rank) + (rank == std::ssize(urgent) ? int(finding.check) : 0);
+}
+
+bool Problem::operator<(const Problem &other) const
+{
+    return group() == other.group() ? identity < other.identity : group() < other.group();
+}
+
+std::vector<Problem> ProblemFinder::find(const Input &input)
+{
+    if (input.rows) {
+        m_inRows.clear();
+        checkInstances(*input.rows, input.connection);
+        checkServices(input.rows->services);
+    }
+    std::vector<Problem> all = m_inRows;
+    for (const Finding &finding : input.cluster)
+        all.push_back(problemOf(finding));
+    for (const InstanceId &id : input.contested)
+        all.push_back(problemOf(contestedKeys({id.key}).constFirst(), id.registry));
+
+    std::map<int, std::vector<const Problem *>> groups;
+    QHash<QString, int> uses;
+    for (Problem &problem : all) {
+        problem.identity += QString::number(uses[problem.identity]++);
+        groups[problem.group()].push_back(&problem);
+    }
+    std::vector<Problem> lines;
+    for (auto &[rank, group] : groups) {
+        std::ranges::sort(group, {}, &Problem::identity);
+        lines.push_back(headingOf(group));
+        group.resize(std::min<size_t>(group.size(), maxPerGroup));
+        for (const Problem *problem : group)
+            lines.push_back(*problem);
+    }
+    return lines;
+}
+
+void ProblemFinder::checkInstances(const RowsUpdate &update, const ConnectionString &connection)
+{
+    QHash<RegistryId, InstanceRefs> registries, cutShort;
+    std::map<ServiceId, InstanceRefs> late;
+    QList<InstanceId> unchecked;
+    for (const Row &row : update.registered) {
+        const Instance *instance = row.instance.get();
+        registries[instance->registry] += instance;
+        if (row.state == InstanceState::Expiring && instance->cutShort.count() > 0)
+            cutShort[instance->registry] += instance;
+        else if (row.state == InstanceState::Late || row.state == InstanceState::Expiring)
+            late[ServiceId::of(*instance)] += instance;
+        else if (row.state == InstanceState::Unchecked)
+            unchecked += instance->id();
+    }
+
+    const RegistryTitles titles(update.services);
+    auto previous = std::exchange(m_addressChecks, {});
+    for (auto each = registries.cbegin(); each != registries.cend(); ++each) {
+        const RegistryId id = each.key();
+        const ConnectionString its = connectionFor(id, connection);
+        m_addressChecks.insert(id, previous.take(id));
+        const Findings found = withoutTtl(*each) + expiringWithDirectory(cutShort.value(id))
+                               + brokenDocuments(*each) + nameCollisions(*each, its)
+                               + m_addressChecks[id].run(*each, its);
+        for (const Finding &finding : found)
+            m_inRows.push_back(problemOf(finding, id, titles));
+    }
+    for (const auto &[service, instances] : late)
+        m_inRows.push_back(problemOf(lateHeartbeats(instances, {}), service.registry, titles));
+    if (!unchecked.isEmpty()) {
+        m_inRows.push_back(
+            problemOf(uncheckedLeases(int(unchecked.size()), int(update.registered.size()), {})));
+        m_inRows.back().instances = unchecked;
+    }
+}
+
+void ProblemFinder::checkServices(const QList<ServiceCounts> &services)
+{
+    const RegistryTitles titles(services);
+    for (const ServiceCounts &service : services) {
+        Finding finding{.nameSpace = service.nameSpace, .service = service.service};
+        if (service.counts.downServices > 0) {
+            finding.check = Finding::Check::Down;
+            finding.severity = Finding::Severity::Error;
+            finding.what =
+                service.downSince.isValid()
+                    ? tr("Down since %1. It had %2.")
+                          .arg(shownTime(service.downSince).toString(u"yyyy-MM-dd hh:mm:ss"_s),
+                               instancesText(service.lost))
+                    : tr("No instance can receive traffic.");
+            finding.advice = tr("Check the service's processes and hosts. If it was retired, "
+                                "dismiss it in Services.");
+        } else if (service.counts.shortServices > 0) {
+            finding.check = Finding::Check::Degraded;
+            finding.severity = Finding::Severity::Warning;
+            finding.what = shortageText(service);
+            finding.advice = tr("Check the journal for expired instances, and start replacements.");
+        } else {
+            continue;
+        }
+        m_inRows.push_back(problemOf(finding, service.registry, titles));
+        m_inRows.back().service = service.id();
+    }
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "doctor/registrychecks.h"
+#include "model/rows/row.h"
+
+#include <QCoreApplication>
+
+#include <optional>
+#include <vector>
+
+namespace EtcdRegistry {
+
+/// A line of the Problems view: a finding, or the heading of a group of them. A value; any thread.
+struct Problem
+{
+    Finding finding;
+    QString subject{}; ///< the service or node; of a heading: the title
+    QList<InstanceId> instances{};
+    std::optional<ServiceId> service{}; ///< if it is about a service as a whole
+    int groupSize = 0;                  ///< only headings have one
+    QString identity{};                 ///< unique in its group, and stable while the problem lasts
+
+    bool isHeading() const { return groupSize > 0; }
+    bool isAboutNodes() const;
+    int group() const;                          ///< the worst has the lowest number
+    bool operator<(const Problem &other) const; ///< by group, then identity; a heading first
+};
+
+/// Applies the doctor's rules to a session's rows. Too slow for the GUI thread; one thread at a
+/// time.
+class ProblemFinder
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::ProblemFinder)
+public:
+    static constexpr int maxPerGroup = 500; ///< further findings are only counted
+
+    struct Input
+    {
+        ConnectionString connection;
+        RowsUpdatePtr rows{}; ///< null: unchanged since the last call
+        Findings cluster{};
+        QList<InstanceId> contested{};
+    };
+
+    std::vector<Problem> find(const Input &input); ///< sorted, with headings
+
+private:
+    void checkInstances(const RowsUpdate &update, const ConnectionString &connection);
+    void checkServices(const QList<ServiceCounts> &services);
+
+    QHash<RegistryId, AddressCheck> m_addressChecks;
+    std::vector<Problem> m_inRows;
+};
+
+} // namespace EtcdRegistry

@@ -1,0 +1,264 @@
+// SPDX-License-Identifier: MIT
+#include "gui/problems/problemsview.h"
+
+#include "gui/problems/problemmodel.h"
+#include "gui/problems/problemmonitor.h"
+#include "gui/problems/titleline.h"
+#include "gui/style/measures.h"
+#include "gui/style/painting.h"
+#include "gui/widgets/emptystate.h"
+#include "gui/widgets/factsview.h"
+#include "gui/widgets/pagelayout.h"
+#include "gui/widgets/rowdelegate.h"
+#include "gui/widgets/tableview.h"
+
+#include <QApplication>
+#include <QBoxLayout>
+#include <QClipboard>
+#include <QKeyEvent>
+#include <QPainter>
+#include <QPushButton>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+class ProblemDelegate : public RowDelegate
+{
+public:
+    ProblemDelegate(const ProblemModel &model, QObject *parent)
+        : RowDelegate(parent)
+        , m_model(model)
+    {}
+
+    QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        QStyleOptionViewItem styled = option;
+        if (index.column() != ProblemModel::Subject)
+            return RowDelegate::sizeHint(option, index);
+        if (m_model.problem(index.row()).isHeading())
+            styled.font.setWeight(QFont::DemiBold);
+        return RowDelegate::sizeHint(styled, index) + QSize(2 * Measures::signColumn(), 0);
+    }
+
+protected:
+    void paintCell(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
+                   const QModelIndex &index) const override
+    {
+        const Problem &problem = m_model.problem(index.row());
+        if (problem.isHeading() && !isSelected(option))
+            painter.fillRect(option.rect, Theme::color(Theme::Role::Window, option.palette));
+        if (index.column() == ProblemModel::Text)
+            return paintText(painter, rect, option, index,
+                             problem.isHeading() ? Theme::Role::Dim : Theme::Role::Text);
+        if (problem.isHeading()) {
+            QStyleOption arrow;
+            arrow.palette = option.palette;
+            arrow.rect = {rect.left(), rect.top(), Measures::signWidth(), rect.height()};
+            QApplication::style()->drawPrimitive(m_model.isCollapsed(index.row())
+                                                     ? QStyle::PE_IndicatorArrowRight
+                                                     : QStyle::PE_IndicatorArrowDown,
+                                                 &arrow, &painter);
+            Theme::paintState(painter, arrow.rect.translated(Measures::signColumn(), 0),
+                              signFor(problem.finding), option.palette);
+            QFont font = painter.font();
+            font.setWeight(QFont::DemiBold);
+            painter.setFont(font);
+        }
+        paintText(painter, rect.adjusted(2 * Measures::signColumn(), 0, 0, 0), option, index);
+    }
+
+private:
+    static InstanceState signFor(const Finding &finding)
+    {
+        if (finding.severity == Finding::Severity::Error)
+            return finding.check == Finding::Check::Down ? InstanceState::Down
+                                                         : InstanceState::Broken;
+        return finding.severity == Finding::Severity::Warning ? InstanceState::Late
+                                                              : InstanceState::Unchecked;
+    }
+
+    const ProblemModel &m_model;
+};
+
+} // namespace
+
+ProblemsView::ProblemsView(Session &session, QWidget *parent)
+    : QWidget(parent)
+    , m_model(new ProblemModel(this))
+    , m_monitor(new ProblemMonitor(session, this))
+    , m_title(new TitleLine(tr("Problems")))
+    , m_pages(new PageLayout)
+    , m_empty(new EmptyState)
+    , m_table(new TableView)
+    , m_details(new FactsView)
+    , m_show(new QPushButton)
+{
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->setSpacing(0);
+    layout->addWidget(m_title);
+    layout->addLayout(m_pages, 1);
+    m_pages->addWidget(m_empty);
+    m_pages->addWidget(createList());
+
+    connect(m_monitor, &ProblemMonitor::found, this, [this](const std::vector<Problem> &problems) {
+        const int before = count();
+        m_model->setProblems(problems);
+        showSummary();
+        showDetails();
+        if (count() != before)
+            Q_EMIT countChanged();
+    });
+    showPending();
+    showDetails();
+}
+
+QWidget *ProblemsView::createList()
+{
+    m_table->setObjectName(u"problems"_s);
+    m_table->setAccessibleName(tr("Problems"));
+    m_table->setModel(m_model);
+    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_table->setItemDelegate(new ProblemDelegate(*m_model, m_table));
+    m_table->setColumnWidths({46});
+    m_table->installEventFilter(this);
+    m_details->setAccessibleName(tr("Problem details"));
+    m_details->setFixedHeight(Measures::units(76));
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            &ProblemsView::showDetails);
+    connect(m_table, &TableView::clicked, this, [this](const QModelIndex &index) {
+        if (index.isValid() && m_model->problem(index.row()).isHeading())
+            activate(index);
+    });
+    connect(m_table, &TableView::doubleClicked, this, [this](const QModelIndex &index) {
+        if (index.isValid() && !m_model->problem(index.row()).isHeading())
+            activate(index);
+    });
+    connect(m_show, &QPushButton::clicked, this, [this] { activate(m_table->currentIndex()); });
+
+    auto *list = new QWidget;
+    auto *layout = new QVBoxLayout(list);
+    layout->setContentsMargins({});
+    layout->setSpacing(0);
+    layout->addWidget(m_table, 1);
+    auto *footer = new QWidget;
+    footer->setBackgroundRole(QPalette::Window);
+    footer->setAutoFillBackground(true);
+    auto *row = new QHBoxLayout(footer);
+    row->setContentsMargins(QMargins() + Measures::cellPadding());
+    row->setSpacing(Measures::gap());
+    row->addWidget(m_details, 1);
+    row->addWidget(m_show, 0, Qt::AlignTop);
+    layout->addWidget(footer);
+    list->setFocusProxy(m_table);
+    return list;
+}
+
+int ProblemsView::count() const
+{
+    return m_model->count(Finding::Severity::Error) + m_model->count(Finding::Severity::Warning);
+}
+
+void ProblemsView::setActive(bool active)
+{
+    m_monitor->setActive(active);
+    if (!active)
+        showPending();
+}
+
+void ProblemsView::showPending()
+{
+    m_title->setSummary(tr("Checking..."));
+    m_empty->setText(tr("Checking..."), {});
+    m_empty->setAccessibleName(tr("Checking..."));
+}
+
+void ProblemsView::showSummary()
+{
+    QStringList parts;
+    if (const int errors = m_model->count(Finding::Severity::Error))
+        parts += errors == 1 ? tr("1 error") : tr("%L1 errors").arg(errors);
+    if (const int warnings = m_model->count(Finding::Severity::Warning))
+        parts += warnings == 1 ? tr("1 warning") : tr("%L1 warnings").arg(warnings);
+    if (m_model->count(Finding::Severity::Unknown) > 0)
+        parts += tr("Some checks are incomplete");
+    m_title->setSummary(parts.join(u" · "));
+    m_empty->setText(
+        tr("No problems found"),
+        tr("Nodes, services, heartbeats, documents and addresses are checked continuously."));
+    m_empty->setAccessibleName(tr("No problems found"));
+    m_pages->setCurrentIndex(parts.isEmpty() ? 0 : 1);
+}
+
+void ProblemsView::showDetails()
+{
+    const QModelIndex current = m_table->currentIndex();
+    QList<Fact> facts{{tr("Details"), tr("Select a problem to see what to do about it.")}};
+    QString action;
+    if (current.isValid() && !m_model->problem(current.row()).isHeading()) {
+        const Problem &problem = m_model->problem(current.row());
+        const Finding &finding = problem.finding;
+        facts = {{tr("Problem"), finding.what}};
+        if (!finding.advice.isEmpty())
+            facts.append({tr("What to do"), finding.advice});
+        facts.append({tr("Location"), finding.where.isEmpty() ? problem.subject : finding.where});
+        if (problem.service)
+            action = tr("Show service");
+        else if (const qsizetype size = problem.instances.size(); size > 0)
+            action = size == 1 ? tr("Show instance") : tr("Show %L1 instances").arg(size);
+        else if (problem.isAboutNodes())
+            action = tr("Show nodes");
+    }
+    m_details->setFacts(facts);
+    m_show->setText(action);
+    m_show->setVisible(!action.isEmpty());
+}
+
+void ProblemsView::activate(const QModelIndex &index)
+{
+    if (!index.isValid())
+        return;
+    const Problem &problem = m_model->problem(index.row());
+    if (problem.isHeading())
+        m_model->setCollapsed(index.row(), !m_model->isCollapsed(index.row()));
+    else if (problem.service)
+        Q_EMIT serviceRequested(*problem.service);
+    else if (!problem.instances.isEmpty())
+        Q_EMIT instancesRequested(problem.instances);
+    else if (problem.isAboutNodes())
+        Q_EMIT nodesRequested();
+}
+
+bool ProblemsView::eventFilter(QObject *watched, QEvent *event)
+{
+    const bool isPress = event->type() == QEvent::KeyPress;
+    if ((!isPress && event->type() != QEvent::ShortcutOverride)
+        || !m_table->currentIndex().isValid())
+        return QWidget::eventFilter(watched, event);
+    const auto *press = static_cast<QKeyEvent *>(event);
+    const int key = press->modifiers() & ~Qt::KeypadModifier ? 0 : press->key();
+    const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
+    const bool isCopy = press->matches(QKeySequence::Copy);
+    if (!isEnter && !isCopy && key != Qt::Key_Left && key != Qt::Key_Right)
+        return false;
+    event->accept(); // the window has shortcuts with the same keys
+    if (!isPress)
+        return true;
+    const int row = m_table->currentIndex().row();
+    if (isEnter)
+        activate(m_table->currentIndex());
+    else if (isCopy)
+        QGuiApplication::clipboard()->setText(m_table->selectedText(m_table->visibleColumns()));
+    else if (m_model->problem(row).isHeading())
+        m_model->setCollapsed(row, key == Qt::Key_Left);
+    else if (key == Qt::Key_Left)
+        m_table->setCurrentIndex(m_model->index(m_model->headingRow(row), 0));
+    return true;
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/rows/serviceid.h"
+
+#include <QWidget>
+
+class QPushButton;
+class QStackedLayout;
+
+namespace EtcdRegistry {
+
+class EmptyState;
+class FactsView;
+class ProblemModel;
+class ProblemMonitor;
+class Session;
+class TableView;
+class TitleLine;
+
+/// A page with the doctor's findings for a session: live, grouped by kind, worst first. It sends no
+/// requests. The session must outlive it.
+class ProblemsView : public QWidget
+{
+    Q_OBJECT
+public:
+    explicit ProblemsView(Session &session, QWidget *parent = nullptr);
+
+    int count() const; ///< errors and warnings; what could not be checked does not count
+    /// False while the cluster's tab is hidden: nothing is evaluated, and count() keeps its value.
+    void setActive(bool active);
+
+Q_SIGNALS:
+    void countChanged();
+    void instancesRequested(const QList<EtcdRegistry::InstanceId> &instances);
+    void serviceRequested(const EtcdRegistry::ServiceId &service);
+    void nodesRequested();
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    QWidget *createList();
+    void showPending();
+    void showSummary();
+    void showDetails();
+    void activate(const QModelIndex &index);
+
+    ProblemModel *m_model;
+    ProblemMonitor *m_monitor;
+    TitleLine *m_title;
+    QStackedLayout *m_pages;
+    EmptyState *m_empty;
+    TableView *m_table;
+    FactsView *m_details;
+    QPushButton *m_show;
+};
+
+} // namespace EtcdRegistry
