@@ -109,15 +109,15 @@ if(ETCD_REGISTRY_GRPC)
 endif()
 set(CPACK_DEBIAN_DEV_DESCRIPTION
 "The client of etcd-registry-browser as a static library with headers and
-a CMake package: it registers services in etcd in the format of the npm
-package etcd-registry, keeps them registered, and finds them.")
+a CMake package. It registers services in etcd, keeps them alive, and
+lists, looks up and watches them.")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS etcd-server) # for the demo session; it starts a service
 set(CPACK_DEBIAN_PROGRAMS_DESCRIPTION
-"A desktop program in which an operator sees every service that is
-registered in an etcd cluster, joins test registrations and keeps them
-alive, leaves them, and inspects their documents. It speaks etcd's v2 and
-v3 API and the registry format of the npm package etcd-registry.
+"A desktop app that shows the services registered in etcd and their
+health, and registers and deregisters test instances. It supports the v2
+and v3 APIs and the registries of Kratos, go-zero, CoreDNS, the npm package
+etcd-registry and other frameworks.
 
-The package also has etcd-registry, the same client for the command line,
-and a demo session, which needs etcd-server.")
+The package includes the command-line tool etcd-registry. The demo requires
+etcd-server.")
 include(CPack)

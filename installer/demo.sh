@@ -19,5 +19,5 @@ fi
 if [ -n "${DISPLAY-}${WAYLAND_DISPLAY-}" ]; then
     exec "$browser" --demo
 fi
-echo "There is no display: the demo runs off screen."
+echo "No display found. Running the demo off screen and writing demo.png."
 QT_QPA_PLATFORM=offscreen exec "$browser" --demo --screenshot demo.png

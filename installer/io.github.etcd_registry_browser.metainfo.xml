@@ -5,25 +5,27 @@
   <metadata_license>MIT</metadata_license>
   <project_license>MIT</project_license>
   <name>etcd registry browser</name>
-  <summary>See and manage the services registered in an etcd cluster</summary>
+  <summary>View and manage the services registered in an etcd cluster</summary>
   <developer id="io.github.etcd_registry_browser">
     <name>The etcd-registry-browser authors</name>
   </developer>
   <url type="homepage">https://etcd-registry-browser.github.io/</url>
   <description>
     <p>
-      Shows an operator every service that is registered in an etcd cluster: which instances
-      there are, which are late or about to expire, and what their documents say.
+      Shows the services registered in your etcd clusters: which are down, which are degraded,
+      and which rollouts are unfinished.
     </p>
-    <p>With it you can:</p>
     <ul>
-      <li>browse namespaces, services and instances over etcd's v2 and v3 API</li>
-      <li>join test registrations and keep them alive, pause their heartbeat, and leave them</li>
-      <li>inspect documents as their owners wrote them</li>
-      <li>see which nodes of the cluster answer, how fast, and which one leads</li>
-      <li>show service discovery to others in a demo session with its own private etcd</li>
+      <li>Browse services, instances and hosts, with one tab per cluster</li>
+      <li>Find problems in registries and check the health of etcd's members</li>
+      <li>Get an optional notification when a service goes down</li>
+      <li>Register test instances, pause their heartbeats and deregister them</li>
+      <li>Demonstrate service discovery on a private etcd with sample services</li>
     </ul>
-    <p>The registry format is that of the npm package etcd-registry.</p>
+    <p>
+      Supports etcd's v2 and v3 APIs and the registries of Kratos, go-zero, CoreDNS, Patroni,
+      Traefik, the npm package etcd-registry and other frameworks.
+    </p>
   </description>
   <launchable type="desktop-id">etcd-registry-browser.desktop</launchable>
   <icon type="stock">etcd-registry-browser</icon>
