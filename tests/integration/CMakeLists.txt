@@ -10,7 +10,7 @@ endif()
 etcd_registry_tests(integration
     PRECOMPILED tests
     LIBRARIES EtcdRegistry::Doctor EtcdRegistry::Model
-    SOURCES churn.cpp churn.h holdingfixture.h
+    SOURCES churn.cpp churn.h doccommands.cpp doccommands.h docpage.cpp docpage.h holdingfixture.h
     CLASSES
         apply
         change
@@ -54,6 +54,7 @@ etcd_registry_tests(integration
         livecluster
         leasechecks
         clistatus
+        docs
 )
 add_dependencies(integration_tests documentation etcd-registry localetcdholder)
 
