@@ -171,9 +171,16 @@ void Nodes::refreshLimits(const Node &answer)
         return;
     m_limitsDue.insert(answer.endpoint, BootClock::now() + limitsInterval);
     queryLimits(m_connection, answer, &m_members)
-        | then(this, [this, endpoint = answer.endpoint](const NodeLimits &limits) {
+        | then(this, [this, endpoint = answer.endpoint](NodeLimits limits) {
               const auto known = std::ranges::find(m_nodes, endpoint, &Node::endpoint);
-              if (known != m_nodes.end() && std::exchange(known->limits, limits) != limits)
+              if (known == m_nodes.end())
+                  return;
+              // A failed query must not end a warning.
+              if (limits.quota == 0)
+                  limits.quota = known->limits.quota;
+              if (!limits.serverCertificate.until.isValid())
+                  limits.serverCertificate = known->limits.serverCertificate;
+              if (std::exchange(known->limits, limits) != limits)
                   Q_EMIT changed();
           });
 }

@@ -172,6 +172,8 @@ void NodesPanel::addFailovers(const QList<JournalEntry> &entries)
 {
     QList<JournalEntry> failovers;
     std::ranges::copy_if(entries, std::back_inserter(failovers), isFailover);
+    for (JournalEntry &entry : failovers)
+        entry.error.reset(); // too long for a row; the journal has it
     if (!failovers.isEmpty())
         m_failovers.append(failovers);
     m_failoversTitle->setSummary(

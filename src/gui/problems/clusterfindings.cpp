@@ -102,7 +102,7 @@ Findings clusterFindings(const Session &session)
 
     const QString whole = seen.connection.toString();
     for (Finding &finding : found) {
-        if (finding.where == whole)
+        if (finding.where == whole && finding.check != Check::Reach)
             finding.where.clear();
     }
     return found;

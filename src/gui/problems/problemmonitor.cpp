@@ -76,7 +76,7 @@ void ProblemMonitor::run()
         m_isBusy = false;
         if (!m_isActive)
             return;
-        // The pause keeps a large, busy cluster at about 5% of a core.
+        // A longer run gets a longer pause, which limits the CPU use on a large, busy cluster.
         const auto took = std::chrono::ceil<milliseconds>(std::chrono::steady_clock::now() - began);
         m_timer.start(std::clamp<milliseconds>(20 * took, 500ms, 3s));
         Q_EMIT found(problems);
