@@ -41,6 +41,7 @@ etcd_registry_tests(gui
         windowfiles
         windowguards
         incident
+        problems
 )
 target_include_directories(gui_tests PRIVATE ../unit)
 add_dependencies(gui_tests etcd-registry etcd-registry-browser)

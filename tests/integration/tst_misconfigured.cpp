@@ -103,7 +103,7 @@ void TestMisconfigured::isExplained_data()
     row("no tunnel", plain(u"?tunnel=nobody@127.0.0.1:1"_s), Step::Port,
         {u"nobody@127.0.0.1:1"_s, u"ssh: "_s});
     row("a web server", parsed(m_web.url().toString()), Step::Api,
-        {u"nginx"_s, u"Check that the address is a client URL"_s});
+        {u"nginx"_s, u"Check that the address is an etcd client URL"_s});
     row("a peer port", parsed(m_peer.url().toString()), Step::Api, {u"peer port"_s, u"2379"_s});
     row("v2 is off", parsed(m_withoutV2.connectionString(u"?api=v2"_s)), Step::Api,
         {u"does not serve this API"_s, u"api=auto"_s});

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/diagnosis.h"
 #include "layout/nativelayout.h"
+#include "paths.h"
 #include "testmain.h"
 
+#include <QFile>
+#include <QMetaEnum>
 #include <QTest>
 
 #include <algorithm>
@@ -27,6 +30,7 @@ private Q_SLOTS:
     void saysWhatIsFine();
     void saysWhatWasNotSeen();
     void saysWhatToDo();
+    void documentsEveryCheck();
 };
 
 namespace {
@@ -196,6 +200,16 @@ void TestDiagnosis::findsFaults_data()
     });
     row("corrupt", {Check::Alarm},
         [](Observations &seen) { seen.nodes[0].troubles = QStringList{u"alarm:CORRUPT"_s}; });
+    const auto certificate = [&](const char *tag, const QList<Check> &checks, int age, int left) {
+        const QDateTime now = QDateTime::currentDateTimeUtc();
+        row(tag, checks, [&](Observations &seen) {
+            seen.nodes[0].limits.serverCertificate = {now.addDays(-age), now.addDays(left)};
+        });
+    };
+    certificate("a certificate expires soon", {Check::Tls}, 345, 20);
+    certificate("a short-lived certificate", {}, 1, 1);
+    certificate("a long-lived certificate", {}, 3000, 40);
+    row("an unknown quota", {}, [](Observations &seen) { seen.nodes[0].databaseSize = 3LL << 30; });
 
     // The connection
     row("not served", {Check::Api},
@@ -428,6 +442,24 @@ void TestDiagnosis::saysWhatToDo()
         QVERIFY(api != found.end());
         QCOMPARE(api->advice.contains("--enable-v2"_L1), isStarted);
     }
+}
+
+void TestDiagnosis::documentsEveryCheck()
+{
+    QFile page(sourcePath("docs/findings.md"));
+    QVERIFY(page.open(QIODevice::ReadOnly));
+    const QStringList lines =
+        QString::fromUtf8(page.readAll()).section(u"## Checks"_s, 1).split(u'\n');
+    QStringList documented, expected;
+    for (const QString &line : lines) {
+        if (line.startsWith(u"| `"))
+            documented += line.section(u'|', 1, 2).trimmed();
+    }
+    const auto checks = QMetaEnum::fromType<Finding::Check>();
+    for (int i = 0; i < checks.keyCount(); ++i)
+        expected += u"`%1` | %2"_s.arg(QString::fromLatin1(checks.key(i)).toLower(),
+                                       titleOf(Finding::Check(checks.value(i))));
+    QCOMPARE(documented, expected);
 }
 
 QTEST_GUILESS_MAIN(TestDiagnosis)

@@ -121,7 +121,10 @@ void TestSessionModels::listsNodes()
     c.unseen.reset();
     c.troubles = QStringList{u"alarm:NOSPACE"_s};
     c.learner = true;
+    QCOMPARE(model.index(0, NodeModel::Database).data().toString(), u"Unknown"_s);
+    c.databaseSize = 5 << 20;
     model.setNodes({c});
+    QCOMPARE(model.index(0, NodeModel::Database).data().toString(), u"5 MiB / 2.0 GiB (assumed)"_s);
     QCOMPARE(model.index(0, NodeModel::Leader).data().toString(), u"Learner"_s);
     QCOMPARE(model.index(0, 0).data(NodeModel::NodeStateRole).toInt(), int(NodeModel::InTrouble));
     QVERIFY(model.index(0, NodeModel::LastError).data().toString().contains(u"NOSPACE"_s));
