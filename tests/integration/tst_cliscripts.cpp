@@ -558,7 +558,7 @@ void TestCliScripts::leavesOutKeysThatAreNoText()
     QCOMPARE(exported.run().status(), 0);
     QCOMPARE(exported.output.count('\n'), 1);
     QVERIFY2(exported.output.contains(good), exported.output);
-    QVERIFY2(exported.error.startsWith("2 keys that are "), exported.error);
+    QVERIFY2(exported.error.startsWith("Skipped 2 keys that are "), exported.error);
     QCOMPARE(ask(e + QStringList{u"copy-as"_s, u"etcdctl"_s, u"web"_s}).count("etcdctl"), 1);
     QCOMPARE(ask(e + QStringList{u"list"_s}).count('\n'), 3);
 }

@@ -186,7 +186,8 @@ void TestCliStatus::reportsWhatARestrictedUserCannotRead()
 {
     EtcdCluster etcd({.v2 = false});
     QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    QVERIFY(etcd.put(Api::V3, u"services/web/1"_s, R"({"name":"web","url":"http:\/\/h:1"})"));
+    QVERIFY(etcd.put(Api::V3, u"services/web/106d0110b68ce2b23946ebcc2fe5edac5ad6da1c"_s,
+                     R"({"name":"web","url":"http:\/\/h:1"})"));
     QVERIFY(etcd.put(Api::V3, u"/skydns/local/web/x1"_s, R"({"host":"127.0.0.1"})"));
     QVERIFY(etcd.enableAuth(Api::V3, u"ops"_s, u"secret"_s));
     QVERIFY(etcd.permit(EtcdCluster::Access::Read, u"/skydns/"_s));

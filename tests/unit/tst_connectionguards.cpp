@@ -75,7 +75,7 @@ void TestConnectionGuards::refuses_data()
     QTest::newRow("a?readOnly=yes") << u"true or false"_s;
     QTest::newRow("a?readonly=ture&readonly=false") << u"true or false"_s;
     QTest::newRow("a:1&readonly=true") << u"port"_s;
-    QTest::newRow("a&readonly") << u"not a host"_s;
+    QTest::newRow("a&readonly") << u"not a valid host"_s;
     QTest::newRow("a?api=v3?readonly") << u"Unknown API"_s;
     QTest::newRow("http://a?ca=x") << u"ca needs https"_s;
     QTest::newRow("http://a?cert=x") << u"cert needs https"_s;

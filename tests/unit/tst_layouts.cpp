@@ -390,7 +390,7 @@ void TestLayouts::takesTheUsersOwn()
     connection.layout = u"broken"_s;
     const auto broken = checkLayout(connection);
     QVERIFY(!broken);
-    QVERIFY2(broken.error().detail.contains(u"broken.json: line 3, column 10: kee"_s),
+    QVERIFY2(broken.error().detail.contains(u"broken.json: line 3, column 10: unknown field kee"_s),
              qPrintable(broken.error().detail));
     connection.layout = u"micro"_s;
     QVERIFY(checkLayout(connection).error().detail.contains(u"go-micro, go-zero"_s));
