@@ -24,6 +24,7 @@ etcd_registry_library(model
         items/nodemodel.cpp items/nodemodel.h
         items/registrationmodel.cpp items/registrationmodel.h
         items/servicemodel.cpp items/servicemodel.h
+        items/summarymodel.cpp items/summarymodel.h
         join/copyas.cpp join/copyas.h
         join/joinlike.cpp join/joinlike.h
         join/joinplan.cpp join/joinplan.h
@@ -37,6 +38,7 @@ etcd_registry_library(model
         rows/arrangement.cpp rows/arrangement.h
         rows/comparerows.cpp rows/comparerows.h
         rows/countdown.h
+        rows/hostlosses.cpp rows/hostlosses.h
         rows/instancecolumn.h
         rows/instancefilter.cpp rows/instancefilter.h
         rows/instancestate.cpp rows/instancestate.h
@@ -45,7 +47,9 @@ etcd_registry_library(model
         rows/rowkeeper.cpp rows/rowkeeper.h
         rows/serviceid.cpp rows/serviceid.h
         rows/servicestate.cpp rows/servicestate.h
+        rows/servicestats.cpp rows/servicestats.h
         rows/servicetracker.cpp rows/servicetracker.h
+        rows/summary.cpp rows/summary.h
         rows/weburls.cpp rows/weburls.h
         session/batch.cpp session/batch.h
         session/clusterguard.cpp session/clusterguard.h

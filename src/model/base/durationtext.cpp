@@ -40,4 +40,10 @@ QString durationText(std::chrono::milliseconds duration)
                       : DurationText::tr("%1 d").arg(hours / 24);
 }
 
+QString wholeDurationText(std::chrono::milliseconds duration)
+{
+    const auto seconds = std::max<qint64>(duration.count() / 1000, 0);
+    return seconds < 10 ? DurationText::tr("%1 s").arg(seconds) : durationText(duration);
+}
+
 } // namespace EtcdRegistry

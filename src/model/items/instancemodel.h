@@ -52,6 +52,7 @@ public:
     const QList<ServiceCounts> &services() const { return m_arrangement.services(); }
     const Rows &allRows() const { return m_arrangement.rows(); } ///< in the order of services()
     const RegistryTitles &titles() const { return m_titles; }
+    const Arrangement &arrangement() const { return m_arrangement; }
     std::vector<int> matching() const { return m_arrangement.matching(); } ///< see there
     bool isWorking() const { return m_arrangement.isWorking(); } ///< other threads filter or sort
 

@@ -50,6 +50,8 @@ public:
     const Scope &scope() const { return m_scope; }
     void setFilter(const InstanceFilter &filter);
     void setStateFilter(std::optional<InstanceState> state);
+    const InstanceFilter &filter() const { return m_filter; }
+    std::optional<InstanceState> stateFilter() const { return m_state; }
     void setOrder(const RowOrder &order);
     const RowOrder &order() const { return m_order; }
     /// While held, rows keep their places even if the values that they are sorted by change;

@@ -32,6 +32,12 @@ ServiceState stateOf(const ServiceCounts &service)
                                                                        : ServiceState::Healthy;
 }
 
+InstanceState signOf(ServiceState state)
+{
+    using enum InstanceState;
+    return std::array{Alive, Unchecked, Late, Down}[size_t(state)];
+}
+
 QString stateWord(ServiceState state)
 {
     static constexpr std::array words{"healthy"_L1, "unknown"_L1, "degraded"_L1, "down"_L1};
@@ -46,9 +52,7 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
         const QString down = stateName(InstanceState::Down);
         if (!service.downSince.isValid())
             return {ServiceStateText::tr("Down, no traffic"), down};
-        const qint64 seconds = std::max<qint64>(service.downSince.secsTo(now), 0);
-        const QString time = seconds < 10 ? ServiceStateText::tr("%1 s").arg(seconds) // no tenths
-                                          : durationText(std::chrono::seconds(seconds));
+        const QString time = wholeDurationText(std::chrono::seconds(service.downSince.secsTo(now)));
         return {ServiceStateText::tr("Down for %1, was %2").arg(time, lost),
                 ServiceStateText::tr("Down %1").arg(time), down};
     }

@@ -14,7 +14,8 @@ enum class ServiceState {
 };
 
 ServiceState stateOf(const ServiceCounts &service);
-QString stateWord(ServiceState state); ///< for scripts, in every language: "healthy", ...
+InstanceState signOf(ServiceState state); ///< the instance state whose sign and colour it has
+QString stateWord(ServiceState state);    ///< for scripts, in every language: "healthy", ...
 
 /// What the states of its instances do not show: "Down for 4 min, was 3", "3 up, 1 lost" or "2 up,
 /// minimum 3". Empty: nothing.

@@ -101,6 +101,8 @@ void Session::startLiveThread()
                 m_keeper->setStatus(status, registry);
             });
     connect(&m_registries, &RegistryList::hidden, m_keeper, &RowKeeper::hide);
+    connect(&m_registries, &RegistryList::hidden, this,
+            [this](RegistryId registry) { m_losses.hide(registry); });
     connect(&m_registries, &RegistryList::changed, this, &Session::updateStatus);
     connect(&m_registries, &RegistryList::choicesChanged, this, [this] { setPaused(false); });
     connect(m_keeper, &RowKeeper::updated, this, &Session::apply);
@@ -254,6 +256,7 @@ void Session::restore(ServiceRecords records)
 
 void Session::dismiss(const ServiceId &service)
 {
+    m_losses.dismiss(service);
     QMetaObject::invokeMethod(m_keeper, [this, service] { m_keeper->dismiss(service); });
 }
 
@@ -349,6 +352,8 @@ void Session::apply(const RowsUpdatePtr &update)
 void Session::remember(const QList<Change> &changes)
 {
     for (const Change &change : changes) {
+        if (isNews(change.kind) && !m_ours.contains(change.live.instance->id()))
+            m_losses.record(change);
         if (!isGone(change.kind))
             continue;
         if (m_gone.size() >= mostGone)

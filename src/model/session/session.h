@@ -4,6 +4,7 @@
 #include "live/liveregistry.h"
 #include "model/journal/journalmodel.h"
 #include "model/journal/presence.h"
+#include "model/rows/hostlosses.h"
 #include "model/rows/row.h"
 #include "model/session/guards.h"
 #include "model/session/registrylist.h"
@@ -78,6 +79,7 @@ public:
 
     /// How the instance went last; no value: it has not gone, or too long ago.
     std::optional<Change::Kind> howItWent(const InstanceId &id) const;
+    const HostLosses &losses() const { return m_losses; } ///< without our own registrations
 
     /// If nothing is registered here: sentences that say where else something is.
     const QString &elsewhere() const { return m_elsewhere; }
@@ -173,6 +175,7 @@ private:
     Guards m_guards;
     LiveStatus m_status;
     QHash<InstanceId, Change::Kind> m_gone; ///< how keys went last; some may be back
+    HostLosses m_losses;
     QString m_elsewhere;
     bool m_lookedElsewhere = false;
     QHash<InstanceId, qint64> m_ours;
