@@ -35,6 +35,7 @@ etcd_registry_library(model
         journal/journaljson.cpp
         journal/journalmodel.cpp journal/journalmodel.h
         journal/presence.cpp journal/presence.h
+        journal/sharedjournalfile.cpp journal/sharedjournalfile.h
         rows/arrangement.cpp rows/arrangement.h
         rows/comparerows.cpp rows/comparerows.h
         rows/countdown.h

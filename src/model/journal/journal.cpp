@@ -175,8 +175,11 @@ void Journal::write(const QList<JournalEntry> &entries)
         return;
     QByteArray lines;
     lines.reserve(entries.size() * 300);
-    for (const JournalEntry &entry : entries)
-        lines.append(entry.toJson()).append('\n');
+    const bool hasOtherWriter = m_file.hasOtherWriter();
+    for (const JournalEntry &entry : entries) {
+        if (!hasOtherWriter || entry.kind == Kind::Ours || entry.what == What::LeftHere)
+            lines.append(entry.toJson()).append('\n');
+    }
     m_unwritten += lines;
     if (!m_hasSeen) // a failed attempt to connect leaves no file
         return;

@@ -5,7 +5,7 @@
 #include "holding/registration.h"
 #include "live/liveregistry.h"
 #include "model/journal/journalentry.h"
-#include "model/journal/journalfile.h"
+#include "model/journal/sharedjournalfile.h"
 
 #include <QHash>
 #include <QObject>
@@ -84,7 +84,7 @@ private:
     bool isOurs(const InstanceId &id, Clock::time_point at) const;
     void write(const QList<JournalEntry> &entries);
 
-    JournalFile m_file;
+    SharedJournalFile m_file;
     QList<JournalEntry> m_waiting;
     QTimer m_timer;
     QByteArray m_unwritten; ///< lines to write once m_hasSeen is true
