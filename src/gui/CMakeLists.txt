@@ -112,6 +112,7 @@ etcd_registry_library(gui
         window/aboutbox.cpp window/aboutbox.h
         window/mainwindow.cpp window/mainwindow.h
         window/mainwindowpages.cpp
+        window/notifier.cpp window/notifier.h
         window/signsdialog.cpp window/signsdialog.h
         window/statusline.cpp window/statusline.h
         window/toolbars.cpp window/toolbars.h

@@ -52,6 +52,7 @@ etcd_registry_library(model
         rows/servicetracker.cpp rows/servicetracker.h
         rows/summary.cpp rows/summary.h
         rows/weburls.cpp rows/weburls.h
+        session/alerts.cpp session/alerts.h
         session/batch.cpp session/batch.h
         session/clusterguard.cpp session/clusterguard.h
         session/clusteridentity.cpp session/clusteridentity.h

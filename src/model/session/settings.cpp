@@ -187,6 +187,25 @@ void Settings::setRegistries(const QString &profile, const ConnectionString &con
     m_store.set(registriesKey(profile, connection), texts);
 }
 
+static QString alertsKey(const QString &profile, const ConnectionString &connection)
+{
+    return "notifications/"_L1
+           + hashedKey(profile.isEmpty() ? u'\n' + connection.toString() : profile);
+}
+
+QStringList Settings::alerts(const QString &profile, const ConnectionString &connection) const
+{
+    const QVariant typed = m_store.values().value(alertsKey({}, connection));
+    return m_store.values().value(alertsKey(profile, connection), typed).toStringList();
+}
+
+void Settings::setAlerts(const QString &profile, const ConnectionString &connection,
+                         const QStringList &choices)
+{
+    m_store.set(alertsKey({}, connection), choices);
+    m_store.set(alertsKey(profile, connection), choices);
+}
+
 QString Settings::viewName(ConnectionString connection)
 {
     connection.isNativeOnly = false; // stored views do not have it in their names

@@ -129,6 +129,12 @@ public:
     void setRegistries(const QString &profile, const ConnectionString &connection,
                        const QMap<RegistryId, bool> &choices);
 
+    /// Alerts::choices() of a saved connection or, without a name, of a typed one. A new or renamed
+    /// saved connection starts with the last ones for its connection string.
+    QStringList alerts(const QString &profile, const ConnectionString &connection) const;
+    void setAlerts(const QString &profile, const ConnectionString &connection,
+                   const QStringList &choices);
+
     /// The shortcuts ("Ctrl+J", as QKeySequence::PortableText) of the action with this id ("join").
     QStringList shortcuts(const QString &action, const QStringList &byDefault) const;
     void setShortcuts(const QString &action, const QStringList &shortcuts);

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: MIT
+#include "gui/window/notifier.h"
+
+#include "base/plaintext.h"
+
+#include <QDBusConnection>
+#include <QDBusMessage>
+#include <QDBusPendingCallWatcher>
+#include <QDBusPendingReply>
+#include <QGuiApplication>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+
+Notifier::Notifier(QObject *parent)
+    : QObject(parent)
+{
+    m_delay.setSingleShot(true);
+    m_gap.setSingleShot(true);
+    connect(&m_delay, &QTimer::timeout, this, &Notifier::post);
+    connect(&m_gap, &QTimer::timeout, this, [this] {
+        m_burst.clear();
+        m_notification = 0;
+    });
+}
+
+void Notifier::add(const QString &cluster, const Alert &alert)
+{
+    m_burst[{plainLine(cluster), alert.service}] = alert.kind;
+    m_gap.start(burstGap);
+    if (!m_delay.isActive())
+        m_delay.start(delay);
+}
+
+/// One line per kind of alert and cluster, the worst first.
+QStringList Notifier::lines() const
+{
+    constexpr qsizetype maxNames = 5, maxNameLength = 60;
+    std::map<std::pair<Alert::Kind, QString>, QStringList> groups;
+    for (const auto &[subject, kind] : m_burst)
+        groups[{kind, subject.first}].append(plainText(subject.second, maxNameLength));
+    QStringList lines;
+    for (const auto &[group, services] : groups) {
+        const QString &cluster = group.second;
+        QString names = services.mid(0, maxNames).join(u", ");
+        if (services.size() > maxNames)
+            names = tr("%1 and %Ln more", nullptr, int(services.size() - maxNames)).arg(names);
+        switch (group.first) {
+        case Alert::Kind::QuorumLost:
+            lines.append(tr("Quorum lost on %1").arg(cluster));
+            break;
+        case Alert::Kind::Unreachable:
+            lines.append(tr("Connection to %1 lost").arg(cluster));
+            break;
+        case Alert::Kind::ServiceDown:
+            lines.append(tr("Down on %1: %2").arg(cluster, names));
+            break;
+        case Alert::Kind::RegistrationLost:
+            lines.append(tr("Your registration was lost on %1: %2").arg(cluster, names));
+            break;
+        case Alert::Kind::ServiceRecovered:
+            lines.append(tr("Recovered on %1: %2").arg(cluster, names));
+            break;
+        case Alert::Kind::ClusterRecovered:
+            lines.append(tr("%1 is available again").arg(cluster));
+            break;
+        }
+    }
+    return lines;
+}
+
+void Notifier::post()
+{
+    const QStringList all = lines();
+    const QString title = all.value(0), text = all.mid(1).join(u'\n');
+    const QString service = u"org.freedesktop.Notifications"_s,
+                  program = u"etcd-registry-browser"_s;
+    auto message = QDBusMessage::createMethodCall(service, u"/org/freedesktop/Notifications"_s,
+                                                  service, u"Notify"_s);
+    constexpr int defaultTimeout = -1;
+    // Desktops show the title as plain text, but interpret markup in the body.
+    message.setArguments({QGuiApplication::applicationDisplayName(), m_notification, program, title,
+                          text.toHtmlEscaped(), QStringList(),
+                          QVariantMap{{u"desktop-entry"_s, program}}, defaultTimeout});
+    Q_EMIT posted(title, text);
+    const auto fail = [this, title] {
+        Q_EMIT failed(tr("%1. No desktop notification was shown: check that a notification service "
+                         "is running.")
+                          .arg(title));
+    };
+    if (!QDBusConnection::sessionBus().isConnected())
+        return fail();
+    auto *call =
+        new QDBusPendingCallWatcher(QDBusConnection::sessionBus().asyncCall(message), this);
+    connect(call, &QDBusPendingCallWatcher::finished, this, [this, call, fail] {
+        call->deleteLater();
+        const QDBusPendingReply<uint> reply = *call;
+        if (reply.isError())
+            fail();
+        else
+            m_notification = reply.value();
+    });
+}
+
+} // namespace EtcdRegistry

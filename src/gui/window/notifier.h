@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/session/alerts.h"
+
+#include <QTimer>
+
+#include <map>
+
+namespace EtcdRegistry {
+
+/// Shows alerts as desktop notifications. Alerts that follow each other closely update one
+/// notification, which has the latest state of each service and cluster. GUI thread.
+class Notifier : public QObject
+{
+    Q_OBJECT
+public:
+    static constexpr std::chrono::seconds delay{2};     ///< to collect alerts before each message
+    static constexpr std::chrono::seconds burstGap{30}; ///< without an alert; ends a burst
+
+    explicit Notifier(QObject *parent = nullptr);
+
+    void add(const QString &cluster, const Alert &alert);
+
+Q_SIGNALS:
+    void posted(const QString &title, const QString &text); ///< plain text
+    void failed(const QString &message);                    ///< the desktop did not accept it
+
+private:
+    QStringList lines() const;
+    void post();
+
+    std::map<std::pair<QString, QString>, Alert::Kind> m_burst; ///< by cluster and service
+    uint m_notification = 0; ///< the desktop's ID for this burst; 0: none yet
+    QTimer m_delay;
+    QTimer m_gap;
+};
+
+} // namespace EtcdRegistry

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: MIT
+#include "model/session/alerts.h"
+
+#include "base/plaintext.h"
+#include "model/rows/registrytitles.h"
+#include "model/rows/servicestate.h"
+#include "model/session/session.h"
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+
+static QString alertChoice(const std::optional<ServiceId> &service)
+{
+    return service
+               ? QStringList{service->registry.toString(), service->nameSpace, service->name}.join(
+                   u'\n')
+               : u"cluster"_s;
+}
+
+Alerts::Alerts(Session &session, QStringList choices, QObject *parent)
+    : QObject(parent)
+    , m_session(session)
+    , m_choices(std::move(choices))
+    , m_services(session.services())
+{
+    connect(&session, &Session::updated, this, &Alerts::checkServices);
+    connect(&session, &Session::freshnessChanged, this, &Alerts::checkCluster);
+    connect(&session.registry(), &Registry::registrationsChanged, this,
+            &Alerts::checkRegistrations);
+}
+
+bool Alerts::isEnabled(const std::optional<ServiceId> &service) const
+{
+    return m_choices.contains(alertChoice(service));
+}
+
+void Alerts::setEnabled(bool enabled, const std::optional<ServiceId> &service)
+{
+    m_choices.removeAll(alertChoice(service));
+    if (enabled)
+        m_choices.append(alertChoice(service));
+    Q_EMIT choicesChanged();
+}
+
+void Alerts::raise(Alert::Kind kind, const ServiceId &service)
+{
+    if (isEnabled() || isEnabled(service))
+        Q_EMIT raised({kind, plainLine(servicePath(service))});
+}
+
+void Alerts::checkServices()
+{
+    const QList<ServiceCounts> before = std::exchange(m_services, m_session.services());
+    if (m_choices.isEmpty())
+        return;
+    const auto compare = [this](const QList<ServiceCounts> &down, const QList<ServiceCounts> &up,
+                                Alert::Kind kind) {
+        for (const ServiceCounts &service : down) {
+            const ServiceCounts *other =
+                service.counts.downServices > 0 ? findService(up, service.id()) : nullptr;
+            if (other && other->counts.downServices == 0)
+                raise(kind, service.id());
+        }
+    };
+    compare(m_services, before, Alert::Kind::ServiceDown);
+    compare(before, m_services, Alert::Kind::ServiceRecovered);
+}
+
+void Alerts::checkCluster()
+{
+    const LiveStatus &status = m_session.status();
+    Alert::Kind state = m_clusterState;
+    if (status.freshness == LiveStatus::Freshness::Live)
+        state = Alert::Kind::ClusterRecovered;
+    else if (status.freshness == LiveStatus::Freshness::Stale) // retries alternate between errors
+        state = std::min(state, status.error && status.error->code == Error::Code::NoLeader
+                                    ? Alert::Kind::QuorumLost
+                                    : Alert::Kind::Unreachable);
+    // Also for single services, because their outages go unnoticed meanwhile.
+    if (std::exchange(m_clusterState, state) != state && !m_choices.isEmpty())
+        Q_EMIT raised({state, {}});
+}
+
+void Alerts::checkRegistrations(const QList<Registration> &registrations)
+{
+    using enum Registration::Cause;
+    for (const Registration &each : registrations) {
+        const bool isLost = each.state == Registration::State::Lost || each.cause == KeyGone
+                            || each.cause == LeaseGone || each.cause == DirectoryGone;
+        if (!isLost) {
+            m_lostRegistrations.remove(each.id);
+        } else if (!m_lostRegistrations.contains(each.id)) {
+            m_lostRegistrations.insert(each.id);
+            raise(Alert::Kind::RegistrationLost, ServiceId::of(m_session.instanceOf(each)));
+        }
+    }
+}
+
+} // namespace EtcdRegistry
