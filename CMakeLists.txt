@@ -30,7 +30,7 @@ foreach(room client doctor scenario process model demo cli)
     add_subdirectory(src/${room})
 endforeach()
 if(ETCD_REGISTRY_GUI)
-    find_package(Qt6 6.4 REQUIRED COMPONENTS DBus Widgets)
+    find_package(Qt6 6.4 REQUIRED COMPONENTS DBus Svg Widgets)
     etcd_registry_precompile(widgets HEADERS ${core_headers} ${widget_headers}
         LIBRARIES Qt6::Network Qt6::Widgets)
     add_subdirectory(src/gui)

@@ -13,7 +13,7 @@ cd "$(dirname "$0")/.."
 
 packages=(
     cmake dpkg-dev file fonts-dejavu-core g++ libjemalloc-dev libnghttp2-dev ninja-build
-    qt6-base-dev qt6-qpa-plugins qtkeychain-qt6-dev
+    qt6-base-dev qt6-qpa-plugins qt6-svg-dev qtkeychain-qt6-dev
 )
 declare -A servers=([etcd]=etcd-server) # the package of each program
 for option in "$@"; do

@@ -4,8 +4,9 @@ set(CMAKE_AUTOUIC_SEARCH_PATHS ${PROJECT_SOURCE_DIR}/ui)
 etcd_registry_library(gui
     ALIAS Gui
     PRECOMPILED widgets
-    LIBRARIES EtcdRegistry::Model EtcdRegistry::Scenario EtcdRegistry::Demo EtcdRegistry::Doctor Qt6::DBus Qt6::Widgets
+    LIBRARIES EtcdRegistry::Model EtcdRegistry::Scenario EtcdRegistry::Demo EtcdRegistry::Doctor Qt6::DBus Qt6::Svg Qt6::Widgets
     SOURCES
+        style/icons.cpp style/icons.h
         style/motion.cpp style/motion.h
         style/colors.cpp style/colors.h
         style/fonts.cpp style/fonts.h
@@ -125,6 +126,11 @@ etcd_registry_library(gui
 
 qt_add_resources(etcd-registry-gui tour PREFIX /tour BASE ${PROJECT_SOURCE_DIR}/resources/tour
     FILES ${PROJECT_SOURCE_DIR}/resources/tour/tour.json)
+file(GLOB icons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/*.svg)
+qt_add_resources(etcd-registry-gui icons PREFIX /icons BASE ${PROJECT_SOURCE_DIR}/resources/icons
+    FILES ${icons})
+qt_add_resources(etcd-registry-gui logo PREFIX /icons BASE ${PROJECT_SOURCE_DIR}/installer
+    FILES ${PROJECT_SOURCE_DIR}/installer/etcd-registry-browser.svg)
 
 # For each program with the window. The sanitizers have an allocator of their own.
 if(ETCD_REGISTRY_JEMALLOC AND NOT ETCD_REGISTRY_SANITIZE)
