@@ -18,8 +18,8 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-void addColumnSwitches(QMenu &menu, int hidden, const InstanceColumns *table, QObject *context,
-                       const std::function<void(int)> &toggle)
+void addColumnSwitches(QMenu &menu, HiddenColumns hidden, const InstanceColumns *table,
+                       QObject *context, const std::function<void(int)> &toggle)
 {
     const InstanceModel columns;
     for (int column = 0; column < InstanceModel::FixedColumns; ++column) {
@@ -31,7 +31,7 @@ void addColumnSwitches(QMenu &menu, int hidden, const InstanceColumns *table, QO
         QAction *action = menu.addAction(
             hasRoom ? title : InstanceColumns::tr("%1 (does not fit)", "a column").arg(title));
         action->setCheckable(true);
-        action->setChecked(hasRoom && !(hidden >> column & 1));
+        action->setChecked(hasRoom && !hidden.contains(column));
         QObject::connect(action, &QAction::toggled, context, [toggle, column] { toggle(column); });
     }
 }
@@ -43,17 +43,18 @@ InstanceColumns::InstanceColumns(TableView &table, InstanceModel &model, QObject
     , m_fitter(
           *new ColumnFitter(table,
                             {{InstanceModel::LivesOn, 15},
-                             {InstanceModel::Url, 17},
+                             {InstanceModel::Url, 29},
                              {InstanceModel::LastBeat, 11},
                              {InstanceModel::UpFor, 11},
                              {InstanceModel::LivesOn, 11}, // without its bar
                              {InstanceModel::Host, 14},
                              {InstanceModel::Service, 24}},
                             {InstanceModel::Store, InstanceModel::UpFor, InstanceModel::LastBeat,
-                             InstanceModel::Url, InstanceModel::LivesOn}))
+                             InstanceModel::FixedColumns + 3, InstanceModel::FixedColumns + 2,
+                             InstanceModel::FixedColumns + 1, InstanceModel::FixedColumns}))
 {
     table.setSortingEnabled(true); // before the widths, as its arrow needs room
-    table.setColumnWidths({5, 31, 19, 9, 30, 14, 23, 13, 8});
+    table.setColumnWidths({5, 31, 19, 9, 34, 14, 23, 13, 8});
     table.header()->setSectionResizeMode(InstanceModel::State, QHeaderView::Fixed);
     table.sortByColumn(InstanceModel::Service, Qt::AscendingOrder);
     table.header()->setContextMenuPolicy(Qt::CustomContextMenu);
@@ -70,7 +71,7 @@ void InstanceColumns::update()
     showDefaultFields();
     m_fitter.widen(); // a hidden column has no width
     for (int column = 0; column < InstanceModel::FixedColumns; ++column)
-        m_table.setColumnHidden(column, m_hidden >> column & 1);
+        m_table.setColumnHidden(column, m_hidden.contains(column));
     m_table.setColumnHidden(InstanceModel::Service, !m_model.scope().service.isNull());
     m_fitter.fit();
 }
@@ -78,8 +79,8 @@ void InstanceColumns::update()
 void InstanceColumns::toggle(int column)
 {
     if (m_fitter.hasRoom(column))
-        m_hidden ^= 1 << column;
-    if (!(m_hidden >> column & 1))
+        m_hidden = m_hidden.toggled(column);
+    if (!m_hidden.contains(column))
         m_fitter.keepLongest(column); // who asks for it wants to see it
     update();
 }
@@ -87,7 +88,7 @@ void InstanceColumns::toggle(int column)
 void InstanceColumns::save(ViewSettings &view)
 {
     m_fitter.widen();
-    view.hiddenColumns.set(m_hidden);
+    view.hiddenColumns.set(m_hidden.bits);
     view.instanceFields.set(m_model.fields());
     view.hasDefaultFields.set(m_fieldSource == FieldSource::Layouts);
     view.instanceColumns.set(m_table.header()->saveState());
@@ -98,7 +99,7 @@ void InstanceColumns::save(ViewSettings &view)
 void InstanceColumns::restore(const ViewSettings &view)
 {
     m_fitter.widen();
-    m_hidden = view.hiddenColumns.value();
+    m_hidden = {view.hiddenColumns.value()};
     const bool isDefault =
         view.hasDefaultFields.value()
         || (!view.hasDefaultFields.isSet() && view.instanceFields.value().isEmpty());
@@ -121,11 +122,22 @@ bool InstanceColumns::hasRoom(int column) const
     return m_fitter.hasRoom(column);
 }
 
-std::vector<int> InstanceColumns::wanted()
+std::vector<int> InstanceColumns::wanted() const
 {
-    m_fitter.widen();
-    const std::vector<int> columns = m_table.visibleColumns();
-    m_fitter.fit();
+    std::vector<int> columns;
+    const QHeaderView &header = *m_table.header();
+    for (int place = 0; place < header.count(); ++place) {
+        const int column = header.logicalIndex(place);
+        const bool isHidden = column == InstanceModel::Service
+                                  ? !m_model.scope().service.isNull()
+                                  : column < InstanceModel::FixedColumns && m_hidden.bits != 0
+                                        && m_hidden.contains(column);
+        if (!isHidden)
+            columns.push_back(column);
+    }
+    if (m_fieldSource == FieldSource::Layouts) // scripts rely on the places of the fixed columns
+        std::stable_partition(columns.begin(), columns.end(),
+                              [](int column) { return column < InstanceModel::FixedColumns; });
     return columns;
 }
 
@@ -156,7 +168,7 @@ void InstanceColumns::showDefaultFields()
     QMap<RegistryId, QList<InstancePtr>> samples;
     qsizetype first = 0;
     for (const ServiceCounts &service : m_model.services()) {
-        if (!isNative(service.registry) && m_model.scope().contains(service.id())) {
+        if (m_model.scope().contains(service.id())) {
             QList<InstancePtr> &list = samples[service.registry];
             const int count = std::min(service.counts.rows(), maxSamplesPerService);
             for (int i = 0; i < count && list.size() < maxSamples; ++i)
@@ -182,9 +194,15 @@ void InstanceColumns::showDefaultFields()
 void InstanceColumns::showFields(const QStringList &fields)
 {
     m_fitter.widen();
-    m_model.setFields(fields);
     QHeaderView &header = *m_table.header();
     header.setStretchLastSection(false); // fit() turns it on again
+    m_model.setFields(fields);
+    if (m_fieldSource == FieldSource::Layouts) { // they belong beside the address
+        for (int column = InstanceModel::FixedColumns; column < header.count(); ++column) {
+            const int place = header.visualIndex(column);
+            header.moveSection(place, std::min(place, header.visualIndex(InstanceModel::UpFor)));
+        }
+    }
     for (int column = InstanceModel::FixedColumns; column < header.count(); ++column)
         header.resizeSection(column,
                              std::max(header.sectionSize(column), header.sectionSizeHint(column)));

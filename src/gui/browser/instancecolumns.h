@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/rows/instancecolumn.h"
+
 #include <QDeadlineTimer>
 #include <QObject>
 
@@ -19,11 +21,11 @@ class TableView;
 struct ViewSettings;
 
 /// Adds a switch to the menu for each InstanceColumn that can be hidden: not the state, nor the
-/// name of the service. `hidden`: a bit for each that is hidden. The switches say what has no room
+/// name of the service. The switches say what has no room
 /// in this table, if there is one. `toggle` is called with the column, as long as the context
 /// lives.
-void addColumnSwitches(QMenu &menu, int hidden, const InstanceColumns *table, QObject *context,
-                       const std::function<void(int)> &toggle);
+void addColumnSwitches(QMenu &menu, HiddenColumns hidden, const InstanceColumns *table,
+                       QObject *context, const std::function<void(int)> &toggle);
 
 /// Manages the columns of the table of instances: which are shown, their widths, the sorting, and
 /// which fields of the documents have a column of their own. The user chooses columns and fields in
@@ -42,11 +44,11 @@ public:
     /// To be called when the scope has changed: hides the service column if the scope is a service.
     void update();
 
-    int hidden() const { return m_hidden; } ///< see ViewSettings::hiddenColumns
-    void toggle(int column);                ///< one that is then shown has room before others
+    HiddenColumns hidden() const { return m_hidden; }
+    void toggle(int column); ///< one that is then shown has room before others
     bool hasRoom(int column) const;
-    /// Those that the user wants, from left to right, whether there is room for them or not.
-    std::vector<int> wanted();
+    /// For exports: all that the user has not hidden explicitly, whether they fit or not.
+    std::vector<int> wanted() const;
     QStringList fields() const; ///< that have a column
     void setFields(const QStringList &fields);
 
@@ -60,7 +62,7 @@ private:
     TableView &m_table;
     InstanceModel &m_model;
     ColumnFitter &m_fitter;
-    int m_hidden = 0;
+    HiddenColumns m_hidden;
     FieldSource m_fieldSource = FieldSource::Layouts;
     qsizetype m_sampledRegistries = 0;
     QDeadlineTimer m_nextSample;

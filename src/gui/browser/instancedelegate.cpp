@@ -51,9 +51,16 @@ void InstanceDelegate::paintCell(QPainter &painter, const QRect &rect,
     case InstanceModel::Service:
         paintText(painter, rect, option, index);
         break;
-    case InstanceModel::Url:
-        paintText(painter, rect, option, index, Theme::Role::Accent);
+    case InstanceModel::Url: {
+        const int further = index.data(InstanceModel::EndpointsRole).toInt() - 1;
+        const QString more = further > 0 ? u" +%1"_s.arg(further) : QString();
+        paintText(painter, rect.adjusted(0, 0, -option.fontMetrics.horizontalAdvance(more), 0),
+                  option, index);
+        if (!isSelected(option))
+            painter.setPen(Theme::color(Theme::Role::Dim, option.palette));
+        painter.drawText(rect, Qt::AlignRight | Qt::AlignVCenter, more);
         break;
+    }
     case InstanceModel::LivesOn:
         paintLife(painter, rect, option, index);
         break;
@@ -63,7 +70,7 @@ void InstanceDelegate::paintCell(QPainter &painter, const QRect &rect,
         paintFigures(painter, rect, index);
         break;
     default:
-        paintText(painter, rect, option, index, Theme::Role::Dim);
+        paintText(painter, rect, option, index);
         break;
     }
 }
@@ -87,7 +94,8 @@ void InstanceDelegate::paintLife(QPainter &painter, const QRect &rect,
     if (!life.isValid() || bar.width() < Measures::dialogMargin())
         return;
     const int height = Measures::lifeBarHeight();
-    bar = QRectF(bar.left(), bar.center().y() - height / 2.0 + 0.5, bar.width(), height);
+    const double width = std::min<double>(bar.width(), Measures::units(140));
+    bar = QRectF(bar.left(), bar.center().y() - height / 2.0 + 0.5, width, height);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
     painter.setBrush(Theme::color(Theme::Role::Line, option.palette));

@@ -39,6 +39,8 @@ void InstanceTimes::show()
     const bool passes = m_session.now() != m_model.now();
     m_model.setNow(m_session.now());
     m_model.setSilentSince(m_session.silentSince());
+    if (!m_table.isVisible())
+        return m_fadeTimer.stop();
     const auto [first, last] = m_table.visibleRows();
     QList<Times> times;
     bool fades = false;

@@ -146,10 +146,11 @@ void SettingsDialog::addColumns(InstanceColumns *columns)
     shown->setMenu(menu);
     const auto fill = [menu, columns, context, hidden = &byDefault->hiddenColumns] {
         menu->clear();
-        addColumnSwitches(*menu, columns ? columns->hidden() : hidden->value(), columns, context,
-                          [columns, hidden](int column) {
+        addColumnSwitches(*menu, columns ? columns->hidden() : HiddenColumns{hidden->value()},
+                          columns, context, [columns, hidden](int column) {
                               columns ? columns->toggle(column)
-                                      : hidden->set(hidden->value() ^ 1 << column);
+                                      : hidden->set(
+                                          HiddenColumns{hidden->value()}.toggled(column).bits);
                           });
     };
     fill();                                            // the search finds the columns

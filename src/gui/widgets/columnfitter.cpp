@@ -53,7 +53,7 @@ void ColumnFitter::fit()
     for (const int column : m_going) {
         if (missing() <= allSpare())
             break;
-        if (m_table.isColumnHidden(column))
+        if (column >= header.count() || m_table.isColumnHidden(column))
             continue;
         m_table.setColumnHidden(column, true);
         m_gone.push_back(column);

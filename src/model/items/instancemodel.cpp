@@ -2,6 +2,7 @@
 #include "model/items/instancemodel.h"
 
 #include "base/plaintext.h"
+#include "layout/semantics.h"
 #include "model/base/durationtext.h"
 #include "model/rows/countdown.h"
 
@@ -318,6 +319,8 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
     case Qt::TextAlignmentRole:
         return headerData(index.column(), Qt::Horizontal, role);
     case Qt::ToolTipRole:
+        if (index.column() == Url)
+            return plainTip(endpointsOf(*row.instance).join(u'\n'));
         if (index.column() != State && index.column() != LivesOn)
             return meaningOf(index.column());
         if (isGone)
@@ -332,6 +335,8 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
         return isGone ? tr("%1, %2, gone")
                             .arg(plainLine(row.instance->service), plainLine(row.instance->host))
                       : spokenRow(row, m_now, m_silentSince);
+    case EndpointsRole:
+        return int(endpointsOf(*row.instance).size());
     case KeyRole:
         return row.instance->key;
     case StateRole:
@@ -352,8 +357,11 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
 QString InstanceModel::text(const Row &row, int column) const
 {
     const Instance &instance = *row.instance;
+    const bool isUrgent = row.state == InstanceState::Late || row.state == InstanceState::Expiring
+                          || row.state == InstanceState::Paused;
+    const auto timeText = isUrgent ? &durationText : &wholeDurationText;
     const auto since = [this](Clock::time_point then) {
-        return durationText(duration_cast<milliseconds>(m_now - then));
+        return wholeDurationText(duration_cast<milliseconds>(m_now - then));
     };
     switch (column) {
     case State:
@@ -365,7 +373,7 @@ QString InstanceModel::text(const Row &row, int column) const
     case Port:
         return instance.port;
     case Url:
-        return instance.url;
+        return instance.url.isEmpty() ? instance.host : instance.url;
     case UpFor:
         if (row.state == InstanceState::Down)
             return tr("–");
@@ -376,7 +384,7 @@ QString InstanceModel::text(const Row &row, int column) const
         if (!instance.hasTtl)
             return tr("never");
         return hasCountdown(row, m_now) && !m_silentSince
-                   ? durationText(duration_cast<milliseconds>(*instance.expires - m_now))
+                   ? timeText(duration_cast<milliseconds>(*instance.expires - m_now))
                    : tr("–");
     case LastBeat: {
         const auto beat = lastBeat(instance);
@@ -442,7 +450,7 @@ QVariant InstanceModel::headerData(int section, Qt::Orientation orientation, int
     case Port:
         return tr("Port");
     case Url:
-        return tr("URL");
+        return tr("Address");
     case UpFor:
         return tr("Seen for");
     case LivesOn:

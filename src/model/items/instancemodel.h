@@ -27,6 +27,7 @@ public:
         LifeRole,      ///< double: the part of its TTL that is left, 0 to 1; invalid: not known
         OursRole,      ///< bool: held by this client
         GoneRole,      ///< bool: see setSteady()
+        EndpointsRole, ///< int: how many URLs the instance has
         FreshnessRole, ///< double: 1 right after a change, falling to 0 within half a second
     };
     using Clock = Instance::Clock;

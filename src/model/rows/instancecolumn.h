@@ -16,4 +16,23 @@ constexpr bool movesByItself(int column)
 }
 
 } // namespace InstanceColumn
+
+/// The fixed columns that the user has hidden, one bit each. With no bit set the user has not
+/// chosen, and the columns that repeat another one are hidden.
+struct HiddenColumns
+{
+    int bits = 0;
+
+    constexpr int effective() const
+    {
+        using namespace InstanceColumn;
+        return bits != 0 ? bits : 1 << Host | 1 << Port | 1 << LastBeat | 1 << Store;
+    }
+    constexpr bool contains(int column) const { return (effective() >> column & 1) != 0; }
+    constexpr HiddenColumns toggled(int column) const
+    {
+        constexpr int chosen = 1 << 30; // so that showing every column is a choice too
+        return {(effective() ^ 1 << column) | chosen};
+    }
+};
 } // namespace EtcdRegistry

@@ -36,6 +36,8 @@ ViewSettings::ViewSettings(SettingsStore &store, const QString &group, const Vie
     , filter(store, group + "filter"_L1)
     , state(store, group + "state"_L1, -1)
     , tab(store, group + "tab"_L1)
+    , page(store, group + "page"_L1, tab.value() == 2 ? 2 : 0) // format 2 has the nodes in a tab
+    , mode(store, group + "mode"_L1, model ? model->mode.value() : 0)
 {}
 
 Settings::Settings()

@@ -32,6 +32,15 @@ public:
     }
     bool isSet() const { return m_store.values().contains(m_key); }
     void set(const T &value) { m_store.set(m_key, QVariant::fromValue(value)); }
+    /// Calls the function after each set() of another value, for as long as the context lives.
+    void onChange(QObject *context, const std::function<void()> &function) const
+    {
+        QObject::connect(&m_store, &SettingsStore::changed, context,
+                         [key = m_key, function](const QString &changed) {
+                             if (changed == key)
+                                 function();
+                         });
+    }
 
 private:
     SettingsStore &m_store;
@@ -51,7 +60,7 @@ struct ViewSettings
     Setting<QByteArray> details;
     Setting<QByteArray> instanceColumns;
     Setting<double> columnUnit;          ///< in pixels: that in which instanceColumns was saved
-    Setting<int> hiddenColumns;          ///< a bit for each InstanceColumn that the user has hidden
+    Setting<int> hiddenColumns;          ///< see HiddenColumns
     Setting<QStringList> panels;         ///< those that are shown, and that are at the right
     Setting<QStringList> instanceFields; ///< document fields that have a column
     Setting<QStringList> scope;          ///< namespace and service; shorter: all of them
@@ -60,6 +69,8 @@ struct ViewSettings
     Setting<QString> filter;
     Setting<int> state; ///< the chip that is chosen: an InstanceState; -1: none
     Setting<int> tab;
+    Setting<int> page; ///< 0: services, 1: problems, 2: nodes
+    Setting<int> mode; ///< of the table: 0: services, 1: instances, 2: hosts
 };
 
 /// All settings that the window remembers; the only place that has their keys. It is passed to

@@ -97,8 +97,10 @@ SettingsStore::~SettingsStore()
 
 void SettingsStore::set(const QString &key, const QVariant &value)
 {
-    if (!m_values.contains(key) || iniValue(m_values.value(key)) != iniValue(value))
-        change([key, value](QVariantMap &values) { values.insert(key, value); });
+    if (m_values.contains(key) && iniValue(m_values.value(key)) == iniValue(value))
+        return;
+    change([key, value](QVariantMap &values) { values.insert(key, value); });
+    Q_EMIT changed(key);
 }
 
 void SettingsStore::change(const Edit &edit)

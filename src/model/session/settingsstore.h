@@ -37,6 +37,7 @@ public:
 
 Q_SIGNALS:
     void errorChanged();
+    void changed(const QString &key); ///< by set()
 
 private:
     QString write() const;
