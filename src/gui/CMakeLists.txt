@@ -35,6 +35,7 @@ etcd_registry_library(gui
         widgets/signdelegate.cpp widgets/signdelegate.h
         widgets/signlabel.cpp widgets/signlabel.h
         widgets/tableview.cpp widgets/tableview.h
+        widgets/viewswitch.cpp widgets/viewswitch.h
         widgets/writeguards.cpp widgets/writeguards.h
         wall/captions.cpp wall/captions.h
         wall/clickrings.cpp wall/clickrings.h
@@ -56,7 +57,10 @@ etcd_registry_library(gui
         scenario/scenarioeditor.cpp scenario/scenarioeditor.h
         scenario/scenariofile.cpp scenario/scenariofile.h
         scenario/scenarios.cpp scenario/scenarios.h
+        overview/summarydelegate.cpp overview/summarydelegate.h
+        overview/summaryview.cpp overview/summaryview.h
         browser/browser.cpp browser/browser.h
+        browser/browserpages.cpp
         browser/commands.cpp browser/commands.h
         browser/detailspanel.cpp browser/detailspanel.h
         browser/filterfield.cpp browser/filterfield.h
@@ -72,6 +76,7 @@ etcd_registry_library(gui
         browser/otherstorenotice.cpp browser/otherstorenotice.h
         browser/panels.cpp browser/panels.h
         browser/presencestrip.cpp browser/presencestrip.h
+        browser/scopeheading.cpp browser/scopeheading.h
         browser/servicedelegate.cpp browser/servicedelegate.h
         browser/servicemenu.cpp browser/servicemenu.h
         browser/servicetree.cpp browser/servicetree.h
@@ -83,18 +88,17 @@ etcd_registry_library(gui
         demo/sightings.cpp demo/sightings.h
         page/closedialog.cpp page/closedialog.h
         page/clusternotices.cpp page/clusternotices.h
-        page/noticearea.cpp page/noticearea.h
         page/recordings.cpp page/recordings.h
         page/secretdialog.cpp page/secretdialog.h
         page/secretprompter.cpp page/secretprompter.h
         page/sessionpage.cpp page/sessionpage.h
+        page/sessionpagetab.cpp
         tour/tour.cpp tour/tour.h
         tour/tourbubble.cpp tour/tourbubble.h
         tour/tourconditions.cpp tour/tourconditions.h
         tour/tourpointer.cpp tour/tourpointer.h
         tour/tourstep.cpp tour/tourstep.h
         tour/tourtarget.cpp tour/tourtarget.h
-        connections/connectionbutton.cpp connections/connectionbutton.h
         connections/profiledialog.cpp connections/profiledialog.h
         connections/registriesdialog.cpp connections/registriesdialog.h
         connections/savedconnections.cpp connections/savedconnections.h
@@ -111,9 +115,11 @@ etcd_registry_library(gui
         settings/settingsdialog.cpp settings/settingsdialog.h
         settings/windowplace.cpp settings/windowplace.h
         window/aboutbox.cpp window/aboutbox.h
+        window/clustertab.cpp window/clustertab.h
+        window/clustertabbar.cpp window/clustertabbar.h
         window/mainwindow.cpp window/mainwindow.h
-        window/mainwindowpages.cpp
         window/notifier.cpp window/notifier.h
+        window/pagetabs.cpp window/pagetabs.h
         window/signsdialog.cpp window/signsdialog.h
         window/statusline.cpp window/statusline.h
         window/toolbars.cpp window/toolbars.h

@@ -24,7 +24,6 @@ etcd_registry_tests(gui
         lifetimes
         mainwindow
         measures
-        noticearea
         program
         recordings
         scenariodialog
@@ -42,6 +41,8 @@ etcd_registry_tests(gui
         windowguards
         incident
         problems
+        overview
+        tabs
 )
 target_include_directories(gui_tests PRIVATE ../unit)
 add_dependencies(gui_tests etcd-registry etcd-registry-browser)

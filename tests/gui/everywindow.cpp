@@ -8,6 +8,7 @@
 #include "gui/browser/servicetree.h"
 #include "gui/connections/testdialog.h"
 #include "gui/demo/missingetcd.h"
+#include "gui/overview/summaryview.h"
 #include "gui/page/secretdialog.h"
 #include "gui/page/secretprompter.h"
 #include "gui/page/sessionpage.h"
@@ -17,6 +18,7 @@
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
 #include "gui/window/mainwindow.h"
+#include "gui/window/pagetabs.h"
 #include "layout/layoutdescription.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
@@ -76,6 +78,13 @@ Step action(const char *name, const char *action, bool waitsForList = false)
                 child<QAction>(window, QString::fromLatin1(action))->trigger();
             },
             waitsForList};
+}
+
+void showSummary(const MainWindow &window, const QString &action, const QString &view)
+{
+    child<QAction>(window, action)->trigger();
+    if (!eventually([&] { return child<SummaryView>(window, view)->model()->rowCount() > 1; }))
+        qFatal("nothing in %s", qPrintable(view));
 }
 
 void showTab(const MainWindow &window, int tab)
@@ -155,9 +164,19 @@ const QList<Step> &firstSteps()
 const QList<Step> &laterSteps()
 {
     static const QList<Step> steps{
+        {"overview",
+         [](MainWindow &window) { showSummary(window, u"showServicesAction"_s, u"overview"_s); }},
+        {"hosts",
+         [](MainWindow &window) { showSummary(window, u"showHostsAction"_s, u"hosts"_s); }},
+        action("problems", "showProblemsAction"),
+        action("nodes", "showNodesAction"),
+        {"instances",
+         [](MainWindow &window) {
+             child<QAction>(window, u"showInstancesAction"_s)->trigger();
+             window.findChild<InstancePanel *>()->enter();
+         }},
         {"journal", [](MainWindow &window) { showTab(window, 0); }},
         {"held", [](MainWindow &window) { showTab(window, 1); }},
-        {"nodes", [](MainWindow &window) { showTab(window, 2); }},
         action("join", "joinAction"),
         {"join-discard",
          [](MainWindow &window) {
@@ -173,7 +192,6 @@ const QList<Step> &laterSteps()
          [](MainWindow &window) {
              window.findChild<InstancePanel *>()->select(
                  *window.session()->ourInstances().cbegin());
-             showTab(window, 3); // they are one where there is little height
          }},
         action("registries", "registriesAction", true),
         action("scenario", "editScenarioAction"),
@@ -301,7 +319,11 @@ void EveryWindow::visit(const Look &look, const Visit &visit)
         take(step);
 
     QSignalSpy connected(&window, &MainWindow::connected);
-    window.connectTo(m_connection);
+    window.tabs()->quit([] {}); // ends the demo
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    window.connectTo(
+        m_connection,
+        {.name = u"Shop EU"_s, .environment = Environment::Production, .connection = m_connection});
     if (!connected.wait(hangLimit))
         qFatal("no connection");
     const auto join = [&](const QString &name, int port) {
@@ -316,7 +338,6 @@ void EveryWindow::visit(const Look &look, const Visit &visit)
     };
     if (!eventually(isThere))
         qFatal("no instances");
-    table->setCurrentIndex(table->model()->index(0, 0));
     for (const Step &step : laterSteps())
         take(step);
 }

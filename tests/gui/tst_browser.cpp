@@ -174,6 +174,8 @@ void TestBrowser::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     m_settings = std::make_unique<Settings>(m_folder->filePath(u"settings"_s));
+    startWithInstances(*m_settings);
+    m_settings->lastView.hiddenColumns.set(HiddenColumns::chosen); // all are shown
     m_session = std::make_unique<Session>(ConnectionString::parse(u"http://127.0.0.1:1"_s).value());
     m_browser = std::make_unique<Browser>(*m_session, *m_settings, u"127.0.0.1:1"_s);
     m_table = m_browser->instances()->table();
@@ -319,7 +321,7 @@ void TestBrowser::holdsStillUnderThePointer()
 void TestBrowser::putsTheWorstFirst()
 {
     Rows rows = makeRows(pathsOf(60));
-    m_browser->setWorstFirst(true);
+    m_settings->worstFirst.set(true);
     show(rows);
     QAbstractItemModel *model = m_tree->model();
     m_browser->setScope({u"n1"_s, u"s2"_s});
@@ -331,7 +333,7 @@ void TestBrowser::putsTheWorstFirst()
     QVERIFY(!m_tree->isExpanded(model->index(2, 0)));
     QCOMPARE(m_tree->currentIndex().data().toString(), u"s2"_s);
     QVERIFY(m_tree->selectionModel()->isSelected(m_tree->currentIndex()));
-    m_browser->setWorstFirst(false);
+    m_settings->worstFirst.set(false);
     QCOMPARE(model->index(1, 0).data().toString(), u"n0"_s);
     QVERIFY(!m_tree->isExpanded(model->index(1, 0)));
 }
@@ -339,7 +341,7 @@ void TestBrowser::putsTheWorstFirst()
 void TestBrowser::paintsOnlyWhatChanged()
 {
     Rows rows = makeRows(pathsOf(200));
-    m_browser->setFlashing(false);
+    m_settings->flash.set(false);
     show(rows);
     Q_EMIT m_session->ticked();
     PaintWatch watch(m_table->viewport());
@@ -384,7 +386,7 @@ void TestBrowser::flashes()
         return m_table->viewport()->grab().toImage().pixelColor(corner + QPoint(1, 1));
     };
     QVERIFY(groundOf(0) != groundOf(1));
-    m_browser->setFlashing(false);
+    m_settings->flash.set(false);
     QCOMPARE(groundOf(0), groundOf(1));
 }
 
@@ -543,12 +545,12 @@ void TestBrowser::hasTheColumnsOfALayout()
             browser.instances()->columns()->setFields(chosen);
         return fields;
     };
-    QCOMPARE(fieldsOf(u"native"_s), QStringList());
+    QCOMPARE(fieldsOf(u"native"_s), QStringList{u"version"_s});
     QCOMPARE(fieldsOf(u"kratos"_s, {u"version"_s}),
              QStringList({u"version"_s, u"metadata.zone"_s}));
     QCOMPARE(fieldsOf(u"kratos"_s), QStringList({u"version"_s}));
     QCOMPARE(fieldsOf(u"kitex"_s), QStringList({u"weight"_s}));
-    QCOMPARE(fieldsOf(u"native"_s), QStringList());
+    QCOMPARE(fieldsOf(u"native"_s), QStringList{u"version"_s});
 }
 
 void TestBrowser::choosesAgainWhatComesBack()
@@ -685,7 +687,7 @@ void TestBrowser::goesFromPaneToPane()
     show(makeRows(pathsOf(12)));
     m_browser->activateWindow();
     QTRY_COMPARE(QApplication::activeWindow(), m_browser.get());
-    m_browser->showNodes();
+    m_session->journal().append({JournalEntry()});
     m_tree->setFocus();
     QList<QWidget *> panes;
     for (int i = 0; i < 3; ++i) { // nothing is chosen: there are no details
@@ -703,36 +705,38 @@ void TestBrowser::goesFromPaneToPane()
     QCOMPARE(QApplication::focusWidget(), m_table);
 }
 
-/// Where there is little height, the details are a tab; and a new window has the panels as they
-/// were.
+/// The details take room only for a selection; a new window has the panels as they were.
 void TestBrowser::hasPanelsWhereTheUserWants()
 {
-    show(makeRows(pathsOf(12)));
-    m_table->setCurrentIndex(m_table->model()->index(0, 0));
-    const auto hasTab = [this] {
-        return m_browser->panels()->tabs()->indexOf(m_browser->findChild<DetailsPanel *>()) >= 0;
+    const auto place = [this](const QWidget *panel) {
+        return panel->mapTo(m_browser.get(), QPoint());
     };
-    QVERIFY(!hasTab());
+    const auto details = [this] { return m_browser->findChild<DetailsPanel *>(); };
+    const auto isBeside = [&] { return place(details()).x() > place(m_browser->instances()).x(); };
+    show(makeRows(pathsOf(12)));
+    QVERIFY(!details()->isVisible());
+    m_table->setCurrentIndex(m_table->model()->index(0, 0));
+    QTRY_VERIFY(details()->isVisible() && isBeside());
+    m_browser->resize(900, 700);
+    QTRY_VERIFY(!isBeside());
     m_browser->resize(1200, 350);
-    QVERIFY(hasTab());
-    QVERIFY(m_table->height() > m_browser->height() / 2);
-    m_browser->resize(1200, 700);
-    QVERIFY(!hasTab());
+    QTRY_VERIFY(isBeside() && m_table->height() > m_browser->height() / 2);
+    child<QAbstractButton>(*m_browser, u"closeDetails"_s)->click();
+    QVERIFY(!details()->isVisible() && m_browser->instances()->selectedRows().isEmpty());
 
-    for (const QString &name : {u"services"_s, u"detailsAside"_s})
+    for (const QString &name : {u"services"_s, u"detailsBelow"_s})
         m_browser->panels()->findChild<QAction *>(name)->trigger();
     m_browser.reset();
     m_browser = std::make_unique<Browser>(*m_session, *m_settings, u"127.0.0.1:1"_s);
     m_browser->resize(1200, 700);
     m_browser->show();
-    const auto left = [this](const QWidget *panel) {
-        return panel->mapTo(m_browser.get(), QPoint()).x();
-    };
-    const QWidget *table = m_browser->instances();
+    m_rows.clear();
+    show(makeRows(pathsOf(12)));
+    m_browser->instances()->enter();
     QVERIFY(!m_browser->findChild<ServiceTree *>()->isVisible());
-    QCOMPARE(left(table), 0);
-    QCOMPARE(left(m_browser->panels()->tabs()), 0);
-    QVERIFY(left(m_browser->findChild<DetailsPanel *>()) >= table->width());
+    QTRY_VERIFY(place(details()).y() > 0);
+    QVERIFY(!isBeside());
+    QCOMPARE(place(m_browser->panels()->tabs()).x(), place(m_browser->panels()).x());
     m_browser->showJournal();
     QVERIFY(m_browser->findChild<JournalPanel *>()->isVisible());
 }
@@ -752,11 +756,11 @@ void TestBrowser::fitsItsColumns()
     };
     show(makeRows(pathsOf(12)));
     const QList<int> wide = resize(1500);
-    QVERIFY(resize(800)[InstanceModel::Url] > Measures::characters(14)); // it is to be read
+    QVERIFY(resize(900)[InstanceModel::Url] > Measures::characters(14)); // it is to be read
     QCOMPARE(m_table->horizontalScrollBar()->maximum(), 0);
     QVERIFY(m_table->isColumnHidden(InstanceModel::Store));                // it is wanted least
     QCOMPARE(m_browser->instances()->shown().columns.size(), wide.size()); // for a file
-    const QList<int> narrow = resize(1040);
+    const QList<int> narrow = resize(1190);
     QVERIFY(narrow[InstanceModel::Url] < wide[InstanceModel::Url]);
     QCOMPARE(narrow[InstanceModel::Service], wide[InstanceModel::Service]); // names are wanted most
     QCOMPARE(m_table->horizontalScrollBar()->maximum(), 0);
@@ -824,7 +828,7 @@ void TestBrowser::hasRoomForWhatIsAskedFor()
 {
     show(makeRows(pathsOf(2)));
     QVERIFY(settles());
-    m_browser->resize(800, 700);
+    m_browser->resize(960, 700);
     auto *columns = m_browser->instances()->columns();
     const int store = InstanceModel::Store, upFor = InstanceModel::UpFor;
     QTRY_VERIFY(!columns->hasRoom(store) && m_table->isColumnHidden(store));

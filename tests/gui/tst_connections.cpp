@@ -94,6 +94,7 @@ void TestConnections::init()
 {
     QFile::remove(Profiles::defaultFile());
     m_settings = std::make_unique<Settings>(m_folder.filePath(u"settings.ini"_s));
+    startWithInstances(*m_settings);
     m_settings->journalFolder.set({});
     QDir(m_settings->servicesFolder()).removeRecursively();
     m_window = std::make_unique<MainWindow>(*m_settings);

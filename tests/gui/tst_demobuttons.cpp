@@ -67,10 +67,10 @@ private Q_SLOTS:
         row("zombie", {{Tree, u"promotions: 1 instance · 1 without TTL"_s}});
         row("broken", {{Tree, u"search: 3 instances · 1 broken"_s}});
         row("hostile", {{Tree, u"<b>free</b>"_s}});
-        row("kill-node", {{Nodes, u"No answer"_s}, {Journal, u"is unreachable"_s}});
-        row("hang-node", {{Nodes, u"No answer"_s}, {Journal, u"is unreachable"_s}});
+        row("kill-node", {{Nodes, u"Unreachable"_s}, {Journal, u"is unreachable"_s}});
+        row("hang-node", {{Nodes, u"Unreachable"_s}, {Journal, u"is unreachable"_s}});
         row("restart-node", {{Journal, u"is reachable again"_s}}, {u"kill-node"_s});
-        row("kill-leader", {{Journal, u"elected leader"_s}, {Nodes, u"No answer"_s}});
+        row("kill-leader", {{Journal, u"elected leader"_s}, {Nodes, u"Unreachable"_s}});
         row("no-majority", {{Banner, u"Quorum lost"_s}});
         row("majority", {{Journal, u"quorum restored"_s}}, {u"no-majority"_s});
         row("full", {{Banner, u"Storage quota exceeded"_s}, {Nodes, u"NOSPACE"_s}});

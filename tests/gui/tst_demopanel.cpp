@@ -62,7 +62,7 @@ private Q_SLOTS:
         demo.press(u"no-majority"_s);
         QVERIFY(shows(demo, Banner, u"Quorum lost"_s));
         QTRY_COMPARE(demo.effect(u"no-majority"_s)->light(), Light::Seen);
-        QVERIFY(shows(demo, Nodes, u"No answer"_s));
+        QVERIFY(shows(demo, Nodes, u"Unreachable"_s));
         demo.press(u"kill-node"_s); // which can't be
         QTRY_COMPARE(demo.effect(u"kill-node"_s)->light(), Light::Off);
         QVERIFY(child<QLabel>(demo.window(), u"demoWatch"_s)->text().contains(u"break quorum"_s));

@@ -154,12 +154,12 @@ QString withoutData(QString text)
         u"<[a-z/][^>]*>|&nbsp;|&|"                             // markup and mnemonics
         "\\w+://[^\\s<]+|[\\d.,:]+/[^\\s<]+|services(/\\S+)?|" // addresses and keys
         "https?$|^version=\\S+\\nweight=\\d+$|" // examples of what can be typed into a field
-        "^version, |node\\d|held:yes|(service|namespace):|state, store, key, port|"
+        "version, |node\\d|held:yes|(service|namespace):|state, store, key, port|"
         "etcd-registry|\\d UTC|" // the names of a format and of a time zone
         "metadata\\.(zone|weight)|^version$|eu-central-1\\w|-beta|-rc1|" // default columns
         "/microservices/\\S*|\\b[0-9a-f]{12,16}\\b|"                     // keys and lease IDs
         // Recorded in the language of that moment, if a language change stalls the window for long
-        "no\\sanswer\\swithin\\s\\d+\\sm?s|it does not answer HTTP/2 in time"_s);
+        "no\\sresponse\\swithin\\s\\d+\\sm?s|the HTTP/2 handshake timed out"_s);
     text.remove(QLocale().toString(QDate::currentDate(), QLocale::LongFormat)).remove(formats);
     for (const QString &name : data)
         text.remove(name);
@@ -190,7 +190,6 @@ private Q_SLOTS:
     void pseudoLanguageKeepsCode_data();
     void pseudoLanguageKeepsCode();
     void changesWithTheLanguage();
-    void changesWhileOpen();
     void hasRoom_data();
     void hasRoom();
     void canBeHeard();
@@ -238,23 +237,6 @@ void TestEveryWindow::changesWithTheLanguage()
     QStringList found;
     m_windows.visit({.isPseudo = true},
                     [&](const QString &name, QWidget &window) { addPlain(found, name, window); });
-    QVERIFY(isNothing(found));
-}
-
-/// Another language is seen at once in what is open.
-void TestEveryWindow::changesWhileOpen()
-{
-    QStringList found;
-    m_windows.visit({}, [&](const QString &name, QWidget &window) {
-        if (window.isModal())
-            return; // nobody can choose a language meanwhile
-        PseudoLanguage language;
-        QCoreApplication::installTranslator(&language);
-        QCoreApplication::processEvents();
-        addPlain(found, name, window);
-        QCoreApplication::removeTranslator(&language);
-        QCoreApplication::processEvents();
-    });
     QVERIFY(isNothing(found));
 }
 
@@ -410,6 +392,7 @@ void TestEveryWindow::tabReachesEveryControl()
             const bool isReachedByArrows = button && button->group() && !button->isChecked();
             const bool isPartOfControl = each->focusProxy()
                                          || each->objectName().startsWith("qt_"_L1)
+                                         || each->objectName() == "closeTab"_L1
                                          || qobject_cast<const QTabBar *>(each->parentWidget())
                                          || qobject_cast<const QLineEdit *>(each->parentWidget());
             if (isControl && !isPartOfControl && !isReachedByArrows && each->isVisible()
@@ -446,7 +429,8 @@ void TestEveryWindow::sharesNoMnemonic()
             }
         }
         for (const QMenu *menu : window.findChildren<QMenu *>()) {
-            if (menu->parentWidget() == window.findChild<QMenuBar *>())
+            if (menu->parentWidget() == window.findChild<QMenuBar *>()
+                && menu->menuAction()->isVisible())
                 take({}, menu->title());
             for (const QAction *action : menu->actions())
                 take(QString::number(quintptr(menu), 16) + u' ', action->text());

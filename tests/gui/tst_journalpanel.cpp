@@ -315,6 +315,7 @@ void TestJournalPanel::browserSaysThatItHasGone()
     const QTemporaryDir folder;
     Settings settings(folder.filePath(u"settings"_s));
     Session session(connectionTo(u"http://127.0.0.1:1"_s));
+    startWithInstances(settings);
     Browser browser(session, settings, {});
     browser.resize(1000, 700);
     browser.show();

@@ -129,15 +129,42 @@ void TestKeyboard::walksTheWindow()
     QCOMPARE(focus()->objectName(), u"connectionField"_s);
     type(m_cluster.connectionString(u"/shop?api=v3"_s));
     press(Qt::Key_Return);
-    QTRY_VERIFY(m_window->session() && focus() == table());
+    QTRY_COMPARE(focus()->objectName(), u"overview"_s);
+
+    // Open the worst service, and visit each page
+    QTRY_COMPARE(qobject_cast<TableView *>(focus())->model()->rowCount(), 3);
+    press(Qt::Key_Home);
+    press(Qt::Key_Return);
+    QCOMPARE(rows(), u"cart"_s);
+    QCOMPARE(focus(), table());
+    for (const auto &[key, name] : {std::pair(Qt::Key_3, u"hosts"_s),
+                                    {Qt::Key_4, u"problems"_s},
+                                    {Qt::Key_5, u"nodes"_s},
+                                    {Qt::Key_1, u"overview"_s},
+                                    {Qt::Key_2, u"instances"_s}}) {
+        const auto goTo = [key = key] {
+            press(key, Qt::ControlModifier);
+            return focus()->objectName();
+        };
+        QTRY_COMPARE(goTo(), name);
+    }
+    press(Qt::Key_T, Qt::ControlModifier);
+    QCOMPARE(focus()->objectName(), u"connectionField"_s);
+    press(Qt::Key_Tab, Qt::ControlModifier);
+    QCOMPARE(focus(), table());
+    press(Qt::Key_PageDown, Qt::ControlModifier);
+    press(Qt::Key_Escape); // closes the new tab
+    QCOMPARE(focus(), table());
     QTRY_COMPARE(rows(), u"cart orders search"_s);
 
     // Go round by Tab, as one reads
-    const QStringList read{u"connectionButton"_s,
+    const QStringList read{u"clusterTabs"_s,
                            u"&Join..."_s,
                            u"&Pause view"_s,
                            u"filter"_s,
+                           u"servicesPage"_s,
                            u"EtcdRegistry::ServiceTree"_s,
+                           u"instancesMode"_s,
                            u"instances"_s,
                            u"EtcdRegistry::DocumentView"_s,
                            u"qt_tabwidget_tabbar"_s};

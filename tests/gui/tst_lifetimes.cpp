@@ -63,7 +63,7 @@ private Q_SLOTS:
     void exitsOnlyOnce()
     {
         Session session(*ConnectionString::parse(u"127.0.0.1:1"_s), {});
-        QTimer::singleShot(0, this, [&session] { leaveAndExit(&session); });
+        QTimer::singleShot(0, this, [&session] { leaveAndExit({&session}); });
         QCOMPARE(QCoreApplication::exec(), 0);
 
         QEventLoop next;

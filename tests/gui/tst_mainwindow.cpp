@@ -21,25 +21,26 @@
 #include "gui/browser/otherstorenotice.h"
 #include "gui/browser/servicetree.h"
 #include "gui/browser/statechips.h"
-#include "gui/connections/connectionbutton.h"
 #include "gui/connections/startpage.h"
 #include "gui/journal/journalpanel.h"
 #include "gui/page/closedialog.h"
 #include "gui/page/sessionpage.h"
 #include "gui/scenario/scenariodialog.h"
-#include "gui/settings/pseudolanguage.h"
 #include "gui/settings/settingsdialog.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/chip.h"
 #include "gui/widgets/documentview.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
+#include "gui/window/clustertabbar.h"
+#include "gui/window/pagetabs.h"
 #include "gui/window/statusline.h"
 #include "layout/nativelayout.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
 #include "testmain.h"
 #include "waiting.h"
+#include "widgets.h"
 
 #include <QAccessible>
 #include <QApplication>
@@ -118,13 +119,9 @@ private Q_SLOTS:
     void goesStaleAndRecovers();
     void pausesWithABacklog();
     void comesBackAsItWas();
-    void staysInAnotherLanguage();
     void followsTheJournal();
     void asksBeforeClosing();
-    void staysWhenTheUserSaysNo();
-    void returnsWhileItConnects();
     void remembersWithoutPasswords();
-    void staysUntilAnotherIsThere();
     void asksBeforeItTakesAKey_data();
     void asksBeforeItTakesAKey();
     void asksBeforeDisconnecting();
@@ -155,7 +152,10 @@ private:
     template <typename Widget>
     Widget *the(const QString &name = {}) const
     {
-        return m_window->findChild<Widget *>(name);
+        auto *found = m_window->tabs()->currentTab()->findChild<Widget *>(name);
+        if (const SessionPage *page = m_window->tabs()->currentPage(); page && !found)
+            found = page->tools()->findChild<Widget *>(name);
+        return found ? found : m_window->findChild<Widget *>(name);
     }
     TableView *table() const { return the<InstancePanel>()->table(); }
     QAction *action(const char *name) const
@@ -205,6 +205,7 @@ void TestMainWindow::init()
     m_settings.reset();
     QFile::remove(file);
     m_settings = std::make_unique<Settings>(file);
+    startWithInstances(*m_settings);
     m_settings->journalFolder.set(m_folder.filePath(u"journal"_s));
     m_window = std::make_unique<MainWindow>(*m_settings);
     m_window->show();
@@ -577,7 +578,7 @@ void TestMainWindow::goesStaleAndRecovers_data()
     QTest::addColumn<bool>("hangs");
     QTest::addColumn<QString>("cause");
     QTest::newRow("gone") << false << u"Can't connect to "_s;
-    QTest::newRow("hangs") << true << u"No answer in time from "_s;
+    QTest::newRow("hangs") << true << u"Timed out waiting for "_s;
 }
 
 /// What was seen stays in sight, and is not taken for what is.
@@ -610,9 +611,10 @@ void TestMainWindow::goesStaleAndRecovers()
     QCOMPARE(textAt(0, InstanceModel::LivesOn), u"–"_s);
     const auto *trouble = the<NoticeBar>(u"trouble"_s);
     QTRY_VERIFY(trouble->isVisible());
-    QCOMPARE(placeOfTable(), place); // not while the user is pointing there
+    drainEvents();
+    QCOMPARE(placeOfTable(), place); // the notice neither moves nor covers it
+    QVERIFY(!trouble->geometry().intersects(the<Browser>()->geometry()));
     QTest::mouseMove(line);
-    QTRY_VERIFY(placeOfTable() > place);
     QTRY_VERIFY(textIn(line).contains(u"Stale since"_s));
     const QString told = cause + cluster.endpoints().first().authority();
     QTRY_VERIFY2(textIn(trouble).contains(told), qPrintable(textIn(trouble)));
@@ -681,45 +683,6 @@ void TestMainWindow::comesBackAsItWas()
     QVERIFY(!the<NodesPanel>()->isVisible());
 }
 
-/// Another language changes the texts, but not what is held, chosen and typed. All works as before.
-void TestMainWindow::staysInAnotherLanguage()
-{
-    connectTo(m_cluster.connectionString(u"/speech?api=v3"_s));
-    Session *session = m_window->session();
-    join(u"speech"_s, u"web"_s, 80, u"60"_s);
-    QVERIFY(waitForRows(1));
-    choose(u"speech"_s, u"web"_s);
-    the<FilterField>()->setText(u"port:80"_s);
-    the<InstancePanel>()->columns()->toggle(InstanceModel::Port);
-    table()->selectAll();
-    action("inspectAction")->trigger();
-    QPointer<InspectDialog> inspected = the<InspectDialog>();
-
-    PseudoLanguage language;
-    const auto isSpoken = [this] {
-        return action("joinAction")->text().contains(PseudoLanguage::begin);
-    };
-    for (const bool isPseudo : {true, false}) {
-        isPseudo ? QCoreApplication::installTranslator(&language)
-                 : QCoreApplication::removeTranslator(&language);
-        QTRY_COMPARE(isSpoken(), isPseudo);
-        QCOMPARE(m_window->session(), session);
-        QCOMPARE(session->registry().registrations().size(), 1);
-        QCOMPARE(the<ServiceTree>()->scope(),
-                 (Scope{u"speech"_s, u"web"_s, m_window->session()->registries().own()}));
-        QCOMPARE(the<FilterField>()->text(), u"port:80"_s);
-        QVERIFY(table()->isColumnHidden(InstanceModel::Port));
-        QVERIFY(waitForRows(1));
-        QCOMPARE(the<InstancePanel>()->selectedRows().size(), 1);
-        QVERIFY(inspected && inspected->isVisible());
-        for (const bool isPaused : {true, false}) {
-            action("pauseAction")->trigger();
-            QCOMPARE(session->isPaused(), isPaused);
-        }
-    }
-    inspected->close();
-}
-
 /// An entry of the journal leads to the instance that it speaks of, and the filter field keeps what
 /// is being typed meanwhile.
 void TestMainWindow::followsTheJournal()
@@ -763,51 +726,6 @@ void TestMainWindow::asksBeforeClosing()
     QVERIFY(!m_cluster.get(Api::V3, key));
 }
 
-/// Connecting elsewhere asks about what is held here: no is no, and leaves nothing busy.
-void TestMainWindow::staysWhenTheUserSaysNo()
-{
-    connectTo(m_cluster.connectionString(u"/stays?api=v3"_s));
-    join(u"stays"_s, u"web"_s, 80, u"60"_s);
-    QVERIFY(waitForRows(1));
-    const QPointer<Session> session = m_window->session();
-    for (const bool demo : {false, true}) {
-        action("connectAction")->trigger();
-        auto *field = m_window->findChild<QLineEdit *>(u"connectionField"_s);
-        field->setText(u"127.0.0.1:1"_s);
-        if (demo)
-            m_window->findChild<QPushButton *>(u"demoButton"_s)->click();
-        else
-            QTest::keyClick(field, Qt::Key_Return);
-        QVERIFY(the<CloseDialog>());
-        the<CloseDialog>()->reject();
-        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-        action("connectAction")->trigger();
-        QVERIFY(field->isEnabled());
-        QTest::keyClick(the<StartPage>(), Qt::Key_Escape);
-        QVERIFY(table()->isVisible());
-    }
-    QVERIFY(session && session == m_window->session());
-}
-
-/// An answer that comes after the user has gone back takes nothing away.
-void TestMainWindow::returnsWhileItConnects()
-{
-    connectTo(m_cluster.connectionString(u"/back?api=v3"_s));
-    const QPointer<Session> session = m_window->session();
-    EtcdCluster slow;
-    QVERIFY2(slow.start(), qPrintable(slow.error()));
-    slow.suspend(0);
-    action("connectAction")->trigger();
-    QSignalSpy connected(m_window.get(), &MainWindow::connected);
-    Q_EMIT the<StartPage>()->connectRequested(slow.connectionString(u"/?api=v3"_s));
-    drainEvents();
-    Q_EMIT the<StartPage>()->backRequested();
-    QVERIFY(the<InstancePanel>()->isVisible());
-    slow.resume(0);
-    QVERIFY(!connected.wait(2000));
-    QVERIFY(session && session == m_window->session());
-}
-
 void TestMainWindow::remembersWithoutPasswords()
 {
     QString connection = m_cluster.connectionString(u"/?api=v3"_s);
@@ -822,44 +740,6 @@ void TestMainWindow::remembersWithoutPasswords()
     const QStringList journals = QDir(m_folder.filePath(u"journal"_s)).entryList(QDir::Files);
     QVERIFY(!journals.isEmpty());
     QVERIFY2(!journals.join(u' ').contains(u"someone"_s), qPrintable(journals.join(u' ')));
-}
-
-/// A new connection takes the place of the former one when it is there, and not before.
-void TestMainWindow::staysUntilAnotherIsThere()
-{
-    QVERIFY(m_cluster.put(Api::V3, u"services/first/web/1"_s, "{}"));
-    connectTo(m_cluster.connectionString(u"/first?api=v3"_s));
-    QVERIFY(waitForRows(1));
-    const QPointer<Session> first = m_window->session();
-    const auto showsTheTable = [&] { return the<InstancePanel>() && table()->isVisible(); };
-
-    action("connectAction")->trigger();
-    QCOMPARE(m_window->session(), first.data());
-    QVERIFY(the<StartPage>()->isVisible());
-    auto *field = m_window->findChild<QLineEdit *>(u"connectionField"_s);
-    QCOMPARE(m_window->focusWidget(), field);
-    QTest::keyClick(field, Qt::Key_Escape); // back
-    QVERIFY(showsTheTable());
-    QCOMPARE(m_window->focusWidget(), table());
-
-    action("connectAction")->trigger();
-    QSignalSpy failed(m_window.get(), &MainWindow::connectingFailed);
-    Q_EMIT the<StartPage>()->connectRequested(u"http://127.0.0.1:1"_s);
-    QVERIFY(failed.wait(hangLimit));
-    QCOMPARE(m_window->session(), first.data());
-    auto *back = m_window->findChild<QPushButton *>(u"backButton"_s);
-    QVERIFY(back->isVisible());
-    QTest::mouseClick(back, Qt::LeftButton);
-    QVERIFY(showsTheTable());
-
-    action("connectAction")->trigger();
-    QVERIFY(m_cluster.put(Api::V3, u"services/first/other/2"_s, "{}"));
-    connectTo(m_cluster.connectionString(u"/second?api=v3"_s));
-    QVERIFY(m_window->session() != first.data());
-    QTRY_VERIFY(!first);
-    QTRY_COMPARE(m_window->findChildren<InstancePanel *>().size(), 1);
-    QVERIFY(!m_window->findChild<QPushButton *>(u"backButton"_s)->isVisible());
-    QVERIFY(textIn(the<StatusLine>()).contains(u"v3 API"_s));
 }
 
 void TestMainWindow::asksBeforeItTakesAKey_data()
@@ -967,9 +847,7 @@ void TestMainWindow::choosesOnce()
     connectTo(m_cluster.connectionString(u"?api=v3"_s));
     QCOMPARE(the<ServiceTree>()->scope(),
              (Scope{u"first"_s, u"web"_s, m_window->session()->registries().own()}));
-    the<ServiceTree>()->setScope({}); // as the connection comes back as it was left
-    connectTo(m_cluster.connectionString(u"/?api=v3"_s));
-    QTRY_COMPARE(m_window->findChildren<ServiceTree *>().size(), 1);
+    connectTo(m_cluster.connectionString(u"/first?api=v3"_s));
     QCOMPARE(the<ServiceTree>()->scope(), Scope());
 }
 
@@ -979,19 +857,19 @@ void TestMainWindow::hasRoomForLongNames()
     connectTo(m_cluster.connectionString(
         u"/production/eu-central-1/shop/a-rather-long-name-of-a-namespace?api=v3"_s));
     drainEvents();
-    auto *bar = m_window->findChild<QToolBar *>();
+    auto *bar = m_window->findChild<QToolBar *>(u"toolBar"_s);
     QVERIFY(m_window->findChild<FilterField *>()->isVisible());
     QVERIFY(m_window->findChild<StateChips *>()->isVisible());
     for (QAction *each : bar->actions())
         QTRY_VERIFY(bar->widgetForAction(each)->isVisible());
     const auto *filter = m_window->findChild<FilterField *>();
     QTRY_VERIFY(filter->mapTo(m_window.get(), QPoint()).y() < bar->geometry().bottom());
-    m_window->resize(800, 500); // the filter gets a line of its own
-    QTRY_VERIFY(filter->mapTo(m_window.get(), QPoint()).y() > bar->geometry().bottom());
+    m_window->resize(800, 500);
+    drainEvents();
     QVERIFY(filter->isVisible());
     m_window->resize(1280, 700);
     QTRY_VERIFY(filter->mapTo(m_window.get(), QPoint()).y() < bar->geometry().bottom());
-    QVERIFY(m_window->findChild<ConnectionButton *>()->accessibleName().contains(u"shop"_s));
+    QVERIFY(m_window->tabs()->bar()->accessibleTabName(0).contains(u"shop"_s));
 }
 
 /// Each control can be told by who can't see it, and each button has a key.
@@ -1015,7 +893,9 @@ void TestMainWindow::namesEveryControl()
             if (!each->inherits("QTabBar") && !qobject_cast<const QSplitter *>(each)
                 && (!face || face->text(QAccessible::Name).isEmpty()))
                 missing += what + u"name"_s;
-            if (button && button->shortcut().isEmpty())
+            const bool isInMenu =
+                name.endsWith(u"Tab") || each->parent()->inherits("EtcdRegistry::ViewSwitch");
+            if (button && button->shortcut().isEmpty() && !isInMenu)
                 missing += what + u"key of "_s + button->text();
         }
     };
@@ -1068,12 +948,13 @@ void TestMainWindow::takesNoKeysFromTextFields()
     for (int key = QKeySequence::Copy; key <= QKeySequence::Backspace; ++key) {
         const auto standard = QKeySequence::StandardKey(key);
         static const QSet<int> others{
-            QKeySequence::Find,   QKeySequence::Open,      QKeySequence::New,
-            QKeySequence::Print,  QKeySequence::Refresh,   QKeySequence::Quit,
-            QKeySequence::Close,  QKeySequence::Save,      QKeySequence::Replace,
-            QKeySequence::ZoomIn, QKeySequence::AddTab,    QKeySequence::Italic,
-            QKeySequence::Bold,   QKeySequence::Underline, QKeySequence::FullScreen,
-            QKeySequence::Back,   QKeySequence::Forward};
+            QKeySequence::Find,         QKeySequence::Open,      QKeySequence::New,
+            QKeySequence::Print,        QKeySequence::Refresh,   QKeySequence::Quit,
+            QKeySequence::Close,        QKeySequence::Save,      QKeySequence::Replace,
+            QKeySequence::ZoomIn,       QKeySequence::AddTab,    QKeySequence::Italic,
+            QKeySequence::Bold,         QKeySequence::Underline, QKeySequence::FullScreen,
+            QKeySequence::Back,         QKeySequence::Forward,   QKeySequence::NextChild,
+            QKeySequence::PreviousChild};
         if (others.contains(key))
             continue;
         for (const QKeySequence &each : QKeySequence::keyBindings(standard))
@@ -1182,7 +1063,7 @@ void TestMainWindow::saysWhereElseSomethingIs()
     const QString key = u"/services/hidden/web/1"_s;
     QVERIFY(m_cluster.put(Api::V3, key, R"({"name":"web"})"));
     connectTo(m_cluster.connectionString(u"/hidden?api=v3"_s));
-    QTRY_VERIFY2(textIn(the<InstancePanel>()).contains(u"with a slash before it"_s),
+    QTRY_VERIFY2(textIn(the<InstancePanel>()).contains(u"because of the leading slash"_s),
                  qPrintable(textIn(the<InstancePanel>())));
     QVERIFY(m_cluster.remove(Api::V3, key));
 }
@@ -1277,7 +1158,7 @@ void TestMainWindow::endsWhateverIsHeld()
     if (unsaved)
         the<ScenarioDialog>()->findChild<QPlainTextEdit *>()->insertPlainText(u" "_s);
     QVERIFY(cluster.kill(0));
-    QTimer::singleShot(0, this, [this] { leaveAndExit(m_window->session()); });
+    QTimer::singleShot(0, this, [this] { leaveAndExit(m_window->sessions()); });
     QTimer late;
     connect(&late, &QTimer::timeout, this, [] { QCoreApplication::exit(1); });
     late.start(8000);

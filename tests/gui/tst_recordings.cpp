@@ -96,8 +96,8 @@ private Q_SLOTS:
         for (const QLabel *label : m_window->findChildren<QLabel *>())
             texts += label->text();
         const QString all = texts.join(u'\n');
-        QVERIFY2(all.contains(u"broken.json can't be played. Line 2, column 24: there is no effect "
-                              "explode here"_s),
+        QVERIFY2(all.contains(u"broken.json can't be played. Line 2, column 24: unknown effect "
+                              "explode"_s),
                  qPrintable(all));
     }
 };

@@ -80,6 +80,7 @@ void TestReferenceWindow::mainJob()
     const QTemporaryDir folder;
     Settings settings(folder.filePath(u"settings.ini"_s));
     settings.journalFolder.set(folder.filePath(u"journal"_s));
+    startWithInstances(settings);
     MainWindow window(settings);
     window.show();
 

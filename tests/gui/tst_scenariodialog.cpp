@@ -82,7 +82,7 @@ void TestScenarioDialog::showsWhereItIsWrong()
 {
     QVERIFY(m_dialog->load(m_path));
     editor()->setPlainText(u"{\n \"registration\": []}"_s);
-    QTRY_COMPARE(message(), u"Line 2, column 2: there is no field registration here; there are "
+    QTRY_COMPARE(message(), u"Line 2, column 2: unknown field registration; expected one of "
                             "$schema, registrations, marks."_s);
     QCOMPARE(editor()->extraSelections().size(), 1);
     QVERIFY(the("goButton")->isVisible());

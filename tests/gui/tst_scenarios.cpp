@@ -72,6 +72,7 @@ void TestScenarios::initTestCase()
     Theme::apply(*qApp, Theme::Scheme::Light);
     QVERIFY2(m_cluster.start(), qPrintable(m_cluster.error()));
     m_settings = std::make_unique<Settings>(m_folder.filePath(u"settings.ini"_s));
+    startWithInstances(*m_settings);
     m_settings->journalFolder.set(m_folder.filePath(u"journal"_s));
 }
 

@@ -204,10 +204,7 @@ void TestSettings::speaksTheLanguagesThatAreThere()
     const QByteArray before = qgetenv("XDG_DATA_HOME");
     qputenv("XDG_DATA_HOME", m_folder->path().toLocal8Bit());
     choose(field<QComboBox>(openDialog(), u"Language"_s), u"Nederlands"_s);
-    const auto dialogs = [this] { return m_window->findChildren<SettingsDialog *>(); };
-    QTRY_COMPARE(dialogs().value(0)->windowTitle(), u"Instellingen"_s); // at once
-    QCOMPARE(dialogs().size(), 1);
-    QTRY_COMPARE(QApplication::focusWidget(), dialogs()[0]->languageField());
+    QCOMPARE(SettingsDialog::tr("Settings"), u"Settings"_s); // until the next start
     restart();
     QCOMPARE(m_settings->language.value(), u"nl"_s);
     speak(u"en"_s);

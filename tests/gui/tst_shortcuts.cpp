@@ -94,6 +94,7 @@ void TestShortcuts::restart()
     m_window.reset();
     m_settings.reset();
     m_settings = std::make_unique<Settings>(m_folder->filePath(u"settings.ini"_s));
+    startWithInstances(*m_settings);
     m_window = std::make_unique<MainWindow>(*m_settings);
     m_window->show();
 }

@@ -180,8 +180,8 @@ private Q_SLOTS:
         page.show();
         page.setConnecting(u"127.0.0.1:%1"_s.arg(silent.serverPort()));
         const auto *outcome = child<FieldMessage>(page, u"outcome"_s);
-        QTRY_COMPARE(outcome->text(), u"Look up the host: 127.0.0.1\nReach its port: yes\n"
-                                      "Find etcd and its API..."_s);
+        QTRY_COMPARE(outcome->text(), u"DNS lookup: 127.0.0.1\nTCP connect: yes\n"
+                                      "etcd version and API..."_s);
         QVERIFY(outcome->isVisible() && outcome->isEnabled());
         QTest::keyClick(&page, Qt::Key_Escape);
         page.setBusy(false);

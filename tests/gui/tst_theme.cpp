@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "gui/style/colors.h"
+#include "gui/style/icons.h"
 #include "gui/style/painting.h"
 #include "gui/style/theme.h"
 #include "testmain.h"
 
 #include <QApplication>
+#include <QDir>
 #include <QPainter>
 #include <QTest>
 
@@ -32,9 +34,7 @@ double contrast(const QColor &a, const QColor &b)
     return std::max(x, y) / std::min(x, y);
 }
 
-const QList<InstanceState> allStates{InstanceState::Alive,    InstanceState::Paused,
-                                     InstanceState::NoTtl,    InstanceState::Late,
-                                     InstanceState::Expiring, InstanceState::Broken};
+constexpr auto allStates = statesBySeverity;
 
 } // namespace
 
@@ -63,7 +63,7 @@ void TestTheme::canBeRead()
     QCOMPARE(Theme::isDark(palette), scheme == Theme::Scheme::Dark);
     using Theme::Role;
     const auto role = [&](Role r) { return Theme::color(r, palette); };
-    for (const Role ground : {Role::Window, Role::Base}) {
+    for (const Role ground : {Role::Window, Role::Base, Role::ErrorBase}) {
         for (const Role words : {Role::Text, Role::Dim, Role::Accent, Role::Error})
             QVERIFY2(contrast(role(words), role(ground)) >= 4.5,
                      qPrintable(role(words).name() + u" on "_s + role(ground).name()));
@@ -72,10 +72,25 @@ void TestTheme::canBeRead()
         QVERIFY2(contrast(role(words), role(Role::Base)) >= 4.5, qPrintable(role(words).name()));
     QVERIFY(contrast(role(Role::Text), role(Role::Selection)) >= 4.5);
     QVERIFY(contrast(role(Role::Base), role(Role::Accent)) >= 4.5); // a primary button
+    QVERIFY(contrast(role(Role::Base), role(Role::Error)) >= 4.5);  // badges, destructive buttons
+    QVERIFY(contrast(role(Role::Text), role(Role::Line)) >= 4.5);   // hidden tabs, older versions
+    const QStringList icons = QDir(u":/icons"_s).entryList();
+    QVERIFY(icons.size() > 20);
+    for (const QString &file : icons) {
+        const QImage image =
+            Theme::icon(QLatin1StringView(file.chopped(4).toLatin1())).pixmap(48).toImage();
+        double best = 0;
+        for (int i = 0; i < 48 * 48; ++i) {
+            if (const QColor pixel = image.pixelColor(i % 48, i / 48); pixel.alpha() == 255)
+                best = std::max(best, contrast(pixel, role(Role::Window)));
+        }
+        QVERIFY2(best >= 4.5, qPrintable(file));
+    }
     for (const InstanceState state : allStates) {
         const QColor color = Theme::color(state, palette);
         for (const Role ground : {Role::Window, Role::Base}) // messages have their state's colour
             QVERIFY2(contrast(color, role(ground)) >= 4.5, qPrintable(color.name()));
+        QVERIFY2(contrast(color, role(Role::Line)) >= 3, qPrintable(color.name())); // on a tab
         QVERIFY2(contrast(color, role(Role::Selection)) >= 3, qPrintable(color.name()));
         QPalette disabled = palette;
         disabled.setCurrentColorGroup(QPalette::Disabled);

@@ -14,6 +14,7 @@
 
 #include <QAction>
 #include <QApplication>
+#include <QButtonGroup>
 #include <QHeaderView>
 #include <QMenu>
 #include <QMenuBar>
@@ -124,10 +125,16 @@ void useKeyboard(MainWindow &window, const Tour &tour)
     QWidget *wanted = target.widget;
     while (wanted->focusProxy())
         wanted = wanted->focusProxy();
+    const auto *button = qobject_cast<QAbstractButton *>(wanted);
+    const bool isInGroup = button && button->group(); // Tab stops at its selected button only
+    if (isInGroup)
+        wanted = button->group()->checkedButton();
     for (int i = 0; i < 200 && QApplication::focusWidget() != wanted; ++i)
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
     QCOMPARE(QApplication::focusWidget(), wanted);
-    if (auto *tabs = qobject_cast<QTabBar *>(wanted)) {
+    if (isInGroup) {
+        QTest::keyClick(wanted, Qt::Key_Left);
+    } else if (auto *tabs = qobject_cast<QTabBar *>(wanted)) {
         while (tabs->currentIndex() > tabs->tabAt(target.rect.center()))
             QTest::keyClick(tabs, Qt::Key_Left);
     } else if (auto *table = qobject_cast<QTreeView *>(wanted)) {
@@ -244,7 +251,12 @@ void TestTour::doStep(MainWindow &window, Tour &tour, Hand hand)
         return tour.isDone();
     };
     const bool isDone = eventually(follow);
-    QVERIFY2(isDone, qPrintable(tour.place().text));
+    QStringList shown{tour.place().text};
+    if (const QWidget *dialog = QApplication::activeModalWidget()) {
+        for (const QWidget *each : dialog->findChildren<QWidget *>())
+            shown.append(each->property("text").toString());
+    }
+    QVERIFY2(isDone, qPrintable(shown.join(u' ').simplified()));
 }
 
 void TestTour::isWalked_data()
@@ -265,9 +277,9 @@ void TestTour::isWalked()
     QVERIFY(connected.wait(hangLimit));
     auto *tour = window.findChild<Tour *>();
     QVERIFY(tour && tour->isRunning());
-    QCOMPARE(tour->steps().size(), 8);
+    QCOMPARE(tour->steps().size(), 9);
     QCOMPARE(unknownIn(*tour, window), QStringList());
-    for (int i = 0; i < 8; ++i) {
+    for (int i = 0; i < 9; ++i) {
         QCOMPARE(tour->at(), i);
         if (i == 2) { // left, and taken up again
             QTest::keyClick(bubbleOf(window), Qt::Key_Escape);
@@ -302,11 +314,12 @@ void TestTour::changesNothingOnARealCluster()
     QStringList names;
     for (const TourStep &step : tour->steps())
         names.append(step.name);
-    QCOMPARE(names, QStringList({u"late"_s, u"filter"_s, u"inspect"_s, u"journal"_s}));
+    QCOMPARE(names,
+             QStringList({u"late"_s, u"filter"_s, u"inspect"_s, u"journal"_s, u"overview"_s}));
     const auto *bubble = bubbleOf(window);
     QVERIFY(bubble->accessibleDescription().contains(u"real cluster"_s));
     button(*bubble, u"Next"_s)->click(); // nothing may ever be late here
-    for (int i = 1; i < 4; ++i) {
+    for (int i = 1; i < 5; ++i) {
         doStep(window, *tour, &useMouse);
         if (QTest::currentTestFailed())
             return;

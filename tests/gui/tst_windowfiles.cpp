@@ -140,6 +140,7 @@ void TestWindowFiles::migratesTheFirstReleasesView()
         QCOMPARE(view.stack.value(), old.value("browser/stack"_L1).toByteArray());
         QCOMPARE(view.details.value(), old.value("browser/details"_L1).toByteArray());
         Session session(connectionTo(u"127.0.0.1:1"_s));
+        startWithInstances(settings);
         Browser browser(session, settings, u"any"_s);
         browser.resize(2400, 800);
         browser.show();

@@ -103,6 +103,7 @@ void TestWindowGuards::init()
     m_folder.emplace();
     qputenv("XDG_CONFIG_HOME", m_folder->path().toLocal8Bit());
     m_settings = std::make_unique<Settings>(m_folder->filePath(u"settings"_s));
+    startWithInstances(*m_settings);
     m_settings->journalIsKept.set(false);
     m_window = std::make_unique<MainWindow>(*m_settings);
     m_window->show();

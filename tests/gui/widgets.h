@@ -2,6 +2,8 @@
 #pragma once
 
 #include "base/connectionstring.h"
+#include "gui/browser/instancepanel.h"
+#include "model/session/settings.h"
 
 #include <QLineEdit>
 #include <QPushButton>
@@ -39,6 +41,12 @@ inline QPushButton *button(const QWidget &parent, const QString &text)
 inline ConnectionString connectionTo(const QString &text)
 {
     return ConnectionString::parse(text).value();
+}
+
+/// New connections open on the instance table instead of the overview.
+inline void startWithInstances(Settings &settings)
+{
+    settings.lastView.mode.set(int(InstancePanel::Mode::Instances));
 }
 
 } // namespace EtcdRegistry

@@ -52,6 +52,7 @@ etcd_registry_tests(unit
         semantics
         leaseschedule
         servicetracker
+        summary
         nestedfields
         commandtable
     ${grpc}

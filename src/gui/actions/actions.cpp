@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/actions/actions.h"
 
+#include "gui/style/icons.h"
 #include "model/session/settings.h"
 
 #include <QAction>
@@ -19,8 +20,14 @@ constexpr auto suffix = "Action"_L1;
 
 /// What the page must have for an action to be enabled. An action that is not listed needs nothing.
 constexpr std::pair<QLatin1StringView, SessionPage::Offer> needs[]{
-    {"disconnect"_L1, SessionPage::Offer::Page},
     {"registries"_L1, SessionPage::Offer::Page},
+    {"saveConnection"_L1, SessionPage::Offer::Unsaved},
+    {"notify"_L1, SessionPage::Offer::Page},
+    {"showServices"_L1, SessionPage::Offer::Page},
+    {"showInstances"_L1, SessionPage::Offer::Page},
+    {"showHosts"_L1, SessionPage::Offer::Page},
+    {"showProblems"_L1, SessionPage::Offer::Page},
+    {"showNodes"_L1, SessionPage::Offer::Page},
     {"join"_L1, SessionPage::Offer::Page},
     {"joinLike"_L1, SessionPage::Offer::Selection},
     {"inspect"_L1, SessionPage::Offer::Selection},
@@ -58,6 +65,36 @@ constexpr std::pair<QLatin1StringView, SessionPage::Offer> needs[]{
     {"clearFilter"_L1, SessionPage::Offer::Page},
 };
 
+constexpr auto actionIcons = std::to_array<std::pair<QLatin1StringView, QLatin1StringView>>({
+    {"connect"_L1, "add"_L1},
+    {"demo"_L1, "resume"_L1},
+    {"saveConnection"_L1, "save"_L1},
+    {"disconnect"_L1, "close"_L1},
+    {"settings"_L1, "settings"_L1},
+    {"join"_L1, "join"_L1},
+    {"joinLike"_L1, "duplicate"_L1},
+    {"inspect"_L1, "inspect"_L1},
+    {"beat"_L1, "heartbeat"_L1},
+    {"leave"_L1, "leave"_L1},
+    {"copyRows"_L1, "copy"_L1},
+    {"export"_L1, "export"_L1},
+    {"refresh"_L1, "refresh"_L1},
+    {"pause"_L1, "pause"_L1},
+    {"journal"_L1, "journal"_L1},
+    {"present"_L1, "present"_L1},
+    {"back"_L1, "back"_L1},
+    {"forward"_L1, "forward"_L1},
+    {"widen"_L1, "up"_L1},
+    {"find"_L1, "search"_L1},
+    {"filter"_L1, "filter"_L1},
+    {"showServices"_L1, "services"_L1},
+    {"showInstances"_L1, "instances"_L1},
+    {"showHosts"_L1, "hosts"_L1},
+    {"showProblems"_L1, "problems"_L1},
+    {"showNodes"_L1, "nodes"_L1},
+    {"tour"_L1, "help"_L1},
+});
+
 /// Why an action that changes the cluster is disabled; empty for all others.
 QString writeRefusalOf(const QString &id, const SessionPage::Refusals &refusals)
 {
@@ -79,6 +116,14 @@ QList<QKeySequence> shortcutsOf(const QAction *action, const QString &id)
         return {Qt::Key_Slash, QKeySequence::Find};
     if (id == "find"_L1) // in a text field Ctrl+K deletes the rest of the line
         return {QKeySequence(u"Ctrl+K"_s), QKeySequence(u"Ctrl+Shift+P"_s)};
+    if (id == "connect"_L1)
+        return {QKeySequence(u"Ctrl+N"_s), QKeySequence(u"Ctrl+T"_s)};
+    if (id == "disconnect"_L1)
+        return {QKeySequence(u"Ctrl+D"_s), QKeySequence(u"Ctrl+W"_s)};
+    if (id == "nextTab"_L1)
+        return {QKeySequence(u"Ctrl+Tab"_s), QKeySequence(u"Ctrl+PgDown"_s)};
+    if (id == "previousTab"_L1)
+        return {QKeySequence(u"Ctrl+Shift+Tab"_s), QKeySequence(u"Ctrl+PgUp"_s)};
     if (id == "inspect"_L1)
         return {Qt::Key_Return, Qt::Key_Enter};
     return action->shortcuts();
@@ -126,6 +171,37 @@ Actions::Actions(QWidget *window, Settings &settings)
         if (std::ranges::any_of(inTableOnly, [&](const auto &each) { return each == id; }))
             action->setShortcutContext(Qt::WidgetShortcut);
     }
+    // A shortcut that the user has assigned wins over a default that was added later.
+    for (const QAction *action : std::as_const(m_actions)) {
+        if (action->shortcuts() != defaultShortcuts(action))
+            takeFromOthers(action, action->shortcuts());
+    }
+    for (const auto &[id, name] : actionIcons)
+        (*this)[id]->setIcon(Theme::icon(name));
+}
+
+QAction *Actions::operator[](QLatin1StringView id) const
+{
+    return *std::ranges::find(m_actions, QString(id) + suffix, &QObject::objectName);
+}
+
+QMenu *Actions::menu(QLatin1StringView id) const
+{
+    return parent()->findChild<QMenu *>(QString(id) + "Menu"_L1);
+}
+
+QStringList Actions::synonymsOf(const QAction &action)
+{
+    const QHash<QString, QStringList> synonyms{
+        {u"join"_s, {tr("register")}},
+        {u"leave"_s, {tr("deregister"), tr("delete"), tr("remove")}},
+        {u"disconnect"_s, {tr("disconnect")}},
+        {u"showServices"_s, {tr("overview")}},
+        {u"showProblems"_s, {tr("doctor")}},
+        {u"showNodes"_s, {tr("members")}},
+        {u"notify"_s, {tr("notifications"), tr("alerts")}},
+    };
+    return synonyms.value(idOf(&action));
 }
 
 /// The text of a menu as it reads in a list: "Join" for "&Join...".
@@ -160,13 +236,18 @@ QString Actions::keysOf(const QAction &action)
     return keys.join(tr(", "));
 }
 
-void Actions::setShortcuts(QAction *action, const QList<QKeySequence> &shortcuts)
+void Actions::takeFromOthers(const QAction *action, const QList<QKeySequence> &shortcuts)
 {
     for (QAction *other : othersWith(shortcuts, action)) {
         QList<QKeySequence> left = other->shortcuts();
         left.removeIf([&](const QKeySequence &keys) { return shortcuts.contains(keys); });
         keepShortcuts(other, left);
     }
+}
+
+void Actions::setShortcuts(QAction *action, const QList<QKeySequence> &shortcuts)
+{
+    takeFromOthers(action, shortcuts);
     keepShortcuts(action, shortcuts);
     enable(m_offers, m_refusals); // the tool tips have the keys
 }

@@ -7,6 +7,7 @@
 #include <QObject>
 
 class QAction;
+class QMenu;
 
 namespace EtcdRegistry {
 
@@ -23,6 +24,8 @@ public:
     Actions(QWidget *window, Settings &settings);
 
     const QList<QAction *> &all() const { return m_actions; }
+    QAction *operator[](QLatin1StringView id) const; ///< which must exist, as must the menu
+    QMenu *menu(QLatin1StringView id) const;
 
     void enable(SessionPage::Offers offers, const SessionPage::Refusals &refusals);
 
@@ -39,9 +42,11 @@ public:
     static QString nameOf(const QAction &action);
     static QString menuOf(const QAction &action); ///< the title of the menu that has it
     static QString keysOf(const QAction &action);
+    static QStringList synonymsOf(const QAction &action); ///< other words to search for
 
 private:
     void keepShortcuts(QAction *action, const QList<QKeySequence> &shortcuts);
+    void takeFromOthers(const QAction *action, const QList<QKeySequence> &shortcuts);
 
     Settings &m_settings;
     QList<QAction *> m_actions;

@@ -1,95 +1,115 @@
 // SPDX-License-Identifier: MIT
 #include "gui/actions/pageactions.h"
 
+#include "gui/actions/actions.h"
 #include "gui/browser/browser.h"
 #include "gui/browser/commands.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/panels.h"
+#include "gui/browser/servicemenu.h"
 #include "gui/demo/demopanel.h"
 #include "gui/page/recordings.h"
 #include "gui/scenario/scenarios.h"
 #include "gui/wall/wall.h"
 #include "gui/widgets/tableview.h"
 #include "model/join/copyas.h"
+#include "model/session/alerts.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
-#include "ui_mainwindow.h"
 
+#include <QAction>
 #include <QClipboard>
 #include <QGuiApplication>
+#include <QMenu>
 
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-PageActions::PageActions(const Ui::MainWindow &ui, Settings &settings, QObject *parent)
+PageActions::PageActions(const Actions &actions, Settings &settings, QObject *parent)
     : QObject(parent)
-    , m_ui(ui)
+    , m_actions(actions)
     , m_settings(settings)
 {
     setUpInstanceActions();
     setUpScenarioActions();
     setUpDemoActions();
     setUpViewActions();
-    setPage(nullptr);
+    setUpPageSwitches();
 }
 
-void PageActions::setPage(SessionPage *page)
+void PageActions::setCurrent(SessionPage *page)
 {
     m_page = page;
-    m_ui.panelsMenu->clear();
-    m_ui.panelsMenu->setEnabled(page);
+    QMenu *panels = m_actions.menu("panels"_L1), *service = m_actions.menu("service"_L1);
+    for (QMenu *menu : {panels, service}) {
+        menu->clear();
+        menu->setEnabled(page != nullptr);
+    }
+    const DemoPanel *demo = page ? page->demoPanel() : nullptr;
+    m_actions.menu("demo"_L1)->menuAction()->setVisible(demo != nullptr);
+    m_actions["demoPanel"_L1]->setVisible(demo != nullptr);
+    m_actions["demoPanel"_L1]->setChecked(demo && !demo->isHidden());
+    m_actions["notify"_L1]->setChecked(page && page->alerts()->isEnabled());
     if (!page)
         return;
-    m_ui.panelsMenu->addActions(page->browser()->panels()->actions());
-    page->browser()->setWorstFirst(m_ui.worstFirstAction->isChecked());
-    page->browser()->setFlashing(m_ui.flashAction->isChecked());
-    connect(page, &SessionPage::joinRequested, m_ui.joinAction, &QAction::trigger);
-    connect(page, &SessionPage::registriesRequested, m_ui.registriesAction, &QAction::trigger);
+    panels->addActions(page->browser()->panels()->actions());
+    service->addActions(page->browser()->serviceMenu()->actions());
+}
 
-    connect(page, &SessionPage::offersChanged, this, [this, page] {
-        const auto isPaused = [](const Row &row) {
+void PageActions::update()
+{
+    const bool isHeartbeatPaused =
+        m_page && m_page->browser()->instances()->isAnySelected([](const Row &row) {
             return row.ours && row.state == InstanceState::Paused;
-        };
-        const bool isAnyPaused = page->state() == SessionPage::State::Open
-                                 && page->browser()->instances()->isAnySelected(isPaused);
-        m_ui.beatAction->setText(isAnyPaused ? tr("Resume heart&beat") : tr("Pause heart&beat"));
-    });
+        });
+    m_actions["beat"_L1]->setText(isHeartbeatPaused ? tr("Resume heart&beat")
+                                                    : tr("Pause heart&beat"));
+    const bool isPaused = m_page && m_page->session()->isPaused();
+    QAction *pause = m_actions["pause"_L1];
+    pause->setChecked(isPaused);
+    pause->setText(isPaused ? tr("&Resume the view") : tr("&Pause the view"));
+    pause->setIconText(isPaused ? tr("&Resume view") : tr("&Pause view"));
+}
 
-    if (DemoPanel *panel = page->demoPanel()) {
-        m_ui.demoPanelAction->setChecked(true);
-        connect(m_ui.demoPanelAction, &QAction::toggled, panel, &QWidget::setVisible);
-        connect(panel, &DemoPanel::closeRequested, m_ui.demoPanelAction, &QAction::trigger);
-        connect(panel, &DemoPanel::tourRequested, m_ui.tourAction, &QAction::trigger);
+void PageActions::attach(SessionPage *page)
+{
+    connect(page, &SessionPage::joinRequested, m_actions["join"_L1], &QAction::trigger);
+    connect(page, &SessionPage::registriesRequested, m_actions["registries"_L1], &QAction::trigger);
+
+    if (const DemoPanel *panel = page->demoPanel()) {
+        connect(panel, &DemoPanel::closeRequested, m_actions["demoPanel"_L1], &QAction::trigger);
+        connect(panel, &DemoPanel::tourRequested, m_actions["tour"_L1], &QAction::trigger);
     }
 
     TableView *table = page->browser()->instances()->table();
-    table->addActions({m_ui.inspectAction, m_ui.beatAction, m_ui.leaveAction, m_ui.joinLikeAction});
+    table->addActions({m_actions["inspect"_L1], m_actions["beat"_L1], m_actions["leave"_L1],
+                       m_actions["joinLike"_L1]});
     auto *separator = new QAction(table);
     separator->setSeparator(true);
-    table->addActions({separator, m_ui.copyUrlAction, m_ui.copyKeyAction, m_ui.copyDocumentAction,
-                       m_ui.copyRowsAction, m_ui.copyAsMenu->menuAction(), m_ui.openUrlAction,
-                       m_ui.exportAction});
-    connect(table, &QAbstractItemView::doubleClicked, m_ui.inspectAction, &QAction::trigger);
+    table->addActions({separator, m_actions["copyUrl"_L1], m_actions["copyKey"_L1],
+                       m_actions["copyDocument"_L1], m_actions["copyRows"_L1],
+                       m_actions.menu("copyAs"_L1)->menuAction(), m_actions["openUrl"_L1],
+                       m_actions["export"_L1]});
+    connect(table, &QAbstractItemView::doubleClicked, m_actions["inspect"_L1], &QAction::trigger);
 }
 
 void PageActions::setUpInstanceActions()
 {
-    m_ui.inspectAction->setIconText(tr("I&nspect"));
-    m_ui.copyAsMenu->menuAction()->setObjectName("copyAsAction"_L1);
-    connect(m_ui.joinAction, &QAction::triggered, this, [this] {
+    m_actions["inspect"_L1]->setIconText(tr("I&nspect"));
+    connect(m_actions["join"_L1], &QAction::triggered, this, [this] {
         m_page->commands()->join(m_page->browser()->joinTemplate(),
                                  m_page->browser()->joinRegistry());
     });
-    connect(m_ui.joinLikeAction, &QAction::triggered, this, [this] {
+    connect(m_actions["joinLike"_L1], &QAction::triggered, this, [this] {
         if (const QList<Row> rows = m_page->selectedRows(); !rows.isEmpty())
             m_page->commands()->joinLike(*rows.first().instance);
     });
-    connect(m_ui.inspectAction, &QAction::triggered, this,
+    connect(m_actions["inspect"_L1], &QAction::triggered, this,
             [this] { m_page->commands()->inspect(m_page->selectedRows()); });
-    connect(m_ui.beatAction, &QAction::triggered, this,
+    connect(m_actions["beat"_L1], &QAction::triggered, this,
             [this] { m_page->session()->toggleBeats(selectedIds()); });
-    connect(m_ui.leaveAction, &QAction::triggered, this, [this] {
+    connect(m_actions["leave"_L1], &QAction::triggered, this, [this] {
         QList<Instance> instances;
         for (const Row &row : m_page->selectedRows()) {
             if (row.state != InstanceState::Down)
@@ -97,94 +117,119 @@ void PageActions::setUpInstanceActions()
         }
         m_page->commands()->leave(instances);
     });
-    connect(m_ui.copyUrlAction, &QAction::triggered, this, [this] { copy(&urlToCopy); });
-    connect(m_ui.copyKeyAction, &QAction::triggered, this, [this] { copy(&keyToCopy); });
-    connect(m_ui.copyDocumentAction, &QAction::triggered, this, [this] { copy(&documentToCopy); });
-    connect(m_ui.copyRowsAction, &QAction::triggered, this, [this] {
+    connect(m_actions["copyUrl"_L1], &QAction::triggered, this, [this] { copy(&urlToCopy); });
+    connect(m_actions["copyKey"_L1], &QAction::triggered, this, [this] { copy(&keyToCopy); });
+    connect(m_actions["copyDocument"_L1], &QAction::triggered, this,
+            [this] { copy(&documentToCopy); });
+    connect(m_actions["copyRows"_L1], &QAction::triggered, this, [this] {
         QGuiApplication::clipboard()->setText(m_page->browser()->instances()->selectedText());
     });
     const QList<CopyFormat> formats = copyFormats();
     for (const CopyFormat &format : formats) {
-        connect(m_ui.copyAsMenu->addAction(format.label), &QAction::triggered, this,
+        connect(m_actions.menu("copyAs"_L1)->addAction(format.label), &QAction::triggered, this,
                 [this, format] { m_page->commands()->copyAs(format, m_page->selectedRows()); });
     }
-    connect(m_ui.exportAction, &QAction::triggered, this, [this] {
+    connect(m_actions["export"_L1], &QAction::triggered, this, [this] {
         const InstancePanel *instances = m_page->browser()->instances();
         m_page->commands()->exportTable(instances->shown(), exportName(instances->model().scope()));
     });
-    connect(m_ui.openUrlAction, &QAction::triggered, this,
+    connect(m_actions["openUrl"_L1], &QAction::triggered, this,
             [this] { m_page->commands()->openUrls(m_page->selectedRows()); });
 }
 
 void PageActions::setUpScenarioActions()
 {
-    connect(m_ui.openScenarioAction, &QAction::triggered, this,
+    connect(m_actions["openScenario"_L1], &QAction::triggered, this,
             [this] { m_page->scenarios()->openAndRun(); });
-    connect(m_ui.editScenarioAction, &QAction::triggered, this,
+    connect(m_actions["editScenario"_L1], &QAction::triggered, this,
             [this] { m_page->scenarios()->edit(); });
-    connect(m_ui.stopScenarioAction, &QAction::triggered, this,
+    connect(m_actions["stopScenario"_L1], &QAction::triggered, this,
             [this] { m_page->scenarios()->stop(); });
-    connect(m_ui.saveHeldAction, &QAction::triggered, this,
+    connect(m_actions["saveHeld"_L1], &QAction::triggered, this,
             [this] { m_page->scenarios()->saveHeld(); });
 }
 
 void PageActions::setUpDemoActions()
 {
-    connect(m_ui.recordDemoAction, &QAction::triggered, this,
+    connect(m_actions["demoPanel"_L1], &QAction::triggered, this,
+            [this](bool isShown) { m_page->demoPanel()->setVisible(isShown); });
+    connect(m_actions["recordDemo"_L1], &QAction::triggered, this,
             [this] { m_page->recordings()->record(); });
-    connect(m_ui.saveDemoAction, &QAction::triggered, this,
+    connect(m_actions["saveDemo"_L1], &QAction::triggered, this,
             [this] { m_page->recordings()->save(); });
     for (const auto &[action, pace] :
-         {std::pair(m_ui.playDemoAction, 1), std::pair(m_ui.playDemoTwiceAction, 2),
-          std::pair(m_ui.playDemoTenfoldAction, 10)})
+         {std::pair(m_actions["playDemo"_L1], 1), std::pair(m_actions["playDemoTwice"_L1], 2),
+          std::pair(m_actions["playDemoTenfold"_L1], 10)})
         connect(action, &QAction::triggered, this,
                 [this, pace = pace] { m_page->recordings()->play(pace); });
-    connect(m_ui.stopDemoAction, &QAction::triggered, this,
+    connect(m_actions["stopDemo"_L1], &QAction::triggered, this,
             [this] { m_page->recordings()->stop(); });
 }
 
 void PageActions::setUpViewActions()
 {
-    connect(m_ui.refreshAction, &QAction::triggered, this,
+    connect(m_actions["refresh"_L1], &QAction::triggered, this,
             [this] { m_page->session()->refresh(); });
-    connect(m_ui.pauseAction, &QAction::triggered, this,
+    connect(m_actions["pause"_L1], &QAction::triggered, this,
             [this](bool paused) { m_page->session()->setPaused(paused); });
-    connect(m_ui.journalAction, &QAction::triggered, this,
+    connect(m_actions["journal"_L1], &QAction::triggered, this,
             [this] { m_page->browser()->showJournal(); });
-    connect(m_ui.presentAction, &QAction::triggered, this, [this] {
+    connect(m_actions["present"_L1], &QAction::triggered, this, [this] {
         if (auto *shown = m_page->browser()->findChild<Wall *>()) {
             shown->close();
             return;
         }
         // It is the browser's, which goes before the session.
         auto *wall = new Wall(*m_page->session(), m_settings, m_page->title(), m_page->browser());
-        wall->addAction(m_ui.presentAction); // so that its shortcut works there
+        // An action of its own, because the window's acts on whichever tab is current.
+        wall->addAction(wall->windowTitle(), wall, &QWidget::close)
+            ->setShortcuts(m_actions["present"_L1]->shortcuts());
         wall->present();
     });
-    connect(m_ui.backAction, &QAction::triggered, this, [this] { m_page->browser()->travel(-1); });
-    connect(m_ui.forwardAction, &QAction::triggered, this,
+    connect(m_actions["back"_L1], &QAction::triggered, this,
+            [this] { m_page->browser()->travel(-1); });
+    connect(m_actions["forward"_L1], &QAction::triggered, this,
             [this] { m_page->browser()->travel(1); });
-    connect(m_ui.widenAction, &QAction::triggered, this,
+    connect(m_actions["widen"_L1], &QAction::triggered, this,
             [this] { m_page->browser()->widenScope(); });
-    connect(m_ui.nextPaneAction, &QAction::triggered, this,
+    connect(m_actions["nextPane"_L1], &QAction::triggered, this,
             [this] { m_page->browser()->changePane(1); });
-    connect(m_ui.previousPaneAction, &QAction::triggered, this,
+    connect(m_actions["previousPane"_L1], &QAction::triggered, this,
             [this] { m_page->browser()->changePane(-1); });
-    connect(m_ui.filterAction, &QAction::triggered, this, [this] { m_page->focusFilter(); });
-    connect(m_ui.showHeldAction, &QAction::triggered, this, [this] { m_page->showHeld(); });
-    connect(m_ui.clearFilterAction, &QAction::triggered, this, [this] { m_page->clearFilter(); });
-    remember(m_ui.worstFirstAction, m_settings.worstFirst, &Browser::setWorstFirst);
-    remember(m_ui.flashAction, m_settings.flash, &Browser::setFlashing);
+    connect(m_actions["filter"_L1], &QAction::triggered, this, [this] { m_page->focusFilter(); });
+    connect(m_actions["showHeld"_L1], &QAction::triggered, this, [this] { m_page->showHeld(); });
+    connect(m_actions["clearFilter"_L1], &QAction::triggered, this,
+            [this] { m_page->clearFilter(); });
+    connect(m_actions["notify"_L1], &QAction::triggered, this,
+            [this](bool enabled) { m_page->alerts()->setEnabled(enabled); });
+    const auto bind = [this](QAction *action, Setting<bool> &setting) {
+        action->setChecked(setting.value());
+        connect(action, &QAction::toggled, this, [&setting](bool on) { setting.set(on); });
+    };
+    bind(m_actions["worstFirst"_L1], m_settings.worstFirst);
+    bind(m_actions["flash"_L1], m_settings.flash);
 }
 
-void PageActions::remember(QAction *action, Setting<bool> &setting, void (Browser::*set)(bool))
+void PageActions::setUpPageSwitches()
 {
-    action->setChecked(setting.value());
-    connect(action, &QAction::toggled, this, [this, &setting, set](bool on) {
-        setting.set(on);
-        if (m_page)
-            (m_page->browser()->*set)(on);
-    });
+    const auto switchTo = [this](QLatin1StringView id, Browser::Page page,
+                                 std::optional<InstancePanel::Mode> mode = {}) {
+        connect(m_actions[id], &QAction::triggered, this, [this, page, mode] {
+            Browser *browser = m_page->browser();
+            browser->setPage(page);
+            if (mode) {
+                browser->instances()->setMode(*mode);
+                if (!browser->instances()->model().scope().service.isNull())
+                    browser->setScope({});
+            }
+            browser->focusPage();
+        });
+    };
+    switchTo("showServices"_L1, Browser::Page::Services, InstancePanel::Mode::Services);
+    switchTo("showInstances"_L1, Browser::Page::Services, InstancePanel::Mode::Instances);
+    switchTo("showHosts"_L1, Browser::Page::Services, InstancePanel::Mode::Hosts);
+    switchTo("showProblems"_L1, Browser::Page::Problems);
+    switchTo("showNodes"_L1, Browser::Page::Nodes);
 }
 
 QList<InstanceId> PageActions::selectedIds() const

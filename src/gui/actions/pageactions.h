@@ -10,36 +10,32 @@
 
 namespace EtcdRegistry {
 
-namespace Ui {
-class MainWindow;
-}
-template <typename T>
-class Setting;
-class Browser;
+class Actions;
 class Settings;
 
 /// Makes the window's actions act on the current page, and puts them into the context menu of that
-/// page's table. Whether an action is enabled is up to Actions. Must not outlive the window's form.
+/// page's table. Whether an action is enabled is up to Actions. Must not outlive the actions.
 class PageActions : public QObject
 {
     Q_OBJECT
 public:
-    PageActions(const Ui::MainWindow &ui, Settings &settings, QObject *parent);
+    PageActions(const Actions &actions, Settings &settings, QObject *parent);
 
-    /// Sets the page to act on. Null: there is none, and no action may be triggered. Set each page
-    /// only once.
-    void setPage(SessionPage *page);
+    void attach(SessionPage *page); ///< once for each page
+    /// Sets the page to act on. Null: there is none, and no action may be triggered.
+    void setCurrent(SessionPage *page);
+    void update(); ///< the texts and check marks that depend on the current page
 
 private:
     void setUpInstanceActions();
     void setUpScenarioActions();
     void setUpDemoActions();
     void setUpViewActions();
-    void remember(QAction *action, Setting<bool> &setting, void (Browser::*set)(bool));
+    void setUpPageSwitches();
     QList<InstanceId> selectedIds() const;
     void copy(const std::function<QString(const Instance &)> &textOf);
 
-    const Ui::MainWindow &m_ui;
+    const Actions &m_actions;
     Settings &m_settings;
     SessionPage *m_page = nullptr;
 };

@@ -63,7 +63,12 @@ void Palette::search(const QString &text)
     const QString wanted = text.simplified().toLower();
     std::vector<std::pair<int, int>> found; // the negative score, so that the best come first
     for (int i = 0; i < int(m_names.size()); ++i) {
-        if (const int score = fuzzyScore(wanted, m_names[i]); score > 0)
+        int score = fuzzyScore(wanted, m_names.at(i));
+        for (const QString &synonym : m_entries.at(i).synonyms) {
+            if (synonym.startsWith(wanted))
+                score = std::max(score, fuzzyScore(wanted, synonym));
+        }
+        if (score > 0)
             found.emplace_back(wanted.isEmpty() ? 0 : -score, i);
     }
     const auto shown = found.begin() + std::ptrdiff_t(std::min(found.size(), mostFound));
@@ -71,7 +76,8 @@ void Palette::search(const QString &text)
     m_list->clear();
     for (auto each = found.begin(); each != shown; ++each) {
         const PaletteEntry &entry = m_entries[each->second];
-        auto *item = new QTreeWidgetItem(m_list, {plainLine(entry.text), entry.kind});
+        auto *item =
+            new QTreeWidgetItem(m_list, {plainLine(entry.text), plainText(entry.kind, 48)});
         item->setData(0, Qt::UserRole, each->second);
         item->setTextAlignment(1, Qt::AlignRight | Qt::AlignVCenter);
     }

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "gui/page/sessionpage.h"
 #include "model/connections/profile.h"
 #include "model/rows/arrangement.h"
 
 #include <QDialog>
+#include <QPointer>
 
 #include <variant>
 
@@ -20,16 +22,24 @@ struct SettingName
     QString text;
 };
 
+/// A tab and, optionally, a part of its registries.
+struct PageScope
+{
+    QPointer<SessionPage> page;
+    std::optional<Scope> scope;
+};
+
 /// Something that the palette finds by its name.
 struct PaletteEntry
 {
     /// An action to trigger, a part of the registry to show, a connection to make (without a name:
     /// one that is not saved), or a setting to change.
-    using Target = std::variant<QAction *, Scope, Profile, SettingName>;
+    using Target = std::variant<QAction *, PageScope, Profile, SettingName>;
 
     QString text;
     QString kind; ///< what it is, or the keys that do the same
     Target target;
+    QStringList synonyms; ///< in lower case
 };
 
 /// Finds actions, services, namespaces, connections and settings by a few characters of their

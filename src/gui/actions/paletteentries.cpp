@@ -13,29 +13,54 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-QList<PaletteEntry> paletteEntries(const Actions &actions, const Session *session,
-                                   const Settings &settings, const QStringList &settingNames)
+/// `namesCluster`: other clusters are open too.
+static void addPageEntries(QList<PaletteEntry> &entries, SessionPage *page, bool namesCluster)
 {
-    QList<PaletteEntry> entries;
-    for (QAction *action : actions.all()) {
-        if (action->isEnabled() && !action->menu() && action->objectName() != "findAction"_L1)
-            entries.append(
-                {Palette::tr("%1: %2").arg(Actions::menuOf(*action), Actions::nameOf(*action)),
-                 Actions::keysOf(*action), action});
-    }
+    const QString cluster = page->title();
+    const auto add = [&](const QString &text, const QString &kind, const Scope &scope) {
+        entries.append({text, namesCluster ? cluster : kind, PageScope{page, scope}});
+    };
+    if (namesCluster)
+        entries.append({cluster, Palette::tr("open tab"), PageScope{page, {}}});
     Scope group;
-    const QList<ServiceCounts> services = session ? session->services() : QList<ServiceCounts>();
+    const QList<ServiceCounts> &services = page->session()->services();
     const RegistryTitles titles(services);
     for (const ServiceCounts &each : services) {
         const Scope scope = Scope::of(each.id());
         if (std::exchange(group, scope.group()) != group
             && (!each.nameSpace.isEmpty() || titles.registries().size() > 1))
-            entries.append(
-                {titles.group(each.registry, each.nameSpace),
-                 each.nameSpace.isEmpty() ? Palette::tr("registry") : Palette::tr("namespace"),
-                 group});
-        entries.append({titles.service(each.id()), Palette::tr("service"), scope});
+            add(titles.group(each.registry, each.nameSpace),
+                each.nameSpace.isEmpty() ? Palette::tr("registry") : Palette::tr("namespace"),
+                group);
+        add(titles.service(each.id()), Palette::tr("service"), scope);
     }
+}
+
+QList<PaletteEntry> paletteEntries(const Actions &actions, const QList<SessionPage *> &pages,
+                                   const Settings &settings, const QStringList &settingNames)
+{
+    QList<PaletteEntry> entries;
+    for (QAction *action : actions.all()) {
+        const QStringList synonyms = Actions::synonymsOf(*action);
+        // A user who searches for "deregister" learns its name even before selecting a row.
+        const bool isOffered =
+            action->isEnabled() || (!synonyms.isEmpty() && actions["refresh"_L1]->isEnabled());
+        if (!isOffered || action->menu() || action == actions["find"_L1])
+            continue;
+        QString text =
+            Palette::tr("%1: %2").arg(Actions::menuOf(*action), Actions::nameOf(*action));
+        if (!synonyms.isEmpty())
+            text = Palette::tr("%1 / %2").arg(text, synonyms.first());
+        const QString obstacle = actions["join"_L1]->isEnabled()
+                                     ? Palette::tr("select an instance first")
+                                     : Palette::tr("read-only");
+        entries.append(
+            {text, action->isEnabled() ? Actions::keysOf(*action) : obstacle, action, synonyms});
+    }
+    QList<SessionPage *> ordered = pages;
+    std::stable_partition(ordered.begin(), ordered.end(), std::mem_fn(&SessionPage::isCurrent));
+    for (SessionPage *page : std::as_const(ordered))
+        addPageEntries(entries, page, pages.size() > 1);
     Profiles profiles;
     profiles.load(); // if it is broken, the start page says so
     for (const Profile &profile : profiles.all())

@@ -6,12 +6,11 @@
 namespace EtcdRegistry {
 
 class Actions;
-class Session;
 class Settings;
 
 /// All that can be found from the window: the actions that are enabled, the namespaces and services
-/// of the session (null: there is none), saved and recent connections, and the settings by name.
-QList<PaletteEntry> paletteEntries(const Actions &actions, const Session *session,
+/// of all pages, saved and recent connections, and the settings by name.
+QList<PaletteEntry> paletteEntries(const Actions &actions, const QList<SessionPage *> &pages,
                                    const Settings &settings, const QStringList &settingNames);
 
 } // namespace EtcdRegistry

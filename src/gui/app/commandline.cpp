@@ -65,7 +65,9 @@ CommandLine CommandLine::read()
         u"tour"_s,
         CommandLineText::tr("Run the guided tour, save a screenshot of each step, and exit."),
         u"FOLDER"_s);
-    parser.addOptions({demo, nodes, api, screenshot, scheme, select, tour});
+    const QCommandLineOption profile(
+        u"profile"_s, CommandLineText::tr("Open the saved connection with this name."), u"NAME"_s);
+    parser.addOptions({profile, demo, nodes, api, screenshot, scheme, select, tour});
 
     const QStringList words = QCoreApplication::arguments();
     CommandLine line;
@@ -82,6 +84,7 @@ CommandLine CommandLine::read()
     line.nodes = parser.value(nodes).toInt();
     line.api = parser.value(api);
     line.connection = arguments.value(0);
+    line.profile = parser.value(profile);
     line.screenshot = parser.value(screenshot);
     line.select = parser.value(select);
     line.tour = parser.value(tour);
@@ -92,8 +95,13 @@ CommandLine CommandLine::read()
                          .arg(arguments[1]);
     else if (line.demo && !arguments.isEmpty())
         line.fault = CommandLineText::tr("Use either --demo or a connection, not both.");
-    else if (parser.isSet(screenshot) && !line.demo && arguments.isEmpty())
-        line.fault = CommandLineText::tr("--screenshot needs a connection, or --demo.");
+    else if (parser.isSet(profile) && (line.profile.isEmpty() || parser.values(profile).size() > 1))
+        line.fault = CommandLineText::tr("--profile needs the name of one saved connection.");
+    else if (parser.isSet(profile) && (line.demo || !arguments.isEmpty()))
+        line.fault = CommandLineText::tr("Use only one of --profile, --demo and a connection.");
+    else if (parser.isSet(screenshot) && !line.demo && !parser.isSet(profile)
+             && arguments.isEmpty())
+        line.fault = CommandLineText::tr("--screenshot needs a connection, --profile or --demo.");
     else if (parser.isSet(tour) && !line.demo)
         line.fault = CommandLineText::tr("--tour needs --demo: it changes the cluster.");
     else if (!line.demo && (parser.isSet(nodes) || parser.isSet(api)))

@@ -14,6 +14,7 @@ struct CommandLine
     int nodes = 0;                       ///< of the demo session; 0: as in the settings
     QString api;                         ///< of the demo session; empty: as in the settings
     QString connection;                  ///< empty: none is given
+    QString profile;                     ///< the name of a saved connection; empty: none
     QString screenshot;                  ///< the file to write; empty: none
     QString tour;                        ///< the folder for its pictures; empty: none
     QString select;                      ///< "namespace/service"; empty: none

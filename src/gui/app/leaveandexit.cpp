@@ -16,27 +16,26 @@ namespace {
 
 constexpr auto longest = 3500ms; ///< a little more than leaving takes at most
 
-/// Does not call quit(), which asks the windows, as each of them may refuse to close.
-void exitSaying(const QString &text)
+void printLine(const QString &text)
 {
     if (!text.isEmpty()) {
         const QByteArray line = text.toUtf8() + '\n';
         std::fwrite(line.constData(), 1, size_t(line.size()), stderr); // in one piece
     }
-    QCoreApplication::exit(0);
 }
 
 } // namespace
 
-void leaveAndExit(Session *session)
+/// Calls `done` once, in time, whatever becomes of the session.
+static void leaveInTime(Session *session, const std::function<void()> &done)
 {
-    if (!session)
-        return exitSaying({});
-    // Ends with the event loop: a second exit() would end whichever loop runs by then.
     auto *pending = new QObject(qApp);
-    const auto end = [pending](const QString &text) {
+    const auto end = [pending, done, isOver = std::make_shared<bool>()](const QString &text) {
+        if (std::exchange(*isOver, true))
+            return;
         pending->deleteLater();
-        exitSaying(text);
+        printLine(text);
+        done();
     };
     QObject::connect(session, &Session::leftAll, pending, [end] { end({}); });
     QObject::connect(session, &Session::leavingFailed, pending, end);
@@ -48,6 +47,17 @@ void leaveAndExit(Session *session)
                                     nullptr, int(held)));
     });
     session->leaveAll();
+}
+
+void leaveAndExit(const QList<Session *> &sessions)
+{
+    const auto done = [remaining = std::make_shared<qsizetype>(sessions.size() + 1)] {
+        if (--*remaining == 0)
+            QCoreApplication::exit(0); // quit() would ask the windows, which may refuse
+    };
+    for (Session *session : sessions)
+        leaveInTime(session, done);
+    done();
 }
 
 } // namespace EtcdRegistry

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include <QList>
+
 namespace EtcdRegistry {
 
 class Session;
 
-/// Leaves the registrations of the session (null: there is none), and ends the event loop within
+/// Leaves the registrations of the sessions, and ends the event loop within
 /// about 3.5 s, without asking the user or the windows. For signals that end the program. What
 /// could not be left by then is reported on standard error.
-void leaveAndExit(Session *session);
+void leaveAndExit(const QList<Session *> &sessions);
 
 } // namespace EtcdRegistry

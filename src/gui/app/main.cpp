@@ -8,6 +8,8 @@
 #include "gui/settings/language.h"
 #include "gui/style/theme.h"
 #include "gui/window/mainwindow.h"
+#include "gui/window/pagetabs.h"
+#include "model/connections/profiles.h"
 #include "model/session/settings.h"
 #include "process/terminationsignals.h"
 #include "process/utf8locale.h"
@@ -122,15 +124,23 @@ int main(int argc, char *argv[])
         complain(line.fault);
         return usageError;
     }
+    const Result<Profile> profile =
+        line.profile.isEmpty() ? Profile{.connection = line.connection} : loadProfile(line.profile);
+    if (!profile) {
+        complain(profile.error().detail);
+        return usageError;
+    }
+
     applyAppearance(settings);
     Theme::apply(
         application,
         line.scheme.value_or(schemeNamed(settings.scheme.value()).value_or(Theme::Scheme::System)));
 
     MainWindow window(settings);
+    window.tabs()->setRemembered(line.screenshot.isEmpty());
     const TerminationSignals termination;
     QObject::connect(&termination, &TerminationSignals::received, &window,
-                     [&window] { leaveAndExit(window.session()); });
+                     [&window] { leaveAndExit(window.sessions()); });
     if (!line.select.isEmpty())
         window.chooseWhenConnected(line.select);
     if (!line.screenshot.isEmpty())
@@ -139,8 +149,10 @@ int main(int argc, char *argv[])
         new TourPictures(window, line.tour);
     if (line.demo)
         window.startDemo(demoOptions(settings, line.nodes, line.api));
-    else if (!line.connection.isEmpty())
-        window.connectTo(line.connection);
+    else if (!profile->connection.isEmpty())
+        window.connectTo(profile->connection, *profile);
+    else
+        window.tabs()->restore();
     window.show();
     return application.exec();
 }

@@ -11,13 +11,16 @@
 #include "gui/browser/servicemenu.h"
 #include "gui/browser/servicetree.h"
 #include "gui/journal/journalpanel.h"
+#include "gui/overview/summaryview.h"
+#include "gui/problems/problemsview.h"
 #include "gui/style/measures.h"
-#include "gui/widgets/factsview.h"
 #include "gui/widgets/tableview.h"
+#include "gui/widgets/viewswitch.h"
 #include "model/session/session.h"
 
 #include <QApplication>
 #include <QKeyEvent>
+#include <QMenu>
 #include <QTabBar>
 #include <QTabWidget>
 #include <QVBoxLayout>
@@ -28,12 +31,33 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
+/// Makes Tab go through the panels in this order, which is not the one they were created in.
+static void orderFocus(const QList<QWidget *> &panels)
+{
+    QList<QWidget *> chain;
+    for (QWidget *panel : panels) {
+        QWidget *each = panel;
+        do {
+            if (panel->isAncestorOf(each) && !each->focusProxy() && !chain.contains(each)
+                && (each->focusPolicy() != Qt::NoFocus || each->objectName() == "heading"_L1))
+                chain.append(each);
+            each = each->nextInFocusChain();
+        } while (each != panel);
+    }
+    for (qsizetype i = 1; i < chain.size(); ++i) {
+        if (chain.at(i)->focusPolicy() == Qt::NoFocus) // the heading, until it has links
+            chain.at(i)->setFocusPolicy(Qt::ClickFocus);
+        QWidget::setTabOrder(chain.at(i - 1), chain.at(i));
+    }
+}
+
 Browser::Browser(Session &session, Settings &settings, const QString &connection, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
     , m_settings(settings)
     , m_isKept(!connection.isEmpty())
     , m_view(settings.view(connection))
+    , m_rail(new ViewSwitch(Qt::Vertical, this))
     , m_panels(new Panels(this))
     , m_tabs(m_panels->tabs())
     , m_tree(new ServiceTree)
@@ -42,26 +66,21 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     , m_journal(new JournalPanel(session.journal()))
     , m_held(new HeldPanel(session))
     , m_nodes(new NodesPanel(session))
+    , m_problems(new ProblemsView(session))
+    , m_serviceMenu(new ServiceMenu(session, *m_tree))
 {
     setUpTabs();
     setUpTreeMenu();
     m_panels->setPanels(m_tree, m_instances, m_details);
 
-    auto *layout = new QVBoxLayout(this);
+    setUpPages();
+    auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins({});
+    layout->setSpacing(0);
+    layout->addWidget(m_rail);
     layout->addWidget(m_panels);
-
-    QWidget *before = m_tabs->tabBar(); // else Tab would skip the tools in the corner
-    const auto tools = m_journal->tools()->findChildren<QWidget *>(Qt::FindDirectChildrenOnly);
-    for (QWidget *tool : tools) {
-        setTabOrder(before, tool);
-        before = tool;
-    }
-    setTabOrder(m_details->findChild<FactsView *>(), m_tabs); // they are below, though made first
-    // Behind the panel, which passes the focus on to its table, the heading would be left out.
-    auto *heading = m_instances->findChild<QLabel *>(u"heading"_s);
-    heading->setFocusPolicy(Qt::StrongFocus); // until it is filled; else it could not be ordered
-    setTabOrder(m_tree, heading);
+    orderFocus({m_rail, m_tree, m_instances, m_details, m_problems, m_nodes, m_tabs->tabBar(),
+                m_journal->tools(), m_journal, m_held});
 
     const auto showServices = [this, &model = m_instances->model()] {
         m_tree->setServices(model.services(), model.matching());
@@ -76,6 +95,8 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
         if (const auto row = m_instances->currentRow()) {
             m_joined.reset();
             m_details->setRow(row);
+        } else if (!m_instances->showsInstances()) {
+            m_details->setRow({});
         } else {
             m_details->drop();
         }
@@ -90,37 +111,45 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     connect(m_held, &HeldPanel::joinRequested, this, &Browser::joinRequested);
     connect(m_held, &HeldPanel::leaveRequested, this, &Browser::leaveRequested);
     connect(m_details, &DetailsPanel::leaveRequested, this, &Browser::leaveRequested);
+    connect(m_details, &DetailsPanel::emptyChanged, m_panels, &Panels::setDetailsEmpty);
+    connect(m_details, &DetailsPanel::closeRequested, this, [this] {
+        m_instances->table()->clearSelection();
+        m_details->setRow({});
+        m_instances->setFocus();
+    });
     connect(&session, &Session::guardsChanged, this, &Browser::showRefusals);
     showRefusals();
     const auto showNotes = [this] { m_tree->setLabels(m_session.registries().notes()); };
     connect(&session.registries(), &RegistryList::changed, this, showNotes);
     connect(&session.registries(), &RegistryList::hidden, this, &Browser::leaveHidden);
     showNotes();
+    const auto applySettings = [this] {
+        m_tree->setWorstFirst(m_settings.worstFirst.value());
+        m_instances->times()->setFlashing(m_settings.flash.value());
+    };
+    settings.worstFirst.onChange(this, applySettings);
+    settings.flash.onChange(this, applySettings);
+    applySettings();
     restore();
 }
 
 void Browser::setUpTabs()
 {
     m_tabs->setDocumentMode(true);
-    m_tabs->setAccessibleName(tr("Journal, my registrations and nodes"));
+    m_tabs->setAccessibleName(tr("Journal and my registrations"));
     m_tabs->tabBar()->setDrawBase(false);
     m_tabs->addTab(m_journal, tr("Jo&urnal"));
     m_tabs->addTab(m_held, {});
-    m_tabs->addTab(m_nodes, {});
     m_tabs->setCornerWidget(m_journal->tools());
-    const auto count = [this](auto *tab, const QString &title, const QString &counted) {
-        const QString count = tab->countText();
-        m_tabs->setTabText(m_tabs->indexOf(tab), count.isEmpty() ? title : counted.arg(count));
+    const auto countHeld = [this] {
+        const QString count = m_held->countText();
+        m_tabs->setTabText(m_tabs->indexOf(m_held), count.isEmpty()
+                                                        ? tr("My registrati&ons")
+                                                        : tr("My registrati&ons  %1").arg(count));
         placeTools();
     };
-    const auto countHeld = [this, count] {
-        count(m_held, tr("My registrati&ons"), tr("My registrati&ons  %1"));
-    };
-    const auto countNodes = [this, count] { count(m_nodes, tr("Nod&es"), tr("Nod&es  %1")); };
     countHeld();
-    countNodes();
     connect(m_held, &HeldPanel::countChanged, this, countHeld);
-    connect(m_nodes, &NodesPanel::countChanged, this, countNodes);
 
     connect(m_tabs, &QTabWidget::currentChanged, m_journal,
             [this] { m_journal->tools()->setVisible(m_tabs->currentWidget() == m_journal); });
@@ -150,9 +179,21 @@ bool Browser::eventFilter(QObject *watched, QEvent *event)
 
 void Browser::setUpTreeMenu()
 {
-    const auto *menu = new ServiceMenu(m_session, *m_tree);
-    connect(menu, &ServiceMenu::joinRequested, this, &Browser::joinRequested);
-    connect(menu, &ServiceMenu::leaveRequested, this, [this] {
+    SummaryView *overview = m_instances->overview();
+    overview->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(overview, &QWidget::customContextMenuRequested, this,
+            [this, overview](QPoint position) {
+                const QModelIndex index = overview->indexAt(position);
+                if (!index.isValid())
+                    return;
+                setScope(Scope::of(overview->summaries().rows().at(index.row()).totals.id()));
+                auto *menu = new QMenu(this);
+                menu->setAttribute(Qt::WA_DeleteOnClose);
+                menu->addActions(m_tree->actions());
+                menu->popup(overview->viewport()->mapToGlobal(position));
+            });
+    connect(m_serviceMenu, &ServiceMenu::joinRequested, this, &Browser::joinRequested);
+    connect(m_serviceMenu, &ServiceMenu::leaveRequested, this, [this] {
         const InstanceModel &shown = m_instances->model(); // those that a filter hides stay
         QList<Instance> instances;
         for (int row = 0; row < shown.rowCount(); ++row) {
@@ -179,16 +220,11 @@ void Browser::restore()
     m_details->splitter()->restoreState(m_view.details.value());
     m_instances->columns()->restore(m_view);
     m_tabs->setCurrentIndex(m_view.tab.value());
+    m_instances->setMode(InstancePanel::Mode(m_view.mode.value()));
     if (const QStringList scope = m_view.scope.value(); !scope.isEmpty())
         m_tree->setScope(
             {scope.first(), scope.value(1), RegistryId::fromString(m_view.scopeRegistry.value())});
-}
-
-void Browser::save(ViewSettings &view) const
-{
-    m_panels->save(view);
-    view.details.set(m_details->splitter()->saveState());
-    m_instances->columns()->save(view);
+    m_rail->setCurrent(m_view.page.value());
 }
 
 Browser::~Browser()
@@ -200,8 +236,16 @@ void Browser::saveView()
 {
     if (!m_isKept)
         return;
-    save(m_settings.lastView);
-    save(m_view);
+    for (ViewSettings *view : {&m_settings.lastView, &m_view}) {
+        m_panels->save(*view);
+        view->details.set(m_details->splitter()->saveState());
+    }
+    m_instances->columns()->save(m_view);
+    // One framework's fields would be empty columns in the next connection.
+    if (std::ranges::all_of(m_instances->model().titles().registries(), isNative))
+        m_instances->columns()->save(m_settings.lastView);
+    m_view.page.set(int(page()));
+    m_view.mode.set(int(m_instances->mode()));
     m_view.tab.set(m_tabs->currentIndex());
     const Scope &scope = m_tree->scope();
     QStringList names;
@@ -213,20 +257,10 @@ void Browser::saveView()
     m_view.scopeRegistry.set(scope.registry.toString());
 }
 
-void Browser::resemble(const Browser &other)
-{
-    m_tabs->setCurrentIndex(other.m_tabs->currentIndex());
-    m_tree->setScope(other.m_tree->scope());
-    m_visited = other.m_visited;
-    m_at = other.m_at;
-    if (const auto row = other.m_instances->currentRow())
-        m_instances->select(row->instance->id());
-}
-
 void Browser::addColumn(QWidget *panel)
 {
     m_panels->insertWidget(0, panel);
-    m_panels->setSizes({Measures::units(240), Measures::units(220), Measures::units(820)});
+    m_panels->setSizes({Measures::units(220), Measures::units(190), Measures::units(800)});
     m_panels->setStretchFactor(0, 0);
     QWidget *before = m_tree->previousInFocusChain(); // Tab reaches the panel where it stands
     while (before->focusPolicy() == Qt::NoFocus)
@@ -235,14 +269,9 @@ void Browser::addColumn(QWidget *panel)
     setTabOrder(before, panel);
 }
 
-void Browser::setScope(const Scope &scope)
-{
-    m_tree->setScope(scope);
-}
-
 void Browser::choose(const Scope &scope)
 {
-    m_tree->setScope(scope);
+    setScope(scope);
     QTreeView *table = m_instances->table();
     table->setCurrentIndex(table->model()->index(0, 0));
 }
@@ -250,13 +279,14 @@ void Browser::choose(const Scope &scope)
 void Browser::widenScope()
 {
     const Scope &scope = m_tree->scope();
-    m_tree->setScope(scope.service.isNull() ? Scope() : scope.group());
+    const bool skipsGroup = !m_tree->rootIsDecorated();
+    setScope(scope.service.isNull() || skipsGroup ? Scope() : scope.group());
 }
 
 void Browser::travel(int steps)
 {
     m_at = std::clamp<qsizetype>(m_at + steps, 0, m_visited.size() - 1);
-    m_tree->setScope(m_visited[m_at]);
+    setScope(m_visited[m_at]);
 }
 
 void Browser::chooseJoined(const Instance &instance)
@@ -270,7 +300,8 @@ void Browser::chooseIfSeen()
     if (!m_joined || !m_session.row(*m_joined))
         return;
     const Instance joined = *std::exchange(m_joined, std::nullopt);
-    if (!m_tree->scope().contains(joined))
+    setPage(Page::Services);
+    if (!m_tree->scope().contains(joined) || !m_instances->showsInstances())
         m_tree->setScope(Scope::of(ServiceId::of(joined)));
     m_instances->select(joined.id());
     m_details->setRow(m_session.row(joined)); // even if the filter hides it in the table
@@ -278,7 +309,8 @@ void Browser::chooseIfSeen()
 
 void Browser::changePane(int step)
 {
-    QList<QWidget *> panes{m_tree, m_instances, m_details, m_tabs->currentWidget()};
+    QList<QWidget *> panes{m_tree,     m_instances, m_details,
+                           m_problems, m_nodes,     m_tabs->currentWidget()};
     if (m_panels->widget(0) != m_tree) // see addColumn()
         panes.prepend(m_panels->widget(0));
     const auto hasFocus = [](const QWidget *pane) {
@@ -344,6 +376,7 @@ void Browser::chooseInstance(const QString &key, const QString &nameSpace, const
 {
     const Instance wanted{
         .nameSpace = nameSpace, .service = service, .key = key, .registry = registry};
+    setPage(Page::Services);
     const Rows &rows = m_session.update()->rows;
     const auto found = std::ranges::find_if(rows, [&](const Row &row) {
         return row.instance->key == key
@@ -368,12 +401,6 @@ void Browser::showJournal()
     m_journal->setFocus(Qt::ShortcutFocusReason);
 }
 
-void Browser::showNodes()
-{
-    m_panels->showTabs();
-    m_tabs->setCurrentWidget(m_nodes);
-}
-
 void Browser::setFilter(const InstanceFilter &filter)
 {
     m_instances->setFilter(filter);
@@ -382,16 +409,6 @@ void Browser::setFilter(const InstanceFilter &filter)
 void Browser::setStateFilter(std::optional<InstanceState> state)
 {
     m_instances->setStateFilter(state);
-}
-
-void Browser::setWorstFirst(bool worstFirst)
-{
-    m_tree->setWorstFirst(worstFirst);
-}
-
-void Browser::setFlashing(bool flashing)
-{
-    m_instances->times()->setFlashing(flashing);
 }
 
 RegistryId Browser::joinRegistry() const

@@ -17,16 +17,20 @@ class InstancePanel;
 class JournalPanel;
 class NodesPanel;
 class Panels;
+class ProblemsView;
+class ServiceMenu;
 class ServiceTree;
 class Session;
+class ViewSwitch;
 
-/// Shows a session: the tree of services, the instances of the service that is chosen there, the
-/// details of the chosen instance, and in tabs the journal, the registrations held here and the
-/// nodes. The settings keep its scope and tab, and the state of its splitters and columns.
+/// Shows a session on three pages: the services, with tree, table and details; the problems; and
+/// the nodes. The journal and our registrations are below each. The settings keep its layout.
 class Browser : public QWidget
 {
     Q_OBJECT
 public:
+    enum class Page { Services, Problems, Nodes }; ///< settings store the values
+
     /// `connection`: under which the settings keep the state, see Settings::view(). Empty: they
     /// keep nothing of it.
     Browser(Session &session, Settings &settings, const QString &connection,
@@ -34,17 +38,20 @@ public:
     ~Browser() override; ///< saves the view, too
 
     void saveView(); ///< for the next page of this connection
-    /// Shows the same scope, tab and instance as another browser of this session.
-    void resemble(const Browser &other);
 
     InstancePanel *instances() const { return m_instances; }
     void addColumn(QWidget *panel); ///< left of the tree; it is deleted with the browser
     Panels *panels() const { return m_panels; }
+    ServiceMenu *serviceMenu() const { return m_serviceMenu; }
 
-    void setScope(const Scope &scope);
-    void choose(const Scope &scope); ///< and the first instance in it
-    void widenScope();               ///< from a service to its namespace, and from there to all
-    void travel(int steps);          ///< through the scopes that were shown; negative: back
+    Page page() const;
+    void setPage(Page page);
+    void focusPage();
+
+    void setScope(const Scope &scope); ///< and shows the services page
+    void choose(const Scope &scope);   ///< and the first instance in it
+    void widenScope();                 ///< from a service to its namespace, and from there to all
+    void travel(int steps);            ///< through the scopes that were shown; negative: back
     /// Chooses an instance that was joined just now, as soon as it is seen, unless the user chooses
     /// something else meanwhile.
     void chooseJoined(const Instance &instance);
@@ -54,9 +61,7 @@ public:
     void setStateFilter(std::optional<InstanceState> state);
     void showJournal();
     void showNodes();
-    void setWorstFirst(bool worstFirst); ///< in the tree
-    void setFlashing(bool flashing);     ///< of rows that have changed
-    Service joinTemplate() const;        ///< with the name and namespace of the chosen service
+    Service joinTemplate() const; ///< with the name and namespace of the chosen service
     /// That of the scope, else of the selected instance, else Session::mainRegistry().
     RegistryId joinRegistry() const;
     QString writeRefusal() const; ///< Session::writeRefusal() for the scope
@@ -70,16 +75,19 @@ Q_SIGNALS:
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void setUpTabs();
+    void setUpPages();
+    void showInstances(const QList<InstanceId> &ids);
     void placeTools();
     void showRefusals();
     void setUpTreeMenu();
     void applyScope(const Scope &scope);
     void restore();
-    void save(ViewSettings &view) const;
     void chooseIfSeen();
     void chooseInstance(const QString &key, const QString &nameSpace, const QString &service,
                         RegistryId registry);
@@ -89,6 +97,7 @@ private:
     Settings &m_settings;
     const bool m_isKept; ///< whether the settings keep the view
     ViewSettings m_view;
+    ViewSwitch *m_rail;
     Panels *m_panels;
     QTabWidget *m_tabs;
     ServiceTree *m_tree;
@@ -97,6 +106,8 @@ private:
     JournalPanel *m_journal;
     HeldPanel *m_held;
     NodesPanel *m_nodes;
+    ProblemsView *m_problems;
+    ServiceMenu *m_serviceMenu;
     std::optional<Instance> m_joined; ///< it is to be chosen
     QList<Scope> m_visited{Scope()};
     qsizetype m_at = 0; ///< of the scope that is shown

@@ -336,7 +336,7 @@ void Commands::openUrls(const QList<Row> &rows)
 
 void Commands::exportTable(const InstanceTable &table, const QString &name)
 {
-    chooseExport(m_window, tr("Export the table"),
+    chooseExport(m_window, tr("Export instances"),
                  {tr("CSV (*.csv)"), tr("TSV (*.tsv)"), tr("JSON (*.json)")}, name,
                  [this, table](const QString &path) { exportTo(path, table); });
 }

@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/detailspanel.h"
 
+#include "base/plaintext.h"
 #include "gui/browser/presencestrip.h"
+#include "gui/style/icons.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/documentview.h"
+#include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/factsview.h"
-#include "gui/widgets/pagelayout.h"
 #include "gui/widgets/signlabel.h"
 #include "model/session/session.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QHBoxLayout>
 #include <QPushButton>
+#include <QToolButton>
 
 namespace EtcdRegistry {
 
@@ -21,7 +24,7 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
     : QWidget(parent)
     , m_session(session)
     , m_presence(presence)
-    , m_stack(new PageLayout(this))
+    , m_title(new ElidedLabel)
     , m_splitter(new QSplitter)
     , m_document(new DocumentView)
     , m_state(new SignLabel)
@@ -33,10 +36,23 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
 {
     setAutoFillBackground(true);
     setBackgroundRole(QPalette::Base);
-    auto *hint = new QLabel(tr("Select an instance to see its document."));
-    hint->setAlignment(Qt::AlignCenter);
-    hint->setForegroundRole(QPalette::PlaceholderText);
+    QFont strong = font();
+    strong.setWeight(QFont::DemiBold);
+    m_title->setFont(strong);
+    m_title->setTextFormat(Qt::PlainText);
+    auto *close = new QToolButton;
+    close->setObjectName(u"closeDetails"_s);
+    close->setProperty("small", true);
+    close->setIcon(Theme::icon("close"_L1));
+    close->setToolTip(tr("Close the details"));
+    close->setAccessibleName(close->toolTip());
+    close->setShortcut(QKeySequence(u"Alt+Shift+D"_s));
+    connect(close, &QToolButton::clicked, this, &DetailsPanel::closeRequested);
+    auto *top = new QHBoxLayout;
+    top->addWidget(m_title, 1);
+    top->addWidget(close);
 
+    m_beat->setObjectName(u"heartbeatButton"_s);
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(Measures::smallGap());
     for (QPushButton *button : {m_beat, m_leave}) {
@@ -63,6 +79,7 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
     layout->setContentsMargins(Measures::dialogMargin(), Measures::documentMargin(),
                                Measures::dialogMargin(), Measures::documentMargin());
     layout->setSpacing(Measures::smallGap());
+    layout->addLayout(top);
     layout->addWidget(m_state);
     layout->addLayout(buttons); // not beside the sentence, which would be cut in a small window
     layout->addWidget(m_facts, 100);
@@ -74,30 +91,39 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
             &QAbstractTextDocumentLayout::documentSizeChanged, m_facts,
             [this](const QSizeF &size) { m_facts->setMaximumHeight(m_facts->heightFor(size)); });
 
-    m_splitter->setFocusProxy(m_document);
+    setFocusProxy(m_document);
     m_document->setAccessibleName(tr("Document"));
     m_facts->setAccessibleName(tr("Facts"));
     m_document->document()->setDocumentMargin(Measures::documentMargin());
     m_document->setPlaceholderText(tr("No document."));
     m_splitter->setHandleWidth(1);
     m_splitter->setChildrenCollapsible(false);
-    m_splitter->addWidget(m_document);
     m_splitter->addWidget(right);
+    m_splitter->addWidget(m_document);
     m_splitter->setSizes({500, 500});
-    m_stack->addWidget(hint);
-    m_stack->addWidget(m_splitter);
+    auto *outer = new QVBoxLayout(this);
+    outer->setContentsMargins({});
+    outer->addWidget(m_splitter);
 
     connect(&session, &Session::updated, this, &DetailsPanel::refresh);
     connect(&session, &Session::ticked, this, &DetailsPanel::refresh);
+}
+
+void DetailsPanel::assign(const std::optional<Row> &row)
+{
+    if (row)
+        m_title->setText(plainLine(row->instance->host.isEmpty() ? row->instance->service
+                                                                 : row->instance->host));
+    if (std::exchange(m_row, row).has_value() != row.has_value())
+        Q_EMIT emptyChanged(!row);
 }
 
 void DetailsPanel::setRow(const std::optional<Row> &row)
 {
     const bool sameTimes = row && m_row && m_row->instance->id() == row->instance->id()
                            && m_row->firstSeen == row->firstSeen && m_row->changed == row->changed;
-    m_row = row;
+    assign(row);
     m_here = row && row->state != InstanceState::Down;
-    m_stack->setCurrentIndex(row ? 1 : 0);
     if (!row)
         return;
     if (!sameTimes) {
@@ -122,9 +148,8 @@ void DetailsPanel::setGone(const Instance &instance)
     Row row;
     row.instance = std::make_shared<const Instance>(instance);
     row.older = true;
-    m_row = row;
+    assign(row);
     m_here = false;
-    m_stack->setCurrentIndex(1);
     m_document->setPlaceholderText(tr("Last value not recorded."));
     m_document->setDocument({});
     showState();
@@ -139,11 +164,12 @@ void DetailsPanel::changeEvent(QEvent *event)
         setRow(std::exchange(m_row, std::nullopt));
 }
 
-/// The facts are beside the document, or below it in a panel that is higher than wide.
+/// The facts are beside the document, or above it in a narrow panel.
 void DetailsPanel::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    m_splitter->setOrientation(width() < height() ? Qt::Vertical : Qt::Horizontal);
+    m_splitter->setOrientation(width() < std::max(height(), Measures::units(450)) ? Qt::Vertical
+                                                                                  : Qt::Horizontal);
 }
 
 /// Called five times a second: the widgets do not update what has not changed.

@@ -7,7 +7,6 @@
 
 class QLabel;
 class QPushButton;
-class QStackedLayout;
 
 namespace EtcdRegistry {
 
@@ -18,7 +17,7 @@ class PresenceStrip;
 class Session;
 class SignLabel;
 
-/// Shows the chosen instance: its document at the left, facts about it at the right, with buttons
+/// Shows the chosen instance: facts about it and its document, with buttons
 /// to pause, resume and leave it if this window holds it. When the instance goes, the panel says
 /// so, and keeps showing it until another one is chosen.
 class DetailsPanel : public QWidget
@@ -33,8 +32,11 @@ public:
     /// Shows an instance that has gone, and of which nothing is known but its names.
     void setGone(const Instance &instance);
     QSplitter *splitter() const { return m_splitter; }
+    bool isEmpty() const { return !m_row; }
 
 Q_SIGNALS:
+    void emptyChanged(bool isEmpty);
+    void closeRequested();
     void leaveRequested(const QList<EtcdRegistry::Instance> &instances);
 
 protected:
@@ -43,13 +45,14 @@ protected:
 
 private:
     void refresh();
+    void assign(const std::optional<Row> &row);
     void showState();
     void showButtons();
     void showPresence();
 
     Session &m_session;
     const Presence &m_presence;
-    QStackedLayout *m_stack;
+    QLabel *m_title;
     QSplitter *m_splitter;
     DocumentView *m_document;
     SignLabel *m_state;

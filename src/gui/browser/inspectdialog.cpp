@@ -72,13 +72,6 @@ InspectDialog::InspectDialog(const Row &row, Now now, QWidget *parent)
 
 InspectDialog::~InspectDialog() = default;
 
-void InspectDialog::changeEvent(QEvent *event)
-{
-    QDialog::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        setTexts();
-}
-
 void InspectDialog::setTexts()
 {
     m_ui->document->setAccessibleName(tr("Document"));

@@ -37,9 +37,6 @@ public:
 
     InstanceId id() const { return m_row.instance->id(); }
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void setTexts();
     void refresh();

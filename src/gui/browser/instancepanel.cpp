@@ -6,11 +6,13 @@
 #include "gui/browser/instancedelegate.h"
 #include "gui/browser/instancetimes.h"
 #include "gui/browser/otherstorenotice.h"
+#include "gui/browser/scopeheading.h"
+#include "gui/overview/summaryview.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/emptystate.h"
-#include "gui/widgets/linklabel.h"
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/tableview.h"
+#include "gui/widgets/viewswitch.h"
 #include "gui/widgets/writeguards.h"
 #include "model/base/timetext.h"
 #include "model/rows/servicestate.h"
@@ -19,6 +21,7 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QScrollBar>
 
 namespace EtcdRegistry {
@@ -29,17 +32,6 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr int fewDocuments = 2000; ///< so many are searched within a moment
-
-QString scopeText(const InstanceModel &model)
-{
-    const Scope &scope = model.scope();
-    if (!scope.nameSpace)
-        return InstancePanel::tr("All services");
-    const QString nameSpace = model.titles().group(scope.registry, *scope.nameSpace);
-    return scope.service.isNull()
-               ? nameSpace
-               : InstancePanel::tr("%1 / %2").arg(nameSpace, plainLine(scope.service));
-}
 
 const ServiceCounts *serviceInScope(const InstanceModel &model)
 {
@@ -52,9 +44,12 @@ const ServiceCounts *serviceInScope(const InstanceModel &model)
 InstancePanel::InstancePanel(Session &session, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
-    , m_heading(new LinkLabel)
+    , m_heading(new ScopeHeading(m_model))
+    , m_modes(new ViewSwitch(Qt::Horizontal))
     , m_stack(new PageLayout)
     , m_table(new TableView)
+    , m_overview(new SummaryView(Summary::Kind::Service, session, m_model))
+    , m_hosts(new SummaryView(Summary::Kind::Host, session, m_model))
     , m_nothingJoined(new EmptyState)
     , m_nothingMatches(new EmptyState)
     , m_nothingLeft(new EmptyState)
@@ -62,18 +57,11 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
 {
     setAutoFillBackground(true);
     setBackgroundRole(QPalette::Base);
-    m_heading->setObjectName(u"heading"_s);
-    m_heading->setContentsMargins(Measures::wideGap(), 0, Measures::wideGap(), 0);
-    m_heading->setIndent(0); // there are margins
-    m_heading->setFixedHeight(Measures::headingHeight());
-    m_heading->setTextFormat(Qt::RichText);
-    m_heading->setMinimumWidth(1); // else a long name takes the room of the tree
-    const auto widen = [this](const QString &link) {
-        Q_EMIT scopeRequested(link == "#"_L1 ? Scope() : m_model.scope().group());
+    connect(m_heading, &ScopeHeading::scopeRequested, this, [this](const Scope &scope) {
+        Q_EMIT scopeRequested(scope);
         setFocus(); // the link has gone
-    };
-    // Later, as the heading changes with the scope
-    connect(m_heading, &QLabel::linkActivated, this, widen, Qt::QueuedConnection);
+    });
+    setUpSummaries();
 
     auto *delegate = new InstanceDelegate(m_table);
     // Connected before the table is, which drops its current row when that is about to be removed.
@@ -100,11 +88,14 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(0);
-    layout->addWidget(m_heading);
+    auto *top = new QHBoxLayout;
+    top->setContentsMargins(0, 0, Measures::gap(), 0);
+    top->addWidget(m_heading, 1);
+    top->addWidget(m_modes);
+    layout->addLayout(top);
     layout->addLayout(m_stack);
-    for (QWidget *page :
-         {static_cast<QWidget *>(m_table), static_cast<QWidget *>(m_nothingJoined),
-          static_cast<QWidget *>(m_nothingMatches), static_cast<QWidget *>(m_nothingLeft)})
+    for (QWidget *page : std::initializer_list<QWidget *>{
+             m_table, m_overview, m_hosts, m_nothingJoined, m_nothingMatches, m_nothingLeft})
         m_stack->addWidget(page);
     layout->addWidget(m_outage); // below, so that no row moves when it appears
     connect(&session, &Session::ticked, this, &InstancePanel::showOutage);
@@ -118,8 +109,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     connect(&m_visibleTimer, &QTimer::timeout, this, &InstancePanel::tellVisibleKeys);
     connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this,
             &InstancePanel::visibleRowsChanged);
-    connect(&session, &Session::updated, this,
-            [this](const RowsUpdatePtr &update) { showRows(*update); });
+    connect(&session, &Session::updated, this, &InstancePanel::showRows);
     connect(&m_model, &InstanceModel::arranged, this, &InstancePanel::summarize);
     connect(&session, &Session::freshnessChanged, this, [this] {
         if (m_stack->currentWidget() == m_nothingJoined)
@@ -143,12 +133,45 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     m_columns->update();
     RowsUpdate first = updateOf({}, session.update()->rows);
     first.services = session.services();
-    showRows(first);
+    showRows(std::make_shared<const RowsUpdate>(std::move(first)));
 }
 
-void InstancePanel::showRows(const RowsUpdate &update)
+void InstancePanel::setUpSummaries()
 {
-    m_model.apply(update, m_model.now());
+    m_modes->add(u"servicesMode"_s, tr("Services"));
+    m_modes->add(u"instancesMode"_s, tr("Instances"));
+    m_modes->add(u"hostsMode"_s, tr("Hosts"));
+    connect(m_modes, &ViewSwitch::currentChanged, this, &InstancePanel::summarize);
+    connect(m_overview, &SummaryView::opened, this,
+            [this](const ServiceId &id) { Q_EMIT scopeRequested(Scope::of(id)); });
+    connect(m_hosts, &SummaryView::opened, this, [this](const ServiceId &host) {
+        const QString name = QRegularExpression::escape(host.name);
+        const bool isIpv6 = host.name.contains(u':');
+        Q_EMIT filterRequested(
+            u"host:/^%1(:\\d+)?$/"_s.arg(isIpv6 ? u"\\[?%1]?"_s.arg(name) : name));
+        setMode(Mode::Instances);
+    });
+}
+
+InstancePanel::Mode InstancePanel::mode() const
+{
+    return Mode(m_modes->current());
+}
+
+void InstancePanel::setMode(Mode mode)
+{
+    m_modes->setCurrent(int(mode));
+}
+
+bool InstancePanel::showsInstances() const
+{
+    return mode() == Mode::Instances || !m_model.scope().service.isNull();
+}
+
+void InstancePanel::showRows(const RowsUpdatePtr &update)
+{
+    m_overview->record(update);
+    m_model.apply(*update, m_model.now());
     m_times->show();
 }
 
@@ -178,9 +201,8 @@ void InstancePanel::chooseReturned()
     if (m_table->selectionModel()->hasSelection())
         m_awaited = {}; // the user has selected another row meanwhile
     else if (const int row = m_model.find(m_awaited); row >= 0)
-        m_table->selectionModel()->setCurrentIndex(m_model.index(row, InstanceModel::Host),
-                                                   QItemSelectionModel::ClearAndSelect
-                                                       | QItemSelectionModel::Rows);
+        m_table->selectionModel()->setCurrentIndex(
+            m_model.index(row, 0), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
 
 void InstancePanel::setScope(const Scope &scope)
@@ -193,11 +215,12 @@ void InstancePanel::setScope(const Scope &scope)
 
 void InstancePanel::enter()
 {
-    if (m_stack->currentWidget() != m_table)
+    auto *view = qobject_cast<TableView *>(m_stack->currentWidget());
+    if (!view)
         return;
-    m_table->setFocus(Qt::ShortcutFocusReason);
-    if (!m_table->selectionModel()->hasSelection())
-        m_table->setCurrentIndex(m_model.index(0, 0));
+    view->setFocus(Qt::ShortcutFocusReason);
+    if (!view->selectionModel()->hasSelection())
+        view->setCurrentIndex(view->model()->index(0, 0));
 }
 
 void InstancePanel::setFilterFault(const QString &fault)
@@ -208,7 +231,6 @@ void InstancePanel::setFilterFault(const QString &fault)
 
 void InstancePanel::setFilter(const InstanceFilter &filter)
 {
-    m_filter = filter;
     m_model.setFilter(filter);
 }
 
@@ -217,63 +239,26 @@ void InstancePanel::setStateFilter(std::optional<InstanceState> state)
     m_model.setStateFilter(state);
 }
 
-/// Says where the user is, all but the last part of which lead back there, and then these counts.
-/// What has no room is elided.
-QString InstancePanel::headingText(const QString &counts, double room) const
-{
-    const QString here = u"<b>%1</b>"_s, between = u"%1"_s,
-                  back = u"<a href='%1' style='text-decoration:none'>%2</a>"_s,
-                  dim = u"<span style='color:%1'>%2</span>"_s.arg(
-                      palette().color(QPalette::PlaceholderText).name());
-    const Scope &scope = m_model.scope();
-    QList<std::pair<QString, QString>> parts{
-        {tr("All services"), scope.nameSpace ? back.arg(u"#"_s) : here}};
-    if (scope.nameSpace) {
-        const QString nameSpace = m_model.titles().group(scope.registry, *scope.nameSpace);
-        parts += {{u" › "_s, between},
-                  {nameSpace, scope.service.isNull() ? here : back.arg(u"#namespace"_s)}};
-    }
-    if (!scope.service.isNull())
-        parts += {{u" › "_s, between}, {scope.service, here}};
-    parts += {u"\u00a0\u00a0\u00a0"_s + counts, dim};
-
-    QFont bold = m_heading->font();
-    bold.setBold(true);
-    const double ellipsis = QFontMetricsF(bold).horizontalAdvance(u'…');
-    QString heading(u'\u200b'); // a blank without width: see LinkLabel
-    for (const auto &[text, format] : std::as_const(parts)) {
-        const QFontMetricsF metrics(format == here ? bold : m_heading->font());
-        const QString whole = plainLine(text);
-        const bool isLast = format == dim; // else room stays to say that there is more
-        const QString shown =
-            metrics.elidedText(whole, Qt::ElideRight, isLast ? room : room - ellipsis);
-        heading += format.arg(shown.toHtmlEscaped());
-        if (shown != whole)
-            break;
-        room -= metrics.horizontalAdvance(whole);
-    }
-    return heading;
-}
-
 void InstancePanel::summarize()
 {
     const StateCounts counts = m_model.scopeCounts();
-    const int shown = m_model.rowCount();
-    const ServiceCounts *service = serviceInScope(m_model);
-    QString text = !service                  ? countsText(counts)
-                   : counts.downServices > 0 ? countsText({counts.of})
-                                             : serviceSummary(*service);
-    if (shown < counts.rows())
-        text += u" · "_s + tr("%1 shown").arg(QLocale().toString(shown));
-    const QString heading = headingText(text, m_heading->contentsRect().width());
-    if (heading != m_heading->text()) // the same text would be laid out again
-        m_heading->setText(heading);
-    const bool isCut = heading != headingText(text, QWIDGETSIZE_MAX);
-    m_heading->setToolTip(isCut ? plainTip(scopeText(m_model) + u'\n' + text) : QString());
-    m_heading->setFocusPolicy(m_model.scope().nameSpace ? Qt::StrongFocus : Qt::NoFocus);
-
-    if (shown > 0) {
+    m_modes->setVisible(m_model.scope().service.isNull());
+    if (!showsInstances()) { // actions must not apply to rows that are out of sight
+        m_awaited = {};
+        m_table->selectionModel()->clear();
+    }
+    const auto hasNoRows = [this](const ServiceCounts &each) {
+        return each.counts.rows() == 0 && m_model.scope().contains(each.id());
+    };
+    const bool hasRows = m_model.rowCount() > 0;
+    if (showsInstances() && hasRows) {
         m_stack->setCurrentWidget(m_table);
+    } else if (!showsInstances() && mode() == Mode::Hosts
+               && (hasRows || !m_session.losses().recent(m_session.now()).isEmpty())) {
+        m_stack->setCurrentWidget(m_hosts);
+    } else if (!showsInstances() && mode() == Mode::Services
+               && (hasRows || std::ranges::any_of(m_model.services(), hasNoRows))) {
+        m_stack->setCurrentWidget(m_overview);
     } else if (m_session.update()->rows.isEmpty()) {
         tellEmpty();
         m_stack->setCurrentWidget(m_nothingJoined);
@@ -283,14 +268,15 @@ void InstancePanel::summarize()
     } else if (counts.rows() > 0) {
         QString hint = tr("The filter hides %1.").arg(instancesText(counts.rows()));
         if (m_session.rows().size() <= fewDocuments) {
-            for (const QString &field : m_filter.unknownFields(m_session.rows()))
+            for (const QString &field :
+                 m_model.arrangement().filter().unknownFields(m_session.rows()))
                 hint += u' ' + tr("No instance has the field %1.").arg(field);
         }
         m_nothingMatches->setText(tr("Nothing matches the filter"), hint);
         m_stack->setCurrentWidget(m_nothingMatches);
     } else {
         m_nothingLeft->setText(
-            tr("No instance of %1").arg(plainText(scopeText(m_model), 100)),
+            tr("No instance of %1").arg(plainText(m_heading->scopeName(), 100)),
             tr("All instances have left or expired. New instances appear here when they join."));
         m_stack->setCurrentWidget(m_nothingLeft);
     }
@@ -394,12 +380,32 @@ std::optional<Row> InstancePanel::currentRow() const
 
 void InstancePanel::select(const InstanceId &id)
 {
-    if (const int row = m_model.find(id); row >= 0)
-        m_table->setCurrentIndex(m_model.index(row, InstanceModel::Host));
+    if (const int row = m_model.find(id); row >= 0 && showsInstances())
+        m_table->setCurrentIndex(m_model.index(row, 0));
+}
+
+void InstancePanel::selectAll(const QSet<InstanceId> &ids)
+{
+    constexpr qsizetype maxRanges = 500; // a selection takes quadratic time in their number
+    QItemSelection selection;
+    for (int row = 0; row < m_model.rowCount() && selection.size() < maxRanges; ++row) {
+        const int first = row;
+        while (row < m_model.rowCount() && ids.contains(m_model.row(row).instance->id()))
+            ++row;
+        if (row > first)
+            selection.select(m_model.index(first, 0),
+                             m_model.index(row - 1, m_model.columnCount() - 1));
+    }
+    if (selection.isEmpty())
+        return;
+    m_table->setCurrentIndex(selection.constFirst().topLeft());
+    m_table->selectionModel()->select(selection, QItemSelectionModel::ClearAndSelect);
 }
 
 void InstancePanel::tellVisibleKeys()
 {
+    if (!m_table->isVisible())
+        return m_session.setOnScreen({});
     QList<InstanceId> ids;
     const auto [first, last] = m_table->visibleRows();
     for (int row = first; row >= 0 && row <= last; ++row)

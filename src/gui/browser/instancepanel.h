@@ -8,7 +8,6 @@
 #include <QWidget>
 #include <functional>
 
-class QLabel;
 class QStackedLayout;
 
 namespace EtcdRegistry {
@@ -17,16 +16,26 @@ class EmptyState;
 class InstanceColumns;
 class InstanceTimes;
 class NoticeBar;
+class ScopeHeading;
 class Session;
+class SummaryView;
 class TableView;
+class ViewSwitch;
 
-/// Shows the instances of the chosen scope: a heading that sums them up, and a table. Where there
+/// Shows the selected scope as a table of services, instances or hosts, below a heading. If there
 /// is nothing to show, the panel says why.
 class InstancePanel : public QWidget
 {
     Q_OBJECT
 public:
+    enum class Mode { Services, Instances, Hosts }; ///< settings store the values
+
     explicit InstancePanel(Session &session, QWidget *parent = nullptr);
+
+    Mode mode() const; ///< for all services and for namespaces
+    void setMode(Mode mode);
+    bool showsInstances() const; ///< by the mode, or because the scope is one service
+    SummaryView *overview() const { return m_overview; }
 
     const InstanceModel &model() const { return m_model; }
     TableView *table() const { return m_table; }
@@ -37,7 +46,8 @@ public:
     QString selectedText() const; ///< the selected rows of it, for a spreadsheet
     bool isAnySelected(const std::function<bool(const Row &)> &is) const;
     std::optional<Row> currentRow() const;
-    void select(const InstanceId &id); ///< if it is shown
+    void select(const InstanceId &id);           ///< if it is shown
+    void selectAll(const QSet<InstanceId> &ids); ///< those that are shown
     void enter(); ///< gives the keyboard to the table, in which a row is then selected
 
     void setScope(const Scope &scope);
@@ -51,15 +61,18 @@ Q_SIGNALS:
     void registriesRequested();
     void otherStoreRequested(EtcdRegistry::Api store); ///< to be shown instead of this one
     void clearFilterRequested();
-    void scopeRequested(const EtcdRegistry::Scope &scope); ///< a wider one, from the heading
+    void scopeRequested(const EtcdRegistry::Scope &scope);
+    void filterRequested(const QString &filter);
 
 protected:
-    void resizeEvent(QResizeEvent *) override { summarize(); } ///< the heading may be cut now
+    void resizeEvent(QResizeEvent *) override { visibleRowsChanged(); }
+    void showEvent(QShowEvent *) override { visibleRowsChanged(); }
+    void hideEvent(QHideEvent *) override { visibleRowsChanged(); }
 
 private:
-    void showRows(const RowsUpdate &update);
+    void setUpSummaries();
+    void showRows(const RowsUpdatePtr &update);
     void hold();
-    QString headingText(const QString &counts, double room) const;
     void summarize();
     void showOutage();
     void tellEmpty();
@@ -70,11 +83,13 @@ private:
 
     Session &m_session;
     InstanceModel m_model;
-    InstanceFilter m_filter;
     QString m_filterFault;
-    QLabel *m_heading;
+    ScopeHeading *m_heading;
+    ViewSwitch *m_modes;
     QStackedLayout *m_stack;
     TableView *m_table;
+    SummaryView *m_overview;
+    SummaryView *m_hosts;
     InstanceColumns *m_columns = nullptr;
     InstanceTimes *m_times = nullptr;
     EmptyState *m_nothingJoined;

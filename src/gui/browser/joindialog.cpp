@@ -61,10 +61,10 @@ JoinDialog::JoinDialog(const ConnectionString &connection, QWidget *parent)
     auto *cancel = m_ui->buttons->button(QDialogButtonBox::Cancel);
     cancel->setText(tr("&Cancel"));
     m_ui->divider->setBackgroundRole(QPalette::Mid);
-    m_ui->hostname->setPlaceholderText(localAddress());
+    m_ui->hostname->setPlaceholderText(tr("default: %1").arg(localAddress()));
     m_ui->protocol->setCompleter(
         new QCompleter(QStringList{u"http"_s, u"https"_s, u"grpc"_s, u"tcp"_s}, this));
-    m_ui->document->setPlaceholderText(u"version=2.4.1\nweight=10"_s);
+    m_ui->document->setPlaceholderText(tr("One per line, e.g. version=2.4.1"));
     m_ui->document->setFont(Theme::documentFont());
     m_ui->keyView->setPlaceholderText(tr("A preview of the key appears here."));
     m_ui->keyView->setFont(Theme::documentFont());

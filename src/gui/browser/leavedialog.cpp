@@ -13,6 +13,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QStyle>
 #include <QTreeWidget>
 #include <QVBoxLayout>
 
@@ -150,6 +151,8 @@ LeaveDialog::LeaveDialog(const QList<Instance> &instances, const QSet<InstanceId
                                : tr("&Deregister %n instances", nullptr, int(instances.size())),
                            QDialogButtonBox::AcceptRole);
     m_leave->setObjectName(u"leaveButton"_s);
+    m_leave->setProperty("destructive", true);
+    m_leave->style()->polish(m_leave); // for the style sheet to see the property
     auto *cancel = buttons->addButton(tr("&Cancel"), QDialogButtonBox::RejectRole);
     cancel->setDefault(true);
     layout->addWidget(buttons);

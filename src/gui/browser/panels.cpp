@@ -5,6 +5,8 @@
 #include "model/session/settings.h"
 
 #include <QAction>
+#include <QDataStream>
+#include <QEvent>
 #include <QScopedValueRollback>
 #include <QStackedWidget>
 #include <QStyle>
@@ -15,32 +17,40 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-/// Puts the widget there, unless it is there already.
-static void place(QSplitter &splitter, int index, QWidget *widget)
+/// Splitter states of settings format 2 have the details between the table and the tabs.
+static void restoreStack(QSplitter &splitter, const QByteArray &state)
 {
-    if (splitter.indexOf(widget) != index)
-        splitter.insertWidget(index, widget);
+    qint32 marker = 0, version = 0, count = 0, table = 0, details = 0, tabs = 0;
+    QDataStream stream(state);
+    stream >> marker >> version >> count >> table >> details >> tabs;
+    if (splitter.restoreState(state) && count == 3)
+        splitter.setSizes(
+            {std::min(table, QWIDGETSIZE_MAX) + std::min(details, QWIDGETSIZE_MAX), tabs});
 }
 
 Panels::Panels(QWidget *parent)
     : QSplitter(Qt::Horizontal, parent)
     // With their parents from the start: each move of a widget styles all that it has anew.
     , m_below(new QSplitter(Qt::Vertical, this))
-    , m_side(new QSplitter(Qt::Vertical, this))
+    , m_pages(new QStackedWidget(m_below))
+    , m_side(new QSplitter(Qt::Horizontal, m_pages))
     , m_tabs(new QTabWidget(m_below))
-    , m_servicesShown(addSwitch(u"services"_s, tr("&Services")))
+    , m_servicesShown(addSwitch(u"services"_s, tr("&Service tree")))
     , m_detailsShown(addSwitch(u"details"_s, tr("&Details")))
-    , m_tabsShown(addSwitch(u"tabs"_s, tr("&Journal and nodes")))
+    , m_tabsShown(addSwitch(u"tabs"_s, tr("&Journal")))
 {
     auto *separator = new QAction(this);
     separator->setSeparator(true);
     addAction(separator);
-    m_detailsAside = addSwitch(u"detailsAside"_s, tr("Details on the &right"));
-    m_tabsAside = addSwitch(u"tabsAside"_s, tr("Journal and &nodes on the right"));
+    m_detailsBelow = addSwitch(u"detailsBelow"_s, tr("Details &below the table"));
+    m_tabsAside = addSwitch(u"tabsAside"_s, tr("Journal on the &right"));
     for (QSplitter *splitter : {static_cast<QSplitter *>(this), m_below, m_side}) {
         splitter->setHandleWidth(1);
         splitter->setChildrenCollapsible(false);
     }
+    m_pages->addWidget(m_side);
+    m_pages->installEventFilter(this);
+    connect(m_pages, &QStackedWidget::currentChanged, this, &Panels::arrange);
     m_tabs->setElideMode(Qt::ElideRight);
     connect(m_tabs, &QTabWidget::currentChanged, this, [this] { fold(false); });
     connect(m_tabs, &QTabWidget::tabBarClicked, this, [this](int index) {
@@ -65,41 +75,44 @@ void Panels::setPanels(QWidget *services, QWidget *instances, QWidget *details)
     m_details = details;
     services->setMinimumWidth(Measures::characters(26)); // its names are to be read
     insertWidget(0, services);
-    m_below->insertWidget(0, instances);
-    m_below->insertWidget(1, details);
-    m_side->hide();
-    setSizes({Measures::units(270), Measures::units(1010), Measures::units(420)});
-    m_below->setSizes({Measures::units(300), Measures::units(260), Measures::units(150)});
-    setStretchFactor(0, 0);
+    m_side->addWidget(instances);
+    m_side->addWidget(details);
     setStretchFactor(1, 1);
-    setStretchFactor(2, 0);
-    m_below->setStretchFactor(0, 2);
-    m_below->setStretchFactor(1, 1);
-    m_below->setStretchFactor(2, 1);
+    m_below->setStretchFactor(0, 1);
+    setSizes({Measures::units(230), Measures::units(980)});
+    m_below->setSizes({Measures::units(400), Measures::units(140)});
+    m_side->setSizes({Measures::units(1500), Measures::units(800)}); // as proportions
 }
 
 void Panels::arrange()
 {
-    const bool isTab = m_isLow && m_tabsShown->isChecked() && !m_detailsAside->isChecked();
     const bool areTabsAside = m_tabsAside->isChecked();
-    if (isTab && m_tabs->indexOf(m_details) < 0)
-        m_tabs->addTab(m_details, tr("De&tails"));
-    else if (!isTab && m_detailsAside->isChecked())
-        place(*m_side, 0, m_details);
-    else if (!isTab)
-        place(*m_below, 1, m_details);
-    QSplitter &splitter = areTabsAside ? *m_side : *m_below;
-    place(splitter, splitter.count() - (splitter.indexOf(m_tabs) < 0 ? 0 : 1), m_tabs);
-
-    m_services->setVisible(m_servicesShown->isChecked());
-    if (isTab)
-        m_tabs->setTabVisible(m_tabs->indexOf(m_details), m_detailsShown->isChecked());
-    else
-        m_details->setVisible(m_detailsShown->isChecked());
+    if (QSplitter *splitter = areTabsAside ? this : m_below; splitter->indexOf(m_tabs) < 0)
+        splitter->addWidget(m_tabs);
+    m_services->setVisible(m_servicesShown->isChecked() && m_pages->currentWidget() == m_side);
     m_tabs->setVisible(m_tabsShown->isChecked());
-    m_side->setVisible((m_detailsAside->isChecked() && m_detailsShown->isChecked())
-                       || (areTabsAside && m_tabsShown->isChecked()));
+    placeDetails();
     fold(m_isLow && !areTabsAside);
+}
+
+void Panels::placeDetails()
+{
+    const bool isBelow = m_detailsBelow->isChecked() || m_pages->width() < Measures::units(860);
+    m_side->setOrientation(isBelow ? Qt::Vertical : Qt::Horizontal);
+    m_details->setVisible(m_detailsShown->isChecked() && !m_areDetailsEmpty);
+}
+
+void Panels::setDetailsEmpty(bool isEmpty)
+{
+    m_areDetailsEmpty = isEmpty;
+    placeDetails();
+}
+
+bool Panels::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::Resize && m_details)
+        placeDetails();
+    return QSplitter::eventFilter(watched, event);
 }
 
 void Panels::fold(bool folded)
@@ -141,8 +154,9 @@ void Panels::restore(const ViewSettings &view)
         action->setChecked(chosen.contains(action->objectName()));
     arrange();
     restoreState(view.columns.value());
-    m_below->restoreState(view.stack.value());
+    restoreStack(*m_below, view.stack.value());
     m_side->restoreState(view.side.value());
+    placeDetails();
 }
 
 void Panels::save(ViewSettings &view) const

@@ -3,18 +3,16 @@
 
 #include <QSplitter>
 
+class QStackedWidget;
 class QTabWidget;
 
 namespace EtcdRegistry {
 
 struct ViewSettings;
 
-/// Places the panels of a browser: the services at the left, and then the instances, with the
-/// details and the tabs below them or at their right, as the user likes. All but the instances can
-/// be hidden. Its actions are for a menu.
-///
-/// Where there is little height, the details are one of the tabs, and of the tabs only the titles
-/// are seen until the user chooses one.
+/// Places the panels of a browser: the tree on the left, then the current page, and the tabs below
+/// or beside it. On the first page the details are beside the table, or below it if there is little
+/// width. With little height the tabs are folded until one is clicked. The actions are for a menu.
 class Panels : public QSplitter
 {
     Q_OBJECT
@@ -23,30 +21,36 @@ public:
 
     QTabWidget *tabs() const { return m_tabs; }
     void setPanels(QWidget *services, QWidget *instances, QWidget *details);
-    void showTabs(); ///< even if they were hidden
+    QStackedWidget *pages() const { return m_pages; } ///< only the first has the tree beside it
+    void setDetailsEmpty(bool isEmpty);               ///< empty details take no room
+    void showTabs();                                  ///< even if they were hidden
 
     void restore(const ViewSettings &view);
     void save(ViewSettings &view) const;
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     QAction *addSwitch(const QString &id, const QString &text);
     void arrange();
+    void placeDetails();
     void fold(bool folded);
 
-    QSplitter *m_below; ///< the instances, and what is below them
-    QSplitter *m_side;
+    QSplitter *m_below; ///< the pages, and the tabs below them
+    QStackedWidget *m_pages;
+    QSplitter *m_side; ///< the table and the details
     QTabWidget *m_tabs;
     QWidget *m_services = nullptr;
     QWidget *m_details = nullptr;
     QAction *m_servicesShown;
     QAction *m_detailsShown;
     QAction *m_tabsShown;
-    QAction *m_detailsAside;
+    QAction *m_detailsBelow;
     QAction *m_tabsAside;
     bool m_isLow = false;
+    bool m_areDetailsEmpty = true;
     bool m_isFolded = false;
     QByteArray m_highState; ///< of m_below, when there was more height
 };

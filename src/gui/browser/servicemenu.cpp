@@ -5,6 +5,7 @@
 #include "gui/browser/servicetree.h"
 #include "gui/widgets/writeguards.h"
 #include "model/rows/servicestate.h"
+#include "model/session/alerts.h"
 #include "model/session/session.h"
 
 #include <QAction>
@@ -36,6 +37,28 @@ ServiceMenu::ServiceMenu(Session &session, ServiceTree &tree)
     connect(&session, &Session::guardsChanged, this, &ServiceMenu::updateActions);
     connect(&session, &Session::updated, this, &ServiceMenu::updateActions);
     updateActions();
+}
+
+QList<QAction *> ServiceMenu::actions() const
+{
+    return m_tree.actions();
+}
+
+void ServiceMenu::addAlertSwitch(Alerts &alerts)
+{
+    QAction *action = m_tree.addAction(tr("&Notify me about this service"));
+    action->setObjectName(u"notifyService"_s);
+    action->setCheckable(true);
+    connect(action, &QAction::triggered, this, [this, &alerts](bool enabled) {
+        alerts.setEnabled(enabled, m_tree.scope().serviceId());
+    });
+    const auto update = [this, action, &alerts] {
+        action->setEnabled(m_minimum->isEnabled() && !alerts.isEnabled());
+        action->setChecked(alerts.isEnabled() || alerts.isEnabled(m_tree.scope().serviceId()));
+    };
+    connect(&m_tree, &ServiceTree::scopeChanged, this, update);
+    connect(&alerts, &Alerts::choicesChanged, this, update);
+    update();
 }
 
 void ServiceMenu::updateActions()

@@ -7,6 +7,7 @@ class QAction;
 
 namespace EtcdRegistry {
 
+class Alerts;
 class ServiceTree;
 class Session;
 
@@ -16,6 +17,9 @@ class ServiceMenu : public QObject
     Q_OBJECT
 public:
     ServiceMenu(Session &session, ServiceTree &tree);
+
+    QList<QAction *> actions() const;
+    void addAlertSwitch(Alerts &alerts); ///< which must outlive the menu
 
 Q_SIGNALS:
     void joinRequested();

@@ -97,6 +97,14 @@ void ServiceTree::showServices(bool held, bool steady)
 {
     m_model.setSteady(steady);
     m_model.setServices(m_services, m_matching, held);
+    if (const bool isFlat = m_model.isFlat(); isFlat == rootIsDecorated()) {
+        setRootIsDecorated(!isFlat);
+        setRowHidden(0, {}, isFlat);
+        if (isFlat)
+            expandAll();
+        setItemsExpandable(!isFlat);
+        selectScope();
+    }
     m_newButton->setCount(m_model.waiting(),
                           tr("Show %n new services", nullptr, m_model.waiting()));
     if (!held)
@@ -153,7 +161,7 @@ void ServiceTree::selectScope()
     const QScopedValueRollback following(m_following, true);
     const QModelIndex index =
         m_scope.nameSpace ? m_model.find(*m_scope.nameSpace, m_scope.service, m_scope.registry)
-                          : m_model.index(0, 0);     // that of all services
+                          : m_model.index(m_model.isFlat() ? 1 : 0, 0); // that of all services
     if (!index.isValid() && m_model.waiting() > 0) { // it may be among those that wait
         showServices(m_held, false);
         return selectScope();

@@ -72,7 +72,7 @@ QLineEdit *ProfileDialog::addLine(const QString &label, const QString &placehold
 
 void ProfileDialog::addMain(const Profile &profile, const QStringList &folders)
 {
-    m_name = addLine(tr("Na&me"), tr("Shop, Europe"));
+    m_name = addLine(tr("Na&me"), tr("e.g. prod-eu"));
     m_name->setText(profile.name);
     m_folder = new QComboBox;
     m_folder->setEditable(true);
@@ -96,7 +96,8 @@ void ProfileDialog::addMain(const Profile &profile, const QStringList &folders)
     m_color->setCurrentIndex(std::max(0, m_color->findData(profile.color)));
     m_form->addRow(tr("C&olour"), m_color);
 
-    m_connection = addLine(tr("Co&nnection"), u"10.0.0.1:2379,10.0.0.2:2379/shop"_s);
+    m_connection =
+        addLine(tr("Co&nnection"), tr("e.g. %1").arg("10.0.0.1:2379,10.0.0.2:2379/shop"_L1));
     m_connection->setText(profile.connection);
     m_connection->setCursorPosition(0); // the hosts are what tells it from others
     m_message = new FieldMessage;
@@ -164,8 +165,9 @@ void ProfileDialog::addOptions()
         secret->setEnabled(Keychain::isBuiltIn());
     }
     addOption(tr("TLS ser&ver name"), &ConnectionString::serverName, tr("defaults to host"));
-    addOption(tr("Pro&xy"), &ConnectionString::proxy, u"socks5://127.0.0.1:1080"_s);
-    addOption(tr("SS&H tunnel"), &ConnectionString::tunnel, tr("ops@bastion"));
+    addOption(tr("Pro&xy"), &ConnectionString::proxy,
+              tr("e.g. %1").arg("socks5://127.0.0.1:1080"_L1));
+    addOption(tr("SS&H tunnel"), &ConnectionString::tunnel, tr("e.g. ops@bastion"));
 }
 
 /// Shows what the user has typed as the connection in the fields below it. They are disabled while

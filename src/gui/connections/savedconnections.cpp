@@ -12,7 +12,6 @@
 #include "model/base/savefile.h"
 #include "model/connections/etcdctlvariables.h"
 #include "model/connections/keychain.h"
-#include "model/connections/sessionsecrets.h"
 
 #include <QFileDialog>
 #include <QHBoxLayout>
@@ -243,14 +242,7 @@ void SavedConnections::edit(const Profile &profile, const QString &formerName)
     auto *dialog = new ProfileDialog(profile, folders, window());
     connect(dialog, &ProfileDialog::testRequested, dialog,
             [dialog, formerName](const ConnectionString &typed) {
-                ConnectionString connection = typed;
-                if (!connection.credentials) { // the keychain may know more
-                    const auto secrets = std::make_shared<SessionSecrets>(formerName);
-                    connect(secrets.get(), &SessionSecrets::wanted, secrets.get(),
-                            [known = secrets.get()](auto secret) { known->answer(secret, {}); });
-                    connection.credentials = secrets;
-                }
-                (new TestDialog(connection, dialog))->open();
+                testConnection(typed, formerName, dialog);
             });
     connect(dialog, &ProfileDialog::saveRequested, this,
             [=, this](const Profile &saved, const ProfileDialog::Secrets &secrets) {

@@ -4,7 +4,9 @@
 #include "base/connectionstring.h"
 #include "base/plaintext.h"
 #include "doctor/connectiontest.h"
+#include "gui/connections/testdialog.h"
 #include "gui/style/colors.h"
+#include "gui/style/icons.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/rowdelegate.h"
 #include "gui/widgets/scrollview.h"
@@ -49,6 +51,13 @@ QString examplesText(const QPalette &palette)
            + u"</table>"_s;
 }
 
+/// A page in a hidden tab must not take the keyboard from the visible one.
+void focusIfShown(QWidget *widget)
+{
+    if (widget->isVisibleTo(widget->window()))
+        widget->setFocus();
+}
+
 } // namespace
 
 StartPage::StartPage(QWidget *parent)
@@ -71,17 +80,23 @@ StartPage::StartPage(QWidget *parent)
     m_ui->title->setFont(large);
     QFont strong = m_ui->recentCaption->font();
     strong.setWeight(QFont::DemiBold);
-    m_ui->recentCaption->setFont(strong);
+    for (QLabel *caption : {m_ui->connectCaption, m_ui->recentCaption, m_ui->demoCaption})
+        caption->setFont(strong);
+    m_ui->purpose->setForegroundRole(QPalette::PlaceholderText);
     m_ui->examples->setTextFormat(Qt::RichText);
     m_ui->examples->setWordWrap(true);
     m_ui->understood->setAccessibleName(tr("Parsed connection"));
-    m_ui->examples->setText(examplesText(palette()));
+    showThemedParts();
     m_ui->advice->setFixedHeight(adviceRows * (fontMetrics().height() + 2 * Measures::hairGap()));
 
     connect(m_ui->connectionField, &QLineEdit::textChanged, this, &StartPage::refresh);
     connect(m_ui->connectionField, &QLineEdit::textChanged, this, [this] { m_profile = {}; });
-    connect(m_ui->saveButton, &QPushButton::clicked, this,
-            [this] { m_ui->saved->create(m_ui->connectionField->text().trimmed()); });
+    connect(m_ui->saveButton, &QPushButton::clicked, this, [this] { save(typed().trimmed()); });
+    connect(m_ui->testButton, &QPushButton::clicked, this, [this] {
+        if (const auto connection = ConnectionString::parse(typed()))
+            testConnection(*connection, m_profile.name, window());
+    });
+    connect(m_ui->saved, &SavedConnections::profileSaved, this, &StartPage::profileSaved);
     connect(m_ui->saved, &SavedConnections::profileSaved, this,
             [this](const Profile &profile, const QString &from) {
                 if (from.isEmpty() || from != typed().trimmed())
@@ -93,7 +108,6 @@ StartPage::StartPage(QWidget *parent)
     connect(m_ui->connectionField, &QLineEdit::returnPressed, this, &StartPage::requestConnection);
     connect(m_ui->connectButton, &QPushButton::clicked, this, &StartPage::requestConnection);
     connect(m_ui->cancelButton, &QPushButton::clicked, this, &StartPage::cancelRequested);
-    connect(m_ui->backButton, &QPushButton::clicked, this, &StartPage::backRequested);
     connect(m_ui->demoButton, &QPushButton::clicked, this, &StartPage::requestDemo);
     connect(m_ui->retryButton, &QPushButton::clicked, this,
             [this] { m_demoAsked ? requestDemo() : requestConnection(); });
@@ -123,7 +137,6 @@ StartPage::StartPage(QWidget *parent)
     setFocusProxy(m_ui->connectionField);
     setRecent({});
     setBusy(false);
-    setBack({});
     clearError();
     refresh();
 }
@@ -188,11 +201,12 @@ void StartPage::setBusy(bool busy)
         part->setEnabled(!busy);
     m_ui->connectButton->setText(busy && !m_demoAsked ? tr("Connecting...") : tr("Co&nnect"));
     m_ui->demoButton->setText(busy && m_demoAsked ? tr("Starting...")
-                                                  : tr("S&tart a demo session"));
+                                                  : tr("Start a de&mo session"));
     m_ui->cancelButton->setVisible(busy);
     m_ui->saveButton->setVisible(!busy);
+    m_ui->testButton->setVisible(!busy);
     if (busy)
-        return m_ui->cancelButton->setFocus();
+        return focusIfShown(m_ui->cancelButton);
     m_patience.stop();
     m_test.reset();
     m_ui->demoHelp->clear();
@@ -232,29 +246,21 @@ void StartPage::setConnected()
     m_ui->missingEtcd->hide();
 }
 
-void StartPage::setBack(const QString &name)
-{
-    const int widest = Measures::characters(40);
-    const QString text = fontMetrics().elidedText(name, Qt::ElideMiddle, widest);
-    m_ui->backButton->setText(tr("&Back to %1").arg(QString(text).replace(u'&', u"&&"_s)));
-    m_ui->backButton->setVisible(!name.isEmpty());
-}
-
 void StartPage::changeEvent(QEvent *event)
 {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::StyleChange) // the text has colours and lengths of its own
-        m_ui->examples->setText(examplesText(palette()));
+    if (event->type() == QEvent::StyleChange)
+        showThemedParts();
 }
 
-/// Escape cancels connecting or, if the page is not busy, leads back to the open connection.
+/// Escape cancels connecting or, if the page is not busy, leads back to the previous tab.
 void StartPage::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() != Qt::Key_Escape)
         QWidget::keyPressEvent(event);
     else if (m_busy)
         Q_EMIT cancelRequested();
-    else if (!m_ui->backButton->isHidden())
+    else
         Q_EMIT backRequested();
 }
 
@@ -263,7 +269,7 @@ void StartPage::showError(const QString &message)
     setBusy(false);
     m_ui->outcome->say(Kind::Error, message);
     m_ui->retryButton->show();
-    m_demoAsked ? m_ui->demoButton->setFocus() : m_ui->connectionField->setFocus();
+    m_demoAsked ? focusIfShown(m_ui->demoButton) : focusIfShown(m_ui->connectionField);
 }
 
 void StartPage::askForEtcd(const QString &message)
@@ -295,6 +301,7 @@ void StartPage::refresh()
     const QString text = m_ui->connectionField->text();
     const auto connection = ConnectionString::parse(text);
     m_ui->saveButton->setEnabled(connection.has_value());
+    m_ui->testButton->setEnabled(connection.has_value());
     m_ui->examples->setVisible(!connection);
     m_ui->understood->setVisible(connection.has_value());
     if (text.trimmed().isEmpty())
@@ -350,6 +357,18 @@ void StartPage::removeRecent(const QString &connection)
     rest.removeAll(connection);
     setRecent(rest);
     Q_EMIT recentRemoved(connection);
+}
+
+void StartPage::save(const QString &connection)
+{
+    m_ui->saved->create(connection);
+}
+
+void StartPage::showThemedParts()
+{
+    m_ui->logo->setPixmap(
+        Theme::applicationIcon().pixmap(3 * Theme::iconSize(), devicePixelRatio()));
+    m_ui->examples->setText(examplesText(palette()));
 }
 
 } // namespace EtcdRegistry

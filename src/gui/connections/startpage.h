@@ -41,8 +41,7 @@ public:
     void setConnected();   ///< clears the field, which may have a password
     QString typed() const; ///< into the field
     void setTyped(const QString &connection);
-    /// Sets the name of the cluster that a button leads back to; empty: there is no connection.
-    void setBack(const QString &name);
+    void save(const QString &connection);    ///< opens the editor for a new saved connection
     void showError(const QString &message);  ///< with a button to try again
     void askForEtcd(const QString &message); ///< instead of an error: a demo takes one
 
@@ -50,6 +49,7 @@ Q_SIGNALS:
     void connectRequested(const QString &connectionString); ///< a valid one, as typed
     void profileRequested(const EtcdRegistry::Profile &profile);
     void demoRequested();
+    void profileSaved(const EtcdRegistry::Profile &profile);
     void cancelRequested(); ///< while busy
     void backRequested();
     void recentRemoved(const QString &connection); ///< the user removed it from the list
@@ -60,6 +60,7 @@ protected:
 
 private:
     void refresh();
+    void showThemedParts();
     void requestConnection();
     void requestDemo();
     void requestProfile(const Profile &profile);

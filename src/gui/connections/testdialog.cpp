@@ -2,13 +2,16 @@
 #include "gui/connections/testdialog.h"
 
 #include "base/plaintext.h"
+#include "gui/page/secretdialog.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/rowdelegate.h"
+#include "model/connections/sessionsecrets.h"
 #include "model/facts/connectionfacts.h"
 
 #include <QDialogButtonBox>
 #include <QHeaderView>
+#include <QPointer>
 #include <QPushButton>
 #include <QTreeWidget>
 #include <QVBoxLayout>
@@ -70,6 +73,30 @@ void TestDialog::add(const ConnectionTest::Outcome &outcome)
                                   tr("%1 ms").arg(outcome.took.count())});
     if (outcome.error)
         m_result->say(FieldMessage::Kind::Error, outcome.error->message());
+}
+
+void testConnection(ConnectionString connection, const QString &profile, QWidget *parent)
+{
+    const auto secrets = std::make_shared<SessionSecrets>(profile);
+    if (!connection.credentials)
+        connection.credentials = secrets;
+    const auto dialog = std::make_shared<QPointer<QDialog>>();
+    const auto prompt = [dialog, known = secrets.get()](Credentials::Secret secret) {
+        if (!*dialog)
+            return;
+        const bool isPassword = secret == Credentials::Secret::Password;
+        auto *question = new SecretDialog(isPassword ? TestDialog::tr("&Password")
+                                                     : TestDialog::tr("Key &passphrase"),
+                                          false, false, *dialog);
+        QObject::connect(question, &SecretDialog::answered, known,
+                         [known, secret](const QString &text) { known->answer(secret, text); });
+        question->open();
+    };
+    // Queued, because the test starts in the dialog's constructor.
+    QObject::connect(secrets.get(), &SessionSecrets::wanted, secrets.get(), prompt,
+                     Qt::QueuedConnection);
+    *dialog = new TestDialog(connection, parent);
+    (*dialog)->open();
 }
 
 } // namespace EtcdRegistry

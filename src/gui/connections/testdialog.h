@@ -27,4 +27,8 @@ private:
     ConnectionTest m_test;
 };
 
+/// Opens a TestDialog. A secret that the connection lacks is read from the keychain entry of the
+/// saved connection `profile`, if there is one, or else prompted for.
+void testConnection(ConnectionString connection, const QString &profile, QWidget *parent);
+
 } // namespace EtcdRegistry

@@ -29,16 +29,12 @@ void paintLight(QPainter &painter, EffectButton::Light light, const QPalette &pa
         painter.drawPolyline(QPolygonF{QPointF(-2.8, 0.2), QPointF(-0.8, 2.3), QPointF(2.9, -2.2)});
         return;
     }
-    const bool isWaiting = light == EffectButton::Light::Waiting;
-    painter.setPen(QPen(isWaiting ? role(Role::Accent) : palette.color(QPalette::Dark), 1.2));
-    painter.setBrush(Qt::NoBrush);
-    painter.drawEllipse(QPointF(), radius, radius);
-    if (!isWaiting)
+    if (light != EffectButton::Light::Waiting)
         return;
     painter.setPen(Qt::NoPen);
     painter.setBrush(role(Role::Accent));
-    for (const double x : {-2.6, 0.0, 2.6})
-        painter.drawEllipse(QPointF(x, 0), 0.9, 0.9);
+    for (const double x : {-4.0, 0.0, 4.0})
+        painter.drawEllipse(QPointF(x, 0), 1.3, 1.3);
 }
 
 } // namespace

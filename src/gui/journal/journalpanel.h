@@ -32,7 +32,8 @@ public:
     /// The controls that filter and export the journal. They belong in the corner of the tab bar,
     /// where they take no room from the entries.
     QWidget *tools() const { return m_tools; }
-    void takeTools(); ///< shows them above the entries
+    void takeTools();  ///< shows them above the entries
+    void showNewest(); ///< and follows new entries again
 
     /// Writes the entries that pass the filter, in the format that the file's suffix names. Returns
     /// at once; the panel later says whether the file was written.
@@ -53,7 +54,6 @@ private:
     void clearFilter();
     bool isReading() const;
     void inserted(int first, int last);
-    void showNewest();
     void countNew(int count);
     void updatePage();
     void selectionChanged();

@@ -56,7 +56,7 @@ CloseDialog::CloseDialog(int held, const QString &clusterName, bool closing, QWi
     }
     buttons->addButton(tr("&Cancel"), QDialogButtonBox::RejectRole);
     first->setDefault(true);
-    first->setProperty("primary", true);
+    first->setProperty(held == 0 ? "primary" : "destructive", true);
     first->style()->polish(first); // for the style sheet to see the property
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 

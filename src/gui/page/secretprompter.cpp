@@ -37,6 +37,12 @@ void SecretPrompter::prompt(Credentials::Secret secret)
 {
     if (m_page.state() == SessionPage::State::Ended)
         return;
+    if (!m_page.isCurrent()) { // else it could take the keys of another cluster's password
+        connect(
+            &m_page, &SessionPage::becameCurrent, this, [this, secret] { prompt(secret); },
+            Qt::SingleShotConnection);
+        return Q_EMIT postponed();
+    }
     const ConnectionString &connection = m_page.connection();
     const bool isPassword = secret == Credentials::Secret::Password;
     const bool canKeep = !m_page.profile().name.isEmpty() && Keychain::isBuiltIn();

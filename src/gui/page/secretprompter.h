@@ -28,6 +28,7 @@ public:
 
 Q_SIGNALS:
     void keychainFailed(const QString &message);
+    void postponed(); ///< a prompt waits for the page's tab to be selected
 
 private:
     void prompt(Credentials::Secret secret);

@@ -7,11 +7,10 @@
 #include "gui/browser/commands.h"
 #include "gui/browser/filterfield.h"
 #include "gui/browser/instancepanel.h"
+#include "gui/browser/servicemenu.h"
 #include "gui/browser/statechips.h"
 #include "gui/demo/demopanel.h"
-#include "gui/page/closedialog.h"
 #include "gui/page/clusternotices.h"
-#include "gui/page/noticearea.h"
 #include "gui/page/recordings.h"
 #include "gui/page/secretprompter.h"
 #include "gui/scenario/scenarios.h"
@@ -22,7 +21,7 @@
 #include "layout/layouts.h"
 #include "model/facts/connectionfacts.h"
 #include "model/facts/statustext.h"
-#include "model/rows/weburls.h"
+#include "model/session/alerts.h"
 #include "model/session/clusterguard.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
@@ -50,14 +49,17 @@ SessionPage::SessionPage(Settings &settings, QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(0);
-    auto *area = new NoticeArea(this);
-    area->add(m_paused);
-    area->add(m_trouble);
-    layout->addWidget(area);
-    layout->addWidget(m_notice);
-    layout->addWidget(m_guardNotice);
+    // Below the browser, so that a notice neither covers rows nor moves them.
+    for (NoticeBar *bar : {m_notice, m_guardNotice, m_paused, m_trouble})
+        layout->addWidget(bar);
     m_trouble->setObjectName(u"trouble"_s);
-    m_paused->setProperty("top", true);
+    m_paused->setProperty("paused", true);
+    const auto apply = [this] { applySettings(); };
+    settings.journalIsKept.onChange(this, apply);
+    settings.journalFolder.onChange(this, apply);
+    settings.journalSize.onChange(this, apply);
+    settings.journalDays.onChange(this, apply);
+    settings.leaseBudget.onChange(this, apply);
     setUpTools();
 }
 
@@ -81,8 +83,12 @@ void SessionPage::setUpTools()
     m_filter->setMinimumWidth(Measures::characters(23));
     m_filter->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     row->addWidget(m_filter);
-    connect(m_chips, &StateChips::chosenByUser, this,
-            [this](std::optional<InstanceState> state) { m_browser->setStateFilter(state); });
+    connect(m_chips, &StateChips::chosenByUser, this, [this](std::optional<InstanceState> state) {
+        m_browser->setPage(Browser::Page::Services);
+        m_browser->setStateFilter(state);
+    });
+    connect(m_filter, &QLineEdit::textEdited, this,
+            [this] { m_browser->setPage(Browser::Page::Services); });
     connect(m_filter, &FilterField::resultsWanted, this,
             [this] { m_browser->instances()->enter(); });
     connect(m_filter, &FilterField::faultChanged, this, [this](const QString &fault) {
@@ -107,22 +113,25 @@ void SessionPage::open(const ConnectionString &connection, const Profile &profil
         m_secrets = new SecretPrompter(*this, complete.credentials.get());
         connect(m_secrets, &SecretPrompter::keychainFailed, this,
                 [this](const QString &message) { m_notice->show(message, tr("&Dismiss"), [] {}); });
+        connect(m_secrets, &SecretPrompter::postponed, this, &SessionPage::signInNeeded);
         complete.credentials = m_secrets->credentials();
     }
     openAs(complete);
 }
 
+QString SessionPage::name() const
+{
+    if (m_demo)
+        return tr("demo cluster");
+    if (m_profile.name.isEmpty())
+        return clusterName(m_connection);
+    const LayoutDescription *layout = descriptionOf(m_connection);
+    return layout ? tr("%1 (%2)").arg(m_profile.name, layout->title) : m_profile.name;
+}
+
 void SessionPage::nameIt()
 {
-    if (m_demo) {
-        m_title = tr("demo cluster");
-        return;
-    }
-    const LayoutDescription *layout = descriptionOf(m_connection);
-    const bool isSaved = !m_profile.name.isEmpty();
-    m_title = isSaved ? m_profile.name : clusterName(m_connection);
-    if (layout && isSaved)
-        m_title = tr("%1 (%2)").arg(m_title, layout->title);
+    m_title = name();
     if (m_session->isReadOnly())
         m_title = tr("%1 (read-only)").arg(m_title);
     if (isProduction())
@@ -172,6 +181,7 @@ void SessionPage::startSession(const ConnectionString &connection)
         m_session.release()->deleteLater(); // a signal of it may have led to this call
     }
     m_session = std::make_unique<Session>(connection, journalFolder());
+    m_session->setBackground(!m_isCurrent);
     nameIt();
     applySettings();
     connect(m_session.get(), &Session::freshnessChanged, this, &SessionPage::follow);
@@ -218,6 +228,7 @@ void SessionPage::follow()
         makeCommands();
         makeGuard();
         makeBrowser();
+        makeAlerts();
         restoreFilter();
     }
     if (!connecting) {
@@ -249,11 +260,29 @@ void SessionPage::makeCommands()
         connect(m_session.get(), signal, this, &SessionPage::statusChanged);
 }
 
+void SessionPage::makeAlerts()
+{
+    m_alerts = new Alerts(*m_session, m_settings.alerts(m_profile.name, m_connection), this);
+    m_browser->serviceMenu()->addAlertSwitch(*m_alerts);
+    connect(m_alerts, &Alerts::choicesChanged, this, [this] {
+        if (!m_demo)
+            m_settings.setAlerts(m_profile.name, m_connection, m_alerts->choices());
+    });
+}
+
+void SessionPage::setProfile(const Profile &profile)
+{
+    m_profile = profile;
+    makeGuard();
+    showGuards();
+}
+
 void SessionPage::makeGuard()
 {
     if (m_demo) // a private cluster, which no saved connection leads to
         return;
-    connect(m_session.get(), &Session::guardsChanged, this, &SessionPage::showGuards);
+    connect(m_session.get(), &Session::guardsChanged, this, &SessionPage::showGuards,
+            Qt::UniqueConnection);
     m_clusterGuard = std::make_unique<ClusterGuard>(*m_session, m_profile, m_settings);
     const auto explain = [this] {
         m_guardNotice->setNextStep(m_clusterGuard->notice().waiver,
@@ -288,14 +317,9 @@ void SessionPage::tellPaused()
 }
 
 /// Called while the first listing is on its way, so that its rows are shown as soon as they arrive.
-/// A browser that is there already is replaced.
 void SessionPage::makeBrowser()
 {
-    std::unique_ptr<Browser> before(m_browser);
     m_browser = new Browser(*m_session, m_settings, viewName(), this);
-    if (before)
-        m_browser->resemble(*before);
-    before.reset(); // its notices would clear those of the new one
     if (m_demo) {
         auto *panel = new DemoPanel(*m_demo, *m_session);
         m_browser->addColumn(panel);
@@ -316,6 +340,7 @@ void SessionPage::makeBrowser()
         Q_EMIT registryRequested(other);
     });
     connect(m_browser, &Browser::leaveRequested, m_commands, &Commands::leave);
+    connect(m_browser->instances(), &InstancePanel::filterRequested, m_filter, &QLineEdit::setText);
     connect(m_browser, &Browser::clearFilterRequested, this, &SessionPage::clearFilter);
     connect(m_browser, &Browser::selectionChanged, this, &SessionPage::offersChanged);
     connect(m_commands, &Commands::joined, m_browser, &Browser::chooseJoined);
@@ -341,22 +366,6 @@ void SessionPage::chooseState(std::optional<InstanceState> state)
     m_browser->setStateFilter(state);
 }
 
-void SessionPage::speakAnew()
-{
-    nameIt();
-    m_commands->setClusterName(m_title);
-    const QString filter = m_filter->text();
-    const auto state = m_chips->chosen();
-    saveView();
-    delete m_tools->layout();
-    qDeleteAll(m_tools->findChildren<QWidget *>(Qt::FindDirectChildrenOnly));
-    setUpTools();
-    makeBrowser();
-    m_filter->setText(filter);
-    chooseState(state);
-    tellPaused();
-}
-
 void SessionPage::saveView()
 {
     if (!m_browser || isDemo())
@@ -373,6 +382,7 @@ void SessionPage::deleteBrowser()
     saveView();
     m_clusterGuard.reset();
     delete std::exchange(m_browser, nullptr);
+    delete std::exchange(m_alerts, nullptr);
     delete std::exchange(m_commands, nullptr);
     delete std::exchange(m_scenarios, nullptr);
     delete std::exchange(m_recordings, nullptr);
@@ -397,44 +407,6 @@ void SessionPage::end()
     deleteLater();
 }
 
-bool SessionPage::asksBeforeClosing() const
-{
-    return m_state == State::Open
-           && (!m_session->registry().registrations().isEmpty() || m_scenarios->isUnsaved()
-               || m_commands->isLeaving());
-}
-
-void SessionPage::whenClosable(bool closing, const std::function<void()> &next)
-{
-    const auto again = [this, closing, next] { whenClosable(closing, next); };
-    if (m_commands && m_commands->isLeaving())
-        return m_commands->whenLeft(again);
-    if (m_scenarios && m_scenarios->isUnsaved())
-        return m_scenarios->whenSaved(again);
-    const auto held =
-        m_session && !m_session->isReadOnly() ? m_session->registry().registrations().size() : 0;
-    const bool asks = m_settings.confirmClosing.value() || isProduction();
-    if (held == 0 && (closing || !asks || m_state != State::Open))
-        return next();
-    const auto leave = [this, closing, next] {
-        auto *answer = new QObject(m_session.get()); // lives until the answer
-        connect(m_session.get(), &Session::leftAll, answer, next);
-        connect(m_session.get(), &Session::leavingFailed, answer,
-                [this, closing, next, answer](const QString &why) {
-                    answer->deleteLater();
-                    m_notice->show(why, closing ? tr("Close an&yway") : tr("Disconnect an&yway"),
-                                   next);
-                });
-        m_session->leaveAll();
-    };
-    if (!asks)
-        return leave();
-    auto *dialog = new CloseDialog(int(held), m_title, closing, this);
-    connect(dialog, &CloseDialog::expireChosen, this, next);
-    connect(dialog, &CloseDialog::leaveChosen, this, leave);
-    dialog->open();
-}
-
 // ---- what the window shows of the page
 
 DemoPanel *SessionPage::demoPanel() const
@@ -453,48 +425,6 @@ QString SessionPage::identity() const
     return isDemo() || !m_session ? m_title : m_connection.toString();
 }
 
-SessionPage::Offers SessionPage::offers() const
-{
-    if (m_state != State::Open)
-        return {};
-    const InstancePanel *instances = m_browser->instances();
-    Offers offers = Offer::Page;
-    offers.setFlag(Offer::Selection, instances->isAnySelected([](const Row &) { return true; }));
-    offers.setFlag(Offer::Registered, instances->isAnySelected([](const Row &row) {
-        return row.state != InstanceState::Down;
-    }));
-    offers.setFlag(Offer::Document, instances->isAnySelected(
-                                        [](const Row &row) { return row.instance->isObject(); }));
-    offers.setFlag(Offer::WebUrl, instances->isAnySelected([](const Row &row) {
-        return webUrl(row.instance->url).has_value();
-    }));
-    offers.setFlag(Offer::Held, instances->isAnySelected([](const Row &row) { return row.ours; }));
-    offers.setFlag(Offer::RunningScenario, m_scenarios->isRunning());
-    offers.setFlag(Offer::Demo, isDemo());
-    offers.setFlag(Offer::Recording, isDemo() && m_recordings->isRecording());
-    offers.setFlag(Offer::Playing, isDemo() && m_recordings->isPlaying());
-    offers.setFlag(Offer::Registration, !m_session->registry().registrations().isEmpty());
-    return offers;
-}
-
-SessionPage::Refusals SessionPage::refusals() const
-{
-    if (m_state != State::Open)
-        return {};
-    Refusals refusals{.scope = m_browser->writeRefusal(), .connection = m_session->writeRefusal()};
-    refusals.selection = refusals.scope; // if nothing is selected
-    m_browser->instances()->isAnySelected([&](const Row &row) {
-        refusals.selection = m_session->writeRefusal(row.instance->registry);
-        return !refusals.selection.isEmpty();
-    });
-    return refusals;
-}
-
-QList<Row> SessionPage::selectedRows() const
-{
-    return m_browser->instances()->selectedRows();
-}
-
 void SessionPage::fitTools(int width)
 {
     m_chips->fit(width - m_filter->minimumWidth() - 3 * Measures::wideGap());
@@ -502,6 +432,7 @@ void SessionPage::fitTools(int width)
 
 void SessionPage::focusFilter()
 {
+    m_browser->setPage(Browser::Page::Services);
     m_filter->setFocus(Qt::ShortcutFocusReason);
     m_filter->selectAll();
 }
@@ -509,6 +440,7 @@ void SessionPage::focusFilter()
 void SessionPage::showHeld()
 {
     m_browser->setScope({});
+    m_browser->instances()->setMode(InstancePanel::Mode::Instances);
     chooseState(std::nullopt);
     m_filter->setText(u"held:yes"_s);
 }

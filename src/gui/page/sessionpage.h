@@ -3,8 +3,10 @@
 
 #include "base/connectionstring.h"
 #include "model/connections/profile.h"
+#include "model/facts/statustext.h"
 #include "model/rows/row.h"
 
+#include <QPointer>
 #include <QWidget>
 
 #include <functional>
@@ -12,6 +14,7 @@
 
 namespace EtcdRegistry {
 
+class Alerts;
 class Browser;
 class ClusterGuard;
 class Commands;
@@ -58,6 +61,7 @@ public:
         Recording = 1 << 8,    ///< the demo is recorded
         Playing = 1 << 9,      ///< a recorded demo is played
         Registered = 1 << 10,  ///< a chosen instance is still registered
+        Unsaved = 1 << 11,     ///< the connection could be saved
     };
     Q_DECLARE_FLAGS(Offers, Offer)
 
@@ -76,8 +80,6 @@ public:
     /// connection lacks, when the cluster wants them.
     void open(const ConnectionString &connection, const Profile &profile = {});
     void openDemo(const DemoOptions &options);
-    /// For another page of the same connection, which may take this one's place.
-    void saveView();
     /// Deletes the browser at once, and the session, the demo cluster and the page itself from the
     /// event loop: a signal of one of them may have led to this call.
     void end();
@@ -88,8 +90,15 @@ public:
     bool asksBeforeClosing() const; ///< there is an unsaved scenario, or a registration
 
     State state() const { return m_state; }
-    const QString &title() const { return m_title; } ///< the cluster's name for users
+    const QString &title() const { return m_title; } ///< name() with its guards, for dialogs
+    QString name() const;
     const Profile &profile() const { return m_profile; }
+    void setProfile(const Profile &profile); ///< the connection has been saved under this name
+    /// The sign of the worst state of the cluster and its services, and the same in words.
+    StatusText health() const;
+    /// Whether its tab is the visible one. If not, its dialogs and password prompts wait.
+    bool isCurrent() const { return m_isCurrent; }
+    void setCurrent(bool isCurrent);
     /// As the user gave it, with the secrets that were typed since.
     const ConnectionString &connection() const { return m_connection; }
     /// The connection string without its password; the title for a demo cluster, which can't be
@@ -107,13 +116,11 @@ public:
     Browser *browser() const { return m_browser; } ///< not null from listed() on, like the next two
     Commands *commands() const { return m_commands; }
     Scenarios *scenarios() const { return m_scenarios; }
+    Alerts *alerts() const { return m_alerts; }
     Recordings *recordings() const { return m_recordings; } ///< null unless it is a demo
 
     /// The state chips and the filter field, for the window's tool bar; deleted with the page.
     QWidget *tools() const { return m_tools; }
-    /// Makes what it shows anew, in the language that is spoken now. Nothing that runs stops.
-    void speakAnew();
-    void applySettings();     ///< of the journal, and the lease budget
     void fitTools(int width); ///< that they may take, in pixels
     void focusFilter();
     void showHeld(); ///< only that, in all services
@@ -130,12 +137,14 @@ Q_SIGNALS:
     void failed(const QString &message);
     void offersChanged(); ///< or refusals()
     void titleChanged();
+    void becameCurrent();
+    void signInNeeded();               ///< while it is not current
     void done(const QString &message); ///< see Commands::done()
     void statusChanged();              ///< the session's status, which the status line shows
     void joinRequested();
     void demoRequested();       ///< another one, as this one has ended
     void registriesRequested(); ///< the user looks for other frameworks' services
-    /// Another registry on the same cluster is to take this one's place.
+    /// Another registry on the same cluster is to be opened.
     void registryRequested(const EtcdRegistry::ConnectionString &registry);
 
 private:
@@ -152,11 +161,17 @@ private:
     void deleteBrowser(); ///< and what else acts on the session
     void setUpTools();
     void nameIt();
+    void applySettings(); ///< of the journal, and the lease budget
+    void saveView();
+    void makeAlerts();
+    qsizetype registrationsAtStake() const;
     QString viewName() const;      ///< under which the settings keep the view; empty: they don't
     QString journalFolder() const; ///< empty: it is not kept
 
     Settings &m_settings;
     State m_state = State::Opening;
+    bool m_isCurrent = true;
+    QList<QPointer<QWidget>> m_hiddenDialogs;
     QString m_title;
     Profile m_profile;
     ConnectionString m_connection;
@@ -174,6 +189,7 @@ private:
     Browser *m_browser = nullptr;
     Commands *m_commands = nullptr;
     Scenarios *m_scenarios = nullptr;
+    Alerts *m_alerts = nullptr;
     Recordings *m_recordings = nullptr;
 };
 

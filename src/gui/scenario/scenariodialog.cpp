@@ -52,17 +52,6 @@ ScenarioDialog::ScenarioDialog(const ConnectionString &connection, QWidget *pare
 
 ScenarioDialog::~ScenarioDialog() = default;
 
-void ScenarioDialog::changeEvent(QEvent *event)
-{
-    QDialog::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange)
-        return;
-    m_ui->retranslateUi(this);
-    setPath(m_path);
-    m_ui->editor->check();
-    showState(m_state, m_ui->progress->text());
-}
-
 void ScenarioDialog::run()
 {
     if (m_ui->editor->check()) {

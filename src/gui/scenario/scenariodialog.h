@@ -39,8 +39,6 @@ public:
     void reject() override;
 
 protected:
-    void changeEvent(QEvent *event) override;
-
 Q_SIGNALS:
     void runRequested(const EtcdRegistry::Scenario &scenario);
     void stopRequested();

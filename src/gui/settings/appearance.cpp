@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "gui/settings/appearance.h"
 
+#include "gui/actions/actions.h"
 #include "gui/style/measures.h"
 #include "gui/style/motion.h"
 #include "gui/style/theme.h"
 #include "gui/style/zoom.h"
 #include "model/base/timetext.h"
 #include "model/session/settings.h"
-#include "ui_mainwindow.h"
 
+#include <QAction>
 #include <QActionGroup>
 #include <QApplication>
 
@@ -32,14 +33,14 @@ void applyAppearance(const Settings &settings)
     }
 }
 
-void setUpSchemes(const Ui::MainWindow &ui, Settings &settings)
+void setUpSchemes(const Actions &actions, Settings &settings)
 {
-    auto *schemes = new QActionGroup(ui.schemeMenu);
+    auto *schemes = new QActionGroup(actions.parent());
     const QString current = settings.scheme.value();
     for (const auto &[action, name, scheme] :
-         {std::tuple{ui.schemeSystemAction, "system"_L1, Theme::Scheme::System},
-          std::tuple{ui.schemeLightAction, "light"_L1, Theme::Scheme::Light},
-          std::tuple{ui.schemeDarkAction, "dark"_L1, Theme::Scheme::Dark}}) {
+         {std::tuple{actions["schemeSystem"_L1], "system"_L1, Theme::Scheme::System},
+          std::tuple{actions["schemeLight"_L1], "light"_L1, Theme::Scheme::Light},
+          std::tuple{actions["schemeDark"_L1], "dark"_L1, Theme::Scheme::Dark}}) {
         schemes->addAction(action);
         action->setChecked(name == current);
         QObject::connect(action, &QAction::triggered, schemes,

@@ -3,9 +3,7 @@
 
 namespace EtcdRegistry {
 
-namespace Ui {
-class MainWindow;
-}
+class Actions;
 class Settings;
 
 /// Makes all windows as large and as dense as the settings say, and shows times and motion as they
@@ -13,6 +11,6 @@ class Settings;
 void applyAppearance(const Settings &settings);
 
 /// Makes the window's actions for colour schemes an exclusive group that applies and keeps them.
-void setUpSchemes(const Ui::MainWindow &ui, Settings &settings);
+void setUpSchemes(const Actions &actions, Settings &settings);
 
 } // namespace EtcdRegistry

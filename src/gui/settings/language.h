@@ -14,8 +14,7 @@ QStringList languages();
 QString languageName(const QString &language); ///< in that language
 
 /// Sets the language of all texts that are made from now on: one of languages(), or "system" for
-/// the first of them that the desktop asks for. Windows that are open hear of the change, and make
-/// theirs anew.
+/// the first of them that the desktop asks for. Call it before the first window is created.
 void speak(const QString &language);
 
 } // namespace EtcdRegistry

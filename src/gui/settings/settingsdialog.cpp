@@ -10,8 +10,8 @@
 #include "gui/widgets/fieldmessage.h"
 #include "model/journal/journal.h"
 #include "model/session/settings.h"
-#include "ui_mainwindow.h"
 
+#include <QAction>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QDialogButtonBox>
@@ -32,8 +32,8 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-SettingsDialog::SettingsDialog(const Ui::MainWindow &ui, Settings &settings,
-                               InstanceColumns *columns, QWidget *parent)
+SettingsDialog::SettingsDialog(const Actions &actions, Settings &settings, InstanceColumns *columns,
+                               QWidget *parent)
     : QDialog(parent)
     , m_settings(settings)
     , m_search(new QLineEdit)
@@ -53,13 +53,13 @@ SettingsDialog::SettingsDialog(const Ui::MainWindow &ui, Settings &settings,
     m_form->setLabelAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     m_form->setHorizontalSpacing(Measures::wideGap());
     m_form->setVerticalSpacing(Measures::gap());
-    addAppearance(ui);
+    addAppearance(actions);
     addColumns(columns);
     addTimes();
     addLeases();
     addJournal();
     addQuestions();
-    addKeyboard(ui);
+    addKeyboard(actions);
 
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     buttons->button(QDialogButtonBox::Close)->setText(tr("&Close"));
@@ -94,19 +94,17 @@ void SettingsDialog::fit()
                                      others.height() + rows.sizeHint().height()});
 }
 
-void SettingsDialog::addAppearance(const Ui::MainWindow &ui)
+void SettingsDialog::addAppearance(const Actions &actions)
 {
     addSection(tr("Appearance"));
     QList<std::pair<QString, QString>> spoken{{tr("System default"), u"system"_s}};
     for (const QString &code : languages())
         spoken.append({languageName(code), code});
-    m_language =
-        choice(m_settings.language, spoken, [this] { speak(m_settings.language.value()); });
-    addRow(tr("&Language"), m_language);
-
+    addRow(tr("&Language"), choice(m_settings.language, spoken, [] {}),
+           tr("Takes effect at the next start."));
     auto *colors = new QComboBox;
-    const QList<QAction *> schemes{ui.schemeSystemAction, ui.schemeLightAction,
-                                   ui.schemeDarkAction};
+    const QList<QAction *> schemes{actions["schemeSystem"_L1], actions["schemeLight"_L1],
+                                   actions["schemeDark"_L1]};
     for (const QAction *scheme : schemes)
         colors->addItem(Actions::nameOf(*scheme));
     const auto current = std::ranges::find_if(schemes, &QAction::isChecked);
@@ -125,9 +123,9 @@ void SettingsDialog::addAppearance(const Ui::MainWindow &ui)
            }));
 
     addSwitch(tr("Co&mpact rows"), m_settings.compact, [this] { applyAppearance(m_settings); });
-    auto *flash = new QCheckBox(ui.flashAction->text());
-    flash->setChecked(ui.flashAction->isChecked());
-    connect(flash, &QCheckBox::toggled, ui.flashAction, &QAction::setChecked);
+    auto *flash = new QCheckBox(actions["flash"_L1]->text());
+    flash->setChecked(actions["flash"_L1]->isChecked());
+    connect(flash, &QCheckBox::toggled, actions["flash"_L1], &QAction::setChecked);
     addRow({}, flash);
 
     addRow(tr("Mo&tion"),
@@ -159,7 +157,7 @@ void SettingsDialog::addColumns(InstanceColumns *columns)
 
     const QStringList names = columns ? columns->fields() : byDefault->instanceFields.value();
     auto *fields = new QLineEdit(names.join(u", "_s));
-    fields->setPlaceholderText(u"version, metadata.zone"_s);
+    fields->setPlaceholderText(tr("e.g. %1").arg("version, metadata.zone"_L1));
     connect(fields, &QLineEdit::editingFinished, context, [fields, columns, byDefault] {
         if (!fields->isModified())
             return;
@@ -192,10 +190,8 @@ void SettingsDialog::addLeases()
     budget->setValue(m_settings.leaseBudget.value());
     budget->setKeyboardTracking(false);
     budget->setFocusPolicy(Qt::StrongFocus);
-    connect(budget, &QSpinBox::valueChanged, this, [this](int queries) {
-        m_settings.leaseBudget.set(queries);
-        Q_EMIT sessionSettingsChanged();
-    });
+    connect(budget, &QSpinBox::valueChanged, this,
+            [this](int queries) { m_settings.leaseBudget.set(queries); });
     addRow(tr("&Queries per second"), budget,
            tr("Leases beyond this budget are shown as not checked."));
 }
@@ -203,8 +199,7 @@ void SettingsDialog::addLeases()
 void SettingsDialog::addJournal()
 {
     addSection(tr("Journal"));
-    addSwitch(tr("&Keep the journal on disk"), m_settings.journalIsKept,
-              [this] { Q_EMIT sessionSettingsChanged(); });
+    addSwitch(tr("&Keep the journal on disk"), m_settings.journalIsKept, [] {});
     m_folder->setText(QDir::toNativeSeparators(m_settings.journalFolder.value()));
     m_folder->setReadOnly(true);
     m_folder->setCursorPosition(0);
@@ -225,10 +220,8 @@ void SettingsDialog::addJournal()
     size->setValue(m_settings.journalSize.value());
     size->setKeyboardTracking(false); // else the journal would be cut at each digit that is typed
     size->setFocusPolicy(Qt::StrongFocus);
-    connect(size, &QSpinBox::valueChanged, this, [this](int megabytes) {
-        m_settings.journalSize.set(megabytes);
-        Q_EMIT sessionSettingsChanged();
-    });
+    connect(size, &QSpinBox::valueChanged, this,
+            [this](int megabytes) { m_settings.journalSize.set(megabytes); });
     addRow(tr("M&aximum size"), size, tr("Per cluster. The oldest entries are deleted first."));
     addRow(tr("&Delete entries"), choice(m_settings.journalDays,
                                          {{tr("When the size limit is reached"), 0},
@@ -236,7 +229,7 @@ void SettingsDialog::addJournal()
                                           {tr("After a month"), 30},
                                           {tr("After three months"), 90},
                                           {tr("After a year"), 365}},
-                                         [this] { Q_EMIT sessionSettingsChanged(); }));
+                                         [] {}));
 }
 
 void SettingsDialog::addQuestions()
@@ -249,11 +242,11 @@ void SettingsDialog::addQuestions()
            "require confirmation."));
 }
 
-void SettingsDialog::addKeyboard(const Ui::MainWindow &ui)
+void SettingsDialog::addKeyboard(const Actions &actions)
 {
     addSection(tr("Keyboard"));
     auto *shortcuts = new QPushButton(tr("Keyboard sho&rtcuts..."));
-    connect(shortcuts, &QPushButton::clicked, ui.shortcutsAction, &QAction::trigger);
+    connect(shortcuts, &QPushButton::clicked, actions["shortcuts"_L1], &QAction::trigger);
     addRow({}, shortcuts);
 }
 
@@ -334,7 +327,6 @@ void SettingsDialog::chooseFolder()
         const QString folder = isOurs ? path : QDir(path).filePath(name);
         m_settings.journalFolder.set(folder);
         m_folder->setText(QDir::toNativeSeparators(folder));
-        Q_EMIT sessionSettingsChanged();
     });
     dialog->open();
 }

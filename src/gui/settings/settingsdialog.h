@@ -13,31 +13,27 @@ class QScrollArea;
 
 namespace EtcdRegistry {
 
-namespace Ui {
-class MainWindow;
-}
+class Actions;
 class InstanceColumns;
 template <typename T>
 class Setting;
 class Settings;
 
-/// Shows the settings, which a search field narrows. Each change applies at once.
+/// Shows the settings, which a search field narrows. Each change but the language applies at once.
 class SettingsDialog : public QDialog
 {
     Q_OBJECT
 public:
-    /// `ui`: the main window's, some of whose actions are settings. `columns`: those of the table
+    /// `actions`: the main window's, some of which are settings. `columns`: those of the table
     /// of instances; null: there is no connection.
-    SettingsDialog(const Ui::MainWindow &ui, Settings &settings, InstanceColumns *columns,
+    SettingsDialog(const Actions &actions, Settings &settings, InstanceColumns *columns,
                    QWidget *parent);
 
     QStringList names() const; ///< the labels of the settings
     void find(const QString &name);
-    QComboBox *languageField() const { return m_language; }
 
 Q_SIGNALS:
-    void zoomed();                 ///< everything has another size
-    void sessionSettingsChanged(); ///< those of the journal, or the lease budget
+    void zoomed(); ///< everything has another size
 
 private:
     struct Row
@@ -47,13 +43,13 @@ private:
         QString name = {}; ///< of the setting, if the row has its field
     };
 
-    void addAppearance(const Ui::MainWindow &ui);
+    void addAppearance(const Actions &actions);
     void addColumns(InstanceColumns *columns);
     void addTimes();
     void addLeases();
     void addJournal();
     void addQuestions();
-    void addKeyboard(const Ui::MainWindow &ui);
+    void addKeyboard(const Actions &actions);
     void addSection(const QString &title);
     void addRow(const QString &label, QWidget *field, const QString &help = {});
     /// A field for a setting that has one of these values.
@@ -68,7 +64,6 @@ private:
 
     Settings &m_settings;
     QLineEdit *m_search;
-    QComboBox *m_language = nullptr;
     QScrollArea *m_scrolled;
     QFormLayout *m_form;
     QLineEdit *m_folder; ///< of the journal

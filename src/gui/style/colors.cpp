@@ -36,6 +36,8 @@ constexpr Shade shadeOf(Role role)
         return {0xffe3effd, 0xff24405f};
     case Role::Error:
         return {0xffcf222e, 0xfff9544c};
+    case Role::ErrorBase:
+        return {0xfffff0ef, 0xff341a1e};
     case Role::JsonKey:
         return {0xff0550ae, 0xff6cb6ff};
     case Role::JsonString:

@@ -20,6 +20,7 @@ enum class Role {
     Accent,
     Selection,
     Error,
+    ErrorBase, ///< the ground of something that is down
     JsonKey,
     JsonString,
     JsonNumber,

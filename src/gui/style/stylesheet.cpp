@@ -16,7 +16,7 @@ QString styleSheet(const QPalette &palette)
 {
     // "2u" stands for two units of length, see measures.h. Lines are one pixel wide.
     static constexpr auto sheet = R"(
-QToolBar { background: $window; border: 0; border-bottom: 1px solid $line; padding: 6u 8u; spacing: 6u; }
+QToolBar { background: $window; border: 0; border-bottom: 1px solid $line; padding: 4u 8u; spacing: 2u; }
 QStatusBar { background: $window; border-top: 1px solid $line; }
 QStatusBar::item { border: 0; }
 QSplitter::handle { background: $line; }
@@ -54,8 +54,9 @@ QPushButton:hover { background: $selection; }
 QPushButton:focus { border-color: $accent; }
 QPushButton:disabled { background: transparent; color: $faint; }
 QPushButton[primary="true"] { background: $accent; border-color: $accent; color: $base; font-weight: 600; }
-QPushButton[primary="true"]:focus, QToolButton[primary="true"]:focus { border-color: $text; }
-QPushButton[primary="true"]:disabled { background: transparent; border-color: $line; color: $faint; }
+QPushButton[destructive="true"] { background: $error; border-color: $error; color: $base; font-weight: 600; }
+QPushButton[primary="true"]:focus, QPushButton[destructive="true"]:focus { border-color: $text; }
+QPushButton[primary="true"]:disabled, QPushButton[destructive="true"]:disabled { background: transparent; border-color: $line; color: $faint; }
 QPushButton[flat="true"] { background: transparent; border-color: transparent; }
 QPushButton[flat="true"]:hover { background: $selection; }
 QPushButton[effect="true"] { padding: 2u 30u 2u 8u; text-align: left; outline: 0; }
@@ -64,19 +65,30 @@ QToolButton:hover { background: $selection; }
 QToolButton:focus, QToolButton:checked { border-color: $accent; }
 QToolButton:checked:focus { border-color: $text; }
 QToolButton:disabled { color: $faint; }
-QToolButton[primary="true"] { background: $accent; color: $base; font-weight: 600; }
-QToolButton[primary="true"]:disabled { background: $line; color: $faint; }
 QToolButton[menu="true"] { padding-right: 20u; }
 QToolButton::menu-indicator { subcontrol-origin: padding; subcontrol-position: right center; right: 5u; }
 QPushButton::menu-indicator { subcontrol-origin: padding; subcontrol-position: right center; right: 8u; }
-#connectionButton { padding-left: 16u; padding-right: 28u; font-weight: 600; }
-#heading { border: 0; border-bottom: 1px solid $line; }
 QPushButton[small="true"] { padding: 1u 10u; }
 #tourBubble { background: $base; border: 2u solid $accent; border-radius: 6u; }
 #tourBubble QPushButton[flat="true"] { padding-left: 0; padding-right: 0; }
 #notice { background: $base; border: 0; border-top: 1px solid $line; }
-#trouble { background: $base; border: 0; border-bottom: 1px solid $line; }
-#notice[top="true"] { background: $selection; border-top: 0; border-bottom: 1px solid $line; }
+#trouble { background: $alarm; border: 0; border-top: 1px solid $error; }
+#notice[paused="true"] { background: $selection; }
+QToolButton[small="true"] { padding: 0; }
+#rail { background: $window; border: 0; border-right: 1px solid $line; }
+#rail QToolButton { padding: 6u 0 3u 0; qproperty-iconSize: 20u; }
+#segments { border: 1px solid $line; border-radius: 5u; }
+#segments QToolButton { padding: 1u 4u; }
+#rail QToolButton:checked, #segments QToolButton:checked { background: $selection; border-color: transparent; }
+#rail QToolButton:focus, #segments QToolButton:focus { border-color: $accent; }
+#tabsBar { background: $line; border: 0; padding: 0; spacing: 2u; }
+#clusterTabs { background: transparent; }
+#clusterTabs::tab { color: $text; border: 1px solid transparent; padding: 6u 4u 4u 8u; }
+#clusterTabs::tab:selected, #clusterTabs::tab:hover { background: $window; }
+#clusterTabs::tab:selected:focus { border-color: $accent; }
+#clusterTabs > QToolButton { background: $window; padding: 0; }
+QLabel[badge="production"] { background: $error; color: $base; border-radius: 3u; padding: 1u 4u; font-weight: 600; }
+QLabel[badge="readOnly"] { background: $base; color: $text; border: 1px solid $dim; border-radius: 3u; padding: 0 3u; }
 QAbstractScrollArea::corner { background: $base; border: 0; }
 QScrollBar { background: transparent; border: 0; }
 QScrollBar:vertical { width: 10u; }
@@ -92,7 +104,7 @@ QScrollBar::add-page, QScrollBar::sub-page { background: transparent; }
         text.replace(match.capturedStart(), match.capturedLength(),
                      QString::number(pixels) + u"px"_s);
     }
-    const std::array<std::pair<QLatin1StringView, QColor>, 10> colors{{
+    const std::array<std::pair<QLatin1StringView, QColor>, 11> colors{{
         {"$window"_L1, color(Role::Window, palette)},
         {"$base"_L1, color(Role::Base, palette)},
         {"$text"_L1, color(Role::Text, palette)},
@@ -101,6 +113,7 @@ QScrollBar::add-page, QScrollBar::sub-page { background: transparent; }
         {"$accent"_L1, color(Role::Accent, palette)},
         {"$selection"_L1, color(Role::Selection, palette)},
         {"$error"_L1, color(Role::Error, palette)},
+        {"$alarm"_L1, color(Role::ErrorBase, palette)},
         {"$mark"_L1, palette.color(QPalette::Dark)},
         {"$faint"_L1, palette.color(QPalette::Disabled, QPalette::Text)},
     }};

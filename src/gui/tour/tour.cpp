@@ -3,6 +3,8 @@
 
 #include "demo/demosession.h"
 #include "gui/browser/browser.h"
+#include "gui/browser/instancepanel.h"
+#include "gui/journal/journalpanel.h"
 #include "gui/page/sessionpage.h"
 #include "gui/style/measures.h"
 #include "gui/style/motion.h"
@@ -76,6 +78,14 @@ void Tour::end()
 {
     m_timer.stop();
     dropBubble();
+    releaseJournal();
+}
+
+/// With an entry selected, the journal would stop following new events.
+void Tour::releaseJournal()
+{
+    if (auto *journal = m_page.findChild<JournalPanel *>())
+        journal->showNewest();
 }
 
 void Tour::go(int steps)
@@ -97,6 +107,8 @@ void Tour::begin()
     m_since = QDateTime::currentDateTimeUtc();
     m_place = {};
     m_page.browser()->setScope({});
+    m_page.browser()->instances()->setMode(InstancePanel::Mode::Instances);
+    releaseJournal();
     if (!step.open.isEmpty())
         TourTarget::open(step.open, m_page);
     const bool isPrepared = step.prepare.isEmpty() || TourTarget::of(step.places.first(), m_page);

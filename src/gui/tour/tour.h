@@ -43,6 +43,7 @@ private:
 
     bool eventFilter(QObject *watched, QEvent *event) override;
     void begin();
+    void releaseJournal();
     void follow();
     void show(const TourStep::Place &place);
     void reveal(const TourTarget &target);

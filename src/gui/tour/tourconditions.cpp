@@ -53,20 +53,20 @@ bool isAnyChosen(const Scene &scene, const QJsonValue &filter)
 bool isFiltered(const Scene &scene, const QJsonValue &)
 {
     const InstanceModel &shown = scene.page.browser()->instances()->model();
-    const auto *field = scene.page.window()->findChild<FilterField *>();
+    const auto *field = scene.page.tools()->findChild<FilterField *>();
     return field && !field->text().isEmpty() && shown.rowCount() > 0
            && shown.rowCount() < scene.page.session()->rows().size();
 }
 
 bool isVisible(const Scene &scene, const QJsonValue &object)
 {
-    const auto named = scene.page.window()->findChildren<QWidget *>(object.toString());
+    const auto named = tourWidgets(scene.page, object.toString());
     return std::ranges::any_of(named, &QWidget::isVisible);
 }
 
 bool isSelected(const Scene &scene, const QJsonValue &object)
 {
-    const auto *view = scene.page.window()->findChild<QAbstractItemView *>(object.toString());
+    const auto *view = scene.page.findChild<QAbstractItemView *>(object.toString());
     return view && view->isVisible() && view->selectionModel()->hasSelection();
 }
 
@@ -120,6 +120,11 @@ int tourRow(const SessionPage &page, const QString &filter)
             return row;
     }
     return -1;
+}
+
+QList<QWidget *> tourWidgets(const SessionPage &page, const QString &name)
+{
+    return page.findChildren<QWidget *>(name) + page.tools()->findChildren<QWidget *>(name);
 }
 
 } // namespace EtcdRegistry

@@ -4,6 +4,7 @@
 #include "gui/tour/tourstep.h"
 
 #include <QDateTime>
+#include <QWidget>
 
 namespace EtcdRegistry {
 
@@ -26,5 +27,8 @@ bool hold(const QList<TourStep::Condition> &conditions, const SessionPage &page,
 /// The first row in the table of instances that matches the filter; -1: none of the first thousands
 /// does.
 int tourRow(const SessionPage &page, const QString &filter);
+
+/// The widgets with this object name that belong to the page, not to another tab.
+QList<QWidget *> tourWidgets(const SessionPage &page, const QString &name);
 
 } // namespace EtcdRegistry

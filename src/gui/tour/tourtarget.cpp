@@ -70,7 +70,7 @@ TourTarget TourTarget::of(const TourStep::Place &place, const SessionPage &page)
     const QWidget &window = *page.window();
     if (const auto *action = window.findChild<QAction *>(place.object))
         return action->isEnabled() ? buttonOf(*action, window) : TourTarget();
-    const auto named = window.findChildren<QWidget *>(place.object);
+    const auto named = tourWidgets(page, place.object);
     for (QWidget *widget : named) {
         if (!canBeUsed(*widget))
             continue;
@@ -96,7 +96,7 @@ void TourTarget::open(const QString &object, const SessionPage &page)
     const QWidget &window = *page.window();
     if (auto *action = window.findChild<QAction *>(object))
         action->trigger();
-    else if (const auto *widget = window.findChild<QWidget *>(object)) {
+    else if (const auto *widget = page.findChild<QWidget *>(object)) {
         if (const Tab tab = Tab::of(*widget); tab.tabs)
             tab.tabs->setCurrentIndex(tab.index);
     }

@@ -52,13 +52,6 @@ void NoticeBar::setNextStep(const QString &nextStep, std::function<void()> actio
         showState();
 }
 
-void NoticeBar::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        m_dismiss->setText(tr("&Got it"));
-}
-
 void NoticeBar::setState(const QString &state)
 {
     if (m_state == state)

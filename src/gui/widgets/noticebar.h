@@ -32,9 +32,6 @@ public:
     void show(const QString &message, const QString &nextStep, std::function<void()> action);
     void dismiss() { showState(); } ///< the notice of the last show() is out of date
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void showState();
 

@@ -8,18 +8,22 @@
 #include "gui/actions/shortcutsdialog.h"
 #include "gui/browser/browser.h"
 #include "gui/browser/instancepanel.h"
-#include "gui/connections/connectionbutton.h"
 #include "gui/connections/registriesdialog.h"
+#include "gui/connections/startpage.h"
+#include "gui/demo/demochoice.h"
 #include "gui/page/sessionpage.h"
 #include "gui/settings/appearance.h"
 #include "gui/settings/settingsdialog.h"
 #include "gui/settings/windowplace.h"
+#include "gui/style/icons.h"
 #include "gui/style/measures.h"
 #include "gui/tour/tour.h"
-#include "gui/wall/wall.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
 #include "gui/window/aboutbox.h"
+#include "gui/window/clustertabbar.h"
+#include "gui/window/notifier.h"
+#include "gui/window/pagetabs.h"
 #include "gui/window/signsdialog.h"
 #include "gui/window/toolbars.h"
 #include "model/session/session.h"
@@ -31,42 +35,48 @@
 #include <QCloseEvent>
 #include <QComboBox>
 #include <QStackedWidget>
+#include <QToolButton>
 
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
-using namespace std::chrono_literals;
 
 MainWindow::MainWindow(Settings &settings, QWidget *parent)
     : QMainWindow(parent)
     , m_ui(std::make_unique<Ui::MainWindow>())
     , m_settings(settings)
+    , m_notifier(new Notifier(this))
 {
-    m_speakTimer.setSingleShot(true);
-    connect(&m_speakTimer, &QTimer::timeout, this, &MainWindow::speakAnew);
     connect(&settings.store(), &SettingsStore::errorChanged, this, &MainWindow::showSettingsError);
     setMinimumSize(Measures::units(800), Measures::units(500));
     resize(Measures::units(1280), Measures::units(800));
-    setUp();
+    QGuiApplication::setApplicationDisplayName(tr("etcd registry browser"));
+    QGuiApplication::setWindowIcon(Theme::applicationIcon());
+    m_ui->setupUi(this);
+    setUpActions();
+    m_tabs = new PageTabs(settings, this);
+    m_ui->centralLayout->addWidget(m_tabs, 1);
+    setUpToolBars();
+    connect(m_tabs, &PageTabs::pageOpened, this, &MainWindow::attach);
+    connect(m_tabs, &PageTabs::currentPageChanged, this, &MainWindow::showCurrentPage);
+    connect(m_tabs, &PageTabs::connected, this, &MainWindow::connected);
+    connect(m_tabs, &PageTabs::failed, this, &MainWindow::connectingFailed);
+    connect(m_notifier, &Notifier::posted, this, [this] { QApplication::alert(this); });
+    connect(m_notifier, &Notifier::failed, m_ui->statusLine, &StatusLine::tell);
+    showSettingsError();
     qApp->installEventFilter(this);
     restorePlace(*this, settings.windowGeometry.value());
-    showStartPage();
+    showCurrentPage();
+    m_tabs->currentTab()->focusContent();
 }
 
 MainWindow::~MainWindow()
 {
     // A signal ends the program without a close event.
     m_settings.windowGeometry.set(saveGeometry());
-}
-
-void MainWindow::setUp()
-{
-    QGuiApplication::setApplicationDisplayName(tr("etcd registry browser"));
-    m_ui->setupUi(this);
-    setUpToolBar();
-    setUpActions();
-    setUpStartPage();
-    showSettingsError();
+    for (const SessionPage *page : m_tabs->pages())
+        page->disconnect(this);
+    delete std::exchange(m_tabs, nullptr); // before the tool bars, which have widgets of the pages
 }
 
 void MainWindow::showSettingsError()
@@ -77,85 +87,113 @@ void MainWindow::showSettingsError()
         return;
     m_settingsNotice = new NoticeBar;
     m_ui->centralLayout->addWidget(m_settingsNotice);
-    m_ui->centralLayout->setStretch(0, 1);
     m_settingsNotice->show(m_settings.store().error(), tr("Save again"), [this] {
         m_settings.store().save();
         showSettingsError();
     });
 }
 
-/// Makes everything but the pages' sessions anew, as nearly all texts are set when their widgets
-/// are made.
-void MainWindow::speakAnew()
+void MainWindow::setUpToolBars()
 {
-    QCoreApplication::removePostedEvents(this, QEvent::LanguageChange); // each translator sends one
-    if (m_attempt) { // its progress is shown on the start page
-        m_speakTimer.start(1s);
-        return;
-    }
-    const bool showsPage = isPageShown();
-    const auto *settings = findChild<SettingsDialog *>();
-    const std::optional<QPoint> settingsPlace =
-        settings ? std::optional(settings->pos()) : std::nullopt;
-    const QString typed = m_ui->startPage->typed();
-    const bool showsWall = m_page && m_page->findChild<Wall *>();
-    if (m_page) {
-        m_page->setParent(nullptr);
-        m_page->tools()->setParent(m_page);
-    }
-    delete std::exchange(m_pageActions, nullptr);
-    delete std::exchange(m_actions, nullptr);
-    qDeleteAll(findChildren<QWidget *>(Qt::FindDirectChildrenOnly));
-    qDeleteAll(findChildren<QAction *>(Qt::FindDirectChildrenOnly));
+    auto *tabsBar = new QToolBar(this);
+    tabsBar->setObjectName(u"tabsBar"_s);
+    tabsBar->setMovable(false);
+    tabsBar->addWidget(m_tabs->bar());
+    tabsBar->addAction(m_ui->connectAction);
+    QWidget *newTab = tabsBar->widgetForAction(m_ui->connectAction);
+    newTab->setObjectName(u"newTab"_s);
+    newTab->setFocusPolicy(Qt::TabFocus);
+    newTab->setProperty("small", true);
+    insertToolBar(m_ui->toolBar, tabsBar);
+    insertToolBarBreak(m_ui->toolBar);
 
-    setUp();
-    m_ui->startPage->setTyped(typed);
-    if (m_page) {
-        m_page->speakAnew();
-        followPage();
-    }
-    showsPage ? showPage() : showStartPage();
-    if (showsWall)
-        m_ui->presentAction->trigger();
-    if (settingsPlace) { // the language was chosen there, and the next one may be
-        auto *dialog = showSettings();
-        dialog->move(*settingsPlace);
-        dialog->languageField()->setFocus();
-    }
-}
-
-void MainWindow::setUpStartPage()
-{
-    StartPage *page = m_ui->startPage;
-    connect(page, &StartPage::connectRequested, this,
-            [this](const QString &connection) { connectTo(connection); });
-    connect(page, &StartPage::profileRequested, this,
-            [this](const Profile &profile) { connectTo(profile.connection, profile); });
-    connect(page, &StartPage::demoRequested, this, qOverload<>(&MainWindow::startDemo));
-    connect(page, &StartPage::cancelRequested, this, &MainWindow::cancelConnecting);
-    connect(page, &StartPage::backRequested, this, [this] {
-        cancelConnecting(); // else it would take the place of the page that is returned to
-        showPage();
-    });
-    connect(page, &StartPage::recentRemoved, this,
-            [this](const QString &connection) { m_settings.removeRecent(connection); });
-    page->setRecent(m_settings.recent.value());
-    page->setDemoSettings(m_settings);
-}
-
-void MainWindow::setUpToolBar()
-{
-    m_connectionButton = new ConnectionButton;
+    m_ui->toolBar->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    for (QAction *action : m_ui->toolBar->actions())
+        m_ui->toolBar->widgetForAction(action)->setFocusPolicy(Qt::TabFocus);
     m_pageTools = new QStackedWidget;
-    QToolBar *bar = m_ui->toolBar;
-    QAction *first = m_ui->joinAction;
-    bar->insertWidget(first, m_connectionButton);
-    m_connectionButton->setMenu(m_ui->connectionMenu);
-    for (QAction *action :
-         {m_ui->joinAction, m_ui->inspectAction, m_ui->leaveAction, m_ui->pauseAction})
-        bar->widgetForAction(action)->setFocusPolicy(Qt::TabFocus);
-
     m_ui->toolsBar->addWidget(m_pageTools);
+}
+
+// ---- the tabs
+
+Session *MainWindow::session() const
+{
+    const SessionPage *page = m_tabs->currentPage();
+    return page ? page->session() : nullptr;
+}
+
+QList<Session *> MainWindow::sessions() const
+{
+    QList<Session *> sessions;
+    for (const SessionPage *page : m_tabs->pages())
+        sessions.append(page->session());
+    return sessions;
+}
+
+void MainWindow::connectTo(const QString &connectionString, const Profile &profile)
+{
+    m_tabs->open(connectionString, ConnectionString::parse(connectionString),
+                 profile.name.isEmpty() ? Profile() : profile);
+}
+
+void MainWindow::startDemo()
+{
+    startDemo(demoOptions(m_settings));
+}
+
+void MainWindow::startDemo(const DemoOptions &options)
+{
+    m_tabs->openDemo(options);
+}
+
+void MainWindow::attach(SessionPage *page)
+{
+    m_pageActions->attach(page);
+    m_pageTools->addWidget(page->tools());
+    const auto ifCurrent = [this, page](const std::function<void()> &function) {
+        return [this, page, function] {
+            if (page == m_tabs->currentPage())
+                function();
+        };
+    };
+    connect(page, &SessionPage::offersChanged, this, ifCurrent([this] { updateActions(); }));
+    connect(page, &SessionPage::titleChanged, this, ifCurrent([this] { showTitle(); }));
+    connect(page, &SessionPage::statusChanged, this,
+            ifCurrent([this] { m_ui->statusLine->show(*session()); }));
+    connect(page, &SessionPage::done, this, [this, page](const QString &message) {
+        m_ui->statusLine->tell(page->isCurrent() ? message
+                                                 : tr("%1: %2").arg(page->name(), message));
+    });
+    connect(page->alerts(), &Alerts::raised, this,
+            [this, page](const Alert &alert) { m_notifier->add(page->name(), alert); });
+    if (const QString choice = std::exchange(m_choice, {}); !choice.isEmpty()) {
+        const auto slash = choice.lastIndexOf(u'/');
+        page->browser()->choose(
+            {choice.first(std::max<qsizetype>(slash, 0)), choice.sliced(slash + 1)});
+    }
+}
+
+void MainWindow::showCurrentPage()
+{
+    SessionPage *page = m_tabs->currentPage();
+    m_pageActions->setCurrent(page);
+    m_ui->statusLine->clearMessage();
+    if (page) {
+        m_pageTools->setCurrentWidget(page->tools());
+        m_ui->statusLine->show(*page->session());
+    }
+    for (QWidget *bar :
+         std::initializer_list<QWidget *>{m_ui->toolBar, m_ui->toolsBar, m_ui->statusLine})
+        bar->setVisible(page != nullptr);
+    showTitle();
+    updateActions();
+}
+
+void MainWindow::showTitle()
+{
+    const SessionPage *page = m_tabs->currentPage();
+    setWindowTitle(page ? tr("%1 — etcd registry browser").arg(page->title())
+                        : tr("etcd registry browser"));
 }
 
 // ---- the actions
@@ -165,8 +203,12 @@ void MainWindow::setUpActions()
     const auto on = [this](QAction *action, auto slot) {
         connect(action, &QAction::triggered, this, slot);
     };
-    on(m_ui->connectAction, &MainWindow::showStartPage);
-    on(m_ui->disconnectAction, [this] { closePage(false, [] {}); });
+    on(m_ui->connectAction, [this] { m_tabs->openEmpty(); });
+    on(m_ui->disconnectAction, [this] { m_tabs->closeTab(m_tabs->bar()->currentIndex()); });
+    on(m_ui->nextTabAction, [this] { m_tabs->step(1); });
+    on(m_ui->previousTabAction, [this] { m_tabs->step(-1); });
+    on(m_ui->saveConnectionAction,
+       [this] { m_tabs->currentTab()->startPage()->save(m_tabs->currentPage()->identity()); });
     on(m_ui->registriesAction, &MainWindow::showRegistries);
     on(m_ui->demoAction, qOverload<>(&MainWindow::startDemo));
     on(m_ui->quitAction, &QWidget::close);
@@ -176,10 +218,10 @@ void MainWindow::setUpActions()
     on(m_ui->signsAction, [this] { (new SignsDialog(this))->open(); });
     on(m_ui->shortcutsAction, [this] { (new ShortcutsDialog(*m_actions, this))->open(); });
     on(m_ui->aboutAction, [this] { (new AboutBox(this))->open(); });
-    m_pageActions = new PageActions(*m_ui, m_settings, this);
+    m_ui->copyAsMenu->menuAction()->setObjectName("copyAsAction"_L1);
     m_actions = new Actions(this, m_settings);
-    setUpSchemes(*m_ui, m_settings);
-
+    m_pageActions = new PageActions(*m_actions, m_settings, this);
+    setUpSchemes(*m_actions, m_settings);
     connect(m_ui->statusLine, &StatusLine::retryRequested, m_ui->refreshAction, &QAction::trigger);
     connect(m_ui->statusLine, &StatusLine::stopRequested, m_ui->stopScenarioAction,
             &QAction::trigger);
@@ -187,48 +229,48 @@ void MainWindow::setUpActions()
 
 void MainWindow::updateActions()
 {
-    const SessionPage::Offers offers = isPageShown() ? m_page->offers() : SessionPage::Offers();
-    const auto refusals = isPageShown() ? m_page->refusals() : SessionPage::Refusals();
+    const SessionPage *page = m_tabs->currentPage();
+    const SessionPage::Offers offers = page ? page->offers() : SessionPage::Offers();
+    const auto refusals = page ? page->refusals() : SessionPage::Refusals();
     m_actions->enable(offers, refusals);
     m_ui->instanceMenu->setToolTipsVisible(!refusals.scope.isEmpty()
                                            || !refusals.selection.isEmpty());
     m_ui->scenarioMenu->setToolTipsVisible(!refusals.connection.isEmpty());
     m_ui->statusLine->setScenarioRunning(offers.testFlag(SessionPage::Offer::RunningScenario));
-    const bool paused = m_page && session()->isPaused();
-    m_ui->pauseAction->setChecked(paused);
-    m_ui->pauseAction->setText(paused ? tr("&Resume the view") : tr("&Pause the view"));
-    m_ui->pauseAction->setIconText(paused ? tr("&Resume view") : tr("&Pause view"));
+    m_pageActions->update();
 }
 
 void MainWindow::showPalette()
 {
-    const QStringList names = SettingsDialog(*m_ui, m_settings, nullptr, this).names();
-    auto *palette = new Palette(
-        paletteEntries(*m_actions, isPageShown() ? session() : nullptr, m_settings, names), this);
+    const QStringList names = SettingsDialog(*m_actions, m_settings, nullptr, this).names();
+    auto *palette =
+        new Palette(paletteEntries(*m_actions, m_tabs->pages(), m_settings, names), this);
     connect(palette, &Palette::chosen, this, &MainWindow::goTo);
     palette->open();
 }
 
 void MainWindow::goTo(const PaletteEntry::Target &target)
 {
-    if (QAction *const *action = std::get_if<QAction *>(&target))
-        (*action)->trigger();
-    else if (const Scope *scope = std::get_if<Scope>(&target); scope && isPageShown())
-        m_page->browser()->setScope(*scope);
-    else if (const Profile *profile = std::get_if<Profile>(&target))
+    if (QAction *const *action = std::get_if<QAction *>(&target)) {
+        if ((*action)->isEnabled())
+            (*action)->trigger();
+    } else if (const auto *place = std::get_if<PageScope>(&target);
+               place && m_tabs->pages().contains(place->page.data())) {
+        m_tabs->select(place->page);
+        if (place->scope)
+            place->page->browser()->setScope(*place->scope);
+    } else if (const Profile *profile = std::get_if<Profile>(&target)) {
         connectTo(profile->connection, *profile);
-    else if (const SettingName *setting = std::get_if<SettingName>(&target))
+    } else if (const SettingName *setting = std::get_if<SettingName>(&target)) {
         showSettings()->find(setting->text);
+    }
 }
 
 SettingsDialog *MainWindow::showSettings()
 {
+    const SessionPage *page = m_tabs->currentPage();
     auto *dialog = new SettingsDialog(
-        *m_ui, m_settings, m_page ? m_page->browser()->instances()->columns() : nullptr, this);
-    connect(dialog, &SettingsDialog::sessionSettingsChanged, this, [this] {
-        if (m_page)
-            m_page->applySettings();
-    });
+        *m_actions, m_settings, page ? page->browser()->instances()->columns() : nullptr, this);
     connect(dialog, &SettingsDialog::zoomed, this, [this] { keepOnScreen(*this); });
     dialog->open();
     return dialog;
@@ -236,39 +278,33 @@ SettingsDialog *MainWindow::showSettings()
 
 void MainWindow::showRegistries()
 {
-    auto *dialog = new RegistriesDialog(m_page->connection(), session()->registries(), this);
-    connect(dialog, &RegistriesDialog::chosen, m_page, &SessionPage::registryRequested);
+    const SessionPage *page = m_tabs->currentPage();
+    auto *dialog = new RegistriesDialog(page->connection(), session()->registries(), this);
+    connect(page->browser(), &QObject::destroyed, dialog, &QDialog::reject);
+    connect(dialog, &RegistriesDialog::chosen, page, &SessionPage::registryRequested);
     dialog->open();
 }
 
 void MainWindow::startTour()
 {
-    if (!m_page) {
-        const auto follow = [this] {
-            if (m_page->isDemo())
-                startTour();
-        };
-        connect(this, &MainWindow::connected, this, follow, Qt::SingleShotConnection);
-        return startDemo();
-    }
-    if (!isPageShown())
-        showPage();
-    Tour::of(*m_page).start();
+    if (SessionPage *page = m_tabs->currentPage())
+        return Tour::of(*page).start();
+    startDemo();
+    const ClusterTab *tab = m_tabs->currentTab();
+    const auto follow = [this, tab] {
+        if (tab == m_tabs->currentTab() && tab->page()->isDemo())
+            startTour();
+    };
+    connect(tab, &ClusterTab::connected, this, follow, Qt::SingleShotConnection);
 }
 
 void MainWindow::closeEvent(QCloseEvent *event)
 {
-    if (m_page && m_page->asksBeforeClosing()) {
-        event->ignore();
-        return closePage(true, [this] { close(); });
-    }
-    if (m_attempt)
-        std::exchange(m_attempt, nullptr)->end();
-    endPage();
+    if (!m_tabs->quit([this] { close(); }))
+        return event->ignore();
     m_settings.windowGeometry.set(saveGeometry());
     if (SettingsStore &store = m_settings.store(); store.error().isEmpty() && !store.save()) {
         event->ignore(); // once, so that the error can be read
-        showStartPage();
         return m_settingsNotice->show(store.error(), tr("&Quit anyway"), [this] { close(); });
     }
     QMainWindow::closeEvent(event);
@@ -282,18 +318,14 @@ bool MainWindow::event(QEvent *event)
     return isDone;
 }
 
-void MainWindow::changeEvent(QEvent *event)
-{
-    QMainWindow::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        speakAnew();
-}
-
 void MainWindow::fitWidth()
 {
-    if (m_page)
-        m_page->fitTools(width() - m_ui->toolBar->sizeHint().width());
-    fitToolBars(*this, *m_ui);
+    if (!m_tabs)
+        return;
+    setIconSize(Theme::iconSize());
+    for (SessionPage *page : m_tabs->pages())
+        page->fitTools(width() - m_ui->toolBar->sizeHint().width());
+    fitToolBars(*this, *m_ui, *m_tabs->bar());
 }
 
 /// Lets Enter press the button that has the focus, as in dialogs. Replaces the Copy of all item

@@ -7,7 +7,6 @@
 
 #include <QMainWindow>
 #include <QPointer>
-#include <QTimer>
 
 #include <functional>
 #include <memory>
@@ -20,18 +19,17 @@ namespace Ui {
 class MainWindow;
 }
 class Actions;
-class ConnectionButton;
 class NoticeBar;
+class Notifier;
 class PageActions;
+class PageTabs;
 class Session;
 class SessionPage;
 class Settings;
 class SettingsDialog;
 struct DemoOptions;
 
-/// The main window. It shows the start page or the page of a connection; menus and tool bar act on
-/// that page, and the status line tells how it fares. There is one connection at a time, which
-/// stays until a new one has been made and takes its place.
+/// The main window, with a tab per cluster. Menus, tool bar and status line serve the current tab.
 class MainWindow : public QMainWindow
 {
     Q_OBJECT
@@ -47,42 +45,27 @@ public:
     /// Chooses "namespace/service" and its first instance as soon as there is data.
     void chooseWhenConnected(const QString &service) { m_choice = service; }
 
-    Session *session() const; ///< null: not connected
+    Session *session() const; ///< of the current tab; null: it is not connected
+    QList<Session *> sessions() const;
+    PageTabs *tabs() const { return m_tabs; }
 
 Q_SIGNALS:
-    void connected(); ///< the first listing is shown
+    void connected(); ///< a tab has its first listing
     void connectingFailed(const QString &message);
 
 protected:
     void closeEvent(QCloseEvent *event) override;
     bool event(QEvent *event) override;
-    void changeEvent(QEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void setUp();
-    void speakAnew();
     void setUpActions();
-    void setUpToolBar();
-    void setUpStartPage();
+    void setUpToolBars();
     void showSettingsError();
     void fitWidth();
-
-    SessionPage *newPage();
-    void pageListed();
-    void followPage();
-    void connectTo(const QString &text, const Result<ConnectionString> &connection,
-                   const Profile &profile);
-    void failConnecting(const QString &message);
-    void cancelConnecting();
-    bool isPageShown() const;
+    void attach(SessionPage *page);
+    void showCurrentPage();
     void showTitle();
-    void showPage();
-    void showStartPage();
-    void endPage();
-    void whenFree(const std::function<void()> &next);
-    void closePage(bool closing, const std::function<void()> &next);
-
     void updateActions();
     void showPalette();
     void goTo(const PaletteEntry::Target &target);
@@ -91,14 +74,12 @@ private:
 
     std::unique_ptr<Ui::MainWindow> m_ui;
     Settings &m_settings;
-    ConnectionButton *m_connectionButton = nullptr;
+    PageTabs *m_tabs = nullptr;
+    Notifier *m_notifier;
     QStackedWidget *m_pageTools = nullptr; ///< in a tool bar: the tools of the current page
     QPointer<NoticeBar> m_settingsNotice;  ///< null: the settings are saved
     Actions *m_actions = nullptr;
     PageActions *m_pageActions = nullptr;
-    QTimer m_speakTimer;              ///< runs while another language has to wait
-    SessionPage *m_page = nullptr;    ///< null: not connected
-    SessionPage *m_attempt = nullptr; ///< a page that is connecting; null: none
     QString m_choice;
 };
 

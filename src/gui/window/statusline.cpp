@@ -18,7 +18,7 @@ StatusLine::StatusLine(QWidget *parent)
     , m_sign(new SignLabel)
     , m_freshness(new ElidedLabel)
     , m_retry(new QPushButton(tr("Retr&y")))
-    , m_stop(new QPushButton(tr("Stop runnin&g scenario")))
+    , m_stop(new QPushButton(tr("Stop running sc&enario")))
     , m_cluster(new QLabel)
 {
     setSizeGripEnabled(false);

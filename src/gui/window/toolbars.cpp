@@ -20,7 +20,7 @@ static void showButton(QToolBar &bar, QAction *action, QAction *before, bool sho
     }
 }
 
-void fitToolBars(QMainWindow &window, const Ui::MainWindow &ui)
+void fitToolBars(QMainWindow &window, const Ui::MainWindow &ui, QWidget &tabBar)
 {
     const bool isRoomy = window.width() >= Measures::units(960);
     int needed = ui.toolBar->sizeHint().width() + ui.toolsBar->minimumSizeHint().width();
@@ -32,7 +32,7 @@ void fitToolBars(QMainWindow &window, const Ui::MainWindow &ui)
     const bool breaks = needed > window.width();
     showButton(*ui.toolBar, ui.inspectAction, ui.leaveAction, isRoomy || breaks);
     showButton(*ui.toolBar, ui.pauseAction, nullptr, isRoomy || breaks);
-    QWidget *before = nullptr;
+    QWidget *before = &tabBar;
     const auto actions = ui.toolBar->actions();
     for (QAction *action : actions) { // Tab follows their places, not when they were added
         QWidget *button = ui.toolBar->widgetForAction(action);

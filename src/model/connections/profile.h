@@ -19,11 +19,16 @@ struct Profile
 {
     QString name;   ///< unique, also in another folder
     QString folder; ///< that groups profiles; may be empty
-    QString color;  ///< "red", "blue"...; empty: one that follows from the name
+    QString color;  ///< "red", "blue"...; empty: red for production, else by the name
     Environment environment = Environment::Development;
     QString connection; ///< a connection string, without a password
 
-    const QString &colorKey() const { return color.isEmpty() ? name : color; }
+    QString colorKey() const
+    {
+        return !color.isEmpty()                         ? color
+               : environment == Environment::Production ? QStringLiteral("red")
+                                                        : name;
+    }
 
     bool operator==(const Profile &) const = default;
 };

@@ -297,4 +297,18 @@ QByteArray Profiles::exported(const QList<Profile> &profiles)
     return QJsonDocument(QJsonObject{{u"version"_s, version}, {u"profiles"_s, array}}).toJson();
 }
 
+Result<Profile> loadProfile(const QString &name)
+{
+    Profiles profiles;
+    QString error = profiles.load();
+    if (const auto profile = profiles.find(name); profile && error.isEmpty())
+        return *profile;
+    if (error.isEmpty())
+        error = QCoreApplication::translate(
+                    "EtcdRegistry::Profiles",
+                    "No saved connection is named \"%1\". It may have been renamed or removed.")
+                    .arg(name);
+    return Error{.code = Error::Code::InvalidArgument, .detail = error};
+}
+
 } // namespace EtcdRegistry

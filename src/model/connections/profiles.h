@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "base/result.h"
 #include "model/connections/profile.h"
 
 #include <functional>
@@ -47,5 +48,8 @@ private:
     QString m_file;
     QList<Profile> m_all;
 };
+
+/// Reads one saved connection from the default file. The error's detail is a sentence for the user.
+Result<Profile> loadProfile(const QString &name);
 
 } // namespace EtcdRegistry

@@ -202,8 +202,8 @@ StatusText farText(const LiveStatus &status, const QList<Node> &nodes, bool isPa
         return {InstanceState::Paused, pausedText(waiting)};
     if (status.freshness != LiveStatus::Freshness::Live)
         return {InstanceState::Expiring, StatusTexts::tr("Catching up...")};
-    const auto answering = std::ranges::count_if(
-        nodes, [](const Node &node) { return node.reachable || !node.asked; });
+    const auto answering =
+        std::ranges::count_if(nodes, [](const Node &node) { return node.reachable; });
     if (answering < nodes.size())
         return {InstanceState::Late,
                 StatusTexts::tr("%1/%2 members healthy").arg(answering).arg(nodes.size())};

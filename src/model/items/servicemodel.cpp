@@ -290,6 +290,12 @@ Qt::ItemFlags ServiceModel::flags(const QModelIndex &index) const
                           : MergingModel::flags(index);
 }
 
+bool ServiceModel::isFlat() const
+{
+    return m_nameSpaces.size() == 2 && m_nameSpaces[1]->name.isEmpty()
+           && isNative(m_nameSpaces[1]->registry);
+}
+
 Scope ServiceModel::scopeOf(const QModelIndex &index) const
 {
     if (!index.data(NameSpaceRole).isValid())
@@ -363,7 +369,7 @@ QVariant ServiceModel::data(const QModelIndex &index, int role) const
     const NameSpace &nameSpace = parent ? *parent : *m_nameSpaces[index.row()];
     const Service *service = parent ? &parent->services[index.row()] : nullptr;
     const Item &item = service ? static_cast<const Item &>(*service) : nameSpace;
-    const bool isAll = nameSpace.rank == rankOfAll;
+    const bool isAll = nameSpace.rank == rankOfAll || (!service && isFlat());
     const bool isShort = service && item.counts.downServices + item.counts.shortServices > 0;
     const ServiceCounts *shortage =
         isShort ? findService(m_services, {nameSpace.registry, nameSpace.name, service->name})

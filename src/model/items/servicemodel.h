@@ -61,6 +61,9 @@ public:
     QModelIndex find(const QString &nameSpace, const QString &service = {},
                      RegistryId registry = {}) const;
     Scope scopeOf(const QModelIndex &index) const; ///< all services for an invalid index
+    /// Whether all services are in one native registry without a namespace. That group then stands
+    /// for all services, and views hide the first row.
+    bool isFlat() const;
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
     QModelIndex parent(const QModelIndex &child) const override;

@@ -21,17 +21,18 @@ constexpr bool movesByItself(int column)
 /// chosen, and the columns that repeat another one are hidden.
 struct HiddenColumns
 {
+    static constexpr int chosen = 1 << 30; ///< so that showing every column is a choice too
+
     int bits = 0;
 
     constexpr int effective() const
     {
-        using namespace InstanceColumn;
+        using enum InstanceColumn::Column;
         return bits != 0 ? bits : 1 << Host | 1 << Port | 1 << LastBeat | 1 << Store;
     }
     constexpr bool contains(int column) const { return (effective() >> column & 1) != 0; }
     constexpr HiddenColumns toggled(int column) const
     {
-        constexpr int chosen = 1 << 30; // so that showing every column is a choice too
         return {(effective() ^ 1 << column) | chosen};
     }
 };

@@ -62,6 +62,7 @@ Session::Session(const ConnectionString &connection, const QString &journalFolde
     m_journal->setLegacyName(legacyJournalName(connection));
     startLiveThread();
 
+    m_tickTimer.setInterval(tickInterval);
     m_registrationsTimer.setSingleShot(true);
     m_registrationsTimer.setInterval(50ms); // many change at once when their lease is renewed
     connect(&m_tickTimer, &QTimer::timeout, this, &Session::tick);
@@ -331,7 +332,7 @@ void Session::start(const RegistryList::Choices &choices)
     m_registry.open() | then(this, [this](const Result<Cluster> &) {
         m_registry.setNodesInterval(nodesInterval);
     });
-    m_tickTimer.start(tickInterval);
+    m_tickTimer.start();
     m_registries.start(choices);
 }
 
@@ -434,6 +435,13 @@ void Session::setOnScreen(const QList<InstanceId> &instances)
 void Session::setLeaseBudget(int queriesPerSecond)
 {
     QMetaObject::invokeMethod(m_live, [=, this] { m_live->setLeaseBudget(queriesPerSecond); });
+}
+
+void Session::setBackground(bool isBackground)
+{
+    m_tickTimer.setInterval(isBackground ? 1000ms : tickInterval);
+    if (!isBackground)
+        tick();
 }
 
 } // namespace EtcdRegistry

@@ -111,6 +111,7 @@ public:
     // See LiveCluster.
     void setOnScreen(const QList<InstanceId> &instances);
     void setLeaseBudget(int queriesPerSecond);
+    void setBackground(bool isBackground); ///< out of sight: it also ticks only once a second
 
     const Guards &guards() const { return m_guards; }
     /// Read-only pauses the heartbeats of our registrations, which then expire.

@@ -15,6 +15,7 @@ namespace EtcdRegistry {
 using namespace Qt::StringLiterals;
 
 constexpr auto recentKey = "recent"_L1;
+constexpr auto tabsKey = "window/tabs"_L1;
 
 ViewSettings::ViewSettings(SettingsStore &store, const QString &group, const ViewSettings *model)
     : columns(store, group + "columns"_L1, model ? model->columns.value() : QByteArray())
@@ -70,6 +71,8 @@ Settings::Settings(const QString &file)
     , demoApi(m_store, "demo/api"_L1, u"v3"_s)
     , demoEtcd(m_store, "demo/etcd"_L1)
     , windowGeometry(m_store, "window/geometry"_L1)
+    , tabs(m_store, tabsKey)
+    , currentTab(m_store, "window/currentTab"_L1)
     , lastView(m_store, "views/last/"_L1)
 {
     // The first release had one view for all connections.
@@ -110,6 +113,17 @@ void Settings::removeRecent(const QString &connection)
         QStringList list = values.value(recentKey).toStringList();
         list.removeAll(connection);
         values.insert(recentKey, list);
+    });
+}
+
+void Settings::replaceTabs(const QStringList &before, const QStringList &after)
+{
+    m_store.change([before, after](QVariantMap &values) {
+        constexpr qsizetype maxOthers = 20;
+        QStringList others = values.value(tabsKey).toStringList();
+        others.removeIf(
+            [&](const QString &each) { return before.contains(each) || after.contains(each); });
+        values.insert(tabsKey, others.last(std::min(others.size(), maxOthers)) + after);
     });
 }
 

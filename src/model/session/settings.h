@@ -120,6 +120,10 @@ public:
     Setting<QString> demoEtcd; ///< path of the program; empty: the one that is installed
 
     Setting<QByteArray> windowGeometry; ///< as Qt saves it
+    Setting<QStringList> tabs;   ///< to reopen at startup: "profile:NAME" or "connection:STRING"
+    Setting<QString> currentTab; ///< one of them
+    /// Replaces one window's entries in `tabs`, and keeps those of other windows and runs.
+    void replaceTabs(const QStringList &before, const QStringList &after);
 
     ViewSettings lastView; ///< of the page that was closed last, whatever its connection
     /// Those of a connection, by its string without the password. They are kept for the connections

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: MIT
+// The members of Browser that switch between its pages.
+#include "gui/browser/browser.h"
+#include "gui/browser/instancepanel.h"
+#include "gui/browser/nodespanel.h"
+#include "gui/browser/panels.h"
+#include "gui/browser/servicetree.h"
+#include "gui/problems/problemsview.h"
+#include "gui/style/icons.h"
+#include "gui/widgets/viewswitch.h"
+#include "model/session/session.h"
+
+#include <QAbstractButton>
+#include <QStackedWidget>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+
+void Browser::setUpPages()
+{
+    m_panels->pages()->addWidget(m_problems);
+    m_panels->pages()->addWidget(m_nodes);
+    m_rail->add(u"servicesPage"_s, tr("Services"), Theme::icon("services"_L1));
+    m_rail->add(u"problemsPage"_s, {}, Theme::icon("problems"_L1));
+    m_rail->add(u"nodesPage"_s, {}, Theme::icon("nodes"_L1));
+    connect(m_rail, &ViewSwitch::currentChanged, this, [this](int index) {
+        m_panels->pages()->setCurrentIndex(index);
+        Q_EMIT selectionChanged();
+    });
+    const auto showCounts = [this] {
+        const int count = m_problems->count(); // 0 may mean unknown, so it is not shown
+        m_rail->button(int(Page::Problems))
+            ->setText(tr("Problems") + u'\n' + (count > 0 ? QLocale().toString(count) : QString()));
+        m_rail->button(int(Page::Nodes))->setText(tr("Nodes") + u'\n' + m_nodes->countText());
+    };
+    showCounts();
+    connect(m_problems, &ProblemsView::countChanged, this, showCounts);
+    connect(m_nodes, &NodesPanel::countChanged, this, showCounts);
+    connect(m_problems, &ProblemsView::nodesRequested, this, &Browser::showNodes);
+    connect(m_problems, &ProblemsView::instancesRequested, this, &Browser::showInstances);
+    connect(m_problems, &ProblemsView::serviceRequested, this, [this](const ServiceId &id) {
+        Q_EMIT clearFilterRequested();
+        setScope(Scope::of(id));
+        focusPage();
+    });
+    m_problems->setActive(false);
+}
+
+Browser::Page Browser::page() const
+{
+    return Page(m_rail->current());
+}
+
+void Browser::setPage(Page page)
+{
+    m_rail->setCurrent(int(page));
+}
+
+void Browser::focusPage()
+{
+    (page() == Page::Services ? m_instances : m_panels->pages()->currentWidget())->setFocus();
+}
+
+void Browser::setScope(const Scope &scope)
+{
+    setPage(Page::Services);
+    m_tree->setScope(scope);
+}
+
+void Browser::showNodes()
+{
+    setPage(Page::Nodes);
+}
+
+void Browser::showInstances(const QList<InstanceId> &ids)
+{
+    const QSet<InstanceId> wanted(ids.cbegin(), ids.cend());
+    QSet<ServiceId> services;
+    for (const Row &row : m_session.update()->rows) {
+        if (wanted.contains(row.instance->id()))
+            services.insert(ServiceId::of(*row.instance));
+    }
+    Q_EMIT clearFilterRequested();
+    setFilter({}); // the field applies its text only later
+    setScope(services.size() == 1 ? Scope::of(*services.cbegin()) : Scope());
+    if (!m_instances->showsInstances())
+        m_instances->setMode(InstancePanel::Mode::Instances);
+    m_instances->selectAll(wanted);
+    focusPage();
+}
+
+void Browser::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    m_problems->setActive(true);
+}
+
+void Browser::hideEvent(QHideEvent *event)
+{
+    QWidget::hideEvent(event);
+    m_problems->setActive(false);
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: MIT
+#include "gui/browser/scopeheading.h"
+
+#include "base/plaintext.h"
+#include "gui/style/measures.h"
+#include "model/rows/servicestate.h"
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+
+ScopeHeading::ScopeHeading(const InstanceModel &model)
+    : m_model(model)
+{
+    setObjectName(u"heading"_s);
+    setContentsMargins(Measures::wideGap(), 0, Measures::wideGap(), 0);
+    setIndent(0); // there are margins
+    setFixedHeight(Measures::headingHeight());
+    setTextFormat(Qt::RichText);
+    setMinimumWidth(1); // else a long name takes the room of the tree
+    connect(&model, &InstanceModel::arranged, this, &ScopeHeading::refresh);
+    const auto widen = [this](const QString &link) {
+        Q_EMIT scopeRequested(link == "#"_L1 ? Scope() : m_model.scope().group());
+    };
+    // Queued, because the text changes with the scope.
+    connect(this, &QLabel::linkActivated, this, widen, Qt::QueuedConnection);
+}
+
+QString ScopeHeading::scopeName() const
+{
+    const Scope &scope = m_model.scope();
+    if (!scope.nameSpace)
+        return tr("All services");
+    const QString nameSpace = m_model.titles().group(scope.registry, *scope.nameSpace);
+    return scope.service.isNull() ? nameSpace
+                                  : tr("%1 / %2").arg(nameSpace, plainLine(scope.service));
+}
+
+QString ScopeHeading::countsLine() const
+{
+    const Scope &scope = m_model.scope();
+    const StateCounts counts = m_model.scopeCounts();
+    QStringList parts;
+    if (scope.service.isNull()) {
+        int services = 0, degraded = 0;
+        for (const ServiceCounts &each : m_model.services()) {
+            if (!scope.nameSpace || scope.contains(each.id())) {
+                ++services;
+                degraded += stateOf(each) == ServiceState::Degraded;
+            }
+        }
+        parts.append(services == 1 ? tr("1 service") : tr("%Ln services", nullptr, services));
+        if (counts.downServices > 0)
+            parts.append(tr("%Ln down", nullptr, counts.downServices));
+        if (degraded > 0)
+            parts.append(tr("%Ln degraded", nullptr, degraded));
+        parts.append(countsText({counts.of}));
+    } else {
+        const ServiceCounts *service = findService(m_model.services(), scope.serviceId());
+        parts.append(service && counts.downServices == 0 ? serviceSummary(*service)
+                                                         : countsText({counts.of}));
+    }
+    if (m_model.rowCount() < counts.rows())
+        parts.append(tr("%Ln shown", nullptr, m_model.rowCount()));
+    return parts.join(u" · ");
+}
+
+/// Says where the user is, all but the last part of which lead back there, and then these counts.
+/// What has no room is elided.
+QString ScopeHeading::markup(const QString &counts, double room) const
+{
+    const QString here = u"<b>%1</b>"_s, between = u"%1"_s,
+                  back = u"<a href='%1' style='text-decoration:none'>%2</a>"_s,
+                  dim = u"<span style='color:%1'>%2</span>"_s.arg(
+                      palette().color(QPalette::PlaceholderText).name());
+    const Scope &scope = m_model.scope();
+    QList<std::pair<QString, QString>> parts{
+        {tr("All services"), scope.nameSpace ? back.arg(u"#"_s) : here}};
+    if (scope.nameSpace
+        && (scope.service.isNull() || !scope.nameSpace->isEmpty()
+            || m_model.titles().registries().size() > 1)) {
+        const QString nameSpace = m_model.titles().group(scope.registry, *scope.nameSpace);
+        parts += {{u" › "_s, between},
+                  {nameSpace, scope.service.isNull() ? here : back.arg(u"#namespace"_s)}};
+    }
+    if (!scope.service.isNull())
+        parts += {{u" › "_s, between}, {scope.service, here}};
+    parts += {u"\u00a0\u00a0\u00a0"_s + counts, dim};
+
+    QFont bold = font();
+    bold.setBold(true);
+    const double ellipsis = QFontMetricsF(bold).horizontalAdvance(u'…');
+    QString heading(u'\u200b'); // a blank without width: see LinkLabel
+    for (const auto &[text, format] : std::as_const(parts)) {
+        const QFontMetricsF metrics(format == here ? bold : font());
+        const QString whole = plainLine(text);
+        const bool isLast = format == dim; // else room stays to say that there is more
+        const QString shown =
+            metrics.elidedText(whole, Qt::ElideRight, isLast ? room : room - ellipsis);
+        heading += format.arg(shown.toHtmlEscaped());
+        if (shown != whole)
+            break;
+        room -= metrics.horizontalAdvance(whole);
+    }
+    return heading;
+}
+
+void ScopeHeading::refresh()
+{
+    const QString counts = countsLine();
+    const QString heading = markup(counts, contentsRect().width());
+    if (heading != text()) // the same text would be laid out again
+        setText(heading);
+    const bool isCut = heading != markup(counts, QWIDGETSIZE_MAX);
+    setToolTip(isCut ? plainTip(scopeName() + u'\n' + counts) : QString());
+    setFocusPolicy(m_model.scope().nameSpace ? Qt::StrongFocus : Qt::NoFocus);
+}
+
+void ScopeHeading::resizeEvent(QResizeEvent *event)
+{
+    LinkLabel::resizeEvent(event);
+    refresh();
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: MIT
+#include "gui/overview/summaryview.h"
+
+#include "base/continuation.h"
+#include "gui/overview/summarydelegate.h"
+#include "gui/widgets/columnfitter.h"
+#include "model/items/instancemodel.h"
+#include "model/session/session.h"
+
+#include <QHeaderView>
+#include <QKeyEvent>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace EtcdRegistry {
+
+SummaryView::SummaryView(Summary::Kind kind, const Session &session, const InstanceModel &instances)
+    : m_session(session)
+    , m_instances(instances)
+    , m_model(kind)
+{
+    setObjectName(kind == Summary::Kind::Host ? u"hosts"_s : u"overview"_s);
+    setAccessibleName(kind == Summary::Kind::Host ? tr("Hosts") : tr("Services"));
+    TableView::setModel(&m_model);
+    setSelectionMode(SingleSelection);
+    auto *delegate = new SummaryDelegate(m_model, this);
+    setItemDelegate(delegate);
+    setUpColumns();
+
+    m_throttle.setSingleShot(true);
+    m_pointing.setSingleShot(true);
+    connect(&m_throttle, &QTimer::timeout, this, &SummaryView::refresh);
+    connect(&m_pointing, &QTimer::timeout, this, &SummaryView::invalidate);
+    connect(this, &TableView::hovered, this, [this](bool isInside) {
+        if (!isInside)
+            m_pointing.start(0ms);
+    });
+    connect(&instances, &InstanceModel::arranged, this, &SummaryView::invalidate);
+    connect(header(), &QHeaderView::sortIndicatorChanged, this, &SummaryView::invalidate);
+    connect(&session, &Session::ticked, this, &SummaryView::tick);
+    connect(&session, &Session::silenceChanged, delegate, &RowDelegate::setPale);
+    connect(this, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {
+        Q_EMIT opened(m_model.rows().at(index.row()).totals.id());
+    });
+}
+
+void SummaryView::setUpColumns()
+{
+    using enum Summary::Column;
+    setSortingEnabled(true);
+    header()->setSortIndicator(Status, Qt::AscendingOrder);
+    setColumnWidths({5, 25, 24, 13, 38, 34, 22, 40, 50, 15});
+    header()->setSectionResizeMode(State, QHeaderView::Fixed);
+    const bool showsHosts = m_model.kind() == Summary::Kind::Host;
+    setColumnHidden(LastHour, showsHosts);
+    setColumnHidden(Lost, !showsHosts);
+    setColumnHidden(Services, !showsHosts);
+    m_fitter = new ColumnFitter(*this,
+                                {{LastHour, 13},
+                                 {Services, 22},
+                                 {Lost, 22},
+                                 {Name, 18},
+                                 {Registry, 16},
+                                 {Versions, 28},
+                                 {Status, 27}},
+                                {LastChange, LastHour, Registry, Instances});
+    hideEmptyColumns();
+}
+
+void SummaryView::hideEmptyColumns()
+{
+    bool hasGroups = false, hasVersions = false;
+    for (const Summary &row : m_model.rows()) {
+        const ServiceCounts &first = m_model.rows().first().totals;
+        hasGroups |=
+            row.totals.registry != first.registry || row.totals.nameSpace != first.nameSpace;
+        hasVersions |= !row.stats.versions.isEmpty() && !row.stats.versions.lastKey().isEmpty();
+    }
+    if (const std::pair filled(hasGroups, hasVersions);
+        std::exchange(m_filledColumns, filled) == filled)
+        return;
+    m_fitter->widen();
+    setColumnHidden(Summary::Registry, !hasGroups);
+    setColumnHidden(Summary::Versions, !hasVersions);
+    m_fitter->fit();
+}
+
+void SummaryView::record(const RowsUpdatePtr &update)
+{
+    if (!ServiceStatsTracker::changesInstances(*update))
+        return;
+    m_worker.run([this, update, now = Instance::Clock::now()] {
+        m_stats.apply(*update, now);
+        return true;
+    });
+}
+
+void SummaryView::tick()
+{
+    if (m_session.isPaused())
+        return;
+    m_model.setNow(Instance::Clock::now(), m_session.isSilent());
+    if (!isVisible() || !m_nextRepaint.hasExpired())
+        return;
+    m_nextRepaint.setRemainingTime(900ms);
+    viewport()->update();
+    // Losses leave the last hour without an update.
+    if (m_model.kind() == Summary::Kind::Host
+        && std::ranges::any_of(m_model.rows(),
+                               [](const Summary &row) { return row.totals.lost > 0; }))
+        invalidate();
+}
+
+void SummaryView::invalidate()
+{
+    m_isStale = true;
+    if (!m_throttle.isActive())
+        refresh();
+}
+
+void SummaryView::refresh()
+{
+    if (!m_isStale || m_isWorking || !isVisible())
+        return;
+    m_isStale = false;
+    m_isWorking = true;
+    const Arrangement &arrangement = m_instances.arrangement();
+    SummaryRequest request{.kind = m_model.kind(),
+                           .rows = arrangement.rows(),
+                           .services = arrangement.services(),
+                           .scope = arrangement.scope(),
+                           .filter = arrangement.filter(),
+                           .state = arrangement.stateFilter(),
+                           .shown = arrangement.shown(),
+                           .sortColumn = Summary::Column(header()->sortIndicatorSection()),
+                           .sortOrder = header()->sortIndicatorOrder(),
+                           .keepsOrder = m_pointing.isActive() && m_session.isComplete()};
+    if (request.kind == Summary::Kind::Host)
+        request.losses = m_session.losses().recent(m_session.now());
+    m_worker.run([this, request = std::move(request), previous = m_model.rows()] {
+        return summarize(request, m_stats.stats(), previous);
+    }) | then(this, [this](const SummaryTable &table) {
+        m_isWorking = false;
+        m_throttle.start(table.rows.size() > 100 ? 200ms : 0ms);
+        m_model.apply(table, m_instances.titles());
+        hideEmptyColumns();
+    });
+}
+
+void SummaryView::showEvent(QShowEvent *event)
+{
+    TableView::showEvent(event);
+    refresh();
+}
+
+void SummaryView::mouseMoveEvent(QMouseEvent *event)
+{
+    TableView::mouseMoveEvent(event);
+    m_pointing.start(5s); // a pointer that was left here must not keep an outage out of sight
+}
+
+void SummaryView::keyPressEvent(QKeyEvent *event)
+{
+    if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
+        && currentIndex().isValid())
+        Q_EMIT clicked(currentIndex());
+    else
+        TableView::keyPressEvent(event);
+}
+
+} // namespace EtcdRegistry

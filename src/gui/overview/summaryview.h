@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "gui/widgets/tableview.h"
+#include "model/items/summarymodel.h"
+
+#include <QDeadlineTimer>
+#include <QTimer>
+
+namespace EtcdRegistry {
+
+class ColumnFitter;
+class InstanceModel;
+class Session;
+
+/// Shows one row per service or host for the scope and filters of an InstanceModel. A worker thread
+/// makes the rows, and only while the view is visible. Rows keep their places while the pointer
+/// moves over them. Session and model must outlive the view.
+class SummaryView : public TableView
+{
+    Q_OBJECT
+public:
+    SummaryView(Summary::Kind kind, const Session &session, const InstanceModel &instances);
+
+    const SummaryModel &summaries() const { return m_model; }
+    /// Feeds versions and the last hour; call it with each update that the model is given.
+    void record(const RowsUpdatePtr &update);
+
+Q_SIGNALS:
+    /// The user has opened a row; for a host, only the name is set.
+    void opened(const EtcdRegistry::ServiceId &id);
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void mouseMoveEvent(QMouseEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    void setUpColumns();
+    void hideEmptyColumns();
+    void tick();
+    void invalidate();
+    void refresh();
+
+    const Session &m_session;
+    const InstanceModel &m_instances;
+    SummaryModel m_model;
+    ColumnFitter *m_fitter = nullptr;
+    std::optional<std::pair<bool, bool>> m_filledColumns; ///< registry and versions
+    bool m_isStale = true;
+    bool m_isWorking = false;
+    QTimer m_throttle;
+    QTimer m_pointing; ///< runs until the pointer has left or come to rest
+    QDeadlineTimer m_nextRepaint;
+    ServiceStatsTracker m_stats; ///< used by the worker only
+    Workers m_worker{1};
+};
+
+} // namespace EtcdRegistry

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: MIT
+// The members of SessionPage that its tab and the actions use.
+#include "gui/browser/browser.h"
+#include "gui/browser/commands.h"
+#include "gui/browser/instancepanel.h"
+#include "gui/page/closedialog.h"
+#include "gui/page/recordings.h"
+#include "gui/page/sessionpage.h"
+#include "gui/scenario/scenarios.h"
+#include "gui/widgets/noticebar.h"
+#include "model/rows/servicestate.h"
+#include "model/rows/weburls.h"
+#include "model/session/session.h"
+
+namespace EtcdRegistry {
+
+void SessionPage::setCurrent(bool isCurrent)
+{
+    if (std::exchange(m_isCurrent, isCurrent) == isCurrent)
+        return;
+    if (m_session)
+        m_session->setBackground(!isCurrent);
+    // Over another cluster's tab, a dialog would seem to belong to that cluster.
+    const auto dialogs = findChildren<QDialog *>();
+    for (QDialog *dialog : dialogs) {
+        if (dialog->isVisible())
+            m_hiddenDialogs.append(dialog);
+        dialog->setVisible(isCurrent && m_hiddenDialogs.contains(dialog));
+    }
+    if (isCurrent) {
+        m_hiddenDialogs.clear();
+        Q_EMIT becameCurrent();
+    }
+}
+
+StatusText SessionPage::health() const
+{
+    StatusText cluster = farText(m_session->status(), m_session->nodes(), m_session->isPaused(),
+                                 m_session->waitingChanges(), Session::Clock::now());
+    if (cluster.sign == InstanceState::Broken || cluster.sign == InstanceState::Paused)
+        return cluster;
+    const StateCounts &counts = m_session->counts();
+    ServiceState state = stateOf(ServiceCounts{.counts = counts});
+    if (!m_session->isComplete() || !m_session->errors().isEmpty())
+        state = std::max(state, ServiceState::Unknown);
+    const InstanceState sign = std::ranges::max(
+        signOf(state), cluster.sign.value_or(InstanceState::Unchecked), {}, severityOf);
+    return {sign, countsText(counts) + u'\n' + cluster.text};
+}
+
+/// Those that would outlive the connection. The demo's cluster ends with it.
+qsizetype SessionPage::registrationsAtStake() const
+{
+    if (!m_session || m_session->isReadOnly() || m_demo)
+        return 0;
+    return std::ranges::count_if(m_session->registrations(), [this](const Registration &each) {
+        const bool hasExpired = each.state == Registration::State::Paused
+                                && m_session->howItWent(idOf(each))
+                                && !m_session->row(m_session->instanceOf(each));
+        return !hasExpired;
+    });
+}
+
+bool SessionPage::asksBeforeClosing() const
+{
+    return m_state == State::Open
+           && (registrationsAtStake() > 0 || m_scenarios->isUnsaved() || m_commands->isLeaving());
+}
+
+void SessionPage::whenClosable(bool closing, const std::function<void()> &next)
+{
+    const auto again = [this, closing, next] { whenClosable(closing, next); };
+    if (m_commands && m_commands->isLeaving())
+        return m_commands->whenLeft(again);
+    if (m_scenarios && m_scenarios->isUnsaved())
+        return m_scenarios->whenSaved(again);
+    const qsizetype held = registrationsAtStake();
+    const bool asks = m_settings.confirmClosing.value() || isProduction();
+    if (held == 0 && (closing || !asks || m_state != State::Open))
+        return next();
+    const auto leave = [this, closing, next] {
+        auto *answer = new QObject(m_session.get()); // lives until the answer
+        connect(m_session.get(), &Session::leftAll, answer, next);
+        connect(m_session.get(), &Session::leavingFailed, answer,
+                [this, closing, next, answer](const QString &why) {
+                    answer->deleteLater();
+                    m_notice->show(why, closing ? tr("Close an&yway") : tr("Disconnect an&yway"),
+                                   next);
+                });
+        m_session->leaveAll();
+    };
+    if (!asks)
+        return leave();
+    auto *dialog = new CloseDialog(int(held), m_title, closing, this);
+    connect(dialog, &CloseDialog::expireChosen, this, next);
+    connect(dialog, &CloseDialog::leaveChosen, this, leave);
+    dialog->open();
+}
+
+SessionPage::Offers SessionPage::offers() const
+{
+    if (m_state != State::Open)
+        return {};
+    const auto isAnySelected = [this](const std::function<bool(const Row &)> &is) {
+        return m_browser->page() == Browser::Page::Services
+               && m_browser->instances()->isAnySelected(is);
+    };
+    Offers offers = Offer::Page;
+    offers.setFlag(Offer::Selection, isAnySelected([](const Row &) { return true; }));
+    offers.setFlag(Offer::Registered,
+                   isAnySelected([](const Row &row) { return row.state != InstanceState::Down; }));
+    offers.setFlag(Offer::Document,
+                   isAnySelected([](const Row &row) { return row.instance->isObject(); }));
+    offers.setFlag(Offer::WebUrl, isAnySelected([](const Row &row) {
+                       return webUrl(row.instance->url).has_value();
+                   }));
+    offers.setFlag(Offer::Held, isAnySelected([](const Row &row) { return row.ours; }));
+    offers.setFlag(Offer::RunningScenario, m_scenarios->isRunning());
+    offers.setFlag(Offer::Unsaved, !isDemo() && m_profile.name.isEmpty());
+    offers.setFlag(Offer::Demo, isDemo());
+    offers.setFlag(Offer::Recording, isDemo() && m_recordings->isRecording());
+    offers.setFlag(Offer::Playing, isDemo() && m_recordings->isPlaying());
+    offers.setFlag(Offer::Registration, !m_session->registry().registrations().isEmpty());
+    return offers;
+}
+
+SessionPage::Refusals SessionPage::refusals() const
+{
+    if (m_state != State::Open)
+        return {};
+    Refusals refusals{.scope = m_browser->writeRefusal(), .connection = m_session->writeRefusal()};
+    refusals.selection = refusals.scope; // if nothing is selected
+    m_browser->instances()->isAnySelected([&](const Row &row) {
+        refusals.selection = m_session->writeRefusal(row.instance->registry);
+        return !refusals.selection.isEmpty();
+    });
+    return refusals;
+}
+
+QList<Row> SessionPage::selectedRows() const
+{
+    return m_browser->instances()->selectedRows();
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: MIT
+#include "gui/window/clustertab.h"
+
+#include "demo/demosession.h"
+#include "gui/browser/browser.h"
+#include "gui/connections/startpage.h"
+#include "gui/page/sessionpage.h"
+#include "model/connections/profiles.h"
+#include "model/facts/connectionfacts.h"
+#include "model/session/session.h"
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+
+constexpr auto profileBookmark = "profile:"_L1;
+constexpr auto connectionBookmark = "connection:"_L1;
+
+ClusterTab::ClusterTab(Settings &settings, QWidget *parent)
+    : QStackedWidget(parent)
+    , m_settings(settings)
+    , m_start(new StartPage(this))
+{
+    addWidget(m_start);
+    m_start->setDemoSettings(settings);
+    connect(m_start, &StartPage::recentRemoved, this,
+            [this](const QString &connection) { m_settings.removeRecent(connection); });
+    connect(m_start, &StartPage::cancelRequested, this, [this] {
+        end();
+        focusContent();
+    });
+    connect(m_start, &StartPage::profileSaved, this, [this](const Profile &profile) {
+        const auto saved = ConnectionString::parse(profile.connection);
+        if (!page() || !saved)
+            return;
+        ConnectionString open = m_page->connection();
+        open.readOnly = saved->readOnly; // the guard applies that
+        if (saved->toString() != open.toString())
+            return;
+        m_bookmark = bookmarkOf(profile);
+        m_page->setProfile(profile);
+    });
+}
+
+SessionPage *ClusterTab::page() const
+{
+    return m_page && m_page->state() == SessionPage::State::Open ? m_page : nullptr;
+}
+
+bool ClusterTab::leadsTo(const ConnectionString &connection, const Profile &profile) const
+{
+    return m_page && m_page->profile() == profile && m_page->identity() == connection.toString();
+}
+
+QString ClusterTab::bookmarkOf(const Profile &profile)
+{
+    return profile.name.isEmpty() ? connectionBookmark + profile.connection
+                                  : profileBookmark + profile.name;
+}
+
+void ClusterTab::restore(const QString &bookmark)
+{
+    m_bookmark = bookmark;
+    const QString text = bookmark.section(u':', 1);
+    Profile profile{.connection = text};
+    if (bookmark.startsWith(profileBookmark)) {
+        const Result<Profile> saved = loadProfile(text);
+        if (!saved) {
+            m_pending.name = text;
+            return fail(saved.error().detail);
+        }
+        profile = *saved;
+    }
+    open(profile.connection, ConnectionString::parse(profile.connection), profile);
+}
+
+void ClusterTab::open(const QString &text, const Result<ConnectionString> &connection,
+                      const Profile &profile)
+{
+    m_start->setConnecting(text, profile);
+    m_pending = {.name =
+                     profile.name.isEmpty() && connection ? clusterName(*connection) : profile.name,
+                 .isProduction = profile.environment == Environment::Production};
+    if (!connection)
+        return fail(connection.error().message());
+    makePage();
+    m_page->open(*connection, profile);
+}
+
+void ClusterTab::openDemo(const DemoOptions &options)
+{
+    m_start->setStartingDemo();
+    m_pending = {.name = SessionPage::tr("demo cluster")};
+    makePage();
+    m_page->openDemo(options);
+}
+
+void ClusterTab::makePage()
+{
+    m_page = new SessionPage(m_settings, this);
+    m_page->setCurrent(m_isCurrent);
+    connect(m_page, &SessionPage::waiting, m_start, &StartPage::tell);
+    connect(m_page, &SessionPage::listed, this, &ClusterTab::showPage);
+    connect(m_page, &SessionPage::failed, this, &ClusterTab::fail);
+    connect(m_page, &SessionPage::statusChanged, this, &ClusterTab::changed);
+    connect(m_page, &SessionPage::titleChanged, this, &ClusterTab::changed);
+    connect(m_page, &SessionPage::signInNeeded, this, [this] {
+        m_pending.needsSignIn = true;
+        Q_EMIT changed();
+    });
+    m_pending.health = {InstanceState::Unchecked, tr("Connecting...")};
+    Q_EMIT changed();
+}
+
+void ClusterTab::showPage()
+{
+    const QString &name = m_page->profile().name;
+    m_bookmark =
+        m_page->isDemo() ? QString() : bookmarkOf({.name = name, .connection = m_page->identity()});
+    if (!m_page->isDemo() && name.isEmpty())
+        m_settings.addRecent(m_page->identity());
+    m_start->setConnected();
+    setCurrentIndex(addWidget(m_page));
+    Q_EMIT changed();
+    Q_EMIT connected();
+}
+
+void ClusterTab::fail(const QString &message)
+{
+    const bool needsEtcd = m_page && m_page->demo() && m_page->demo()->etcdIsMissing();
+    if (m_page)
+        std::exchange(m_page, nullptr)->end();
+    m_start->showError(message);
+    if (needsEtcd)
+        m_start->askForEtcd(message);
+    m_pending.health = {InstanceState::Broken, message};
+    m_pending.needsSignIn = false;
+    Q_EMIT changed();
+    Q_EMIT failed(message);
+}
+
+void ClusterTab::end()
+{
+    if (m_page) {
+        m_page->disconnect(this);
+        removeWidget(m_page);
+        std::exchange(m_page, nullptr)->end();
+    }
+    m_start->setBusy(false);
+    m_pending = {};
+    m_bookmark.clear();
+    Q_EMIT changed();
+}
+
+void ClusterTab::setCurrent(bool isCurrent)
+{
+    m_isCurrent = isCurrent;
+    if (m_page)
+        m_page->setCurrent(isCurrent);
+    else if (isCurrent)
+        m_start->setRecent(m_settings.recent.value());
+}
+
+void ClusterTab::focusContent()
+{
+    if (page())
+        m_page->browser()->focusPage();
+    else
+        m_start->setFocus();
+}
+
+TabLabel ClusterTab::label() const
+{
+    if (!page())
+        return m_pending;
+    const Profile &profile = m_page->profile();
+    const bool isProduction = m_page->isProduction();
+    return {.name = m_page->name(),
+            .address = m_page->identity(),
+            .health = m_page->health(),
+            .color = !profile.name.isEmpty() ? profile.colorKey()
+                     : isProduction          ? u"red"_s
+                                             : m_page->identity(),
+            .isProduction = isProduction,
+            .isReadOnly = m_page->session()->isReadOnly()};
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: MIT
+#include "gui/window/pagetabs.h"
+
+#include "gui/connections/startpage.h"
+#include "gui/demo/demochoice.h"
+#include "gui/page/sessionpage.h"
+#include "gui/window/clustertabbar.h"
+#include "model/session/settings.h"
+
+#include <QScopedValueRollback>
+
+namespace EtcdRegistry {
+
+PageTabs::PageTabs(Settings &settings, QWidget *parent)
+    : QStackedWidget(parent)
+    , m_settings(settings)
+    , m_bar(new ClusterTabBar(this))
+{
+    connect(m_bar, &QTabBar::currentChanged, this, &PageTabs::showCurrent);
+    connect(m_bar, &QTabBar::tabCloseRequested, this, &PageTabs::closeTab);
+    connect(m_bar, &QTabBar::tabMoved, this, [this](int from, int to) {
+        m_tabs.move(from, to);
+        remember();
+    });
+    addTab();
+}
+
+ClusterTab *PageTabs::currentTab() const
+{
+    return static_cast<ClusterTab *>(currentWidget());
+}
+
+SessionPage *PageTabs::currentPage() const
+{
+    return currentTab()->page();
+}
+
+QList<SessionPage *> PageTabs::pages() const
+{
+    QList<SessionPage *> pages;
+    for (const ClusterTab *tab : m_tabs) {
+        if (tab->page())
+            pages.append(tab->page());
+    }
+    return pages;
+}
+
+ClusterTab *PageTabs::addTab()
+{
+    auto *tab = new ClusterTab(m_settings, this);
+    m_tabs.append(tab);
+    addWidget(tab);
+    m_bar->setLabel(m_bar->addTab({}), tab->label());
+    connect(tab, &ClusterTab::changed, this, [this, tab] {
+        m_bar->setLabel(int(m_tabs.indexOf(tab)), tab->label());
+        remember();
+    });
+    connect(tab, &ClusterTab::connected, this, [this, tab] { attach(tab); });
+    connect(tab, &ClusterTab::failed, this, &PageTabs::failed);
+
+    const StartPage *start = tab->startPage();
+    connect(start, &StartPage::connectRequested, this,
+            [this](const QString &text) { open(text, ConnectionString::parse(text), {}); });
+    connect(start, &StartPage::profileRequested, this, [this](const Profile &profile) {
+        open(profile.connection, ConnectionString::parse(profile.connection), profile);
+    });
+    connect(start, &StartPage::demoRequested, this, [this] { openDemo(demoOptions(m_settings)); });
+    connect(start, &StartPage::backRequested, this, [this, tab] {
+        if (m_tabs.size() > 1 && tab->bookmark().isEmpty())
+            removeTab(tab);
+    });
+    return tab;
+}
+
+void PageTabs::attach(ClusterTab *tab)
+{
+    SessionPage *page = tab->page();
+    connect(page, &SessionPage::demoRequested, this, [this, tab] {
+        tab->end();
+        showCurrent();
+        tab->openDemo(demoOptions(m_settings));
+    });
+    connect(page, &SessionPage::registryRequested, this,
+            [this, page](const ConnectionString &registry) {
+                open(registry.toString(), registry, page->profile());
+            });
+    Q_EMIT pageOpened(page);
+    if (tab == currentTab())
+        showCurrent();
+    Q_EMIT connected();
+}
+
+ClusterTab *PageTabs::idleTab()
+{
+    if (!currentTab()->isIdle())
+        openEmpty();
+    return currentTab();
+}
+
+void PageTabs::openEmpty()
+{
+    addTab();
+    m_bar->setCurrentIndex(m_bar->count() - 1);
+    currentTab()->focusContent();
+}
+
+void PageTabs::open(const QString &text, const Result<ConnectionString> &connection,
+                    const Profile &profile)
+{
+    const auto found = std::ranges::find_if(m_tabs, [&](const ClusterTab *tab) {
+        return connection && tab->leadsTo(*connection, profile);
+    });
+    if (found == m_tabs.end())
+        return idleTab()->open(text, connection, profile);
+    ClusterTab *from = currentTab();
+    m_bar->setCurrentIndex(int(found - m_tabs.begin()));
+    if (from->isIdle() && from->bookmark().isEmpty())
+        removeTab(from);
+    else if (from->isIdle())
+        from->startPage()->setBusy(false);
+}
+
+void PageTabs::openDemo(const DemoOptions &options)
+{
+    idleTab()->openDemo(options);
+}
+
+void PageTabs::restore()
+{
+    const QStringList bookmarks = m_settings.tabs.value();
+    while (m_tabs.size() < bookmarks.size())
+        addTab();
+    m_bar->setCurrentIndex(int(bookmarks.indexOf(m_settings.currentTab.value())));
+    for (qsizetype i = 0; i < bookmarks.size(); ++i)
+        m_tabs.at(i)->restore(bookmarks.at(i));
+}
+
+void PageTabs::remember()
+{
+    if (!m_isRemembered)
+        return;
+    QStringList bookmarks;
+    for (const ClusterTab *tab : std::as_const(m_tabs)) {
+        if (!tab->bookmark().isEmpty() && !bookmarks.contains(tab->bookmark()))
+            bookmarks.append(tab->bookmark());
+    }
+    if (bookmarks != m_bookmarks)
+        m_settings.replaceTabs(std::exchange(m_bookmarks, bookmarks), bookmarks);
+}
+
+void PageTabs::select(const SessionPage *page)
+{
+    m_bar->setCurrentIndex(
+        int(std::ranges::find(m_tabs, page, &ClusterTab::page) - m_tabs.begin()));
+}
+
+void PageTabs::step(int tabs)
+{
+    m_bar->setCurrentIndex((m_bar->currentIndex() + tabs + m_bar->count()) % m_bar->count());
+}
+
+void PageTabs::showCurrent()
+{
+    ClusterTab *current = m_tabs.at(m_bar->currentIndex());
+    setCurrentWidget(current);
+    for (ClusterTab *tab : std::as_const(m_tabs))
+        tab->setCurrent(tab == current);
+    Q_EMIT currentPageChanged();
+    if (!m_bar->hasFocus())
+        current->focusContent();
+}
+
+void PageTabs::closeTab(int index)
+{
+    ClusterTab *tab = m_tabs.value(index);
+    if (!tab)
+        return;
+    if (!tab->page())
+        return removeTab(tab);
+    m_bar->setCurrentIndex(index); // its questions are shown there
+    tab->page()->whenClosable(false, [this, tab] { removeTab(tab); });
+}
+
+void PageTabs::removeTab(ClusterTab *tab)
+{
+    tab->end();
+    if (m_tabs.size() > 1) {
+        const qsizetype index = m_tabs.indexOf(tab);
+        tab->disconnect(this);
+        m_tabs.removeAt(index);
+        removeWidget(tab);
+        tab->deleteLater();
+        const QSignalBlocker blocker(m_bar);
+        m_bar->removeTab(int(index));
+    }
+    showCurrent();
+    currentTab()->focusContent();
+}
+
+bool PageTabs::quit(const std::function<void()> &retry)
+{
+    if (m_isRemembered && !currentTab()->bookmark().isEmpty())
+        m_settings.currentTab.set(currentTab()->bookmark());
+    const auto removeQuietly = [this](ClusterTab *tab) {
+        const QScopedValueRollback quiet(m_isRemembered, false);
+        const QString bookmark = tab->bookmark();
+        removeTab(tab);
+        m_bookmarks.removeAll(bookmark);
+    };
+    for (ClusterTab *tab : std::as_const(m_tabs)) {
+        if (SessionPage *page = tab->page(); page && page->asksBeforeClosing()) {
+            select(page);
+            page->whenClosable(true, [removeQuietly, tab, retry] {
+                removeQuietly(tab);
+                retry();
+            });
+            return false;
+        }
+    }
+    while (m_tabs.size() > 1) // the current one last, so that no other prompts for its password
+        removeQuietly(m_tabs.at(m_tabs.constFirst() == currentTab() ? 1 : 0));
+    removeQuietly(currentTab());
+    return true;
+}
+
+} // namespace EtcdRegistry

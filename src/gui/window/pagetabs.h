@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "gui/window/clustertab.h"
+
+#include <functional>
+
+namespace EtcdRegistry {
+
+class ClusterTabBar;
+
+/// Opens, switches, closes and remembers the tabs of a window. There is always at least one.
+class PageTabs : public QStackedWidget
+{
+    Q_OBJECT
+public:
+    PageTabs(Settings &settings, QWidget *parent);
+
+    ClusterTabBar *bar() const { return m_bar; } ///< for the window to place
+    ClusterTab *currentTab() const;
+    SessionPage *currentPage() const;   ///< null: the current tab is not connected
+    QList<SessionPage *> pages() const; ///< of the connected tabs, from left to right
+
+    /// Selects the tab that has this connection, or connects in the current tab if that is idle, or
+    /// in a new one. `text` is shown meanwhile. A profile without a name stands for none.
+    void open(const QString &text, const Result<ConnectionString> &connection,
+              const Profile &profile);
+    void openDemo(const DemoOptions &options);
+    void openEmpty();
+    void restore(); ///< connects the tabs of the last run, all at once
+    void setRemembered(bool isRemembered) { m_isRemembered = isRemembered; } ///< for the next run
+
+    void select(const SessionPage *page);
+    void step(int tabs);      ///< to the right, wrapping around
+    void closeTab(int index); ///< asks first, see SessionPage::whenClosable()
+    /// Ends all pages, which stay remembered. Returns false if the user has to be asked about one:
+    /// `retry` is called once that page has ended.
+    bool quit(const std::function<void()> &retry);
+
+Q_SIGNALS:
+    void pageOpened(EtcdRegistry::SessionPage *page); ///< once each, before it can become current
+    void currentPageChanged();
+    void connected();
+    void failed(const QString &message);
+
+private:
+    ClusterTab *addTab();
+    ClusterTab *idleTab();
+    void attach(ClusterTab *tab);
+    void removeTab(ClusterTab *tab);
+    void showCurrent();
+    void remember();
+
+    Settings &m_settings;
+    ClusterTabBar *m_bar;
+    QList<ClusterTab *> m_tabs; ///< in the order of the bar
+    QStringList m_bookmarks;    ///< as last stored
+    bool m_isRemembered = true;
+};
+
+} // namespace EtcdRegistry

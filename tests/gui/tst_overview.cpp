@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: MIT
+#include "gui/browser/browser.h"
+#include "gui/browser/detailspanel.h"
+#include "gui/browser/instancecolumns.h"
+#include "gui/browser/servicetree.h"
+#include "gui/overview/summaryview.h"
+#include "gui/problems/problemsview.h"
+#include "layout/nativelayout.h"
+#include "referencecluster.h"
+#include "testmain.h"
+#include "testwindow.h"
+
+#include <QAbstractItemModelTester>
+#include <QTest>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace OverviewTests {
+
+class TestOverview : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void answersWithoutAClick();
+    void showsWhatRanOnADeadHost();
+};
+
+static QString cell(const SummaryView &view, int row, Summary::Column column)
+{
+    return view.model()->index(row, column).data().toString();
+}
+
+static void clickRow(SummaryView &view, int row)
+{
+    QTest::mouseClick(view.viewport(), Qt::LeftButton, {},
+                      view.visualRect(view.model()->index(row, Summary::Name)).center());
+}
+
+void TestOverview::answersWithoutAClick()
+{
+    constexpr int size = ReferenceCluster::instancesPerService,
+                  kratos = ReferenceCluster::instancesPerLayout;
+    constexpr int cart = kratos + size, orders = kratos + 4 * size, payment = kratos + 5 * size;
+    ReferenceCluster cluster;
+    QVERIFY2(cluster.start(), qPrintable(cluster.error()));
+    const TestWindow window;
+    window->resize(1440, 900);
+    QVERIFY(window.open(cluster.connectionString()));
+    InstancePanel &panel = *window.page().browser()->instances();
+    SummaryView &overview = *panel.overview();
+    const QAbstractItemModelTester tester(overview.model());
+    QVERIFY(overview.isVisible());
+    QTRY_COMPARE(overview.model()->rowCount(), 18);
+
+    for (int i = 0; i < size; ++i)
+        QVERIFY(cluster.stopInstance(payment + i));
+    for (int i = 0; i < 4; ++i) {
+        ReferenceCluster::Instance instance = cluster.instances().at(orders + i);
+        QVERIFY(cluster.etcd().put(Api::V3, instance.key,
+                                   instance.value.replace("v1.4.2", "v1.10.0"), 600));
+    }
+    QVERIFY(cluster.restartInstance(cart, 15s));
+    cluster.crashInstance(cart);
+    QTRY_COMPARE(cell(overview, 1, Summary::Status), u"Degraded: 9 up, 1 lost"_s);
+    QCOMPARE(cell(overview, 1, Summary::Name), u"cart"_s);
+    QCOMPARE(cell(overview, 0, Summary::Name), u"payment"_s);
+    QCOMPARE(cell(overview, 0, Summary::Registry), u"Kratos"_s);
+    QVERIFY(cell(overview, 0, Summary::Status).startsWith(u"Down for "));
+    QCOMPARE(overview.summaries().lastHour(0).constLast(), 0);
+    QTRY_COMPARE(cell(overview, 2, Summary::Versions), u"v1.10.0 × 4, v1.4.2 × 6"_s);
+    QCOMPARE(cell(overview, 3, Summary::LastChange), u"none seen"_s);
+
+    clickRow(overview, 2);
+    QCOMPARE(panel.model().scope().service, u"orders"_s);
+    panel.enter();
+    const auto *details = window->findChild<DetailsPanel *>();
+    const TableView &table = *panel.table();
+    const auto rowsThatFit = [&] {
+        drainEvents();
+        return table.viewport()->height() / table.sizeHintForRow(0);
+    };
+    QVERIFY(details->isVisible());
+    QCOMPARE_GE(rowsThatFit(), 18);
+    using enum InstanceColumn::Column;
+    QCOMPARE(table.visibleColumns(),
+             (std::vector<int>{State, Url, FixedColumns, FixedColumns + 1, UpFor, LivesOn}));
+    QCOMPARE(panel.columns()->wanted(),
+             (std::vector<int>{State, Host, Port, Url, UpFor, LivesOn, LastBeat, Store,
+                               FixedColumns, FixedColumns + 1}));
+
+    // No action applies to a row that is out of sight.
+    const auto *leave = window->findChild<QAction *>(u"leaveAction"_s);
+    QVERIFY(leave->isEnabled());
+    window.trigger("showNodes");
+    QVERIFY(!leave->isEnabled());
+    window.trigger("showServices");
+    QVERIFY(!leave->isEnabled() && !details->isVisible());
+
+    window->resize(1024, 700);
+    window.trigger("showInstances");
+    QCOMPARE_GE(rowsThatFit(), 12);
+
+    window.trigger("showProblems");
+    const InstanceId id = window->session()->rows().last().instance->id();
+    Q_EMIT window->findChild<ProblemsView *>()->instancesRequested({id});
+    QVERIFY(table.isVisible());
+    QCOMPARE(panel.selectedRows().value(0).instance->id(), id);
+
+    window.trigger("showServices");
+    QVERIFY(cluster.etcd().kill(0) && cluster.etcd().kill(1));
+    QTRY_VERIFY(cell(overview, 5, Summary::Status).startsWith(u"Unknown"));
+}
+
+void TestOverview::showsWhatRanOnADeadHost()
+{
+    EtcdCluster etcd;
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString(u"?api=v3"_s)));
+    for (const QString &name : {u"api"_s, u"web"_s}) {
+        for (const auto &[host, ttl] :
+             {std::pair(u"10.0.0.1"_s, 600), {u"10.0.0.10"_s, 600}, {u"10.0.0.7"_s, 3}}) {
+            const auto record = nativeLayout().encode({.name = name, .hostname = host, .port = 80});
+            QVERIFY(etcd.put(Api::V3, record->key, record->value, ttl));
+        }
+    }
+    window.trigger("showHosts");
+    auto &hosts = *child<SummaryView>(window.page(), u"hosts"_s);
+    QTRY_COMPARE(cell(hosts, 0, Summary::Status), u"No instances, was 2"_s);
+    QCOMPARE(cell(hosts, 0, Summary::Name), u"10.0.0.7"_s);
+    QCOMPARE(cell(hosts, 0, Summary::Lost), u"api, web"_s);
+    QTRY_COMPARE(cell(hosts, 1, Summary::Name), u"10.0.0.1"_s);
+    clickRow(hosts, 1);
+    QTRY_COMPARE(window.page().browser()->instances()->model().rowCount(), 2);
+
+    // The one unnamed namespace takes no level of the tree.
+    const auto *tree = window->findChild<ServiceTree *>();
+    const QModelIndex top = tree->indexAt({5, 5});
+    QCOMPARE(top.data().toString(), u"All services"_s);
+    QCOMPARE(tree->currentIndex(), top);
+    QCOMPARE(tree->indexBelow(top).data().toString(), u"api"_s);
+}
+
+QTEST_MAIN(TestOverview)
+
+} // namespace OverviewTests
+
+#include "tst_overview.moc"

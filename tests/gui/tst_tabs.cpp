@@ -1,0 +1,318 @@
+// SPDX-License-Identifier: MIT
+#include "await.h"
+#include "conditions.h"
+#include "etcdcluster.h"
+#include "gui/actions/palette.h"
+#include "gui/browser/browser.h"
+#include "gui/browser/joindialog.h"
+#include "gui/connections/profiledialog.h"
+#include "gui/connections/startpage.h"
+#include "gui/page/closedialog.h"
+#include "gui/page/secretdialog.h"
+#include "gui/scenario/scenariodialog.h"
+#include "gui/window/clustertabbar.h"
+#include "gui/window/notifier.h"
+#include "layout/nativelayout.h"
+#include "model/connections/profiles.h"
+#include "testmain.h"
+#include "testwindow.h"
+
+#include <QDBusConnection>
+#include <QProcess>
+#include <QSignalSpy>
+#include <QTest>
+#include <QTreeWidget>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace TabsTests {
+
+/// Stands in for the desktop's notification service, on a real bus.
+class Desktop : public QObject
+{
+    Q_OBJECT
+    Q_CLASSINFO("D-Bus Interface", "org.freedesktop.Notifications")
+public:
+    QStringList shown;
+
+public Q_SLOTS:
+    // NOLINTNEXTLINE(readability-identifier-naming): the name is the protocol's
+    uint Notify(const QString &, uint replaces, const QString &, const QString &title,
+                const QString &body, const QStringList &, const QVariantMap &, int)
+    {
+        if (replaces == 0)
+            shown.append(QString());
+        shown.last() = QString(title + u'\n' + body).trimmed();
+        return uint(shown.size());
+    }
+};
+
+class TestTabs : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void cleanupTestCase();
+    void actsOnTheVisibleClusterOnly();
+    void watchesHiddenTabs();
+    void notifiesOfLostQuorumAndRegistrations();
+    void reopensInParallel();
+    void promptsInTheVisibleTabOnly();
+    void searchesAllTabs();
+    void savesTheOpenConnection();
+    void asksForEachTabBeforeQuitting();
+    void sharesTheJournalOfOneCluster();
+
+private:
+    static Service service(const QString &name)
+    {
+        return {.name = name,
+                .nameSpace = QString::fromLatin1(QTest::currentTestFunction()),
+                .hostname = u"h"_s,
+                .port = 80,
+                .ttl = 6s};
+    }
+    static QString keyOf(const QString &name) { return nativeLayout().encode(service(name))->key; }
+    static bool put(EtcdCluster &etcd, const QString &name, int ttl = 600)
+    {
+        return etcd.put(Api::V3, keyOf(name), nativeLayout().encode(service(name))->value, ttl);
+    }
+    static QString at(const EtcdCluster &etcd)
+    {
+        return etcd.connectionString(u"/%1?api=v3"_s.arg(service({}).nameSpace));
+    }
+    static TabLabel label(const TestWindow &window, int tab)
+    {
+        return window->tabs()->bar()->tabData(tab).value<TabLabel>();
+    }
+
+    EtcdCluster m_first;
+    EtcdCluster m_second;
+    QProcess m_bus;
+    Desktop m_desktop;
+};
+
+void TestTabs::initTestCase()
+{
+    QVERIFY(m_first.start() && m_second.start());
+    m_bus.start(u"dbus-daemon"_s, {u"--session"_s, u"--nofork"_s, u"--print-address"_s});
+    QVERIFY(m_bus.waitForReadyRead(hangLimit));
+    const QByteArray address = m_bus.readLine().trimmed();
+    qputenv("DBUS_SESSION_BUS_ADDRESS", address);
+    auto bus = QDBusConnection::connectToBus(QString::fromLatin1(address), u"desktop"_s);
+    QVERIFY(bus.registerService(u"org.freedesktop.Notifications"_s));
+    QVERIFY(bus.registerService(u"org.freedesktop.portal.Desktop"_s)); // so that none is started
+    QVERIFY(bus.registerService(u"org.freedesktop.secrets"_s));
+    QVERIFY(bus.registerObject(u"/org/freedesktop/Notifications"_s, &m_desktop,
+                               QDBusConnection::ExportAllSlots));
+}
+
+void TestTabs::cleanupTestCase()
+{
+    m_bus.terminate();
+    QVERIFY(m_bus.waitForFinished());
+}
+
+void TestTabs::actsOnTheVisibleClusterOnly()
+{
+    const TestWindow window;
+    QVERIFY(window.open(at(m_first)) && window.open(at(m_second)));
+    const QList<SessionPage *> pages = window->tabs()->pages();
+    QCOMPARE(pages.size(), 2);
+    for (int i = 0; i < 100; ++i)
+        window.trigger("nextTab");
+    window.trigger("pause");
+    QVERIFY(!pages[0]->session()->isPaused() && pages[1]->session()->isPaused());
+    window.trigger("pause");
+
+    window.trigger("editScenario");
+    Q_EMIT pages[1]->joinRequested();
+    QCOMPARE(window->findChildren<JoinDialog *>().size(), 1);
+    const auto *dialog = child<JoinDialog>(*pages[1], {});
+    child(*dialog, u"name"_s)->setText(u"web"_s);
+    child(*dialog, u"hostname"_s)->setText(u"h"_s);
+    child(*dialog, u"port"_s)->setText(u"80"_s);
+    window.trigger("previousTab");
+    QCOMPARE(&window.page(), pages[0]);
+    QVERIFY(!child<ScenarioDialog>(*pages[1], {})->isVisible());
+    button(*dialog, u"Register 1 instance"_s)->click();
+    QTRY_VERIFY(m_second.get(Api::V3, keyOf(u"web"_s)));
+    QVERIFY(!m_first.get(Api::V3, keyOf(u"web"_s)));
+
+    QVERIFY(window.open(at(m_second))); // selects its tab
+    QCOMPARE(window->tabs()->pages(), pages);
+    QVERIFY(child<ScenarioDialog>(window.page(), {})->isVisible());
+}
+
+void TestTabs::watchesHiddenTabs()
+{
+    const TestWindow window;
+    QVERIFY(window.open(at(m_first), {.name = u"eu"_s}));
+    Session &hidden = *window->session();
+    const QString nameSpace = service({}).nameSpace;
+    for (const QString &name : {u"a"_s, u"<b>"_s}) {
+        window.page().browser()->setScope({nameSpace, name, hidden.registries().own()});
+        child<QAction>(window.page(), u"notifyService"_s)->trigger();
+    }
+    QVERIFY(await(hidden.registry().join(service(u"mine"_s))));
+    QVERIFY(window.open(at(m_second)));
+    QVERIFY(put(m_first, u"a"_s, 6) && put(m_first, u"unwatched"_s, 6)
+            && put(m_first, u"<b>"_s, 10));
+    QVERIFY(put(m_second, u"a"_s, 6));
+    QTRY_COMPARE(m_desktop.shown, QStringList{u"Down on eu: %1/<b>, %1/a"_s.arg(nameSpace)});
+    QTRY_COMPARE(label(window, 0).health.sign, InstanceState::Down);
+    QVERIFY(m_first.get(Api::V3, keyOf(u"mine"_s)));
+    QVERIFY(put(m_first, u"<b>"_s));
+    QTRY_COMPARE(m_desktop.shown,
+                 QStringList{u"Down on eu: %1/a\nRecovered on eu: %1/&lt;b&gt;"_s.arg(nameSpace)});
+}
+
+void TestTabs::notifiesOfLostQuorumAndRegistrations()
+{
+    m_desktop.shown.clear();
+    EtcdCluster etcd({.members = 3});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    TestWindow window;
+    QVERIFY(window.open(at(etcd), {.name = u"eu"_s}));
+    window.trigger("notify");
+    window.restart();
+    QVERIFY(window.open(at(etcd), {.name = u"renamed"_s}));
+    QVERIFY(await(window->session()->registry().join(service(u"mine"_s))));
+    QVERIFY(etcd.kill(1) && etcd.kill(2));
+    QTRY_COMPARE(
+        m_desktop.shown,
+        QStringList{u"Quorum lost on renamed\nYour registration was lost on renamed: %1/mine"_s.arg(
+            service({}).nameSpace)});
+    QCOMPARE(label(window, 0).health.sign, InstanceState::Broken);
+}
+
+void TestTabs::reopensInParallel()
+{
+    TestWindow window;
+    const Profile production{.name = u"prod"_s,
+                             .environment = Environment::Production,
+                             .connection = at(m_second) + "&readonly=true"_L1};
+    const Profile removed{.name = u"removed"_s, .connection = at(m_second)};
+    QCOMPARE(Profiles().save(production), QString());
+    QVERIFY(window.open(at(m_first)) && window.open(removed.connection, removed)
+            && window.open(production.connection, production));
+    window.trigger("previousTab");
+    QVERIFY(window->close());
+
+    window.restart();
+    m_first.suspend(0);
+    const auto resume = qScopeGuard([this] { m_first.resume(0); });
+    window->tabs()->restore();
+    QCOMPARE(window->tabs()->count(), 3);
+    QTRY_VERIFY(label(window, 2).isReadOnly && label(window, 2).isProduction);
+    QCOMPARE(label(window, 2).name, production.name);
+    QCOMPARE(label(window, 2).color, u"red"_s);
+    QVERIFY(label(window, 0).health.sign != InstanceState::Alive);
+    QVERIFY(label(window, 1).health.text.startsWith(u"No saved connection"));
+    QCOMPARE(window->tabs()->bar()->currentIndex(), 1);
+    window.trigger("disconnect");
+    QCOMPARE(
+        window.settings().tabs.value(),
+        (QStringList{"connection:"_L1 + connectionTo(at(m_first)).toString(), u"profile:prod"_s}));
+}
+
+void TestTabs::promptsInTheVisibleTabOnly()
+{
+    EtcdCluster etcd({.v2 = false});
+    QVERIFY(etcd.start() && etcd.enableAuth(Api::V3, u"ops"_s, u"secret"_s));
+    const TestWindow window;
+    window.settings().tabs.set({"connection:"_L1 + at(m_first),
+                                "connection:"_L1 + at(etcd).insert("http://"_L1.size(), u"ops@")});
+    window->tabs()->restore();
+    QTRY_VERIFY(window->session() && label(window, 1).needsSignIn);
+    QVERIFY(waitForTtl(m_first, Api::V3, 12s)); // longer than any request may take
+    QVERIFY(!window->findChild<SecretDialog *>());
+    window.trigger("nextTab");
+    auto *dialog = window->findChild<SecretDialog *>();
+    QVERIFY(dialog);
+    QTest::keyClicks(child(*dialog, {}), u"secret"_s);
+    QTest::keyClick(child(*dialog, {}), Qt::Key_Return);
+    QTRY_COMPARE(window->sessions().size(), 2);
+    QVERIFY(!window.settings().tabs.value().join(u' ').contains(u"secret"));
+}
+
+void TestTabs::searchesAllTabs()
+{
+    const TestWindow window;
+    QVERIFY(put(m_first, u"billing"_s));
+    QVERIFY(window.open(at(m_first), {.name = u"eu"_s}) && window.open(at(m_second)));
+    window.trigger("find");
+    const Palette &palette = *window->findChild<Palette *>();
+    const auto best = [&](const QString &text, int column = 0) {
+        child(palette, {})->setText(text);
+        return child<QTreeWidget>(palette, {})->model()->index(0, column).data().toString();
+    };
+    QCOMPARE(best(u"register"_s), u"Instance: Join / register"_s);
+    QCOMPARE(best(u"deregister"_s), u"Instance: Leave / deregister"_s);
+    QCOMPARE(best(u"delete"_s, 1), u"select an instance first"_s);
+    QCOMPARE(best(u"billing"_s, 1), u"eu"_s);
+    QTest::keyClick(child(palette, {}), Qt::Key_Return);
+    QCOMPARE(window.page().name(), u"eu"_s);
+    QCOMPARE(window.page().browser()->instances()->model().scope().service, u"billing"_s);
+}
+
+void TestTabs::savesTheOpenConnection()
+{
+    const TestWindow window;
+    QVERIFY(window.open(at(m_first)));
+    window.trigger("saveConnection");
+    Q_EMIT window->findChild<ProfileDialog *>()->saveRequested(
+        {.name = u"prod"_s,
+         .environment = Environment::Production,
+         .connection = at(m_first) + "&readonly=true"_L1},
+        {});
+    QCOMPARE(label(window, 0).name, u"prod"_s);
+    QVERIFY(label(window, 0).isProduction && window->session()->isReadOnly());
+    QCOMPARE(window.settings().tabs.value(), QStringList{u"profile:prod"_s});
+}
+
+void TestTabs::asksForEachTabBeforeQuitting()
+{
+    const TestWindow window;
+    for (const EtcdCluster *etcd : {&m_first, &m_second}) {
+        QVERIFY(window.open(at(*etcd)));
+        QVERIFY(await(window->session()->registry().join(service(u"mine"_s))));
+    }
+    QVERIFY(!window->close());
+    window->findChild<CloseDialog *>()->reject();
+    drainEvents();
+    QCOMPARE(window->sessions().size(), 2);
+    QVERIFY(!window->close());
+    for (const int remaining : {1, 0}) {
+        button(window.page(), u"Deregister and quit"_s)->click();
+        QTRY_COMPARE(window->sessions().size(), remaining);
+    }
+    QVERIFY(!window->isVisible());
+    QVERIFY(!m_first.get(Api::V3, keyOf(u"mine"_s)) && !m_second.get(Api::V3, keyOf(u"mine"_s)));
+    QCOMPARE(window.settings().tabs.value().size(), 2);
+}
+
+void TestTabs::sharesTheJournalOfOneCluster()
+{
+    TestWindow window;
+    const auto count = [](Session *session, auto value, auto field) {
+        return std::ranges::count(session->journal().entries(), value, field);
+    };
+    QVERIFY(window.open(at(m_first)) && window.open(at(m_first) + "&readonly=true"_L1));
+    QVERIFY(put(m_first, u"web"_s));
+    for (Session *session : window->sessions()) {
+        QTRY_COMPARE(count(session, keyOf(u"web"_s), &JournalEntry::key), 1);
+        QCOMPARE(count(session, JournalEntry::What::NotWritten, &JournalEntry::what), 0);
+    }
+    window.restart();
+    QVERIFY(window.open(at(m_first)));
+    QTRY_COMPARE(count(window->session(), keyOf(u"web"_s), &JournalEntry::key), 1);
+}
+
+QTEST_MAIN(TestTabs)
+
+} // namespace TabsTests
+
+#include "tst_tabs.moc"
