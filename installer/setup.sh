@@ -43,7 +43,7 @@ if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
     cat <<END
 This system has no apt, so nothing was installed. Install the equivalents of these Debian packages:
     ${packages[*]} ${servers[*]}
-Qt must be 6.4 or later, with Core, DBus, Network, Widgets and, for the tests, Test.
+Qt must be 6.4 or later, with Core, DBus, Network, Svg, Widgets and, for the tests, Test.
 END
     exit 0
 fi
