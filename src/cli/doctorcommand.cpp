@@ -7,6 +7,7 @@
 #include "cli/output.h"
 #include "cli/table.h"
 #include "cluster/detection.h"
+#include "doctor/registrychecks.h"
 #include "layout/layouts.h"
 #include "model/rows/registrytitles.h"
 
@@ -155,11 +156,7 @@ void DoctorCommand::findUnexamined()
 
 void DoctorCommand::judgeLeases()
 {
-    const auto add = [this](Severity severity, const QString &what, const QString &where,
-                            const QString &advice = {}) {
-        m_report.findings.append({Finding::Check::Lease, severity, what, where, advice});
-    };
-    std::map<ServiceId, QStringList> late; // addresses
+    std::map<ServiceId, InstanceRefs> late;
     int leased = 0, unchecked = 0;
     const Rows rows = selectedRows();
     for (const Row &row : rows) {
@@ -168,23 +165,16 @@ void DoctorCommand::judgeLeases()
         ++leased;
         unchecked += row.isUnchecked;
         if (row.state == InstanceState::Late || row.state == InstanceState::Expiring)
-            late[ServiceId::of(*row.instance)].append(row.instance->url);
+            late[ServiceId::of(*row.instance)].append(row.instance.get());
     }
-    for (const auto &[service, addresses] : late) {
-        add(Severity::Warning,
-            (addresses.size() == 1 ? tr("The heartbeat of %1 is late.")
-                                   : tr("The heartbeats of %n instances are late, such as %1.",
-                                        nullptr, int(addresses.size())))
-                .arg(addresses.first()),
-            servicePath(service), tr("Check that the process is running and can reach etcd."));
-    }
+    for (const auto &[service, instances] : late)
+        m_report.findings += lateHeartbeats(instances, servicePath(service));
     const QString where = m_options.connection.toString();
     if (unchecked > 0)
-        add(Severity::Unknown,
-            tr("The leases of %1 of %2 instances were not checked.").arg(unchecked).arg(leased),
-            where);
+        m_report.findings += uncheckedLeases(unchecked, leased, where);
     else if (leased > 0 && late.empty())
-        add(Severity::Ok, tr("No heartbeat is late."), where);
+        m_report.findings +=
+            Finding{Finding::Check::Lease, Severity::Ok, tr("No heartbeat is late."), where, {}};
 }
 
 void DoctorCommand::partDone()
