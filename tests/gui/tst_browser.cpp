@@ -454,6 +454,7 @@ void TestBrowser::keepsRowsChosenWhenColumnsCome()
 /// other columns come and go.
 void TestBrowser::remembersFieldColumns()
 {
+    m_browser->resize(1900, 700);
     show(makeRows(pathsOf(20)));
     auto *model = static_cast<InstanceModel *>(m_table->model());
     m_browser->instances()->columns()->setFields({u"zone"_s, u"weight"_s});
@@ -467,8 +468,11 @@ void TestBrowser::remembersFieldColumns()
 
     m_browser = nullptr;
     m_browser = std::make_unique<Browser>(*m_session, *m_settings, u"127.0.0.1:1"_s);
-    m_browser->resize(1200, 700);
+    m_rows.clear();
+    show(makeRows(pathsOf(20)));
+    m_browser->resize(1900, 700);
     m_browser->show();
+    drainEvents();
     const auto *table = m_browser->instances()->table();
     QCOMPARE(table->model()->columnCount(), InstanceModel::FixedColumns + 3);
     QCOMPARE(table->columnWidth(weight), 177);
@@ -482,6 +486,7 @@ void TestBrowser::remembersFieldColumns()
 /// What is hidden stays so. The rows can be walked, though the chosen cell was in such a column.
 void TestBrowser::hidesColumns()
 {
+    m_browser->resize(1900, 700);
     const int rows = 100, host = InstanceModel::Host;
     show(makeRows(pathsOf(rows)));
     QVERIFY(settles());
@@ -936,6 +941,7 @@ void TestBrowser::hasButtonsForWhatIsHeld()
     QVERIFY(button(*details, u"Resume heartbeat"_s)->isVisible());
     QPushButton *leave = button(*details, u"Leave..."_s);
     const QSignalSpy asked(m_browser.get(), &Browser::leaveRequested);
+    drainEvents(); // the details are laid out when they open
     QTest::mouseClick(leave, Qt::LeftButton);
     QCOMPARE(asked.size(), 1);
     QCOMPARE(asked[0][0].value<QList<Instance>>().value(0).key, rows[2].instance->key);

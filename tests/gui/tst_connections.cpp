@@ -16,6 +16,7 @@
 #include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/tableview.h"
 #include "gui/window/mainwindow.h"
+#include "gui/window/pagetabs.h"
 #include "layout/nativelayout.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
@@ -68,7 +69,8 @@ private:
     template <typename T>
     T *the() const
     {
-        return m_window->findChild<T *>();
+        T *inTab = m_window->tabs()->currentTab()->findChild<T *>();
+        return inTab ? inTab : m_window->findChild<T *>();
     }
     void connectTo(const QString &connection, const Profile &profile);
     void select(int rows);
@@ -286,6 +288,8 @@ void TestConnections::showsRegistriesSideBySide()
         return places;
     };
     QTRY_COMPARE(places(), (QStringList{u"Kratos/web"_s, u"shop/cart"_s}));
+    QVERIFY(m_window->tabs()->quit([] {}));
+    drainEvents();
     connectTo(m_open.connectionString(u"?api=v2"_s), {}); // where both are shown again
     Session *session = m_window->session();
     QTRY_COMPARE(places(), (QStringList{u"Kratos/web"_s, u"shop/cart"_s}));

@@ -89,7 +89,7 @@ private Q_SLOTS:
         QCOMPARE(reached.last(), u"filter"_s);
         const auto crash = reached.indexOf(u"demo-crash"_s);
         const auto close = reached.indexOf(u"closeDemoPanel"_s);
-        QVERIFY(crash >= 0 && crash < close && close < reached.indexOf(u"instances"_s));
+        QVERIFY(crash >= 0 && crash < close && close < reached.indexOf(u"overview"_s));
     }
 
     void leavesNothingBehind()

@@ -155,7 +155,7 @@ QString withoutData(QString text)
         "\\w+://[^\\s<]+|[\\d.,:]+/[^\\s<]+|services(/\\S+)?|" // addresses and keys
         "https?$|^version=\\S+\\nweight=\\d+$|" // examples of what can be typed into a field
         "version, |node\\d|held:yes|(service|namespace):|state, store, key, port|"
-        "etcd-registry|\\d UTC|" // the names of a format and of a time zone
+        "etcd-registry|\\d (UTC|[KMG]iB)|" // the names of a format and of a time zone
         "metadata\\.(zone|weight)|^version$|eu-central-1\\w|-beta|-rc1|" // default columns
         "/microservices/\\S*|\\b[0-9a-f]{12,16}\\b|"                     // keys and lease IDs
         // Recorded in the language of that moment, if a language change stalls the window for long

@@ -294,7 +294,7 @@ void TestJournalPanel::exports()
     QCOMPARE(message->kind(), FieldMessage::Kind::Error);
     fixture.panel.exportTo(folder.filePath(u"out.jsonl"_s));
     QTRY_COMPARE(message->kind(), FieldMessage::Kind::Help);
-    QVERIFY2(message->text().startsWith(u"2 entries"), qPrintable(message->text()));
+    QVERIFY2(message->text().startsWith(u"Exported 2 entries"), qPrintable(message->text()));
     QFile file(folder.filePath(u"out.jsonl"_s));
     QVERIFY(file.open(QIODevice::ReadOnly));
     QCOMPARE(file.readAll(), entry(0).toJson() + '\n' + entry(2).toJson() + '\n');
@@ -372,7 +372,7 @@ void TestJournalPanel::stripTellsTimes()
     steps[119] = Presence::Late;
     strip.setSteps(steps, QDateTime(QDate(2026, 1, 1), QTime(12, 0)));
     QCOMPARE(strip.textAt(359), u"11:59:30 – 12:00:00: late"_s);
-    QCOMPARE(strip.textAt(354), u"11:59:00 – 11:59:30: gone, there"_s);
+    QCOMPARE(strip.textAt(354), u"11:59:00 – 11:59:30: gone, present"_s);
     QCOMPARE(strip.textAt(0), u"11:00:00 – 11:00:30: unknown"_s);
     QCOMPARE(strip.accessibleDescription(),
              u"The last hour: late in 0.5, gone in 0.5, unknown for 59 minutes"_s);

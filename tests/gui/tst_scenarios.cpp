@@ -120,7 +120,7 @@ void TestScenarios::opensAndRuns()
     QVERIFY(button(*m_window->findChild<StatusLine *>(), u"Stop running scenario"_s)->isVisible());
     QTRY_COMPARE(shown(), (QStringList{u"crashing"_s, u"web"_s, u"web"_s}));
     QCOMPARE(registry().registrations().size(), 3); // which is what the held panel shows
-    QTRY_VERIFY(progress().contains(u"2 away now. 3 of 3 joined; crashes: 1"_s));
+    QTRY_VERIFY(progress().contains(u"2 offline now. 3 of 3 joined; crashes: 1"_s));
     QTRY_VERIFY(!shown().contains(u"crashing"_s));
     QTRY_VERIFY(progress().contains(u"2 alive now"_s) && progress().contains(u"flaps: "_s));
     QTest::mouseClick(button(*dialog(), u"&Stop"_s), Qt::LeftButton);

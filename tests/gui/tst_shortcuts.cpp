@@ -190,9 +190,10 @@ void TestShortcuts::refusesWhatOthersNeed_data()
     QTest::addColumn<QString>("refusal");
     QTest::newRow("opens menus") << u"refreshAction"_s << u"Alt+V"_s << u"Alt with a letter"_s;
     QTest::newRow("moves") << u"refreshAction"_s << u"Down"_s << u"Down is reserved"_s;
-    QTest::newRow("copies") << u"refreshAction"_s << u"Ctrl+C"_s << u"need Ctrl+C"_s;
-    QTest::newRow("selects all") << u"refreshAction"_s << u"Ctrl+A"_s << u"need Ctrl+A"_s;
-    QTest::newRow("presses buttons") << u"refreshAction"_s << u"Return"_s << u"need Return"_s;
+    QTest::newRow("copies") << u"refreshAction"_s << u"Ctrl+C"_s << u"Ctrl+C is reserved"_s;
+    QTest::newRow("selects all") << u"refreshAction"_s << u"Ctrl+A"_s << u"Ctrl+A is reserved"_s;
+    QTest::newRow("presses buttons")
+        << u"refreshAction"_s << u"Return"_s << u"Return is reserved"_s;
     QTest::newRow("in the table only") << u"openUrlAction"_s << u"Shift+Del"_s << QString();
     QTest::newRow("types") << u"refreshAction"_s << u"R"_s
                            << QString(); // in text fields it still does

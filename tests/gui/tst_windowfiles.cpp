@@ -146,6 +146,7 @@ void TestWindowFiles::migratesTheFirstReleasesView()
         browser.show();
         QCOMPARE(browser.instances()->columns()->fields(), QStringList{u"version"_s});
         QTRY_COMPARE(browser.instances()->table()->columnWidth(InstanceModel::Service), 190);
+        browser.instances()->columns()->toggle(InstanceModel::Host);
         QCOMPARE(browser.instances()->table()->columnWidth(InstanceModel::Host), 112);
         browser.instances()->columns()->setFields({});
     }

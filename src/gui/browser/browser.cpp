@@ -31,26 +31,6 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-/// Makes Tab go through the panels in this order, which is not the one they were created in.
-static void orderFocus(const QList<QWidget *> &panels)
-{
-    QList<QWidget *> chain;
-    for (QWidget *panel : panels) {
-        QWidget *each = panel;
-        do {
-            if (panel->isAncestorOf(each) && !each->focusProxy() && !chain.contains(each)
-                && (each->focusPolicy() != Qt::NoFocus || each->objectName() == "heading"_L1))
-                chain.append(each);
-            each = each->nextInFocusChain();
-        } while (each != panel);
-    }
-    for (qsizetype i = 1; i < chain.size(); ++i) {
-        if (chain.at(i)->focusPolicy() == Qt::NoFocus) // the heading, until it has links
-            chain.at(i)->setFocusPolicy(Qt::ClickFocus);
-        QWidget::setTabOrder(chain.at(i - 1), chain.at(i));
-    }
-}
-
 Browser::Browser(Session &session, Settings &settings, const QString &connection, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
@@ -69,18 +49,20 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     , m_problems(new ProblemsView(session))
     , m_serviceMenu(new ServiceMenu(session, *m_tree))
 {
+    setUpRail(); // in the order of the Tab key
+    m_panels->setPanels(m_tree, m_instances, m_details, {m_problems, m_nodes});
     setUpTabs();
     setUpTreeMenu();
-    m_panels->setPanels(m_tree, m_instances, m_details);
-
-    setUpPages();
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(0);
     layout->addWidget(m_rail);
     layout->addWidget(m_panels);
-    orderFocus({m_rail, m_tree, m_instances, m_details, m_problems, m_nodes, m_tabs->tabBar(),
-                m_journal->tools(), m_journal, m_held});
+    QWidget *before = m_tabs->tabBar(); // else Tab would skip the tools in the corner
+    const auto tools = m_journal->tools()->findChildren<QWidget *>(Qt::FindDirectChildrenOnly);
+    for (QWidget *tool : tools)
+        setTabOrder(std::exchange(before, tool), tool);
+    m_instances->putHeadingAfter(m_tree);
 
     const auto showServices = [this, &model = m_instances->model()] {
         m_tree->setServices(model.services(), model.matching());

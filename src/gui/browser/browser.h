@@ -81,7 +81,7 @@ protected:
 
 private:
     void setUpTabs();
-    void setUpPages();
+    void setUpRail();
     void showInstances(const QList<InstanceId> &ids);
     void placeTools();
     void showRefusals();

@@ -17,10 +17,8 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
 
-void Browser::setUpPages()
+void Browser::setUpRail()
 {
-    m_panels->pages()->addWidget(m_problems);
-    m_panels->pages()->addWidget(m_nodes);
     m_rail->add(u"servicesPage"_s, tr("Services"), Theme::icon("services"_L1));
     m_rail->add(u"problemsPage"_s, {}, Theme::icon("problems"_L1));
     m_rail->add(u"nodesPage"_s, {}, Theme::icon("nodes"_L1));

@@ -91,7 +91,7 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
             &QAbstractTextDocumentLayout::documentSizeChanged, m_facts,
             [this](const QSizeF &size) { m_facts->setMaximumHeight(m_facts->heightFor(size)); });
 
-    setFocusProxy(m_document);
+    setFocusProxy(close);
     m_document->setAccessibleName(tr("Document"));
     m_facts->setAccessibleName(tr("Facts"));
     m_document->document()->setDocumentMargin(Measures::documentMargin());

@@ -223,6 +223,15 @@ void InstancePanel::enter()
         view->setCurrentIndex(view->model()->index(0, 0));
 }
 
+void InstancePanel::putHeadingAfter(QWidget *widget)
+{
+    m_heading->setFocusPolicy(Qt::StrongFocus); // until it is filled; else it could not be ordered
+    setTabOrder(widget, m_heading);
+    QWidget *before = m_heading;
+    for (int i = 0; m_modes->button(i); ++i)
+        setTabOrder(std::exchange(before, m_modes->button(i)), m_modes->button(i));
+}
+
 void InstancePanel::setFilterFault(const QString &fault)
 {
     if (std::exchange(m_filterFault, fault) != fault)

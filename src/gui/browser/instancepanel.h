@@ -49,6 +49,8 @@ public:
     void select(const InstanceId &id);           ///< if it is shown
     void selectAll(const QSet<InstanceId> &ids); ///< those that are shown
     void enter(); ///< gives the keyboard to the table, in which a row is then selected
+    /// In the Tab order. The panel passes the focus to its table, which would skip the heading.
+    void putHeadingAfter(QWidget *widget);
 
     void setScope(const Scope &scope);
     void setFilter(const InstanceFilter &filter);

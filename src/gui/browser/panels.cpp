@@ -34,7 +34,7 @@ Panels::Panels(QWidget *parent)
     , m_below(new QSplitter(Qt::Vertical, this))
     , m_pages(new QStackedWidget(m_below))
     , m_side(new QSplitter(Qt::Horizontal, m_pages))
-    , m_tabs(new QTabWidget(m_below))
+    , m_tabs(new QTabWidget)
     , m_servicesShown(addSwitch(u"services"_s, tr("&Service tree")))
     , m_detailsShown(addSwitch(u"details"_s, tr("&Details")))
     , m_tabsShown(addSwitch(u"tabs"_s, tr("&Journal")))
@@ -69,7 +69,8 @@ QAction *Panels::addSwitch(const QString &id, const QString &text)
     return action;
 }
 
-void Panels::setPanels(QWidget *services, QWidget *instances, QWidget *details)
+void Panels::setPanels(QWidget *services, QWidget *instances, QWidget *details,
+                       const QWidgetList &otherPages)
 {
     m_services = services;
     m_details = details;
@@ -77,10 +78,13 @@ void Panels::setPanels(QWidget *services, QWidget *instances, QWidget *details)
     insertWidget(0, services);
     m_side->addWidget(instances);
     m_side->addWidget(details);
+    for (QWidget *page : otherPages)
+        m_pages->addWidget(page);
+    m_below->addWidget(m_tabs);
     setStretchFactor(1, 1);
     m_below->setStretchFactor(0, 1);
     setSizes({Measures::units(230), Measures::units(980)});
-    m_below->setSizes({Measures::units(400), Measures::units(140)});
+    m_below->setSizes({Measures::units(400), Measures::units(136)});
     m_side->setSizes({Measures::units(1500), Measures::units(800)}); // as proportions
 }
 

@@ -20,7 +20,8 @@ public:
     explicit Panels(QWidget *parent);
 
     QTabWidget *tabs() const { return m_tabs; }
-    void setPanels(QWidget *services, QWidget *instances, QWidget *details);
+    void setPanels(QWidget *services, QWidget *instances, QWidget *details,
+                   const QWidgetList &otherPages);
     QStackedWidget *pages() const { return m_pages; } ///< only the first has the tree beside it
     void setDetailsEmpty(bool isEmpty);               ///< empty details take no room
     void showTabs();                                  ///< even if they were hidden

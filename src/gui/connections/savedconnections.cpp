@@ -167,7 +167,12 @@ void SavedConnections::showEvent(QShowEvent *event)
 
 void SavedConnections::load()
 {
-    tell(m_profiles.load());
+    const QString fault = m_profiles.load();
+    m_fault->setHelp(
+        m_profiles.all().isEmpty() ? tr(
+            "None yet. Save a connection to name it, or to mark it as production or read-only.")
+                                   : QString());
+    tell(fault);
     m_filter->setVisible(m_profiles.all().size() > fewEnoughToSee);
     showMatching(m_filter->isHidden() ? QString() : m_filter->text());
 }

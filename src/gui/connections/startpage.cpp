@@ -65,6 +65,15 @@ StartPage::StartPage(QWidget *parent)
     , m_ui(std::make_unique<Ui::StartPage>())
 {
     m_ui->setupUi(this);
+    QFont large = m_ui->title->font();
+    large.setPointSizeF(large.pointSizeF() * 1.6);
+    large.setWeight(QFont::DemiBold);
+    m_ui->title->setFont(large);
+    QFont strong = m_ui->recentCaption->font();
+    strong.setWeight(QFont::DemiBold);
+    for (QLabel *caption : {m_ui->connectCaption, m_ui->recentCaption, m_ui->demoCaption})
+        caption->setFont(strong);
+    m_ui->logo->setAccessibleName(tr("Logo"));
     Measures::fit(*this);
     auto *content = new QWidget;
     content->setLayout(layout());
@@ -74,14 +83,6 @@ StartPage::StartPage(QWidget *parent)
     outer->setContentsMargins({});
     outer->setSpacing(0);
     outer->addWidget(view);
-    QFont large = m_ui->title->font();
-    large.setPointSizeF(large.pointSizeF() * 1.6);
-    large.setWeight(QFont::DemiBold);
-    m_ui->title->setFont(large);
-    QFont strong = m_ui->recentCaption->font();
-    strong.setWeight(QFont::DemiBold);
-    for (QLabel *caption : {m_ui->connectCaption, m_ui->recentCaption, m_ui->demoCaption})
-        caption->setFont(strong);
     m_ui->purpose->setForegroundRole(QPalette::PlaceholderText);
     m_ui->examples->setTextFormat(Qt::RichText);
     m_ui->examples->setWordWrap(true);

@@ -110,7 +110,8 @@ void SummaryDelegate::paintCell(QPainter &painter, const QRect &rect,
             paintText(painter, rect, option, index, Theme::Role::Accent);
         return;
     case Summary::LastHour:
-        return paintCountChart(painter, rect, m_model.lastHour(index.row()), ink,
+        return paintCountChart(painter, rect,
+                               m_model.lastHour(index.row()).last(m_model.chartMinutes()), ink,
                                option.palette.color(QPalette::Dark));
     default:
         paintText(painter, rect, option, index, Theme::Role::Dim);

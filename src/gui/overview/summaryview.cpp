@@ -57,7 +57,7 @@ void SummaryView::setUpColumns()
     setColumnHidden(Lost, !showsHosts);
     setColumnHidden(Services, !showsHosts);
     m_fitter = new ColumnFitter(*this,
-                                {{LastHour, 13},
+                                {{LastHour, 15},
                                  {Services, 22},
                                  {Lost, 22},
                                  {Name, 18},

@@ -83,12 +83,8 @@ void SessionPage::setUpTools()
     m_filter->setMinimumWidth(Measures::characters(23));
     m_filter->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     row->addWidget(m_filter);
-    connect(m_chips, &StateChips::chosenByUser, this, [this](std::optional<InstanceState> state) {
-        m_browser->setPage(Browser::Page::Services);
-        m_browser->setStateFilter(state);
-    });
-    connect(m_filter, &QLineEdit::textEdited, this,
-            [this] { m_browser->setPage(Browser::Page::Services); });
+    connect(m_chips, &StateChips::chosenByUser, this,
+            [this](std::optional<InstanceState> state) { m_browser->setStateFilter(state); });
     connect(m_filter, &FilterField::resultsWanted, this,
             [this] { m_browser->instances()->enter(); });
     connect(m_filter, &FilterField::faultChanged, this, [this](const QString &fault) {
@@ -348,6 +344,12 @@ void SessionPage::makeBrowser()
     const auto showCounts = [this, &instances] { m_chips->setCounts(instances.scopeCounts()); };
     connect(&instances, &InstanceModel::arranged, m_chips, showCounts);
     showCounts();
+    const auto showTools = [this] { // they would seem to count and filter problems or nodes
+        m_chips->setVisible(m_browser->page() == Browser::Page::Services);
+        m_filter->setVisible(!m_chips->isHidden());
+    };
+    connect(m_browser, &Browser::selectionChanged, this, showTools);
+    showTools();
     connect(m_session.get(), &Session::silenceChanged, m_chips, &StateChips::setPale);
     m_chips->setPale(m_session->isSilent());
 }

@@ -16,7 +16,7 @@ QString styleSheet(const QPalette &palette)
 {
     // "2u" stands for two units of length, see measures.h. Lines are one pixel wide.
     static constexpr auto sheet = R"(
-QToolBar { background: $window; border: 0; border-bottom: 1px solid $line; padding: 4u 8u; spacing: 2u; }
+QToolBar { background: $window; border: 0; border-bottom: 1px solid $line; padding: 6u; spacing: 2u; }
 QStatusBar { background: $window; border-top: 1px solid $line; }
 QStatusBar::item { border: 0; }
 QSplitter::handle { background: $line; }
@@ -75,13 +75,14 @@ QPushButton[small="true"] { padding: 1u 10u; }
 #trouble { background: $alarm; border: 0; border-top: 1px solid $error; }
 #notice[paused="true"] { background: $selection; }
 QToolButton[small="true"] { padding: 0; }
+#toolBar QToolButton { padding: 5u 0; }
 #rail { background: $window; border: 0; border-right: 1px solid $line; }
 #rail QToolButton { padding: 6u 0 3u 0; qproperty-iconSize: 20u; }
 #segments { border: 1px solid $line; border-radius: 5u; }
 #segments QToolButton { padding: 1u 4u; }
 #rail QToolButton:checked, #segments QToolButton:checked { background: $selection; border-color: transparent; }
 #rail QToolButton:focus, #segments QToolButton:focus { border-color: $accent; }
-#tabsBar { background: $line; border: 0; padding: 0; spacing: 2u; }
+#tabsBar { background: $line; border: 0; }
 #clusterTabs { background: transparent; }
 #clusterTabs::tab { color: $text; border: 1px solid transparent; padding: 6u 4u 4u 8u; }
 #clusterTabs::tab:selected, #clusterTabs::tab:hover { background: $window; }

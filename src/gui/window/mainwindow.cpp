@@ -98,6 +98,7 @@ void MainWindow::setUpToolBars()
     auto *tabsBar = new QToolBar(this);
     tabsBar->setObjectName(u"tabsBar"_s);
     tabsBar->setMovable(false);
+    tabsBar->setStyleSheet(u"QToolBar { padding: 0; }"_s); // its layout has read the general rule
     tabsBar->addWidget(m_tabs->bar());
     tabsBar->addAction(m_ui->connectAction);
     QWidget *newTab = tabsBar->widgetForAction(m_ui->connectAction);
@@ -322,7 +323,7 @@ void MainWindow::fitWidth()
 {
     if (!m_tabs)
         return;
-    setIconSize(Theme::iconSize());
+    setIconSize(Theme::iconSize().grownBy({Measures::hairGap(), 0, Measures::narrowGap(), 0}));
     for (SessionPage *page : m_tabs->pages())
         page->fitTools(width() - m_ui->toolBar->sizeHint().width());
     fitToolBars(*this, *m_ui, *m_tabs->bar());

@@ -169,8 +169,12 @@ QList<Fact> shortFacts(const Row &row, const SeenTimes &times)
         {InstanceFactsText::tr("Heartbeats"), beatsText(row)},
         {InstanceFactsText::tr("Revision"), revisionText(instance)},
         {InstanceFactsText::tr("Lease"), leaseText(instance)}};
-    if (const QStringList endpoints = endpointsOf(instance); endpoints.size() > 1)
-        facts.insert(1, {InstanceFactsText::tr("Endpoints"), endpoints.join(u", "_s)});
+    if (const QStringList endpoints = endpointsOf(instance); endpoints.size() > 1) {
+        constexpr qsizetype maxRows = 4;
+        for (qsizetype i = 0; i < std::min(endpoints.size(), maxRows); ++i)
+            facts.insert(i + 1, {i == 0 ? InstanceFactsText::tr("Endpoints") : QString(),
+                                 endpoints.mid(i, i + 1 < maxRows ? 1 : -1).join(u", ")});
+    }
     return facts;
 }
 

@@ -93,7 +93,10 @@ void SummaryModel::setNow(Instance::Clock::time_point now, bool isSilent)
     const auto first = std::max(minuteOf(m_now) + 1min, minuteOf(now) - ServiceStats::window);
     for (auto minute = first; minute < minuteOf(now); ++minute)
         m_silentMinutes.append(minute);
+    const int minutes = chartMinutes();
     m_now = now;
+    if (minutes != chartMinutes())
+        Q_EMIT headerDataChanged(Qt::Horizontal, Summary::LastHour, Summary::LastHour);
     m_isSilent = isSilent;
     if (isSilent && !m_silentMinutes.endsWith(minuteOf(now)))
         m_silentMinutes.append(minuteOf(now));
@@ -131,6 +134,12 @@ QList<int> SummaryModel::lastHour(int row) const
     for (const std::chrono::minutes minute : m_silentMinutes)
         counts[counts.size() - 1 - (minuteOf(m_now) - minute).count()] = -1;
     return counts;
+}
+
+int SummaryModel::chartMinutes() const
+{
+    const auto observed = minuteOf(m_now) - minuteOf(m_start);
+    return observed < 5min ? 5 : observed < 20min ? 20 : 60;
 }
 
 QString SummaryModel::lastHourText(int row) const
@@ -264,7 +273,8 @@ QVariant SummaryModel::headerData(int section, Qt::Orientation orientation, int 
                        tr("Instances"),
                        tr("Status"),
                        tr("Versions"),
-                       tr("Last hour"),
+                       chartMinutes() < 60 ? tr("Last %1 min").arg(chartMinutes())
+                                           : tr("Last hour"),
                        tr("Lost"),
                        tr("Running"),
                        tr("Last change")}

@@ -33,6 +33,7 @@ public:
     InstanceState sign(int row) const;
     QList<VersionShare> versions(int row) const; ///< the highest first
     QList<int> lastHour(int row) const;          ///< see ServiceStats::lastHour()
+    int chartMinutes() const; ///< fewer than 60 at first, when most of the hour would be empty
 
     int rowCount(const QModelIndex &parent = {}) const override;
     int columnCount(const QModelIndex &parent = {}) const override;
@@ -47,7 +48,8 @@ private:
     const Summary::Kind m_kind;
     QList<Summary> m_rows;
     RegistryTitles m_titles;
-    Instance::Clock::time_point m_now = Instance::Clock::now();
+    const Instance::Clock::time_point m_start = Instance::Clock::now();
+    Instance::Clock::time_point m_now = m_start;
     bool m_isSilent = false;
     QList<std::chrono::minutes> m_silentMinutes;
 };
