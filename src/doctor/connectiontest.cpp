@@ -2,6 +2,7 @@
 #include "doctor/connectiontest.h"
 
 #include "base/continuation.h"
+#include "cluster/deniedkeys.h"
 #include "cluster/detection.h"
 #include "doctor/watchtrial.h"
 #include "layout/layouts.h"
@@ -134,7 +135,9 @@ void ConnectionTest::pass(const QString &told)
 void ConnectionTest::fail(const Error &error)
 {
     Q_EMIT stepped(
-        {.step = m_step, .took = std::chrono::milliseconds(m_timer.elapsed()), .error = error});
+        {.step = m_step,
+         .took = std::chrono::milliseconds(m_timer.elapsed()),
+         .error = withDeniedKeys(error, m_connection.text(), m_connection.text().nameSpace)});
     Q_EMIT finished(false);
 }
 

@@ -162,7 +162,7 @@ void TestMisconfigured::isExplained_data()
         {u"Authentication failed"_s, u"Check the user name and password"_s});
     row("an unknown user", login(u"nobody:x@"_s), Step::Read, {u"Authentication failed"_s});
     row("no right to write", login(u"viewer:x@"_s), Step::Write,
-        {u"Permission denied"_s, u"grant this user access"_s});
+        {u"Permission denied"_s, u"services/"_s});
 }
 
 void TestMisconfigured::isExplained()
