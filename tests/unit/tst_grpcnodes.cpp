@@ -59,7 +59,7 @@ void TestGrpcNodes::sharesAConnection()
 {
     Http2Server node;
     node.answer({good()});
-    Transport transport(at({node.url()}));
+    Transport transport(at({node.url()}, u"timeout=60000&deadline=60000"_s)); // so none is retried
     QList<QFuture<Result<HttpReply>>> replies;
     for (int i = 0; i < 300; ++i) // more than are sent at once
         replies.append(transport.send(request));
