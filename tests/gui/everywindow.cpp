@@ -305,8 +305,7 @@ void EveryWindow::visit(const Look &look, const Visit &visit)
             qFatal("nothing in %s", step.name);
         QWidget &shown = dialog ? *dialog : window;
         shown.resize(shown.size().boundedTo(room));
-        QCoreApplication::processEvents();
-        QCoreApplication::processEvents(); // layouts, after what has changed by the first ones
+        drainEvents(); // layouts, after what has changed by the first ones
         visit(QString::fromLatin1(step.name), shown);
         for (QDialog *each : window.findChildren<QDialog *>()) {
             each->hide();

@@ -291,7 +291,7 @@ void TestTour::isWalked()
         doStep(window, *tour, hand);
         if (QTest::currentTestFailed())
             return;
-        button(*bubbleOf(window), i < 7 ? u"Next"_s : u"Finish"_s)->click();
+        button(*bubbleOf(window), i < 8 ? u"Next"_s : u"Finish"_s)->click();
     }
     QVERIFY(!tour->isRunning());
     QCOMPARE(tour->at(), 0);

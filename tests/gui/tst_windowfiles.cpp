@@ -5,6 +5,7 @@
 #include "gui/browser/instancecolumns.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/scenario/scenariodialog.h"
+#include "gui/widgets/columnfitter.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
 #include "gui/window/mainwindow.h"
@@ -147,6 +148,7 @@ void TestWindowFiles::migratesTheFirstReleasesView()
         QCOMPARE(browser.instances()->columns()->fields(), QStringList{u"version"_s});
         QTRY_COMPARE(browser.instances()->table()->columnWidth(InstanceModel::Service), 190);
         browser.instances()->columns()->toggle(InstanceModel::Host);
+        browser.instances()->table()->findChild<ColumnFitter *>()->widen();
         QCOMPARE(browser.instances()->table()->columnWidth(InstanceModel::Host), 112);
         browser.instances()->columns()->setFields({});
     }

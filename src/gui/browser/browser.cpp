@@ -62,7 +62,6 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     const auto tools = m_journal->tools()->findChildren<QWidget *>(Qt::FindDirectChildrenOnly);
     for (QWidget *tool : tools)
         setTabOrder(std::exchange(before, tool), tool);
-    m_instances->putHeadingAfter(m_tree);
 
     const auto showServices = [this, &model = m_instances->model()] {
         m_tree->setServices(model.services(), model.matching());
@@ -97,7 +96,7 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     connect(m_details, &DetailsPanel::closeRequested, this, [this] {
         m_instances->table()->clearSelection();
         m_details->setRow({});
-        m_instances->setFocus();
+        m_instances->content()->setFocus();
     });
     connect(&session, &Session::guardsChanged, this, &Browser::showRefusals);
     showRefusals();
@@ -291,8 +290,8 @@ void Browser::chooseIfSeen()
 
 void Browser::changePane(int step)
 {
-    QList<QWidget *> panes{m_tree,     m_instances, m_details,
-                           m_problems, m_nodes,     m_tabs->currentWidget()};
+    QList<QWidget *> panes{m_tree,  m_instances->content(), m_details, m_problems,
+                           m_nodes, m_tabs->currentWidget()};
     if (m_panels->widget(0) != m_tree) // see addColumn()
         panes.prepend(m_panels->widget(0));
     const auto hasFocus = [](const QWidget *pane) {

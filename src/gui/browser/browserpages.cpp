@@ -57,7 +57,8 @@ void Browser::setPage(Page page)
 
 void Browser::focusPage()
 {
-    (page() == Page::Services ? m_instances : m_panels->pages()->currentWidget())->setFocus();
+    (page() == Page::Services ? m_instances->content() : m_panels->pages()->currentWidget())
+        ->setFocus();
 }
 
 void Browser::setScope(const Scope &scope)

@@ -100,7 +100,7 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
     m_splitter->setChildrenCollapsible(false);
     m_splitter->addWidget(right);
     m_splitter->addWidget(m_document);
-    m_splitter->setSizes({500, 500});
+    m_splitter->setSizes({1100, 900});
     auto *outer = new QVBoxLayout(this);
     outer->setContentsMargins({});
     outer->addWidget(m_splitter);

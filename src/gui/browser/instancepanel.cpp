@@ -46,7 +46,8 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     , m_session(session)
     , m_heading(new ScopeHeading(m_model))
     , m_modes(new ViewSwitch(Qt::Horizontal))
-    , m_stack(new PageLayout)
+    , m_content(new QWidget)
+    , m_stack(new PageLayout(m_content))
     , m_table(new TableView)
     , m_overview(new SummaryView(Summary::Kind::Service, session, m_model))
     , m_hosts(new SummaryView(Summary::Kind::Host, session, m_model))
@@ -59,7 +60,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     setBackgroundRole(QPalette::Base);
     connect(m_heading, &ScopeHeading::scopeRequested, this, [this](const Scope &scope) {
         Q_EMIT scopeRequested(scope);
-        setFocus(); // the link has gone
+        m_content->setFocus(); // the link has gone
     });
     setUpSummaries();
 
@@ -93,7 +94,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     top->addWidget(m_heading, 1);
     top->addWidget(m_modes);
     layout->addLayout(top);
-    layout->addLayout(m_stack);
+    layout->addWidget(m_content, 1);
     for (QWidget *page : std::initializer_list<QWidget *>{
              m_table, m_overview, m_hosts, m_nothingJoined, m_nothingMatches, m_nothingLeft})
         m_stack->addWidget(page);
@@ -221,15 +222,6 @@ void InstancePanel::enter()
     view->setFocus(Qt::ShortcutFocusReason);
     if (!view->selectionModel()->hasSelection())
         view->setCurrentIndex(view->model()->index(0, 0));
-}
-
-void InstancePanel::putHeadingAfter(QWidget *widget)
-{
-    m_heading->setFocusPolicy(Qt::StrongFocus); // until it is filled; else it could not be ordered
-    setTabOrder(widget, m_heading);
-    QWidget *before = m_heading;
-    for (int i = 0; m_modes->button(i); ++i)
-        setTabOrder(std::exchange(before, m_modes->button(i)), m_modes->button(i));
 }
 
 void InstancePanel::setFilterFault(const QString &fault)

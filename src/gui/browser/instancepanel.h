@@ -39,6 +39,7 @@ public:
 
     const InstanceModel &model() const { return m_model; }
     TableView *table() const { return m_table; }
+    QWidget *content() const { return m_content; } ///< passes the focus to the current table
     InstanceColumns *columns() const { return m_columns; }
     InstanceTimes *times() const { return m_times; }
     QList<Row> selectedRows() const;
@@ -49,8 +50,6 @@ public:
     void select(const InstanceId &id);           ///< if it is shown
     void selectAll(const QSet<InstanceId> &ids); ///< those that are shown
     void enter(); ///< gives the keyboard to the table, in which a row is then selected
-    /// In the Tab order. The panel passes the focus to its table, which would skip the heading.
-    void putHeadingAfter(QWidget *widget);
 
     void setScope(const Scope &scope);
     void setFilter(const InstanceFilter &filter);
@@ -88,6 +87,7 @@ private:
     QString m_filterFault;
     ScopeHeading *m_heading;
     ViewSwitch *m_modes;
+    QWidget *m_content;
     QStackedLayout *m_stack;
     TableView *m_table;
     SummaryView *m_overview;

@@ -102,7 +102,10 @@ void Panels::arrange()
 void Panels::placeDetails()
 {
     const bool isBelow = m_detailsBelow->isChecked() || m_pages->width() < Measures::units(860);
-    m_side->setOrientation(isBelow ? Qt::Vertical : Qt::Horizontal);
+    if (isBelow != (m_side->orientation() == Qt::Vertical) && m_pages->isVisible()) {
+        m_side->setOrientation(isBelow ? Qt::Vertical : Qt::Horizontal);
+        m_side->setSizes({Measures::units(1500), Measures::units(isBelow ? 1500 : 800)});
+    }
     m_details->setVisible(m_detailsShown->isChecked() && !m_areDetailsEmpty);
 }
 
@@ -114,7 +117,7 @@ void Panels::setDetailsEmpty(bool isEmpty)
 
 bool Panels::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::Resize && m_details)
+    if ((event->type() == QEvent::Resize || event->type() == QEvent::Show) && m_details)
         placeDetails();
     return QSplitter::eventFilter(watched, event);
 }

@@ -91,11 +91,13 @@ void ColumnFitter::widen()
     header.setStretchLastSection(true);
 }
 
-/// The last column needs no more than its title does, as it has what is left over.
+/// The last column has what is left over. Unless it has a minimum, it needs only its title's width.
 std::vector<ColumnFitter::Yielding> ColumnFitter::allYielding() const
 {
-    std::vector<Yielding> all{{m_table.visibleColumns().back(), 0}};
-    all.insert(all.end(), m_yielding.begin(), m_yielding.end());
+    std::vector<Yielding> all = m_yielding;
+    if (const int last = m_table.visibleColumns().back();
+        std::ranges::count(all, last, &Yielding::column) == 0)
+        all.insert(all.begin(), {last, 0});
     return all;
 }
 

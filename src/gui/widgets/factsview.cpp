@@ -90,7 +90,7 @@ void FactsView::build()
         m_table->cellAt(row, 0).firstCursorPosition().insertText(m_facts[row].first, dim);
         m_table->cellAt(row, 1).firstCursorPosition().insertText(m_facts[row].second, plain);
     }
-    setTextCursor(QTextCursor(document())); // or the view would scroll to its end
+    setTextCursor(m_table->firstCursorPosition()); // or the view would scroll to its end
 }
 
 } // namespace EtcdRegistry

@@ -24,6 +24,7 @@ ViewSwitch::ViewSwitch(Qt::Orientation orientation, QWidget *parent)
     m_layout->setSpacing(gap);
     m_layout->addStretch();
     connect(&m_buttons, &QButtonGroup::idToggled, this, [this](int index, bool isChecked) {
+        button(index)->setFocusPolicy(isChecked ? Qt::TabFocus : Qt::NoFocus); // others: arrow keys
         if (isChecked)
             Q_EMIT currentChanged(index);
     });

@@ -95,10 +95,10 @@ void MainWindow::showSettingsError()
 
 void MainWindow::setUpToolBars()
 {
+    setAnimated(false); // else a tool bar that grows hides a button for a moment
     auto *tabsBar = new QToolBar(this);
     tabsBar->setObjectName(u"tabsBar"_s);
     tabsBar->setMovable(false);
-    tabsBar->setStyleSheet(u"QToolBar { padding: 0; }"_s); // its layout has read the general rule
     tabsBar->addWidget(m_tabs->bar());
     tabsBar->addAction(m_ui->connectAction);
     QWidget *newTab = tabsBar->widgetForAction(m_ui->connectAction);
@@ -323,6 +323,8 @@ void MainWindow::fitWidth()
 {
     if (!m_tabs)
         return;
+    m_tabs->bar()->parentWidget()->layout()->setContentsMargins(
+        {}); // each style change resets them
     setIconSize(Theme::iconSize().grownBy({Measures::hairGap(), 0, Measures::narrowGap(), 0}));
     for (SessionPage *page : m_tabs->pages())
         page->fitTools(width() - m_ui->toolBar->sizeHint().width());

@@ -238,6 +238,8 @@ QVariant SummaryModel::data(const QModelIndex &index, int role) const
             return tr("Down since %1 %2")
                 .arg(shownTime(totals.downSince).date().toString(Qt::ISODate),
                      clockText(totals.downSince));
+        if (index.column() == Summary::Name && m_kind == Summary::Kind::Service)
+            return plainTip(m_titles.service(totals.id()));
         if (index.column() == Summary::Versions || index.column() == Summary::LastHour)
             return plainTip(text(row, index.column()));
         return {};

@@ -54,7 +54,8 @@ void ServiceStatsTracker::count(const Row &row, int delta, Instance::Clock::time
         return;
     ServiceStats &stats = m_stats[ServiceId::of(*row.instance)];
     const QString version = versionOf(*row.instance);
-    if ((stats.versions[version] += delta) == 0)
+    const bool isUnreadable = version.isEmpty() && row.instance->problem != Instance::Problem::None;
+    if (!isUnreadable && (stats.versions[version] += delta) == 0)
         stats.versions.remove(version);
     if (changed > stats.lastChange.value_or(Instance::Clock::time_point()))
         stats.lastChange = changed;
