@@ -73,7 +73,10 @@ void DetectCommand::tell(const Detection::Found &found)
         return finishWith(jsonObjects(objects, m_options.output));
     for (const auto &[name, keys] : found.others)
         lines +=
-            tr("%1: %2 keys, not a service registry").arg(name, QLocale().toString(keys)) + u'\n';
+            (keys == 1
+                 ? tr("%1: 1 key, not a service registry").arg(name)
+                 : tr("%1: %2 keys, not a service registry").arg(name, QLocale().toString(keys)))
+            + u'\n';
     if (lines.isEmpty()) {
         complain(tr("No registry was found on %1.").arg(m_options.connection.toString()));
         return finish(NothingFound);

@@ -222,7 +222,7 @@ void DemoCast::write(const Layout::Record &record)
     m_added += record.key;
     m_cluster.put(record.key, record.value, [this](bool written) {
         if (!written)
-            Q_EMIT noted(tr("etcd rejected the write. Check the Nodes tab."));
+            Q_EMIT noted(tr("etcd rejected the write. Check the Nodes page."));
     });
 }
 

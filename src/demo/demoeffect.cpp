@@ -60,14 +60,15 @@ QList<DemoEffect> DemoEffectList::make(int nodes, Api api)
     if (nodes > 1) {
         effects += {
             {u"kill-node"_s, Group::Nodes, tr("Kill a node"),
-             tr("The Nodes tab shows one node as unreachable. All services stay alive.")},
+             tr("The Nodes page shows one node as unreachable. All services stay alive.")},
             {u"hang-node"_s, Group::Nodes, tr("Hang a node"),
-             tr("In the Nodes tab, one node accepts connections but never responds. All services "
+             tr("On the Nodes page, one node accepts connections but never responds. All services "
                 "stay alive.")},
             {u"restart-node"_s, Group::Nodes, tr("Restart the nodes"),
-             tr("In the Nodes tab, killed and hung nodes become healthy again.")},
+             tr("On the Nodes page, killed and hung nodes become healthy again.")},
             {u"kill-leader"_s, Group::Nodes, tr("Kill the leader"),
-             tr("The Nodes tab shows a new leader after about a second. All services stay alive.")},
+             tr("The Nodes page shows a new leader after about a second. All services stay "
+                "alive.")},
             {u"no-majority"_s, Group::Nodes, tr("Break quorum"),
              tr("A banner reports that quorum is lost: instances cannot join, leave or expire.")},
             {u"majority"_s, Group::Nodes, tr("Restore quorum"),
@@ -79,7 +80,7 @@ QList<DemoEffect> DemoEffectList::make(int nodes, Api api)
     effects.append(
         {u"full"_s, Group::Nodes, tr("Exceed storage quota"),
          api == Api::V2
-             ? tr("The Nodes tab shows a NOSPACE alarm on each node. The v2 API is not affected.")
+             ? tr("The Nodes page shows a NOSPACE alarm on each node. The v2 API is not affected.")
              : tr("A banner reports that the storage quota is exceeded: new instances cannot join, "
                   "and existing ones stay alive.")});
     if (nodes > 1 && api == Api::V3) { // v2 has no history that a compaction could cut off

@@ -375,7 +375,7 @@ void TestJournalPanel::stripTellsTimes()
     QCOMPARE(strip.textAt(354), u"11:59:00 – 11:59:30: gone, present"_s);
     QCOMPARE(strip.textAt(0), u"11:00:00 – 11:00:30: unknown"_s);
     QCOMPARE(strip.accessibleDescription(),
-             u"The last hour: late in 0.5, gone in 0.5, unknown for 59 minutes"_s);
+             u"The last hour: late during 0.5, gone during 0.5, unknown for 59 minutes"_s);
     const QImage image = strip.grab().toImage();
     const auto colorAt = [&](int step, int y) { return image.pixelColor(step * 3, y); };
     QCOMPARE(colorAt(119, 2), Theme::color(InstanceState::Late, strip.palette()));

@@ -117,7 +117,7 @@ void TestScenarioDialog::runsAndStops()
     QVERIFY(the("runButton")->text().contains(u"Stop"_s));
     QTest::mouseClick(the("runButton"), Qt::LeftButton);
     QCOMPARE(stopped.size(), 1);
-    m_dialog->showState(ScenarioDialog::State::Stopping, u"Leaving..."_s);
+    m_dialog->showState(ScenarioDialog::State::Stopping, u"Deregistering..."_s);
     QVERIFY(!the("runButton")->isEnabled());
     m_dialog->showState(ScenarioDialog::State::Idle, u"Stopped."_s);
     QVERIFY(the("runButton")->isEnabled()

@@ -424,7 +424,7 @@ void TestConnectionString::warnings_data()
     QTest::newRow("v2's URL of all") << u"a/v2/keys"_s << QStringList{u"omit the"_s};
     QTest::newRow("v3's URL") << u"a/v3/services/shop"_s << QStringList{u"write /shop after"_s};
     QTest::newRow("v3's URL of keys") << u"a/v3/kv/shop"_s << QStringList{u"/shop after"_s};
-    QTest::newRow("heartbeat") << u"a?ttl=3&heartbeat=2"_s << QStringList{u"1.5 seconds"_s};
+    QTest::newRow("heartbeat") << u"a?ttl=3&heartbeat=2"_s << QStringList{u"1.5 s."_s};
 }
 
 void TestConnectionString::warnings()

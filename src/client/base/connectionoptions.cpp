@@ -169,9 +169,8 @@ private:
             return fail(tr("The ttl must be at least 1 second."));
         const auto longest = m_result.ttl / 2;
         if (hasHeartbeat && m_result.heartbeat > longest)
-            m_result.warnings +=
-                tr("The heartbeat interval is reduced to half the ttl, %1 seconds.")
-                    .arg(seconds(longest));
+            m_result.warnings += tr("The heartbeat interval is reduced to half the ttl, %1 s.")
+                                     .arg(seconds(longest));
         if (!hasHeartbeat || m_result.heartbeat > longest)
             m_result.heartbeat = longest;
         return true;

@@ -41,10 +41,12 @@ static void leaveInTime(Session *session, const std::function<void()> &done)
     QObject::connect(session, &Session::leavingFailed, pending, end);
     QTimer::singleShot(longest, pending, [end, session = QPointer(session)] {
         const auto held = session ? session->registry().registrations().size() : 0;
-        end(held == 0 ? QString()
-                      : Session::tr("%n registrations could not be removed in time. They will "
-                                    "expire after their TTL.",
-                                    nullptr, int(held)));
+        end(held == 0   ? QString()
+            : held == 1 ? Session::tr(
+                  "1 registration could not be removed in time. It will expire after its TTL.")
+                        : Session::tr("%n registrations could not be removed in time. They will "
+                                      "expire after their TTL.",
+                                      nullptr, int(held)));
     });
     session->leaveAll();
 }

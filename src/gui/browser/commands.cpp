@@ -264,7 +264,7 @@ void Commands::whenLeft(const std::function<void()> &next)
     if (!isLeaving())
         return next();
     auto *box =
-        new QMessageBox(QMessageBox::NoIcon, tr("Leave"),
+        new QMessageBox(QMessageBox::NoIcon, tr("Pending deletions"),
                         tr("Some keys are still waiting to be deleted on %1.").arg(m_clusterName),
                         QMessageBox::NoButton, m_window);
     box->setAttribute(Qt::WA_DeleteOnClose);

@@ -93,7 +93,7 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
 
     setFocusProxy(close);
     m_document->setAccessibleName(tr("Document"));
-    m_facts->setAccessibleName(tr("Facts"));
+    m_facts->setAccessibleName(tr("Properties"));
     m_document->document()->setDocumentMargin(Measures::documentMargin());
     m_document->setPlaceholderText(tr("No document."));
     m_splitter->setHandleWidth(1);

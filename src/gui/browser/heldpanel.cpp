@@ -99,9 +99,10 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
     layout->addLayout(buttons);
 
     auto *empty = new EmptyState;
-    empty->setText(tr("You have no registrations"),
-                   tr("Instances you register are kept alive while this window is open. Pause a "
-                      "heartbeat to see how clients handle a crash."));
+    empty->setText(
+        tr("You have no registrations"),
+        tr("Instances you register are kept alive while this cluster's tab is open. Pause a "
+           "heartbeat to see how clients handle a crash."));
     m_join = empty->addButton(tr("A&dd a registration..."));
     m_stack->addWidget(empty);
     m_stack->addWidget(filled);

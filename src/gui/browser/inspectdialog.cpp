@@ -75,7 +75,7 @@ InspectDialog::~InspectDialog() = default;
 void InspectDialog::setTexts()
 {
     m_ui->document->setAccessibleName(tr("Document"));
-    m_ui->facts->setAccessibleName(tr("Facts"));
+    m_ui->facts->setAccessibleName(tr("Properties"));
     m_ui->buttons->button(QDialogButtonBox::Close)->setText(tr("&Close"));
     m_copyDocument->setText(tr("Copy &document"));
     m_copyKey->setText(tr("Copy &key"));

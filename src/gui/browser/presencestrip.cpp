@@ -40,8 +40,9 @@ QString summaryOf(const Presence::Steps &steps)
             parts.append(phrase.arg(QLocale().toString(double(count) / 2, 'g', 3)));
     };
     add(PresenceStrip::tr("present for %1"), [](quint8 seen) { return seen == Presence::Present; });
-    add(PresenceStrip::tr("late in %1"), [](quint8 seen) { return (seen & Presence::Late) != 0; });
-    add(PresenceStrip::tr("gone in %1"),
+    add(PresenceStrip::tr("late during %1"),
+        [](quint8 seen) { return (seen & Presence::Late) != 0; });
+    add(PresenceStrip::tr("gone during %1"),
         [](quint8 seen) { return (seen & Presence::Absent) != 0; });
     add(PresenceStrip::tr("unknown for %1"), [](quint8 seen) { return seen == Presence::Nothing; });
     return PresenceStrip::tr("The last hour: %1 minutes").arg(parts.join(PresenceStrip::tr(", ")));

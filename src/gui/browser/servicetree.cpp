@@ -106,7 +106,9 @@ void ServiceTree::showServices(bool held, bool steady)
         selectScope();
     }
     m_newButton->setCount(m_model.waiting(),
-                          tr("Show %n new services", nullptr, m_model.waiting()));
+                          m_model.waiting() == 1
+                              ? tr("Show 1 new service")
+                              : tr("Show %n new services", nullptr, m_model.waiting()));
     if (!held)
         m_pause.start();
     if (m_model.hasNews() && !m_aging.isActive())

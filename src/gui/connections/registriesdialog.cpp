@@ -118,7 +118,7 @@ void RegistriesDialog::show(const Detection::Found &found)
     QStringList lines = detectionNotes(found);
     lines.prepend(found.registries.isEmpty()
                       ? tr("No registry was found.")
-                      : tr("Checked registries are shown. This connection remembers your choice."));
+                      : tr("Tick the registries to show. This connection remembers your choice."));
     m_message->setHelp(lines.join(u'\n'));
     if (!m_list->currentItem())
         m_list->setCurrentItem(m_list->topLevelItem(0));

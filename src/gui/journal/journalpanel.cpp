@@ -249,7 +249,8 @@ void JournalPanel::showNewest()
 void JournalPanel::countNew(int count)
 {
     m_newCount = count;
-    m_newButton->setCount(count, tr("Go to %n new entries", nullptr, count));
+    m_newButton->setCount(count, count == 1 ? tr("Go to 1 new entry")
+                                            : tr("Go to %n new entries", nullptr, count));
 }
 
 bool JournalPanel::eventFilter(QObject *watched, QEvent *event)
@@ -311,9 +312,11 @@ void JournalPanel::exportTo(const QString &path)
     const auto write = [path, entries] { return exportJournal(path, entries); };
     m_workers.run(write) | then(this, [this, path, count = entries.size()](const QString &error) {
         if (error.isEmpty())
-            m_message->say(FieldMessage::Kind::Help,
-                           tr("Exported %1 entries to %2.")
-                               .arg(QLocale().toString(count), QDir::toNativeSeparators(path)));
+            m_message->say(
+                FieldMessage::Kind::Help,
+                count == 1 ? tr("Exported 1 entry to %1.").arg(QDir::toNativeSeparators(path))
+                           : tr("Exported %1 entries to %2.")
+                                 .arg(QLocale().toString(count), QDir::toNativeSeparators(path)));
         else
             m_message->say(FieldMessage::Kind::Error, error);
     });

@@ -84,7 +84,7 @@ void SessionPage::whenClosable(bool closing, const std::function<void()> &next)
         connect(m_session.get(), &Session::leavingFailed, answer,
                 [this, closing, next, answer](const QString &why) {
                     answer->deleteLater();
-                    m_notice->show(why, closing ? tr("Close an&yway") : tr("Disconnect an&yway"),
+                    m_notice->show(why, closing ? tr("Quit an&yway") : tr("Disconnect an&yway"),
                                    next);
                 });
         m_session->leaveAll();

@@ -99,7 +99,7 @@ void Scenarios::stop(const std::function<void()> &next)
     m_afterStop = next;
     if (std::exchange(m_stopping, true))
         return;
-    m_dialog->showState(State::Stopping, tr("Leaving..."));
+    m_dialog->showState(State::Stopping, tr("Deregistering..."));
     m_runner->stop()
         | then(&m_session.registry(), [self = QPointer(this)](const Result<void> &left) {
               if (!self)

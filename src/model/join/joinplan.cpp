@@ -154,7 +154,7 @@ private:
         else if (!looked.isEmpty()
                  && !QString(m_service.nameSpace + u'/').startsWith(looked + u'/'))
             warn(Field::NameSpace,
-                 JoinPlanText::tr("Outside %1, so the instance will not appear in this window.")
+                 JoinPlanText::tr("Outside %1, so the instance will not appear in this tab.")
                      .arg(looked));
     }
 
@@ -200,9 +200,12 @@ private:
     void makeServices()
     {
         if (m_service.port > 0 && m_service.port + m_form.count - 1 > maxPort) {
-            refuse(Field::Count, JoinPlanText::tr("Only %2 ports are available starting at %1.")
-                                     .arg(m_service.port)
-                                     .arg(maxPort - m_service.port + 1));
+            refuse(Field::Count,
+                   m_service.port == maxPort
+                       ? JoinPlanText::tr("Only 1 port is available starting at %1.").arg(maxPort)
+                       : JoinPlanText::tr("Only %2 ports are available starting at %1.")
+                             .arg(m_service.port)
+                             .arg(maxPort - m_service.port + 1));
             return;
         }
         QSet<QString> keys;

@@ -147,6 +147,10 @@ QString watchText(const JournalEntry &entry)
     case What::Led:
         return JournalEntryText::tr("quorum restored; %1 during the outage").arg(changes);
     case What::Replaced:
+        if (entry.count == 1)
+            return JournalEntryText::tr(
+                       "the cluster was rebuilt at the same addresses; reloaded 1 instance from %1")
+                .arg(entry.instance);
         return JournalEntryText::tr(
                    "the cluster was rebuilt at the same addresses; reloaded %Ln instances from %1",
                    nullptr, entry.count)
