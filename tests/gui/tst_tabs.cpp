@@ -300,14 +300,21 @@ void TestTabs::sharesTheJournalOfOneCluster()
     const auto count = [](Session *session, auto value, auto field) {
         return std::ranges::count(session->journal().entries(), value, field);
     };
-    QVERIFY(window.open(at(m_first)) && window.open(at(m_first) + "&readonly=true"_L1));
+    const QString all = m_first.connectionString(u"?api=v3"_s), kratosKey = u"/microservices/a/1"_s;
+    QVERIFY(m_first.put(Api::V3, kratosKey,
+                        R"({"id":"1","name":"a","endpoints":["grpc:)"
+                        "//h:1\"]}"));
+    QVERIFY(window.open(all + "&layout=native"_L1) && window.open(all + "&readonly=true"_L1));
+    QVERIFY(m_first.remove(Api::V3, kratosKey)); // only the second tab sees it
+    QTRY_COMPARE(count(window->session(), kratosKey, &JournalEntry::key), 1);
     QVERIFY(put(m_first, u"web"_s));
     for (Session *session : window->sessions()) {
         QTRY_COMPARE(count(session, keyOf(u"web"_s), &JournalEntry::key), 1);
         QCOMPARE(count(session, JournalEntry::What::NotWritten, &JournalEntry::what), 0);
     }
     window.restart();
-    QVERIFY(window.open(at(m_first)));
+    QVERIFY(window.open(all));
+    QTRY_COMPARE(count(window->session(), kratosKey, &JournalEntry::key), 1);
     QTRY_COMPARE(count(window->session(), keyOf(u"web"_s), &JournalEntry::key), 1);
 }
 

@@ -175,11 +175,9 @@ void Journal::write(const QList<JournalEntry> &entries)
         return;
     QByteArray lines;
     lines.reserve(entries.size() * 300);
-    const bool hasOtherWriter = m_file.hasOtherWriter();
-    for (const JournalEntry &entry : entries) {
-        if (!hasOtherWriter || entry.kind == Kind::Ours || entry.what == What::LeftHere)
-            lines.append(entry.toJson()).append('\n');
-    }
+    const QList<JournalEntry> claimed = m_file.claim(entries);
+    for (const JournalEntry &entry : claimed)
+        lines.append(entry.toJson()).append('\n');
     m_unwritten += lines;
     if (!m_hasSeen) // a failed attempt to connect leaves no file
         return;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/journal/sharedjournalfile.h"
 
+#include <QDeadlineTimer>
 #include <QHash>
 #include <QMutex>
 
@@ -11,7 +12,15 @@ namespace {
 /// Process-wide, like the lock files that it stands in front of.
 struct JournalWriters
 {
+    struct Claim
+    {
+        const JournalFile *owner = nullptr;
+        QDeadlineTimer end;
+    };
+    using Claims = QHash<size_t, Claim>; ///< by a hash of file and event
+
     QMutex mutex;
+    Claims claims;
     QHash<QString, JournalFile *> byPath;
 };
 
@@ -37,6 +46,8 @@ void SharedJournalFile::moveTo(const QString &folder, qint64 limit, int days)
     const QMutexLocker lock(&journalWriters().mutex);
     if (journalWriters().byPath.value(path()) == &m_file)
         journalWriters().byPath.remove(path());
+    journalWriters().claims.removeIf(
+        [this](JournalWriters::Claims::iterator each) { return each->owner == &m_file; });
     m_file.moveTo(folder, limit, days);
 }
 
@@ -55,11 +66,23 @@ QString SharedJournalFile::append(const QByteArray &lines)
     return writer->append(lines);
 }
 
-bool SharedJournalFile::hasOtherWriter() const
+QList<JournalEntry> SharedJournalFile::claim(QList<JournalEntry> entries)
 {
     const QMutexLocker lock(&journalWriters().mutex);
-    const JournalFile *writer = journalWriters().byPath.value(path());
-    return writer && writer != &m_file;
+    JournalWriters::Claims &claims = journalWriters().claims;
+    const auto now = QDeadlineTimer::current();
+    claims.removeIf([now](JournalWriters::Claims::iterator each) { return each->end < now; });
+    const JournalWriters::Claim ours{&m_file, now + std::chrono::seconds(5)};
+    const size_t file = qHash(path());
+    entries.removeIf([&](const JournalEntry &entry) {
+        auto &claim = claims[qHashMulti(file, int(entry.kind), int(entry.what), entry.registry,
+                                        entry.key, entry.instance)];
+        if (claim.owner && claim.owner != &m_file)
+            return true;
+        claim = ours;
+        return false;
+    });
+    return entries;
 }
 
 } // namespace EtcdRegistry

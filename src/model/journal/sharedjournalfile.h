@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/journal/journalentry.h"
 #include "model/journal/journalfile.h"
 
 namespace EtcdRegistry {
 
-/// A JournalFile that several sessions of one process may have open, each in its own thread. The
-/// first to write records the cluster's events, and the others add only their own actions.
+/// A JournalFile that several sessions of one process may have open, each in its own thread.
 class SharedJournalFile
 {
     Q_DISABLE_COPY_MOVE(SharedJournalFile)
@@ -20,7 +20,8 @@ public:
     QList<QByteArray> lastLines(int count) const;
     QString append(const QByteArray &lines);
 
-    bool hasOtherWriter() const;
+    /// Returns the entries for this session to write: those that no other has just claimed.
+    QList<JournalEntry> claim(QList<JournalEntry> entries);
 
 private:
     JournalFile m_file;
