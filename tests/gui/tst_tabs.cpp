@@ -212,7 +212,9 @@ void TestTabs::reopensInParallel()
     QVERIFY(label(window, 0).health.sign != InstanceState::Alive);
     QVERIFY(label(window, 1).health.text.startsWith(u"No saved connection"));
     QCOMPARE(window->tabs()->bar()->currentIndex(), 1);
-    window.trigger("disconnect");
+    window->connectTo(u"127.0.0.1:1"_s); // does not replace the tab that failed
+    QCOMPARE(window->tabs()->count(), 4);
+    window->tabs()->closeTab(1);
     QCOMPARE(
         window.settings().tabs.value(),
         (QStringList{"connection:"_L1 + connectionTo(at(m_first)).toString(), u"profile:prod"_s}));

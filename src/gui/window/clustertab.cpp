@@ -49,7 +49,8 @@ SessionPage *ClusterTab::page() const
 
 bool ClusterTab::leadsTo(const ConnectionString &connection, const Profile &profile) const
 {
-    return m_page && m_page->profile() == profile && m_page->identity() == connection.toString();
+    return m_page && m_page->profile().name == profile.name
+           && m_page->identity() == connection.toString();
 }
 
 QString ClusterTab::bookmarkOf(const Profile &profile)

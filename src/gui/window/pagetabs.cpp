@@ -90,10 +90,15 @@ void PageTabs::attach(ClusterTab *tab)
     Q_EMIT connected();
 }
 
-ClusterTab *PageTabs::idleTab()
+/// A remembered tab that could not connect stays reserved for its own cluster.
+ClusterTab *PageTabs::idleTab(const QString &bookmark)
 {
-    if (!currentTab()->isIdle())
-        openEmpty();
+    ClusterTab *tab = currentTab();
+    if (tab->isIdle() && (tab->bookmark().isEmpty() || tab->bookmark() == bookmark))
+        return tab;
+    if (tab->isIdle())
+        tab->startPage()->setBusy(false);
+    openEmpty();
     return currentTab();
 }
 
@@ -111,7 +116,8 @@ void PageTabs::open(const QString &text, const Result<ConnectionString> &connect
         return connection && tab->leadsTo(*connection, profile);
     });
     if (found == m_tabs.end())
-        return idleTab()->open(text, connection, profile);
+        return idleTab(ClusterTab::bookmarkOf({.name = profile.name, .connection = text}))
+            ->open(text, connection, profile);
     ClusterTab *from = currentTab();
     m_bar->setCurrentIndex(int(found - m_tabs.begin()));
     if (from->isIdle() && from->bookmark().isEmpty())
@@ -144,6 +150,8 @@ void PageTabs::remember()
         if (!tab->bookmark().isEmpty() && !bookmarks.contains(tab->bookmark()))
             bookmarks.append(tab->bookmark());
     }
+    if (!currentTab()->bookmark().isEmpty())
+        m_settings.currentTab.set(currentTab()->bookmark());
     if (bookmarks != m_bookmarks)
         m_settings.replaceTabs(std::exchange(m_bookmarks, bookmarks), bookmarks);
 }
@@ -165,6 +173,7 @@ void PageTabs::showCurrent()
     setCurrentWidget(current);
     for (ClusterTab *tab : std::as_const(m_tabs))
         tab->setCurrent(tab == current);
+    remember();
     Q_EMIT currentPageChanged();
     if (!m_bar->hasFocus())
         current->focusContent();
@@ -199,8 +208,6 @@ void PageTabs::removeTab(ClusterTab *tab)
 
 bool PageTabs::quit(const std::function<void()> &retry)
 {
-    if (m_isRemembered && !currentTab()->bookmark().isEmpty())
-        m_settings.currentTab.set(currentTab()->bookmark());
     const auto removeQuietly = [this](ClusterTab *tab) {
         const QScopedValueRollback quiet(m_isRemembered, false);
         const QString bookmark = tab->bookmark();

@@ -45,7 +45,7 @@ Q_SIGNALS:
 
 private:
     ClusterTab *addTab();
-    ClusterTab *idleTab();
+    ClusterTab *idleTab(const QString &bookmark = {});
     void attach(ClusterTab *tab);
     void removeTab(ClusterTab *tab);
     void showCurrent();

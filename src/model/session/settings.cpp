@@ -209,16 +209,22 @@ static QString alertsKey(const QString &profile, const ConnectionString &connect
            + hashedKey(profile.isEmpty() ? u'\n' + connection.toString() : profile);
 }
 
+static QString lastAlertsKey(const ConnectionString &connection)
+{
+    return alertsKey({}, connection) + "-last"_L1;
+}
+
 QStringList Settings::alerts(const QString &profile, const ConnectionString &connection) const
 {
-    const QVariant typed = m_store.values().value(alertsKey({}, connection));
-    return m_store.values().value(alertsKey(profile, connection), typed).toStringList();
+    const QVariant last =
+        profile.isEmpty() ? QVariant() : m_store.values().value(lastAlertsKey(connection));
+    return m_store.values().value(alertsKey(profile, connection), last).toStringList();
 }
 
 void Settings::setAlerts(const QString &profile, const ConnectionString &connection,
                          const QStringList &choices)
 {
-    m_store.set(alertsKey({}, connection), choices);
+    m_store.set(lastAlertsKey(connection), choices);
     m_store.set(alertsKey(profile, connection), choices);
 }
 
