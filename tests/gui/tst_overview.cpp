@@ -94,7 +94,7 @@ void TestOverview::answersWithoutAClick()
     const auto *leave = window->findChild<QAction *>(u"leaveAction"_s);
     QVERIFY(leave->isEnabled());
     window.trigger("showNodes");
-    QVERIFY(!leave->isEnabled());
+    QVERIFY(!leave->isEnabled() && !window->findChild<QWidget *>(u"serviceMenu"_s)->isEnabled());
     window.trigger("showServices");
     QVERIFY(!leave->isEnabled() && !details->isVisible());
 

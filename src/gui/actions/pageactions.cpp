@@ -59,6 +59,8 @@ void PageActions::setCurrent(SessionPage *page)
 
 void PageActions::update()
 {
+    m_actions.menu("service"_L1)
+        ->setEnabled(m_page && m_page->browser()->page() == Browser::Page::Services);
     const bool isHeartbeatPaused =
         m_page && m_page->browser()->instances()->isAnySelected([](const Row &row) {
             return row.ours && row.state == InstanceState::Paused;

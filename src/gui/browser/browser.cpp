@@ -178,7 +178,7 @@ void Browser::setUpTreeMenu()
         const InstanceModel &shown = m_instances->model(); // those that a filter hides stay
         QList<Instance> instances;
         for (int row = 0; row < shown.rowCount(); ++row) {
-            if (shown.row(row).state != InstanceState::Down)
+            if (!shown.isGone(row) && shown.row(row).state != InstanceState::Down)
                 instances.append(*shown.row(row).instance);
         }
         if (!instances.isEmpty())
