@@ -132,6 +132,8 @@ void TestOverview::showsWhatRanOnADeadHost()
     QCOMPARE(cell(hosts, 0, Summary::Name), u"10.0.0.7"_s);
     QCOMPARE(cell(hosts, 0, Summary::Lost), u"api, web"_s);
     QTRY_COMPARE(cell(hosts, 1, Summary::Name), u"10.0.0.1"_s);
+    clickRow(hosts, 0);
+    QTRY_COMPARE(window->session()->journal().filter(), JournalFilter(u"10.0.0.7"_s));
     clickRow(hosts, 1);
     QTRY_COMPARE(window.page().browser()->instances()->model().rowCount(), 2);
 

@@ -88,6 +88,10 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     connect(m_instances, &InstancePanel::clearFilterRequested, this,
             &Browser::clearFilterRequested);
     connect(m_instances, &InstancePanel::scopeRequested, this, &Browser::setScope);
+    connect(m_instances, &InstancePanel::journalRequested, this, [this](const QString &host) {
+        m_journal->search(host);
+        showJournal();
+    });
     connect(m_journal, &JournalPanel::chosen, this, &Browser::chooseInstance);
     connect(m_held, &HeldPanel::joinRequested, this, &Browser::joinRequested);
     connect(m_held, &HeldPanel::leaveRequested, this, &Browser::leaveRequested);

@@ -143,11 +143,14 @@ void InstancePanel::setUpSummaries()
     m_modes->add(u"instancesMode"_s, tr("Instances"));
     m_modes->add(u"hostsMode"_s, tr("Hosts"));
     connect(m_modes, &ViewSwitch::currentChanged, this, &InstancePanel::summarize);
-    connect(m_overview, &SummaryView::opened, this,
-            [this](const ServiceId &id) { Q_EMIT scopeRequested(Scope::of(id)); });
-    connect(m_hosts, &SummaryView::opened, this, [this](const ServiceId &host) {
-        const QString name = QRegularExpression::escape(host.name);
-        const bool isIpv6 = host.name.contains(u':');
+    connect(m_overview, &SummaryView::opened, this, [this](const ServiceCounts &service) {
+        Q_EMIT scopeRequested(Scope::of(service.id()));
+    });
+    connect(m_hosts, &SummaryView::opened, this, [this](const ServiceCounts &host) {
+        if (host.counts.total() == 0)
+            return Q_EMIT journalRequested(host.service);
+        const QString name = QRegularExpression::escape(host.service);
+        const bool isIpv6 = host.service.contains(u':');
         Q_EMIT filterRequested(
             u"host:/^%1(:\\d+)?$/"_s.arg(isIpv6 ? u"\\[?%1]?"_s.arg(name) : name));
         setMode(Mode::Instances);

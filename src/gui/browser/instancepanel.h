@@ -64,6 +64,7 @@ Q_SIGNALS:
     void clearFilterRequested();
     void scopeRequested(const EtcdRegistry::Scope &scope);
     void filterRequested(const QString &filter);
+    void journalRequested(const QString &host); ///< which has no instances to show
 
 protected:
     void resizeEvent(QResizeEvent *) override { visibleRowsChanged(); }

@@ -236,6 +236,11 @@ void JournalPanel::inserted(int first, int last)
     countNew(bar->value() == 0 ? 0 : m_newCount + count); // at 0 all rows are visible
 }
 
+void JournalPanel::search(const QString &text)
+{
+    m_text->setText(text);
+}
+
 void JournalPanel::showNewest()
 {
     const QScopedValueRollback moving(m_moving, true);

@@ -32,8 +32,9 @@ public:
     /// The controls that filter and export the journal. They belong in the corner of the tab bar,
     /// where they take no room from the entries.
     QWidget *tools() const { return m_tools; }
-    void takeTools();  ///< shows them above the entries
-    void showNewest(); ///< and follows new entries again
+    void takeTools();                 ///< shows them above the entries
+    void showNewest();                ///< and follows new entries again
+    void search(const QString &text); ///< as if it had been typed into the filter
 
     /// Writes the entries that pass the filter, in the format that the file's suffix names. Returns
     /// at once; the panel later says whether the file was written.

@@ -41,7 +41,7 @@ SummaryView::SummaryView(Summary::Kind kind, const Session &session, const Insta
     connect(&session, &Session::ticked, this, &SummaryView::tick);
     connect(&session, &Session::silenceChanged, delegate, &RowDelegate::setPale);
     connect(this, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {
-        Q_EMIT opened(m_model.rows().at(index.row()).totals.id());
+        Q_EMIT opened(m_model.rows().at(index.row()).totals);
     });
 }
 

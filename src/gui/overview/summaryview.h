@@ -27,8 +27,7 @@ public:
     void record(const RowsUpdatePtr &update);
 
 Q_SIGNALS:
-    /// The user has opened a row; for a host, only the name is set.
-    void opened(const EtcdRegistry::ServiceId &id);
+    void opened(const EtcdRegistry::ServiceCounts &totals); ///< of the row that the user opened
 
 protected:
     void showEvent(QShowEvent *event) override;
