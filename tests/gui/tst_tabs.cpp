@@ -10,6 +10,7 @@
 #include "gui/page/closedialog.h"
 #include "gui/page/secretdialog.h"
 #include "gui/scenario/scenariodialog.h"
+#include "gui/settings/appearance.h"
 #include "gui/window/clustertabbar.h"
 #include "gui/window/notifier.h"
 #include "layout/nativelayout.h"
@@ -64,6 +65,7 @@ private Q_SLOTS:
     void savesTheOpenConnection();
     void asksForEachTabBeforeQuitting();
     void sharesTheJournalOfOneCluster();
+    void followsTheZoom();
 
 private:
     static Service service(const QString &name)
@@ -318,6 +320,20 @@ void TestTabs::sharesTheJournalOfOneCluster()
     QVERIFY(window.open(all));
     QTRY_COMPARE(count(window->session(), kratosKey, &JournalEntry::key), 1);
     QTRY_COMPARE(count(window->session(), keyOf(u"web"_s), &JournalEntry::key), 1);
+}
+
+void TestTabs::followsTheZoom()
+{
+    const TestWindow window;
+    QVERIFY(window.open(at(m_first), {.name = u"eu"_s, .environment = Environment::Production}));
+    const QTabBar &bar = *window->tabs()->bar();
+    for (const int percent : {200, 100}) {
+        window.settings().zoom.set(percent);
+        applyAppearance(window.settings());
+        drainEvents();
+        QVERIFY(!window.page().asksBeforeClosing());
+        QTRY_VERIFY(bar.rect().contains(bar.tabButton(0, QTabBar::RightSide)->geometry()));
+    }
 }
 
 QTEST_MAIN(TestTabs)

@@ -21,6 +21,7 @@
 #include <QApplication>
 #include <QKeyEvent>
 #include <QMenu>
+#include <QScrollArea>
 #include <QTabBar>
 #include <QTabWidget>
 #include <QVBoxLayout>
@@ -30,6 +31,18 @@
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
+
+/// For a page whose parts could not be read in a low window.
+static QWidget *scrollable(QWidget *page)
+{
+    auto *area = new QScrollArea;
+    area->setFrameShape(QFrame::NoFrame);
+    area->setWidgetResizable(true);
+    area->setWidget(page);
+    area->setFocusProxy(page);
+    page->setMinimumHeight(Measures::units(340));
+    return area;
+}
 
 Browser::Browser(Session &session, Settings &settings, const QString &connection, QWidget *parent)
     : QWidget(parent)
@@ -50,7 +63,7 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     , m_serviceMenu(new ServiceMenu(session, *m_tree))
 {
     setUpRail(); // in the order of the Tab key
-    m_panels->setPanels(m_tree, m_instances, m_details, {m_problems, m_nodes});
+    m_panels->setPanels(m_tree, m_instances, m_details, {m_problems, scrollable(m_nodes)});
     setUpTabs();
     setUpTreeMenu();
     auto *layout = new QHBoxLayout(this);

@@ -73,6 +73,7 @@ void ServiceDelegate::paintCell(QPainter &painter, const QRect &rect,
         const int room = rect.width()
                          - option.fontMetrics.horizontalAdvance(index.data().toString())
                          - Measures::signWidth() - Measures::hairGap() - Measures::cellPadding();
+        shortages.append(total); // the name comes first
         while (shortages.size() > 1 && metrics.horizontalAdvance(shortages.constFirst()) >= room)
             shortages.removeFirst();
         putWithSign(isDown ? InstanceState::Down : InstanceState::Late, shortages.constFirst());

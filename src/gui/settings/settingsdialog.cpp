@@ -238,7 +238,7 @@ void SettingsDialog::addQuestions()
     addSwitch(tr("Ask &before deregistering instances"), m_settings.confirmLeaving, [] {});
     addSwitch(
         tr("Ask b&efore closing a connection"), m_settings.confirmClosing, [] {},
-        tr("If off, your registrations are removed without asking. Production clusters always "
+        tr("If off, your registrations are removed without asking.\nProduction clusters always "
            "require confirmation."));
 }
 

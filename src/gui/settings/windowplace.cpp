@@ -26,8 +26,11 @@ void keepOnScreen(QWidget &window)
     if (window.isMaximized() || window.isFullScreen())
         return;
     const QRect room = shrink(window);
-    window.move(std::max(room.left(), std::min(window.x(), room.right() + 1 - window.width())),
-                std::max(room.top(), std::min(window.y(), room.bottom() + 1 - window.height())));
+    const QPoint place(
+        std::max(room.left(), std::min(window.x(), room.right() + 1 - window.width())),
+        std::max(room.top(), std::min(window.y(), room.bottom() + 1 - window.height())));
+    if (place != window.pos()) // before it is shown, move() would shift it by its title bar
+        window.move(place);
 }
 
 void restorePlace(QWidget &window, const QByteArray &geometry)

@@ -253,7 +253,9 @@ void refit(QWidget &widget, double before)
     } else if (auto *tree = qobject_cast<QTreeView *>(&widget)) {
         tree->setIndentation(scale(tree->indentation()));
     } else if (auto *text = qobject_cast<QPlainTextEdit *>(&widget)) {
+        const bool wasModified = text->document()->isModified(); // a margin counts as an edit
         text->document()->setDocumentMargin(scale(int(text->document()->documentMargin())));
+        text->document()->setModified(wasModified);
     } else if (auto *header = qobject_cast<QHeaderView *>(&widget)) {
         refitColumns(*header, before);
     }

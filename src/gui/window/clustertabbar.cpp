@@ -7,6 +7,7 @@
 #include "gui/style/icons.h"
 #include "gui/style/measures.h"
 
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPainter>
@@ -93,6 +94,7 @@ QWidget *ClusterTabBar::makeBadges(const TabLabel &label)
     connect(close, &QToolButton::clicked, this,
             [this, badges] { Q_EMIT tabCloseRequested(tabAt(badges->geometry().center())); });
     badges->adjustSize();
+    badges->installEventFilter(this);
     return badges;
 }
 
@@ -112,6 +114,14 @@ void ClusterTabBar::paintEvent(QPaintEvent *event)
     QRect stripe = tabRect(currentIndex());
     stripe.setHeight(Measures::hairGap() + 1);
     QPainter(this).fillRect(stripe, Theme::identityColor(color, palette()));
+}
+
+/// QTabBar does not notice when the badges grow with the zoom.
+bool ClusterTabBar::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::Resize)
+        setElideMode(elideMode()); // lays out the tabs again
+    return QTabBar::eventFilter(watched, event);
 }
 
 } // namespace EtcdRegistry
