@@ -136,6 +136,8 @@ void TestOverview::showsWhatRanOnADeadHost()
     QTRY_COMPARE(window->session()->journal().filter(), JournalFilter(u"10.0.0.7"_s));
     clickRow(hosts, 1);
     QTRY_COMPARE(window.page().browser()->instances()->model().rowCount(), 2);
+    window.trigger("showServices");
+    QTRY_COMPARE(window.page().browser()->instances()->model().rowCount(), 4);
 
     // The one unnamed namespace takes no level of the tree.
     const auto *tree = window->findChild<ServiceTree *>();

@@ -72,7 +72,9 @@ void TestSummary::followsRandomChanges()
         for (const Summary &row : model.rows())
             QCOMPARE(row.stats.versions, expected.value(row.totals.service));
         const auto rank = [](const Summary &row) {
-            return std::pair(row.totals.counts[InstanceState::Late] > 0, row.stats.versions.size());
+            return std::pair(100 * row.totals.counts[InstanceState::Late]
+                                 / row.totals.counts.total(),
+                             row.stats.versions.size());
         };
         QVERIFY(request.keepsOrder ? selected.row() <= 0
                                    : std::ranges::is_sorted(model.rows(), std::greater(), rank));

@@ -143,6 +143,7 @@ void InstancePanel::setUpSummaries()
     m_modes->add(u"instancesMode"_s, tr("Instances"));
     m_modes->add(u"hostsMode"_s, tr("Hosts"));
     connect(m_modes, &ViewSwitch::currentChanged, this, &InstancePanel::summarize);
+    connect(m_modes, &ViewSwitch::currentChanged, this, &InstancePanel::dropHostFilter);
     connect(m_overview, &SummaryView::opened, this, [this](const ServiceCounts &service) {
         Q_EMIT scopeRequested(Scope::of(service.id()));
     });
@@ -151,10 +152,18 @@ void InstancePanel::setUpSummaries()
             return Q_EMIT journalRequested(host.service);
         const QString name = QRegularExpression::escape(host.service);
         const bool isIpv6 = host.service.contains(u':');
-        Q_EMIT filterRequested(
-            u"host:/^%1(:\\d+)?$/"_s.arg(isIpv6 ? u"\\[?%1]?"_s.arg(name) : name));
         setMode(Mode::Instances);
+        m_hostFilter = u"host:/^%1(:\\d+)?$/"_s.arg(isIpv6 ? u"\\[?%1]?"_s.arg(name) : name);
+        Q_EMIT filterRequested(m_hostFilter);
     });
+}
+
+/// The user has not typed that filter, so it must not hide an outage in the next view.
+void InstancePanel::dropHostFilter()
+{
+    const auto filter = InstanceFilter::parse(std::exchange(m_hostFilter, {}));
+    if (filter && !filter->isEmpty() && *filter == m_model.arrangement().filter())
+        Q_EMIT filterRequested({});
 }
 
 InstancePanel::Mode InstancePanel::mode() const
@@ -212,6 +221,7 @@ void InstancePanel::chooseReturned()
 void InstancePanel::setScope(const Scope &scope)
 {
     m_awaited = {};
+    dropHostFilter();
     m_model.setScope(scope);
     m_columns->update();
     visibleRowsChanged();

@@ -73,6 +73,7 @@ protected:
 
 private:
     void setUpSummaries();
+    void dropHostFilter();
     void showRows(const RowsUpdatePtr &update);
     void hold();
     void summarize();
@@ -86,6 +87,7 @@ private:
     Session &m_session;
     InstanceModel m_model;
     QString m_filterFault;
+    QString m_hostFilter;
     ScopeHeading *m_heading;
     ViewSwitch *m_modes;
     QWidget *m_content;

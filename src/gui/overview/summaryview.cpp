@@ -58,7 +58,7 @@ void SummaryView::setUpColumns()
     setColumnHidden(Services, !showsHosts);
     m_fitter = new ColumnFitter(*this,
                                 {{LastHour, 15},
-                                 {Services, 22},
+                                 {Services, 34},
                                  {Lost, 22},
                                  {Name, 18},
                                  {Registry, 16},

@@ -168,7 +168,9 @@ QColor identityColor(const QString &text, const QPalette &palette)
         hues, [&](const Hue &hue) { return text == QLatin1StringView(hue.keyword); });
     const quint8 hash =
         quint8(QCryptographicHash::hash(text.toUtf8(), QCryptographicHash::Md5).front());
-    const float hue = chosen == hues.end() ? hash / 256.f : float(chosen->degrees) / 360.f;
+    // An automatic colour is never red, which stands for production.
+    const float hue =
+        chosen == hues.end() ? 0.1F + 0.75F * float(hash) / 256 : float(chosen->degrees) / 360.f;
     return QColor::fromHslF(hue, 0.6f, isDark(palette) ? 0.6f : 0.35f);
 }
 

@@ -91,7 +91,19 @@ QList<Summary> hostSummaries(const SummaryRequest &request)
     return hosts.values();
 }
 
-/// Ascending is worst first; an unfinished rollout comes before other healthy services.
+/// By state, then by the share of instances affected, then unfinished rollouts first.
+qint64 urgencyOf(const Summary &summary)
+{
+    using enum InstanceState;
+    const ServiceCounts &totals = summary.totals;
+    const qint64 missing = std::max(totals.lost, totals.minimum - totals.inTraffic);
+    const qint64 affected =
+        missing + totals.counts[Late] + totals.counts[Expiring] + totals.counts[Broken];
+    const qint64 percent = 100 * affected / std::max<qint64>(missing + totals.counts.total(), 1);
+    const int oddity = summary.stats.versions.size() > 1 ? 2 : int(totals.counts.worst() != Alive);
+    return (qint64(stateOf(totals)) * 101 + percent) * 3 + oddity;
+}
+
 qint64 summarySortKey(const Summary &summary, Summary::Column column)
 {
     switch (column) {
@@ -112,8 +124,7 @@ qint64 summarySortKey(const Summary &summary, Summary::Column column)
                     .time_since_epoch()
                     .count();
     default:
-        return -(4 * int(stateOf(summary.totals)) + 2 * int(summary.stats.versions.size() > 1)
-                 + int(summary.totals.counts.worst() != InstanceState::Alive));
+        return -urgencyOf(summary);
     }
 }
 
