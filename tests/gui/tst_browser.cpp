@@ -761,7 +761,7 @@ void TestBrowser::fitsItsColumns()
     };
     show(makeRows(pathsOf(12)));
     const QList<int> wide = resize(1500);
-    QVERIFY(resize(900)[InstanceModel::Url] > Measures::characters(14)); // it is to be read
+    QVERIFY(resize(900).at(InstanceModel::Url) > Measures::characters(14)); // it is to be read
     QCOMPARE(m_table->horizontalScrollBar()->maximum(), 0);
     QVERIFY(m_table->isColumnHidden(InstanceModel::Store));                // it is wanted least
     QCOMPARE(m_browser->instances()->shown().columns.size(), wide.size()); // for a file

@@ -13,6 +13,7 @@
 #include "gui/settings/appearance.h"
 #include "gui/window/clustertabbar.h"
 #include "gui/window/notifier.h"
+#include "layout/layouts.h"
 #include "layout/nativelayout.h"
 #include "model/connections/profiles.h"
 #include "testmain.h"
@@ -304,10 +305,11 @@ void TestTabs::sharesTheJournalOfOneCluster()
     const auto count = [](Session *session, auto value, auto field) {
         return std::ranges::count(session->journal().entries(), value, field);
     };
-    const QString all = m_first.connectionString(u"?api=v3"_s), kratosKey = u"/microservices/a/1"_s;
-    QVERIFY(m_first.put(Api::V3, kratosKey,
-                        R"({"id":"1","name":"a","endpoints":["grpc:)"
-                        "//h:1\"]}"));
+    const QString all = m_first.connectionString(u"?api=v3"_s);
+    const auto kratos =
+        layoutOf(RegistryId(Api::V3, u"kratos"_s)).encode({.name = u"a"_s, .port = 1});
+    const QString kratosKey = kratos->key;
+    QVERIFY(m_first.put(Api::V3, kratosKey, kratos->value));
     QVERIFY(window.open(all + "&layout=native"_L1) && window.open(all + "&readonly=true"_L1));
     QVERIFY(m_first.remove(Api::V3, kratosKey)); // only the second tab sees it
     QTRY_COMPARE(count(window->session(), kratosKey, &JournalEntry::key), 1);

@@ -83,7 +83,8 @@ QStringList DocPage::anchors() const
 
 QStringList DocPage::codeSpans() const
 {
-    return capturesOf(prose, u"`([^`]+)`"_s).replaceInStrings(u"\n"_s, u" "_s);
+    QStringList spans = capturesOf(prose, u"`([^`]+)`"_s);
+    return spans.replaceInStrings(u"\n"_s, u" "_s);
 }
 
 } // namespace EtcdRegistry

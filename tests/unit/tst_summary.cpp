@@ -95,7 +95,7 @@ void TestSummary::chartsOnlyWhatWasObserved()
     model.apply(summarize(requestFor(update), tracker.stats(), {}), {});
     for (const auto minute : {0min, 1min, 2min, 3min, 4min, 6min})
         model.setNow(start + minute, minute == 3min);
-    QCOMPARE(model.lastHour(0).last(8), (QList{-1, 3, 1, 3, -1, 2, -1, 2}));
+    QCOMPARE(model.lastHour(0).mid(52), (QList{-1, 3, 1, 3, -1, 2, -1, 2}));
     QCOMPARE(model.index(0, Summary::LastChange).data().toString(), u"1 min ago"_s);
     QCOMPARE(model.rows().first().stats.lastHour(start + 2h), QList<int>(60, 2));
 }

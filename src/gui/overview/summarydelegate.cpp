@@ -111,8 +111,9 @@ void SummaryDelegate::paintCell(QPainter &painter, const QRect &rect,
         return;
     case Summary::LastHour:
         return paintCountChart(painter, rect,
-                               m_model.lastHour(index.row()).last(m_model.chartMinutes()), ink,
-                               option.palette.color(QPalette::Dark));
+                               m_model.lastHour(index.row())
+                                   .mid(ServiceStats::window.count() - m_model.chartMinutes()),
+                               ink, option.palette.color(QPalette::Dark));
     default:
         paintText(painter, rect, option, index, Theme::Role::Dim);
     }
