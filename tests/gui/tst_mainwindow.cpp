@@ -641,11 +641,11 @@ void TestMainWindow::pausesWithABacklog()
         QVERIFY(m_cluster.put(Api::V3, u"services/paused/web/%1"_s.arg(i), "{}"));
     const auto *page = the<SessionPage>();
     QTRY_VERIFY(textIn(page).contains(u"Paused: 3 pending changes."_s));
-    QCOMPARE(action("pauseAction")->iconText(), u"&Resume view"_s);
+    QCOMPARE(action("pauseAction")->text(), u"&Resume the view"_s);
     QCOMPARE(table()->model()->rowCount(), 0);
     QTest::mouseClick(buttonIn(page, u"Resume view"_s), Qt::LeftButton);
     QVERIFY(!textIn(page).contains(u"Paused"_s));
-    QCOMPARE(action("pauseAction")->iconText(), u"&Pause view"_s);
+    QCOMPARE(action("pauseAction")->text(), u"&Pause the view"_s);
     QVERIFY(waitForRows(3));
     QVERIFY(textIn(the<StatusLine>()).contains(u"Connected,"_s));
     QCOMPARE(m_resets, 0);

@@ -14,7 +14,6 @@
 
 #include <QAction>
 #include <QApplication>
-#include <QButtonGroup>
 #include <QHeaderView>
 #include <QMenu>
 #include <QMenuBar>
@@ -125,16 +124,10 @@ void useKeyboard(MainWindow &window, const Tour &tour)
     QWidget *wanted = target.widget;
     while (wanted->focusProxy())
         wanted = wanted->focusProxy();
-    const auto *button = qobject_cast<QAbstractButton *>(wanted);
-    const bool isInGroup = button && button->group(); // Tab stops at its selected button only
-    if (isInGroup)
-        wanted = button->group()->checkedButton();
     for (int i = 0; i < 200 && QApplication::focusWidget() != wanted; ++i)
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
     QCOMPARE(QApplication::focusWidget(), wanted);
-    if (isInGroup) {
-        QTest::keyClick(wanted, Qt::Key_Left);
-    } else if (auto *tabs = qobject_cast<QTabBar *>(wanted)) {
+    if (auto *tabs = qobject_cast<QTabBar *>(wanted)) {
         while (tabs->currentIndex() > tabs->tabAt(target.rect.center()))
             QTest::keyClick(tabs, Qt::Key_Left);
     } else if (auto *table = qobject_cast<QTreeView *>(wanted)) {

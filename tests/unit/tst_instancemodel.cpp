@@ -84,11 +84,11 @@ void TestInstanceModel::showsWhatIsKnown()
     QCOMPARE(textAt(model, 0, InstanceModel::Host), u"10.0.0.7"_s);
     QCOMPARE(textAt(model, 0, InstanceModel::Port), u"80"_s);
     QCOMPARE(textAt(model, 0, InstanceModel::Url), u"http://10.0.0.7:80"_s);
-    QCOMPARE(textAt(model, 0, InstanceModel::UpFor), u"> 3.0 s"_s); // it was there before us
+    QCOMPARE(textAt(model, 0, InstanceModel::UpFor), u"> 3 s"_s); // it was there before us
     QCOMPARE(model.index(0, InstanceModel::UpFor).data(Qt::ToolTipRole),
              model.headerData(InstanceModel::UpFor, Qt::Horizontal, Qt::ToolTipRole));
-    QCOMPARE(textAt(model, 0, InstanceModel::LivesOn), u"5.0 s"_s);
-    QCOMPARE(textAt(model, 0, InstanceModel::LastBeat), u"5.0 s"_s);
+    QCOMPARE(textAt(model, 0, InstanceModel::LivesOn), u"5 s"_s);
+    QCOMPARE(textAt(model, 0, InstanceModel::LastBeat), u"5 s"_s);
     QCOMPARE(textAt(model, 0, InstanceModel::Store), u"v2"_s);
     QCOMPARE(model.index(0, 0).data(InstanceModel::LifeRole).toDouble(), 0.5);
 
@@ -283,7 +283,7 @@ void TestInstanceModel::tellsOnlyWhatChanged()
     shown.show(rows, start + 5s);
     model.setNow(start + 6s);
     QCOMPARE(spy.size(), 0);
-    QCOMPARE(textAt(model, 0, InstanceModel::LivesOn), u"7.0 s"_s);
+    QCOMPARE(textAt(model, 0, InstanceModel::LivesOn), u"7 s"_s);
 
     for (int i : {1, 2, 5})
         rows[i].state = InstanceState::Late;

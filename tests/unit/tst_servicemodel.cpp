@@ -335,6 +335,7 @@ void TestServiceModel::mergesWhateverComes()
             model.setServices(servicesOf(rows), {}, true);
             continue;
         }
+        const bool wasFlat = model.isFlat();
         QHash<QString, QPersistentModelIndex> held;
         for (int row = 0; row < model.rowCount(); ++row) {
             const QModelIndex parent = model.index(row, 0);
@@ -350,7 +351,7 @@ void TestServiceModel::mergesWhateverComes()
         model.setServices(servicesOf(rows));
         QCOMPARE(treeOf(model), treeOf(fresh));
         for (auto it = held.begin(); it != held.end(); ++it) {
-            if (!it->isValid())
+            if (!it->isValid() || wasFlat != model.isFlat()) // then a group has another title
                 continue;
             const QString parent = it->parent().data().toString();
             QCOMPARE(parent.isEmpty() ? it->data().toString()

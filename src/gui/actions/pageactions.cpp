@@ -71,7 +71,6 @@ void PageActions::update()
     QAction *pause = m_actions["pause"_L1];
     pause->setChecked(isPaused);
     pause->setText(isPaused ? tr("&Resume the view") : tr("&Pause the view"));
-    pause->setIconText(isPaused ? tr("&Resume view") : tr("&Pause view"));
 }
 
 void PageActions::attach(SessionPage *page)
@@ -99,6 +98,7 @@ void PageActions::attach(SessionPage *page)
 void PageActions::setUpInstanceActions()
 {
     m_actions["inspect"_L1]->setIconText(tr("I&nspect"));
+    m_actions["pause"_L1]->setIconText(tr("&Pause view")); // constant, so that no button moves
     connect(m_actions["join"_L1], &QAction::triggered, this, [this] {
         m_page->commands()->join(m_page->browser()->joinTemplate(),
                                  m_page->browser()->joinRegistry());

@@ -95,7 +95,6 @@ void MainWindow::showSettingsError()
 
 void MainWindow::setUpToolBars()
 {
-    setAnimated(false); // else a tool bar that grows hides a button for a moment
     auto *tabsBar = new QToolBar(this);
     tabsBar->setObjectName(u"tabsBar"_s);
     tabsBar->setMovable(false);

@@ -139,6 +139,10 @@ void ServiceModel::setServices(const QList<ServiceCounts> &services,
     };
     mergeSorted(m_nameSpaces, std::move(wanted), less, update, steps());
     m_ranked = m_worstFirst;
+    const bool isFlat = m_nameSpaces.size() == 2 && m_nameSpaces[1]->name.isEmpty()
+                        && isNative(m_nameSpaces[1]->registry);
+    if (std::exchange(m_isFlat, isFlat) != isFlat && !m_nameSpaces.empty())
+        Q_EMIT dataChanged(index(0, 0), index(int(m_nameSpaces.size()) - 1, 0));
 }
 
 void ServiceModel::mergeServices(int row, std::vector<Service> wanted)
@@ -290,12 +294,6 @@ Qt::ItemFlags ServiceModel::flags(const QModelIndex &index) const
                           : MergingModel::flags(index);
 }
 
-bool ServiceModel::isFlat() const
-{
-    return m_nameSpaces.size() == 2 && m_nameSpaces[1]->name.isEmpty()
-           && isNative(m_nameSpaces[1]->registry);
-}
-
 Scope ServiceModel::scopeOf(const QModelIndex &index) const
 {
     if (!index.data(NameSpaceRole).isValid())
@@ -369,7 +367,9 @@ QVariant ServiceModel::data(const QModelIndex &index, int role) const
     const NameSpace &nameSpace = parent ? *parent : *m_nameSpaces[index.row()];
     const Service *service = parent ? &parent->services[index.row()] : nullptr;
     const Item &item = service ? static_cast<const Item &>(*service) : nameSpace;
-    const bool isAll = nameSpace.rank == rankOfAll || (!service && isFlat());
+    const bool isAll =
+        nameSpace.rank == rankOfAll
+        || (!service && m_isFlat && nameSpace.name.isEmpty() && isNative(nameSpace.registry));
     const bool isShort = service && item.counts.downServices + item.counts.shortServices > 0;
     const ServiceCounts *shortage =
         isShort ? findService(m_services, {nameSpace.registry, nameSpace.name, service->name})

@@ -63,7 +63,7 @@ public:
     Scope scopeOf(const QModelIndex &index) const; ///< all services for an invalid index
     /// Whether all services are in one native registry without a namespace. That group then stands
     /// for all services, and views hide the first row.
-    bool isFlat() const;
+    bool isFlat() const { return m_isFlat; }
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
     QModelIndex parent(const QModelIndex &child) const override;
@@ -95,6 +95,7 @@ private:
     bool m_worstFirst = false;
     bool m_ranked = false; ///< whether the items are sorted worst first now
     bool m_held = false;
+    bool m_isFlat = false;
     std::chrono::milliseconds m_linger{};
     bool m_steady = false;
     int m_waiting = 0;
