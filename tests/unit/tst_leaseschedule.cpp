@@ -79,7 +79,10 @@ struct Simulation
     {
         queries = lapses = 0;
         for (const TimePoint end = now + time; now < end; now += 250ms) {
+            if (now < nextPlan)
+                continue;
             const LeaseSchedule::Plan plan = schedule.plan(now, budget.limit());
+            nextPlan = now + plan.idle;
             for (const auto &[id, isUnchecked] : plan.flips) {
                 lapses += int(isUnchecked);
                 unchecked.remove(id);
@@ -95,10 +98,17 @@ struct Simulation
         }
     }
 
+    void setBackground(bool isBackground)
+    {
+        schedule.setBackground(isBackground);
+        nextPlan = now;
+    }
+
     LeaseSchedule schedule;
     QueryBudget budget;
     bool hasList;
     TimePoint now = t0;
+    TimePoint nextPlan = t0;
     QList<qint64> ids;
     QHash<qint64, TimePoint> crashes;
     QSet<qint64> late; ///< before they expired
@@ -132,6 +142,8 @@ class TestLeaseSchedule : public QObject
 private Q_SLOTS:
     void findsCrashes_data();
     void findsCrashes();
+    void queriesLessInTheBackgroundAndStaysChecked();
+    void lapsesInTheBackgroundWithoutLists();
     void countsWhatTheBudgetCannotCover();
     void rejectsAnUnorderedList();
     void concludesExpiryFromTheList();
@@ -147,15 +159,20 @@ void TestLeaseSchedule::findsCrashes_data()
 {
     QTest::addColumn<int>("size");
     QTest::addColumn<bool>("hasList");
-    QTest::newRow("by the list") << 3000 << true;
-    QTest::newRow("one by one") << 500 << false;
+    QTest::addColumn<bool>("isBackground");
+    QTest::newRow("by the list") << 3000 << true << false;
+    QTest::newRow("one by one") << 500 << false << false;
+    QTest::newRow("by the list, in the background") << 3000 << true << true;
+    QTest::newRow("one by one, in the background") << 500 << false << true;
 }
 
 void TestLeaseSchedule::findsCrashes()
 {
     QFETCH(int, size);
     QFETCH(bool, hasList);
+    QFETCH(bool, isBackground);
     Simulation leases(size, 200, hasList);
+    leases.setBackground(isBackground);
     leases.run(4s);
     QCOMPARE(leases.unchecked.size(), 0);
     leases.run(20s);
@@ -169,6 +186,38 @@ void TestLeaseSchedule::findsCrashes()
     leases.run(45s);
     QCOMPARE(leases.late, QSet(leases.crashes.keyBegin(), leases.crashes.keyEnd()));
     QCOMPARE(leases.lapses, 0);
+}
+
+void TestLeaseSchedule::queriesLessInTheBackgroundAndStaysChecked()
+{
+    Simulation leases(3000, 200, true);
+    leases.run(25s);
+    leases.run(30s);
+    const int visible = leases.queries;
+    for (const seconds time : {1s, 2s, 3s, 4s, 5s, 6s}) {
+        for (const bool isBackground : {false, true}) {
+            leases.setBackground(isBackground);
+            leases.run(time);
+            QCOMPARE(leases.lapses, 0);
+        }
+    }
+    leases.run(30s);
+    QCOMPARE_LT(leases.queries, visible * 2 / 3);
+    QCOMPARE(leases.lapses, 0);
+    QCOMPARE(leases.unchecked.size(), 0);
+}
+
+void TestLeaseSchedule::lapsesInTheBackgroundWithoutLists()
+{
+    Simulation leases(1000, 200, true);
+    leases.setBackground(true);
+    leases.run(20s);
+    QCOMPARE_LT(leases.queries, 1000); // not every TTL is read
+    QCOMPARE(leases.unchecked.size(), 0);
+    leases.hasList = false;
+    leases.budget.setLimit(1);
+    leases.run(9s);
+    QCOMPARE_GT(leases.unchecked.size(), 240); // of the 250 with a TTL of 10 s
 }
 
 void TestLeaseSchedule::countsWhatTheBudgetCannotCover()

@@ -32,6 +32,7 @@ LeaseChecker::LeaseChecker(Connection &first)
     : m_source(first)
 {
     m_planTimer.setSingleShot(true);
+    m_planTimer.setTimerType(Qt::PreciseTimer); // a plan that comes early is wasted
     connect(&m_planTimer, &QTimer::timeout, this, &LeaseChecker::plan);
     m_sendTimer.setSingleShot(true);
     connect(&m_sendTimer, &QTimer::timeout, this, &LeaseChecker::send);
@@ -40,6 +41,12 @@ LeaseChecker::LeaseChecker(Connection &first)
 void LeaseChecker::setOnScreen(const QList<InstanceId> &instances)
 {
     m_onScreen = {instances.cbegin(), instances.cend()};
+    planSoon();
+}
+
+void LeaseChecker::setBackground(bool isBackground)
+{
+    m_schedule.setBackground(isBackground);
     planSoon();
 }
 
@@ -135,8 +142,11 @@ void LeaseChecker::plan()
     m_schedule.setOnScreen(visible);
     m_planned = BootClock::now();
     m_plan = m_schedule.plan(m_planned, m_budget.limit());
-    if (m_schedule.size() > 0)
-        m_planTimer.start(planInterval + 1ms * m_schedule.size() / leasesPerPlanMillisecond);
+    if (m_schedule.size() > 0) {
+        m_planTimer.start(std::max<std::chrono::milliseconds>(
+            planInterval + 1ms * m_schedule.size() / leasesPerPlanMillisecond,
+            std::chrono::ceil<std::chrono::milliseconds>(m_plan.idle)));
+    }
     send();
 
     QList<Change> changes;

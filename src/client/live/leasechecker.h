@@ -26,6 +26,7 @@ public:
 
     void setBudget(int queriesPerSecond) { m_budget.setLimit(queriesPerSecond); }
     void setOnScreen(const QList<InstanceId> &instances);
+    void setBackground(bool isBackground);
 
     /// After the registry's first listing. `sync` must stay until remove().
     void add(RegistryId registry, LiveSync &sync);

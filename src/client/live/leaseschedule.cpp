@@ -18,6 +18,8 @@ constexpr auto minQueryInterval = 400ms;
 constexpr auto listPausePerLease = 50us;
 /// A round takes about this many queries, so fewer leases are cheaper to query one by one.
 constexpr int leasesWorthAList = 32;
+constexpr auto maxBackgroundPeriod = 5s;
+constexpr auto timeForARound = 1s;
 
 void LeaseSchedule::add(qint64 id, size_t service, bool hasJoined)
 {
@@ -80,7 +82,7 @@ LeaseSchedule::nextQuery(const State &lease, std::optional<Duration> threshold)
     if (!threshold || (lease.isUnchecked && !lease.suspectedExpiry))
         return {Priority::Unchecked, lease.lastRead};
     // Instances are judged by the middle of the second that etcd reports.
-    return {Priority::Due, lease.minExpiry - std::max<Duration>(*threshold - 500ms, 300ms)};
+    return {Priority::Due, lease.checkDue(std::max<Duration>(*threshold - 500ms, 300ms))};
 }
 
 bool LeaseSchedule::isUnchecked(const State &lease, std::optional<Duration> threshold,
@@ -88,7 +90,7 @@ bool LeaseSchedule::isUnchecked(const State &lease, std::optional<Duration> thre
 {
     if (!threshold)
         return true;
-    const TimePoint safeUntil = lease.minExpiry - *threshold;
+    const TimePoint safeUntil = lease.checkDue(*threshold);
     if (lease.isUnchecked) // lists that are too rare for its TTL would flip it in each round
         return lease.isLate || safeUntil <= now || m_period > *threshold;
     const Duration timeToQuery = std::clamp<Duration>(*threshold / 2, 2s, 5s);
@@ -104,6 +106,9 @@ LeaseSchedule::Plan LeaseSchedule::plan(TimePoint now, int budget)
     std::vector<Query> others;
     QSet<size_t> newServices;
     int dueSoon = 0;
+    const TimePoint nextList =
+        std::max(m_listed + m_period, m_isBackground ? m_nextBackgroundList : TimePoint());
+    TimePoint nextDue = nextList > now ? nextList : now + m_period;
     for (auto &[id, lease] : m_leases) {
         const std::optional<Duration> threshold = thresholdOf(lease);
         if (isUnchecked(lease, threshold, now) != lease.isUnchecked) {
@@ -111,9 +116,10 @@ LeaseSchedule::Plan LeaseSchedule::plan(TimePoint now, int budget)
             plan.flips.append({id, lease.isUnchecked});
         }
         dueSoon += threshold && !lease.isLate && lease.minExpiry - *threshold < now + 2 * m_period;
+        const auto [priority, due] = nextQuery(lease, threshold);
+        nextDue = std::min(nextDue, lease.hasJoined ? now : due);
         if (now < lease.notBefore)
             continue;
-        const auto [priority, due] = nextQuery(lease, threshold);
         if (m_onScreen.contains(id) && now >= lease.lastRead + onScreenInterval) {
             visible.emplace_back(Priority::Visible, lease.lastRead, id);
         } else if (lease.hasJoined && (priority != Priority::Due || due > now)) {
@@ -121,11 +127,13 @@ LeaseSchedule::Plan LeaseSchedule::plan(TimePoint now, int budget)
         } else if (!threshold && !newServices.contains(lease.service)) {
             newServices.insert(lease.service);
             others.emplace_back(Priority::NewService, due, id);
-        } else if (due <= now || lease.ttl == 0s) {
+        } else if (due <= now || (lease.ttl == 0s && !m_isBackground)) {
             others.emplace_back(due <= now ? priority : Priority::UnknownTtl, due, id);
         }
     }
-    plan.wantsList = dueSoon > std::min(leasesWorthAList, budget) && now >= m_listed + m_period;
+    plan.wantsList = dueSoon > std::min(leasesWorthAList, budget) && now >= nextList;
+    if (m_isBackground && !plan.wantsList && visible.empty() && others.empty())
+        plan.idle = std::max(nextDue, now) - now;
 
     // The two queues take turns, so that neither can use up the budget.
     std::array queues{&visible, &others};
@@ -159,7 +167,7 @@ QList<qint64> LeaseSchedule::beginRound(const Round &round, int budget)
         groups[int(std::bit_width(quint64(*threshold / 1s)))].append(id);
         all.append(id);
         thresholds.push_back(*threshold);
-        if (lease->minExpiry - *threshold < round.sent)
+        if (lease->checkDue(*threshold) < round.sent)
             overdue.append(id);
     }
     Duration shortest = 1min;
@@ -190,6 +198,16 @@ QList<qint64> LeaseSchedule::beginRound(const Round &round, int budget)
     return probes;
 }
 
+void LeaseSchedule::defer(State &lease, TimePoint listed) const
+{
+    const std::optional<Duration> threshold = thresholdOf(lease);
+    const bool canWait = m_nextBackgroundList > listed + m_period && threshold
+                         && lease.minExpiry >= std::max(listed + *threshold, m_nextBackgroundList);
+    // A deferral that ends still leaves the usual time for a query.
+    lease.deferredUntil =
+        canWait ? m_nextBackgroundList + timeForARound : std::min(lease.deferredUntil, listed);
+}
+
 bool LeaseSchedule::finishRound(const Round &round)
 {
     std::vector<std::pair<qsizetype, Reading>> marks; // by position
@@ -208,14 +226,21 @@ bool LeaseSchedule::finishRound(const Round &round)
     if (marks.size() < 2) // the order is not confirmed
         return true;
 
+    // About half the shortest TTL, which a healthy lease always has left.
+    const auto backgroundPeriod = std::min<Duration>(m_period * 15 / 4, maxBackgroundPeriod);
+    m_nextBackgroundList = m_isBackground ? round.sent + backgroundPeriod : TimePoint();
     floor = {};
     auto next = marks.cbegin();
     for (qsizetype i = 0; i < round.order.size(); ++i) {
         if (next != marks.cend() && next->first == i)
             floor = std::max(floor, (next++)->second.minExpiry());
         State *lease = find(round.order[i]);
-        if (!lease || lease->lastRead >= round.sent)
+        if (!lease)
             continue;
+        if (lease->lastRead >= round.sent) {
+            defer(*lease, round.sent);
+            continue;
+        }
         const TimePoint ceiling =
             next == marks.cend() ? TimePoint::max() : next->second.maxExpiry();
         // etcd sorts while renewals go on, so an earlier list may have misplaced the lease.
@@ -228,6 +253,7 @@ bool LeaseSchedule::finishRound(const Round &round)
             lease->suspectedExpiry = ceiling;
         else if (lease->suspectedExpiry < lease->minExpiry)
             lease->suspectedExpiry.reset();
+        defer(*lease, round.sent);
     }
     return true;
 }

@@ -7,6 +7,7 @@
 #include <QHash>
 #include <QSet>
 
+#include <algorithm>
 #include <unordered_map>
 
 namespace EtcdRegistry {
@@ -41,12 +42,17 @@ public:
         QList<qint64> queries;                ///< most urgent first
         QList<std::pair<qint64, bool>> flips; ///< leases that became unchecked (true) or checked
         bool wantsList = false;
+        /// In the background: for how long no plan is needed, unless the schedule is changed.
+        Duration idle{0};
     };
 
     /// An instance on this lease was listed, or has just joined. `service` identifies its service.
     void add(qint64 id, size_t service, bool hasJoined);
     void remove(qint64 id);
     void setOnScreen(const QSet<qint64> &ids) { m_onScreen = ids; }
+    /// In the background lists are rarer, and a lease that one shows to be on time and to outlive
+    /// the next counts as checked until then.
+    void setBackground(bool isBackground) { m_isBackground = isBackground; }
     qsizetype size() const { return std::ssize(m_leases); }
 
     /// Takes time linear in size(). budget: queries per second.
@@ -74,9 +80,15 @@ private:
         std::optional<TimePoint> suspectedExpiry{}; ///< at the latest, if the list shows it overdue
         TimePoint lastRead{};
         TimePoint notBefore{};
+        TimePoint deferredUntil{}; ///< its next check is left to a list that is due by then
         bool hasJoined = false;
         bool isLate = false;
         bool isUnchecked = true;
+
+        TimePoint checkDue(Duration left) const
+        {
+            return std::max(minExpiry - left, deferredUntil);
+        }
     };
     struct ServiceState
     {
@@ -86,6 +98,7 @@ private:
     enum class Priority { Visible, Joined, Due, NewService, Unchecked, UnknownTtl };
 
     State *find(qint64 id);
+    void defer(State &lease, TimePoint listed) const;
     std::optional<Duration> thresholdOf(const State &lease) const;
     bool isUnchecked(const State &lease, std::optional<Duration> threshold, TimePoint now) const;
     static std::pair<Priority, TimePoint> nextQuery(const State &lease,
@@ -96,6 +109,8 @@ private:
     QSet<qint64> m_onScreen;
     TimePoint m_listed{};
     Duration m_period = std::chrono::seconds(1); ///< between two lists
+    TimePoint m_nextBackgroundList{};
+    bool m_isBackground = false;
     bool m_presumesTtls = false; ///< until a lease is read, it is judged like its service
     bool m_othersFirst = false;
 };

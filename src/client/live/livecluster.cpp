@@ -25,6 +25,7 @@ public:
     std::chrono::milliseconds checkInterval{0};
     int leaseBudget = defaultLeaseBudget;
     QList<InstanceId> onScreen;
+    bool isBackground = false;
     std::unique_ptr<Running> running; ///< made by start(), in the thread that uses it
 };
 
@@ -99,6 +100,7 @@ void LiveCluster::start()
     d->running = std::make_unique<Private::Running>(this, d->text);
     d->running->leases.setBudget(d->leaseBudget);
     d->running->leases.setOnScreen(d->onScreen);
+    d->running->leases.setBackground(d->isBackground);
     connect(&d->running->leases, &LeaseChecker::changed, this, &LiveCluster::changed);
     connect(&d->running->retryTimer, &QTimer::timeout, this, [this] { d->running->open(); });
     d->running->open();
@@ -195,6 +197,13 @@ void LiveCluster::setOnScreen(const QList<InstanceId> &instances)
     d->onScreen = instances;
     if (d->running)
         d->running->leases.setOnScreen(instances);
+}
+
+void LiveCluster::setBackground(bool isBackground)
+{
+    d->isBackground = isBackground;
+    if (d->running)
+        d->running->leases.setBackground(isBackground);
 }
 
 } // namespace EtcdRegistry

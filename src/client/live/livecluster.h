@@ -38,6 +38,8 @@ public:
     /// The instances whose countdowns are visible: their leases are queried individually. For
     /// other healthy v3 instances, Instance::expires stays as it was last reported.
     void setOnScreen(const QList<InstanceId> &instances);
+    /// In the background leases are checked less often; see docs/leases.md.
+    void setBackground(bool isBackground);
 
 Q_SIGNALS:
     void openFailed(const EtcdRegistry::Error &error);

@@ -323,6 +323,13 @@ void RowKeeper::setPaused(bool paused)
     deliver();
 }
 
+void RowKeeper::setBackground(bool isBackground)
+{
+    const int factor = isBackground ? 4 : 1;
+    m_timer.setInterval(factor * updateInterval);
+    m_stateTimer.setInterval(factor * stateInterval);
+}
+
 void RowKeeper::taken()
 {
     m_taken = true;

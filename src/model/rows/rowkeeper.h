@@ -46,7 +46,8 @@ public:
 
     /// While paused, changes are collected and counted, and no updates are emitted.
     void setPaused(bool paused);
-    void taken(); ///< the last update has been applied: the next may come
+    void setBackground(bool isBackground); ///< in the background, updates are less frequent
+    void taken();                          ///< the last update has been applied: the next may come
 
 Q_SIGNALS:
     void updated(const EtcdRegistry::RowsUpdatePtr &update);

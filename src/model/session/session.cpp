@@ -440,6 +440,10 @@ void Session::setLeaseBudget(int queriesPerSecond)
 void Session::setBackground(bool isBackground)
 {
     m_tickTimer.setInterval(isBackground ? 1000ms : tickInterval);
+    QMetaObject::invokeMethod(m_live, [this, isBackground] {
+        m_live->setBackground(isBackground);
+        m_keeper->setBackground(isBackground);
+    });
     if (!isBackground)
         tick();
 }
