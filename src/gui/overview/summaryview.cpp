@@ -88,8 +88,6 @@ void SummaryView::hideEmptyColumns()
 
 void SummaryView::record(const RowsUpdatePtr &update)
 {
-    if (!ServiceStatsTracker::changesInstances(*update))
-        return;
     m_worker.run([this, update, now = Instance::Clock::now()] {
         m_stats.apply(*update, now);
         return true;

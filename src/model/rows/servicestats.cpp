@@ -63,6 +63,10 @@ void ServiceStatsTracker::count(const Row &row, int delta, Instance::Clock::time
 
 void ServiceStatsTracker::apply(const RowsUpdate &update, Instance::Clock::time_point now)
 {
+    if (!m_rows.isEmpty() && !changesInstances(update)) {
+        m_rows = update.rows; // releases the instances that lease checks have replaced
+        return;
+    }
     auto nextChanged = update.changed.cbegin();
     for (qsizetype i = 0; i < m_rows.size(); ++i) {
         const int index = update.newIndexes[size_t(i)];
