@@ -110,6 +110,8 @@ QString TableView::selectedText(const std::vector<int> &columns) const
 
 void TableView::updateCells(const QModelIndex &topLeft, const QModelIndex &bottomRight)
 {
+    if (!isVisible()) // visibleRows() would lay out all rows
+        return;
     const auto [first, last] = visibleRows();
     const int top = std::max(first, topLeft.row()), bottom = std::min(last, bottomRight.row());
     if (top < 0 || top > bottom)
