@@ -16,6 +16,10 @@
 #   idle           10,000 quiet instances, v2 and v3: what the window takes of one core
 #   start          until a window that is started for 200 instances has painted them, against a
 #                  window of Qt's with nothing in it
+#   ten-clusters   ten tabs of 10,000 instances with one lease each: memory, CPU when idle, and the
+#                  slowest tab switch, against 350 MiB, 5 % of a core and 50 ms
+#   overview-5k    the overview of 5,000 services at 1,000 changes a second: the longest stall,
+#                  against 50 ms
 #   filter-100k, expand-100k, select-100k, palette-100k    until the window has painted it
 #   hold-10k-v3, hold-5k-v2    so many registrations held for half a minute: what that takes of one
 #                  core, against 1 %, and against the npm client
@@ -41,6 +45,7 @@ names=("$@")
 [ $# -gt 0 ] || names=(
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
+    ten-clusters overview-5k
 )
 
 build() { cmake --build --preset ci --target "$@" >/dev/null; }

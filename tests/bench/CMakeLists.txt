@@ -23,6 +23,7 @@ if(ETCD_REGISTRY_GUI)
         beatrecord.cpp beatrecord.h
         beatwatch.cpp beatwatch.h
         startbench.cpp startbench.h
+        tabsbench.cpp tabsbench.h
         windowbench.cpp windowbench.h
     )
     target_link_libraries(bench_window PRIVATE EtcdRegistry::Gui measure testsupport)

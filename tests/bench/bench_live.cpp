@@ -9,6 +9,7 @@
 #include "fill.h"
 #include "http/grpc.h"
 #include "http/transport.h"
+#include "leasefleet.h"
 #include "loads.h"
 #include "measure.h"
 #include "serverlist.h"
@@ -25,7 +26,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr auto longest = 3min;
+constexpr auto longest = 6min;
 
 QString program(const QString &name)
 {
@@ -322,11 +323,70 @@ int start(int instances)
     return 0;
 }
 
+int overview(int services)
+{
+    const int instances = 4 * services;
+    const Filled filled(Api::V3, 0);
+    if (!filled.done
+        || !fill(*ConnectionString::parse(filled.connection), Api::V3,
+                 loadRecords(instances, services)))
+        return fail(u"the instances could not be written"_s);
+    const QJsonObject answer =
+        window({u"overview"_s, filled.connection, number(instances), program(u"bench_live"_s),
+                u"steady-load"_s, filled.endpoint.toString(), number(instances), number(services)});
+    if (answer.isEmpty())
+        return 1;
+    Line(u"overview-5k"_s)
+        .value(answer["stall"_L1].toDouble(), "ms", u"target"_s, 50)
+        .add("services", services, 0)
+        .add("changes_per_second", Loads::steadyChanges / answer["load_seconds"_L1].toDouble(), 0)
+        .add("stall_cpu_ms", answer["stall_cpu"_L1].toDouble())
+        .add("stall_baseline_ms", answer["baseline"_L1].toDouble())
+        .add("cpu_seconds", answer["cpu_seconds"_L1].toDouble())
+        .print();
+    return 0;
+}
+
+/// All tabs connect to one etcd: renewing ten such fleets would take more than two cores.
+int tenClusters(int instances)
+{
+    EtcdCluster etcd({.v2 = false, .program = newestEtcd()});
+    if (!etcd.start())
+        return fail(etcd.error());
+    LeaseFleet fleet(etcd, instances, {10s, 15s, 30s, 60s});
+    if (!fleet.start())
+        return fail(u"the instances could not be written"_s);
+    QStringList arguments{u"tabs"_s, number(instances)};
+    for (int tab = 0; tab < 10; ++tab) // the TTL for joins only makes the connections distinct
+        arguments += etcd.connectionString(u"?ttl=%1"_s.arg(20 + tab));
+    const QJsonObject answer = window(arguments);
+    if (answer.isEmpty())
+        return 1;
+    Line(u"ten-clusters-memory"_s)
+        .value(answer["rss"_L1].toDouble(), "MiB", u"target"_s, 350)
+        .add("peak_rss_mib", answer["peak"_L1].toDouble(), 0)
+        .print();
+    Line(u"ten-clusters-idle"_s)
+        .value(answer["cpu"_L1].toDouble(), "% of a core", u"target"_s, 5)
+        .add("warm_up_s", answer["warm_up"_L1].toDouble(), 0)
+        .add("warm_up_cpu_percent", answer["warm_up_cpu"_L1].toDouble())
+        .add("unhealthy_updates", answer["unhealthy"_L1].toDouble(), 0)
+        .add("worst_renewal_delay_ms", double(fleet.worstDelay().count()), 0)
+        .print();
+    Line(u"ten-clusters-switch"_s)
+        .value(answer["switch"_L1].toDouble(), "ms", u"target"_s, 50)
+        .add("median_ms", answer["switch_median"_L1].toDouble())
+        .add("cpu_ms", answer["switch_cpu"_L1].toDouble())
+        .add("stall_baseline_ms", answer["baseline"_L1].toDouble())
+        .print();
+    return 0;
+}
+
 } // namespace
 
-/// bench_live list-100k|list-kratos|watch-burst|watch-behind|beats-10k|idle|start [INSTANCES]: each
-/// against a real etcd that it starts and fills. The window runs in a process of its own, and so do
-/// loads:
+/// bench_live NAME [SIZE]: a benchmark of tests/bench.sh, against a real etcd that it starts and
+/// fills. The window runs in a process of its own, and so do loads:
+///   bench_live steady-load ENDPOINT INSTANCES SERVICES
 ///   bench_live burst-load ENDPOINT INSTANCES CHANGES
 ///   bench_live beats-load ENDPOINT INSTANCES RECORD
 int main(int argc, char *argv[])
@@ -343,6 +403,13 @@ int main(int argc, char *argv[])
     if (name == "beats-load"_L1)
         return Loads::beats(QUrl(arguments.value(2)), arguments.value(3).toInt(),
                             arguments.value(4));
+    if (name == "steady-load"_L1)
+        return Loads::steady(QUrl(arguments.value(2)), arguments.value(3).toInt(),
+                             arguments.value(4).toInt());
+    if (name == "ten-clusters"_L1)
+        return tenClusters(instances(10000));
+    if (name == "overview-5k"_L1)
+        return overview(instances(5000));
     if (name == "list-100k"_L1)
         return list(Api::V2, instances(100000)) | list(Api::V3, instances(100000));
     if (name == "list-kratos"_L1)

@@ -66,6 +66,7 @@ public:
         , m_filter(new FilterField)
         , m_browser(new Browser(m_session, m_settings, QString()))
     {
+        m_browser->instances()->setMode(InstancePanel::Mode::Instances);
         auto *layout = new QVBoxLayout(this);
         layout->addWidget(m_filter);
         layout->addWidget(m_browser);
@@ -251,6 +252,7 @@ void select(Window &window)
 {
     Bench bench("select-100k", 50);
     const QString region = u"region-03/shop"_s;
+    const RegistryId registry = nativeLayout().id(Api::V3);
     struct Way
     {
         QString name;
@@ -258,13 +260,13 @@ void select(Window &window)
         Scope to;
     };
     const std::initializer_list<Way> ways{
-        {u"a service, from all"_s, {}, {region, u"service-000007"_s}},
-        {u"all, from a service"_s, {region, u"service-000007"_s}, {}},
-        {u"a namespace, from all"_s, {}, {region, {}}},
-        {u"all, from a namespace"_s, {region, {}}, {}},
+        {u"a service, from all"_s, {}, {region, u"service-000007"_s, registry}},
+        {u"all, from a service"_s, {region, u"service-000007"_s, registry}, {}},
+        {u"a namespace, from all"_s, {}, {region, {}, registry}},
+        {u"all, from a namespace"_s, {region, {}, registry}, {}},
         {u"a service, from another"_s,
-         {region, u"service-000007"_s},
-         {region, u"service-000009"_s}},
+         {region, u"service-000007"_s, registry},
+         {region, u"service-000009"_s, registry}},
     };
     const auto choose = [&](Qt::SortOrder order, int column, const QString &sorted) {
         window.table()->sortByColumn(column, order);
@@ -297,7 +299,7 @@ void expand(Window &window, const QString &name, Bench &bench)
 void findAnything()
 {
     QList<PaletteEntry> entries;
-    PaletteEntry entry{.text = {}, .kind = u"service"_s, .target = Scope()};
+    PaletteEntry entry{.text = {}, .kind = u"service"_s, .target = PageScope()};
     for (int i = 0; i < instances; ++i) {
         entry.text = u"region-%1 / service %2"_s.arg(i % 100).arg(i);
         entries.append(entry);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/style/theme.h"
 #include "startbench.h"
+#include "tabsbench.h"
 #include "windowbench.h"
 
 #include <QApplication>
@@ -10,9 +11,10 @@ using namespace Qt::StringLiterals;
 
 /// The process with the window that bench_live measures:
 ///   bench_window list|idle CONNECTION INSTANCES
-///   bench_window burst CONNECTION INSTANCES LOADER ARGUMENTS...
+///   bench_window burst|overview CONNECTION INSTANCES LOADER ARGUMENTS...
 ///   bench_window beats CONNECTION INSTANCES RECORD
 ///   bench_window start|bare CONNECTION INSTANCES BEGAN
+///   bench_window tabs INSTANCES CONNECTIONS...
 int main(int argc, char *argv[])
 {
     qputenv("QT_QPA_PLATFORM", "offscreen");
@@ -26,11 +28,15 @@ int main(int argc, char *argv[])
     if (arguments[1] == "bare"_L1)
         return measureBareStart(began);
     Theme::apply(application, Theme::Scheme::Light);
+    if (arguments[1] == "tabs"_L1)
+        return measureTabs(arguments.mid(3), arguments[2].toInt());
     WindowBench bench(arguments[2], arguments[3].toInt());
     if (arguments[1] == "list"_L1)
         return bench.list();
     if (arguments[1] == "burst"_L1)
         return bench.burst(arguments.mid(4));
+    if (arguments[1] == "overview"_L1)
+        return bench.overview(arguments.mid(4));
     if (arguments[1] == "beats"_L1)
         return bench.beats(arguments.value(4), std::chrono::seconds(60));
     return bench.idle(std::chrono::seconds(30));

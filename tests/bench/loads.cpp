@@ -33,11 +33,10 @@ QByteArray deleteOperation(const Layout::Record &record)
 }
 
 /// Of ten changes four are new instances, four new documents, and two removals.
-QList<PlainHttp::Request> burstRequests(int filled, int changes)
+QList<PlainHttp::Request> burstRequests(int filled, int services, int changes, int operations)
 {
-    constexpr int operations = 100;
     QRandomGenerator random(1);
-    const QList<Layout::Record> all = loadRecords(filled + changes * 4 / 10);
+    const QList<Layout::Record> all = loadRecords(filled + changes * 4 / 10, services);
     qsizetype next = filled; // of those that are new
     QList<qsizetype> present(filled);
     std::iota(present.begin(), present.end(), 0);
@@ -74,17 +73,39 @@ qint64 now()
     return std::chrono::nanoseconds(Clock::now().time_since_epoch()).count();
 }
 
+void printDuration(qint64 start)
+{
+    const qint64 end = now();
+    std::printf("{\"last\":\"%lld\",\"seconds\":%.3f}\n", end, double(end - start) / 1e9);
+}
+
 } // namespace
 
 int burst(const QUrl &endpoint, int filled, int changes)
 {
     constexpr int connections = 8;
-    const QList<PlainHttp::Request> requests = burstRequests(filled, changes);
+    const QList<PlainHttp::Request> requests = burstRequests(filled, 20, changes, 100);
     const qint64 start = now();
     if (!PlainHttp::sendAll(endpoint, requests, connections))
         return fail(u"a transaction was refused"_s);
-    const qint64 end = now();
-    std::printf("{\"last\":\"%lld\",\"seconds\":%.3f}\n", end, double(end - start) / 1e9);
+    printDuration(start);
+    return 0;
+}
+
+int steady(const QUrl &endpoint, int filled, int services)
+{
+    constexpr int operations = 20;
+    const QList<PlainHttp::Request> requests =
+        burstRequests(filled, services, steadyChanges, operations);
+    PlainHttp http(endpoint);
+    const qint64 start = now();
+    auto due = Clock::now();
+    for (const PlainHttp::Request &request : requests) {
+        std::this_thread::sleep_until(due += operations * 1ms);
+        if (http.ask(request).status != 200)
+            return fail(u"a transaction was refused"_s);
+    }
+    printDuration(start);
     return 0;
 }
 

@@ -14,6 +14,10 @@ namespace Loads {
 /// monotonic clock when the last was acknowledged; `seconds`.
 int burst(const QUrl &endpoint, int filled, int changes);
 
+constexpr int steadyChanges = 20000;
+/// The same mix of changes to loadRecords(filled, services), at 1,000 a second.
+int steady(const QUrl &endpoint, int filled, int services);
+
 /// Sets each of the instances anew every five seconds through v2, as the npm client does, and
 /// records it, until the record says stop. Prints `rate`: beats a second, `late_ms`: how far it
 /// was behind its schedule at worst; `failed`.

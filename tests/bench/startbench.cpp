@@ -2,9 +2,9 @@
 #include "startbench.h"
 
 #include "gui/browser/instancepanel.h"
+#include "gui/overview/summaryview.h"
 #include "gui/settings/appearance.h"
 #include "gui/style/theme.h"
-#include "gui/widgets/tableview.h"
 #include "gui/window/mainwindow.h"
 #include "model/session/settings.h"
 
@@ -65,7 +65,12 @@ int measureStart(const QString &connection, int instances, std::chrono::nanoseco
     MainWindow window(settings);
     const FirstPicture picture(began, [&] {
         const auto *panel = window.findChild<InstancePanel *>();
-        return panel && panel->isVisible() && panel->table()->model()->rowCount() >= instances;
+        if (!panel || !panel->overview()->isVisible())
+            return false;
+        int shown = 0;
+        for (const Summary &service : panel->overview()->summaries().rows())
+            shown += service.totals.counts.total();
+        return shown >= instances;
     });
     window.connectTo(connection);
     window.show();

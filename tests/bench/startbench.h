@@ -10,7 +10,7 @@ namespace EtcdRegistry {
 // Each prints the seconds since `began`, when the process was asked for, and returns what main()
 // has to.
 
-/// Until a window that was opened for a connection has painted so many instances.
+/// Until a window that was opened for a connection has painted the overview of so many instances.
 int measureStart(const QString &connection, int instances, std::chrono::nanoseconds began);
 /// Until a window with nothing in it is painted.
 int measureBareStart(std::chrono::nanoseconds began);

@@ -3,6 +3,7 @@
 
 #include "beatwatch.h"
 #include "gui/browser/instancepanel.h"
+#include "gui/overview/summaryview.h"
 #include "gui/widgets/tableview.h"
 #include "model/items/instancemodel.h"
 #include "model/session/session.h"
@@ -51,6 +52,7 @@ WindowBench::WindowBench(const QString &connection, int instances)
     , m_settings(m_folder.filePath(u"settings.ini"_s))
     , m_window(m_settings)
 {
+    m_settings.lastView.mode.set(int(InstancePanel::Mode::Instances));
     m_window.resize(1280, 800);
     m_window.show();
     run(1s);
@@ -101,6 +103,20 @@ int WindowBench::list()
                 "\"rss\":%.0f,\"peak\":%.0f}\n",
                 *seconds, m_stalls.longest(), m_stalls.cpu(), idleStall, memory.now, memory.peak);
     return 0;
+}
+
+int WindowBench::overview(const QStringList &load)
+{
+    m_settings.lastView.mode.set(int(InstancePanel::Mode::Services));
+    if (const int status = burst(load))
+        return status;
+    const SummaryView *view = m_window.findChild<InstancePanel *>()->overview();
+    const QList<Summary> &shown = view->summaries().rows();
+    const bool isCurrent = shown.size() == session().services().size()
+                           && std::ranges::all_of(shown, [this](const Summary &row) {
+                                  return session().services().contains(row.totals);
+                              });
+    return view->isVisible() && isCurrent ? 0 : fail(u"the overview is not up to date"_s);
 }
 
 int WindowBench::burst(const QStringList &load)

@@ -24,6 +24,7 @@ public:
     int list();
     /// `load`: the program that changes things, and its arguments.
     int burst(const QStringList &load);
+    int overview(const QStringList &load); ///< the same with the overview instead of the instances
     int beats(const QString &recordFile, std::chrono::seconds time);
     int idle(std::chrono::seconds time);
 

@@ -12,9 +12,8 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
 
-QList<Layout::Record> loadRecords(int count)
+QList<Layout::Record> loadRecords(int count, int services)
 {
-    constexpr int services = 20;
     QList<Layout::Record> records;
     records.reserve(count);
     for (int i = 0; i < count; ++i) {

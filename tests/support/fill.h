@@ -7,9 +7,9 @@ namespace EtcdRegistry {
 
 struct ConnectionString;
 
-/// The instances that fill() writes: `count` of them in 20 services of the namespace "load", with
+/// The instances that fill() writes: `count` of them in services of the namespace "load", with
 /// documents of about 150 bytes.
-QList<Layout::Record> loadRecords(int count);
+QList<Layout::Record> loadRecords(int count, int services = 20);
 
 /// Writes records by the first node, as fast as etcd takes them: v3 100 to a transaction, and to a
 /// lease, v2 64 at a time. `ttl` in seconds; 0: for good. It blocks. False: some were refused.
