@@ -9,6 +9,7 @@
 
 #include <QHeaderView>
 #include <QKeyEvent>
+#include <QScrollBar>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -96,13 +97,22 @@ void SummaryView::record(const RowsUpdatePtr &update)
 
 void SummaryView::tick()
 {
-    if (m_session.isPaused())
-        return;
-    m_model.setNow(Instance::Clock::now(), m_session.isSilent());
+    m_model.setNow(m_session.isPaused() ? m_model.now() : Instance::Clock::now(),
+                   m_session.isSilent());
     if (!isVisible() || !m_nextRepaint.hasExpired())
         return;
     m_nextRepaint.setRemainingTime(900ms);
-    viewport()->update();
+    // Painting all rows each second would cost more than checking their leases.
+    const auto minute = minuteOf(Instance::Clock::now());
+    const bool chartsMove = std::exchange(m_paintedMinute, minute) != minute;
+    const auto [first, last] = visibleRows();
+    for (int row = first; row >= 0 && row <= last; ++row) {
+        const Summary &summary = m_model.rows().at(row);
+        const bool isAll = chartsMove || summary.totals.downSince.isValid();
+        if (isAll || summary.stats.lastChange)
+            updateCells(m_model.index(row, isAll ? 0 : Summary::LastChange),
+                        m_model.index(row, Summary::LastChange));
+    }
     // Losses leave the last hour without an update.
     if (m_model.kind() == Summary::Kind::Host
         && std::ranges::any_of(m_model.rows(),
@@ -141,7 +151,12 @@ void SummaryView::refresh()
     }) | then(this, [this](const SummaryTable &table) {
         m_isWorking = false;
         m_throttle.start(table.rows.size() > 100 ? 200ms : 0ms);
+        const bool isAtTop = verticalScrollBar()->value() == 0;
         m_model.apply(table, m_instances.titles());
+        if (isAtTop) { // a new outage matters more than the place of the selected row
+            executeDelayedItemsLayout();
+            scrollToTop();
+        }
         hideEmptyColumns();
     });
 }

@@ -51,6 +51,7 @@ private:
     QTimer m_throttle;
     QTimer m_pointing; ///< runs until the pointer has left or come to rest
     QDeadlineTimer m_nextRepaint;
+    std::chrono::minutes m_paintedMinute{};
     ServiceStatsTracker m_stats; ///< used by the worker only
     Workers m_worker{1};
 };

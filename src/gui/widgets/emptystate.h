@@ -19,6 +19,9 @@ public:
     void setText(const QString &title, const QString &hint);
     QPushButton *addButton(const QString &text);
 
+    /// It fills whatever room it gets, so layouts need not measure its wrapped text.
+    bool hasHeightForWidth() const override { return false; }
+
 private:
     QLabel *m_title;
     QLabel *m_hint;

@@ -322,8 +322,8 @@ void MainWindow::fitWidth()
 {
     if (!m_tabs)
         return;
-    m_tabs->bar()->parentWidget()->layout()->setContentsMargins(
-        {}); // each style change resets them
+    // Each change of style resets these.
+    m_tabs->bar()->parentWidget()->layout()->setContentsMargins({});
     setIconSize(Theme::iconSize().grownBy({Measures::hairGap(), 0, Measures::narrowGap(), 0}));
     for (SessionPage *page : m_tabs->pages())
         page->fitTools(width() - m_ui->toolBar->sizeHint().width());

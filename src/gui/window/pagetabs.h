@@ -37,6 +37,9 @@ public:
     /// `retry` is called once that page has ended.
     bool quit(const std::function<void()> &retry);
 
+    /// Otherwise each layout of the window would measure the wrapped text of all hidden pages.
+    bool hasHeightForWidth() const override { return false; }
+
 Q_SIGNALS:
     void pageOpened(EtcdRegistry::SessionPage *page); ///< once each, before it can become current
     void currentPageChanged();

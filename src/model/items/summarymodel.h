@@ -29,6 +29,7 @@ public:
     /// Call it at least once a minute. Minutes in which the cluster was silent are gaps in
     /// lastHour().
     void setNow(Instance::Clock::time_point now, bool isSilent);
+    Instance::Clock::time_point now() const { return m_now; }
 
     InstanceState sign(int row) const;
     QList<VersionShare> versions(int row) const; ///< the highest first

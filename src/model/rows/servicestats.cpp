@@ -42,7 +42,7 @@ static void addCountSample(QList<CountSample> &samples, int count, std::chrono::
         samples.removeFirst();
 }
 
-bool ServiceStatsTracker::changesInstances(const RowsUpdate &update)
+static bool changesInstances(const RowsUpdate &update)
 {
     return !update.added.empty() || !update.changed.empty()
            || std::ssize(update.newIndexes) != update.rows.size();

@@ -38,10 +38,8 @@ std::chrono::minutes minuteOf(Instance::Clock::time_point time);
 class ServiceStatsTracker
 {
 public:
-    /// Each update must follow the previous one, but those without changesInstances() may be left
-    /// out.
+    /// Each update must follow the previous one.
     void apply(const RowsUpdate &update, Instance::Clock::time_point now);
-    static bool changesInstances(const RowsUpdate &update);
 
     const QHash<ServiceId, ServiceStats> &stats() const { return m_stats; }
 
