@@ -154,6 +154,7 @@ SessionPage::Offer needOf(const QAction *action)
 Actions::Actions(QWidget *window, Settings &settings)
     : QObject(window)
     , m_settings(settings)
+    , m_menus(window->findChildren<QMenu *>())
 {
     const auto actions = window->findChildren<QAction *>();
     for (QAction *action : actions) {
@@ -187,7 +188,7 @@ QAction *Actions::operator[](QLatin1StringView id) const
 
 QMenu *Actions::menu(QLatin1StringView id) const
 {
-    return parent()->findChild<QMenu *>(QString(id) + "Menu"_L1);
+    return *std::ranges::find(m_menus, QString(id) + "Menu"_L1, &QObject::objectName);
 }
 
 QStringList Actions::synonymsOf(const QAction &action)

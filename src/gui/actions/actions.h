@@ -49,6 +49,7 @@ private:
     void takeFromOthers(const QAction *action, const QList<QKeySequence> &shortcuts);
 
     Settings &m_settings;
+    const QList<QMenu *> m_menus;
     QList<QAction *> m_actions;
     QHash<const QAction *, QString> m_toolTips; ///< of those that are not refused, without the keys
     QHash<const QAction *, QList<QKeySequence>> m_defaultShortcuts;
