@@ -229,7 +229,7 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
     const QString time = QDateTime::currentDateTime().toString(Qt::ISODateWithMs);
     const Instance *before =
         change && change->kind == Change::Kind::Changed ? change->before.get() : nullptr;
-    const std::chrono::milliseconds away = change ? change->away.value_or(0ms) : 0ms;
+    const auto away = change ? change->away : std::nullopt;
     QByteArray line;
     if (m_options.output == Output::Json || m_options.output == Output::JsonLines) {
         Json::Fields fields{{u"time"_s, Json::quoted(time)},
@@ -243,8 +243,8 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
             fields.insert(2, {u"layout"_s, Json::quoted(instance.registry.layout())});
         if (before)
             fields.append({u"before"_s, documentJson(*before)});
-        if (away > 0ms)
-            fields.append({u"awayMs"_s, QByteArray::number(qint64(away.count()))});
+        if (away)
+            fields.append({u"awayMs"_s, QByteArray::number(qint64(away->count()))});
         line = plainJson(Json::object(fields));
     } else if (m_options.output == Output::Names) {
         line = plainText(instance.service).toUtf8();
@@ -256,8 +256,8 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
         QStringList parts{time, event.leftJustified(7), path, instance.url};
         if (before)
             parts += differenceText(instanceDifference(*before, instance));
-        if (away > 0ms)
-            parts += tr("(back after %1 s)").arg(double(away.count()) / 1000, 0, 'f', 1);
+        if (away)
+            parts += tr("(back after %1 s)").arg(double(away->count()) / 1000, 0, 'f', 1);
         line = plainText(parts.join(u"  "_s)).toUtf8();
     }
     if (!print(m_options.output == Output::Names ? names(line + '\n', m_options) : line + '\n'))
