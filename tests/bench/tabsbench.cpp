@@ -78,7 +78,7 @@ int measureTabs(const QStringList &connections, int instances)
     const QTemporaryDir folder;
     Settings settings(folder.filePath(u"settings.ini"_s));
     settings.journalFolder.set(folder.filePath(u"journal"_s));
-    int unhealthy = 0;
+    const auto unhealthy = std::make_shared<int>(0);
     MainWindow window(settings);
     window.resize(1440, 900);
     window.show();
@@ -100,8 +100,8 @@ int measureTabs(const QStringList &connections, int instances)
     QJsonObject result{{u"warm_up"_s, double(since(began) / 1.0s)},
                        {u"warm_up_cpu"_s, 100.0 * cpuTime() / since(began)}};
     for (const auto sessions = window.sessions(); const Session *session : sessions) {
-        QObject::connect(session, &Session::updated, &window, [&](const RowsUpdatePtr &update) {
-            unhealthy += int(update->counts[InstanceState::Alive] != instances);
+        QObject::connect(session, &Session::updated, &window, [=](const RowsUpdatePtr &update) {
+            *unhealthy += int(update->counts[InstanceState::Alive] != instances);
         });
     }
     run(5s);
@@ -113,7 +113,7 @@ int measureTabs(const QStringList &connections, int instances)
     measureSwitches(*window.tabs(), result);
     result["rss"_L1] = std::max(idleMemory, residentMemory().now);
     result["peak"_L1] = residentMemory().peak;
-    result["unhealthy"_L1] = unhealthy;
+    result["unhealthy"_L1] = *unhealthy;
     std::puts(QJsonDocument(result).toJson(QJsonDocument::Compact).constData());
     return 0;
 }

@@ -10,6 +10,7 @@
 #include "gui/scenario/scenarios.h"
 #include "gui/widgets/tableview.h"
 #include "gui/window/mainwindow.h"
+#include "gui/window/pagetabs.h"
 #include "layout/layouts.h"
 #include "model/base/savefile.h"
 #include "model/connections/profiles.h"
@@ -20,6 +21,7 @@
 #include "proxyserver.h"
 #include "referencecluster.h"
 #include "testmain.h"
+#include "waiting.h"
 #include "widgets.h"
 
 #include <QAction>
@@ -70,6 +72,9 @@ private:
     bool canJoin() const { return action(u"join"_s)->isEnabled(); }
     bool open(const QString &connection, const Profile &profile = {})
     {
+        if (!m_window->tabs()->quit([] {})) // an open tab would only be selected
+            return false;
+        drainEvents();
         QSignalSpy connected(m_window.get(), &MainWindow::connected);
         m_window->connectTo(connection, profile);
         return connected.wait(timeout);
@@ -276,7 +281,7 @@ void TestWindowGuards::productionJoinNeedsAPortAndAConfirmation()
     QTRY_VERIFY_WITH_TIMEOUT(!the<QMessageBox>(), timeout);
     QVERIFY(requested.isEmpty());
     QTest::keyClick(dialog, Qt::Key_Return);
-    button(*dialog, u"Register 1 instance"_s)->click();
+    button(*the<QMessageBox>(), u"Register 1 instance"_s)->click();
     QTRY_VERIFY_WITH_TIMEOUT(session().rows().size() == 1, timeout);
 }
 
