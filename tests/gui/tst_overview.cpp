@@ -83,6 +83,10 @@ void TestOverview::answersWithoutAClick()
     };
     QVERIFY(details->isVisible());
     QCOMPARE_GE(rowsThatFit(), 18);
+    QTest::keyPress(window->windowHandle(), Qt::Key_Control, Qt::ControlModifier);
+    panel.select(panel.model().row(3).instance->id());
+    QTest::keyRelease(window->windowHandle(), Qt::Key_Control);
+    QCOMPARE(panel.selectedRows().size(), 1);
     using enum InstanceColumn::Column;
     QCOMPARE(table.visibleColumns(),
              (std::vector<int>{State, Url, FixedColumns, FixedColumns + 1, UpFor, LivesOn}));

@@ -196,7 +196,12 @@ void InstanceColumns::showFields(const QStringList &fields)
     m_fitter.widen();
     QHeaderView &header = *m_table.header();
     header.setStretchLastSection(false); // fit() turns it on again
+    const QStringList known = m_model.fields();
     m_model.setFields(fields);
+    for (int i = 0; i < m_model.fields().size(); ++i) {
+        if (!known.contains(m_model.fields().at(i))) // Qt's default width ignores the zoom
+            header.resizeSection(InstanceModel::FixedColumns + i, Measures::characters(17));
+    }
     if (m_fieldSource == FieldSource::Layouts) { // they belong beside the address
         for (int column = InstanceModel::FixedColumns; column < header.count(); ++column) {
             const int place = header.visualIndex(column);

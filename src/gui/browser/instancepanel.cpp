@@ -395,7 +395,8 @@ std::optional<Row> InstancePanel::currentRow() const
 void InstancePanel::select(const InstanceId &id)
 {
     if (const int row = m_model.find(id); row >= 0 && showsInstances())
-        m_table->setCurrentIndex(m_model.index(row, 0));
+        m_table->selectionModel()->setCurrentIndex(
+            m_model.index(row, 0), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
 
 void InstancePanel::selectAll(const QSet<InstanceId> &ids)

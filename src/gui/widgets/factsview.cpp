@@ -6,6 +6,7 @@
 #include "gui/style/measures.h"
 
 #include <QEvent>
+#include <QScrollBar>
 #include <QTextTable>
 
 namespace EtcdRegistry {
@@ -91,6 +92,9 @@ void FactsView::build()
         m_table->cellAt(row, 1).firstCursorPosition().insertText(m_facts[row].second, plain);
     }
     setTextCursor(m_table->firstCursorPosition()); // or the view would scroll to its end
+    // A view that is not laid out yet has no height, and scrolls past the cursor.
+    QMetaObject::invokeMethod(
+        this, [this] { verticalScrollBar()->setValue(0); }, Qt::QueuedConnection);
 }
 
 } // namespace EtcdRegistry
