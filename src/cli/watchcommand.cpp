@@ -229,7 +229,6 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
     const QString time = QDateTime::currentDateTime().toString(Qt::ISODateWithMs);
     const Instance *before =
         change && change->kind == Change::Kind::Changed ? change->before.get() : nullptr;
-    const auto away = change ? change->away : std::nullopt;
     QByteArray line;
     if (m_options.output == Output::Json || m_options.output == Output::JsonLines) {
         Json::Fields fields{{u"time"_s, Json::quoted(time)},
@@ -243,8 +242,8 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
             fields.insert(2, {u"layout"_s, Json::quoted(instance.registry.layout())});
         if (before)
             fields.append({u"before"_s, documentJson(*before)});
-        if (away)
-            fields.append({u"awayMs"_s, QByteArray::number(qint64(away->count()))});
+        if (change && change->away)
+            fields.append({u"awayMs"_s, QByteArray::number(qint64(change->away->count()))});
         line = plainJson(Json::object(fields));
     } else if (m_options.output == Output::Names) {
         line = plainText(instance.service).toUtf8();
@@ -256,8 +255,8 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
         QStringList parts{time, event.leftJustified(7), path, instance.url};
         if (before)
             parts += differenceText(instanceDifference(*before, instance));
-        if (away)
-            parts += tr("(back after %1 s)").arg(double(away->count()) / 1000, 0, 'f', 1);
+        if (change && change->away)
+            parts += tr("(back after %1 s)").arg(double(change->away->count()) / 1000, 0, 'f', 1);
         line = plainText(parts.join(u"  "_s)).toUtf8();
     }
     if (!print(m_options.output == Output::Names ? names(line + '\n', m_options) : line + '\n'))
