@@ -180,7 +180,7 @@ void TestApply::isSeenAsDescribed()
     QCOMPARE(told(u"steady"_s, {Kind::Changed, Kind::Left, Kind::Expired, Kind::Gone}), 0);
 
     cli.terminate();
-    QCOMPARE(cli.end().status(), 0);
+    QVERIFY2(cli.end().status() == 0, cli.error);
     QCOMPARE(documents(api), QByteArrayList());
     QVERIFY2(cli.error.contains("500 of 500 joined; crashes: 100, flaps: "), cli.error);
     QTRY_COMPARE(window.now.size(), size_t(0));
