@@ -3,33 +3,34 @@ etcd_registry_library(cli
     PRECOMPILED core
     LIBRARIES EtcdRegistry::Model EtcdRegistry::Doctor EtcdRegistry::Scenario EtcdRegistry::Process
     SOURCES
-        applycommand.cpp applycommand.h
-        clustercommands.cpp clustercommands.h
-        command.cpp command.h
-        commandtable.cpp commandtable.h
-        completion.cpp
-        doctorcommand.cpp doctorcommand.h
-        environment.cpp environment.h
-        help.cpp help.h
-        instancecommands.cpp instancecommands.h
-        joincommand.cpp joincommand.h
-        manual.cpp
-        layoutcommands.cpp layoutcommands.h
-        memberscommand.cpp memberscommand.h
-        options.cpp options.h
-        output.cpp output.h
-        portwatch.cpp portwatch.h
-        profilelist.cpp profilelist.h
-        registrationreporter.cpp registrationreporter.h
-        runcommand.cpp runcommand.h
-        statuscommand.cpp statuscommand.h
-        storechoice.cpp storechoice.h
-        survey.cpp survey.h
-        table.cpp table.h
-        transfer.cpp transfer.h
-        transfercommands.cpp transfercommands.h
-        unknowncommand.cpp unknowncommand.h
-        watchcommand.cpp watchcommand.h
+        commands/applycommand.cpp commands/applycommand.h
+        commands/clustercommands.cpp commands/clustercommands.h
+        commands/command.cpp commands/command.h
+        commands/dispatch.cpp commands/dispatch.h
+        commands/doctorcommand.cpp commands/doctorcommand.h
+        commands/instancecommands.cpp commands/instancecommands.h
+        commands/joincommand.cpp commands/joincommand.h
+        commands/layoutcommands.cpp commands/layoutcommands.h
+        commands/memberscommand.cpp commands/memberscommand.h
+        commands/portwatch.cpp commands/portwatch.h
+        commands/profilelist.cpp commands/profilelist.h
+        commands/runcommand.cpp commands/runcommand.h
+        commands/statuscommand.cpp commands/statuscommand.h
+        commands/storechoice.cpp commands/storechoice.h
+        commands/survey.cpp commands/survey.h
+        commands/transfer.cpp commands/transfer.h
+        commands/transfercommands.cpp commands/transfercommands.h
+        commands/watchcommand.cpp commands/watchcommand.h
+        options/environment.cpp options/environment.h
+        options/options.cpp options/options.h
+        output/output.cpp output/output.h
+        output/registrationreporter.cpp output/registrationreporter.h
+        output/table.cpp output/table.h
+        usage/commandtable.cpp usage/commandtable.h
+        usage/completion.cpp
+        usage/help.cpp usage/help.h
+        usage/manual.cpp
+        usage/unknowncommand.cpp usage/unknowncommand.h
 )
 
 add_executable(etcd-registry main.cpp)

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "base/continuation.h"
-#include "cli/command.h"
-#include "cli/output.h"
-#include "cli/storechoice.h"
+#include "cli/commands/dispatch.h"
+#include "cli/commands/storechoice.h"
+#include "cli/output/output.h"
 #include "process/utf8locale.h"
 
 #include <QCoreApplication>
@@ -24,7 +24,7 @@ int main(int argc, char *argv[])
     QNetworkProxyFactory::setUseSystemConfiguration(false); // unless the connection says so
     // Commands tell by themselves what matters; QT_LOGGING_RULES can switch the log on again.
     QLoggingCategory::setFilterRules(QStringLiteral("etcdregistry.*=false"));
-    const auto parsed = parseCommandLine(QCoreApplication::arguments());
+    const auto parsed = prepareCommand(QCoreApplication::arguments());
     if (const auto *message = std::get_if<Message>(&parsed)) {
         for (const QString &warning : message->warnings)
             complain(warning);
@@ -44,7 +44,7 @@ int main(int argc, char *argv[])
             options.connection.api = EtcdRegistry::Api::V2;
             complain(Command::tr("Using api=v2: only the v2 store has this registry."));
         }
-        command = Command::make(options);
+        command = makeCommand(options);
         QObject::connect(command.get(), &Command::finished, &application, &QCoreApplication::exit,
                          Qt::QueuedConnection);
         command->start();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "base/connectionoptions.h"
-#include "cli/help.h"
-#include "cli/options.h"
+#include "cli/commands/dispatch.h"
+#include "cli/usage/help.h"
 #include "paths.h"
 #include "testmain.h"
 
@@ -29,7 +29,7 @@ private Q_SLOTS:
 
 static std::variant<Options, Cli::Message> parsed(const QString &line)
 {
-    return parseCommandLine(QProcess::splitCommand(u"etcd-registry "_s + line));
+    return prepareCommand(QProcess::splitCommand(u"etcd-registry "_s + line));
 }
 
 /// Empty if the line would run a command.

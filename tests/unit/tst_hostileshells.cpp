@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "base/json.h"
 #include "base/plaintext.h"
-#include "cli/help.h"
-#include "cli/options.h"
-#include "cli/output.h"
+#include "cli/options/options.h"
+#include "cli/output/output.h"
+#include "cli/usage/help.h"
 #include "hostiletexts.h"
 #include "model/join/copyas.h"
 #include "testmain.h"

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: MIT
+#include "cli/commands/applycommand.h"
+
+#include "base/continuation.h"
+#include "cli/commands/transfer.h"
+#include "cli/output/output.h"
+#include "cli/output/table.h"
+#include "layout/layouts.h"
+#include "process/terminationsignals.h"
+
+#include <utility>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry::Cli {
+
+void ApplyCommand::start()
+{
+    if (m_options.dryRun)
+        finishWith(plan());
+    else
+        play();
+}
+
+/// Returns what would be registered, by default in the format of `export`, without asking the
+/// cluster.
+QByteArray ApplyCommand::plan() const
+{
+    using Output = Options::Output;
+    using std::chrono::ceil, std::chrono::seconds;
+    Table table({tr("KEY"), tr("TTL"), tr("DOCUMENT")});
+    QByteArray lines, allNames;
+    for (const Scenario::Group &group : m_options.scenario.groups) {
+        const ConnectionString connection = connectionFor(group.service, m_options.connection);
+        QList<Instance> instances;
+        for (const Service &service : group.services(m_options.connection)) {
+            // There is no error: the scenario's parser has tried it.
+            const Layout::Record record = layoutOf(connection).encode(service).value();
+            Instance instance = RegistrationReporter::instanceOf(record, connection);
+            instance.ttl = service.ttl;
+            table.add({record.key, tr("%1 s").arg(ceil<seconds>(service.ttl).count()),
+                       QString::fromUtf8(record.value)});
+            instances += instance;
+        }
+        lines += toLines(instances, connection);
+        allNames += names(instances, m_options.color);
+    }
+    switch (m_options.output) {
+    case Output::Names:
+        return names(allNames, m_options);
+    case Output::Table:
+        return table.text(m_options.color);
+    case Output::Json:
+        return '[' + lines.chopped(1).replace("\n", ",\n") + "]\n";
+    case Output::JsonLines:
+    case Output::Default:
+        break;
+    }
+    return lines;
+}
+
+void ApplyCommand::play()
+{
+    QList<Service> services;
+    for (const Scenario::Group &group : m_options.scenario.groups)
+        services += group.services(m_options.connection).mid(0, 1);
+    warnAbout(services);
+    auto *termination = new TerminationSignals(this);
+    connect(termination, &TerminationSignals::received, this, [this] { stop(Done); });
+    m_runner = std::make_unique<ScenarioRunner>(m_registry, m_options.scenario);
+    connect(m_runner.get(), &ScenarioRunner::begun, this, &ApplyCommand::tellJoined);
+    connect(m_runner.get(), &ScenarioRunner::failed, this, [this](const Error &error) {
+        if (std::exchange(m_told, error.message()) != error.message()) // not for each instance
+            complain(m_told);
+    });
+    m_runner->start();
+}
+
+void ApplyCommand::tellJoined()
+{
+    if (m_runner->report().joined == 0)
+        return stop(Failed);
+    QList<Instance> instances;
+    for (const Registration &registration : m_registry.registrations())
+        instances += RegistrationReporter::instanceOf(registration, m_options.connection);
+    if (!print(text(instances, m_options, Options::Output::Default)))
+        stop(Failed);
+}
+
+void ApplyCommand::stop(ExitStatus status)
+{
+    if (std::exchange(m_stopping, true))
+        return;
+    m_runner->halt();
+    m_reporter.shutDown() | then(this, [this, status](bool all) {
+        const ScenarioReport &report = m_runner->report();
+        complain(u"%1: %2."_s.arg(m_options.arguments[0], report.text()));
+        finish(all && report.failures == 0 ? status : Failed);
+    });
+}
+
+} // namespace EtcdRegistry::Cli

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: MIT
+#include "cli/commands/command.h"
+
+#include "base/continuation.h"
+#include "cli/output/output.h"
+#include "layout/layouts.h"
+#include "layout/semantics.h"
+#include "layout/servicenames.h"
+
+#include <QTimer>
+
+#include <algorithm>
+#include <utility>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace EtcdRegistry::Cli {
+
+Command::Command(Options options)
+    : m_options(std::move(options))
+    , m_registry(m_options.connection)
+{
+    connect(&m_registry, &Registry::strangerFound, this,
+            [](const Error &error) { complain(error.message()); });
+    connect(&m_registry, &Registry::clusterReplaced, this, [] {
+        complain(tr("The cluster ID has changed: the cluster was rebuilt. Any registrations of "
+                    "this process will be written again."));
+    });
+    connect(&m_registry, &Registry::noLeader, this, [this](const Error &error) {
+        if (!std::exchange(m_toldLeaderless, true))
+            complain(
+                error.message() + u' '
+                + tr(
+                    "This data may be out of date, and no key expires until a leader is elected."));
+    });
+}
+
+void Command::finishWith(const QByteArray &output)
+{
+    finish(print(output) ? Done : Failed);
+}
+
+void Command::finishEmpty(const QList<Instance> &others)
+{
+    const QString name = m_options.name();
+    if (!m_options.url.isEmpty() && !others.isEmpty()) {
+        complain(name.isEmpty()
+                     ? tr("No instance in this namespace has the URL %1.").arg(m_options.url)
+                     : tr("No instance of %1 in this namespace has the URL %2.")
+                           .arg(name, m_options.url));
+        return finish(NothingFound);
+    }
+    m_registry.elsewhere(name) | then(this, [=, this](const QStringList &elsewhere) {
+        const ConnectionString &text = m_options.connection;
+        if (!tellBroken(others))
+            complain(tr("Nothing found under %1 on %2. Check the name and namespace.")
+                         .arg(layoutOf(text).prefix(text.nameSpace, name), text.toString()));
+        for (const QString &sentence : elsewhere)
+            complain(sentence);
+        finishBeside(others, NothingFound);
+    });
+}
+
+void Command::finishBeside(const QList<Instance> &shown, ExitStatus status)
+{
+    QSet<QString> keys;
+    for (const Instance &each : shown)
+        keys.insert(each.key);
+    m_registry.otherStore(keys, m_options.name())
+        | then(this, [this, status](const std::optional<Api> &store) {
+              if (store)
+                  complain(tr("Some instances are only in the %1 store. Use api=%1 to see them.")
+                               .arg(*store == Api::V2 ? u"v2"_s : u"v3"_s));
+              finish(status);
+          });
+    QTimer::singleShot(1s, this, [this, status] { finish(status); });
+}
+
+bool Command::tellBroken(const QList<Instance> &instances) const
+{
+    const auto broken =
+        std::ranges::count(instances, Instance::Problem::NotAnObject, &Instance::problem);
+    if (broken > 0)
+        complain(broken == 1
+                     ? tr("1 value is invalid: run doctor for details.")
+                     : tr("%n values are invalid: run doctor for details.", {}, int(broken)));
+    return broken > 0;
+}
+
+void Command::warnAbout(const QList<Service> &services)
+{
+    QStringList warnings;
+    QHash<RegistryId, QStringList> dnsKeys;
+    for (const Service &service : services) {
+        warnings += joinWarnings(service, m_options.connection);
+        const ConnectionString own = connectionFor(service, m_options.connection);
+        if (const LayoutDescription *about = descriptionOf(own); !about || !about->dns)
+            continue;
+        if (const auto record = layoutOf(own).encode(service))
+            dnsKeys[layoutOf(own).id(own.api.value_or(Api::V3))] += record->key;
+    }
+    warnings.removeDuplicates();
+    for (const QString &warning : std::as_const(warnings))
+        complain(warning);
+    for (auto each = dnsKeys.begin(); each != dnsKeys.end(); ++each) {
+        each->sort();
+        m_registry.beside(connectionFor(each.key(), m_options.connection)).list()
+            | then(this, [keys = *each](const Result<Snapshot> &snapshot) {
+                  if (!snapshot)
+                      return;
+                  for (const Instance &existing : snapshot->instances) {
+                      const auto below =
+                          std::ranges::lower_bound(keys, QString(existing.key + u'/'));
+                      const QString warning =
+                          below == keys.end() ? QString() : hidingWarning(*below, existing);
+                      if (!warning.isEmpty())
+                          complain(warning);
+                  }
+              });
+    }
+}
+
+void Command::fail(const Error &error)
+{
+    if (std::exchange(m_isEnding, true))
+        return;
+    m_registry.explained(error) | then(this, [this, error](const Error &explained) {
+        complain(explained.message());
+        Q_EMIT finished(statusOf(error));
+    });
+}
+
+void Command::finish(ExitStatus status)
+{
+    if (!std::exchange(m_isEnding, true))
+        Q_EMIT finished(status);
+}
+
+ExitStatus Command::statusOf(const Error &error)
+{
+    const bool isOurs = error.code == Error::Code::InvalidArgument && error.endpoint.isEmpty();
+    return isOurs ? WrongUsage : Failed;
+}
+
+} // namespace EtcdRegistry::Cli

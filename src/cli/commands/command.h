@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cli/options/options.h"
+#include "registry.h"
+
+#include <memory>
+
+namespace EtcdRegistry::Cli {
+
+constexpr qsizetype writesAtOnce = 64; // etcd commits parallel writes to the disk together
+
+/// Base class of the commands, which run on an event loop. Call start() once; finished() is emitted
+/// once, possibly during that call.
+class Command : public QObject
+{
+    Q_OBJECT
+public:
+    explicit Command(Options options);
+
+    virtual void start() = 0;
+
+Q_SIGNALS:
+    void finished(EtcdRegistry::Cli::ExitStatus status);
+
+protected:
+    void finishWith(const QByteArray &output);
+    /// Tells that nothing was found, and where else to look; or why these do not count.
+    void finishEmpty(const QList<Instance> &others);
+    /// Tells if the other store has more than these, unless it takes long, and finishes.
+    void finishBeside(const QList<Instance> &shown, ExitStatus status);
+    /// Tells how many values are no documents; false: none.
+    bool tellBroken(const QList<Instance> &instances) const;
+    /// Prints the layouts' warnings about services that are about to be registered.
+    void warnAbout(const QList<Service> &services);
+    // The first call of these two decides how the command ends; further ones are ignored.
+    void fail(const Error &error);
+    void finish(ExitStatus status);
+    bool isEnding() const { return m_isEnding; }
+
+    static ExitStatus statusOf(const Error &error);
+
+    const Options m_options;
+    Registry m_registry;
+
+private:
+    bool m_toldLeaderless = false;
+    bool m_isEnding = false;
+};
+
+} // namespace EtcdRegistry::Cli

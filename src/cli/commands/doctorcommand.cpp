@@ -1,0 +1,258 @@
+// SPDX-License-Identifier: MIT
+#include "cli/commands/doctorcommand.h"
+
+#include "base/continuation.h"
+#include "base/json.h"
+#include "base/plaintext.h"
+#include "cli/output/output.h"
+#include "cli/output/table.h"
+#include "cluster/detection.h"
+#include "doctor/registrychecks.h"
+#include "layout/layouts.h"
+#include "model/rows/registrytitles.h"
+
+#include <QMetaEnum>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry::Cli {
+namespace {
+
+using Severity = Finding::Severity;
+
+/// The name of a value in lower case, for programs: it is not translated.
+template <typename Enum>
+QString nameOf(Enum value)
+{
+    const char *key = QMetaEnum::fromType<Enum>().valueToKey(int(value));
+    return QString::fromLatin1(key).toLower();
+}
+
+QString colored(Severity severity, bool color)
+{
+    const QString name = nameOf(severity);
+    if (!color)
+        return name;
+    const int code = severity == Severity::Error     ? 31
+                     : severity == Severity::Warning ? 33
+                     : severity == Severity::Unknown ? 36
+                                                     : 32;
+    return u"\u001b[%1m%2\u001b[39m"_s.arg(code).arg(name);
+}
+
+QByteArray jsonOf(const Finding &finding)
+{
+    return Json::object({
+        {u"check"_s, Json::quoted(nameOf(finding.check))},
+        {u"severity"_s, Json::quoted(nameOf(finding.severity))},
+        {u"what"_s, Json::quoted(finding.what)},
+        {u"where"_s, Json::quoted(finding.where)},
+        {u"advice"_s, Json::quoted(finding.advice)},
+    });
+}
+
+} // namespace
+
+void DoctorCommand::start()
+{
+    if (m_options.allLayouts)
+        SurveyCommand::start();
+    else
+        examine({m_options.connection});
+}
+
+void DoctorCommand::surveyFailed(const Error &)
+{
+    if (m_options.allLayouts) // the doctor explains the error
+        examine({m_options.connection});
+    partDone();
+}
+
+void DoctorCommand::surveyed()
+{
+    if (m_options.allLayouts) {
+        QList<ServiceCounts> services = m_session.services();
+        services.removeIf(
+            [this](const ServiceCounts &each) { return !isSelected(each.id(), m_options); });
+        QList<ConnectionString> connections;
+        const RegistryTitles found(services);
+        for (const RegistryId registry : found.registries())
+            connections.emplace_back(m_session.connectionOf(registry)).nameSpace =
+                m_options.connection.nameSpace;
+        examine(connections.isEmpty() ? QList{m_options.connection} : connections);
+        const QStringList errors = m_session.errors(),
+                          gaps = errors + m_session.registries().gaps();
+        for (const QString &gap : gaps)
+            m_report.findings.append({Finding::Check::Registries,
+                                      errors.contains(gap) ? Severity::Error : Severity::Unknown,
+                                      gap,
+                                      m_options.connection.toString(),
+                                      {}});
+    } else {
+        findUnexamined();
+    }
+    checkLeases([this] {
+        judgeLeases();
+        partDone();
+    });
+}
+
+void DoctorCommand::examine(const QList<ConnectionString> &registries)
+{
+    QList<QFuture<Doctor::Report>> examinations;
+    for (const ConnectionString &registry : registries)
+        examinations.append((new Doctor(registry, this))->examine());
+    whenAll(examinations, this) | then(this, [this](const QList<Doctor::Report> &reports) {
+        for (const Doctor::Report &report : reports) {
+            m_report.isReached |= report.isReached;
+            for (const Finding &finding : report.findings) {
+                const bool isAboutNodes = finding.check <= Finding::Check::Alarm;
+                if (!isAboutNodes || &report == &reports.first())
+                    m_report.findings.append(finding);
+            }
+        }
+        partDone();
+        if (m_options.allLayouts)
+            return;
+        // Leases and other registries can be read only from a cluster with a leader.
+        const bool isLeaderless = std::ranges::any_of(m_report.findings, [](const Finding &each) {
+            return each.check == Finding::Check::Leader && each.severity > Severity::Unknown;
+        });
+        if (m_report.isReached && !isLeaderless)
+            SurveyCommand::start();
+        else
+            partDone();
+    });
+}
+
+void DoctorCommand::findUnexamined()
+{
+    ++m_openParts;
+    auto *detection = new Detection(m_options.connection, this);
+    connect(detection, &Detection::found, this, [this](const Detection::Found &found) {
+        for (const FoundRegistry &each : found.registries) {
+            // The check Api looks at the same registry in the other store.
+            const RegistryId own = m_session.registries().own();
+            if (each.layout != own.layout() || each.id().root() != own.root())
+                m_report.findings.append({Finding::Check::Registries, Severity::Unknown,
+                                          tr("Not examined: %1.").arg(each.toString()),
+                                          u"layout="_s + each.layout, tr("Use --layout all.")});
+        }
+        partDone();
+    });
+    connect(detection, &Detection::failed, this, [this](const Error &error) {
+        m_report.findings.append(
+            {Finding::Check::Registries,
+             Severity::Unknown,
+             tr("The search for other registries failed. %1").arg(error.message()),
+             m_options.connection.toString(),
+             {}});
+        partDone();
+    });
+    detection->start();
+}
+
+void DoctorCommand::judgeLeases()
+{
+    std::map<ServiceId, InstanceRefs> late;
+    int leased = 0, unchecked = 0;
+    const Rows rows = selectedRows();
+    for (const Row &row : rows) {
+        if (row.instance->lease == 0)
+            continue;
+        ++leased;
+        unchecked += row.isUnchecked;
+        if (row.state == InstanceState::Late || row.state == InstanceState::Expiring)
+            late[ServiceId::of(*row.instance)].append(row.instance.get());
+    }
+    for (const auto &[service, instances] : late)
+        m_report.findings += lateHeartbeats(instances, servicePath(service));
+    const QString where = m_options.connection.toString();
+    if (unchecked > 0)
+        m_report.findings += uncheckedLeases(unchecked, leased, where);
+    else if (leased > 0 && late.empty())
+        m_report.findings +=
+            Finding{Finding::Check::Lease, Severity::Ok, tr("No heartbeat is late."), where, {}};
+}
+
+void DoctorCommand::partDone()
+{
+    if (--m_openParts > 0)
+        return;
+    Findings findings = m_report.findings;
+    std::ranges::stable_sort(findings, {}, &Finding::check);
+    // An Unknown finding says that a check could not tell, not that something is wrong.
+    const auto isOk = [](const Finding &finding) { return finding.severity <= Severity::Unknown; };
+    const bool isHealthy = std::ranges::all_of(findings, isOk);
+    const bool isSeen =
+        std::ranges::find(findings, Severity::Unknown, &Finding::severity) == findings.end();
+    Findings gaps; // shown even without --verbose, but not in the output for scripts
+    if (!m_options.verbose) {
+        std::ranges::copy_if(findings, std::back_inserter(gaps), [](const Finding &each) {
+            return each.check >= Finding::Check::Lease && each.severity == Severity::Unknown;
+        });
+        findings.removeIf(isOk);
+    }
+    QByteArray output = text(findings);
+    if (m_options.output == Options::Output::Default) {
+        output += lines(gaps) + (findings.isEmpty() ? wellText(isSeen) : QByteArray());
+    } else {
+        for (const Finding &gap : std::as_const(gaps))
+            complain(gap.what + u' ' + gap.advice);
+    }
+    finish(!print(output)       ? Failed
+           : isHealthy          ? Done
+           : m_report.isReached ? SomethingFound
+                                : Failed);
+}
+
+QByteArray DoctorCommand::wellText(bool isSeen)
+{
+    const QString text =
+        isSeen ? tr("No problems found. Use -v to list the checks.")
+               : tr("No problems found, but some checks could not run. Use -v to list them.");
+    return text.toUtf8() + '\n';
+}
+
+QByteArray DoctorCommand::text(const Findings &findings) const
+{
+    using Output = Options::Output;
+    Table table({tr("CHECK"), tr("SEVERITY"), tr("WHAT"), tr("WHERE"), tr("ADVICE")});
+    QByteArrayList objects;
+    QStringList names;
+    for (const Finding &finding : findings) {
+        const QString name = nameOf(finding.check);
+        table.add({name, nameOf(finding.severity), finding.what, finding.where, finding.advice});
+        objects += jsonOf(finding);
+        if (!names.contains(name))
+            names += name;
+    }
+    switch (m_options.output) {
+    case Output::Json:
+    case Output::JsonLines:
+        return jsonObjects(objects, m_options.output);
+    case Output::Names:
+        return names.isEmpty() ? QByteArray()
+                               : Cli::names(names.join(u'\n').toUtf8() + '\n', m_options);
+    case Output::Table:
+        return table.text(m_options.color);
+    case Output::Default:
+        break;
+    }
+    return lines(findings);
+}
+
+QByteArray DoctorCommand::lines(const Findings &findings) const
+{
+    QString result;
+    for (const Finding &finding : findings) {
+        const QString text = u"%1: %2 %3"_s.arg(finding.where, finding.what, finding.advice);
+        result += colored(finding.severity, m_options.color) + u": "_s + plainText(text.trimmed())
+                  + u'\n';
+    }
+    return result.toUtf8();
+}
+
+} // namespace EtcdRegistry::Cli

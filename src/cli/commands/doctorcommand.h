@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cli/commands/survey.h"
+#include "doctor/doctor.h"
+
+namespace EtcdRegistry::Cli {
+
+/// The command `doctor`: prints what is wrong with the cluster, its registry and the connection.
+class DoctorCommand : public SurveyCommand
+{
+    Q_OBJECT
+public:
+    using SurveyCommand::SurveyCommand;
+    void start() override;
+
+private:
+    void surveyed() override;
+    void surveyFailed(const Error &error) override;
+    void examine(const QList<ConnectionString> &registries);
+    void findUnexamined();
+    void judgeLeases();
+    void partDone();
+    static QByteArray wellText(bool isSeen); ///< isSeen: each check could tell
+    QByteArray text(const Findings &findings) const;
+    QByteArray lines(const Findings &findings) const;
+
+    Doctor::Report m_report;
+    int m_openParts = 2; ///< the doctors and the leases; the search for registries may be added
+};
+
+} // namespace EtcdRegistry::Cli

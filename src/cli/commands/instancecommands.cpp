@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: MIT
+#include "cli/commands/instancecommands.h"
+
+#include "base/continuation.h"
+#include "base/plaintext.h"
+#include "cli/output/output.h"
+#include "layout/layouts.h"
+#include "layout/semantics.h"
+#include "layout/servicenames.h"
+
+#include <QLocale>
+#include <QTimer>
+
+#include <algorithm>
+#include <iostream>
+#include <string>
+
+#include <unistd.h>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace EtcdRegistry::Cli {
+
+// ---- list
+
+void ListCommand::start()
+{
+    constexpr qsizetype mostLeases = 1000; // the user waits, and each is a request to the leader
+    const bool tellsTtls = m_options.output == Options::Output::Table;
+    auto listed = tellsTtls ? m_registry.listWithTtls(m_options.name(), mostLeases)
+                            : m_registry.list(m_options.name());
+    listed | then(this, [this](const Result<Snapshot> &snapshot) {
+        if (!snapshot)
+            return fail(snapshot.error());
+        QList<Instance> instances = snapshot->instances;
+        instances.removeIf([](const Instance &instance) {
+            return instance.problem == Instance::Problem::NotAnObject;
+        });
+        const bool forPeople = m_options.output != Options::Output::Json
+                               && m_options.output != Options::Output::JsonLines;
+        if (!instances.isEmpty()) {
+            if (forPeople)
+                tellBroken(snapshot->instances);
+            const bool isPrinted = print(text(instances, m_options, Options::Output::Names));
+            // People are told of the other store; scripts need not wait for it.
+            if (isPrinted && !m_options.connection.api && isatty(STDERR_FILENO))
+                return finishBeside(snapshot->instances, Done);
+            return finish(isPrinted ? Done : Failed);
+        }
+        if (m_options.output == Options::Output::Json && !print(jsonArray({})))
+            return finish(Failed);
+        finishEmpty(snapshot->instances);
+    });
+}
+
+// ---- lookup
+
+void LookupCommand::start()
+{
+    m_registry.lookup(m_options.name())
+        | then(this, [this](const Result<std::optional<Instance>> &found) {
+              if (!found)
+                  return fail(found.error());
+              if (!*found)
+                  return tellEmpty();
+              if (m_options.count == 1)
+                  return tell(**found);
+              if (m_times[(*found)->key]++ == 0)
+                  m_found += **found;
+              lookUpAgain();
+          });
+}
+
+void LookupCommand::tellEmpty()
+{
+    m_registry.list(m_options.name()) | then(this, [this](const Result<Snapshot> &snapshot) {
+        const QList<Instance> all = snapshot ? snapshot->instances : QList<Instance>();
+        const auto drained = std::ranges::find_if(all, &Instance::isDrained);
+        if (drained != all.end())
+            complain(tr("No instance of %1 is in traffic. %2: %3.")
+                         .arg(m_options.name(), drained->key, drainReason(*drained)));
+        else if (std::ranges::count(all, Instance::Problem::NotAnObject, &Instance::problem)
+                 < all.size())
+            complain(tr("No instance of %1 has a usable address: see list and doctor.")
+                         .arg(m_options.name()));
+        else
+            return finishEmpty(all);
+        finish(NothingFound);
+    });
+}
+
+void LookupCommand::tell(const Instance &instance)
+{
+    using Output = Options::Output;
+    const bool isRaw = m_options.output == Output::Json && instance.isObject();
+    finishWith(m_options.output == Output::Json || m_options.output == Output::JsonLines
+                   ? plainJson(isRaw ? instance.document : documentJson(instance)) + '\n'
+               : m_options.output == Output::Default
+                   ? trees({instance}, m_options.color)
+                   : text({instance}, m_options, Output::Default));
+}
+
+void LookupCommand::lookUpAgain()
+{
+    if (++m_lookups < m_options.count)
+        return start();
+    std::ranges::stable_sort(m_found, std::greater(),
+                             [this](const Instance &instance) { return m_times[instance.key]; });
+    finishWith(lookups(m_found, m_times, m_options));
+}
+
+// ---- leave
+
+void LeaveCommand::start()
+{
+    m_registry.list(m_options.name()) | then(this, [this](const Result<Snapshot> &snapshot) {
+        if (!snapshot)
+            return fail(snapshot.error());
+        // The listing also has names with the same slug, and namespaces below this one.
+        QList<Instance> instances = snapshot->instances;
+        instances.removeIf([this](const Instance &instance) {
+            return instance.nameSpace != m_options.connection.nameSpace
+                   || (!m_options.name().isEmpty() && !hasExactName(instance, m_options.name()));
+        });
+        const QList<Instance> withAnyUrl = instances;
+        instances.removeIf([this](const Instance &instance) {
+            return !m_options.url.isEmpty() && !endpointsOf(instance).contains(m_options.url);
+        });
+        if (instances.isEmpty())
+            finishEmpty(withAnyUrl);
+        else if (const Result<void> writable = checkWritable(m_options.connection); !writable)
+            fail(writable.error());
+        else if (m_options.yes || confirm(instances))
+            leave(std::move(instances));
+        else
+            finish(Declined);
+    });
+}
+
+bool LeaveCommand::confirm(const QList<Instance> &instances) const
+{
+    for (const Instance &instance : instances)
+        complain(u"  %1  %2"_s.arg(instance.service, instance.url));
+    complain(deleteConsequence(instances.constFirst().registry));
+    const QString question =
+        instances.size() == 1 ? tr("Deregister 1 instance on %1 by deleting its key? [y/N] ")
+                              : tr("Deregister %n instances on %1 by deleting their keys? [y/N] ",
+                                   nullptr, int(instances.size()));
+    std::cerr << question.arg(m_options.connection.toString()).toStdString() << std::flush;
+    std::string answer;
+    std::getline(std::cin, answer);
+    const QString given = QString::fromStdString(answer).trimmed().toLower();
+    const bool isYes = given == "y"_L1 || given == "yes"_L1;
+    if (!isYes)
+        complain(tr("Cancelled. Nothing was deleted."));
+    return isYes;
+}
+
+void LeaveCommand::leave(QList<Instance> instances)
+{
+    m_instances = std::move(instances);
+    m_isGone.resize(m_instances.size());
+    for (qsizetype i = 0; i < std::min(writesAtOnce, m_instances.size()); ++i)
+        leaveNext();
+}
+
+/// Deletes the next instance. Each success begins another deletion; a failure of any stops that.
+void LeaveCommand::leaveNext()
+{
+    const qsizetype at = m_next++;
+    ++m_pending;
+    m_registry.remove(m_instances[at]) | then(this, [this, at](const Result<bool> &removed) {
+        --m_pending;
+        if (removed)
+            m_isGone[at] = true;
+        else if (!m_error)
+            m_error = removed.error();
+        if (!m_error)
+            tellProgress(m_next - m_pending, m_instances.size());
+        if (!m_error && m_next < m_instances.size())
+            leaveNext();
+        else if (m_pending == 0)
+            tellWhatIsGone();
+    });
+}
+
+void LeaveCommand::tellWhatIsGone()
+{
+    QList<Instance> gone;
+    for (qsizetype i = 0; i < m_instances.size(); ++i) {
+        if (m_isGone[i])
+            gone += m_instances[i];
+    }
+    if (!gone.isEmpty() && !print(text(gone, m_options, Options::Output::Default)))
+        return finish(Failed);
+    if (m_error) {
+        complain(tr("Deregistered %1 of %2 instances.").arg(gone.size()).arg(m_instances.size()));
+        return fail(*m_error);
+    }
+    // An instance with a TTL may have an owner, who finds it missing at the next heartbeat.
+    gone.removeIf([](const Instance &instance) { return !instance.hasTtl; });
+    m_instances = gone;
+    m_since.start();
+    lookForOwners();
+}
+
+void LeaveCommand::lookForOwners()
+{
+    constexpr std::chrono::milliseconds usualBeat = 5s, pause = 500ms;
+    if (m_instances.isEmpty()
+        || m_since.hasExpired(
+            (std::min(m_options.connection.heartbeat, usualBeat) + pause).count()))
+        return finish(Done);
+    m_registry.list(m_options.name()) | then(this, [this, pause](const Result<Snapshot> &snapshot) {
+        if (!snapshot) // the deletions themselves succeeded
+            return finish(Done);
+        const QString after = QLocale().toString(double(m_since.elapsed()) / 1000, 'f', 1);
+        QHash<QString, qint64> there;
+        for (const Instance &instance : snapshot->instances)
+            there.insert(instance.key, instance.createRevision);
+        m_instances.removeIf([&](const Instance &gone) {
+            const bool isBack = there.value(gone.key, gone.createRevision) != gone.createRevision;
+            if (isBack) {
+                complain(tr("%1  %2 was re-registered by its owner after %3 s.")
+                             .arg(gone.service, gone.url, after));
+            }
+            return isBack;
+        });
+        QTimer::singleShot(pause, this, &LeaveCommand::lookForOwners);
+    });
+}
+
+} // namespace EtcdRegistry::Cli

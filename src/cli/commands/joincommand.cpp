@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: MIT
+#include "cli/commands/joincommand.h"
+
+#include "base/continuation.h"
+#include "cli/output/output.h"
+#include "layout/layouts.h"
+#include "process/terminationsignals.h"
+
+#include <utility>
+
+namespace EtcdRegistry::Cli {
+
+void JoinCommand::start()
+{
+    auto *termination = new TerminationSignals(this);
+    connect(termination, &TerminationSignals::received, this, [this] { stopHolding(Done); });
+    // Queued: several may be let go at once, and are still held while they are told.
+    connect(
+        &m_reporter, &RegistrationReporter::letGo, this,
+        [this] {
+            if (m_registry.registrations().isEmpty())
+                stopHolding(Failed);
+        },
+        Qt::QueuedConnection);
+
+    warnAbout(m_options.services);
+    m_pending = m_options.services.size();
+    const auto count = [this](const auto &registered) {
+        if (m_stopping)
+            return;
+        if (!registered)
+            return tellFailure(registered.error());
+        const qsizetype all = m_options.services.size();
+        tellProgress(all - --m_pending, all);
+        if (m_pending == 0)
+            tellJoined();
+    };
+    for (const auto &service : m_options.services) {
+        if (!service.isPermanent) {
+            m_registry.join(service) | then(this, count);
+            continue;
+        }
+        m_registry.write(service)
+            | then(this,
+                   [count, name = service.name](const Result<Registry::WrittenOnce> &written) {
+                       if (written && written->replaced)
+                           complain(RegistrationReporter::replacedText(name, *written->replaced));
+                       count(written);
+                   });
+    }
+}
+
+/// Tells the first failure of several joins, and ends them all.
+void JoinCommand::tellFailure(const Error &error)
+{
+    if (std::exchange(m_hasFailed, true))
+        return;
+    m_registry.explained(error) | then(this, [this, error](const Error &explained) {
+        complain(explained.message());
+        stopHolding(statusOf(error));
+    });
+}
+
+void JoinCommand::tellJoined()
+{
+    QList<Instance> instances;
+    for (const Service &service : m_options.services) {
+        if (!service.isPermanent)
+            continue;
+        const ConnectionString own = connectionFor(service, m_options.connection);
+        instances += RegistrationReporter::instanceOf(layoutOf(own).encode(service).value(), own);
+    }
+    if (!instances.isEmpty())
+        complain(tr("Permanent keys written: %1. They remain after this command exits.")
+                     .arg(instances.size()));
+    const auto registrations = m_registry.registrations();
+    for (const auto &registration : registrations)
+        instances += RegistrationReporter::instanceOf(registration, m_options.connection);
+    if (!print(text(instances, m_options, Options::Output::Default)))
+        stopHolding(Failed);
+}
+
+/// Leaves all that was joined, within bounded time. Finishes with `status`, or with Failed if
+/// something could not be left.
+void JoinCommand::stopHolding(ExitStatus status)
+{
+    if (std::exchange(m_stopping, true))
+        return;
+    m_reporter.shutDown()
+        | then(this, [this, status](bool left) { finish(left ? status : Failed); });
+}
+
+} // namespace EtcdRegistry::Cli

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cli/commands/command.h"
+#include "cli/output/registrationreporter.h"
+
+namespace EtcdRegistry::Cli {
+
+/// The commands `join NAME` and `import FILE`: register services and hold them until a signal.
+/// Permanent ones are written once, and stay.
+class JoinCommand : public Command
+{
+    Q_OBJECT
+public:
+    using Command::Command;
+    void start() override;
+
+private:
+    void tellFailure(const Error &error);
+    void tellJoined();
+    void stopHolding(ExitStatus status);
+
+    RegistrationReporter m_reporter{m_registry};
+    qsizetype m_pending = 0; ///< services that have not been joined yet
+    bool m_hasFailed = false;
+    bool m_stopping = false;
+};
+
+} // namespace EtcdRegistry::Cli

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: MIT
+#include "cli/commands/layoutcommands.h"
+
+#include "base/json.h"
+#include "base/plaintext.h"
+#include "cli/output/output.h"
+#include "cli/output/table.h"
+#include "layout/layouts.h"
+
+#include <QLocale>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry::Cli {
+
+Message listLayouts(const Options &options)
+{
+    Table table({DetectCommand::tr("LAYOUT"), DetectCommand::tr("OF"), DetectCommand::tr("API"),
+                 DetectCommand::tr("ROOT"), DetectCommand::tr("CAN")});
+    QByteArrayList objects;
+    QString names;
+    const auto add = [&](const QString &name, const QString &title, const QString &api,
+                         const QString &root, bool isWritable) {
+        table.add(
+            {name, title, api, root,
+             isWritable ? DetectCommand::tr("read, join, leave") : DetectCommand::tr("read")});
+        objects += Json::object({{u"layout"_s, Json::quoted(name)},
+                                 {u"title"_s, Json::quoted(title)},
+                                 {u"api"_s, Json::quoted(api)},
+                                 {u"root"_s, Json::quoted(root)},
+                                 {u"writable"_s, isWritable ? "true" : "false"}});
+        names += name + u'\n';
+    };
+    add(u"native"_s, u"etcd-registry"_s, u"v2, v3"_s, u"services"_s, true);
+    for (const LayoutDescription &each : describedLayouts()) {
+        add(each.name, each.title,
+            !each.api              ? u"v2, v3"_s
+            : *each.api == Api::V2 ? u"v2"_s
+                                   : u"v3"_s,
+            each.root, !each.written.isEmpty());
+    }
+    return {Done, QString::fromUtf8(listed(table, objects, names, options)), layoutFileErrors()};
+}
+
+void DetectCommand::start()
+{
+    auto *detection = new Detection(m_options.connection, this);
+    connect(detection, &Detection::failed, this, &DetectCommand::fail);
+    connect(detection, &Detection::found, this, &DetectCommand::tell);
+    detection->start();
+}
+
+void DetectCommand::tell(const Detection::Found &found)
+{
+    using Output = Options::Output;
+    QByteArrayList objects;
+    QString lines;
+    for (const FoundRegistry &each : found.registries) {
+        objects += Json::object({{u"layout"_s, Json::quoted(each.layout)},
+                                 {u"root"_s, Json::quoted(each.root)},
+                                 {u"api"_s, each.api == Api::V2 ? R"("v2")" : R"("v3")"},
+                                 {u"services"_s, QByteArray::number(each.services)},
+                                 {u"instances"_s, QByteArray::number(each.instances)},
+                                 {u"keys"_s, QByteArray::number(each.keys)},
+                                 {u"confidence"_s, QByteArray::number(each.confidence)}});
+        lines += plainLine(each.toString()) + u'\n';
+    }
+    if (found.isPartial)
+        complain(tr("Only keys that this user may read were searched."));
+    if (found.hasMore)
+        complain(tr("Not all keys were searched: the keyspace is too large."));
+    if (m_options.output == Output::Json || m_options.output == Output::JsonLines)
+        return finishWith(jsonObjects(objects, m_options.output));
+    for (const auto &[name, keys] : found.others)
+        lines +=
+            (keys == 1
+                 ? tr("%1: 1 key, not a service registry").arg(name)
+                 : tr("%1: %2 keys, not a service registry").arg(name, QLocale().toString(keys)))
+            + u'\n';
+    if (lines.isEmpty()) {
+        complain(tr("No registry was found on %1.").arg(m_options.connection.toString()));
+        return finish(NothingFound);
+    }
+    finishWith(lines.toUtf8());
+}
+
+} // namespace EtcdRegistry::Cli

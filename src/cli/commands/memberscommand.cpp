@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: MIT
+#include "cli/commands/memberscommand.h"
+
+#include "base/continuation.h"
+#include "base/json.h"
+#include "base/plaintext.h"
+#include "cli/output/output.h"
+#include "cli/output/table.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry::Cli {
+namespace {
+
+QString milliseconds(const Node &node)
+{
+    return QString::number(double(node.latency.count()) / 1000, 'f', 1);
+}
+
+/// True if this node does not serve v2 and others do.
+bool lacksV2(const Node &node, const QList<Node> &all)
+{
+    return node.servesV2 == false && node.kind != Node::Kind::PeerPort
+           && std::ranges::any_of(all, [](const Node &other) { return other.servesV2 == true; });
+}
+
+QString status(const Node &node, const QList<Node> &all)
+{
+    QStringList told;
+    if (node.lastError)
+        told += node.lastError->reason();
+    if (const QString condition = conditionOf(node); !condition.isEmpty())
+        told += condition;
+    if (lacksV2(node, all))
+        told += MembersCommand::tr("v2 API disabled");
+    return told.isEmpty() ? u"ok"_s : told.join("; "_L1);
+}
+
+/// True if the node answers, but does not tell whether there is a leader.
+bool isRoleUnseen(const Node &node)
+{
+    return node.reachable && !node.hasLeader;
+}
+
+QString role(const Node &node)
+{
+    if (node.leader)
+        return MembersCommand::tr("yes");
+    if (node.learner)
+        return MembersCommand::tr("learner");
+    return isRoleUnseen(node) ? MembersCommand::tr("unknown") : QString();
+}
+
+/// As the connection string has it.
+QString wire(const Node &node)
+{
+    return !node.wire ? QString() : node.wire == Wire::Grpc ? u"grpc"_s : u"gateway"_s;
+}
+
+QByteArray jsonOf(const Node &node, const QList<Node> &all)
+{
+    return Json::object({
+        {u"name"_s, Json::quoted(node.name)},
+        {u"id"_s, Json::quoted(node.id)},
+        {u"cluster"_s,
+         Json::quoted(node.clusterId == 0 ? QString() : QString::number(node.clusterId, 16))},
+        {u"endpoint"_s, Json::quoted(node.endpoint.toString())},
+        {u"version"_s, Json::quoted(node.version)},
+        {u"wire"_s, !node.wire ? "null" : Json::quoted(wire(node))},
+        {u"leader"_s, node.leader          ? "true"
+                      : isRoleUnseen(node) ? "null"
+                                           : "false"},
+        {u"learner"_s, node.learner ? "true" : "false"},
+        {u"latency"_s, node.reachable ? milliseconds(node).toLatin1() : "null"},
+        {u"status"_s, Json::quoted(status(node, all))},
+    });
+}
+
+} // namespace
+
+void MembersCommand::start()
+{
+    m_registry.members() | then(this, [this](const Result<QList<Node>> &nodes) {
+        if (nodes)
+            finishWith(text(*nodes));
+        else
+            fail(nodes.error());
+    });
+}
+
+QByteArray MembersCommand::text(const QList<Node> &nodes) const
+{
+    using Output = Options::Output;
+    Table table({tr("NAME"), tr("ID"), tr("ENDPOINT"), tr("VERSION"), tr("WIRE"), tr("LEADER"),
+                 tr("LATENCY"), tr("STATUS")});
+    QByteArrayList objects;
+    QByteArray names;
+    for (const Node &node : nodes) {
+        const QString endpoint = node.endpoint.toString();
+        table.add({node.name, node.id, endpoint, node.version, wire(node), role(node),
+                   node.reachable ? milliseconds(node) + u" ms"_s : QString(),
+                   status(node, nodes)});
+        objects += jsonOf(node, nodes);
+        if (!endpoint.isEmpty())
+            names += plainText(endpoint).toUtf8() + '\n';
+    }
+    switch (m_options.output) {
+    case Output::Json:
+    case Output::JsonLines:
+        return jsonObjects(objects, m_options.output);
+    case Output::Names:
+        return Cli::names(names, m_options);
+    case Output::Table:
+    case Output::Default:
+        break;
+    }
+    return table.text(m_options.color);
+}
+
+} // namespace EtcdRegistry::Cli

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cli/commands/command.h"
+
+namespace EtcdRegistry::Cli {
+
+/// The command `members`: prints the nodes of the cluster, and the state of each.
+class MembersCommand : public Command
+{
+    Q_OBJECT
+public:
+    using Command::Command;
+    void start() override;
+
+private:
+    QByteArray text(const QList<Node> &nodes) const;
+};
+
+} // namespace EtcdRegistry::Cli

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: MIT
+#include "cli/commands/profilelist.h"
+
+#include "base/json.h"
+#include "base/plaintext.h"
+#include "cli/output/output.h"
+#include "cli/output/table.h"
+#include "model/connections/profiles.h"
+
+#include <QCoreApplication>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry::Cli {
+
+namespace {
+
+struct ProfileListText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::ProfileList)
+};
+
+} // namespace
+
+Message listProfiles(const Options &options)
+{
+    Profiles profiles;
+    if (const QString fault = profiles.load(); !fault.isEmpty())
+        return {Failed, fault};
+    if (profiles.all().isEmpty())
+        return {NothingFound,
+                ProfileListText::tr(
+                    "No saved connections. Save one on the start page of etcd-registry-browser.")};
+    Table table({ProfileListText::tr("NAME"), ProfileListText::tr("FOLDER"),
+                 ProfileListText::tr("ENVIRONMENT"), ProfileListText::tr("CONNECTION")});
+    QByteArrayList objects;
+    QString names;
+    for (const Profile &profile : profiles.all()) {
+        table.add({profile.name, profile.folder, nameOf(profile.environment), profile.connection});
+        objects += Json::object({{u"name"_s, Json::quoted(profile.name)},
+                                 {u"folder"_s, Json::quoted(profile.folder)},
+                                 {u"environment"_s, Json::quoted(keywordOf(profile.environment))},
+                                 {u"connection"_s, Json::quoted(profile.connection)}});
+        names += plainLine(profile.name) + u'\n';
+    }
+    return {Done, QString::fromUtf8(listed(table, objects, names, options))};
+}
+
+} // namespace EtcdRegistry::Cli

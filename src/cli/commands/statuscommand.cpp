@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: MIT
+#include "cli/commands/statuscommand.h"
+
+#include "base/json.h"
+#include "base/plaintext.h"
+#include "cli/output/output.h"
+#include "cli/output/table.h"
+#include "layout/layouts.h"
+#include "layout/semantics.h"
+#include "model/rows/registrytitles.h"
+#include "model/rows/servicestate.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry::Cli {
+namespace {
+
+struct ServiceStatus
+{
+    ServiceCounts service;
+    ServiceState state = ServiceState::Unknown;
+    int drained = 0; ///< also those that are late
+    QMap<QString, int> versions{};
+
+    int late() const
+    {
+        return service.counts[InstanceState::Late] + service.counts[InstanceState::Expiring];
+    }
+    QByteArray json() const;
+    QString versionsText() const;
+    QString details() const;
+};
+
+QByteArray ServiceStatus::json() const
+{
+    Json::Fields counted;
+    for (auto each = versions.cbegin(); each != versions.cend(); ++each)
+        counted.append({each.key(), QByteArray::number(*each)});
+    return Json::object(
+        {{u"layout"_s, Json::quoted(service.registry.layout())},
+         {u"namespace"_s, Json::quoted(service.nameSpace)},
+         {u"name"_s, Json::quoted(service.service)},
+         {u"state"_s, Json::quoted(stateWord(state))},
+         {u"instances"_s, QByteArray::number(service.counts.total())},
+         {u"late"_s, QByteArray::number(late())},
+         {u"unchecked"_s, QByteArray::number(service.counts[InstanceState::Unchecked])},
+         {u"broken"_s, QByteArray::number(service.counts[InstanceState::Broken])},
+         {u"drained"_s, QByteArray::number(drained)},
+         {u"versions"_s, Json::object(counted)}});
+}
+
+QString ServiceStatus::versionsText() const
+{
+    if (versions.size() == 1 && versions.first() == service.counts.total())
+        return versions.firstKey();
+    QStringList parts;
+    for (auto each = versions.cbegin(); each != versions.cend(); ++each)
+        parts.append(u"%1 (%2)"_s.arg(each.key(), QString::number(*each)));
+    return parts.join(u", "_s);
+}
+
+QString ServiceStatus::details() const
+{
+    return (shortageTexts(service).mid(0, 1) + stateCountTexts(service.counts)).join(u", "_s);
+}
+
+} // namespace
+
+StatusCommand::StatusCommand(const Options &options)
+    : SurveyCommand(options)
+{
+    m_session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::ReadOnly);
+}
+
+void StatusCommand::surveyed()
+{
+    checkLeases([this] { report(); });
+}
+
+void StatusCommand::report()
+{
+    std::vector<ServiceStatus> all;
+    auto row = m_session.rows().begin();
+    for (const ServiceCounts &service : m_session.services()) {
+        const auto first = std::exchange(row, row + service.counts.total());
+        if (!isSelected(service.id(), m_options))
+            continue;
+        ServiceStatus &status = all.emplace_back(ServiceStatus{service, stateOf(service)});
+        if (m_session.status().error)
+            status.state = std::max(status.state, ServiceState::Unknown);
+        for (auto each = first; each != row; ++each) {
+            status.drained += each->instance->isDrained;
+            if (const QString version = versionOf(*each->instance); !version.isEmpty())
+                ++status.versions[version];
+        }
+    }
+    std::ranges::stable_sort(all, std::greater(), &ServiceStatus::state);
+
+    const RegistryTitles titles(m_session.services());
+    Table table({tr("STATE"), tr("LAYOUT"), tr("NAMESPACE"), tr("NAME"), tr("INSTANCES"),
+                 tr("VERSIONS"), tr("DETAILS")});
+    QByteArrayList objects;
+    QString serviceNames;
+    for (const ServiceStatus &each : all) {
+        const ServiceCounts &service = each.service;
+        table.add({stateWord(each.state), titles.layout(service.registry), service.nameSpace,
+                   service.service, QString::number(service.counts.total()), each.versionsText(),
+                   each.details()});
+        objects.append(each.json());
+        serviceNames += plainText(service.service) + u'\n';
+    }
+    if ((!all.empty() || m_options.output == Options::Output::Json)
+        && !print(listed(table, objects, serviceNames, m_options)))
+        return finish(Failed);
+    bool isWhole = reportGaps();
+    // With a layout, the result does not depend on finding other registries.
+    if (!descriptionOf(m_options.connection) && !m_session.registries().gaps().isEmpty()) {
+        complain(tr("Services in undetected registries may be unhealthy. Use --layout NAME to "
+                    "check a single registry."));
+        isWhole = false;
+    }
+    if (all.empty())
+        reportNothingFound();
+    finish(isWhole && !all.empty() && all.front().state == ServiceState::Healthy ? Done
+                                                                                 : SomethingFound);
+}
+
+} // namespace EtcdRegistry::Cli

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: MIT
+#include "cli/commands/survey.h"
+
+#include "cli/output/output.h"
+#include "layout/layouts.h"
+#include "layout/servicenames.h"
+#include "layout/titledlayout.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace EtcdRegistry::Cli {
+
+ConnectionString scopeOf(const Options &options)
+{
+    ConnectionString connection = options.connection;
+    if (options.allLayouts)
+        connection.nameSpace.clear(); // isSelected() applies it to every registry
+    else if (options.command != "status"_L1)
+        connection.isNativeOnly = true;
+    return connection;
+}
+
+bool isSelected(const Instance &instance, const Options &options)
+{
+    const QString &nameSpace = options.connection.nameSpace;
+    if (options.allLayouts && !nameSpace.isEmpty() && !isBelow(instance.nameSpace, nameSpace))
+        return false;
+    return options.arguments.isEmpty() || hasName(instance, options.name());
+}
+
+bool isSelected(const ServiceId &service, const Options &options)
+{
+    return isSelected(
+        Instance{.nameSpace = service.nameSpace,
+                 .service = service.name,
+                 .key = layoutOf(service.registry).prefix(service.nameSpace, service.name),
+                 .registry = service.registry},
+        options);
+}
+
+SurveyCommand::SurveyCommand(const Options &options)
+    : Command(options)
+    , m_session(scopeOf(options))
+{
+    connect(&m_session, &Session::freshnessChanged, this, &SurveyCommand::awaitListing);
+    connect(&m_session, &Session::updated, this, &SurveyCommand::awaitLeases);
+    connect(&m_session, &Session::ticked, this, &SurveyCommand::awaitLeases);
+}
+
+void SurveyCommand::start()
+{
+    m_session.start();
+}
+
+void SurveyCommand::surveyFailed(const Error &error)
+{
+    fail(error);
+}
+
+void SurveyCommand::awaitListing()
+{
+    if (m_isListed)
+        return;
+    const LiveStatus &status = m_session.status();
+    if (status.freshness == Session::Freshness::Connecting && status.error) {
+        m_isListed = true;
+        surveyFailed(*status.error);
+    } else if (m_session.isComplete()
+               && (status.freshness == Session::Freshness::Live || status.error)) {
+        m_isListed = true;
+        surveyed();
+    }
+}
+
+Rows SurveyCommand::selectedRows() const
+{
+    Rows rows = m_session.rows();
+    rows.removeIf([this](const Row &row) { return !isSelected(*row.instance, m_options); });
+    return rows;
+}
+
+void SurveyCommand::checkLeases(std::function<void()> next, RowTest needsCheck)
+{
+    m_afterLeases = std::move(next);
+    m_needsCheck = std::move(needsCheck);
+    m_fewestUnchecked = std::numeric_limits<qsizetype>::max();
+    m_totalLimit.setRemainingTime(1min);
+    awaitLeases();
+}
+
+void SurveyCommand::awaitLeases()
+{
+    constexpr qsizetype maxUrgent = 50;
+    if (!m_afterLeases)
+        return;
+    QList<InstanceId> unchecked;
+    const Rows rows = selectedRows();
+    for (const Row &row : rows) {
+        if (row.isUnchecked && (!m_needsCheck || m_needsCheck(row)))
+            unchecked.append(row.instance->id());
+    }
+    if (unchecked.size() < m_fewestUnchecked) {
+        m_fewestUnchecked = unchecked.size();
+        m_progressLimit.setRemainingTime(m_options.connection.deadline);
+        if (rows.size() < m_session.rows().size() || m_needsCheck)
+            m_session.setOnScreen(unchecked.mid(0, maxUrgent));
+    }
+    if (unchecked.isEmpty() || m_progressLimit.hasExpired() || m_totalLimit.hasExpired()
+        || m_session.freshness() == Session::Freshness::Stale)
+        std::exchange(m_afterLeases, {})();
+}
+
+bool SurveyCommand::reportGaps() const
+{
+    QStringList errors = m_session.errors();
+    if (const auto &error = m_session.status().error)
+        errors.append(tr("The results may be out of date. %1").arg(error->message()));
+    const QStringList lines = errors + m_session.registries().gaps();
+    for (const QString &line : lines)
+        complain(line);
+    return errors.isEmpty();
+}
+
+void SurveyCommand::reportNothingFound() const
+{
+    const QString where = m_options.connection.toString();
+    complain(m_options.name().isEmpty()
+                 ? tr("No service is registered on %1.").arg(where)
+                 : tr("No service named %1 is registered on %2.").arg(m_options.name(), where));
+}
+
+} // namespace EtcdRegistry::Cli

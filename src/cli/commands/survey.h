@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cli/commands/command.h"
+#include "model/session/session.h"
+
+#include <QDeadlineTimer>
+
+namespace EtcdRegistry::Cli {
+
+/// The connection with which a RegistryList shows the registries that the command covers.
+ConnectionString scopeOf(const Options &options);
+/// Whether the command's NAME and namespace select it.
+bool isSelected(const Instance &instance, const Options &options);
+bool isSelected(const ServiceId &service, const Options &options);
+
+/// Base class of the commands that take one look at what the window would show.
+class SurveyCommand : public Command
+{
+    Q_OBJECT
+public:
+    explicit SurveyCommand(const Options &options);
+    void start() override;
+
+protected:
+    using RowTest = std::function<bool(const Row &)>;
+
+    virtual void surveyed() = 0;                   ///< all registries are listed
+    virtual void surveyFailed(const Error &error); ///< none could be; fails the command
+
+    Rows selectedRows() const;
+    /// Calls `next` when the leases of these rows are checked, by default of all selected rows; or
+    /// when checking makes no progress within the connection's deadline, or has taken a minute.
+    void checkLeases(std::function<void()> next, RowTest needsCheck = {});
+    /// Reports on stderr what is missing or out of date. Returns false if that is due to an error.
+    bool reportGaps() const;
+    void reportNothingFound() const;
+
+    Session m_session;
+
+private:
+    void awaitListing();
+    void awaitLeases();
+
+    bool m_isListed = false;
+    std::function<void()> m_afterLeases;
+    RowTest m_needsCheck;
+    qsizetype m_fewestUnchecked = 0;
+    QDeadlineTimer m_progressLimit;
+    QDeadlineTimer m_totalLimit;
+};
+
+} // namespace EtcdRegistry::Cli

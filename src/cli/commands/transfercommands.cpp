@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: MIT
+#include "cli/commands/transfercommands.h"
+
+#include "base/continuation.h"
+#include "base/plaintext.h"
+#include "cli/commands/transfer.h"
+#include "cli/output/output.h"
+#include "cli/output/registrationreporter.h"
+#include "model/join/copyas.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry::Cli {
+
+static void tellWhatIsLeftOut(const QList<Instance> &instances)
+{
+    const auto broken =
+        std::ranges::count(instances, Instance::Problem::NotAnObject, &Instance::problem);
+    const auto all = instances.size() - std::ranges::count_if(instances, isWhole);
+    if (broken > 0) {
+        complain(broken == 1 ? ExportCommand::tr("Skipped 1 invalid value.")
+                             : ExportCommand::tr("Skipped %n invalid values.", {}, int(broken)));
+    }
+    if (all > broken) {
+        complain(all - broken == 1 ? ExportCommand::tr("Skipped 1 key that is not valid UTF-8.")
+                                   : ExportCommand::tr("Skipped %n keys that are not valid UTF-8.",
+                                                       {}, int(all - broken)));
+    }
+}
+
+/// v3's leases are known to the leader only.
+static void tellUnknownTtls(const Snapshot &snapshot, const ConnectionString &connection)
+{
+    const auto isUnknown = [](const Instance &each) { return each.hasTtl && !each.ttl; };
+    if (std::ranges::any_of(snapshot.instances, isUnknown)) {
+        complain(
+            ExportCommand::tr("TTLs could not be read. Using the connection's TTL, %1 s, instead.")
+                .arg(std::chrono::ceil<std::chrono::seconds>(connection.ttl).count()));
+    }
+}
+
+QByteArray exportLines(const Snapshot &snapshot, const ConnectionString &connection)
+{
+    tellWhatIsLeftOut(snapshot.instances);
+    tellUnknownTtls(snapshot, connection);
+    QList<Instance> instances = snapshot.instances;
+    for (Instance &instance : instances) {
+        if (instance.hasTtl)
+            instance.ttl = ttlOf(instance, connection);
+    }
+    return toLines(instances, connection);
+}
+
+void ExportCommand::start()
+{
+    m_registry.listWithTtls(m_options.name())
+        | then(this, [this](const Result<Snapshot> &snapshot) {
+              if (!snapshot)
+                  return fail(snapshot.error());
+              const QByteArray lines = exportLines(*snapshot, m_options.connection);
+              if (!lines.isEmpty())
+                  finishWith(lines);
+              else if (!snapshot->instances.isEmpty()) // and all were left out
+                  finish(NothingFound);
+              else
+                  finishEmpty({});
+          });
+}
+
+void WriteCommand::start()
+{
+    warnAbout(m_options.services);
+    for (qsizetype i = 0; i < std::min(writesAtOnce, m_options.services.size()); ++i)
+        writeNext();
+}
+
+void WriteCommand::writeNext()
+{
+    const Service &service = m_options.services[m_next++];
+    m_registry.write(service)
+        | then(this, [this, name = service.name](const Result<Registry::WrittenOnce> &written) {
+              if (isEnding())
+                  return;
+              if (!written) {
+                  complain(
+                      tr("Wrote %1 of %2 keys.").arg(m_written).arg(m_options.services.size()));
+                  return fail(written.error());
+              }
+              if (written->replaced)
+                  complain(RegistrationReporter::replacedText(name, *written->replaced));
+              if (!print(plainText(written->key).toUtf8() + '\n'))
+                  return finish(Failed);
+              const qsizetype all = m_options.services.size();
+              tellProgress(++m_written, all);
+              if (m_written == all)
+                  finish(Done);
+              else if (m_next < all)
+                  writeNext();
+          });
+}
+
+void CopyAsCommand::start()
+{
+    m_registry.listWithTtls(m_options.name())
+        | then(this, [this](const Result<Snapshot> &snapshot) {
+              if (!snapshot)
+                  return fail(snapshot.error());
+              tellUnknownTtls(*snapshot, m_options.connection);
+              const QList<CopyFormat> formats = copyFormats();
+              const auto format = std::ranges::find(formats, m_options.format, &CopyFormat::name);
+              QByteArray text;
+              int without = 0;
+              for (const Instance &instance : snapshot->instances) {
+                  if (!m_options.url.isEmpty() && instance.url != m_options.url)
+                      continue;
+                  const QString command = format->text(instance, m_options.connection);
+                  text += command.toUtf8();
+                  without += command.isEmpty();
+              }
+              if (without > 0) {
+                  complain(without == 1 ? tr("Skipped 1 instance that this format can't express: "
+                                             "it is broken, needs the other etcd API, or has a key "
+                                             "or name that can't be passed as an argument.")
+                                        : tr("Skipped %n instances that this format can't express: "
+                                             "they are broken, need the other etcd API, or have "
+                                             "keys or names that can't be passed as arguments.",
+                                             {}, without));
+              }
+              if (!text.isEmpty())
+                  finishWith(text);
+              else if (without > 0)
+                  finish(NothingFound);
+              else
+                  finishEmpty(snapshot->instances);
+          });
+}
+
+} // namespace EtcdRegistry::Cli

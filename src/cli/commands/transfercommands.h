@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cli/commands/command.h"
+
+namespace EtcdRegistry::Cli {
+
+/// toLines() with the granted TTLs. Reports on stderr what is left out or guessed.
+QByteArray exportLines(const Snapshot &snapshot, const ConnectionString &connection);
+
+/// The command `export [NAME]`: prints instances in a format that `import` reads.
+class ExportCommand : public Command
+{
+    Q_OBJECT
+public:
+    using Command::Command;
+    void start() override;
+};
+
+/// The command `import FILE --write-only`: writes the services of the file once, and ends.
+class WriteCommand : public Command
+{
+    Q_OBJECT
+public:
+    using Command::Command;
+    void start() override;
+
+private:
+    void writeNext();
+
+    qsizetype m_next = 0;
+    qsizetype m_written = 0;
+};
+
+/// The command `copy-as FORMAT NAME`: prints commands that register the instances of a service
+/// again.
+class CopyAsCommand : public Command
+{
+    Q_OBJECT
+public:
+    using Command::Command;
+    void start() override;
+};
+
+} // namespace EtcdRegistry::Cli

@@ -1,0 +1,268 @@
+// SPDX-License-Identifier: MIT
+#include "cli/commands/watchcommand.h"
+
+#include "base/json.h"
+#include "base/plaintext.h"
+#include "cli/commands/survey.h"
+#include "cli/output/output.h"
+#include "cli/output/table.h"
+#include "layout/layouts.h"
+#include "layout/semantics.h"
+#include "model/base/documentdifference.h"
+#include "model/rows/registrytitles.h"
+#include "process/terminationsignals.h"
+
+#include <QDateTime>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace EtcdRegistry::Cli {
+
+constexpr auto uncheckedPatience = 10s;
+
+static QString eventOf(Change::Kind kind)
+{
+    switch (kind) {
+    case Change::Kind::Joined:
+        return u"joined"_s;
+    case Change::Kind::Changed:
+        return u"changed"_s;
+    case Change::Kind::Left:
+        return u"left"_s;
+    case Change::Kind::Expired:
+        return u"expired"_s;
+    case Change::Kind::Gone:
+        return u"gone"_s;
+    case Change::Kind::Renewed:
+    case Change::Kind::DeadlineRead:
+    case Change::Kind::Forgotten:
+        break;
+    }
+    return {};
+}
+
+WatchCommand::WatchCommand(const Options &options)
+    : Command(options)
+    , m_live(scopeOf(options))
+    , m_registries(scopeOf(options), m_live)
+{
+    connect(&m_live, &LiveCluster::began, this, &WatchCommand::begin);
+    connect(&m_live, &LiveCluster::changed, this, &WatchCommand::apply);
+    connect(&m_live, &LiveCluster::deadlinesRead, this,
+            [this](RegistryId registry, auto at) { m_looked.insert(registry, at); });
+    connect(&m_registries, &RegistryList::changed, this, [this] {
+        m_hasListedAll |= m_begun && m_registries.isComplete();
+        tellStatus(m_registries.status());
+        reportGaps();
+    });
+    connect(&m_live, &LiveCluster::happened, this,
+            [this](RegistryId registry, const LiveEvent &event) {
+                if (registry == m_registries.shown().value(0)) // all report the same
+                    tellEvent(event);
+            });
+    connect(&m_lateTimer, &QTimer::timeout, this, &WatchCommand::tellLate);
+}
+
+void WatchCommand::start()
+{
+    auto *termination = new TerminationSignals(this);
+    connect(termination, &TerminationSignals::received, this,
+            [this] { finish(m_options.until.isEmpty() ? Done : NothingFound); });
+    if (m_options.lasts)
+        QTimer::singleShot(*m_options.lasts, this, &WatchCommand::end);
+    m_registries.start({});
+}
+
+/// The time of --for is over, and the event of --until, if there is one, has not happened.
+void WatchCommand::end()
+{
+    if (m_begun)
+        return finish(m_options.until.isEmpty() ? Done : NothingFound);
+    if (!m_complained)
+        complain(tr("%1 has not responded yet.").arg(m_options.connection.toString()));
+    finish(Failed);
+}
+
+bool WatchCommand::isWanted(const Instance &instance) const
+{
+    if (!isSelected(instance, m_options))
+        return false;
+    // Nobody can use what is no document: see lookup.
+    return m_options.until != "joined"_L1 || instance.problem != Instance::Problem::NotAnObject;
+}
+
+void WatchCommand::begin(RegistryId registry, const QList<LiveInstance> &instances)
+{
+    m_begun = true;
+    if (m_options.verbose) {
+        const QString prefix =
+            layoutOf(registry).prefix(m_options.connection.nameSpace, m_options.name());
+        complain(tr("Watching %1 on %2.")
+                     .arg(prefix.isEmpty() ? registry.layout() : prefix,
+                          m_options.connection.toString()));
+    }
+    for (const LiveInstance &live : instances) {
+        if (!isWanted(*live.instance))
+            continue;
+        m_instances.insert(live.instance->id(), live);
+        if (m_hasListedAll || m_options.until == "joined"_L1)
+            tell(u"joined"_s, *live.instance);
+    }
+    m_uncheckedNotice.setRemainingTime(uncheckedPatience);
+    lookAtLeases();
+    m_lateTimer.start(200ms);
+}
+
+void WatchCommand::apply(const QList<Change> &changes)
+{
+    bool other = false;
+    for (const Change &change : changes) {
+        const Instance &instance = *change.live.instance;
+        if (!isWanted(instance))
+            continue;
+        if (isGone(change.kind)) {
+            m_instances.remove(instance.id());
+            m_late.remove(instance.id());
+        } else {
+            m_instances.insert(instance.id(), change.live);
+        }
+        if (!isNews(change.kind))
+            continue;
+        other = true;
+        tell(eventOf(change.kind), instance, &change);
+    }
+    if (other)
+        lookAtLeases();
+}
+
+/// The leases of one service come first, in case the budget does not cover the whole cluster.
+void WatchCommand::lookAtLeases()
+{
+    constexpr qsizetype maxUrgent = 100;
+    if (!m_options.name().isEmpty())
+        m_live.setOnScreen(m_instances.size() > maxUrgent ? QList<InstanceId>()
+                                                          : m_instances.keys());
+}
+
+void WatchCommand::tellLate()
+{
+    qsizetype unchecked = 0;
+    for (auto live = m_instances.cbegin(); live != m_instances.cend(); ++live) {
+        const InstanceId &id = live.key();
+        const auto due = beatDue(*live);
+        unchecked += live->isUnchecked;
+        if (!due || lookedAt(*live->instance, m_looked.value(id.registry)) < *due) {
+            m_late.remove(id);
+        } else if (!m_late.contains(id)) {
+            m_late.insert(id);
+            tell(u"late"_s, *live->instance);
+        }
+    }
+    if (unchecked == 0 || m_freshness != LiveStatus::Freshness::Live) {
+        m_uncheckedNotice.setRemainingTime(uncheckedPatience);
+    } else if (m_uncheckedNotice.hasExpired()) {
+        m_uncheckedNotice.setRemainingTime(5min);
+        complain(tr("The leases of %1 of %2 instances are currently unchecked, so these instances "
+                    "may expire without being reported as late.")
+                     .arg(unchecked)
+                     .arg(m_instances.size()));
+    }
+}
+
+void WatchCommand::reportGaps()
+{
+    const QStringList before =
+        std::exchange(m_reportedGaps, m_registries.errors() + m_registries.gaps());
+    for (const QString &gap : std::as_const(m_reportedGaps)) {
+        if (!before.contains(gap))
+            complain(gap);
+    }
+}
+
+void WatchCommand::tellStatus(const LiveStatus &status)
+{
+    using Freshness = LiveStatus::Freshness;
+    const Freshness before = std::exchange(m_freshness, status.freshness);
+    if (status.freshness == Freshness::Live && before == Freshness::Stale)
+        complain(tr("Reconnected to %1.").arg(status.endpoint));
+    if (!status.error)
+        return;
+    if (status.freshness == Freshness::Connecting && !status.error->retryable())
+        return fail(*status.error);
+    const bool isTold = before == Freshness::Connecting && m_complained;
+    if (status.freshness == before && (before != Freshness::Connecting || isTold))
+        return;
+    if (status.freshness == Freshness::Stale || status.freshness == Freshness::Connecting)
+        complain(status.error->message() + u' ' + tr("Retrying."));
+    m_complained = true;
+}
+
+void WatchCommand::tellEvent(const LiveEvent &event)
+{
+    switch (event.kind) {
+    case LiveEvent::Kind::HeldBack:
+        return complain(tr("Polling every 2 s: watch events are not arriving, possibly because a "
+                           "proxy buffers them."));
+    case LiveEvent::Kind::Streaming:
+        return complain(tr("Receiving watch events again from %1.").arg(event.endpoint));
+    case LiveEvent::Kind::Replaced:
+        return complain(
+            tr("A new cluster is running at the same addresses. All instances were reloaded."));
+    default:
+        return;
+    }
+}
+
+/// True if this is the event of --until. "gone" counts as both left and expired: it is one of them.
+bool WatchCommand::ends(const QString &event) const
+{
+    const QString &until = m_options.until;
+    return event == until || (event == "gone"_L1 && (until == "left"_L1 || until == "expired"_L1));
+}
+
+void WatchCommand::tell(const QString &event, const Instance &instance, const Change *change)
+{
+    if (isEnding())
+        return;
+    using Output = Options::Output;
+    const QString time = QDateTime::currentDateTime().toString(Qt::ISODateWithMs);
+    const Instance *before =
+        change && change->kind == Change::Kind::Changed ? change->before.get() : nullptr;
+    QByteArray line;
+    if (m_options.output == Output::Json || m_options.output == Output::JsonLines) {
+        Json::Fields fields{{u"time"_s, Json::quoted(time)},
+                            {u"event"_s, Json::quoted(event)},
+                            {u"namespace"_s, Json::quoted(instance.nameSpace)},
+                            {u"name"_s, Json::quoted(instance.service)},
+                            {u"url"_s, Json::quoted(instance.url)},
+                            {u"key"_s, Json::quoted(instance.key)},
+                            {u"document"_s, documentJson(instance)}};
+        if (m_options.allLayouts)
+            fields.insert(2, {u"layout"_s, Json::quoted(instance.registry.layout())});
+        if (before)
+            fields.append({u"before"_s, documentJson(*before)});
+        if (change && change->away)
+            fields.append({u"awayMs"_s, QByteArray::number(qint64(change->away->count()))});
+        line = plainJson(Json::object(fields));
+    } else if (m_options.output == Output::Names) {
+        line = plainText(instance.service).toUtf8();
+    } else if (before && !ends(event) && isNoise(*before, instance)) {
+        return;
+    } else {
+        const QString path = servicePath({m_options.allLayouts ? instance.registry : RegistryId(),
+                                          instance.nameSpace, instance.service});
+        QStringList parts{time, event.leftJustified(7), path, instance.url};
+        if (before)
+            parts += differenceText(instanceDifference(*before, instance));
+        if (change && change->away)
+            parts += tr("(back after %1 s)").arg(double(change->away->count()) / 1000, 0, 'f', 1);
+        line = plainText(parts.join(u"  "_s)).toUtf8();
+    }
+    if (!print(m_options.output == Output::Names ? names(line + '\n', m_options) : line + '\n'))
+        finish(Failed);
+    else if (!hasReader() || ends(event))
+        finish(Done);
+}
+
+} // namespace EtcdRegistry::Cli

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cli/commands/command.h"
+#include "live/livecluster.h"
+#include "model/session/registrylist.h"
+
+#include <QHash>
+#include <QSet>
+#include <QTimer>
+
+namespace EtcdRegistry::Cli {
+
+/// The command `watch [NAME]`: prints a line for each change, until a signal, for a time, or until
+/// a given event.
+class WatchCommand : public Command
+{
+    Q_OBJECT
+public:
+    explicit WatchCommand(const Options &options);
+    void start() override;
+
+private:
+    void begin(RegistryId registry, const QList<LiveInstance> &instances);
+    void apply(const QList<Change> &changes);
+    void tellLate();
+    void tellStatus(const LiveStatus &status);
+    void reportGaps();
+    void tellEvent(const LiveEvent &event);
+    void end();
+    void tell(const QString &event, const Instance &instance, const Change *change = nullptr);
+    bool ends(const QString &event) const;
+    bool isWanted(const Instance &instance) const;
+    void lookAtLeases();
+
+    LiveCluster m_live;
+    RegistryList m_registries;
+    QTimer m_lateTimer;
+    QHash<InstanceId, LiveInstance> m_instances; ///< those that the user asked for
+    QSet<InstanceId> m_late;                     ///< instances that were told to be late
+    QHash<RegistryId, Instance::Clock::time_point> m_looked;
+    QStringList m_reportedGaps;
+    QDeadlineTimer m_uncheckedNotice; ///< until leases that stay unchecked are reported
+    LiveStatus::Freshness m_freshness = LiveStatus::Freshness::Connecting;
+    bool m_begun = false;
+    bool m_hasListedAll = false;
+    bool m_complained = false; ///< the user was told why nobody answers
+};
+
+} // namespace EtcdRegistry::Cli

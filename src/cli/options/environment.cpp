@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: MIT
+#include "cli/options/environment.h"
+
+#include "base/continuation.h"
+#include "base/readonlyspelling.h"
+#include "http/tlsfiles.h"
+#include "model/connections/etcdctlvariables.h"
+#include "model/connections/keychain.h"
+#include "model/connections/profiles.h"
+
+#include <QCoreApplication>
+#include <QEventLoop>
+#include <QFile>
+#include <QProcessEnvironment>
+#include <QRegularExpression>
+
+#include <unistd.h>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry::Cli {
+namespace {
+
+struct CommandLineText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::CommandLine)
+};
+
+struct Source
+{
+    QString name;
+    QString text;
+};
+
+Error wrong(const QString &detail)
+{
+    return {.code = Error::Code::InvalidArgument, .detail = detail};
+}
+
+Result<Source> savedConnection(const QString &name)
+{
+    Profiles profiles;
+    if (const QString fault = profiles.load(); !fault.isEmpty())
+        return wrong(fault);
+    if (const auto profile = profiles.find(name))
+        return Source{u"--profile"_s, profile->connection};
+    QStringList names;
+    for (const Profile &profile : profiles.all())
+        names.append(profile.name);
+    return wrong(names.isEmpty() ? CommandLineText::tr("No saved connection is named %1.").arg(name)
+                                 : CommandLineText::tr(
+                                       "No saved connection is named %1. Saved connections: %2.")
+                                       .arg(name, names.join(u", "_s)));
+}
+
+/// The option or variable that names the cluster, with its text; the default if there is none.
+Result<Source> chosen(const ConnectionOptions &options)
+{
+    if (options.etcd && options.profile)
+        return wrong(CommandLineText::tr("Use either --etcd or --profile, not both."));
+    if (options.profile)
+        return savedConnection(*options.profile);
+    if (options.etcd)
+        return Source{u"--etcd"_s, *options.etcd};
+    for (const char *name : {"ETCD_REGISTRY", "ETCDCTL_ENDPOINTS"}) {
+        if (const QString text = qEnvironmentVariable(name); !text.isEmpty())
+            return Source{QString::fromLatin1(name), text};
+    }
+    return Source{u"--etcd"_s, u"127.0.0.1:4001"_s};
+}
+
+Result<ConnectionString> parse(const Source &source, const EtcdctlVariables &variables)
+{
+    const auto connection = variables.parse(source.text);
+    if (connection)
+        return connection;
+    Error error = connection.error();
+    error.detail = source.name + u": "_s + error.message();
+    return error;
+}
+
+/// Asks for a secret on the terminal, without echo. Null if there is no terminal.
+QString typed(const QString &question)
+{
+    // Shell completion has a terminal too, but hides standard error, and so the question: it
+    // must not wait for an answer.
+    if (!isatty(STDIN_FILENO) || !isatty(STDERR_FILENO))
+        return {};
+    const char *answer = getpass(qPrintable(question));
+    return answer ? QString::fromLocal8Bit(answer) : QString();
+}
+
+/// The secret of a saved connection; null: it has none. Waits for the keychain.
+QString kept(const std::optional<QString> &profile, Credentials::Secret secret)
+{
+    if (!profile)
+        return {};
+    const QFuture<QString> found = Keychain::read(*profile, secret);
+    QEventLoop loop;
+    found | then(&loop, [&loop](const QString &) { loop.quit(); });
+    loop.exec();
+    return found.result();
+}
+
+/// The first line of the file.
+Result<QString> passwordIn(const QString &path)
+{
+    QFile file(path);
+    if (!file.open(QFile::ReadOnly))
+        return wrong(u"--password-file: "_s + path + u": "_s + file.errorString());
+    QByteArray line = file.readLine();
+    while (line.endsWith('\n') || line.endsWith('\r'))
+        line.chop(1);
+    return QString::fromUtf8(line);
+}
+
+/// The password of the connection's user; null: there is none.
+Result<QString> findPassword(ConnectionString &connection, const ConnectionOptions &options,
+                             EtcdctlVariables &variables)
+{
+    if (options.passwordFile)
+        return passwordIn(*options.passwordFile);
+    if (connection.credentials)
+        return connection.credentials->ask(Credentials::Secret::Password).result();
+    if (connection.user.isEmpty())
+        return QString();
+    const QString ofEtcdctl = variables.takePassword();
+    QString password = qEnvironmentVariable("ETCD_REGISTRY_PASSWORD");
+    if (password.isNull())
+        password = ofEtcdctl;
+    if (password.isNull())
+        password = kept(options.profile, Credentials::Secret::Password);
+    if (password.isNull())
+        password = typed(CommandLineText::tr("Password for %1: ").arg(connection.user));
+    if (password.isNull()) {
+        connection.warnings +=
+            CommandLineText::tr(
+                "No password was given for %1: set ETCD_REGISTRY_PASSWORD or use --password-file.")
+                .arg(connection.user);
+    }
+    return password;
+}
+
+/// The passphrase of the client certificate's key; null: it needs none, or none is known.
+QString findPassphrase(const ConnectionString &connection, const ConnectionOptions &options)
+{
+    if (!wantsPassphrase(connection))
+        return {};
+    QString passphrase = qEnvironmentVariable("ETCD_REGISTRY_PASSPHRASE");
+    if (passphrase.isNull())
+        passphrase = kept(options.profile, Credentials::Secret::Passphrase);
+    const QString &file = connection.keyFile.isEmpty() ? connection.certFile : connection.keyFile;
+    return passphrase.isNull() ? typed(CommandLineText::tr("Passphrase for %1: ").arg(file))
+                               : passphrase;
+}
+
+/// Fails if a variable asks for a guard that the connection does not have.
+Result<void> checkGuardVariables(const ConnectionString &connection, const QStringList &unused)
+{
+    for (const QString &name : unused) {
+        if (EtcdctlVariables::isCertificate(name) && connection.isPlain())
+            return wrong(
+                CommandLineText::tr(
+                    "%1 needs https: write https:// before the host, or unset the variable.")
+                    .arg(name));
+    }
+    static const QRegularExpression ours(u"^(?:ETCD_REGISTRY|ETCDCTL)_(.+)"_s);
+    static const QRegularExpression off(u"^(|0|false)$"_s,
+                                        QRegularExpression::CaseInsensitiveOption);
+    const auto environment = QProcessEnvironment::systemEnvironment();
+    const QStringList names = environment.keys();
+    for (const QString &name : names) {
+        if (!connection.readOnly && resemblesReadOnly(ours.match(name).captured(1))
+            && !environment.value(name).contains(off))
+            return wrong(CommandLineText::tr("%1 is not supported: add the option readonly=true to "
+                                             "the connection string, or unset the variable.")
+                             .arg(name));
+    }
+    return {};
+}
+
+} // namespace
+
+Result<ConnectionString> connectionFrom(const ConnectionOptions &options)
+{
+    // A saved connection says all by itself.
+    EtcdctlVariables variables =
+        options.profile ? EtcdctlVariables() : EtcdctlVariables::ofEnvironment();
+    const Result<Source> source = chosen(options);
+    if (!source)
+        return source.error();
+    const auto known = parse(*source, variables);
+    if (!known)
+        return known;
+    ConnectionString connection = *known;
+    if (connection.credentials && options.etcd && isatty(STDERR_FILENO)) { // for people
+        connection.warnings +=
+            CommandLineText::tr("The password is visible in the process list. Set "
+                                "ETCD_REGISTRY_PASSWORD instead, or use --password-file.");
+    }
+    variables.complete(connection);
+    if (const Result<void> guarded = checkGuardVariables(connection, variables.left()); !guarded)
+        return guarded.error();
+    if (connection.certFile.isEmpty() != connection.keyFile.isEmpty()
+        && !isPkcs12(connection.certFile))
+        return wrong(CommandLineText::tr("ETCDCTL_CERT and ETCDCTL_KEY must be set together."));
+    const Result<QString> password = findPassword(connection, options, variables);
+    if (!password)
+        return password.error();
+    const QString passphrase = findPassphrase(connection, options);
+    if (!password->isNull() || !passphrase.isNull())
+        connection.credentials = std::make_shared<KnownSecrets>(*password, passphrase);
+    // No program that this one starts is to have them.
+    for (const char *name :
+         {"ETCD_REGISTRY_PASSWORD", "ETCD_REGISTRY_PASSPHRASE", "ETCDCTL_PASSWORD", "ETCDCTL_USER"})
+        qunsetenv(name);
+    static const QRegularExpression secret(u":(?!//)[^/,@?\\s]*@"_s);
+    for (const char *name : {"ETCD_REGISTRY", "ETCDCTL_ENDPOINTS"}) {
+        if (const QString text = qEnvironmentVariable(name); text.contains(secret))
+            qputenv(name, QString(text).replace(secret, u"@"_s).toLocal8Bit());
+    }
+    for (const QString &name : variables.left())
+        connection.warnings += CommandLineText::tr("%1 is set but ignored.").arg(name);
+    return connection;
+}
+
+} // namespace EtcdRegistry::Cli

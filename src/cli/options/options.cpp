@@ -1,0 +1,470 @@
+// SPDX-License-Identifier: MIT
+#include "cli/options/options.h"
+
+#include "base/json.h"
+#include "cli/options/environment.h"
+#include "cli/usage/commandtable.h"
+#include "cli/usage/help.h"
+#include "cli/usage/unknowncommand.h"
+#include "layout/documentfields.h"
+#include "layout/layouts.h"
+
+#include <QCommandLineParser>
+#include <QCoreApplication>
+#include <QFile>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <cstdio>
+#include <limits>
+#include <optional>
+
+#include <unistd.h>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace EtcdRegistry::Cli {
+namespace {
+
+constexpr int lastPort = 65535;
+
+class CommandLine
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::CommandLine)
+public:
+    std::variant<Options, Message> parse(QStringList arguments)
+    {
+        if (const qsizetype dashes = arguments.indexOf(u"--"_s); dashes >= 0) {
+            m_result.program = arguments.mid(dashes + 1);
+            arguments.resize(dashes);
+            if (m_result.program.isEmpty())
+                fail(tr("A command is missing after --."));
+        }
+        addOptions();
+        const bool understood = m_parser.parse(arguments);
+        QStringList words = m_parser.positionalArguments();
+        if (isNameBehindDashes(words))
+            words += std::exchange(m_result.program, {});
+        const bool asksForHelp = words.value(0) == "help"_L1;
+        const CommandInfo *command = findCommand(words.value(asksForHelp ? 1 : 0));
+        if (m_parser.isSet(u"version"_s))
+            return Message{Done, u"etcd-registry " ETCD_REGISTRY_VERSION "\n"_s};
+        if (m_parser.isSet(u"help"_s) || (asksForHelp && (command || words.size() == 1)))
+            return Message{Done, helpText(command)};
+        if (understood && words == QStringList{u"manual"_s})
+            return Message{Done, manualPage()};
+        if (understood && words.value(0) == "completion"_L1 && readCommand(words))
+            return Message{Done, completionScript(m_result.format)};
+        const bool isOffline = words.value(0) == "profiles"_L1 || words.value(0) == "layouts"_L1;
+        if (understood && isOffline && readCommand(words) && readOutput())
+            return m_result;
+        // An unknown command explains its unknown options.
+        if (!understood && (words.isEmpty() || std::ranges::any_of(words, findCommand)))
+            fail(m_parser.errorText());
+        else if (readCommand(words) && readOutput() && readNumbers() && readConnection())
+            readServices();
+        if (m_error.isEmpty())
+            return m_result;
+        return Message{WrongUsage, m_error};
+    }
+
+private:
+    bool fail(const QString &reason)
+    {
+        m_error = usageError(reason, m_result.command).text;
+        return false;
+    }
+
+    /// Whether what follows -- is a name, which scripts write there as it may begin with a dash.
+    /// Only join runs commands.
+    bool isNameBehindDashes(const QStringList &words) const
+    {
+        const CommandInfo *command = findCommand(words.value(0));
+        const bool lacksName =
+            command && command->most > 0 && words.size() <= std::max(command->least, 1);
+        return (!command || command->name != "join"_L1)
+               && (lacksName || m_result.program.value(0).startsWith(u'-'));
+    }
+
+    void addOptions()
+    {
+        for (const OptionInfo &option : optionTable()) {
+            QStringList names{option.name};
+            if (!option.letter.isEmpty())
+                names.prepend(option.letter);
+            m_parser.addOption({names, option.text, option.value, option.preset});
+        }
+    }
+
+    QString value(const QString &option) const { return m_parser.value(option); }
+
+    bool readCommand(const QStringList &words)
+    {
+        QStringList names;
+        for (const CommandInfo &command : commandTable())
+            names += command.name;
+        if (words.isEmpty())
+            return fail(tr("A command is missing: %1.").arg(names.join(u", "_s)));
+        const CommandInfo *command = findCommand(words[0]);
+        if (!command || words[0] == "help"_L1)
+            return fail(unknownCommandText(words.value(command ? 1 : 0)));
+        m_result.command = command->name;
+        m_result.arguments = words.mid(1);
+        if (m_result.arguments.size() < command->least)
+            return fail(tr("%1 needs %2.").arg(words[0], command->arguments));
+        // As of a variable that is not set: nobody means all services, or all URLs, by that.
+        if (m_result.arguments.contains(QString()))
+            return fail(tr("An argument is empty: omit it or give a value."));
+        const auto isAddress = [](const QString &word) { return word.contains("://"_L1); };
+        if (std::ranges::any_of(m_result.arguments, isAddress))
+            return fail(tr("Unexpected URL argument. Pass a connection string with --etcd."));
+        if (m_result.arguments.size() > command->most) {
+            return fail(tr("Unexpected argument %1. Quote a name that contains spaces.")
+                            .arg(m_result.arguments[command->most]));
+        }
+        const QList<OptionInfo> known = optionsOf(command);
+        for (const QString &name : m_parser.optionNames()) {
+            const auto option = std::ranges::find_if(known, [&](const OptionInfo &option) {
+                return option.name == name || option.letter == name;
+            });
+            if (option == known.end())
+                return fail(tr("%1 has no option %2.").arg(words[0], name));
+            if (!option->value.isEmpty() && option->name != "etcd"_L1
+                && m_parser.values(name).contains(QString()))
+                return fail(tr("--%1 is empty: omit it or give a value.").arg(option->name));
+        }
+        m_result.verbose = m_parser.isSet(u"verbose"_s);
+        m_result.yes = m_parser.isSet(u"yes"_s);
+        m_result.check = m_parser.isSet(u"check"_s);
+        m_result.writeOnly = m_parser.isSet(u"write-only"_s);
+        m_result.dryRun = m_parser.isSet(u"dry-run"_s);
+        m_result.url = value(u"url"_s);
+        if (!command->choices.isEmpty()) {
+            m_result.format = m_result.arguments.takeFirst();
+            if (!command->choices.contains(m_result.format)) {
+                return fail(tr("%1 must be one of %2, not %3.")
+                                .arg(command->arguments.section(u' ', 0, 0),
+                                     command->choices.join(u", "_s), m_result.format));
+            }
+        }
+        return command->name == "join"_L1 ? readProgram()
+               : command->name == "leave"_L1
+                   ? readLeave()
+                   : m_result.program.isEmpty()
+                         || fail(tr("%1 does not run a command: remove the arguments after --.")
+                                     .arg(words[0]));
+    }
+
+    bool readProgram()
+    {
+        const QString server = m_result.arguments.value(1);
+        if (server.isEmpty())
+            return true;
+        if (!server.endsWith(".js"_L1) || !m_result.program.isEmpty())
+            return fail(tr("Unexpected argument %1. Put a command after --, and quote a name that "
+                           "contains spaces.")
+                            .arg(server));
+        m_result.program = QStringList{u"node"_s, server};
+        return true;
+    }
+
+    bool readLeave()
+    {
+        if (m_result.name().isEmpty() && m_result.url.isEmpty()) {
+            return fail(tr("Select the instances to deregister with a service NAME or --url."));
+        }
+        return m_result.yes || isatty(STDIN_FILENO)
+               || fail(tr("Can't ask for confirmation without a terminal. Add --yes to deregister "
+                          "the instances."));
+    }
+
+    /// The index of an option's value among its choices, -1 if it has no value; nothing (and an
+    /// error) if it is none of them.
+    std::optional<qsizetype> choice(const QString &name)
+    {
+        const QString chosen = value(name);
+        const QStringList &choices = option(name).choices;
+        const qsizetype position = choices.indexOf(chosen);
+        if (position >= 0 || chosen.isEmpty())
+            return position;
+        fail(tr("--%1 must be one of %2, not %3.").arg(name, choices.join(u", "_s), chosen));
+        return {};
+    }
+
+    bool readOutput()
+    {
+        using Output = Options::Output;
+        constexpr Output outputs[] = {Output::Table, Output::Json, Output::JsonLines, Output::Names,
+                                      Output::Names};
+        const auto output = choice(u"output"_s);
+        const auto color = choice(u"color"_s);
+        if (!output || !color)
+            return false;
+        if (*output >= 0)
+            m_result.output = outputs[*output];
+        else if (m_parser.isSet(u"json"_s))
+            m_result.output = Output::Json;
+        else if (m_result.command == "list"_L1 && isatty(STDOUT_FILENO) && !m_result.verbose)
+            m_result.output = Output::Table; // for people; scripts get names
+        m_result.forShells = value(u"output"_s) == "names0"_L1;
+        // https://no-color.org: NO_COLOR counts whatever its value, unless it is empty
+        const bool automatic = isatty(STDOUT_FILENO) && qEnvironmentVariableIsEmpty("NO_COLOR")
+                               && qEnvironmentVariable("TERM") != "dumb"_L1;
+        m_result.color = *color == 1 || (*color == 0 && automatic);
+        return true;
+    }
+
+    bool readNumbers()
+    {
+        constexpr int most = std::numeric_limits<int>::max();
+        const auto count = number(u"count"_s, 1, m_result.command == "join"_L1 ? lastPort : most);
+        const auto wait = number(u"wait"_s, 0, most);
+        const auto slack = number(u"slack"_s, 0, most);
+        const auto lasts = duration(u"for"_s);
+        if (!count || !wait || !slack || !lasts || !choice(u"until"_s))
+            return false;
+        if (m_parser.isSet(u"for"_s))
+            m_result.lasts = *lasts;
+        m_result.until = value(u"until"_s);
+        m_result.count = *count;
+        m_result.wait = std::chrono::milliseconds(*wait);
+        m_result.slack = std::chrono::milliseconds(*slack);
+        return true;
+    }
+
+    bool readConnection()
+    {
+        const auto given = [this](const QString &option) {
+            return m_parser.isSet(option) ? std::optional(value(option)) : std::nullopt;
+        };
+        const auto connection = connectionFrom({.etcd = given(u"etcd"_s),
+                                                .profile = given(u"profile"_s),
+                                                .passwordFile = given(u"password-file"_s)});
+        if (!connection)
+            return fail(connection.error().detail);
+        m_result.connection = *connection;
+        return readLayout();
+    }
+
+    bool readLayout()
+    {
+        ConnectionString &connection = m_result.connection;
+        if (m_parser.isSet(u"layout"_s)) {
+            connection.layout = value(u"layout"_s);
+            connection.isNativeOnly =
+                m_result.command == "status"_L1 && connection.layout == "native"_L1;
+        }
+        if (m_parser.isSet(u"root"_s))
+            connection.root = value(u"root"_s);
+        if (connection.layout == "all"_L1 && !descriptionOf(connection))
+            return readAllLayouts();
+        if (!connection.root.isEmpty() && connection.layout == "native"_L1)
+            return fail(tr("--root needs a --layout other than native, whose key prefix is always "
+                           "services/."));
+        if (const Result<void> known = checkLayout(connection); !known)
+            return fail(known.error().detail);
+        const QStringList readers{u"copy-as"_s, u"doctor"_s, u"export"_s, u"list"_s,
+                                  u"lookup"_s,  u"status"_s, u"watch"_s};
+        const LayoutDescription *description = descriptionOf(connection);
+        m_result.mayUseV2 = description && !description->api && !connection.api
+                            && readers.contains(m_result.command);
+        connection = withLayout(connection);
+        if (description || m_result.command == "detect"_L1 || m_result.command == "status"_L1)
+            m_result.warnings += layoutFileErrors();
+        return true;
+    }
+
+    bool readAllLayouts()
+    {
+        const QStringList commands{u"status"_s, u"list"_s,   u"lookup"_s, u"watch"_s,
+                                   u"export"_s, u"doctor"_s, u"detect"_s, u"members"_s};
+        if (!commands.contains(m_result.command))
+            return fail(tr("%1 needs one layout. --layout all is for %2.")
+                            .arg(m_result.command, commands.join(u", "_s)));
+        if (m_parser.isSet(u"root"_s))
+            return fail(tr("--root can't be used with --layout all, which detects the roots."));
+        m_result.allLayouts = true;
+        m_result.connection.layout = ConnectionString().layout;
+        m_result.connection.root.clear();
+        m_result.warnings += layoutFileErrors();
+        return true;
+    }
+
+    /// The option's number, or nothing (and an error) if it is not from `first` to `last`.
+    std::optional<int> number(const QString &option, int first, int last)
+    {
+        bool ok = false;
+        const int number = value(option).toInt(&ok);
+        if (ok && number >= first && number <= last)
+            return number;
+        fail(tr("--%1 must be a number from %2 to %3.").arg(option).arg(first).arg(last));
+        return {};
+    }
+
+    /// The option's time, zero if it is not given; nothing (and an error) if it is no time.
+    std::optional<std::chrono::milliseconds> duration(const QString &option)
+    {
+        static const QRegularExpression pattern(u"^(\\d+(?:\\.\\d+)?)(ms|s|m|h)?$"_s);
+        if (value(option).isEmpty())
+            return 0ms;
+        const auto match = pattern.match(value(option));
+        const QString unit = match.captured(2);
+        const double milliseconds = match.captured(1).toDouble()
+                                    * (unit == "ms"_L1  ? 1
+                                       : unit == "m"_L1 ? 60e3
+                                       : unit == "h"_L1 ? 3600e3
+                                                        : 1e3);
+        if (match.hasMatch() && milliseconds < std::numeric_limits<int>::max())
+            return std::chrono::milliseconds(qint64(milliseconds));
+        fail(tr("--%1 must be a duration such as 500ms, 30s, 5m or 1h, not %2.")
+                 .arg(option, value(option)));
+        return {};
+    }
+
+    bool readServices()
+    {
+        Service preset;
+        preset.nameSpace = m_result.connection.nameSpace;
+        preset.ttl = m_result.connection.ttl;
+        preset.heartbeat = m_result.connection.heartbeat;
+        if (m_parser.isSet(u"let-go"_s))
+            preset.whenTaken = Service::WhenTaken::LetGo;
+        if (m_parser.isSet(u"no-take-over"_s))
+            preset.whenThere = WhenThere::Refuse;
+        return m_result.command == "join"_L1     ? readJoin(preset)
+               : m_result.command == "import"_L1 ? readImport(preset)
+               : m_result.command == "apply"_L1  ? readScenario()
+                                                 : true;
+    }
+
+    bool readScenario()
+    {
+        const auto text = contents(m_result.arguments[0]);
+        if (!text)
+            return false;
+        const auto parsed = Scenario::parse(*text, m_result.connection);
+        if (const auto *fault = std::get_if<Scenario::Fault>(&parsed))
+            return fail(m_result.arguments[0] + u": "_s + fault->message());
+        m_result.scenario = std::get<Scenario>(parsed);
+        return true;
+    }
+
+    bool readImport(Service preset)
+    {
+        const ConnectionString &connection = m_result.connection;
+        if (m_parser.isSet(u"layout"_s) || descriptionOf(connection)) {
+            preset.layout = connection.layout;
+            preset.root = connection.root;
+        }
+        const auto lines = contents(m_result.arguments[0]);
+        if (!lines)
+            return false;
+        m_result.importText = *lines;
+        m_result.importPreset = preset;
+        return true;
+    }
+
+    /// The contents of a file, or nothing (and an error); - is standard input.
+    std::optional<QByteArray> contents(const QString &path)
+    {
+        QFile file(path);
+        const bool opened =
+            path == "-"_L1 ? file.open(stdin, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly);
+        if (opened)
+            return file.readAll();
+        fail(tr("Can't read %1: %2.").arg(path, file.errorString()));
+        return {};
+    }
+
+    bool readJoin(Service service)
+    {
+        const auto port = number(u"port"_s, 0, lastPort);
+        if (!port)
+            return false;
+        const int count = m_result.count;
+        if (count > 1 && !m_result.program.isEmpty())
+            return fail(tr("--count can't be used with a command, which gets a single port."));
+        if (m_result.output != Options::Output::Default && !m_result.program.isEmpty())
+            return fail(tr("--output and --json can't be used with a command, which writes to "
+                           "stdout itself."));
+        if (count > 1 && *port == 0)
+            return fail(tr("--count needs --port, because each instance gets its own port."));
+        if (*port + count - 1 > lastPort)
+            return fail(tr("%1 consecutive ports starting at %2 would exceed port 65535.")
+                            .arg(count)
+                            .arg(*port));
+
+        service.name = m_result.name();
+        service.hostname = value(u"hostname"_s);
+        if (!readDocument(service.document))
+            return false;
+        for (int i = 0; i < count; ++i) {
+            service.port = *port == 0 ? 0 : *port + i;
+            m_result.services += service;
+        }
+        return true;
+    }
+
+    /// What the text would be as JSON, such as "a number"; empty: a string, or not valid JSON.
+    static QString jsonKindOf(const QString &text)
+    {
+        const QByteArray json = text.toUtf8().trimmed();
+        if (json.isEmpty() || json.startsWith('"') || Json::fault(json))
+            return {};
+        return json.startsWith('{')                ? tr("an object")
+               : json.startsWith('[')              ? tr("an array")
+               : json == "null"                    ? tr("null")
+               : json == "true" || json == "false" ? tr("a boolean")
+                                                   : tr("a number");
+    }
+
+    bool readDocument(QByteArray &document)
+    {
+        if (m_parser.isSet(u"doc"_s)) {
+            const auto text = contents(value(u"doc"_s));
+            if (!text)
+                return false;
+            document = *text;
+        }
+        auto fields = Json::fields(document);
+        if (!fields)
+            return fail(tr("--doc: %1").arg(fields.error().message()));
+        auto all = std::move(fields).value();
+        for (const auto &field : m_parser.values(u"field"_s)) {
+            const auto typed =
+                Json::typedField(field.contains(u'=') ? field.section(u'=', 0, 0) : QString(),
+                                 field.section(u'=', 1));
+            if (!typed)
+                return fail(tr("--field %1: %2").arg(field, typed.error().message()));
+            if (const QString kind = jsonKindOf(field.section(u'=', 1));
+                !kind.isEmpty() && typed->value.startsWith('"')
+                && !isStringField(typed->name, m_result.connection)) {
+                m_result.warnings += tr("--field %1=%2 is stored as text. Write %1:=%2 for %3.")
+                                         .arg(typed->name, quotable(field.section(u'=', 1)), kind);
+            }
+            setTypedField(all, *typed, m_result.connection);
+        }
+        document = Json::object(all);
+        return true;
+    }
+
+    QCommandLineParser m_parser;
+    Options m_result;
+    QString m_error;
+};
+
+} // namespace
+
+Message usageError(const QString &reason, const QString &command)
+{
+    const QString help = (u"etcd-registry help "_s + command).trimmed();
+    return {WrongUsage, reason.simplified() + u' ' + CommandLine::tr("See %1.").arg(help)};
+}
+
+std::variant<Options, Message> parseCommandLine(const QStringList &arguments)
+{
+    return CommandLine().parse(arguments);
+}
+
+} // namespace EtcdRegistry::Cli

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "base/connectionstring.h"
+#include "layout/service.h"
+#include "scenario/scenario.h"
+
+#include <QStringList>
+
+#include <chrono>
+#include <optional>
+#include <variant>
+
+namespace EtcdRegistry::Cli {
+
+/// Exit status of the process. `join` with a command ends with the status of that command instead.
+enum ExitStatus : int {
+    Done = 0,
+    NothingFound = 1,
+    Declined = 1,       ///< the user was asked, and said no
+    SomethingFound = 1, ///< doctor found a fault, or status a service that is not healthy
+    WrongUsage = 2,
+    Failed = 3, ///< the cluster was not reachable or refused; also an output that can't be written
+};
+
+/// What the user asked for. Options that the command does not have keep their defaults.
+struct Options
+{
+    enum class Output { Default, Names, Table, Json, JsonLines };
+
+    QString command;       ///< a name in commandTable()
+    QStringList arguments; ///< what follows the command
+    QStringList program;   ///< join: the program to run, and its arguments
+    ConnectionString connection;
+    Output output = Output::Default;
+    bool forShells = false; ///< Output::Names: each ends with a NUL, not with a line break
+    bool color = false;     ///< whether standard output is coloured
+    bool verbose = false;
+    bool yes = false;
+    bool check = false;
+    bool writeOnly = false;
+    bool dryRun = false;
+    bool mayUseV2 = false;   ///< the command only reads, and v3 is just its layout's default
+    bool allLayouts = false; ///< --layout all; the connection has the native layout then
+    int count = 1;
+    QString format; ///< copy-as: a name in copyFormats()
+    QString url;
+    QString until;                                  ///< watch: the event that ends it; empty: none
+    std::optional<std::chrono::milliseconds> lasts; ///< watch: for how long; none: no limit
+    std::chrono::milliseconds wait{2000};
+    std::chrono::milliseconds slack{5000};
+    QList<Service> services; ///< join, import: what is to be registered
+    QByteArray importText;   ///< import: the file, which prepareCommand() turns into services
+    Service importPreset;
+    Scenario scenario;    ///< apply: what is to be registered, and its behaviour
+    QStringList warnings; ///< for standard error, in addition to those of the connection
+
+    QString name() const { return arguments.value(0); } ///< name of the service; empty: none given
+};
+
+/// What is to be printed instead of running a command.
+struct Message
+{
+    ExitStatus status = WrongUsage; ///< Done: to standard output, else to standard error
+    QString text;
+    QStringList warnings{}; ///< for standard error
+};
+
+/// The message for a wrong command line, which refers to the help of `command`.
+Message usageError(const QString &reason, const QString &command);
+
+/// Reads the command line (with the program's name in front), the environment and the files that
+/// the command line names.
+std::variant<Options, Message> parseCommandLine(const QStringList &arguments);
+
+} // namespace EtcdRegistry::Cli

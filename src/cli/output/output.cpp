@@ -1,0 +1,329 @@
+// SPDX-License-Identifier: MIT
+#include "cli/output/output.h"
+
+#include "base/json.h"
+#include "base/jsonpath.h"
+#include "base/plaintext.h"
+#include "cli/output/table.h"
+#include "layout/layouts.h"
+#include "layout/semantics.h"
+#include "model/rows/comparerows.h"
+
+#include <QCoreApplication>
+#include <QElapsedTimer>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+
+#include <unistd.h>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry::Cli {
+namespace {
+
+struct CommandText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Command)
+};
+
+} // namespace
+
+static QString colored(const QString &name, bool color)
+{
+    return color ? u"\u001b[33m"_s + plainText(name) + u"\u001b[39m"_s : plainText(name);
+}
+
+/// The names of services as they are, each with a NUL behind it, for shells. Names that can't be
+/// shown unchanged are left out, as nobody could see what they are.
+static QByteArray arguments(const QList<Instance> &instances)
+{
+    QByteArray result;
+    for (const auto &instance : instances) {
+        if (plainLines(instance.service, longestLine) == instance.service)
+            result += instance.service.toUtf8() + '\0';
+    }
+    return result;
+}
+
+QByteArray names(const QList<Instance> &instances, bool color)
+{
+    QByteArray result;
+    for (const auto &instance : instances)
+        result += colored(instance.service, color).toUtf8() + '\n';
+    return result;
+}
+
+static QByteArray urls(const QList<Instance> &instances, bool color)
+{
+    QByteArray result;
+    for (const auto &instance : instances) {
+        result +=
+            (colored(instance.service, color) + u' ' + plainText(instance.url)).toUtf8() + '\n';
+    }
+    return result;
+}
+
+/// The fields of an instance, after its addresses where no field shows them.
+static Json::Fields treeFields(const Instance &instance)
+{
+    const Result<Json::Fields> document = Json::fields(fieldsOf(instance));
+    Json::Fields fields = document ? *document : Json::Fields();
+    fields.removeIf([](const Json::Field &field) { return field.name == "name"_L1; });
+    const QString urls = endpointsOf(instance).join(", "_L1);
+    const auto showsThem = [&](const Json::Field &field) {
+        return Json::text(field.value) == urls;
+    };
+    if (!urls.isEmpty() && std::ranges::none_of(fields, showsThem))
+        fields.prepend({u"url"_s, Json::quoted(urls)});
+    return fields;
+}
+
+QByteArray trees(const QList<Instance> &instances, bool color)
+{
+    QString result;
+    for (const auto &instance : instances) {
+        const Json::Fields fields = treeFields(instance);
+        constexpr qsizetype widest = 40;
+        qsizetype width = 0;
+        for (const auto &field : fields)
+            width = std::min(std::max(width, field.name.size()), widest);
+
+        result += colored(instance.service, color) + u'\n';
+        for (qsizetype i = 0; i < fields.size(); ++i) {
+            const auto name = fields[i].name + u':';
+            const auto line = name.leftJustified(width + 2) + Json::text(fields[i].value);
+            result += (i + 1 < fields.size() ? u"├── "_s : u"└── "_s) + plainText(line) + u'\n';
+        }
+    }
+    return result.toUtf8();
+}
+
+QByteArray documentJson(const Instance &instance)
+{
+    return instance.isObject() ? Json::compact(instance.document)
+                               : Json::quoted(QString::fromUtf8(instance.document));
+}
+
+QByteArray jsonArray(const QList<Instance> &instances)
+{
+    qsizetype size = 0;
+    for (const auto &instance : instances)
+        size += instance.document.size() + 2;
+    QByteArray result;
+    result.reserve(size + 3);
+    result += '[';
+    for (const auto &instance : instances) {
+        if (instance.problem == Instance::Problem::NotAnObject)
+            continue;
+        if (result.size() > 1)
+            result += ",\n";
+        result += plainJson(instance.isObject() ? instance.document : documentJson(instance));
+    }
+    return result += "]\n";
+}
+
+QByteArray names(QByteArray lines, const Options &options)
+{
+    return options.forShells ? lines.replace('\n', '\0') : lines;
+}
+
+QByteArray jsonObjects(const QByteArrayList &objects, Options::Output output)
+{
+    if (output == Options::Output::Json)
+        return plainJson('[' + objects.join(",\n") + "]\n");
+    QByteArray result;
+    for (const QByteArray &object : objects)
+        result += plainJson(object) + '\n';
+    return result;
+}
+
+QByteArray listed(const Table &table, const QByteArrayList &objects, const QString &names,
+                  const Options &options)
+{
+    switch (options.output) {
+    case Options::Output::Json:
+    case Options::Output::JsonLines:
+        return jsonObjects(objects, options.output);
+    case Options::Output::Names:
+        return Cli::names(names.toUtf8(), options);
+    case Options::Output::Table:
+    case Options::Output::Default:
+        break;
+    }
+    return table.text(options.color);
+}
+
+static QByteArray jsonLines(const QList<Instance> &instances)
+{
+    QByteArrayList documents;
+    for (const auto &instance : instances) {
+        if (instance.problem != Instance::Problem::NotAnObject)
+            documents += documentJson(instance);
+    }
+    return jsonObjects(documents, Options::Output::JsonLines);
+}
+
+/// Time until the instance expires unless it is renewed.
+static QString timeLeft(const Instance &instance)
+{
+    if (!instance.hasTtl)
+        return CommandText::tr("never");
+    if (!instance.expires) // a v3 listing does not tell
+        return u"-"_s;
+    const auto left = std::max<Instance::Clock::duration>(
+        *instance.expires - Instance::Clock::now(), Instance::Clock::duration::zero());
+    return u"%1 s"_s.arg(std::chrono::round<std::chrono::seconds>(left).count());
+}
+
+/// The order and the states of the window's table, as far as one look tells them.
+static Rows rowsOf(const QList<Instance> &instances)
+{
+    Rows rows;
+    std::vector<int> indexes;
+    for (const Instance &instance : instances) {
+        const auto seen = instance.observed;
+        const LiveInstance live = continued({}, instance, seen, true);
+        indexes.push_back(int(rows.size()));
+        rows.append({live, stateOf(live, seen, seen)});
+    }
+    Rows sorted;
+    for (const int index : RowOrder().sorted(rows, std::move(indexes)))
+        sorted.append(rows[index]);
+    return sorted;
+}
+
+/// "-" where only asking for the lease would tell.
+static QString stateText(const Row &row)
+{
+    const bool isKnown = row.state != InstanceState::Alive || row.instance->expires;
+    return isKnown ? stateName(row.state) : u"-"_s;
+}
+
+/// Scripts may read the common fields by position, so the layout's other columns follow them.
+static QStringList tableFields(const ConnectionString &connection)
+{
+    const LayoutDescription *about = descriptionOf(connection);
+    if (!about)
+        return {};
+    QStringList fields = about->commonFields();
+    const QStringList columns = about->columns.value_or(QStringList());
+    for (const QString &path : columns) {
+        if (!fields.contains(path.section(u'.', 0, 0)))
+            fields += path;
+    }
+    return fields;
+}
+
+static QString cellText(const QByteArray &fields, const QString &path)
+{
+    const QByteArrayView value = Json::valueAt(fields, path, Qt::CaseInsensitive);
+    return value.isEmpty() || value == "null" ? QString() : Json::text(Json::compact(value));
+}
+
+static QByteArray table(const QList<Instance> &instances, const Options &options)
+{
+    const QStringList fields = tableFields(options.connection);
+    QStringList titles{CommandText::tr("NAMESPACE"), CommandText::tr("NAME"),
+                       CommandText::tr("URL"), CommandText::tr("STATE"),
+                       CommandText::tr("EXPIRES IN")};
+    for (const QString &field : fields)
+        titles.append((titles.contains(field.toUpper()) ? u"DOCUMENT."_s : QString())
+                      + field.toUpper());
+    Table table(titles, 2);
+    for (const Row &each : rowsOf(instances)) {
+        const Instance &instance = *each.instance;
+        QStringList row{instance.nameSpace, instance.service, instance.url, stateText(each),
+                        timeLeft(instance)};
+        for (const QString &field : fields)
+            row.append(cellText(fieldsOf(instance), field));
+        table.add(row);
+    }
+    return table.text(options.color);
+}
+
+QByteArray text(const QList<Instance> &instances, const Options &options, Options::Output preset)
+{
+    using Output = Options::Output;
+    const bool isSet = options.output != Output::Default;
+    if (options.verbose && !isSet)
+        return trees(instances, options.color);
+    switch (isSet ? options.output : preset) {
+    case Output::Names:
+        return options.forShells ? arguments(instances) : names(instances, options.color);
+    case Output::Table:
+        return table(instances, options);
+    case Output::Json:
+        return jsonArray(instances);
+    case Output::JsonLines:
+        return jsonLines(instances);
+    case Output::Default:
+        break;
+    }
+    return urls(instances, options.color);
+}
+
+QByteArray lookups(const QList<Instance> &instances, const QHash<QString, int> &times,
+                   const Options &options)
+{
+    using Output = Options::Output;
+    if (options.output == Output::Names)
+        return text(instances, options, Output::Names);
+    Table table({CommandText::tr("TIMES"), CommandText::tr("SHARE"), CommandText::tr("NAME"),
+                 CommandText::tr("URL")},
+                3);
+    QByteArrayList objects;
+    for (const Instance &instance : instances) {
+        const int count = times[instance.key];
+        table.add({QString::number(count),
+                   QString::number(100.0 * count / options.count, 'f', 1) + u" %"_s,
+                   instance.service, instance.url});
+        objects += Json::object(
+            {{u"times"_s, QByteArray::number(count)}, {u"document"_s, documentJson(instance)}});
+    }
+    const bool isJson = options.output == Output::Json || options.output == Output::JsonLines;
+    return isJson ? jsonObjects(objects, options.output) : table.text(options.color);
+}
+
+bool print(const QByteArray &text)
+{
+    std::fwrite(text.constData(), 1, size_t(text.size()), stdout);
+    if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0)
+        return true;
+    if (errno == EPIPE)
+        return true;
+    complain(CommandText::tr("Can't write the output: %1. Is the disk full?")
+                 .arg(qt_error_string(errno)));
+    return false;
+}
+
+bool hasReader()
+{
+    return std::ferror(stdout) == 0;
+}
+
+/// Writes in one piece; fprintf() writes to stderr in pieces of 128 bytes from glibc 2.37 on.
+static void writeError(const QByteArray &text)
+{
+    std::fwrite(text.constData(), 1, size_t(text.size()), stderr);
+}
+
+void tellProgress(qsizetype done, qsizetype all)
+{
+    static const bool isTerminal = isatty(STDERR_FILENO);
+    static QElapsedTimer sinceLast;
+    constexpr int often = 100; // ms
+    if (!isTerminal || (done < all && sinceLast.isValid() && sinceLast.elapsed() < often))
+        return;
+    sinceLast.start();
+    const QString text = CommandText::tr("%1 of %2").arg(done).arg(all);
+    writeError('\r' + text.toUtf8() + (done < all ? "" : "\r\x1b[K"));
+}
+
+void complain(const QString &text)
+{
+    writeError(plainText(text).toUtf8() + '\n');
+}
+
+} // namespace EtcdRegistry::Cli

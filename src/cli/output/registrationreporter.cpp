@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: MIT
+#include "cli/output/registrationreporter.h"
+
+#include "base/continuation.h"
+#include "cli/output/output.h"
+#include "layout/layouts.h"
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry::Cli {
+namespace {
+
+QString nameOf(const Registration &registration, const ConnectionString &connection)
+{
+    return registration.service.name + u' '
+           + RegistrationReporter::instanceOf(registration, connection).url;
+}
+
+/// The document, made fit for one line of text.
+QString documentOf(const Instance &instance)
+{
+    return quotable(QString::fromUtf8(instance.document));
+}
+
+} // namespace
+
+RegistrationReporter::RegistrationReporter(Registry &registry, QObject *parent)
+    : QObject(parent)
+    , m_registry(registry)
+{
+    connect(&registry, &Registry::registrationsChanged, this,
+            [this](const QList<Registration> &changed) {
+                for (const Registration &registration : changed)
+                    tell(registration);
+            });
+    connect(&registry, &Registry::registrationRemoved, this,
+            [this](qint64 id) { m_told.remove(id); });
+}
+
+Instance RegistrationReporter::instanceOf(const Layout::Record &record,
+                                          const ConnectionString &connection)
+{
+    return layoutOf(connection).decode({.key = record.key, .value = record.value}, Api::V3, {});
+}
+
+Instance RegistrationReporter::instanceOf(const Registration &registration,
+                                          const ConnectionString &connection)
+{
+    return instanceOf({registration.key, registration.document},
+                      connectionFor(registration.service, connection));
+}
+
+QString RegistrationReporter::replacedText(const QString &name, const Instance &found)
+{
+    return tr("%1 was already registered with a different document, which was overwritten: %2")
+        .arg(name, documentOf(found));
+}
+
+void RegistrationReporter::tell(const Registration &registration)
+{
+    using State = Registration::State;
+    Told &told = m_told[registration.id];
+    const auto name = nameOf(registration, m_registry.connection());
+    const auto cause = causeText(registration);
+    if (registration.found && registration.state != State::Failed)
+        tellFound(registration, told);
+    if (registration.state == State::Alive) {
+        const bool wasTrouble =
+            told.states.intersects({State::Late, State::Lost, State::Rejoining});
+        told.states = {};
+        if (wasTrouble)
+            complain(tr("%1 is alive again.").arg(name));
+        return;
+    }
+    const bool isFought = told.contested && registration.state == State::Rejoining;
+    if (isFought || told.states.contains(registration.state))
+        return;
+    const bool wasLeaving = told.states.contains(State::Leaving);
+    told.states.insert(registration.state);
+    switch (registration.state) {
+    case State::Late:
+        return complain(tr("%1 missed a heartbeat. %2").arg(name, cause));
+    case State::Lost:
+        return complain(
+            tr("%1 is presumed expired until a heartbeat succeeds. %2").arg(name, cause));
+    case State::Rejoining:
+        return complain(tr("%1 is being re-registered. %2").arg(name, cause));
+    case State::Left:
+        if (wasLeaving)
+            return;
+        complain(tr("%1 will not be re-registered. %2").arg(name, cause));
+        Q_EMIT letGo();
+        return;
+    case State::Failed:
+        if (wasLeaving)
+            tellNotLeft(registration);
+        return;
+    case State::Alive:
+    case State::Joining:
+    case State::Paused:
+    case State::Leaving:
+        return;
+    }
+}
+
+/// Tells that another document was at the key: once, and once more if its owner writes it again.
+void RegistrationReporter::tellFound(const Registration &registration, Told &told)
+{
+    using State = Registration::State;
+    const bool wasThere = !std::exchange(told.found, true) && registration.state == State::Joining
+                          && registration.service.whenThere == WhenThere::Replace;
+    if (registration.contested && !std::exchange(told.contested, true)) {
+        complain(tr("Write conflict on %1. Another client keeps writing a different document: %2")
+                     .arg(nameOf(registration, m_registry.connection()),
+                          documentOf(*registration.found)));
+    } else if (wasThere) {
+        complain(replacedText(nameOf(registration, m_registry.connection()), *registration.found));
+    }
+}
+
+void RegistrationReporter::tellNotLeft(const Registration &registration) const
+{
+    complain(tr("%1 could not be deregistered and will expire within %2 s. %3")
+                 .arg(nameOf(registration, m_registry.connection()))
+                 .arg(std::chrono::ceil<std::chrono::seconds>(registration.service.ttl).count())
+                 .arg(registration.lastError ? registration.lastError->message()
+                                             : tr("The cluster is not responding.")));
+}
+
+QFuture<bool> RegistrationReporter::shutDown()
+{
+    return m_registry.shutDown() | then(this, [this](const QList<Registration> &notLeft) {
+               for (const Registration &registration : notLeft) {
+                   if (registration.isHeld()) // no answer yet; a failure was told by tell()
+                       tellNotLeft(registration);
+               }
+               return notLeft.isEmpty();
+           });
+}
+
+} // namespace EtcdRegistry::Cli

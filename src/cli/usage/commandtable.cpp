@@ -1,0 +1,420 @@
+// SPDX-License-Identifier: MIT
+#include "cli/usage/commandtable.h"
+
+#include "base/connectionoptions.h"
+#include "model/join/copyas.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry::Cli {
+namespace {
+
+struct CommandTable
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::CommandTable)
+public:
+    static const QList<CommandInfo> &commands();
+    static const QList<OptionInfo> &options();
+};
+
+QStringList copyFormatNames()
+{
+    QStringList names;
+    for (const CopyFormat &format : copyFormats())
+        names += format.name;
+    return names;
+}
+
+} // namespace
+
+const QList<CommandInfo> &CommandTable::commands()
+{
+    const QStringList service{u"port"_s, u"hostname"_s, u"count"_s,       u"field"_s,
+                              u"doc"_s,  u"let-go"_s,   u"no-take-over"_s};
+    const QStringList output{u"output"_s, u"json"_s};
+    static const QList<CommandInfo> table{
+        {u"join"_s,
+         u"NAME [SERVER.js | -- COMMAND [ARGUMENT...]]"_s,
+         tr("register an instance and keep it alive"),
+         tr("Without COMMAND, registers the instance immediately and keeps it alive. On SIGINT or "
+            "SIGTERM, deregisters it and exits within three seconds.\n"
+            "With COMMAND, runs it with PORT, HOST and SERVICE_NAME in its environment. The "
+            "instance is registered when COMMAND accepts connections on the port, and deregistered "
+            "when COMMAND exits. The exit status is that of COMMAND. Registration problems are "
+            "reported on stderr.\n"
+            "On SIGTERM, the instance is deregistered first. COMMAND receives SIGTERM after "
+            "--wait, so that clients have time to stop using it, and SIGKILL after a further "
+            "--slack. SIGINT skips --wait, and another signal cuts any wait short.\n"
+            "SERVER.js is short for -- node SERVER.js."),
+         1,
+         2,
+         service + QStringList{u"wait"_s, u"slack"_s, u"check"_s} + output
+             + QStringList{u"verbose"_s},
+         {},
+         false,
+         u"register"_s},
+        {u"apply"_s,
+         u"FILE"_s,
+         tr("apply a scenario file"),
+         tr("FILE (- for stdin) is JSON with optional comments. It lists services with their "
+            "documents, instance counts and layouts, and when instances crash, pause, flap, change "
+            "or leave. See scenario.schema.json and the example in share/etcd-registry-browser.\n"
+            "Runs until SIGINT or SIGTERM, then deregisters the instances within three seconds and "
+            "prints a summary on stderr."),
+         1,
+         1,
+         QStringList{u"dry-run"_s} + output,
+         {},
+         true},
+        {u"leave"_s,
+         u"[NAME]"_s,
+         tr("deregister instances by deleting their keys"),
+         tr("Select the instances with NAME, --url or both. Asks for confirmation unless --yes is "
+            "given.\n"
+            "Whether a running instance re-registers depends on its framework. Keys with a TTL are "
+            "watched for up to 5 s, and those that reappear are reported on stderr."),
+         0,
+         1,
+         QStringList{u"url"_s, u"yes"_s, u"verbose"_s} + output,
+         {},
+         false,
+         u"deregister"_s},
+        {u"status"_s, u"[NAME]"_s, tr("show the state of each service, worst first"),
+         tr("Covers all detected registries, unless a layout or a namespace is given. A service is "
+            "down if no instance is in traffic. It is degraded if instances are late or broken, or "
+            "fewer than the minimum set in etcd-registry-browser. It is unknown if some leases "
+            "could not be checked.\n"
+            "Down services that etcd-registry-browser has recorded for this cluster are included. "
+            "This command cannot detect other services that have vanished: pass NAME to check for "
+            "one.\n"
+            "The exit status is 0 if all services are healthy. It is 1 if a service is not "
+            "healthy, none is found or the search for registries was incomplete, and 3 if the "
+            "cluster can't be read.\n"
+            "JSON fields: layout, namespace, name, state, instances, late (including expiring), "
+            "unchecked, broken, drained and versions (a count per version)."),
+         0, 1, output},
+        {u"list"_s, u"[NAME]"_s, tr("list registered instances"),
+         tr("Prints the service name of each instance in or under the connection's namespace. NAME "
+            "selects one service. On a terminal, prints a table with URLs and, for up to 1,000 "
+            "leases, states and remaining TTLs.\n"
+            "JSON fields with --layout all: layout, namespace, name, url, key, state and "
+            "document."),
+         0, 1, QStringList{u"verbose"_s} + output},
+        {u"lookup"_s, u"NAME"_s, tr("print a random instance of a service"),
+         tr("Instances that are out of traffic are skipped. In the native layout, names that "
+            "differ only in punctuation share a key prefix; an exact match of NAME is preferred.\n"
+            "With --layout all, the JSON object has the same fields as in list."),
+         1, 1, QStringList{u"count"_s} + output},
+        {u"watch"_s, u"[NAME]"_s, tr("print registry events as they happen"),
+         tr("Prints one line per event until SIGINT or SIGTERM. The event \"gone\" means that an "
+            "instance either left or expired; --until accepts it for both.\n"
+            "With --until, the exit status is 0 if the event occurs, and 1 if --for or a signal "
+            "ends the watch first. An instance that is already registered satisfies --until "
+            "joined. Text output omits changes that the layout declares as noise.\n"
+            "JSON fields: time, event, namespace, name, url, key and document. A change adds "
+            "before (the previous document), a returning instance adds awayMs (its absence in "
+            "milliseconds), and --layout all adds layout."),
+         0, 1, QStringList{u"for"_s, u"until"_s, u"verbose"_s} + output},
+        {u"members"_s, u""_s, tr("list cluster members and their health"),
+         tr("Prints a row for each advertised client URL, and for any other host in the connection "
+            "string. An unreachable member is reported under STATUS and does not fail the "
+            "command."),
+         0, 0, output},
+        {u"detect"_s,
+         {},
+         tr("detect the service registries in a cluster"),
+         tr("Samples keys from across the cluster. With --json, prints the values to pass to "
+            "--layout and --root."),
+         0,
+         0,
+         output},
+        {u"layouts"_s,
+         {},
+         tr("list the supported registry layouts"),
+         tr("Shows the names that --layout accepts, and which layouts are writable. Add your own "
+            "as files in ~/.local/share/etcd-registry-browser/layouts."),
+         0,
+         0,
+         output},
+        {u"doctor"_s, u""_s, tr("diagnose registry, cluster and connection problems"),
+         tr("Prints one line per finding. No data is changed: write access is tested with writes "
+            "that cannot succeed.\n"
+            "Examines one registry and names the others; --layout all examines them all.\n"
+            "The exit status is 0 if no problem is found, 1 if there are warnings or errors, and 3 "
+            "if no node is reachable."),
+         0, 0, QStringList{u"verbose"_s} + output},
+        {u"export"_s,
+         u"[NAME]"_s,
+         tr("export instances as JSON lines"),
+         tr("Prints one JSON object per instance, with its key, TTL in seconds and document, and "
+            "its layout unless that is native. The v2 API does not report the original TTL, so the "
+            "remaining TTL or the connection's is used, whichever is longer. Invalid values, and "
+            "keys that are not UTF-8, are skipped and counted on stderr."),
+         0,
+         1,
+         {}},
+        {u"import"_s,
+         u"FILE"_s,
+         tr("register exported instances and keep them alive"),
+         tr("Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the "
+            "instances. A key without a TTL stays permanent in layouts where that is normal, such "
+            "as CoreDNS; elsewhere it gets the connection's TTL.\n"
+            "Each instance keeps its layout, unless --layout converts it to another.\n"
+            "If the connection has a namespace, all instances must be in or under it."),
+         1,
+         1,
+         QStringList{u"write-only"_s, u"let-go"_s, u"no-take-over"_s},
+         {},
+         true},
+        {u"copy-as"_s, u"FORMAT NAME"_s, tr("print commands that recreate a service's instances"),
+         tr("FORMAT is one of %1. Passwords are omitted: set PASSWORD before running the commands.")
+             .arg(copyFormatNames().join(u", "_s)),
+         2, 2, QStringList{u"url"_s}, copyFormatNames()},
+        {u"profiles"_s,
+         {},
+         tr("list saved connections"),
+         tr("Shows the connections saved in etcd-registry-browser, for use with --profile. Saved "
+            "passwords are in the system keychain."),
+         0,
+         0,
+         output},
+        {u"completion"_s,
+         u"SHELL"_s,
+         tr("generate shell completion"),
+         tr("SHELL is bash, zsh or fish. For bash: source <(etcd-registry completion bash)"),
+         1,
+         1,
+         {},
+         {u"bash"_s, u"zsh"_s, u"fish"_s}},
+        {u"manual"_s, {}, tr("generate the manual page (view it with man -l -)"), {}, 0, 0, {}},
+        {u"help"_s, u"[COMMAND]"_s, tr("show general help, or help for a command"), {}, 0, 1, {}},
+    };
+    return table;
+}
+
+// Options of the npm package's command have the same names and letters here: so -h is --hostname,
+// not --help.
+const QList<OptionInfo> &CommandTable::options()
+{
+    static const QList<OptionInfo> table{
+        {u"etcd"_s, u"e"_s, u"CONNECTION"_s,
+         tr("Connection string (default: ETCD_REGISTRY, then ETCDCTL_ENDPOINTS, then "
+            "127.0.0.1:4001).")},
+        {u"profile"_s, {}, u"NAME"_s, tr("Use a saved connection (see profiles).")},
+        {.name = u"password-file"_s,
+         .value = u"FILE"_s,
+         .text = tr("Read the password from the first line of FILE."),
+         .file = true},
+        {u"layout"_s,
+         {},
+         u"NAME"_s,
+         tr("Registry layout: native (default) or a framework's (see layouts). With all, the "
+            "commands status, list, lookup, watch, export and doctor cover every detected "
+            "registry.")},
+        {u"root"_s, {}, u"PREFIX"_s, tr("Key prefix of the registry (default: the layout's).")},
+        {u"color"_s,
+         {},
+         u"WHEN"_s,
+         tr("Coloured output: auto (default; on a terminal, unless NO_COLOR is set), always or "
+            "never."),
+         {u"auto"_s, u"always"_s, u"never"_s},
+         u"auto"_s},
+        {u"help"_s, {}, {}, tr("Show help.")},
+        {u"version"_s, {}, {}, tr("Print the version.")},
+        {u"port"_s,
+         u"p"_s,
+         u"PORT"_s,
+         tr("Port of the instance (default: none; with COMMAND, a free port)."),
+         {},
+         u"0"_s},
+        {u"hostname"_s, u"h"_s, u"HOST"_s,
+         tr("Host of the instance (default: this machine's address).")},
+        {.name = u"count"_s,
+         .value = u"N"_s,
+         .text = tr("Register N instances on consecutive ports."),
+         .preset = u"1"_s,
+         .textFor = {{u"lookup"_s,
+                      tr("Look up N times and show how often each instance was chosen.")}}},
+        {u"field"_s,
+         {},
+         u"KEY=TEXT"_s,
+         tr("Add a field to the document; may be repeated. Use KEY:=JSON for non-string values. "
+            "metadata.zone=eu sets a nested field if the layout declares that object.")},
+        {u"doc"_s,
+         {},
+         u"FILE"_s,
+         tr("Read the document, a JSON object, from FILE (- for stdin)."),
+         {},
+         {},
+         true},
+        {u"let-go"_s,
+         {},
+         {},
+         tr("Do not re-register if another client deletes or overwrites the key. In v3, an edit "
+            "that keeps the lease is never reverted.")},
+        {u"no-take-over"_s,
+         {},
+         {},
+         tr("Fail if the key exists with a different document (default: overwrite it and warn).")},
+        {u"wait"_s,
+         u"w"_s,
+         u"MS"_s,
+         tr("Delay between deregistering and sending SIGTERM to COMMAND (default: 2000)."),
+         {},
+         u"2000"_s},
+        {u"slack"_s,
+         u"s"_s,
+         u"MS"_s,
+         tr("Delay between SIGTERM and SIGKILL (default: 5000)."),
+         {},
+         u"5000"_s},
+        {u"check"_s,
+         {},
+         {},
+         tr("Deregister while COMMAND refuses connections, and re-register when it recovers.")},
+        {u"write-only"_s, {}, {}, tr("Write the keys once and exit. They expire after their TTL.")},
+        {u"dry-run"_s, {}, {}, tr("Print the planned keys in export format without writing them.")},
+        {u"url"_s, {}, u"URL"_s, tr("Select only instances with this URL.")},
+        {u"yes"_s, {}, {}, tr("Do not ask for confirmation.")},
+        {.name = u"verbose"_s,
+         .letter = u"v"_s,
+         .text = tr("Print full documents as trees."),
+         .textFor = {{u"join"_s, tr("Print the full document as a tree. With COMMAND, report "
+                                    "registration on stderr instead.")},
+                     {u"watch"_s, tr("Report on stderr when the watch starts.")},
+                     {u"doctor"_s, tr("Also list the checks that passed or could not run.")}}},
+        {u"output"_s,
+         {},
+         u"FORMAT"_s,
+         tr("Output format: table, json, jsonl (one value per line), names, or names0 "
+            "(NUL-terminated; omits unprintable names)."),
+         {u"table"_s, u"json"_s, u"jsonl"_s, u"names"_s, u"names0"_s}},
+        {u"for"_s,
+         {},
+         u"TIME"_s,
+         tr("Exit after TIME, such as 500ms, 30s, 5m or 1h (default unit: seconds).")},
+        {u"until"_s,
+         {},
+         u"EVENT"_s,
+         tr("Exit when EVENT occurs: joined, changed, left, expired, late or gone."),
+         {u"joined"_s, u"changed"_s, u"left"_s, u"expired"_s, u"late"_s, u"gone"_s}},
+        {u"json"_s, {}, {}, tr("Same as --output json.")},
+    };
+    return table;
+}
+
+const QList<CommandInfo> &commandTable()
+{
+    return CommandTable::commands();
+}
+
+const QList<OptionInfo> &optionTable()
+{
+    return CommandTable::options();
+}
+
+QList<Definition> connectionOptionTable()
+{
+    QList<Definition> table;
+    const QList<ConnectionOption> options = connectionOptions();
+    for (const ConnectionOption &each : options)
+        table.append({each.name + u'=' + each.value, each.text});
+    return table;
+}
+
+QString connectionDescription()
+{
+    return CommandTable::tr("The default port is 4001; etcd usually listens on 2379. To discover "
+                            "the hosts, use srv://DOMAIN or discovery+https://HOST/TOKEN.");
+}
+
+QList<Definition> environmentTable()
+{
+    return {
+        {u"ETCD_REGISTRY"_s,
+         CommandTable::tr("Connection string, used when neither --etcd nor --profile is given.")},
+        {u"ETCD_REGISTRY_PASSWORD"_s,
+         CommandTable::tr(
+             "Password, unless --password-file or the connection string provides one.")},
+        {u"ETCD_REGISTRY_PASSPHRASE"_s, CommandTable::tr("Passphrase of the client key.")},
+        {u"ETCDCTL_ENDPOINTS"_s, CommandTable::tr("Fallback for ETCD_REGISTRY.")},
+        {u"ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY"_s,
+         CommandTable::tr("Defaults for ca, cert and key. With a certificate, hosts without a "
+                          "protocol use https. Ignored with --profile.")},
+        {u"ETCDCTL_USER, ETCDCTL_PASSWORD"_s,
+         CommandTable::tr(
+             "Default credentials. Ignored with --profile. On a terminal, you are prompted for a "
+             "missing password. Unused ETCDCTL variables are reported on stderr.")},
+        {u"NO_COLOR"_s,
+         CommandTable::tr("If not empty, disables colours unless --color always is given.")},
+    };
+}
+
+QList<Definition> exitStatusTable()
+{
+    return {
+        {u"0"_s, CommandTable::tr("Success.")},
+        {u"1"_s,
+         CommandTable::tr("Nothing was found, a confirmation was declined, the event of --until "
+                          "did not occur, or status or doctor reported a problem.")},
+        {u"2"_s, CommandTable::tr("Invalid command line or input file.")},
+        {u"3"_s, CommandTable::tr("The cluster was unreachable, the request was refused, or the "
+                                  "output could not be written.")},
+        {u"any"_s, CommandTable::tr("join with COMMAND exits with the status of COMMAND.")},
+    };
+}
+
+QStringList CommandInfo::names() const
+{
+    return alias.isEmpty() ? QStringList{name} : QStringList{name, alias};
+}
+
+QString CommandInfo::description() const
+{
+    QString result = summary.at(0).toUpper() + summary.mid(1) + u'.';
+    if (!alias.isEmpty())
+        result += u' ' + CommandTable::tr("Alias: %1.").arg(alias);
+    if (!text.isEmpty())
+        result += u'\n' + text;
+    return result;
+}
+
+const CommandInfo *findCommand(const QString &name)
+{
+    const auto &table = commandTable();
+    const auto found = std::ranges::find_if(
+        table, [&](const CommandInfo &each) { return each.names().contains(name); });
+    return found == table.end() ? nullptr : &*found;
+}
+
+const OptionInfo &option(const QString &name)
+{
+    const auto found = std::ranges::find(optionTable(), name, &OptionInfo::name);
+    Q_ASSERT(found != optionTable().end());
+    return *found;
+}
+
+QList<OptionInfo> optionsOf(const CommandInfo *command)
+{
+    QList<OptionInfo> result;
+    for (const QString &name : {u"etcd"_s, u"profile"_s, u"password-file"_s, u"layout"_s, u"root"_s,
+                                u"color"_s, u"help"_s, u"version"_s})
+        result += option(name);
+    return command ? result + ownOptions(*command) : result;
+}
+
+QList<OptionInfo> ownOptions(const CommandInfo &command)
+{
+    QList<OptionInfo> result;
+    for (const QString &name : command.options) {
+        result += option(name);
+        result.last().text = result.last().textFor.value(command.name, result.last().text);
+    }
+    return result;
+}
+
+} // namespace EtcdRegistry::Cli

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: MIT
+#include "cli/usage/unknowncommand.h"
+
+#include "cli/usage/commandtable.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry::Cli {
+namespace {
+
+struct UnknownCommandText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::CommandLine)
+};
+
+/// Whether at most one letter is added, missing, wrong or swapped with its neighbour.
+bool isTypoOf(QStringView word, QStringView name)
+{
+    const qsizetype same = std::ranges::mismatch(word, name).in1 - word.begin();
+    const QStringView a = word.sliced(same), b = name.sliced(same);
+    return a.mid(1) == b || a == b.mid(1) || a.mid(1) == b.mid(1)
+           || (a.size() > 1 && b.size() > 1 && a[0] == b[1] && a[1] == b[0]
+               && a.mid(2) == b.mid(2));
+}
+
+QString suggestedCommand(const QString &word)
+{
+    static const QHash<QString, QString> synonyms{
+        {u"add"_s, u"register"_s},
+        {u"check"_s, u"doctor"_s},
+        {u"del"_s, u"deregister"_s},
+        {u"delete"_s, u"deregister"_s},
+        {u"endpoint"_s, u"members"_s},
+        {u"find"_s, u"lookup"_s},
+        {u"get"_s, u"lookup"_s},
+        {u"health"_s, u"status"_s},
+        {u"ls"_s, u"list"_s},
+        {u"nodes"_s, u"members"_s},
+        {u"put"_s, u"register"_s},
+        {u"remove"_s, u"deregister"_s},
+        {u"resolve"_s, u"lookup"_s},
+        {u"rm"_s, u"deregister"_s},
+        {u"services"_s, u"list"_s},
+        {u"set"_s, u"register"_s},
+        {u"unregister"_s, u"deregister"_s},
+        {u"version"_s, u"--version"_s},
+    };
+    if (synonyms.contains(word))
+        return synonyms.value(word);
+    for (const CommandInfo &command : commandTable()) {
+        const QStringList names = command.names();
+        for (const QString &name : names) {
+            if (isTypoOf(word, name) || (word.size() > 2 && name.startsWith(word)))
+                return name;
+        }
+    }
+    return {};
+}
+
+} // namespace
+
+QString unknownCommandText(const QString &word)
+{
+    if (word.contains(u':'))
+        return UnknownCommandText::tr("Expected a command. Pass a connection string with --etcd.");
+    const QString suggestion = suggestedCommand(word.toLower());
+    return suggestion.isEmpty()
+               ? UnknownCommandText::tr("Unknown command \"%1\".").arg(word)
+               : UnknownCommandText::tr("Unknown command \"%1\". Did you mean \"%2\"?")
+                     .arg(word, suggestion);
+}
+
+} // namespace EtcdRegistry::Cli
