@@ -359,8 +359,13 @@ QFuture<Result<Snapshot>> Registry::Private::withTtls(const Snapshot &snapshot,
         return ready(Result<Snapshot>(snapshot));
     const QList<qint64> leases = different.values();
     QList<QFuture<Result<LeaseTime>>> times;
+    const auto count = [this, queried = std::make_shared<qsizetype>(0),
+                        total = leases.size()](const Result<LeaseTime> &time) {
+        Q_EMIT q->leasesQueried(++*queried, total);
+        return time;
+    };
     for (const qint64 lease : leases)
-        times.append(connection.store().timeToLive(lease));
+        times.append(connection.store().timeToLive(lease) | then(q, count));
     return whenAll(times, q) | then(q, [snapshot, leases](const QList<Result<LeaseTime>> &done) {
                QHash<qint64, LeaseTime> known;
                for (qsizetype i = 0; i < leases.size(); ++i) {

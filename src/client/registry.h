@@ -138,6 +138,8 @@ Q_SIGNALS:
     void strangerFound(const EtcdRegistry::Error &error);
     /// No node that answers has a leader, so a listing shows what one of them has.
     void noLeader(const EtcdRegistry::Error &error);
+    /// Progress of listWithTtls(): so many of its leases have been queried.
+    void leasesQueried(qsizetype done, qsizetype total);
 
 private:
     Registry(const ConnectionString &connection, Registry &first);
