@@ -8,6 +8,7 @@ etcd_registry_library(client
         base/connectionstring.cpp base/connectionstring.h
         base/continuation.cpp base/continuation.h
         base/credentials.h
+        base/duration.cpp base/duration.h
         base/error.cpp base/error.h
         base/json.cpp base/json.h
         base/jsonparser.h
@@ -20,6 +21,7 @@ etcd_registry_library(client
         base/readonlyspelling.cpp base/readonlyspelling.h
     base/ready.h
         base/result.h
+        base/userfile.cpp base/userfile.h
         base/waiters.h
         base/workers.h
         http/answerjudge.cpp http/answerjudge.h

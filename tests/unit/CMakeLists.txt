@@ -10,6 +10,7 @@ etcd_registry_tests(unit
         connectionstring
         demo
         diagnosis
+        duration
         endpointpool
         error
         hostile
@@ -43,6 +44,7 @@ etcd_registry_tests(unit
         testsupport
         tlsfiles
         transport
+        userfile
         watch
         continuation
         windowtexts
