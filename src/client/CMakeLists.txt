@@ -11,6 +11,7 @@ etcd_registry_library(client
         base/duration.cpp base/duration.h
         base/error.cpp base/error.h
         base/json.cpp base/json.h
+        base/jsonedit.cpp base/jsonedit.h
         base/jsonparser.h
         base/jsonpath.cpp base/jsonpath.h
         base/localaddress.cpp base/localaddress.h
@@ -62,6 +63,7 @@ etcd_registry_library(client
         etcd/store.h
         etcd/storev2.cpp etcd/storev2.h
         etcd/storev3.cpp etcd/storev3.h
+        etcd/swap.h etcd/swapv3.cpp
         etcd/values.h
         etcd/watch.cpp etcd/watch.h
         etcd/watchv2.cpp etcd/watchv2.h
@@ -73,6 +75,7 @@ etcd_registry_library(client
         layout/claims.cpp layout/claims.h
         layout/describedlayout.cpp layout/describedlayout.h
         layout/documentfields.cpp layout/documentfields.h
+        layout/editrules.cpp layout/editrules.h
         layout/entryreader.cpp layout/entryreader.h
         layout/fieldtype.cpp layout/fieldtype.h
         layout/keypattern.cpp layout/keypattern.h
@@ -143,6 +146,7 @@ etcd_registry_library(client
         live/renewals.cpp live/renewals.h
         live/storecheck.cpp live/storecheck.h
         registry.cpp registry.h
+        registryaccess.h registryreplace.cpp
 )
 target_include_directories(etcd-registry-client PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}>)
 

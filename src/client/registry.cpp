@@ -10,8 +10,10 @@
 #include "cluster/keyscope.h"
 #include "cluster/nodes.h"
 #include "holding/holding.h"
+#include "layout/editrules.h"
 #include "layout/layouts.h"
 #include "layout/servicenames.h"
+#include "registryaccess.h"
 
 #include <QRandomGenerator>
 
@@ -214,6 +216,12 @@ QFuture<QList<Registration>> Registry::shutDown(std::chrono::milliseconds limit)
     return Leaving::together(ends, this);
 }
 
+Connection &RegistryAccess::connectionTo(Registry &client, RegistryId registry)
+{
+    const ConnectionString text = connectionFor(registry, client.connection());
+    return (isSameRegistry(text, client.connection()) ? client : client.beside(text)).d->connection;
+}
+
 QFuture<Result<bool>> Registry::remove(const Instance &seen)
 {
     QList<qint64> ids; // several, if clients of one registry were asked for by different names
@@ -230,9 +238,9 @@ QFuture<Result<bool>> Registry::remove(const Instance &seen)
                    return left ? Result<bool>(true) : Result<bool>(left.error());
                });
     }
-    const Entry entry{.key = seen.key, .value = seen.document, .modRevision = seen.modRevision};
+    const Entry entry = seenEntry(seen);
     const ConnectionString text = connectionFor(seen.registry, connection());
-    Connection &target = (isSameRegistry(text, connection()) ? *this : beside(text)).d->connection;
+    Connection &target = RegistryAccess::connectionTo(*this, seen.registry);
     return target.withStore<bool>([&target, entry] { return target.store().remove(entry); })
            | then(this, [text, seen](const Result<bool> &removed) -> Result<bool> {
                  if (!removed)

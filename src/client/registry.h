@@ -80,6 +80,22 @@ public:
     /// on the store and on whether the layout allows the delete.
     QFuture<Result<bool>> remove(const Instance &seen);
 
+    /// Replaces the value of this instance, whoever owns it, with one compare-and-swap that keeps
+    /// its lease (v2: its remaining TTL). It is applied at most once, and never recreates a key.
+    /// InvalidArgument: the layout's clients would reject the value. After a Timeout or Unreachable
+    /// the value may have been written.
+    struct Replaced
+    {
+        enum class Outcome {
+            Done,
+            Conflict, ///< the key was written since it was seen; v2: with another value
+            Gone,     ///< the key has expired or was deleted
+        };
+        Outcome outcome = Outcome::Done;
+        InstancePtr current; ///< after a Conflict; else null
+    };
+    QFuture<Result<Replaced>> replace(const Instance &seen, const QByteArray &value);
+
     /// Writes the service once and does not hold it: it expires with its TTL, unless it
     /// isPermanent.
     struct WrittenOnce
@@ -142,6 +158,8 @@ Q_SIGNALS:
     void leasesQueried(qsizetype done, qsizetype total);
 
 private:
+    friend struct RegistryAccess;
+
     Registry(const ConnectionString &connection, Registry &first);
 
     class Private;

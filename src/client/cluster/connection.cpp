@@ -27,6 +27,13 @@ static ConnectionString forWholeStore(ConnectionString text, Api api)
     return text;
 }
 
+/// The keys that can be written even if the connection's layout is otherwise read-only.
+static QStringList trafficKeysOf(const ConnectionString &text)
+{
+    const LayoutDescription *about = descriptionOf(text);
+    return about && !text.readOnly ? about->trafficKeys() : QStringList();
+}
+
 Connection::Connection(const ConnectionString &text)
     : Connection(text, nullptr)
 {}
@@ -48,7 +55,7 @@ Connection::Connection(const ConnectionString &text, Connection *first)
         m_shared = m_owned.get();
     }
     m_text.readOnly |= first && first->m_text.readOnly;
-    if (checkWritable(m_text))
+    if (checkWritable(m_text) || !trafficKeysOf(m_text).isEmpty())
         transport().allowWrites();
     connect(m_shared, &SharedConnection::hostPassedOver, this, &Connection::hostPassedOver);
 }
@@ -68,7 +75,7 @@ QFuture<Result<Cluster>> Connection::open()
         m_store = m_shared->store(m_api);
         if (const Result<void> writable = checkWritable(m_text); m_store && !writable) {
             m_readOnlyStore =
-                std::make_unique<ReadOnlyStore>(transport(), *m_store, writable.error());
+                std::make_unique<ReadOnlyStore>(transport(), *m_store, writable.error(), trafficKeysOf(m_text));
             m_store = m_readOnlyStore.get();
         }
         return opened;

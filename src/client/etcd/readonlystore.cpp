@@ -5,10 +5,11 @@
 
 namespace EtcdRegistry {
 
-ReadOnlyStore::ReadOnlyStore(Transport &transport, Store &store, Error refusal)
+ReadOnlyStore::ReadOnlyStore(Transport &transport, Store &store, Error refusal, QStringList writableNames)
     : m_transport(transport)
     , m_store(&store)
     , m_refusal(std::move(refusal))
+    , m_writableNames(std::move(writableNames))
 {}
 
 QFuture<Result<Lease>> ReadOnlyStore::grant(std::chrono::milliseconds)
@@ -29,6 +30,13 @@ void ReadOnlyStore::keepAlive(const Lease &, const QMap<QString, Kept> &, KeptAl
 QFuture<Result<bool>> ReadOnlyStore::remove(const Entry &)
 {
     return refuse<bool>();
+}
+
+QFuture<Result<Swapped>> ReadOnlyStore::swap(const Swap &swap)
+{
+    return m_writableNames.contains(swap.seen.key.section(u'/', -1), Qt::CaseInsensitive)
+               ? m_store->swap(swap)
+               : refuse<Swapped>();
 }
 
 QFuture<Result<bool>> ReadOnlyStore::removeOwn(const QString &, const Kept &, const Lease &,

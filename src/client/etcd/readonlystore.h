@@ -14,7 +14,9 @@ class ReadOnlyStore : public Store
 {
     Q_OBJECT
 public:
-    ReadOnlyStore(Transport &transport, Store &store, Error refusal);
+    /// swap() is allowed for keys whose last segment is one of `writableNames`, in any letter case.
+    ReadOnlyStore(Transport &transport, Store &store, Error refusal,
+                  QStringList writableNames = {});
 
     Api api() const override { return m_store->api(); }
     QFuture<Result<Listing>> list(const QString &prefix) override { return m_store->list(prefix); }
@@ -48,6 +50,7 @@ public:
                                  WhenThere whenThere = WhenThere::Replace) override;
     void keepAlive(const Lease &lease, const QMap<QString, Kept> &keys, KeptAlive done) override;
     QFuture<Result<bool>> remove(const Entry &seen) override;
+    QFuture<Result<Swapped>> swap(const Swap &swap) override;
     QFuture<Result<bool>> removeOwn(const QString &key, const Kept &own, const Lease &lease,
                                     WhenThere unseen = WhenThere::Replace) override;
     QFuture<Result<void>> revoke(const Lease &lease) override;
@@ -63,6 +66,7 @@ private:
     Transport &m_transport;
     Store *m_store;
     const Error m_refusal;
+    const QStringList m_writableNames;
 };
 
 } // namespace EtcdRegistry

@@ -3,7 +3,7 @@
 
 #include "base/api.h"
 #include "base/result.h"
-#include "etcd/values.h"
+#include "etcd/swap.h"
 #include "etcd/whenthere.h"
 
 #include <QFuture>
@@ -54,6 +54,14 @@ public:
     /// Deletes a key, whoever wrote it, as it was seen. Conflict: it has been written again since
     /// (v2: with another value, as each beat of an owner writes it). False: there was no such key.
     virtual QFuture<Result<bool>> remove(const Entry &seen) = 0;
+
+    /// Changes, creates or deletes a key if it is as it was seen, at most once. In v2, heartbeats
+    /// that leave the value as it is are no conflict. After an error it may have been applied.
+    virtual QFuture<Result<Swapped>> swap(const Swap &swap) = 0;
+    QFuture<Result<Swapped>> replace(const Entry &seen, const QByteArray &value)
+    {
+        return swap({seen, value});
+    }
 
     /// Deletes a key that put() wrote, unless somebody else has replaced it: it must still have
     /// this lease (v3) or value (v2). False: there was no such key. v3: who may not read the key

@@ -309,6 +309,11 @@ QFuture<Result<bool>> StoreV2::remove(const Entry &seen)
     return m_writes.remove(seen);
 }
 
+QFuture<Result<Swapped>> StoreV2::swap(const Swap &swap)
+{
+    return m_writes.swap(swap);
+}
+
 QFuture<Result<bool>> StoreV2::removeOwn(const QString &key, const Kept &own, const Lease &,
                                          WhenThere)
 {

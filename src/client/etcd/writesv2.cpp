@@ -260,6 +260,59 @@ void WritesV2::findAndBeat(const std::shared_ptr<Beat> &beat, std::chrono::milli
     });
 }
 
+// ---- swapping
+
+/// Reads the key first: each heartbeat gives it another index and another remaining TTL.
+QFuture<Result<Swapped>> WritesV2::swap(const Swap &swap, int round)
+{
+    if (swap.seen.modRevision == 0)
+        return sendSwap(swap, round);
+    return find(swap.seen.key)
+           | then(this, [this, swap, round](const Result<std::optional<Entry>> &found) {
+                 if (!found)
+                     return ready(Result<Swapped>(found.error()));
+                 const std::optional<Entry> &current = *found;
+                 if (!current || current->value != swap.seen.value)
+                     return ready(Result<Swapped>(Swapped::after(swap, current)));
+                 return sendSwap({*current, swap.value}, round);
+             });
+}
+
+QFuture<Result<Swapped>> WritesV2::sendSwap(const Swap &swap, int round)
+{
+    constexpr int maxRounds = 20;
+    const Entry &seen = swap.seen;
+    const std::chrono::milliseconds left = seen.timeLeft.value_or(0ms);
+    if (swap.value && seen.hasTtl && left <= 0ms)
+        return m_transport.later(Result<Swapped>(Swapped{Swapped::Outcome::Gone}));
+    const QByteArray condition =
+        seen.modRevision > 0 ? prevIndex(seen.modRevision) : QByteArray("prevExist=false");
+    HttpRequest request{.method = "DELETE", .path = keyPath(seen.key) % '?' % condition};
+    if (swap.value) {
+        request = formRequest(seen.key, "value=" % swap.value->toPercentEncoding() % "&ttl="
+                                            % (seen.hasTtl ? ttlSeconds(left) : QByteArray())
+                                            % "&noValueOnSuccess=true&" % condition);
+    }
+    request.onlyHere = true;
+    return send(request) | then(this, [this, swap, round](const Result<HttpReply> &reply) {
+               if (!reply)
+                   return ready(Result<Swapped>(reply.error()));
+               const std::optional<Error> error = errorIn(*reply);
+               if (!error)
+                   return ready(Result<Swapped>(Swapped()));
+               if (error->code != Error::Code::Conflict && error->etcdCode != keyNotFound)
+                   return ready(Result<Swapped>(*error));
+               // An unanswered attempt may have been applied, and reverted by a heartbeat since.
+               if (!reply->uncertain && swap.seen.modRevision > 0 && round < maxRounds)
+                   return this->swap(swap, round + 1);
+               return find(swap.seen.key)
+                      | then(this, [swap](const Result<std::optional<Entry>> &found) {
+                            return found ? Result<Swapped>(Swapped::after(swap, *found))
+                                         : found.error();
+                        });
+           });
+}
+
 // ---- deleting
 
 /// Whether the answer says that the key was deleted. False: it had gone, or was not as expected.

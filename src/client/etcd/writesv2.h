@@ -30,6 +30,7 @@ public:
     void keepAlive(const QString &key, const Kept &own, const Lease &lease, Store::KeptAlive done);
     QFuture<Result<bool>> remove(const Entry &seen);
     QFuture<Result<bool>> removeOwn(const QString &key, const Kept &own);
+    QFuture<Result<Swapped>> swap(const Swap &swap, int round = 1);
 
 private:
     QFuture<Result<HttpReply>> send(const HttpRequest &request);
@@ -43,6 +44,7 @@ private:
     QFuture<Result<Written>> putOver(const std::shared_ptr<Put> &put);
     void sendBeat(const std::shared_ptr<Beat> &beat);
     void findAndBeat(const std::shared_ptr<Beat> &beat, std::chrono::milliseconds within);
+    QFuture<Result<Swapped>> sendSwap(const Swap &swap, int round);
     QFuture<Result<bool>> removeAt(const QString &key, qint64 revision);
     QFuture<Result<bool>> findAndRemove(const QString &key, const Kept &own, int round = 1);
 

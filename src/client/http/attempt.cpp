@@ -149,6 +149,7 @@ Result<HttpReply> Attempt::outcome()
                     .received = BootClock::now(),
                     .clusterId = m_exchange->header("x-etcd-cluster-id").toULongLong(nullptr, 16),
                     .date = m_exchange->header("date")};
+    reply.uncertain = m_exchange->isRepeated();
     reply.grpcStatus = m_exchange->grpcStatus();
     if (reply.grpcStatus == 0)
         reply.body.remove(0, Grpc::prefixSize); // does not move the rest

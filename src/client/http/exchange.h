@@ -36,6 +36,9 @@ public:
     /// go another way then. Precondition: isFinished().
     virtual bool isUntouched() const { return false; }
 
+    /// Whether the request was sent more than once, as Qt does when a connection drops.
+    virtual bool isRepeated() const { return false; }
+
     /// Whether the body is one of gRPC: see Grpc::frameSize().
     virtual bool isGrpc() const { return false; }
     /// gRPC's status; no value: it is not here, or the answer came by HTTP/1.1.

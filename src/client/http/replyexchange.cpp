@@ -17,6 +17,7 @@ ReplyExchange::ReplyExchange(QNetworkReply *reply, std::shared_ptr<QNetworkAcces
     connect(m_reply, &QNetworkReply::readyRead, this, &Exchange::progressed);
     connect(m_reply, &QNetworkReply::finished, this, &Exchange::finished);
     connect(m_reply, &QNetworkReply::socketStartedConnecting, this, [this] { m_isFresh = true; });
+    connect(m_reply, &QNetworkReply::requestSent, this, [this] { ++m_timesSent; });
     connect(m_reply, &QNetworkReply::encrypted, this, [this] {
         m_encrypted.start();
         m_tlsDetail.clear();

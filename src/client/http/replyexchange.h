@@ -32,6 +32,7 @@ public:
     void abort() override;
     bool isFinished() const override { return m_reply->isFinished() || !m_reply->isOpen(); }
     std::optional<Error> failure() const override;
+    bool isRepeated() const override { return m_timesSent > 1; }
 
 private:
     void blameTls(Error &failure) const;
@@ -41,6 +42,7 @@ private:
     QString m_tlsDetail;
     QElapsedTimer m_encrypted; ///< since the TLS handshake for this request
     bool m_isFresh = false;    ///< the connection was opened for this request
+    int m_timesSent = 0;
     qint64 m_read = 0;         ///< bytes of the body
 };
 

@@ -423,7 +423,7 @@ void Transport::answered(const Run &run, const std::shared_ptr<Operation> &opera
     m_pings.ping();
     m_lastAnswered = run.endpoint;
     reply.sent = reply.received - age;
-    reply.uncertain = operation->uncertain;
+    reply.uncertain |= operation->uncertain;
     reply.anonymous = !operation->request.withLogin || !hasAuthorization(operation->request.api());
     reply.requestSize = operation->request.body.size();
     reply.nameSpace = m_nameSpace;

@@ -147,6 +147,14 @@ private:
             to.columns = pathsIn(value);
         else if (name == "noise"_L1)
             to.noise = pathsIn(value);
+        else if (name == "ifEdited"_L1)
+            to.ifEdited = Json::text(value);
+        else if (name == "ifEmpty"_L1)
+            to.ifEmpty = Json::text(value);
+        else if (name == "weight"_L1)
+            to.weight = controlIn(value, false);
+        else if (name == "drain"_L1)
+            to.drain = controlIn(value, true);
         else
             fail(value, tr("unknown field %1").arg(name));
     }
@@ -213,6 +221,31 @@ private:
         if (!dns.instanceLabel.isValid())
             fail(object, tr("invalid regular expression: %1").arg(dns.instanceLabel.errorString()));
         return dns;
+    }
+
+    LayoutDescription::Control controlIn(QByteArrayView object, bool isDrain)
+    {
+        LayoutDescription::Control control;
+        forEach(object, [&](QByteArrayView at, const QString &name, QByteArrayView value) {
+            if (name == "field"_L1)
+                control.path = pointerIn(value).mid(1).replace(u'/', u'.');
+            else if (name == "note"_L1)
+                control.note = Json::text(value);
+            else if (name == "zero"_L1 && !isDrain)
+                control.allowsZero = boolean(value);
+            else if (name == "value"_L1 && isDrain)
+                control.value = Json::compact(value);
+            else if (name == "restore"_L1 && isDrain)
+                control.restore = Json::compact(value);
+            else if (name == "delete"_L1 && isDrain)
+                control.deletes = boolean(value);
+            else
+                fail(at, tr("unknown field %1").arg(name));
+        });
+        const bool sets = !control.path.isEmpty();
+        if (isDrain && (sets == control.value.isEmpty() || (sets && control.deletes)))
+            fail(object, tr("a drain needs either \"field\" and \"value\", or \"delete\""));
+        return control;
     }
 
     LayoutDescription::Rule ruleIn(QByteArrayView object)
@@ -388,6 +421,16 @@ QStringList LayoutDescription::commonFields() const
     QStringList names;
     for (const Field &field : fields) {
         if (const QString path = field.dottedPath(); common.contains(path))
+            names += path;
+    }
+    return names;
+}
+
+QStringList LayoutDescription::trafficKeys() const
+{
+    QStringList names;
+    for (const QString &path : {weight.path, drain.path}) {
+        if (siblings.contains(path))
             names += path;
     }
     return names;

@@ -66,6 +66,18 @@ struct LayoutDescription
         QList<Condition> conditions; ///< never empty
         QString reason;              ///< empty: the first condition's field and its value
     };
+    /// How traffic to one instance is weighted or stopped.
+    struct Control
+    {
+        QString path; ///< dotted, of the field that is written; empty: none
+        QByteArray value;        ///< drain: what the field is set to, as JSON
+        QByteArray restore;      ///< drain: what ends one that we did not begin; empty: unknown
+        bool deletes = false;    ///< drain: the key is deleted instead
+        bool allowsZero = false; ///< weight: 0 means no traffic, not the default
+        QString note;            ///< a sentence: the effect or, if it is not supported, the reason
+
+        bool isSupported() const { return !path.isEmpty() || deletes; }
+    };
     /// For registries whose keys are DNS names.
     struct Dns
     {
@@ -116,6 +128,10 @@ struct LayoutDescription
     std::chrono::seconds ttl{10};
     QString ifLeft; ///< a sentence: what follows if a living instance's key is deleted
     QString hazard; ///< a sentence: what a bad value would break; may be empty
+    QString ifEdited; ///< a sentence: whether the owner overwrites an edit; may be empty
+    QString ifEmpty; ///< a sentence: what clients do if no instance is in traffic; may be empty
+    Control weight;
+    Control drain;
 
     QString usualProtocol() const ///< of a service that tells none
     {
@@ -136,6 +152,8 @@ struct LayoutDescription
     }
     /// Those of version, weight, metadata and tags that are among `fields`.
     QStringList commonFields() const;
+    /// Those `siblings` that `weight` and `drain` write, even if the layout is otherwise read-only.
+    QStringList trafficKeys() const;
     /// A sentence of a layout file in the user's language.
     static QString translated(const QString &sentence);
 

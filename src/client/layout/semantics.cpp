@@ -106,9 +106,11 @@ QString brokenConsequence(RegistryId registry)
 QString drainReason(const Instance &instance)
 {
     const LayoutDescription *about = descriptionOf(instance.registry);
-    return about && instance.isDrained
-               ? EntryReader(*about, instance).reasons(about->drained).value(0)
-               : QString();
+    if (!about || !instance.isDrained)
+        return {};
+    return EntryReader(*about, instance)
+        .reasons(about->drained)
+        .value(0, SemanticsText::tr("its key is deleted until it is undrained"));
 }
 
 QStringList joinWarnings(const Service &service, const ConnectionString &connection)

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: MIT
+#include "base/continuation.h"
+#include "etcd/answer.h"
+#include "etcd/entriesv3.h"
+#include "etcd/gatewayjson.h"
+#include "etcd/storev3.h"
+
+namespace EtcdRegistry {
+
+static Message operationOf(const Swap &swap)
+{
+    const QByteArray key = GatewayJson::bytesOf(swap.seen.key);
+    if (!swap.value)
+        return {{ApiV3::Txn::deleteRange, Message{{ApiV3::DeleteRange::key, key}}}};
+    const Message lease = swap.seen.modRevision == 0 ? Message(ApiV3::Put::lease, swap.seen.lease)
+                                                     : Message(ApiV3::Put::ignoreLease, true);
+    return {{ApiV3::Txn::put,
+             Message{{ApiV3::Put::key, key}, {ApiV3::Put::value, *swap.value}, lease}}};
+}
+
+static Result<Swapped> outcomeOf(const Swap &swap, const Result<HttpReply> &reply)
+{
+    const Result<Answer> answer = Answer::of(reply);
+    if (!answer && answer.error().code == Error::Code::NotFound) // the lease
+        return Swapped{Swapped::Outcome::Gone};
+    if (!answer)
+        return answer.error();
+    if (answer->integer(ApiV3::Txn::succeeded) > 0)
+        return Swapped();
+    std::optional<Entry> current;
+    bool hasAnchor = false;
+    const Result<void> read = forEachEntryOfTxn(*reply, [&](Entry &&entry) {
+        if (entry.key == swap.seen.key)
+            current = std::move(entry);
+        else
+            hasAnchor = true;
+    });
+    if (!read)
+        return read.error();
+    if (swap.anchor && !hasAnchor)
+        return Swapped{Swapped::Outcome::Gone};
+    return Swapped::after(swap, current);
+}
+
+QFuture<Result<Swapped>> StoreV3::swap(const Swap &swap)
+{
+    QList<Message> comparisons, reads;
+    for (const Entry &entry : swap.anchor ? QList{swap.seen, *swap.anchor} : QList{swap.seen}) {
+        const QByteArray key = GatewayJson::bytesOf(entry.key);
+        comparisons.append(Message{{ApiV3::Compare::key, key},
+                                   {ApiV3::Compare::target, ApiV3::Compare::byModRevision},
+                                   {ApiV3::Compare::modRevision, entry.modRevision}});
+        reads.append(Message{{ApiV3::Txn::range, Message{{ApiV3::Range::key, key}}}});
+    }
+    HttpRequest request =
+        m_calls.requestOf(ApiV3::txn, {{ApiV3::Txn::compare, comparisons},
+                                       {ApiV3::Txn::success, QList{operationOf(swap)}},
+                                       {ApiV3::Txn::failure, reads}});
+    request.onlyHere = true;
+    return m_calls.call(request)
+           | then(this, [swap](const Result<HttpReply> &reply) { return outcomeOf(swap, reply); });
+}
+
+} // namespace EtcdRegistry
