@@ -104,6 +104,8 @@ etcd_registry_library(gui
         connections/savedconnections.cpp connections/savedconnections.h
         connections/startpage.cpp connections/startpage.h
         connections/testdialog.cpp connections/testdialog.h
+        edit/diffview.cpp edit/diffview.h
+        edit/editdialog.cpp edit/editdialog.h
         actions/actions.cpp actions/actions.h
         actions/pageactions.cpp actions/pageactions.h
         actions/palette.cpp actions/palette.h

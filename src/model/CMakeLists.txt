@@ -6,10 +6,12 @@ etcd_registry_library(model
         base/documentdifference.cpp base/documentdifference.h
         base/durationtext.cpp base/durationtext.h
         base/fuzzymatch.cpp base/fuzzymatch.h
+        base/linediff.cpp base/linediff.h
         base/mergesorted.h
         base/naturalorder.cpp base/naturalorder.h
         base/savefile.cpp base/savefile.h
         base/timetext.cpp base/timetext.h
+        base/valuetext.cpp base/valuetext.h
         connections/etcdctlvariables.cpp connections/etcdctlvariables.h
         connections/keychain.h
         connections/profile.h

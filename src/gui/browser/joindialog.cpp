@@ -14,7 +14,6 @@
 
 #include <QComboBox>
 #include <QCompleter>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QStyle>
 
@@ -163,14 +162,7 @@ void JoinDialog::reject()
 {
     if (m_busy || form() == m_given)
         return discard();
-    auto *box = new QMessageBox(QMessageBox::NoIcon, tr("Join"), tr("Discard your input?"),
-                                QMessageBox::NoButton, this);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setTextFormat(Qt::PlainText);
-    QPushButton *discarding = box->addButton(tr("&Discard"), QMessageBox::DestructiveRole);
-    box->setDefaultButton(box->addButton(tr("&Keep editing"), QMessageBox::RejectRole));
-    connect(discarding, &QPushButton::clicked, this, &JoinDialog::discard);
-    box->open();
+    confirmDiscard(this, [this] { discard(); });
 }
 
 void JoinDialog::discard()

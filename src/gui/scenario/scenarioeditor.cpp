@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/scenario/scenarioeditor.h"
 
+#include "gui/edit/diffview.h"
 #include "gui/style/colors.h"
 #include "gui/style/fonts.h"
 #include "gui/widgets/jsonhighlighter.h"
@@ -14,7 +15,6 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr int tabColumns = 2;
-constexpr float markOpacity = 0.15F;
 
 } // namespace
 
@@ -55,15 +55,8 @@ QTextCursor ScenarioEditor::faultCursor() const
 void ScenarioEditor::markFault()
 {
     QList<QTextEdit::ExtraSelection> marks;
-    if (m_fault) {
-        QColor color = Theme::color(Theme::Role::Error, palette());
-        color.setAlphaF(markOpacity);
-        QTextEdit::ExtraSelection line;
-        line.cursor = faultCursor();
-        line.format.setBackground(color);
-        line.format.setProperty(QTextFormat::FullWidthSelection, true);
-        marks.append(line);
-    }
+    if (m_fault)
+        marks.append(tintedLine(faultCursor(), Theme::color(Theme::Role::Error, palette())));
     setExtraSelections(marks);
 }
 

@@ -33,4 +33,16 @@ void confirmInProduction(QWidget *parent, const QString &question, const QString
     box->open();
 }
 
+void confirmDiscard(QWidget *dialog, const std::function<void()> &discard)
+{
+    auto *box = new QMessageBox(QMessageBox::NoIcon, dialog->windowTitle(),
+                                WriteGuardsText::tr("Discard your input?"), QMessageBox::NoButton, dialog);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setTextFormat(Qt::PlainText);
+    const QPushButton *confirm = box->addButton(WriteGuardsText::tr("&Discard"), QMessageBox::DestructiveRole);
+    box->setDefaultButton(box->addButton(WriteGuardsText::tr("&Keep editing"), QMessageBox::RejectRole));
+    QObject::connect(confirm, &QPushButton::clicked, dialog, discard);
+    box->open();
+}
+
 } // namespace EtcdRegistry

@@ -22,4 +22,7 @@ void showRefusal(Control *control, const QString &reason)
 void confirmInProduction(QWidget *parent, const QString &question, const QString &action,
                          const std::function<void()> &confirmed);
 
+/// Asks before a dialog with typed input closes. Returns at once; calls `discard` if the user agrees.
+void confirmDiscard(QWidget *dialog, const std::function<void()> &discard);
+
 } // namespace EtcdRegistry

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QList>
+#include <QString>
+
+namespace EtcdRegistry {
+
+struct DiffLine
+{
+    enum class Kind { Same, Removed, Added, Skipped };
+
+    Kind kind = Kind::Same;
+    QString text; ///< plain; Skipped: says how many lines are left out
+
+    QString marked() const; ///< with "-", "+" or a space in front
+    bool operator==(const DiffLine &) const = default;
+};
+
+/// The lines that differ between two values, in the form of ValueText, with a few unchanged ones
+/// around them. At most a few thousand lines. Pure; any thread.
+QList<DiffLine> lineDiff(const QByteArray &before, const QByteArray &after);
+
+} // namespace EtcdRegistry
