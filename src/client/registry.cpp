@@ -59,6 +59,7 @@ public:
     Registry *otherFor(const Service &service);
     Registry *otherWith(qint64 id) const;
     QFuture<Result<void>> leave(const QList<qint64> &ids);
+    Leaving::Ended shutDown(QTimer *limit); ///< deletes the timer
     QFuture<Result<Snapshot>> withTtls(const Snapshot &snapshot, qsizetype mostLeases);
 
     Registry *q;
@@ -208,12 +209,33 @@ QFuture<Result<void>> Registry::leaveAll()
     return d->leave(ids);
 }
 
+Leaving::Ended Registry::Private::shutDown(QTimer *limit)
+{
+    QList<Leaving::Ended> ends{holding.shutDown(*limit)};
+    for (const auto &other : others)
+        ends.append(other->d->holding.shutDown(*limit));
+    return Leaving::together(ends, q) | then(q, [limit](const QList<Registration> &notLeft) {
+               limit->deleteLater();
+               return notLeft;
+           });
+}
+
 QFuture<QList<Registration>> Registry::shutDown(std::chrono::milliseconds limit)
 {
-    QList<Leaving::Ended> ends{d->holding.shutDown(limit)};
-    for (const auto &other : d->others)
-        ends.append(other->shutDown(limit));
-    return Leaving::together(ends, this);
+    auto *timer = new QTimer(this);
+    timer->start(limit);
+    return d->shutDown(timer);
+}
+
+QFuture<QList<Registration>> Registry::shutDownFully(std::chrono::milliseconds limit)
+{
+    auto *timer = new QTimer(this);
+    timer->start(limit);
+    connect(this, &Registry::registrationsChanged, timer, [timer](const QList<Registration> &all) {
+        if (std::ranges::count(all, Registration::State::Left, &Registration::state) > 0)
+            timer->start();
+    });
+    return d->shutDown(timer);
 }
 
 Connection &RegistryAccess::connectionTo(Registry &client, RegistryId registry)

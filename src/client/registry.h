@@ -73,6 +73,9 @@ public:
     /// when that is done or the limit is over, with those that could not be left: they expire.
     static constexpr std::chrono::seconds shutDownLimit{3};
     QFuture<QList<Registration>> shutDown(std::chrono::milliseconds limit = shutDownLimit);
+    /// Like shutDown(), but the limit starts again whenever a registration has been left: a cluster
+    /// that responds gets the time to delete any number of keys.
+    QFuture<QList<Registration>> shutDownFully(std::chrono::milliseconds limit = shutDownLimit);
 
     /// Deletes this instance, whoever owns it (a living owner will put it back), unless it was
     /// registered anew or changed since it was seen: Conflict. A registration that we hold is left

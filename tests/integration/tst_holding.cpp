@@ -45,6 +45,7 @@ private Q_SLOTS:
     void waitsForWhatIsBeingLeft();
     void saysWhatItCouldNotLeave_data() { stores(); }
     void saysWhatItCouldNotLeave();
+    void leavesAllWhileTheClusterResponds();
     void deletesWhatALateWriteBringsBack();
     void letsBeWhatSomebodyElseWrote();
     void doesNotStormAClusterInTrouble();
@@ -393,6 +394,30 @@ struct LateNode : FakeServer
 
 } // namespace
 
+void TestHolding::leavesAllWhileTheClusterResponds()
+{
+    LateNode node;
+    node.forget(anyKey);
+    node.on(anyKey, FakeServer::reply(201, R"({"action":"set"})", "application/json",
+                                      "X-Etcd-Index: 5\r\n"));
+    Registry registry(
+        *ConnectionString::parse(node.url().authority() + u"/?timeout=600000&deadline=600000"_s));
+    constexpr int many = 4;
+    for (int port = 1; port <= many; ++port)
+        QVERIFY(
+            await(registry.join({.name = u"web"_s, .port = port, .ttl = 1h, .heartbeat = 30min})));
+    node.forget(anyKey);
+    FakeServer::Answer slow = FakeServer::reply(200, R"({"action":"delete"})");
+    for (int i = 0; i < many; ++i) { // they are sent at once, and answered a second apart
+        slow.delay += 1s;
+        node.on(anyKey, slow);
+    }
+    const QDeadlineTimer fixedLimit(Registry::shutDownLimit);
+    QCOMPARE(await(registry.shutDownFully()).size(), 0);
+    QCOMPARE(node.deletions().size(), many);
+    QVERIFY(fixedLimit.hasExpired()); // or this test shows nothing
+}
+
 void TestHolding::deletesWhatALateWriteBringsBack()
 {
     LateNode node;
@@ -418,9 +443,7 @@ void TestHolding::letsBeWhatSomebodyElseWrote()
     QVERIFY(await(registry.join(service(u"web"_s))));
     QVERIFY(await(registry.leaveAll()));
     node.has(R"("{\"somebody\":\"else\"}")");
-    const auto requests = node.requests().size();
-    QTRY_VERIFY(node.requests().size() > requests);
-    QTest::qWait(300);
+    QVERIFY(node.waitForRequests(2, anyKey)); // the second would be the deletion
     QCOMPARE(node.deletions().size(), 1);
 }
 

@@ -129,7 +129,7 @@ void RegistrationReporter::tellNotLeft(const Registration &registration) const
 
 QFuture<bool> RegistrationReporter::shutDown()
 {
-    return m_registry.shutDown() | then(this, [this](const QList<Registration> &notLeft) {
+    return m_registry.shutDownFully() | then(this, [this](const QList<Registration> &notLeft) {
                for (const Registration &registration : notLeft) {
                    if (registration.isHeld()) // no answer yet; a failure was told by tell()
                        tellNotLeft(registration);

@@ -19,7 +19,7 @@ class RegistrationReporter : public QObject
 public:
     explicit RegistrationReporter(Registry &registry, QObject *parent = nullptr);
 
-    /// Calls Registry::shutDown(). False if something could not be left, which the user is told.
+    /// Calls Registry::shutDownFully(). False if something could not be left, which is reported.
     QFuture<bool> shutDown();
 
     static Instance instanceOf(const Layout::Record &record, const ConnectionString &connection);

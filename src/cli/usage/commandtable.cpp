@@ -63,8 +63,8 @@ const QList<CommandInfo> &CommandTable::commands()
          tr("FILE (- for stdin) is JSON with optional comments. It lists services with their "
             "documents, instance counts and layouts, and when instances crash, pause, flap, change "
             "or leave. See scenario.schema.json and the example in share/etcd-registry-browser.\n"
-            "Runs until SIGINT or SIGTERM, then deregisters the instances within three seconds and "
-            "prints a summary on stderr."),
+            "Runs until SIGINT or SIGTERM, then deregisters the instances and prints a summary on "
+            "stderr. Gives up if the cluster confirms nothing for three seconds."),
          1,
          1,
          QStringList{u"dry-run"_s} + output,

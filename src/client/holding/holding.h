@@ -22,7 +22,7 @@ public:
     /// Writes another document at the key of this registration; see Registry::change().
     QFuture<Result<void>> change(qint64 id, const QByteArray &document);
     Leaving::Ended leave(const QList<qint64> &ids) { return m_leaving.leave(ids); }
-    Leaving::Ended shutDown(std::chrono::milliseconds limit) { return m_leaving.shutDown(limit); }
+    Leaving::Ended shutDown(const QTimer &limit) { return m_leaving.shutDown(limit); }
     void beatNow() { m_keepAlive.beatAllNow(); }
     void pause(qint64 id) { m_pausing.pause(id); }
     void resume(qint64 id) { m_pausing.resume(id); }

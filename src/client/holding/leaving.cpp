@@ -155,7 +155,7 @@ QList<Registration> Leaving::ended(const QList<Leave> &leaves, const Result<void
     return ended;
 }
 
-Leaving::Ended Leaving::shutDown(std::chrono::milliseconds limit)
+Leaving::Ended Leaving::shutDown(const QTimer &limit)
 {
     m_isShuttingDown = true;
     m_notLeft.clear();
@@ -177,7 +177,7 @@ Leaving::Ended Leaving::shutDown(std::chrono::milliseconds limit)
     };
     connect(&m_table, &HeldTable::removed, waiting, look);
     QTimer::singleShot(0, waiting, look);
-    QTimer::singleShot(limit, waiting, end);
+    connect(&limit, &QTimer::timeout, waiting, end);
     leave(m_table.ids());
     return promise->future();
 }

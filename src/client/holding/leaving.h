@@ -4,6 +4,8 @@
 #include "holding/keepalive.h"
 #include "holding/latewrites.h"
 
+#include <QTimer>
+
 namespace EtcdRegistry {
 
 /// Leaves registrations: ends their beats, and deletes their keys unless other clients replaced
@@ -19,8 +21,9 @@ public:
 
     /// Registrations that are not held, or are being left already, are skipped.
     Ended leave(const QList<qint64> &ids);
-    /// Leaves all registrations. Returns those that could not be left, or not within the limit.
-    Ended shutDown(std::chrono::milliseconds limit);
+    /// Leaves all registrations. Returns those that could not be left, or not before the
+    /// timer fires.
+    Ended shutDown(const QTimer &limit);
     /// All that these futures return, in the thread of the context.
     static Ended together(const QList<Ended> &ends, QObject *context);
 

@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr auto longest = 3500ms; ///< a little more than leaving takes at most
+constexpr auto longest = 3500ms; ///< a little more than leaving waits for a response
 
 void printLine(const QString &text)
 {
@@ -39,7 +39,11 @@ static void leaveInTime(Session *session, const std::function<void()> &done)
     };
     QObject::connect(session, &Session::leftAll, pending, [end] { end({}); });
     QObject::connect(session, &Session::leavingFailed, pending, end);
-    QTimer::singleShot(longest, pending, [end, session = QPointer(session)] {
+    auto *limit = new QTimer(pending);
+    limit->start(longest);
+    QObject::connect(&session->registry(), &Registry::registrationRemoved, limit,
+                     qOverload<>(&QTimer::start));
+    QObject::connect(limit, &QTimer::timeout, pending, [end, session = QPointer(session)] {
         const auto held = session ? session->registry().registrations().size() : 0;
         end(held == 0   ? QString()
             : held == 1 ? Session::tr(

@@ -101,7 +101,7 @@ void Session::leaveAll()
     Q_EMIT aboutToWrite();
     if (isReadOnly())
         return QTimer::singleShot(0, this, &Session::leftAll);
-    m_registry.shutDown() | then(this, [this](const QList<Registration> &notLeft) {
+    m_registry.shutDownFully() | then(this, [this](const QList<Registration> &notLeft) {
         if (notLeft.isEmpty()) {
             Q_EMIT leftAll();
             return;
