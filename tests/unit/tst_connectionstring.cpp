@@ -121,7 +121,8 @@ void TestConnectionString::good_data()
     row("a?layout=kratos&root=/my/team", "http://a:4001?layout=kratos&root=/my/team");
     row("srv://example.com", "srv://example.com");
     row("SRV://ops@example.com/shop?ca=/ca.pem", "srv://ops@example.com/shop?ca=/ca.pem");
-    row("a?timeout=1000&deadline=5000&ttl=10&heartbeat=5", "http://a:4001");
+    row("a?timeout=1000&deadline=5000", "http://a:4001");
+    row("a?ttl=10&heartbeat=5", "http://a:4001?ttl=10"); // a layout may have another default
     row("a?ttl=30", "http://a:4001?ttl=30");
     row("a?ttl=30&heartbeat=2.5", "http://a:4001?ttl=30&heartbeat=2.5");
     row("a?&&refresh=true&", "http://a:4001?refresh=true");

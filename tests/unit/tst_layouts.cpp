@@ -20,6 +20,7 @@ class TestLayouts : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void keepsAChosenTtl();
     void initTestCase();
     void reads_data();
     void reads();
@@ -423,6 +424,22 @@ void TestLayouts::schemaKnowsEachField()
             used.insert(field.name);
     }
     QCOMPARE(used, known);
+}
+
+void TestLayouts::keepsAChosenTtl()
+{
+    const auto ttlOf = [](const QString &options, const QString &layout = {}) {
+        const QString saved = ConnectionString::parse(u"host?"_s + options)->toString();
+        const ConnectionString connection = withLayout(*ConnectionString::parse(saved));
+        return connectionFor(Service{.layout = layout}, connection).ttl.count();
+    };
+    QCOMPARE(ttlOf(u"layout=kratos"_s), 15000);
+    QCOMPARE(ttlOf(u"layout=kratos&ttl=10"_s), 10000);
+    QCOMPARE(ttlOf(u"layout=kratos&heartbeat=5"_s), 10000); // as with any other heartbeat
+    QCOMPARE(ttlOf(u"api=v3"_s, u"kratos"_s), 15000);
+    QCOMPARE(ttlOf(u"ttl=10"_s, u"kratos"_s), 10000);
+    QCOMPARE(ttlOf(u"layout=kratos"_s, u"native"_s), 10000);
+    QCOMPARE(ttlOf(u"layout=kratos&ttl=15"_s, u"native"_s), 15000);
 }
 
 QTEST_GUILESS_MAIN(TestLayouts)

@@ -152,6 +152,7 @@ private:
         const bool hasTimeout = m_options.contains(u"timeout"_s);
         const bool hasDeadline = m_options.contains(u"deadline"_s);
         const bool hasHeartbeat = m_options.contains(u"heartbeat"_s);
+        const bool hasTtl = m_options.contains(u"ttl"_s);
         if (!readTime(u"timeout"_s, 1, m_result.timeout)
             || !readTime(u"deadline"_s, 1, m_result.deadline)
             || !readTime(u"ttl"_s, 1000, m_result.ttl)
@@ -173,6 +174,8 @@ private:
                                      .arg(seconds(longest));
         if (!hasHeartbeat || m_result.heartbeat > longest)
             m_result.heartbeat = longest;
+        // Any other heartbeat than the default is recognised by its value.
+        m_result.hasOwnTtl = hasTtl || (hasHeartbeat && m_result.heartbeat == longest);
         return true;
     }
 
@@ -334,7 +337,7 @@ QString optionsOf(const ConnectionString &connection)
         add(u"timeout"_s, QString::number(connection.timeout.count()));
     if (connection.deadline != defaults.deadline)
         add(u"deadline"_s, QString::number(connection.deadline.count()));
-    if (connection.ttl != defaults.ttl)
+    if (connection.ttl != defaults.ttl || connection.hasOwnTtl)
         add(u"ttl"_s, seconds(connection.ttl));
     if (connection.heartbeat != connection.ttl / 2)
         add(u"heartbeat"_s, seconds(connection.heartbeat));

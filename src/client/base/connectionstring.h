@@ -87,6 +87,8 @@ struct ConnectionString
     /// Whether the registry is shown among the cluster's others, and so omits keys that fit one of
     /// those better. Not part of the text.
     bool isExclusive = false;
+    /// Whether `ttl` was chosen, so that no layout's default replaces it even if it is 10 s.
+    bool hasOwnTtl = false;
 
     /// Whether all nodes are asked by http, without TLS.
     bool isPlain() const;

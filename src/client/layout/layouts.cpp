@@ -217,7 +217,8 @@ ConnectionString withLayout(ConnectionString connection)
     if (!connection.api)
         connection.api = description->api.value_or(Api::V3);
     const ConnectionString defaults;
-    if (connection.ttl == defaults.ttl && connection.heartbeat == defaults.heartbeat) {
+    if (!connection.hasOwnTtl && connection.ttl == defaults.ttl
+        && connection.heartbeat == defaults.heartbeat) {
         connection.ttl = description->ttl;
         connection.heartbeat = connection.ttl / 2;
         if (const int percent = description->heartbeatPercent; percent > 0 && percent < 50)
@@ -242,7 +243,7 @@ ConnectionString connectionFor(const Service &service, const ConnectionString &c
     const ConnectionString defaults;
     if (other.api == usual.api)
         other.api.reset();
-    if (other.ttl == usual.ttl && other.heartbeat == usual.heartbeat) {
+    if (!other.hasOwnTtl && other.ttl == usual.ttl && other.heartbeat == usual.heartbeat) {
         other.ttl = defaults.ttl;
         other.heartbeat = defaults.heartbeat;
     }

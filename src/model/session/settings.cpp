@@ -230,7 +230,8 @@ void Settings::setAlerts(const QString &profile, const ConnectionString &connect
 
 QString Settings::viewName(ConnectionString connection)
 {
-    connection.isNativeOnly = false; // stored views do not have it in their names
+    connection.isNativeOnly = false; // stored views do not have these in their names
+    connection.hasOwnTtl = false;
     return connection.toString();
 }
 
