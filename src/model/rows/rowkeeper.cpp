@@ -119,8 +119,10 @@ void RowKeeper::apply(const QList<Change> &changes)
     for (const Change &change : changes) {
         if (!isClaimed(change))
             m_services.record(change, wallTime);
-        if (m_paused && isNews(change.kind))
+        if (m_paused && isNews(change.kind)) {
             m_waiting.insert(change.live.instance->id());
+            m_isAssessed = false;
+        }
         if (isGone(change.kind)) {
             remove(change.live.instance);
             continue;
@@ -339,7 +341,8 @@ void RowKeeper::taken()
 
 bool RowKeeper::hasNews() const
 {
-    return !m_pending.empty() || m_services.isUpdateDue(QDateTime::currentDateTimeUtc());
+    return !m_pending.empty() || m_isBehind
+           || m_services.isUpdateDue(QDateTime::currentDateTimeUtc());
 }
 
 void RowKeeper::schedule()
@@ -354,7 +357,7 @@ void RowKeeper::deliver()
         return;
     if (m_paused) {
         Q_EMIT waiting(int(m_waiting.size()));
-        return;
+        return assess();
     }
     if (!m_taken)
         return;
@@ -368,12 +371,29 @@ void RowKeeper::deliverNow()
     if (!m_pending.empty())
         m_rows = merged();
     m_pending.clear();
-    const auto update = std::make_shared<const RowsUpdate>(
-        m_services.update(m_delivered, m_rows, QDateTime::currentDateTimeUtc()));
+    m_isBehind = false;
+    const RowsUpdatePtr update = updateTo(m_rows);
     m_delivered = update->rows;
+    Q_EMIT updated(update);
+}
+
+/// Outages begin and end although the view is paused.
+void RowKeeper::assess()
+{
+    if (std::exchange(m_isAssessed, true)
+        && !m_services.isUpdateDue(QDateTime::currentDateTimeUtc()))
+        return;
+    m_isBehind = true;
+    Q_EMIT assessed(updateTo(merged())->services);
+}
+
+RowsUpdatePtr RowKeeper::updateTo(const Rows &registered)
+{
+    auto update = std::make_shared<const RowsUpdate>(
+        m_services.update(m_delivered, registered, QDateTime::currentDateTimeUtc()));
     if (const ServiceRecords changes = m_services.takeChanges(); !changes.isEmpty())
         Q_EMIT recordsChanged(changes);
-    Q_EMIT updated(update);
+    return update;
 }
 
 Rows RowKeeper::merged() const

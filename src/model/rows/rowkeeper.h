@@ -52,6 +52,8 @@ public:
 Q_SIGNALS:
     void updated(const EtcdRegistry::RowsUpdatePtr &update);
     void waiting(int changes); ///< while paused: instances that joined, left or changed
+    /// While paused: the services as an update would show them.
+    void assessed(const QList<EtcdRegistry::ServiceCounts> &services);
     void late(const EtcdRegistry::LiveInstance &live, EtcdRegistry::Instance::Clock::time_point at);
     void recordsChanged(const EtcdRegistry::ServiceRecords &changes);
 
@@ -72,6 +74,8 @@ private:
     void schedule();
     void deliver();
     void deliverNow();
+    void assess();
+    RowsUpdatePtr updateTo(const Rows &registered);
     bool hasNews() const;
     bool isOurs(const Instance &instance) const;
     bool isClaimed(const Change &change);
@@ -90,6 +94,8 @@ private:
     QHash<RegistryId, Clock::time_point> m_looked; ///< when all deadlines were read
     Clock::time_point m_nextState{};               ///< before this time no state changes by itself
     bool m_paused = false;
+    bool m_isAssessed = true; ///< false: instances changed while paused, since assess()
+    bool m_isBehind = false;  ///< assess() has seen what no update has shown yet
     bool m_taken = true;
     QTimer m_timer;
     QTimer m_stateTimer;

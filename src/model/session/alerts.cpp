@@ -24,7 +24,7 @@ Alerts::Alerts(Session &session, QStringList choices, QObject *parent)
     , m_choices(std::move(choices))
     , m_services(session.services())
 {
-    connect(&session, &Session::updated, this, &Alerts::checkServices);
+    connect(&session, &Session::servicesAssessed, this, &Alerts::checkServices);
     connect(&session, &Session::freshnessChanged, this, &Alerts::checkCluster);
     connect(&session.registry(), &Registry::registrationsChanged, this,
             &Alerts::checkRegistrations);
@@ -49,9 +49,9 @@ void Alerts::raise(Alert::Kind kind, const ServiceId &service)
         Q_EMIT raised({kind, plainLine(servicePath(service))});
 }
 
-void Alerts::checkServices()
+void Alerts::checkServices(const QList<ServiceCounts> &services)
 {
-    const QList<ServiceCounts> before = std::exchange(m_services, m_session.services());
+    const QList<ServiceCounts> before = std::exchange(m_services, services);
     if (m_choices.isEmpty())
         return;
     const auto compare = [this](const QList<ServiceCounts> &down, const QList<ServiceCounts> &up,

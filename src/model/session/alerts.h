@@ -48,7 +48,7 @@ Q_SIGNALS:
     void choicesChanged();
 
 private:
-    void checkServices();
+    void checkServices(const QList<ServiceCounts> &services);
     void checkCluster();
     void checkRegistrations(const QList<Registration> &registrations);
     void raise(Alert::Kind kind, const ServiceId &service);

@@ -27,6 +27,7 @@ QString journalName(ConnectionString connection)
 {
     connection.user.clear();
     connection.isNativeOnly = false;
+    connection.hasOwnTtl = false;
     connection.readOnly = false;
     return connection.toString();
 }
@@ -35,6 +36,7 @@ QString journalName(ConnectionString connection)
 QString legacyJournalName(ConnectionString connection)
 {
     connection.readOnly = false;
+    connection.hasOwnTtl = false;
     const QString nameSpace = std::exchange(connection.nameSpace, {});
     QString name = connection.toString();
     if (!nameSpace.isEmpty())
@@ -107,6 +109,7 @@ void Session::startLiveThread()
     connect(&m_registries, &RegistryList::changed, this, &Session::updateStatus);
     connect(&m_registries, &RegistryList::choicesChanged, this, [this] { setPaused(false); });
     connect(m_keeper, &RowKeeper::updated, this, &Session::apply);
+    connect(m_keeper, &RowKeeper::assessed, this, &Session::servicesAssessed);
     connect(m_keeper, &RowKeeper::waiting, this, &Session::setWaiting);
 
     connect(m_live, &LiveCluster::changed, m_journal, &Journal::recordChanges);
@@ -346,6 +349,7 @@ void Session::apply(const RowsUpdatePtr &update)
 {
     m_update = update;
     Q_EMIT updated(update);
+    Q_EMIT servicesAssessed(update->services);
     // The timer fires after all that this update makes the window do, painting included.
     QTimer::singleShot(0, this, [this] { QMetaObject::invokeMethod(m_keeper, &RowKeeper::taken); });
 }

@@ -125,8 +125,8 @@ public:
     Batch *join(QList<Service> services, RegistryId registry = {});
     /// Leaves those instances that are our registrations, and deletes the others as they were seen.
     Batch *leave(const QList<Instance> &instances);
-    /// Leaves all our registrations, unless it is read-only. Within about three seconds it emits
-    /// leftAll() or leavingFailed().
+    /// Leaves all our registrations, unless it is read-only. Emits leftAll(), or leavingFailed()
+    /// at the latest when the cluster has confirmed nothing for three seconds.
     void leaveAll();
 
 Q_SIGNALS:
@@ -137,6 +137,8 @@ Q_SIGNALS:
     void leavingFailed(const QString &message); ///< which services remain, and what becomes of them
     void updated(const EtcdRegistry::RowsUpdatePtr &update); ///< rows have changed
     void ticked();                                           ///< only now() has changed
+    /// The current state of the services, also while the view is paused.
+    void servicesAssessed(const QList<EtcdRegistry::ServiceCounts> &services);
     void freshnessChanged();            ///< or the registries, isComplete() or errors()
     void silenceChanged(bool isSilent); ///< see isSilent()
     void registrationsChanged();

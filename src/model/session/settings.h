@@ -120,8 +120,8 @@ public:
     Setting<QString> demoEtcd; ///< path of the program; empty: the one that is installed
 
     Setting<QByteArray> windowGeometry; ///< as Qt saves it
-    Setting<QStringList> tabs;   ///< to reopen at startup: "profile:NAME" or "connection:STRING"
-    Setting<QString> currentTab; ///< one of them
+    Setting<QStringList> tabs;          ///< to reopen at startup, see Bookmark
+    Setting<QString> currentTab;        ///< one of them
     /// Replaces one window's entries in `tabs`, and keeps those of other windows and runs.
     void replaceTabs(const QStringList &before, const QStringList &after);
 
