@@ -31,6 +31,8 @@ QString ConnectionTest::nameOf(Step step)
         return tr("etcd version and API");
     case Step::Cluster:
         return tr("Cluster ID");
+    case Step::Nodes:
+        return tr("Nodes");
     case Step::Read:
         return tr("Read access");
     case Step::Watch:
@@ -112,6 +114,8 @@ void ConnectionTest::begin(Step step)
         m_connection.store().list(m_prefix)
             | then(this, [this](const Result<Listing> &own) { detect(own); });
         return;
+    case Step::Nodes:
+        return checkNodes();
     case Step::Watch:
         return tryToWatch();
     case Step::Write:
@@ -121,11 +125,13 @@ void ConnectionTest::begin(Step step)
     }
 }
 
-void ConnectionTest::pass(const QString &told)
+void ConnectionTest::pass(const QString &told, const QList<Error> &warnings)
 {
     const Step step = m_step;
-    Q_EMIT stepped(
-        {.step = step, .took = std::chrono::milliseconds(m_timer.elapsed()), .told = told});
+    Q_EMIT stepped({.step = step,
+                    .took = std::chrono::milliseconds(m_timer.elapsed()),
+                    .told = told,
+                    .warnings = warnings});
     if (step == m_last)
         Q_EMIT finished(true);
     else
@@ -235,6 +241,28 @@ void ConnectionTest::reportRegistries(const Result<Listing> &own, const QList<Fo
         pass(tr("%1: %2").arg(counted(total), names.join(u", "_s)));
     else
         pass(tr("%1; detected: %2").arg(here, names.join(u", "_s)));
+}
+
+/// The other steps pass as long as one node responds.
+void ConnectionTest::checkNodes()
+{
+    QList<QUrl> endpoints = m_connection.text().endpoints;
+    for (const auto known = m_connection.transport().pool().order(); const QUrl &each : known) {
+        if (!endpoints.contains(each))
+            endpoints.append(each);
+    }
+    if (endpoints.size() < 2)
+        return begin(Step::Watch);
+    m_members.askAll(endpoints) | then(this, [this](const QList<Node> &nodes) {
+        QList<Error> faults;
+        for (Node node : nodes) {
+            if (m_members.isForeign(node))
+                Members::beForeign(node);
+            if (node.lastError && (!node.reachable || node.kind != Node::Kind::Etcd))
+                faults.append(*node.lastError);
+        }
+        pass(tr("%1 of %2 available").arg(nodes.size() - faults.size()).arg(nodes.size()), faults);
+    });
 }
 
 void ConnectionTest::tryToWatch()

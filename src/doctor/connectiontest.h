@@ -27,6 +27,7 @@ public:
         Api,     ///< it is etcd, and serves an API that we speak
         Read,    ///< the login is accepted, and the user may read the registry
         Cluster, ///< the answers say to which cluster they belong
+        Nodes,   ///< each of several nodes responds; one that does not only gives a warning
         Watch,
         Write,
     };
@@ -38,6 +39,7 @@ public:
         std::chrono::milliseconds took;
         QString told;               ///< what was found
         std::optional<Error> error; ///< why the test ends with this step
+        QList<Error> warnings;      ///< faults that the connection survives
     };
 
     explicit ConnectionTest(const ConnectionString &connection, QObject *parent = nullptr);
@@ -52,7 +54,7 @@ Q_SIGNALS:
 
 private:
     void begin(Step step);
-    void pass(const QString &told);
+    void pass(const QString &told, const QList<Error> &warnings = {});
     void fail(const Error &error);
     void explain(const Error &error);
     // These end the step with the answer. told: makes the text that says what was found.
@@ -65,6 +67,7 @@ private:
     void greet();
     void detect(const Result<Listing> &own);
     void reportRegistries(const Result<Listing> &own, const QList<FoundRegistry> &found);
+    void checkNodes();
     void tryToWatch();
 
     Connection m_connection;

@@ -54,6 +54,7 @@ private Q_SLOTS:
     void savesWhatIsTyped();
     void editsAndFinds();
     void fieldsAndStringAgree();
+    void enterSaves();
     void testsAConnection();
     void showsOtherRegistries();
     void showsRegistriesSideBySide();
@@ -196,6 +197,32 @@ void TestConnections::fieldsAndStringAgree()
     QCOMPARE(saved.first().first().value<Profile>().connection, u"http://ops2@b:1/ns"_s);
 }
 
+void TestConnections::enterSaves()
+{
+    QTest::mouseClick(button(*the<StartPage>(), u"New..."_s), Qt::LeftButton);
+    auto *dialog = the<ProfileDialog>();
+    dialog->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(dialog, hangLimit));
+    dialog->disconnect(the<SavedConnections>()); // so that it stays open
+    QSignalSpy saved(dialog, &ProfileDialog::saveRequested);
+    const auto fields = dialog->findChildren<QLineEdit *>();
+    fields[0]->setText(u"eu"_s);
+    fields[2]->setText(u"http://b:1"_s);
+    for (const bool visitsBrowse : {false, true}) {
+        for (QLineEdit *field : fields) {
+            if (!field->isEnabled())
+                continue;
+            if (visitsBrowse)
+                button(*dialog, u"Browse..."_s)->setFocus();
+            field->setFocus();
+            saved.clear();
+            QTest::keyClick(field, Qt::Key_Return);
+            QCOMPARE(dialog->findChild<QDialog *>(), nullptr);
+            QCOMPARE(saved.size(), 1);
+        }
+    }
+}
+
 void TestConnections::testsAConnection()
 {
     const auto run = [](const QString &text) {
@@ -220,6 +247,17 @@ void TestConnections::testsAConnection()
     const auto login =
         run(m_locked.connectionString(u"?api=v3"_s).replace(u"://"_s, u"://ops:x@"_s));
     QTRY_VERIFY(result(*login).contains("password"_L1));
+
+    const QString segments = u"/a long namespace"_s.repeated(8).replace(u' ', u'-');
+    const auto partly = run(m_open.connectionString(u",127.0.0.1:1%1?api=v3"_s.arg(segments)));
+    partly->show();
+    QTRY_VERIFY(result(*partly).contains("not through every node"_L1));
+    QVERIFY2(result(*partly).contains("127.0.0.1:1"_L1), qPrintable(result(*partly)));
+    const auto *list = partly->findChild<QTreeWidget *>();
+    QCOMPARE(list->topLevelItem(5)->text(1), u"1 of 2 available"_s);
+    const auto rowOf = [list](int row) { return list->visualItemRect(list->topLevelItem(row)); };
+    QTRY_VERIFY(rowOf(3).height() > rowOf(0).height()); // the key prefix is wrapped
+    QTRY_VERIFY(list->viewport()->rect().contains(rowOf(steps(*partly) - 1)));
 }
 
 /// From an empty page to another framework's services, and one more joined there.

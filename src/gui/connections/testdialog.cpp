@@ -11,6 +11,7 @@
 
 #include <QDialogButtonBox>
 #include <QHeaderView>
+#include <QPainter>
 #include <QPointer>
 #include <QPushButton>
 #include <QTreeWidget>
@@ -21,6 +22,39 @@ namespace EtcdRegistry {
 using namespace Qt::StringLiterals;
 
 constexpr int stepCount = int(ConnectionTest::Step::Write) + 1;
+
+namespace {
+
+/// Wraps the result of a step instead of eliding it.
+class ResultDelegate : public RowDelegate
+{
+public:
+    explicit ResultDelegate(QTreeWidget *view)
+        : RowDelegate(view)
+        , m_view(view)
+    {}
+
+    QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        const int width = m_view->columnWidth(index.column()) - 2 * Measures::cellPadding();
+        const QFontMetrics metrics(option.font);
+        const QRect text = metrics.boundingRect(0, 0, width, 0, flags, index.data().toString());
+        return {0, Measures::rowHeight() + text.height() - metrics.height()};
+    }
+
+protected:
+    void paintCell(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &,
+                   const QModelIndex &index) const override
+    {
+        painter.drawText(rect, flags, index.data().toString());
+    }
+
+private:
+    static constexpr int flags = int(Qt::AlignVCenter) | int(Qt::TextWordWrap);
+    const QTreeWidget *m_view;
+};
+
+} // namespace
 
 TestDialog::TestDialog(const ConnectionString &connection, QWidget *parent)
     : QDialog(parent)
@@ -33,16 +67,17 @@ TestDialog::TestDialog(const ConnectionString &connection, QWidget *parent)
     m_steps->setHeaderLabels({tr("Step"), tr("Result"), tr("Duration")});
     m_steps->setAccessibleName(tr("Steps"));
     m_steps->setRootIsDecorated(false);
-    m_steps->setUniformRowHeights(true);
     m_steps->setSelectionMode(QAbstractItemView::NoSelection);
     m_steps->setItemDelegate(new RowDelegate(m_steps));
+    m_steps->setItemDelegateForColumn(1, new ResultDelegate(m_steps));
     m_steps->header()->setStretchLastSection(false);
     m_steps->header()->setSectionResizeMode(0, QHeaderView::ResizeToContents);
     m_steps->header()->setSectionResizeMode(1, QHeaderView::Stretch);
     m_steps->header()->setSectionResizeMode(2, QHeaderView::ResizeToContents);
     m_steps->ensurePolished(); // so that frameWidth() is right
-    m_steps->setFixedHeight(m_steps->header()->sizeHint().height() + 2 * m_steps->frameWidth()
-                            + stepCount * Measures::rowHeight());
+    fitSteps();
+    connect(m_steps->header(), &QHeaderView::sectionResized, this, &TestDialog::fitSteps,
+            Qt::QueuedConnection);
     m_result->setHelp(tr("The test changes nothing on the cluster."));
 
     auto *buttons = new QDialogButtonBox;
@@ -58,8 +93,13 @@ TestDialog::TestDialog(const ConnectionString &connection, QWidget *parent)
 
     connect(&m_test, &ConnectionTest::stepped, this, &TestDialog::add);
     connect(&m_test, &ConnectionTest::finished, this, [this](bool works) {
-        if (works)
+        if (works && m_warnings.isEmpty())
             m_result->setHelp(tr("The connection works. Nothing on the cluster was changed."));
+        else if (works)
+            m_result->say(FieldMessage::Kind::Warning,
+                          tr("The connection works, but not through every node.\n%1")
+                              .arg(m_warnings.join(u'\n')));
+        fitSteps();
     });
     m_test.start();
 }
@@ -71,8 +111,23 @@ void TestDialog::add(const ConnectionTest::Outcome &outcome)
                                                     : plainLine(outcome.told);
     new QTreeWidgetItem(m_steps, {ConnectionTest::nameOf(outcome.step), result,
                                   tr("%1 ms").arg(outcome.took.count())});
+    for (const Error &warning : outcome.warnings)
+        m_warnings.append(warning.message());
     if (outcome.error)
         m_result->say(FieldMessage::Kind::Error, outcome.error->message());
+    fitSteps();
+}
+
+void TestDialog::fitSteps()
+{
+    m_steps->doItemsLayout();
+    int height = 0;
+    for (int row = 0; row < m_steps->topLevelItemCount(); ++row)
+        height += m_steps->visualItemRect(m_steps->topLevelItem(row)).height();
+    m_steps->setFixedHeight(m_steps->header()->sizeHint().height() + 2 * m_steps->frameWidth()
+                            + std::max(height, stepCount * Measures::rowHeight()));
+    if (isVisible() && hasHeightForWidth())
+        resize(width(), std::max(this->height(), heightForWidth(width())));
 }
 
 void testConnection(ConnectionString connection, const QString &profile, QWidget *parent)

@@ -21,9 +21,11 @@ public:
 
 private:
     void add(const ConnectionTest::Outcome &outcome);
+    void fitSteps();
 
     QTreeWidget *m_steps;
     FieldMessage *m_result;
+    QStringList m_warnings;
     ConnectionTest m_test;
 };
 
