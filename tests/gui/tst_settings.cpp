@@ -54,6 +54,7 @@ private Q_SLOTS:
     void growsAsIfMadeAnew();
     void shrinksAgain();
     void outlivesWidgetsThatGo();
+    void schemeOutlivesWidgetsThatGo();
     void isNarrowedByWords();
     void survivesABrokenFile_data();
     void survivesABrokenFile();
@@ -282,6 +283,29 @@ void TestSettings::outlivesWidgetsThatGo()
     new QLabel(&parent);
     applyAppearance(*m_settings);
     QVERIFY(!parent.findChild<QLabel *>());
+}
+
+void TestSettings::schemeOutlivesWidgetsThatGo()
+{
+    class Parent : public QWidget
+    {
+    public:
+        using QWidget::QWidget;
+        void changeEvent(QEvent *event) override
+        {
+            if (event->type() == QEvent::PaletteChange || event->type() == QEvent::StyleChange)
+                qDeleteAll(findChildren<QLabel *>());
+        }
+    };
+    Parent parent(m_window.get());
+    parent.show();
+    for (const Theme::Scheme scheme : {Theme::Scheme::Dark, Theme::Scheme::Light}) {
+        for (int i = 0; i < 200; ++i) // Qt visits them in an arbitrary order
+            (new QLabel(&parent))->show();
+        Theme::apply(*qApp, scheme);
+        QVERIFY(!parent.findChild<QLabel *>());
+        QCOMPARE(Theme::isDark(m_window->palette()), scheme == Theme::Scheme::Dark);
+    }
 }
 
 void TestSettings::isNarrowedByWords()

@@ -2,12 +2,14 @@
 #include "gui/style/theme.h"
 
 #include "gui/style/colors.h"
+#include "gui/style/restyle.h"
 #include "gui/style/style.h"
 #include "gui/style/stylesheet.h"
 
 #include <QApplication>
 #include <QEvent>
 #include <QLabel>
+#include <QPointer>
 
 namespace EtcdRegistry::Theme {
 
@@ -40,13 +42,20 @@ Q_COREAPP_STARTUP_FUNCTION(keepLabelsPlain) // before there is any window
 
 void apply(QApplication &application, Scheme scheme)
 {
-    application.setStyle(new Style);
-    application.setPalette(QPalette()); // the system's, which tells whether the desktop is dark
-    const bool dark =
-        scheme == Scheme::Dark || (scheme == Scheme::System && isDark(application.palette()));
-    const QPalette colors = palette(dark);
-    application.setPalette(colors);
-    application.setStyleSheet(styleSheet(colors));
+    // Only once, because restyle() cannot protect it.
+    static QPointer<Style> style;
+    if (!style) {
+        style = new Style;
+        application.setStyle(style);
+    }
+    restyle([&] {
+        application.setPalette(QPalette()); // the system's, which tells whether the desktop is dark
+        const bool dark =
+            scheme == Scheme::Dark || (scheme == Scheme::System && isDark(application.palette()));
+        const QPalette colors = palette(dark);
+        application.setPalette(colors);
+        application.setStyleSheet(styleSheet(colors));
+    });
 }
 
 } // namespace EtcdRegistry::Theme
