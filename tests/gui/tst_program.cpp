@@ -3,6 +3,7 @@
 #include "conditions.h"
 #include "etcdcluster.h"
 #include "paths.h"
+#include "referencecluster.h"
 #include "registry.h"
 #include "seededrandom.h"
 #include "testmain.h"
@@ -67,6 +68,24 @@ private Q_SLOTS:
         QVERIFY2(table.contains("web") && table.contains("mail"), table);
         QVERIFY(QImage(picture).width() >= 800);
         QVERIFY(await(registry.leaveAll()));
+    }
+
+    void pictureNeverPrompts()
+    {
+        ReferenceCluster cluster;
+        QVERIFY2(cluster.start(), qPrintable(cluster.error()));
+        const QString right = cluster.connectionString();
+        const QString rest = right.sliced(right.indexOf(u'@'));
+        for (const auto &[user, words] : {std::pair(u"operator:wrong"_s, "uthentication failed"),
+                                          std::pair(u"operator"_s, "password")}) {
+            const auto process = started(
+                {"https://"_L1 + user + rest, u"--screenshot"_s, m_folder.filePath(u"none.png"_s)});
+            QVERIFY(process->waitForFinished(hangLimit));
+            QCOMPARE(process->exitStatus(), QProcess::NormalExit);
+            QCOMPARE(process->exitCode(), 3);
+            const QByteArray error = process->readAllStandardError();
+            QVERIFY2(error.contains(words), error);
+        }
     }
 
     void sessionOfADemo()

@@ -3,6 +3,7 @@
 
 #include "base/plaintext.h"
 #include "gui/app/savepicture.h"
+#include "gui/page/secretdialog.h"
 #include "model/rows/registrytitles.h"
 #include "model/session/session.h"
 
@@ -54,6 +55,26 @@ Screenshot::Screenshot(MainWindow &window, const QString &file)
     connect(&window, &MainWindow::connected, this,
             [this] { QTimer::singleShot(settling, this, &Screenshot::take); });
     connect(&window, &MainWindow::connectingFailed, this, &Screenshot::fail);
+    window.installEventFilter(this);
+}
+
+/// A script cannot answer a password prompt.
+bool Screenshot::eventFilter(QObject *, QEvent *event)
+{
+    if (event->type() != QEvent::ChildPolished)
+        return false;
+    if (const auto *prompt =
+            qobject_cast<SecretDialog *>(static_cast<QChildEvent *>(event)->child())) {
+        m_window.removeEventFilter(this);
+        fail(
+            prompt->isRetry()
+                ? tr("Cannot take the screenshot: authentication failed. Check the user name and "
+                     "password.")
+                : tr(
+                    "Cannot take the screenshot: a password or key passphrase is required. Add the "
+                    "password to the connection string, or save the secret in the keychain."));
+    }
+    return false;
 }
 
 void Screenshot::take()

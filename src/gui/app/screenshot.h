@@ -19,6 +19,9 @@ public:
 
     static void fail(const QString &message); ///< ends the program: there is no picture
 
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
 private:
     void take();
 

@@ -19,6 +19,7 @@ SecretDialog::SecretDialog(const QString &question, bool isRefused, bool canKeep
     : QDialog(parent)
     , m_text(new QLineEdit)
     , m_keep(new QCheckBox(tr("Save in the system &keychain")))
+    , m_isRetry(isRefused)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Connect"));

@@ -18,12 +18,15 @@ public:
     /// question: "&Password of ops on Shop EU". canKeep: the user may have it kept in the keychain.
     SecretDialog(const QString &question, bool isRefused, bool canKeep, QWidget *parent);
 
+    bool isRetry() const { return m_isRetry; } ///< the previous secret was refused
+
 Q_SIGNALS:
     void answered(const QString &text, bool keep); ///< text: null if the user cancels
 
 private:
     QLineEdit *m_text;
     QCheckBox *m_keep;
+    bool m_isRetry;
 };
 
 } // namespace EtcdRegistry
