@@ -743,7 +743,7 @@ void TestLiveRegistry::showsNoGhosts()
     QTRY_VERIFY(node.requestsTo(rangeV3).size() > before + 1);
     node.push(watchV3, FakeEtcd::deleteV3("web/a", 11));
     QTRY_VERIFY(listener.has.isEmpty());
-    QTest::qWait(1000);
+    QVERIFY(node.waitForRequests(5, rangeV3)); // further checks, by when the listing has come
     QVERIFY(listener.has.isEmpty());
     QCOMPARE(listener.told.size(), 1);
 }
