@@ -117,6 +117,7 @@ etcd_registry_library(gui
         settings/settingsdialog.cpp settings/settingsdialog.h
         settings/windowplace.cpp settings/windowplace.h
         window/aboutbox.cpp window/aboutbox.h
+        window/bookmark.cpp window/bookmark.h
         window/clustertab.cpp window/clustertab.h
         window/clustertabbar.cpp window/clustertabbar.h
         window/mainwindow.cpp window/mainwindow.h

@@ -65,6 +65,11 @@ private Q_SLOTS:
     void searchesAllTabs();
     void savesTheOpenConnection();
     void asksForEachTabBeforeQuitting();
+    void checksAgainBeforeClosingAnyway_data();
+    void checksAgainBeforeClosingAnyway();
+    void followsARenamedProfile();
+    void reopensAnotherRegistryOfAProfile();
+    void notifiesWhilePaused();
     void sharesTheJournalOfOneCluster();
     void followsTheZoom();
 
@@ -290,13 +295,128 @@ void TestTabs::asksForEachTabBeforeQuitting()
     drainEvents();
     QCOMPARE(window->sessions().size(), 2);
     QVERIFY(!window->close());
-    for (const int remaining : {1, 0}) {
+    button(window.page(), u"Deregister and quit"_s)->click();
+    drainEvents();
+    child<CloseDialog>(window.page(), {})->reject(); // that of the second tab
+    drainEvents();
+    QCOMPARE(window->sessions().size(), 2);
+    for (const auto sessions = window->sessions(); const Session *session : sessions)
+        QVERIFY(session->registrations().constFirst().state != Registration::State::Leaving);
+    QVERIFY(!window->close());
+    for (int tab = 0; tab < 2; ++tab) {
+        QCOMPARE(window->tabs()->bar()->currentIndex(), tab);
         button(window.page(), u"Deregister and quit"_s)->click();
-        QTRY_COMPARE(window->sessions().size(), remaining);
     }
+    QTRY_COMPARE(window->sessions().size(), 0);
     QVERIFY(!window->isVisible());
     QVERIFY(!m_first.get(Api::V3, keyOf(u"mine"_s)) && !m_second.get(Api::V3, keyOf(u"mine"_s)));
     QCOMPARE(window.settings().tabs.value().size(), 2);
+}
+
+void TestTabs::checksAgainBeforeClosingAnyway_data()
+{
+    QTest::addColumn<QString>("verb");
+    QTest::addColumn<bool>("joinsAgain");
+    for (const char *verb : {"Disconnect", "Quit"}) {
+        QTest::addRow("%s at once", verb) << QString::fromLatin1(verb) << false;
+        QTest::addRow("%s after another join", verb) << QString::fromLatin1(verb) << true;
+    }
+}
+
+void TestTabs::checksAgainBeforeClosingAnyway()
+{
+    QFETCH(QString, verb);
+    QFETCH(bool, joinsAgain);
+    const TestWindow window;
+    QVERIFY(window.open(at(m_first) + "&timeout=600000"_L1));
+    Session &session = *window->session();
+    QVERIFY(await(session.registry().join(service(u"mine"_s))));
+    m_first.suspend(0);
+    const auto resume = qScopeGuard([this] { m_first.resume(0); });
+    window.trigger(verb == "Quit"_L1 ? "quit" : "disconnect");
+    QSignalSpy failed(&session, &Session::leavingFailed);
+    button(window.page(), u"Deregister and "_s + verb.toLower())->click();
+    QVERIFY(failed.wait(hangLimit));
+    drainEvents();
+    if (joinsAgain) {
+        m_first.resume(0);
+        QVERIFY(await(session.registry().join(service(u"later"_s))));
+    }
+    button(window.page(), verb + " anyway"_L1)->click();
+    QCOMPARE(window->sessions().size(), joinsAgain ? 1 : 0);
+    QCOMPARE(window->findChild<CloseDialog *>() != nullptr, joinsAgain);
+    drainEvents(); // an ended session goes before its journal's folder
+}
+
+void TestTabs::followsARenamedProfile()
+{
+    TestWindow window;
+    Profile profile{.name = u"eu"_s, .connection = at(m_first)};
+    QCOMPARE(Profiles().save(profile), QString());
+    const Bookmark notOpen{profile.name, u"http://host:1?layout=kratos"_s};
+    window.settings().tabs.set({notOpen.toString()});
+    QVERIFY(window.open(profile.connection, profile));
+    window.trigger("connect");
+    const StartPage &start = *window->tabs()->currentTab()->startPage();
+    auto *saved = child<QTreeWidget>(start, u"saved"_s);
+    saved->setCurrentItem(saved->topLevelItem(0));
+    button(start, u"Edit..."_s)->click();
+    profile.name = u"europe"_s;
+    Q_EMIT window->findChild<ProfileDialog *>()->saveRequested(profile, {});
+    QCOMPARE(label(window, 0).name, profile.name);
+    QVERIFY(window->close());
+
+    window.restart();
+    window->tabs()->restore();
+    QTRY_COMPARE(window->sessions().size(), 2);
+    QCOMPARE(label(window, 0).name, u"europe (Kratos)"_s);
+    QCOMPARE(label(window, 1).name, u"europe"_s);
+}
+
+void TestTabs::reopensAnotherRegistryOfAProfile()
+{
+    TestWindow window;
+    const Profile profile{.name = u"eu:1"_s, .connection = at(m_first)};
+    QCOMPARE(Profiles().save(profile), QString());
+    QVERIFY(window.open(profile.connection, profile));
+    const QString kratos = u"?api=v3&layout=kratos&root=/a:b"_s;
+    Q_EMIT window.page().registryRequested(connectionTo(m_first.connectionString(kratos)));
+    QTRY_COMPARE(window->sessions().size(), 2);
+    QVERIFY(window->close());
+
+    Profile moved = profile;
+    moved.connection = at(m_second) + "&readonly=true"_L1;
+    QCOMPARE(Profiles().save(moved, profile.name, profile), QString());
+    window.restart();
+    window->tabs()->restore();
+    QTRY_COMPARE(window->sessions().size(), 2);
+    QCOMPARE(label(window, 0).address, connectionTo(moved.connection).toString());
+    QCOMPARE(label(window, 1).address,
+             connectionTo(m_second.connectionString(kratos + "&readonly=true"_L1)).toString());
+    QCOMPARE(window.page().name(), u"eu:1 (Kratos)"_s);
+}
+
+void TestTabs::notifiesWhilePaused()
+{
+    m_desktop.shown.clear();
+    const TestWindow window;
+    QVERIFY(put(m_first, u"web"_s));
+    QVERIFY(window.open(at(m_first), {.name = u"eu"_s}));
+    const Session &session = *window->session();
+    QSignalSpy raised(window.page().alerts(), &Alerts::raised);
+    window.trigger("notify");
+    window.trigger("pause");
+    const QString web = service({}).nameSpace + "/web"_L1;
+    QVERIFY(put(m_first, u"web"_s, 2));
+    QTRY_COMPARE(m_desktop.shown, QStringList{"Down on eu: "_L1 + web});
+    QVERIFY(put(m_first, u"web"_s));
+    QTRY_COMPARE(m_desktop.shown, QStringList{"Recovered on eu: "_L1 + web});
+    QVERIFY(put(m_first, u"web"_s, 2));
+    QTRY_COMPARE(m_desktop.shown, QStringList{"Down on eu: "_L1 + web});
+    QCOMPARE(session.counts().downServices, 0); // the view stands still
+    window.trigger("pause");
+    QTRY_COMPARE(session.counts().downServices, 1);
+    QCOMPARE(raised.size(), 3);
 }
 
 void TestTabs::sharesTheJournalOfOneCluster()

@@ -256,6 +256,8 @@ void SavedConnections::edit(const Profile &profile, const QString &formerName)
                     return dialog->fail(fault);
                 dialog->accept();
                 load();
+                if (!formerName.isEmpty() && formerName != saved.name)
+                    Q_EMIT profileRenamed(formerName, saved);
                 Q_EMIT profileSaved(saved, profile.connection);
                 keep(Credentials::Secret::Password, secrets.password, saved.name, formerName);
                 keep(Credentials::Secret::Passphrase, secrets.passphrase, saved.name, formerName);

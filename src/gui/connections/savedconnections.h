@@ -33,6 +33,7 @@ Q_SIGNALS:
     void openRequested(const EtcdRegistry::Profile &profile);
     /// `from`: the connection string that the editor was opened with.
     void profileSaved(const EtcdRegistry::Profile &profile, const QString &from);
+    void profileRenamed(const QString &formerName, const EtcdRegistry::Profile &profile);
 
 protected:
     void showEvent(QShowEvent *event) override;

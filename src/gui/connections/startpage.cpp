@@ -105,6 +105,7 @@ StartPage::StartPage(QWidget *parent)
                 setTyped(profile.connection);
                 m_profile = profile; // Connect opens what was just saved
             });
+    connect(m_ui->saved, &SavedConnections::profileRenamed, this, &StartPage::profileRenamed);
     connect(m_ui->saved, &SavedConnections::openRequested, this, &StartPage::requestProfile);
     connect(m_ui->connectionField, &QLineEdit::returnPressed, this, &StartPage::requestConnection);
     connect(m_ui->connectButton, &QPushButton::clicked, this, &StartPage::requestConnection);
@@ -314,6 +315,12 @@ void StartPage::refresh()
     if (!connection->warnings.isEmpty())
         m_ui->connectionMessage->say(Kind::Warning, connection->warnings.join(u'\n'));
     m_ui->understood->setFacts(connectionFacts(*connection, text));
+}
+
+void StartPage::renameProfile(const QString &formerName, const QString &name)
+{
+    if (m_profile.name == formerName)
+        m_profile.name = name;
 }
 
 void StartPage::requestProfile(const Profile &profile)

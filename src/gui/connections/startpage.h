@@ -34,9 +34,10 @@ public:
     void setRecent(const QStringList &connections);
     /// Busy, with the connection in the field. profile: the saved one that it is.
     void setConnecting(const QString &connection, const Profile &profile = {});
-    void setDemoSettings(Settings &settings); ///< call it once
-    void setStartingDemo();                   ///< busy
-    void tell(const QString &progress);       ///< for what the demo session is waiting
+    void renameProfile(const QString &formerName, const QString &name); ///< for the next try
+    void setDemoSettings(Settings &settings);                           ///< call it once
+    void setStartingDemo();                                             ///< busy
+    void tell(const QString &progress); ///< for what the demo session is waiting
     void setBusy(bool busy);
     void setConnected();   ///< clears the field, which may have a password
     QString typed() const; ///< into the field
@@ -50,6 +51,7 @@ Q_SIGNALS:
     void profileRequested(const EtcdRegistry::Profile &profile);
     void demoRequested();
     void profileSaved(const EtcdRegistry::Profile &profile);
+    void profileRenamed(const QString &formerName, const EtcdRegistry::Profile &profile);
     void cancelRequested(); ///< while busy
     void backRequested();
     void recentRemoved(const QString &connection); ///< the user removed it from the list

@@ -269,6 +269,8 @@ void SessionPage::makeAlerts()
 void SessionPage::setProfile(const Profile &profile)
 {
     m_profile = profile;
+    if (!m_commands) // it is still connecting
+        return;
     makeGuard();
     showGuards();
 }

@@ -7,6 +7,7 @@
 #include "model/rows/row.h"
 
 #include <QPointer>
+#include <QSet>
 #include <QWidget>
 
 #include <functional>
@@ -83,10 +84,16 @@ public:
     /// Deletes the browser at once, and the session, the demo cluster and the page itself from the
     /// event loop: a signal of one of them may have led to this call.
     void end();
-    /// Calls `next`, which is to end the page, at once or after the user has decided what becomes
-    /// of an unsaved scenario and of the registrations held. If the user cancels, `next` is not
-    /// called. `closing`: the whole window closes, not just this page.
+    /// Calls `next`, which is to end the page, after askToClose() and, if the user wants that,
+    /// deregisterAll().
     void whenClosable(bool closing, const std::function<void()> &next);
+    /// Calls `next` at once, or after the user has decided what becomes of an unsaved scenario and
+    /// of the registrations; never if the user cancels. `closing`: the whole window closes.
+    void askToClose(bool closing, const std::function<void(bool deregisters)> &next);
+    /// Calls `next` on success. Else shows why, with a button that calls `anyway`, at any later
+    /// time.
+    void deregisterAll(bool closing, const std::function<void()> &next,
+                       const std::function<void()> &anyway);
     bool asksBeforeClosing() const; ///< there is an unsaved scenario, or a registration
 
     State state() const { return m_state; }
@@ -172,6 +179,7 @@ private:
     State m_state = State::Opening;
     bool m_isCurrent = true;
     QList<QPointer<QWidget>> m_hiddenDialogs;
+    QSet<qint64> m_abandoned; ///< registrations whose failed deregistration was reported
     QString m_title;
     Profile m_profile;
     ConnectionString m_connection;

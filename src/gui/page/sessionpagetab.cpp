@@ -57,7 +57,7 @@ qsizetype SessionPage::registrationsAtStake() const
         const bool hasExpired = each.state == Registration::State::Paused
                                 && m_session->howItWent(idOf(each))
                                 && !m_session->row(m_session->instanceOf(each));
-        return !hasExpired;
+        return !hasExpired && !m_abandoned.contains(each.id);
     });
 }
 
@@ -69,32 +69,50 @@ bool SessionPage::asksBeforeClosing() const
 
 void SessionPage::whenClosable(bool closing, const std::function<void()> &next)
 {
-    const auto again = [this, closing, next] { whenClosable(closing, next); };
+    const auto anyway = [this, closing, next] {
+        asksBeforeClosing() ? whenClosable(closing, next) : next();
+    };
+    askToClose(closing, [this, closing, next, anyway](bool deregisters) {
+        deregisters ? deregisterAll(closing, next, anyway) : next();
+    });
+}
+
+void SessionPage::askToClose(bool closing, const std::function<void(bool)> &next)
+{
+    const auto again = [this, closing, next] { askToClose(closing, next); };
     if (m_commands && m_commands->isLeaving())
         return m_commands->whenLeft(again);
     if (m_scenarios && m_scenarios->isUnsaved())
         return m_scenarios->whenSaved(again);
     const qsizetype held = registrationsAtStake();
     const bool asks = m_settings.confirmClosing.value() || isProduction();
-    if (held == 0 && (closing || !asks || m_state != State::Open))
-        return next();
-    const auto leave = [this, closing, next] {
-        auto *answer = new QObject(m_session.get()); // lives until the answer
-        connect(m_session.get(), &Session::leftAll, answer, next);
-        connect(m_session.get(), &Session::leavingFailed, answer,
-                [this, closing, next, answer](const QString &why) {
-                    answer->deleteLater();
-                    m_notice->show(why, closing ? tr("Quit an&yway") : tr("Disconnect an&yway"),
-                                   next);
-                });
-        m_session->leaveAll();
-    };
-    if (!asks)
-        return leave();
+    if (!asks || (held == 0 && (closing || m_state != State::Open)))
+        return next(held > 0);
     auto *dialog = new CloseDialog(int(held), m_title, closing, this);
-    connect(dialog, &CloseDialog::expireChosen, this, next);
-    connect(dialog, &CloseDialog::leaveChosen, this, leave);
+    connect(dialog, &CloseDialog::expireChosen, this, [next] { next(false); });
+    connect(dialog, &CloseDialog::leaveChosen, this, [next] { next(true); });
     dialog->open();
+}
+
+void SessionPage::deregisterAll(bool closing, const std::function<void()> &next,
+                                const std::function<void()> &anyway)
+{
+    auto *answer = new QObject(m_session.get()); // lives until the answer
+    connect(m_session.get(), &Session::leftAll, answer, [answer, next] {
+        answer->deleteLater();
+        next();
+    });
+    connect(m_session.get(), &Session::leavingFailed, answer,
+            [this, closing, anyway, answer](const QString &why) {
+                answer->deleteLater();
+                for (const auto all = m_session->registrations(); const Registration &each : all) {
+                    if (each.state == Registration::State::Leaving)
+                        m_abandoned.insert(each.id);
+                }
+                m_notice->show(why, closing ? tr("Quit an&yway") : tr("Disconnect an&yway"),
+                               anyway);
+            });
+    m_session->leaveAll();
 }
 
 SessionPage::Offers SessionPage::offers() const

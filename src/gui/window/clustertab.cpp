@@ -13,9 +13,6 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
 
-constexpr auto profileBookmark = "profile:"_L1;
-constexpr auto connectionBookmark = "connection:"_L1;
-
 ClusterTab::ClusterTab(Settings &settings, QWidget *parent)
     : QStackedWidget(parent)
     , m_settings(settings)
@@ -37,7 +34,7 @@ ClusterTab::ClusterTab(Settings &settings, QWidget *parent)
         open.readOnly = saved->readOnly; // the guard applies that
         if (saved->toString() != open.toString())
             return;
-        m_bookmark = bookmarkOf(profile);
+        m_bookmark = {.profile = profile.name};
         m_page->setProfile(profile);
     });
 }
@@ -53,26 +50,34 @@ bool ClusterTab::leadsTo(const ConnectionString &connection, const Profile &prof
            && m_page->identity() == connection.toString();
 }
 
-QString ClusterTab::bookmarkOf(const Profile &profile)
-{
-    return profile.name.isEmpty() ? connectionBookmark + profile.connection
-                                  : profileBookmark + profile.name;
-}
-
-void ClusterTab::restore(const QString &bookmark)
+void ClusterTab::restore(const Bookmark &bookmark)
 {
     m_bookmark = bookmark;
-    const QString text = bookmark.section(u':', 1);
-    Profile profile{.connection = text};
-    if (bookmark.startsWith(profileBookmark)) {
-        const Result<Profile> saved = loadProfile(text);
+    Profile profile{.connection = bookmark.connection};
+    if (!bookmark.profile.isEmpty()) {
+        const Result<Profile> saved = loadProfile(bookmark.profile);
         if (!saved) {
-            m_pending.name = text;
+            m_pending.name = bookmark.profile;
             return fail(saved.error().detail);
         }
         profile = *saved;
     }
-    open(profile.connection, ConnectionString::parse(profile.connection), profile);
+    open(profile.connection, bookmark.resolve(profile.connection), profile);
+}
+
+void ClusterTab::renameProfile(const QString &formerName, const QString &name)
+{
+    for (QString *each : {&m_bookmark.profile, &m_opening.profile, &m_pending.name}) {
+        if (*each == formerName)
+            *each = name;
+    }
+    m_start->renameProfile(formerName, name);
+    if (m_page && m_page->profile().name == formerName) {
+        Profile renamed = m_page->profile(); // a session keeps the guards that it was opened with
+        renamed.name = name;
+        m_page->setProfile(renamed);
+    }
+    Q_EMIT changed();
 }
 
 void ClusterTab::open(const QString &text, const Result<ConnectionString> &connection,
@@ -84,6 +89,7 @@ void ClusterTab::open(const QString &text, const Result<ConnectionString> &conne
                  .isProduction = profile.environment == Environment::Production};
     if (!connection)
         return fail(connection.error().message());
+    m_opening = Bookmark::of(profile, *connection);
     makePage();
     m_page->open(*connection, profile);
 }
@@ -92,6 +98,7 @@ void ClusterTab::openDemo(const DemoOptions &options)
 {
     m_start->setStartingDemo();
     m_pending = {.name = SessionPage::tr("demo cluster")};
+    m_opening = {};
     makePage();
     m_page->openDemo(options);
 }
@@ -115,10 +122,8 @@ void ClusterTab::makePage()
 
 void ClusterTab::showPage()
 {
-    const QString &name = m_page->profile().name;
-    m_bookmark =
-        m_page->isDemo() ? QString() : bookmarkOf({.name = name, .connection = m_page->identity()});
-    if (!m_page->isDemo() && name.isEmpty())
+    m_bookmark = m_opening;
+    if (!m_page->isDemo() && m_page->profile().name.isEmpty())
         m_settings.addRecent(m_page->identity());
     m_start->setConnected();
     setCurrentIndex(addWidget(m_page));
@@ -149,7 +154,7 @@ void ClusterTab::end()
     }
     m_start->setBusy(false);
     m_pending = {};
-    m_bookmark.clear();
+    m_bookmark = {};
     Q_EMIT changed();
 }
 

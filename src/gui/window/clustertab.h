@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "base/connectionstring.h"
-#include "model/connections/profile.h"
+#include "gui/window/bookmark.h"
 #include "model/facts/statustext.h"
 
 #include <QStackedWidget>
@@ -49,10 +48,9 @@ public:
     bool leadsTo(const ConnectionString &connection, const Profile &profile) const;
     TabLabel label() const;
 
-    /// Its entry in Settings::tabs; empty: none. It is set once the tab has connected.
-    const QString &bookmark() const { return m_bookmark; }
-    void restore(const QString &bookmark); ///< which stays even if connecting fails
-    static QString bookmarkOf(const Profile &profile);
+    const Bookmark &bookmark() const { return m_bookmark; } ///< empty until it has connected
+    void restore(const Bookmark &bookmark); ///< which stays even if connecting fails
+    void renameProfile(const QString &formerName, const QString &name);
 
 Q_SIGNALS:
     void connected();
@@ -68,7 +66,8 @@ private:
     StartPage *m_start;
     SessionPage *m_page = nullptr;
     TabLabel m_pending; ///< the label until the page is connected
-    QString m_bookmark;
+    Bookmark m_bookmark;
+    Bookmark m_opening; ///< the bookmark once the page is connected
     bool m_isCurrent = false;
 };
 

@@ -4,7 +4,9 @@
 #include "gui/connections/startpage.h"
 #include "gui/demo/demochoice.h"
 #include "gui/page/sessionpage.h"
+#include "gui/window/bookmark.h"
 #include "gui/window/clustertabbar.h"
+#include "model/session/session.h"
 #include "model/session/settings.h"
 
 #include <QScopedValueRollback>
@@ -61,9 +63,12 @@ ClusterTab *PageTabs::addTab()
     const StartPage *start = tab->startPage();
     connect(start, &StartPage::connectRequested, this,
             [this](const QString &text) { open(text, ConnectionString::parse(text), {}); });
-    connect(start, &StartPage::profileRequested, this, [this](const Profile &profile) {
-        open(profile.connection, ConnectionString::parse(profile.connection), profile);
+    connect(start, &StartPage::profileRequested, this, [this, tab](const Profile &profile) {
+        const bool isRetry = tab->bookmark().profile == profile.name;
+        const Bookmark bookmark = isRetry ? tab->bookmark() : Bookmark{.profile = profile.name};
+        open(profile.connection, bookmark.resolve(profile.connection), profile);
     });
+    connect(start, &StartPage::profileRenamed, this, &PageTabs::renameProfile);
     connect(start, &StartPage::demoRequested, this, [this] { openDemo(demoOptions(m_settings)); });
     connect(start, &StartPage::backRequested, this, [this, tab] {
         if (m_tabs.size() > 1 && tab->bookmark().isEmpty())
@@ -84,6 +89,7 @@ void PageTabs::attach(ClusterTab *tab)
             [this, page](const ConnectionString &registry) {
                 open(registry.toString(), registry, page->profile());
             });
+    connect(page->session(), &Session::leavingFailed, page, [this, page] { select(page); });
     Q_EMIT pageOpened(page);
     if (tab == currentTab())
         showCurrent();
@@ -91,7 +97,7 @@ void PageTabs::attach(ClusterTab *tab)
 }
 
 /// A remembered tab that could not connect stays reserved for its own cluster.
-ClusterTab *PageTabs::idleTab(const QString &bookmark)
+ClusterTab *PageTabs::idleTab(const Bookmark &bookmark)
 {
     ClusterTab *tab = currentTab();
     if (tab->isIdle() && (tab->bookmark().isEmpty() || tab->bookmark() == bookmark))
@@ -116,7 +122,7 @@ void PageTabs::open(const QString &text, const Result<ConnectionString> &connect
         return connection && tab->leadsTo(*connection, profile);
     });
     if (found == m_tabs.end())
-        return idleTab(ClusterTab::bookmarkOf({.name = profile.name, .connection = text}))
+        return idleTab(connection ? Bookmark::of(profile, *connection) : Bookmark{profile.name, {}})
             ->open(text, connection, profile);
     ClusterTab *from = currentTab();
     m_bar->setCurrentIndex(int(found - m_tabs.begin()));
@@ -138,7 +144,25 @@ void PageTabs::restore()
         addTab();
     m_bar->setCurrentIndex(int(bookmarks.indexOf(m_settings.currentTab.value())));
     for (qsizetype i = 0; i < bookmarks.size(); ++i)
-        m_tabs.at(i)->restore(bookmarks.at(i));
+        m_tabs.at(i)->restore(Bookmark::fromString(bookmarks.at(i)));
+}
+
+void PageTabs::renameProfile(const QString &formerName, const Profile &profile)
+{
+    if (const auto connection = ConnectionString::parse(profile.connection)) {
+        m_settings.setRegistries(profile.name, *connection,
+                                 m_settings.registries(formerName, *connection));
+        m_settings.setAlerts(profile.name, *connection, m_settings.alerts(formerName, *connection));
+    }
+    // Remembered tabs that are not open in this window
+    for (const QStringList stored = m_settings.tabs.value(); const QString &text : stored) {
+        const Bookmark bookmark = Bookmark::fromString(text);
+        if (bookmark.profile == formerName && !m_bookmarks.contains(text))
+            m_settings.replaceTabs({text},
+                                   {Bookmark{profile.name, bookmark.connection}.toString()});
+    }
+    for (ClusterTab *tab : std::as_const(m_tabs))
+        tab->renameProfile(formerName, profile.name);
 }
 
 void PageTabs::remember()
@@ -147,11 +171,12 @@ void PageTabs::remember()
         return;
     QStringList bookmarks;
     for (const ClusterTab *tab : std::as_const(m_tabs)) {
-        if (!tab->bookmark().isEmpty() && !bookmarks.contains(tab->bookmark()))
-            bookmarks.append(tab->bookmark());
+        if (const QString text = tab->bookmark().toString();
+            !text.isEmpty() && !bookmarks.contains(text))
+            bookmarks.append(text);
     }
     if (!currentTab()->bookmark().isEmpty())
-        m_settings.currentTab.set(currentTab()->bookmark());
+        m_settings.currentTab.set(currentTab()->bookmark().toString());
     if (bookmarks != m_bookmarks)
         m_settings.replaceTabs(std::exchange(m_bookmarks, bookmarks), bookmarks);
 }
@@ -208,26 +233,50 @@ void PageTabs::removeTab(ClusterTab *tab)
 
 bool PageTabs::quit(const std::function<void()> &retry)
 {
-    const auto removeQuietly = [this](ClusterTab *tab) {
-        const QScopedValueRollback quiet(m_isRemembered, false);
-        const QString bookmark = tab->bookmark();
-        removeTab(tab);
-        m_bookmarks.removeAll(bookmark);
+    const bool asks = std::ranges::any_of(pages(), &SessionPage::asksBeforeClosing);
+    asks ? askBeforeQuitting({}, retry) : endAll();
+    return !asks;
+}
+
+void PageTabs::askBeforeQuitting(const Answers &answers, const std::function<void()> &retry)
+{
+    for (const auto all = pages(); SessionPage * page : all) {
+        const auto isAnswered = [page](const auto &answer) { return answer.first == page; };
+        if (!page->asksBeforeClosing() || std::ranges::any_of(answers, isAnswered))
+            continue;
+        select(page);
+        return page->askToClose(true, [this, answers, page, retry](bool deregisters) {
+            askBeforeQuitting(answers + Answers{{page, deregisters}}, retry);
+        });
+    }
+    deregisterAndQuit(answers, retry);
+}
+
+void PageTabs::deregisterAndQuit(const Answers &answers, const std::function<void()> &retry)
+{
+    const auto remaining = std::make_shared<int>(1);
+    const auto done = [this, remaining, retry] {
+        if (--*remaining > 0)
+            return;
+        endAll();
+        retry();
     };
-    for (ClusterTab *tab : std::as_const(m_tabs)) {
-        if (SessionPage *page = tab->page(); page && page->asksBeforeClosing()) {
-            select(page);
-            page->whenClosable(true, [removeQuietly, tab, retry] {
-                removeQuietly(tab);
-                retry();
-            });
-            return false;
+    for (const auto &[page, deregisters] : answers) {
+        if (page && page->state() == SessionPage::State::Open && deregisters) {
+            ++*remaining;
+            page->deregisterAll(true, done, retry);
         }
     }
+    done();
+}
+
+void PageTabs::endAll()
+{
+    const QScopedValueRollback quiet(m_isRemembered, false);
     while (m_tabs.size() > 1) // the current one last, so that no other prompts for its password
-        removeQuietly(m_tabs.at(m_tabs.constFirst() == currentTab() ? 1 : 0));
-    removeQuietly(currentTab());
-    return true;
+        removeTab(m_tabs.at(m_tabs.constFirst() == currentTab() ? 1 : 0));
+    removeTab(currentTab());
+    m_bookmarks.clear();
 }
 
 } // namespace EtcdRegistry

@@ -3,6 +3,8 @@
 
 #include "gui/window/clustertab.h"
 
+#include <QPointer>
+
 #include <functional>
 
 namespace EtcdRegistry {
@@ -33,8 +35,8 @@ public:
     void select(const SessionPage *page);
     void step(int tabs);      ///< to the right, wrapping around
     void closeTab(int index); ///< asks first, see SessionPage::whenClosable()
-    /// Ends all pages, which stay remembered. Returns false if the user has to be asked about one:
-    /// `retry` is called once that page has ended.
+    /// Ends all pages, which stay remembered. Returns false if the user has to be asked first. No
+    /// page then ends or deregisters before all have been answered, and `retry` is called to go on.
     bool quit(const std::function<void()> &retry);
 
     /// Otherwise each layout of the window would measure the wrapped text of all hidden pages.
@@ -47,8 +49,15 @@ Q_SIGNALS:
     void failed(const QString &message);
 
 private:
+    /// The pages that have been asked, and whether each is to deregister.
+    using Answers = QList<std::pair<QPointer<SessionPage>, bool>>;
+
+    void askBeforeQuitting(const Answers &answers, const std::function<void()> &retry);
+    void deregisterAndQuit(const Answers &answers, const std::function<void()> &retry);
+    void endAll();
+    void renameProfile(const QString &formerName, const Profile &profile);
     ClusterTab *addTab();
-    ClusterTab *idleTab(const QString &bookmark = {});
+    ClusterTab *idleTab(const Bookmark &bookmark = {});
     void attach(ClusterTab *tab);
     void removeTab(ClusterTab *tab);
     void showCurrent();
