@@ -8,6 +8,8 @@ etcd_registry_library(cli
         commands/command.cpp commands/command.h
         commands/dispatch.cpp commands/dispatch.h
         commands/doctorcommand.cpp commands/doctorcommand.h
+        commands/importrecords.cpp commands/importrecords.h
+        commands/importservices.cpp commands/importservices.h
         commands/instancecommands.cpp commands/instancecommands.h
         commands/joincommand.cpp commands/joincommand.h
         commands/layoutcommands.cpp commands/layoutcommands.h
@@ -23,6 +25,7 @@ etcd_registry_library(cli
         commands/watchcommand.cpp commands/watchcommand.h
         options/environment.cpp options/environment.h
         options/options.cpp options/options.h
+        options/serviceinput.cpp options/serviceinput.h
         output/output.cpp output/output.h
         output/registrationreporter.cpp output/registrationreporter.h
         output/table.cpp output/table.h

@@ -17,6 +17,8 @@ etcd_registry_library(client
         base/localaddress.cpp base/localaddress.h
         base/log.cpp base/log.h
         base/parallel.h
+        base/pastedconnection.cpp base/pastedconnection.h
+        base/pastedsettings.cpp base/pastedsettings.h
         base/percent.h
         base/plaintext.cpp base/plaintext.h
         base/readonlyspelling.cpp base/readonlyspelling.h
@@ -28,6 +30,7 @@ etcd_registry_library(client
         http/answerjudge.cpp http/answerjudge.h
         http/attempt.cpp http/attempt.h
         http/channels.cpp http/channels.h
+        http/crypto.cpp http/crypto.h
         http/endpointpool.cpp http/endpointpool.h
         http/exchange.h
         http/failures.cpp http/failures.h
@@ -39,6 +42,7 @@ etcd_registry_library(client
         http/linesplitter.cpp http/linesplitter.h
         http/nodepings.cpp http/nodepings.h
         http/operation.h
+        http/pem.cpp http/pem.h
         http/pipeline.cpp http/pipeline.h
         http/replyexchange.cpp http/replyexchange.h
         http/route.cpp http/route.h

@@ -11,8 +11,8 @@ namespace EtcdRegistry {
 
 /// Test registrations as data: which services to join, and how they behave over time. The text is
 /// JSON in which comments, // and /* */, and a comma after the last element of a list are allowed;
-/// durations are numbers of seconds. resources/scenario.schema.json describes it. A value; any
-/// thread.
+/// durations are seconds or texts such as "2m". resources/scenario.schema.json describes it. A
+/// value; any thread.
 struct Scenario
 {
     /// What an instance does over time, which counts from the moment at which it has joined.
@@ -93,6 +93,8 @@ struct Scenario
         QString message() const; ///< "Line 3, column 7: ..."
     };
     static constexpr int mostInstances = 100'000;
+    static constexpr qint64 maxBytes = 128 << 20; ///< of all instances' documents together
+    static constexpr int maxListSize = 100'000;   ///< of marks, and of all changes' values together
     static constexpr Behaviour::Duration shortestTime{100};
     /// What may be registered depends on the layout of the connection, as far as the text names
     /// none. `effects`: those that marks may have; empty: any.

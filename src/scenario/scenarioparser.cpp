@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "base/duration.h"
 #include "base/json.h"
 #include "layout/layouts.h"
 #include "scenario/scenario.h"
@@ -20,16 +21,31 @@ constexpr int lastPort = 65535;
 constexpr int year = 365 * 24 * 3600; // the longest time, in seconds
 constexpr double blink = double(Scenario::shortestTime.count()) / 1000; // in seconds
 
-/// Replaces what the pattern matches outside of strings by blanks, so that positions don't change.
-void blank(QByteArray &text, const QString &pattern)
+/// Replaces comments and trailing commas by blanks, so that positions don't change.
+void blankExtensions(QByteArray &text)
 {
-    const QRegularExpression regex(uR"("(?:[^"\\]|\\.)*+"|()"_s + pattern + u')',
-                                   QRegularExpression::DotMatchesEverythingOption);
-    for (auto it = regex.globalMatch(QString::fromLatin1(text)); it.hasNext();) {
-        const QRegularExpressionMatch match = it.next();
-        for (auto at = match.capturedStart(1); at >= 0 && at < match.capturedEnd(1); ++at) {
-            if (text[at] != '\n')
-                text[at] = ' ';
+    char *const end = text.end();
+    char *comma = nullptr; // if it is the last token
+    for (char *at = text.begin(); at < end; ++at) {
+        if (*at == '/' && at + 1 < end && (at[1] == '/' || at[1] == '*')) {
+            const QByteArrayView close = at[1] == '/' ? QByteArrayView("\n") : QByteArrayView("*/");
+            char *last = std::search(at + 2, end, close.begin(), close.end());
+            if (last == end && at[1] == '*')
+                return;
+            last += last == end ? 0 : close.size();
+            std::replace_if(
+                at, last, [](char c) { return c != '\n'; }, ' ');
+            at = last - 1;
+        } else if (uchar(*at) > ' ') {
+            if (comma && (*at == ']' || *at == '}'))
+                *comma = ' ';
+            comma = *at == ',' ? at : nullptr;
+            if (*at != '"')
+                continue;
+            for (++at; at < end && *at != '"'; ++at)
+                at += *at == '\\' && at + 1 < end;
+            if (at == end)
+                return;
         }
     }
 }
@@ -46,10 +62,17 @@ public:
     std::variant<Scenario, Scenario::Fault> parse(const QByteArray &text)
     {
         m_text = text;
-        blank(m_text, u"//[^\n]*|/\\*.*?\\*/"_s);
-        blank(m_text, u",(?=\\s*[\\]}])"_s);
-        if (const auto fault = Json::fault(m_text))
-            return Scenario::Fault{Json::position(text, fault->offset), fault->reason};
+        blankExtensions(m_text);
+        if (const auto fault = Json::fault(m_text)) {
+            static const QRegularExpression yaml(uR"(^(#.*\s+)*(---|[\w$]+:\s))"_s);
+            const bool isYaml = QString::fromUtf8(m_text.left(4096)).trimmed().contains(yaml);
+            return Scenario::Fault{Json::position(text, fault->offset),
+                                   isYaml ? tr("a scenario must be JSON, not YAML")
+                                          : fault->reason};
+        }
+        checkSize();
+        if (!m_reason.isEmpty())
+            return Scenario::Fault{Json::position(text, m_offset), m_reason};
         object(QByteArrayView(m_text).trimmed(),
                {{"$schema", [](QByteArrayView) {}},
                 {"registrations", list([this](QByteArrayView each) { group(each); })},
@@ -124,7 +147,8 @@ private:
             int count = 0;
             Json::forEachElement(value, [&](QByteArrayView element) {
                 ++count;
-                each(element);
+                if (m_reason.isEmpty())
+                    each(element);
             });
             if (count == 0)
                 fail(value, tr("expected a non-empty array"));
@@ -145,6 +169,11 @@ private:
         return [=, this, &to](QByteArrayView value) {
             bool ok = false;
             to = value.toInt(&ok);
+            if (value.startsWith('"') || value.endsWith(".0"))
+                fail(value,
+                     tr("expected an integer from %1 to %2, without quotes or a decimal point")
+                         .arg(least)
+                         .arg(most));
             if (!ok || to < least || to > most)
                 fail(value, tr("expected an integer from %1 to %2").arg(least).arg(most));
         };
@@ -154,10 +183,11 @@ private:
     Read seconds(Duration &to, double least = blink)
     {
         return [=, this, &to](QByteArrayView value) {
-            bool ok = false;
-            const double seconds = value.toDouble(&ok);
-            if (ok && seconds >= least && seconds <= year)
-                to = milliseconds(std::llround(seconds * 1000));
+            const auto time =
+                parseDuration(Json::text(value), {.min = milliseconds(std::llround(least * 1000)),
+                                                  .max = std::chrono::seconds(year)});
+            if (time)
+                to = *time;
             else
                 fail(value, tr("expected a number of seconds from %1 to %2").arg(least).arg(year));
         };
@@ -208,6 +238,8 @@ private:
             fail(effect, tr("unknown effect %1; expected one of %2")
                              .arg(mark.effect, m_effects.join(u", "_s)));
         m_scenario.marks += mark;
+        if (m_scenario.marks.size() > Scenario::maxListSize)
+            fail(text, tr("the scenario has more than %1 marks").arg(Scenario::maxListSize));
     }
 
     /// Reads a value, and remembers where it is.
@@ -275,13 +307,45 @@ private:
 
     void change(QByteArrayView text, Scenario::Behaviour::FieldChange &to)
     {
-        const auto value = [&](QByteArrayView value) { to.values += Json::compact(value); };
+        const auto value = [&](QByteArrayView value) {
+            to.values += Json::compact(value);
+            if (++m_values > Scenario::maxListSize)
+                fail(value, tr("the scenario has more than %1 values").arg(Scenario::maxListSize));
+        };
         object(text, {{"field", this->text(to.field), Required},
                       {"every", seconds(to.every), Required},
                       {"values", list(value)}});
     }
 
     // ---- checks across instances
+
+    /// Runs before any instance is made, which is what takes time and memory.
+    void checkSize()
+    {
+        qint64 instances = 0, bytes = 0;
+        const auto add = [&](QByteArrayView group) {
+            if (!m_reason.isEmpty())
+                return;
+            qint64 count = 1, size = 0;
+            std::ignore = Json::forEachField(group, [&](QByteArrayView name, QByteArrayView value) {
+                const QString field = Json::text(name);
+                if (field == "count"_L1 && value.toInt() > 0 && value.toInt() <= lastPort)
+                    count = value.toInt();
+                else if (field != "behaviour"_L1)
+                    size += value.startsWith('{') ? Json::compact(value).size() : value.size();
+            });
+            if ((instances += count) > Scenario::mostInstances)
+                fail(group,
+                     tr("the scenario has more than %1 instances").arg(Scenario::mostInstances));
+            if ((bytes += count * size) > Scenario::maxBytes)
+                fail(group, tr("the documents of all instances exceed the limit of %1 MiB")
+                                .arg(Scenario::maxBytes >> 20));
+        };
+        std::ignore = Json::forEachField(m_text, [&](QByteArrayView name, QByteArrayView value) {
+            if (Json::text(name) == "registrations"_L1)
+                Json::forEachElement(value, add);
+        });
+    }
 
     void checkLayout(const Service &service, QByteArrayView layout, QByteArrayView root)
     {
@@ -301,9 +365,6 @@ private:
     {
         const ConnectionString own = connectionFor(group.service, m_connection);
         const Layout &layout = layoutOf(own);
-        if (m_keys.size() + group.count > Scenario::mostInstances)
-            return fail(text,
-                        tr("the scenario has more than %1 instances").arg(Scenario::mostInstances));
         const Scenario::Behaviour &behaviour = group.behaviour;
         const milliseconds begin = behaviour.joinAfter.value_or(milliseconds(0));
         const milliseconds end =
@@ -360,6 +421,7 @@ private:
     QByteArray m_text;
     Scenario m_scenario;
     QHash<QString, Use> m_keys; ///< of all instances
+    int m_values = 0;           ///< of all changes
     QString m_reason;
     qsizetype m_offset = 0;
 };

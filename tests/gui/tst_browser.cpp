@@ -128,6 +128,7 @@ private Q_SLOTS:
     void choosesAgainWhatComesBack();
     void leadsBack();
     void copiesRowsAsTheyAreShown();
+    void saysThatItIsFiltering();
     void narrowsTheTree();
     void showsNewServicesWhenAsked();
     void goesFromPaneToPane();
@@ -631,6 +632,23 @@ void TestBrowser::copiesRowsAsTheyAreShown()
 }
 
 /// The tree says where a filter finds something, also when rows come and go meanwhile.
+void TestBrowser::saysThatItIsFiltering()
+{
+    show(makeRows(pathsOf(2000)));
+    auto *panel = m_browser->findChild<InstancePanel *>();
+    const auto says = [panel](QLatin1StringView text) {
+        return std::ranges::any_of(panel->findChildren<QLabel *>(), [&](const QLabel *label) {
+            return label->isVisibleTo(panel) && label->text().contains(text, Qt::CaseInsensitive);
+        });
+    };
+    panel->setFilter(*InstanceFilter::parse(u"/absent/"_s));
+    QVERIFY(says("filtering"_L1));
+    QVERIFY(settles() && says("Nothing matches"_L1));
+    panel->setFilter(*InstanceFilter::parse(u"/absent|s1/"_s));
+    QVERIFY(says("filtering"_L1) && !says("Nothing matches"_L1));
+    QVERIFY(settles() && !says("filtering"_L1));
+}
+
 void TestBrowser::narrowsTheTree()
 {
     show(makeRows(pathsOf(12))); // each of 12 services has one instance

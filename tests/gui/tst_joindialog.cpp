@@ -71,6 +71,7 @@ private Q_SLOTS:
         good("protocol", u"protocol"_s, u"grpc"_s);
         row("protocol with colon", u"protocol"_s, u"http:"_s, Kind::Error, u"a protocol name"_s);
         good("TTL", u"ttl"_s, u"30"_s);
+        good("TTL with a unit", u"ttl"_s, u"2 min"_s);
         row("no TTL", u"ttl"_s, u""_s, Kind::Error, u"number of seconds"_s);
         row("TTL word", u"ttl"_s, u"ten"_s, Kind::Error, u"number of seconds"_s);
         row("TTL not a number", u"ttl"_s, u"nan"_s, Kind::Error, u"number of seconds"_s);

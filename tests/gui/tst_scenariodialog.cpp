@@ -140,7 +140,7 @@ void TestScenarioDialog::saysThatItCannotRead()
 {
     QVERIFY(m_dialog->load(m_path));
     QVERIFY(!m_dialog->load(u"/does/not/exist.json"_s));
-    QVERIFY2(message().contains(u"/does/not/exist.json can't be read"_s), qPrintable(message()));
+    QVERIFY2(message().contains(u"Can't read /does/not/exist.json"_s), qPrintable(message()));
     QCOMPARE(editor()->text(), web);
 }
 

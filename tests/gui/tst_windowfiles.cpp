@@ -24,6 +24,7 @@
 #include <QListWidget>
 #include <QPlainTextEdit>
 #include <QSettings>
+#include <QStringConverter>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -40,6 +41,7 @@ private Q_SLOTS:
     void init();
     void reportsUnsavedSettings();
     void keepsAScenarioFile();
+    void readsAnyEncoding();
     void keepsAPicture();
     void copiesNoFormulaFromAnyView();
     void migratesTheFirstReleasesView();
@@ -103,6 +105,28 @@ void TestWindowFiles::keepsAScenarioFile()
     QVERIFY(shows(dialog, u"another window"_s));
     QCOMPARE(bytesInFile(file), "[]");
     QVERIFY(dialog.isUnsaved());
+}
+
+void TestWindowFiles::readsAnyEncoding()
+{
+    const auto utf16 = [](const QString &text) -> QByteArray {
+        return QStringEncoder(QStringConverter::Utf16LE, QStringConverter::Flag::WriteBom)(text);
+    };
+    const QString file = path(u"file"_s), scenario = uR"({"registrations":[{"name":"grün"}]})"_s;
+    ScenarioDialog dialog(connectionTo(u"127.0.0.1:1"_s));
+    QCOMPARE(saveFile(file, utf16(scenario)), QString());
+    QVERIFY(dialog.load(file));
+    QCOMPARE(dialog.findChild<QPlainTextEdit *>()->toPlainText(), scenario);
+    QCOMPARE(saveFile(file, scenario.toLatin1()), QString());
+    QVERIFY(!dialog.load(file));
+    QVERIFY(shows(dialog, u"line 1, column 30 is not UTF-8"_s));
+    QVERIFY(!dialog.load(u"/dev/zero"_s));
+
+    QCOMPARE(saveFile(file, utf16(u"[view]\r\nzoom=125\r\n"_s)), QString());
+    QCOMPARE(Settings(file).zoom.value(), 125);
+    QVERIFY(QFile::resize(file, 3LL << 30));
+    Settings settings(file);
+    QVERIFY(shows(MainWindow(settings), u"exceeds the size limit"_s));
 }
 
 void TestWindowFiles::keepsAPicture()

@@ -16,6 +16,7 @@ etcd_registry_tests(integration
         change
         cli
         cliconnection
+        cliinput
         cliscripts
         demoeffects
         demonodes
@@ -56,6 +57,9 @@ etcd_registry_tests(integration
         clistatus
         docs
 )
+if(ETCD_REGISTRY_SANITIZE)
+    target_compile_definitions(integration_tests PRIVATE ETCD_REGISTRY_SANITIZED)
+endif()
 add_dependencies(integration_tests documentation etcd-registry localetcdholder)
 
 etcd_registry_label(slow demoeffects demonodes demooutages failover installed livesoak nodechanges

@@ -157,8 +157,8 @@ void TestCliConnection::tellsWhatIsNotUsed()
                           {u"ETCDCTL_API"_s, u"3"_s}},
                          list);
     QCOMPARE(cli->output, "web\n");
-    QCOMPARE(cli->error, "ETCDCTL_API is set but ignored.\nETCDCTL_INSECURE_SKIP_TLS_VERIFY is set "
-                         "but ignored.\nETCDCTL_PASSWORD is set but ignored.\n");
+    QCOMPARE(cli->error, "ETCDCTL_INSECURE_SKIP_TLS_VERIFY is set but ignored.\n"
+                         "ETCDCTL_PASSWORD is set but ignored.\n");
 }
 
 void TestCliConnection::takesAPassword_data()

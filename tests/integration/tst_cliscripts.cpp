@@ -650,7 +650,7 @@ void TestCliScripts::importsWhatIsRight_data()
                              << QByteArray("key is not valid Unicode");
     QTest::newRow("another key")
         << QByteArray(
-               R"({"key":"services/importsWhatIsRight-v3/a/4e","document":{"name":"a","url":"u"}})")
+               R"({"key":"services/importsWhatIsRight-v3/a/..","document":{"name":"a","url":"u"}})")
         << QByteArray(
                "The key does not match the document: expected services/importsWhatIsRight-v3/a/");
 }

@@ -17,6 +17,7 @@ etcd_registry_tests(unit
         hostilemodels
         hostileshells
         hostiletexts
+        import
         instancemodel
         journal
         journalentry
@@ -32,6 +33,7 @@ etcd_registry_tests(unit
         messages
         modelvalues
         pacer
+        pastedconnection
         pipeline
         presence
         profiles

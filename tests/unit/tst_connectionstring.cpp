@@ -129,6 +129,7 @@ void TestConnectionString::good_data()
     row("a?ca=/ca.pem", "https://a:4001?ca=/ca.pem");
     row("https://a?ca=/etc/ssl/my%20ca%26co.pem", "https://a:4001?ca=/etc/ssl/my%20ca%26co.pem");
     row("https://a?cert=/c++/c.pem&key=k=1.pem", "https://a:4001?cert=/c++/c.pem&key=k=1.pem");
+    row("https://a:1?cert=all.pem", "https://a:1?cert=all.pem");
     row("https://a?cert=/c.p12", "https://a:4001?cert=/c.p12");
     row("a?cert=C.PFX", "https://a:4001?cert=C.PFX");
     row("a?servername=etcd.shop", "https://a:4001?servername=etcd.shop");
@@ -190,8 +191,8 @@ void TestConnectionString::bad_data()
     row("a:-1", "from 1 to 65535");
     row("a:1,b:x", "port of b");
     row("[::1]:0", "port of [::1]");
-    row("a:2379;b:2379", "hosts with commas");
-    row("a:2379 b:2379", "hosts with commas");
+    row("a:2379:1;b", "hosts with commas");
+    row("a:2379:1 b", "hosts with commas");
     row("::1", "in brackets");
     row("fe80::1:2379", "in brackets");
     row("[::1", "in brackets");
@@ -211,7 +212,7 @@ void TestConnectionString::bad_data()
     row("http://a/ns,http://b", "only once");
     row("http://a:1/ns/,http://b:2/", "only once");
     row("http://a/ns,http://b/ns", "only once");
-    row("http://a http://b", "Misplaced protocol");
+    row("a http://b", "Unknown protocol");
     row("http://http://b", "Misplaced protocol");
     row("root:hunter@a,eve:hunter@b", "only once");
     row("http://root:hunter@a/,http://eve:hunter@b/", "only once");
@@ -237,7 +238,7 @@ void TestConnectionString::bad_data()
     row("a?wire=http", "Unknown wire http");
     row("a?timeout=0", "timeout must be");
     row("a?timeout=-5", "timeout must be");
-    row("a?timeout=1s", "milliseconds");
+    row("a?timeout=1x", "milliseconds");
     row("a?timeout=", "timeout must be");
     row("a?timeout=nan", "timeout must be");
     row("a?deadline=0", "deadline must be");
@@ -252,7 +253,6 @@ void TestConnectionString::bad_data()
     row("a?ttl=1e300", "ttl must be");
     row("a?heartbeat=0", "heartbeat must be");
     row("a?heartbeat=x", "seconds");
-    row("https://a?cert=c.pem", "set together");
     row("https://a?key=c.p12", "set together");
     row("https://a?pin=12ab", "64 hexadecimal digits");
     row("a?proxy=p:8080", "The proxy must be");

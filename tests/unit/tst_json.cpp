@@ -106,6 +106,11 @@ void TestJson::badFields_data()
     row("half an escape", R"({"a":"\u12"})", u"invalid escape sequence"_s);
     row("escape at the end", R"({"a":"\)", u"invalid escape sequence"_s);
     row("word", R"({"a":nul})", u"invalid value"_s);
+    row("names a comment", "{\n// mine\n}", u"JSON has no comments"_s);
+    row("names a last comma", R"({"a":[1, ]})", u"remove the trailing comma"_s);
+    row("names a fence", "```json\n{}\n```", u"Markdown fence"_s);
+    row("names NaN", R"({"a":NaN})", u"no NaN"_s);
+    row("names quotes", "{'a':1}", u"straight double quotes"_s);
     row("word and more", R"({"a":nullx})", u"comma or }"_s);
     row("name without quotes", "{a:1}", u"double quotes"_s);
     row("no colon", R"({"a" 1})", u"colon"_s);

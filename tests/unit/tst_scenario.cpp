@@ -204,7 +204,7 @@ void TestScenario::tellsWhereItIsWrong_data()
         "Line 3, column 7: expected a number of seconds from 1 to");
     one("a short time", R"("heartbeat":0.01)",
         "Line 3, column 13: expected a number of seconds from 0.1");
-    one("a time as a text", R"("ttl":"3s")", "Line 3, column 7: expected a number of seconds");
+    one("a word as a time", R"("ttl":"soon")", "Line 3, column 7: expected a number of seconds");
     one("a long time", R"("ttl":1e9)", "Line 3, column 7: expected a number of seconds");
     one("no document", R"("document":"{}")", "Line 3, column 12: expected an object");
     one("taken", R"("whenTaken":"leave")", "Line 3, column 13: expected \"rejoin\" or \"let-go\"");

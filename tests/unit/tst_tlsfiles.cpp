@@ -8,6 +8,7 @@
 #include <QFile>
 #include <QProcess>
 #include <QSslKey>
+#include <QStringConverter>
 #include <QTest>
 
 using namespace EtcdRegistry;
@@ -80,9 +81,26 @@ void TestTlsFiles::initTestCase()
     openssl(u"pkcs12 -export -in client.pem -inkey client.key -certfile ca.pem -passout pass:x "
             "-out client.p12"_s);
     openssl(u"pkcs12 -export -in client.pem -inkey client.key -passout pass: -out open.p12"_s);
+    openssl(u"pkcs12 -export -in ed.pem -inkey ed.key -passout pass: -out ed.p12"_s);
+    openssl(u"pkcs12 -export -legacy -in rsa.pem -inkey rsa.key -passout pass:x -out legacy.pfx"_s);
+    openssl(u"x509 -in client.pem -outform DER -out der.pem"_s);
+    openssl(u"rsa -in rsa.key -traditional -outform DER -out rsa.der"_s);
+    openssl(u"pkey -in ed.key -outform DER -out ed.der"_s);
+    openssl(u"pkcs8 -topk8 -in client.key -passout pass:x -outform DER -out locked.der"_s);
+    openssl(u"crl2pkcs7 -nocrl -certfile ca.pem -outform DER -out bundle.p7b"_s);
+    copy(u"open.p12"_s, u"cut.p12"_s, [](const QByteArray &der) { return der.first(99); });
     for (const QString &name : {u"client.pem"_s, u"client.key"_s, u"ed.pem"_s, u"ed.key"_s}) {
         copy(name, u"crlf-"_s + name, [](QByteArray text) { return text.replace("\n", "\r\n"); });
         copy(name, u"open-"_s + name, [](QByteArray text) { return text.trimmed(); });
+        copy(name, u"indented-"_s + name,
+             [](QByteArray text) { return "cert: |\n  " + text.replace("\n", " \n  "); });
+        copy(name, u"one-line-"_s + name, [](const QByteArray &text) { return text.simplified(); });
+        copy(name, u"json-"_s + name,
+             [](QByteArray text) { return '"' + text.replace("\n", "\\n") + '"'; });
+        copy(name, u"base64-"_s + name, [](const QByteArray &text) { return text.toBase64(); });
+        copy(name, u"utf16-"_s + name, [](const QByteArray &text) -> QByteArray {
+            return QStringEncoder(QStringConverter::Utf16LE)(u'\ufeff' + QString::fromLatin1(text));
+        });
     }
     const auto with = [this](const QString &file) {
         return [this, file](const QByteArray &text) {
@@ -103,7 +121,8 @@ void TestTlsFiles::passphrase_data()
     QTest::addColumn<QString>("key");
     for (const auto &[certificate, key] :
          {std::pair(u"client.pem"_s, u"locked.key"_s), std::pair(u"rsa.pem"_s, u"locked1.key"_s),
-          std::pair(u"ed.pem"_s, u"locked-ed.key"_s), std::pair(u"client.p12"_s, QString())})
+          std::pair(u"ed.pem"_s, u"locked-ed.key"_s), std::pair(u"client.p12"_s, QString()),
+          std::pair(u"legacy.pfx"_s, QString()), std::pair(u"client.pem"_s, u"locked.der"_s)})
         QTest::newRow(qPrintable(certificate + key)) << certificate << key;
 }
 
@@ -187,6 +206,17 @@ void TestTlsFiles::files_data()
         row(way + u"client.pem"_s, way + u"client.key"_s);
         row(way + u"ed.pem"_s, way + u"ed.key"_s);
     }
+    for (const QString &way :
+         {u"indented-"_s, u"one-line-"_s, u"json-"_s, u"base64-"_s, u"utf16-"_s}) {
+        row(way + u"client.pem"_s, way + u"client.key"_s);
+        row(way + u"ed.pem"_s, way + u"ed.key"_s);
+    }
+    row(u"der.pem"_s, u"der.key"_s);
+    row(u"rsa.pem"_s, u"rsa.der"_s);
+    row(u"ed.pem"_s, u"ed.der"_s);
+    row(u"both.pem"_s, {});
+    row(u"ed-both.pem"_s, {});
+    row(u"ed.p12"_s, {});
     row(u"chain.pem"_s, u"client.key"_s);
     row(u"both.pem"_s, u"both.pem"_s);
     row(u"ed-both.pem"_s, u"ed-both.pem"_s);
@@ -207,10 +237,11 @@ void TestTlsFiles::files_data()
     row(u"ed.pem"_s, u"locked-ed.key"_s, u"%2 is encrypted"_s);
     row(u"client.key"_s, u"client.pem"_s, u"%1 contains a key but no certificate"_s);
     row(u"client.pem"_s, u"client.pem"_s, u"%2 contains a certificate but no key"_s);
-    row(u"client.pem"_s, u"der.key"_s, u"%2 contains no PEM key"_s);
-    row(u"client.pem"_s, u"empty"_s, u"%2 contains no PEM key"_s);
-    row(u"empty"_s, u"client.key"_s, u"%1 contains no PEM certificate"_s);
-    row(u"client.pem"_s, u"missing"_s, u"can't read %2"_s);
+    row(u"bundle.p7b"_s, u"client.key"_s, u"%1 is a PKCS#7 bundle"_s);
+    row(u"cut.p12"_s, u"client.key"_s, u"%1 is a damaged PKCS#12 file"_s);
+    row(u"client.pem"_s, u"empty"_s, u"%2 contains no PEM or DER key"_s);
+    row(u"empty"_s, u"client.key"_s, u"%1 contains no PEM or DER certificate"_s);
+    row(u"client.pem"_s, u"missing"_s, u"Can't read %2"_s);
 }
 
 void TestTlsFiles::files()
@@ -221,7 +252,7 @@ void TestTlsFiles::files()
     ConnectionString connection;
     connection.caFile = m_certificates.path(u"ca.pem"_s);
     connection.certFile = m_certificates.path(certificate);
-    connection.keyFile = m_certificates.path(key);
+    connection.keyFile = key.isEmpty() ? key : m_certificates.path(key);
     const auto tls = tlsConfiguration(connection);
     if (fault.isEmpty()) {
         QVERIFY2(tls, qPrintable(tls ? QString() : tls.error().message()));

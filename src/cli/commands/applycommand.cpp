@@ -38,8 +38,9 @@ QByteArray ApplyCommand::plan() const
             const Layout::Record record = layoutOf(connection).encode(service).value();
             Instance instance = RegistrationReporter::instanceOf(record, connection);
             instance.ttl = service.ttl;
-            table.add({record.key, tr("%1 s").arg(ceil<seconds>(service.ttl).count()),
-                       QString::fromUtf8(record.value)});
+            if (m_options.output == Output::Table)
+                table.add({record.key, tr("%1 s").arg(ceil<seconds>(service.ttl).count()),
+                           QString::fromUtf8(record.value)});
             instances += instance;
         }
         lines += toLines(instances, connection);

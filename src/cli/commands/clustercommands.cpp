@@ -134,9 +134,11 @@ void ExportAllCommand::surveyed()
     // Listed again, as an export needs every lease's own TTL.
     const QList<RegistryId> registries = RegistryTitles(m_session.services()).registries();
     QList<QFuture<Result<Snapshot>>> listings;
-    for (const RegistryId registry : registries)
-        listings.append(
-            m_session.registry().beside(m_session.connectionOf(registry)).listWithTtls());
+    for (const RegistryId id : registries) {
+        Registry &registry = m_session.registry().beside(m_session.connectionOf(id));
+        showExportProgress(registry, this);
+        listings.append(registry.listWithTtls());
+    }
     whenAll(listings, this) | then(this, [=, this](const QList<Result<Snapshot>> &snapshots) {
         QByteArray lines;
         for (qsizetype i = 0; i < snapshots.size(); ++i) {

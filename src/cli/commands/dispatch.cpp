@@ -4,6 +4,7 @@
 #include "cli/commands/applycommand.h"
 #include "cli/commands/clustercommands.h"
 #include "cli/commands/doctorcommand.h"
+#include "cli/commands/importservices.h"
 #include "cli/commands/instancecommands.h"
 #include "cli/commands/joincommand.h"
 #include "cli/commands/layoutcommands.h"
@@ -11,7 +12,6 @@
 #include "cli/commands/profilelist.h"
 #include "cli/commands/runcommand.h"
 #include "cli/commands/statuscommand.h"
-#include "cli/commands/transfer.h"
 #include "cli/commands/transfercommands.h"
 #include "cli/commands/watchcommand.h"
 
@@ -22,13 +22,18 @@ namespace EtcdRegistry::Cli {
 static std::variant<Options, Message> withImported(Options options)
 {
     const QString file = options.arguments[0];
-    const Result<QList<Service>> services =
-        fromLines(std::exchange(options.importText, {}), options.importPreset, options.connection);
-    if (!services)
-        return usageError(file + u": "_s + services.error().message(), options.command);
-    if (services->isEmpty())
-        return usageError(Command::tr("%1 contains no instances.").arg(file), options.command);
-    options.services = *services;
+    const Result<ImportedServices> imported = importedServices(
+        std::exchange(options.importText, {}), options.importPreset, options.connection);
+    if (!imported)
+        return usageError(file + u": "_s + imported.error().message(), options.command);
+    if (imported->services.isEmpty()) {
+        Message message =
+            usageError(Command::tr("%1 contains no instances.").arg(file), options.command);
+        message.warnings = imported->warnings;
+        return message;
+    }
+    options.services = imported->services;
+    options.warnings += imported->warnings;
     return options;
 }
 

@@ -103,7 +103,8 @@ void LookupCommand::tell(const Instance &instance)
 
 void LookupCommand::lookUpAgain()
 {
-    if (++m_lookups < m_options.count)
+    tellProgress(++m_lookups, m_options.count);
+    if (m_lookups < m_options.count)
         return start();
     std::ranges::stable_sort(m_found, std::greater(),
                              [this](const Instance &instance) { return m_times[instance.key]; });

@@ -3,11 +3,13 @@
 
 #include "base/json.h"
 #include "base/plaintext.h"
+#include "base/userfile.h"
 #include "cli/output/output.h"
 #include "cli/output/table.h"
 #include "model/connections/profiles.h"
 
 #include <QCoreApplication>
+#include <QFileInfo>
 
 using namespace Qt::StringLiterals;
 
@@ -25,8 +27,11 @@ struct ProfileListText
 Message listProfiles(const Options &options)
 {
     Profiles profiles;
-    if (const QString fault = profiles.load(); !fault.isEmpty())
-        return {Failed, fault};
+    if (const QString fault = profiles.load(); !fault.isEmpty()) {
+        const bool isBadInput = QFileInfo(Profiles::defaultFile()).isReadable()
+                                && !readUserFile(Profiles::defaultFile(), FileKind::Connections);
+        return {isBadInput ? WrongUsage : Failed, fault};
+    }
     if (profiles.all().isEmpty())
         return {NothingFound,
                 ProfileListText::tr(

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "base/connectionstring.h"
-#include "layout/service.h"
 #include "layout/snapshot.h"
 
 namespace EtcdRegistry::Cli {
@@ -20,12 +19,5 @@ bool isWhole(const Instance &instance);
 
 /// A line for each instance; those that are not whole are left out.
 QByteArray toLines(const QList<Instance> &instances, const ConnectionString &connection = {});
-
-/// The services to register so that the same instances are there again, in or below the namespace
-/// of the connection, which has the TTL for lines without one. If `preset` names a layout they are
-/// registered in that one, else each as it was. An instance that never expires stays permanent if
-/// that is normal in both layouts. The error says which line is wrong, and why.
-Result<QList<Service>> fromLines(const QByteArray &lines, const Service &preset,
-                                 const ConnectionString &connection);
 
 } // namespace EtcdRegistry::Cli

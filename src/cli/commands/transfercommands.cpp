@@ -53,8 +53,17 @@ QByteArray exportLines(const Snapshot &snapshot, const ConnectionString &connect
     return toLines(instances, connection);
 }
 
+void showExportProgress(Registry &registry, QObject *context)
+{
+    QObject::connect(&registry, &Registry::leasesQueried, context,
+                     [](qsizetype done, qsizetype total) {
+                         tellProgress(done, total, ExportCommand::tr("Reading TTLs"));
+                     });
+}
+
 void ExportCommand::start()
 {
+    showExportProgress(m_registry, this);
     m_registry.listWithTtls(m_options.name())
         | then(this, [this](const Result<Snapshot> &snapshot) {
               if (!snapshot)

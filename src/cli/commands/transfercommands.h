@@ -8,6 +8,9 @@ namespace EtcdRegistry::Cli {
 /// toLines() with the granted TTLs. Reports on stderr what is left out or guessed.
 QByteArray exportLines(const Snapshot &snapshot, const ConnectionString &connection);
 
+/// Shows on a terminal how far the registry's listWithTtls() is.
+void showExportProgress(Registry &registry, QObject *context);
+
 /// The command `export [NAME]`: prints instances in a format that `import` reads.
 class ExportCommand : public Command
 {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/commands/watchcommand.h"
 
+#include "base/duration.h"
 #include "base/json.h"
 #include "base/plaintext.h"
 #include "cli/commands/survey.h"
@@ -70,8 +71,17 @@ void WatchCommand::start()
     connect(termination, &TerminationSignals::received, this,
             [this] { finish(m_options.until.isEmpty() ? Done : NothingFound); });
     if (m_options.lasts)
-        QTimer::singleShot(*m_options.lasts, this, &WatchCommand::end);
+        endAfter(*m_options.lasts);
     m_registries.start({});
+}
+
+void WatchCommand::endAfter(std::chrono::milliseconds time)
+{
+    if (time <= maxTimerDuration)
+        QTimer::singleShot(time, Qt::PreciseTimer, this, &WatchCommand::end);
+    else
+        QTimer::singleShot(maxTimerDuration, Qt::PreciseTimer, this,
+                           [this, time] { endAfter(time - maxTimerDuration); });
 }
 
 /// The time of --for is over, and the event of --until, if there is one, has not happened.

@@ -27,6 +27,7 @@ private:
     void tellStatus(const LiveStatus &status);
     void reportGaps();
     void tellEvent(const LiveEvent &event);
+    void endAfter(std::chrono::milliseconds time);
     void end();
     void tell(const QString &event, const Instance &instance, const Change *change = nullptr);
     bool ends(const QString &event) const;

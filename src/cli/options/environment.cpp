@@ -3,14 +3,15 @@
 
 #include "base/continuation.h"
 #include "base/readonlyspelling.h"
+#include "base/userfile.h"
 #include "http/tlsfiles.h"
+#include "layout/layouts.h"
 #include "model/connections/etcdctlvariables.h"
 #include "model/connections/keychain.h"
 #include "model/connections/profiles.h"
 
 #include <QCoreApplication>
 #include <QEventLoop>
-#include <QFile>
 #include <QProcessEnvironment>
 #include <QRegularExpression>
 
@@ -30,6 +31,7 @@ struct Source
 {
     QString name;
     QString text;
+    bool isEtcdctls = false;
 };
 
 Error wrong(const QString &detail)
@@ -54,7 +56,7 @@ Result<Source> savedConnection(const QString &name)
 }
 
 /// The option or variable that names the cluster, with its text; the default if there is none.
-Result<Source> chosen(const ConnectionOptions &options)
+Result<Source> chosen(const ConnectionOptions &options, EtcdctlVariables &variables)
 {
     if (options.etcd && options.profile)
         return wrong(CommandLineText::tr("Use either --etcd or --profile, not both."));
@@ -62,9 +64,11 @@ Result<Source> chosen(const ConnectionOptions &options)
         return savedConnection(*options.profile);
     if (options.etcd)
         return Source{u"--etcd"_s, *options.etcd};
-    for (const char *name : {"ETCD_REGISTRY", "ETCDCTL_ENDPOINTS"}) {
-        if (const QString text = qEnvironmentVariable(name); !text.isEmpty())
-            return Source{QString::fromLatin1(name), text};
+    if (const QString text = qEnvironmentVariable("ETCD_REGISTRY"); !text.isEmpty())
+        return Source{u"ETCD_REGISTRY"_s, text};
+    if (const QString text = variables.takeHosts(); !text.isEmpty()) {
+        const bool isDomain = qEnvironmentVariableIsEmpty("ETCDCTL_ENDPOINTS");
+        return Source{isDomain ? u"ETCDCTL_DISCOVERY_SRV"_s : u"ETCDCTL_ENDPOINTS"_s, text, true};
     }
     return Source{u"--etcd"_s, u"127.0.0.1:4001"_s};
 }
@@ -103,15 +107,19 @@ QString kept(const std::optional<QString> &profile, Credentials::Secret secret)
 }
 
 /// The first line of the file.
-Result<QString> passwordIn(const QString &path)
+Result<QString> passwordIn(const QString &path, QStringList &warnings)
 {
-    QFile file(path);
-    if (!file.open(QFile::ReadOnly))
-        return wrong(u"--password-file: "_s + path + u": "_s + file.errorString());
-    QByteArray line = file.readLine();
-    while (line.endsWith('\n') || line.endsWith('\r'))
-        line.chop(1);
-    return QString::fromUtf8(line);
+    const Result<QByteArray> text = readUserFile(path, FileKind::Password);
+    if (!text)
+        return wrong(u"--password-file: "_s + text.error().detail);
+    const QString password = QString::fromUtf8(text->split('\n').constFirst());
+    if (password.isEmpty())
+        warnings += CommandLineText::tr("The first line of %1 is empty.").arg(path);
+    else if (password != password.trimmed())
+        warnings += CommandLineText::tr("The password in %1 begins or ends with a space, which "
+                                        "counts as part of it.")
+                        .arg(path);
+    return password;
 }
 
 /// The password of the connection's user; null: there is none.
@@ -119,7 +127,7 @@ Result<QString> findPassword(ConnectionString &connection, const ConnectionOptio
                              EtcdctlVariables &variables)
 {
     if (options.passwordFile)
-        return passwordIn(*options.passwordFile);
+        return passwordIn(*options.passwordFile, connection.warnings);
     if (connection.credentials)
         return connection.credentials->ask(Credentials::Secret::Password).result();
     if (connection.user.isEmpty())
@@ -186,7 +194,7 @@ Result<ConnectionString> connectionFrom(const ConnectionOptions &options)
     // A saved connection says all by itself.
     EtcdctlVariables variables =
         options.profile ? EtcdctlVariables() : EtcdctlVariables::ofEnvironment();
-    const Result<Source> source = chosen(options);
+    const Result<Source> source = chosen(options, variables);
     if (!source)
         return source.error();
     const auto known = parse(*source, variables);
@@ -201,9 +209,15 @@ Result<ConnectionString> connectionFrom(const ConnectionOptions &options)
     variables.complete(connection);
     if (const Result<void> guarded = checkGuardVariables(connection, variables.left()); !guarded)
         return guarded.error();
-    if (connection.certFile.isEmpty() != connection.keyFile.isEmpty()
-        && !isPkcs12(connection.certFile))
+    if (connection.certFile.isEmpty() && !connection.keyFile.isEmpty())
         return wrong(CommandLineText::tr("ETCDCTL_CERT and ETCDCTL_KEY must be set together."));
+    if (const Result<void> files = checkTlsFiles(connection); !files)
+        return files.error();
+    // Many shells set ETCDCTL_API for etcdctl alone, so it only applies to etcdctl's cluster.
+    const auto *layout =
+        descriptionOf(ConnectionString{.layout = options.layout.value_or(connection.layout)});
+    if (source->isEtcdctls && !connection.api && !(layout && layout->api))
+        connection.api = variables.api();
     const Result<QString> password = findPassword(connection, options, variables);
     if (!password)
         return password.error();
@@ -218,6 +232,9 @@ Result<ConnectionString> connectionFrom(const ConnectionOptions &options)
     for (const char *name : {"ETCD_REGISTRY", "ETCDCTL_ENDPOINTS"}) {
         if (const QString text = qEnvironmentVariable(name); text.contains(secret))
             qputenv(name, QString(text).replace(secret, u"@"_s).toLocal8Bit());
+        if (const auto pasted = ConnectionString::parse(qEnvironmentVariable(name));
+            pasted && pasted->credentials)
+            qputenv(name, pasted->toString().toLocal8Bit());
     }
     for (const QString &name : variables.left())
         connection.warnings += CommandLineText::tr("%1 is set but ignored.").arg(name);

@@ -13,16 +13,18 @@ struct ConnectionOptions
     std::optional<QString> etcd;
     std::optional<QString> profile;
     std::optional<QString> passwordFile;
+    std::optional<QString> layout;
 };
 
 /// Returns the connection to use. The cluster is named by --etcd or --profile, else by the variable
-/// ETCD_REGISTRY, which is a connection string too, else by ETCDCTL_ENDPOINTS; without any of them
-/// it is etcd on this machine. Certificates and login that are missing there come from etcdctl's
-/// ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY, ETCDCTL_USER and ETCDCTL_PASSWORD. A password that
-/// the connection string lacks is looked for in --password-file, ETCD_REGISTRY_PASSWORD, etcdctl's
-/// variable and the keychain, and then asked for on a terminal, and so is the passphrase of a key,
-/// but for the file. The connection's warnings name the variables of etcdctl that are set and not
-/// used. An error names the option or variable that is wrong.
+/// ETCD_REGISTRY, which is a connection string too, else by ETCDCTL_ENDPOINTS or
+/// ETCDCTL_DISCOVERY_SRV; without any of them it is etcd on this machine. Certificates and login
+/// that are missing there come from etcdctl's ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY,
+/// ETCDCTL_USER and ETCDCTL_PASSWORD. A password that the connection string lacks is looked for in
+/// --password-file, ETCD_REGISTRY_PASSWORD, etcdctl's variable and the keychain, and then asked for
+/// on a terminal, and so is the passphrase of a key, but for the file. The connection's warnings
+/// name the variables of etcdctl that are set and not used. An error names the option or variable
+/// that is wrong.
 Result<ConnectionString> connectionFrom(const ConnectionOptions &options);
 
 } // namespace EtcdRegistry::Cli

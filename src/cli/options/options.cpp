@@ -1,22 +1,18 @@
 // SPDX-License-Identifier: MIT
 #include "cli/options/options.h"
 
-#include "base/json.h"
+#include "base/duration.h"
 #include "cli/options/environment.h"
+#include "cli/options/serviceinput.h"
 #include "cli/usage/commandtable.h"
 #include "cli/usage/help.h"
 #include "cli/usage/unknowncommand.h"
-#include "layout/documentfields.h"
 #include "layout/layouts.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
-#include <QFile>
-#include <QRegularExpression>
 
 #include <algorithm>
-#include <cstdio>
-#include <limits>
 #include <optional>
 
 #include <unistd.h>
@@ -26,8 +22,6 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry::Cli {
 namespace {
-
-constexpr int lastPort = 65535;
 
 class CommandLine
 {
@@ -61,7 +55,7 @@ public:
             return m_result;
         // An unknown command explains its unknown options.
         if (!understood && (words.isEmpty() || std::ranges::any_of(words, findCommand)))
-            fail(m_parser.errorText());
+            fail(parserError());
         else if (readCommand(words) && readOutput() && readNumbers() && readConnection())
             readServices();
         if (m_error.isEmpty())
@@ -217,19 +211,21 @@ private:
 
     bool readNumbers()
     {
-        constexpr int most = std::numeric_limits<int>::max();
-        const auto count = number(u"count"_s, 1, m_result.command == "join"_L1 ? lastPort : most);
-        const auto wait = number(u"wait"_s, 0, most);
-        const auto slack = number(u"slack"_s, 0, most);
-        const auto lasts = duration(u"for"_s);
-        if (!count || !wait || !slack || !lasts || !choice(u"until"_s))
+        const auto count =
+            number(u"count"_s, 1, m_result.command == "join"_L1 ? lastPort : maxLookups);
+        const auto port = number(u"port"_s, 0, lastPort);
+        const auto wait = duration(u"wait"_s, 1ms);
+        const auto slack = duration(u"slack"_s, 1ms);
+        const auto lasts = duration(u"for"_s, 1s, maxDuration);
+        if (!count || !port || !wait || !slack || !lasts || !choice(u"until"_s))
             return false;
         if (m_parser.isSet(u"for"_s))
             m_result.lasts = *lasts;
         m_result.until = value(u"until"_s);
         m_result.count = *count;
-        m_result.wait = std::chrono::milliseconds(*wait);
-        m_result.slack = std::chrono::milliseconds(*slack);
+        m_result.port = *port;
+        m_result.wait = *wait;
+        m_result.slack = *slack;
         return true;
     }
 
@@ -240,7 +236,8 @@ private:
         };
         const auto connection = connectionFrom({.etcd = given(u"etcd"_s),
                                                 .profile = given(u"profile"_s),
-                                                .passwordFile = given(u"password-file"_s)});
+                                                .passwordFile = given(u"password-file"_s),
+                                                .layout = given(u"layout"_s)});
         if (!connection)
             return fail(connection.error().detail);
         m_result.connection = *connection;
@@ -303,150 +300,35 @@ private:
     }
 
     /// The option's time, zero if it is not given; nothing (and an error) if it is no time.
-    std::optional<std::chrono::milliseconds> duration(const QString &option)
+    std::optional<std::chrono::milliseconds>
+    duration(const QString &option, std::chrono::milliseconds unit = 1s,
+             std::chrono::milliseconds max = maxTimerDuration)
     {
-        static const QRegularExpression pattern(u"^(\\d+(?:\\.\\d+)?)(ms|s|m|h)?$"_s);
         if (value(option).isEmpty())
             return 0ms;
-        const auto match = pattern.match(value(option));
-        const QString unit = match.captured(2);
-        const double milliseconds = match.captured(1).toDouble()
-                                    * (unit == "ms"_L1  ? 1
-                                       : unit == "m"_L1 ? 60e3
-                                       : unit == "h"_L1 ? 3600e3
-                                                        : 1e3);
-        if (match.hasMatch() && milliseconds < std::numeric_limits<int>::max())
-            return std::chrono::milliseconds(qint64(milliseconds));
-        fail(tr("--%1 must be a duration such as 500ms, 30s, 5m or 1h, not %2.")
-                 .arg(option, value(option)));
+        const auto time =
+            parseDuration(value(option), {.name = "--"_L1 + option, .unit = unit, .max = max});
+        if (time)
+            return *time;
+        fail(time.error().detail);
         return {};
     }
 
     bool readServices()
     {
-        Service preset;
-        preset.nameSpace = m_result.connection.nameSpace;
-        preset.ttl = m_result.connection.ttl;
-        preset.heartbeat = m_result.connection.heartbeat;
-        if (m_parser.isSet(u"let-go"_s))
-            preset.whenTaken = Service::WhenTaken::LetGo;
-        if (m_parser.isSet(u"no-take-over"_s))
-            preset.whenThere = WhenThere::Refuse;
-        return m_result.command == "join"_L1     ? readJoin(preset)
-               : m_result.command == "import"_L1 ? readImport(preset)
-               : m_result.command == "apply"_L1  ? readScenario()
-                                                 : true;
+        const Result<void> read = Cli::readServices(m_parser, m_result);
+        return read || fail(read.error().detail);
     }
 
-    bool readScenario()
+    /// Qt's text, and for a flag of etcdctl how to pass it.
+    QString parserError() const
     {
-        const auto text = contents(m_result.arguments[0]);
-        if (!text)
-            return false;
-        const auto parsed = Scenario::parse(*text, m_result.connection);
-        if (const auto *fault = std::get_if<Scenario::Fault>(&parsed))
-            return fail(m_result.arguments[0] + u": "_s + fault->message());
-        m_result.scenario = std::get<Scenario>(parsed);
-        return true;
-    }
-
-    bool readImport(Service preset)
-    {
-        const ConnectionString &connection = m_result.connection;
-        if (m_parser.isSet(u"layout"_s) || descriptionOf(connection)) {
-            preset.layout = connection.layout;
-            preset.root = connection.root;
-        }
-        const auto lines = contents(m_result.arguments[0]);
-        if (!lines)
-            return false;
-        m_result.importText = *lines;
-        m_result.importPreset = preset;
-        return true;
-    }
-
-    /// The contents of a file, or nothing (and an error); - is standard input.
-    std::optional<QByteArray> contents(const QString &path)
-    {
-        QFile file(path);
-        const bool opened =
-            path == "-"_L1 ? file.open(stdin, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly);
-        if (opened)
-            return file.readAll();
-        fail(tr("Can't read %1: %2.").arg(path, file.errorString()));
-        return {};
-    }
-
-    bool readJoin(Service service)
-    {
-        const auto port = number(u"port"_s, 0, lastPort);
-        if (!port)
-            return false;
-        const int count = m_result.count;
-        if (count > 1 && !m_result.program.isEmpty())
-            return fail(tr("--count can't be used with a command, which gets a single port."));
-        if (m_result.output != Options::Output::Default && !m_result.program.isEmpty())
-            return fail(tr("--output and --json can't be used with a command, which writes to "
-                           "stdout itself."));
-        if (count > 1 && *port == 0)
-            return fail(tr("--count needs --port, because each instance gets its own port."));
-        if (*port + count - 1 > lastPort)
-            return fail(tr("%1 consecutive ports starting at %2 would exceed port 65535.")
-                            .arg(count)
-                            .arg(*port));
-
-        service.name = m_result.name();
-        service.hostname = value(u"hostname"_s);
-        if (!readDocument(service.document))
-            return false;
-        for (int i = 0; i < count; ++i) {
-            service.port = *port == 0 ? 0 : *port + i;
-            m_result.services += service;
-        }
-        return true;
-    }
-
-    /// What the text would be as JSON, such as "a number"; empty: a string, or not valid JSON.
-    static QString jsonKindOf(const QString &text)
-    {
-        const QByteArray json = text.toUtf8().trimmed();
-        if (json.isEmpty() || json.startsWith('"') || Json::fault(json))
-            return {};
-        return json.startsWith('{')                ? tr("an object")
-               : json.startsWith('[')              ? tr("an array")
-               : json == "null"                    ? tr("null")
-               : json == "true" || json == "false" ? tr("a boolean")
-                                                   : tr("a number");
-    }
-
-    bool readDocument(QByteArray &document)
-    {
-        if (m_parser.isSet(u"doc"_s)) {
-            const auto text = contents(value(u"doc"_s));
-            if (!text)
-                return false;
-            document = *text;
-        }
-        auto fields = Json::fields(document);
-        if (!fields)
-            return fail(tr("--doc: %1").arg(fields.error().message()));
-        auto all = std::move(fields).value();
-        for (const auto &field : m_parser.values(u"field"_s)) {
-            const auto typed =
-                Json::typedField(field.contains(u'=') ? field.section(u'=', 0, 0) : QString(),
-                                 field.section(u'=', 1));
-            if (!typed)
-                return fail(tr("--field %1: %2").arg(field, typed.error().message()));
-            if (const QString kind = jsonKindOf(field.section(u'=', 1));
-                !kind.isEmpty() && typed->value.startsWith('"')
-                && !isStringField(typed->name, m_result.connection)) {
-                m_result.warnings += tr("--field %1=%2 is stored as text. Write %1:=%2 for %3.")
-                                         .arg(typed->name, quotable(field.section(u'=', 1)), kind);
-            }
-            setTypedField(all, *typed, m_result.connection);
-        }
-        document = Json::object(all);
-        return true;
+        const QStringList etcdctls{u"endpoints"_s, u"cacert"_s, u"cert"_s,
+                                   u"key"_s,       u"user"_s,   u"password"_s};
+        if (!etcdctls.contains(m_parser.unknownOptionNames().value(0)))
+            return m_parser.errorText();
+        return tr("%1 Pass etcdctl's flags as one argument: -e '--endpoints=HOSTS --cacert=FILE'.")
+            .arg(m_parser.errorText());
     }
 
     QCommandLineParser m_parser;

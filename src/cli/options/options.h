@@ -13,6 +13,9 @@
 
 namespace EtcdRegistry::Cli {
 
+constexpr int lastPort = 65535;
+constexpr int maxLookups = 100'000;
+
 /// Exit status of the process. `join` with a command ends with the status of that command instead.
 enum ExitStatus : int {
     Done = 0,
@@ -43,6 +46,7 @@ struct Options
     bool mayUseV2 = false;   ///< the command only reads, and v3 is just its layout's default
     bool allLayouts = false; ///< --layout all; the connection has the native layout then
     int count = 1;
+    int port = 0;   ///< join; 0: none
     QString format; ///< copy-as: a name in copyFormats()
     QString url;
     QString until;                                  ///< watch: the event that ends it; empty: none

@@ -15,6 +15,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstdio>
+#include <utility>
 
 #include <unistd.h>
 
@@ -309,7 +310,9 @@ static void writeError(const QByteArray &text)
     std::fwrite(text.constData(), 1, size_t(text.size()), stderr);
 }
 
-void tellProgress(qsizetype done, qsizetype all)
+static bool isProgressShown = false;
+
+void tellProgress(qsizetype done, qsizetype all, const QString &activity)
 {
     static const bool isTerminal = isatty(STDERR_FILENO);
     static QElapsedTimer sinceLast;
@@ -317,13 +320,16 @@ void tellProgress(qsizetype done, qsizetype all)
     if (!isTerminal || (done < all && sinceLast.isValid() && sinceLast.elapsed() < often))
         return;
     sinceLast.start();
-    const QString text = CommandText::tr("%1 of %2").arg(done).arg(all);
+    const QString text = (activity.isEmpty() ? activity : activity + u": "_s)
+                         + CommandText::tr("%1 of %2").arg(done).arg(all);
+    isProgressShown = done < all;
     writeError('\r' + text.toUtf8() + (done < all ? "" : "\r\x1b[K"));
 }
 
 void complain(const QString &text)
 {
-    writeError(plainText(text).toUtf8() + '\n');
+    const QByteArray clear = std::exchange(isProgressShown, false) ? "\r\x1b[K" : "";
+    writeError(clear + plainText(text).toUtf8() + '\n');
 }
 
 } // namespace EtcdRegistry::Cli

@@ -50,7 +50,7 @@ bool print(const QByteArray &text);
 bool hasReader(); ///< false: the reader of standard output has gone away
 
 /// Shows on standard error, if that is a terminal, how many are done; clears the line at the end.
-void tellProgress(qsizetype done, qsizetype all);
+void tellProgress(qsizetype done, qsizetype all, const QString &activity = {});
 
 /// Writes one line to standard error.
 void complain(const QString &text);

@@ -46,8 +46,16 @@ Instance RegistrationReporter::instanceOf(const Layout::Record &record,
 Instance RegistrationReporter::instanceOf(const Registration &registration,
                                           const ConnectionString &connection)
 {
-    return instanceOf({registration.key, registration.document},
-                      connectionFor(registration.service, connection));
+    Instance instance = instanceOf({registration.key, registration.document},
+                                   connectionFor(registration.service, connection));
+    const std::chrono::milliseconds sinceBeat(
+        registration.lastBeat.msecsTo(QDateTime::currentDateTimeUtc()));
+    instance.hasTtl = true;
+    instance.ttl = registration.service.ttl;
+    instance.observed = Instance::Clock::now();
+    if (registration.lastBeat.isValid())
+        instance.expires = instance.observed + registration.service.ttl - sinceBeat;
+    return instance;
 }
 
 QString RegistrationReporter::replacedText(const QString &name, const Instance &found)

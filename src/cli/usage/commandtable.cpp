@@ -163,6 +163,8 @@ const QList<CommandInfo> &CommandTable::commands()
          tr("Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the "
             "instances. A key without a TTL stays permanent in layouts where that is normal, such "
             "as CoreDNS; elsewhere it gets the connection's TTL.\n"
+            "FILE is the output of export, list --json, watch --json or etcdctl get -w json, and "
+            "may be indented.\n"
             "Each instance keeps its layout, unless --layout converts it to another.\n"
             "If the connection has a namespace, all instances must be in or under it."),
          1,
@@ -263,13 +265,14 @@ const QList<OptionInfo> &CommandTable::options()
         {u"wait"_s,
          u"w"_s,
          u"MS"_s,
-         tr("Delay between deregistering and sending SIGTERM to COMMAND (default: 2000)."),
+         tr("Delay between deregistering and sending SIGTERM to COMMAND, in milliseconds or with a "
+            "unit (default: 2000)."),
          {},
          u"2000"_s},
         {u"slack"_s,
          u"s"_s,
          u"MS"_s,
-         tr("Delay between SIGTERM and SIGKILL (default: 5000)."),
+         tr("Delay between SIGTERM and SIGKILL, in milliseconds or with a unit (default: 5000)."),
          {},
          u"5000"_s},
         {u"check"_s,
@@ -296,7 +299,7 @@ const QList<OptionInfo> &CommandTable::options()
         {u"for"_s,
          {},
          u"TIME"_s,
-         tr("Exit after TIME, such as 500ms, 30s, 5m or 1h (default unit: seconds).")},
+         tr("Exit after TIME, such as 500ms, 30s, 1h30m or 1d (default unit: seconds).")},
         {u"until"_s,
          {},
          u"EVENT"_s,
@@ -342,6 +345,9 @@ QList<Definition> environmentTable()
              "Password, unless --password-file or the connection string provides one.")},
         {u"ETCD_REGISTRY_PASSPHRASE"_s, CommandTable::tr("Passphrase of the client key.")},
         {u"ETCDCTL_ENDPOINTS"_s, CommandTable::tr("Fallback for ETCD_REGISTRY.")},
+        {u"ETCDCTL_DISCOVERY_SRV"_s, CommandTable::tr("Fallback for ETCDCTL_ENDPOINTS.")},
+        {u"ETCDCTL_API"_s,
+         CommandTable::tr("Default for api, if one of those two variables names the cluster.")},
         {u"ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY"_s,
          CommandTable::tr("Defaults for ca, cert and key. With a certificate, hosts without a "
                           "protocol use https. Ignored with --profile.")},

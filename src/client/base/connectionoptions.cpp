@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "base/connectionoptions.h"
 
+#include "base/duration.h"
 #include "base/percent.h"
 #include "base/readonlyspelling.h"
 
@@ -16,8 +17,6 @@ using std::chrono::milliseconds;
 
 namespace EtcdRegistry {
 namespace {
-
-constexpr double longestTime = 1e9; // 30 years in seconds, 11 days in milliseconds
 
 QString seconds(milliseconds time)
 {
@@ -123,10 +122,10 @@ private:
 
     bool readApi()
     {
-        const auto value = m_options.take(u"api"_s);
-        if (value == "v2"_L1)
+        const auto value = m_options.take(u"api"_s).toLower();
+        if (value == "v2"_L1 || value == "2"_L1)
             m_result.api = Api::V2;
-        else if (value == "v3"_L1)
+        else if (value == "v3"_L1 || value == "3"_L1)
             m_result.api = Api::V3;
         return value.isEmpty() || value == "auto"_L1 || m_result.api
                || fail(tr("Unknown API %1: use auto, v2 or v3.").arg(value));
@@ -134,7 +133,7 @@ private:
 
     bool readWire()
     {
-        const auto value = m_options.take(u"wire"_s);
+        const auto value = m_options.take(u"wire"_s).toLower();
 #ifdef ETCD_REGISTRY_WITHOUT_GRPC
         if (value == "grpc"_L1)
             return fail(tr("This program was built without gRPC: remove wire=grpc."));
@@ -153,10 +152,11 @@ private:
         const bool hasDeadline = m_options.contains(u"deadline"_s);
         const bool hasHeartbeat = m_options.contains(u"heartbeat"_s);
         const bool hasTtl = m_options.contains(u"ttl"_s);
-        if (!readTime(u"timeout"_s, 1, m_result.timeout)
-            || !readTime(u"deadline"_s, 1, m_result.deadline)
-            || !readTime(u"ttl"_s, 1000, m_result.ttl)
-            || !readTime(u"heartbeat"_s, 1000, m_result.heartbeat))
+        constexpr milliseconds maxWait{1'000'000'000}; // 11 days; timers add to it
+        if (!readTime({u"timeout"_s, 1ms, 1ms, maxWait}, m_result.timeout)
+            || !readTime({u"deadline"_s, 1ms, 1ms, maxWait}, m_result.deadline)
+            || !readTime({u"ttl"_s, 1s, 1s}, m_result.ttl)
+            || !readTime({u"heartbeat"_s, 1s, 1ms}, m_result.heartbeat))
             return false;
 
         if (hasTimeout && hasDeadline && m_result.deadline < m_result.timeout)
@@ -166,8 +166,6 @@ private:
         else
             m_result.deadline = std::max(m_result.timeout, m_result.deadline);
 
-        if (m_result.ttl < 1s)
-            return fail(tr("The ttl must be at least 1 second."));
         const auto longest = m_result.ttl / 2;
         if (hasHeartbeat && m_result.heartbeat > longest)
             m_result.warnings += tr("The heartbeat interval is reduced to half the ttl, %1 s.")
@@ -179,18 +177,16 @@ private:
         return true;
     }
 
-    /// Reads a time option. unit: the milliseconds that its number counts, 1 or 1000.
-    bool readTime(const QString &name, int unit, milliseconds &time)
+    bool readTime(DurationRules rules, milliseconds &time)
     {
-        if (!m_options.contains(name))
+        if (!m_options.contains(rules.name))
             return true;
-        bool ok = false;
-        const double value = m_options.take(name).toDouble(&ok);
-        time = milliseconds(ok && value > 0 && value <= longestTime ? qRound64(value * unit) : 0);
-        if (time > 0ms)
-            return true;
-        return fail(unit == 1 ? tr("The %1 must be a number of milliseconds above 0.").arg(name)
-                              : tr("The %1 must be a number of seconds above 0.").arg(name));
+        const QString text = m_options.take(rules.name);
+        rules.name = tr("The option %1").arg(rules.name);
+        const Result<milliseconds> parsed = parseDuration(text, rules);
+        if (parsed)
+            time = *parsed;
+        return parsed || fail(parsed.error().detail);
     }
 
     bool readTls()
@@ -210,8 +206,7 @@ private:
         if (!pin.isEmpty() && !pin.contains(fingerprint))
             return fail(tr("The pin must be a SHA-256 fingerprint: 64 hexadecimal digits."));
         m_result.pin = QByteArray::fromHex(pin.toLatin1());
-        return m_result.certFile.isEmpty() == m_result.keyFile.isEmpty()
-               || (m_result.keyFile.isEmpty() && isPkcs12(m_result.certFile))
+        return m_result.keyFile.isEmpty() || !m_result.certFile.isEmpty()
                || fail(tr("The options cert and key must be set together."));
     }
 
@@ -264,11 +259,10 @@ QList<ConnectionOption> connectionOptions()
         {u"root"_s, u"PREFIX"_s,
          OptionsReader::tr("Key prefix of the registry (default: the layout's).")},
         {u"readonly"_s, u"true|false"_s, OptionsReader::tr("Refuse all writes (default: false).")},
-        {u"ca"_s, u"FILE"_s, OptionsReader::tr("CA certificate, in PEM format.")},
+        {u"ca"_s, u"FILE"_s, OptionsReader::tr("CA certificate, in PEM or DER format.")},
         {u"cert"_s, u"FILE"_s,
-         OptionsReader::tr(
-             "Client certificate, in PEM format, or in PKCS#12 format with its key.")},
-        {u"key"_s, u"FILE"_s, OptionsReader::tr("Client key, in PEM format.")},
+         OptionsReader::tr("Client certificate, in PEM, DER or PKCS#12 format.")},
+        {u"key"_s, u"FILE"_s, OptionsReader::tr("Client key, unless it is in the file of cert.")},
         {u"servername"_s, u"NAME"_s, OptionsReader::tr("TLS server name (default: the host).")},
         {u"pin"_s, u"SHA256"_s,
          OptionsReader::tr("Fingerprint of a server certificate to trust without a CA.")},

@@ -2,6 +2,7 @@
 #include "base/connectionstring.h"
 
 #include "base/connectionoptions.h"
+#include "base/pastedconnection.h"
 #include "base/percent.h"
 #include "base/readonlyspelling.h"
 
@@ -43,8 +44,9 @@ class Parser
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::ConnectionString)
 public:
-    Result<ConnectionString> parse(const QString &text)
+    Result<ConnectionString> parse(const QString &text, const QStringList &warnings)
     {
+        m_result.warnings = warnings;
         if (split(text.trimmed()) && (m_isDiscovery ? readDiscovery() : readHosts())
             && readNameSpace()) {
             // A discovery service may name https nodes even if its own URL is http.
@@ -320,7 +322,10 @@ bool isPkcs12(const QString &file)
 
 Result<ConnectionString> ConnectionString::parse(const QString &text)
 {
-    return Parser().parse(text);
+    const Result<UnwrappedConnection> unwrapped = unwrapConnection(text);
+    if (!unwrapped)
+        return unwrapped.error();
+    return Parser().parse(unwrapped->text, unwrapped->warnings);
 }
 
 bool ConnectionString::isPlain() const

@@ -99,6 +99,26 @@ private:
         return false;
     }
 
+    /// Fails at the start of a token. Names the cause if other formats would allow the token.
+    bool failAtToken(const QString &reason)
+    {
+        const QByteArrayView rest(m_at, m_text.end());
+        const auto before =
+            std::find_if_not(std::make_reverse_iterator(m_at), m_text.rend(), isBlank);
+        const bool followsComma = before != m_text.rend() && *before == ',';
+        const QString hint = rest.startsWith("//") || rest.startsWith("/*") || rest.startsWith('#')
+                                 ? JsonText::tr("JSON has no comments")
+                             : rest.startsWith("```") ? JsonText::tr("remove the Markdown fence")
+                             : rest.startsWith('\'') || rest.startsWith("“")
+                                 ? JsonText::tr("use straight double quotes")
+                             : rest.startsWith("NaN") || rest.startsWith("Infinity")
+                                 ? JsonText::tr("JSON has no NaN or Infinity")
+                             : followsComma && (rest.startsWith('}') || rest.startsWith(']'))
+                                 ? JsonText::tr("remove the trailing comma")
+                                 : QString();
+        return fail(hint.isEmpty() ? reason : QStringLiteral("%1 (%2)").arg(reason, hint));
+    }
+
     void skipBlanks()
     {
         while (m_at != m_text.end() && isBlank(*m_at))
@@ -117,7 +137,7 @@ private:
     bool atEnd()
     {
         skipBlanks();
-        return m_at == m_text.end() || fail(JsonText::tr("unexpected text after the value"));
+        return m_at == m_text.end() || failAtToken(JsonText::tr("unexpected text after the value"));
     }
 
     bool value(int depth)
@@ -172,7 +192,7 @@ private:
             skipBlanks();
             const auto *name = m_at;
             if (m_at == m_text.end() || *m_at != '"')
-                return fail(JsonText::tr("a name in double quotes is missing"));
+                return failAtToken(JsonText::tr("a name in double quotes is missing"));
             if (!string())
                 return false;
             const auto *nameEnd = m_at;
@@ -184,7 +204,7 @@ private:
                 return false;
             visit(QByteArrayView(name, nameEnd), QByteArrayView(begin, m_at));
         } while (skip(','));
-        return skip('}') || fail(JsonText::tr("a comma or } is missing"));
+        return skip('}') || failAtToken(JsonText::tr("a comma or } is missing"));
     }
 
     template <typename Visit>
@@ -202,7 +222,7 @@ private:
                 return false;
             visit(QByteArrayView(begin, m_at));
         } while (skip(','));
-        return skip(']') || fail(JsonText::tr("a comma or ] is missing"));
+        return skip(']') || failAtToken(JsonText::tr("a comma or ] is missing"));
     }
 
     bool string()
@@ -259,7 +279,7 @@ private:
         const bool zero = m_at != m_text.end() && *m_at == '0';
         const auto whole = digits();
         if (whole == 0)
-            return fail(JsonText::tr("invalid value"));
+            return failAtToken(JsonText::tr("invalid value"));
         if (zero && whole > 1)
             return fail(JsonText::tr("a number has a leading zero"));
         if (take(".") && digits() == 0)

@@ -2,6 +2,7 @@
 #include "http/route.h"
 
 #include "base/ready.h"
+#include "base/userfile.h"
 #include "http/tlsfiles.h"
 
 #include <QCoreApplication>
@@ -49,7 +50,7 @@ void Route::readFilesIfChanged()
     m_nextLook.setRemainingTime(looksEach);
     QList<QDateTime> written;
     for (const QString &file : {m_connection.caFile, m_connection.certFile, m_connection.keyFile})
-        written.append(file.isEmpty() ? QDateTime() : QFileInfo(file).lastModified());
+        written.append(file.isEmpty() ? QDateTime() : QFileInfo(expandedPath(file)).lastModified());
     if (m_tls && written == m_written)
         return;
     const Result<QSslConfiguration> tls = tlsConfiguration(m_connection, m_passphrase);
@@ -112,11 +113,13 @@ QNetworkProxy Route::proxyTo(const QUrl &endpoint) const
     return proxy;
 }
 
-/// Whether this is the one server certificate that the user trusts without an authority.
-bool Route::isPinned(const QSslCertificate &certificate) const
+/// Whether the options pin or ca accept a server certificate despite these errors.
+bool Route::isTrusted(const QSslCertificate &certificate, const QList<QSslError> &errors) const
 {
-    return !m_connection.pin.isEmpty()
-           && certificate.digest(QCryptographicHash::Sha256) == m_connection.pin;
+    return (!m_connection.pin.isEmpty()
+            && certificate.digest(QCryptographicHash::Sha256) == m_connection.pin)
+           || (!m_connection.caFile.isEmpty() && m_tls && *m_tls
+               && endsAtTrustAnchor(errors, certificate, (*m_tls)->caCertificates()));
 }
 
 void Route::setUp(QNetworkAccessManager &network) const
@@ -156,7 +159,7 @@ void Route::watch(QNetworkReply &reply) const
 {
     QObject::connect(&reply, &QNetworkReply::sslErrors, &reply,
                      [this, &reply](const QList<QSslError> &errors) {
-                         if (isPinned(reply.sslConfiguration().peerCertificate()))
+                         if (isTrusted(reply.sslConfiguration().peerCertificate(), errors))
                              reply.ignoreSslErrors(errors);
                      });
 }
@@ -173,7 +176,7 @@ QTcpSocket *Route::newSocket(const QUrl &endpoint, QObject *parent,
     socket->setSslConfiguration(tls);
     QObject::connect(socket, &QSslSocket::sslErrors, socket,
                      [this, socket](const QList<QSslError> &errors) {
-                         if (isPinned(socket->peerCertificate()))
+                         if (isTrusted(socket->peerCertificate(), errors))
                              socket->ignoreSslErrors(errors);
                      });
     return socket;

@@ -55,7 +55,7 @@ public:
 
 private:
     void readFilesIfChanged();
-    bool isPinned(const QSslCertificate &certificate) const;
+    bool isTrusted(const QSslCertificate &certificate, const QList<QSslError> &errors) const;
 
     ConnectionString m_connection;
     bool m_isSecure;                     ///< nodes may speak https: else OpenSSL need not be loaded

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "http/tlsfiles.h"
 
-#include <QBuffer>
+#include "base/userfile.h"
+#include "http/crypto.h"
+#include "http/pem.h"
+
 #include <QCoreApplication>
 #include <QDateTime>
-#include <QFile>
-#include <QLibrary>
-#include <QSslCertificate>
-#include <QSslKey>
-#include <QSslSocket>
+#include <QFileInfo>
+#include <QMutex>
 
 #include <algorithm>
 #include <optional>
@@ -29,128 +29,30 @@ Error tlsError(const QString &detail)
     return {.code = Error::Code::Tls, .detail = detail};
 }
 
-Result<QByteArray> read(const QString &path)
+/// A pipe, as of `<(command)` in a shell, can be read only once, so its content is kept.
+Result<QByteArray> readTlsFile(const QString &path)
 {
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly))
-        return tlsError(TlsFilesText::tr("can't read %1: %2").arg(path, file.errorString()));
-    return file.readAll();
+    if (QFileInfo(expandedPath(path)).isFile())
+        return readUserFile(path, FileKind::Certificate);
+    static QMutex mutex;
+    static QHash<QString, QByteArray> pipes;
+    const QMutexLocker lock(&mutex);
+    if (pipes.contains(path))
+        return pipes.value(path);
+    Result<QByteArray> content = readUserFile(path, FileKind::Certificate);
+    if (content)
+        pipes.insert(path, *content);
+    return content;
 }
 
-bool holdsKey(const QByteArray &text)
+bool holdsKey(const QByteArray &pem)
 {
-    return text.contains("PRIVATE KEY-----");
+    return pem.contains("PRIVATE KEY-----");
 }
 
-Result<QList<QSslCertificate>> certificates(const QString &path)
+bool isEncrypted(const QByteArray &pem)
 {
-    const Result<QByteArray> text = read(path);
-    if (!text)
-        return text.error();
-    QList<QSslCertificate> all = QSslCertificate::fromData(*text, QSsl::Pem);
-    if (!all.isEmpty())
-        return all;
-    return tlsError(holdsKey(*text)
-                        ? TlsFilesText::tr("%1 contains a key but no certificate").arg(path)
-                        : TlsFilesText::tr("%1 contains no PEM certificate").arg(path));
-}
-
-/// Calls functions of OpenSSL that Qt does not offer. They read keys that are neither RSA nor EC,
-/// such as Ed25519, and tell what a certificate is for. Like Qt, this class loads OpenSSL when the
-/// program runs. Where that fails, or Qt uses another library, only RSA and EC keys can be read,
-/// and other faults show in the handshake.
-class Crypto
-{
-    struct Buffer;
-    struct Certificate;
-    struct Key;
-    using Password = int (*)(char *, int, int, void *);
-
-public:
-    Crypto()
-        : m_library(u"crypto"_s, QSslSocket::sslLibraryVersionNumber() < 0x30000000
-                                     ? u"1.1"_s
-                                     : QString::number(QSslSocket::sslLibraryVersionNumber() >> 28))
-    {
-        m_isThere = QSslSocket::activeBackend() == "openssl"_L1 && m_library.load()
-                    && resolve(m_newBuffer, "BIO_new_mem_buf") && resolve(m_freeBuffer, "BIO_free")
-                    && resolve(m_readKey, "PEM_read_bio_PrivateKey")
-                    && resolve(m_freeKey, "EVP_PKEY_free")
-                    && resolve(m_isKeyOf, "X509_check_private_key")
-                    && resolve(m_uses, "X509_get_extended_key_usage")
-                    && resolve(m_clearErrors, "ERR_clear_error");
-    }
-
-    /// A key of a kind that Qt has no name for. Null if there is none, or the passphrase is wrong.
-    QSslKey opaqueKey(const QByteArray &text, const QByteArray &passphrase) const
-    {
-        return QSslKey(Qt::HANDLE(read(text, passphrase)));
-    }
-
-    bool isKeyOf(const QSslCertificate &certificate, const QByteArray &text,
-                 const QByteArray &passphrase) const
-    {
-        Key *key = read(text, passphrase);
-        const bool is = !key || m_isKeyOf(handle(certificate), key) == 1;
-        if (key)
-            m_freeKey(key);
-        if (m_isThere)
-            m_clearErrors(); // or Qt would report them with its own next error
-        return is;
-    }
-
-    bool isForClients(const QSslCertificate &certificate) const
-    {
-        constexpr quint32 clients = 0x2, anybody = 0x100; // all bits: no use is named
-        return !m_isThere || (m_uses(handle(certificate)) & (clients | anybody)) != 0;
-    }
-
-private:
-    Key *read(const QByteArray &text, const QByteArray &passphrase) const
-    {
-        if (!m_isThere)
-            return nullptr;
-        Buffer *buffer = m_newBuffer(text.constData(), int(text.size()));
-        // Without this function OpenSSL would ask for a passphrase on the terminal.
-        const Password tell = [](char *to, int most, int, void *known) {
-            const auto &text = *static_cast<const QByteArray *>(known);
-            if (text.isEmpty() || text.size() > most)
-                return -1;
-            std::ranges::copy(text, to);
-            return int(text.size());
-        };
-        Key *key = m_readKey(buffer, nullptr, tell, const_cast<QByteArray *>(&passphrase));
-        m_freeBuffer(buffer);
-        m_clearErrors();
-        return key;
-    }
-
-    template <typename Function>
-    bool resolve(Function &function, const char *name)
-    {
-        function = reinterpret_cast<Function>(m_library.resolve(name));
-        return function;
-    }
-
-    static Certificate *handle(const QSslCertificate &certificate)
-    {
-        return reinterpret_cast<Certificate *>(certificate.handle());
-    }
-
-    QLibrary m_library;
-    bool m_isThere = false;
-    Buffer *(*m_newBuffer)(const void *, int) = nullptr;
-    int (*m_freeBuffer)(Buffer *) = nullptr;
-    Key *(*m_readKey)(Buffer *, Key **, Password, void *) = nullptr;
-    void (*m_freeKey)(Key *) = nullptr;
-    int (*m_isKeyOf)(Certificate *, Key *) = nullptr;
-    quint32 (*m_uses)(Certificate *) = nullptr;
-    void (*m_clearErrors)() = nullptr;
-};
-
-bool isEncrypted(const QByteArray &text)
-{
-    return text.contains("ENCRYPTED");
+    return pem.contains("ENCRYPTED PRIVATE KEY-----") || pem.contains("4,ENCRYPTED");
 }
 
 Error lockedError(const QString &path, const QByteArray &passphrase)
@@ -160,26 +62,65 @@ Error lockedError(const QString &path, const QByteArray &passphrase)
                         : TlsFilesText::tr("wrong passphrase for %1").arg(path));
 }
 
-Result<QSslKey> privateKey(const QString &path, const QByteArray &text,
-                           const QByteArray &passphrase, const Crypto &crypto)
+/// The certificates and keys of a file in any supported format.
+Result<QByteArray> pemOf(const QString &path, const QByteArray &passphrase)
+{
+    const Result<QByteArray> content = readTlsFile(path);
+    if (!content)
+        return tlsError(content.error().detail);
+    if (!Pem::isPkcs12(*content))
+        return Pem::normalized(*content);
+    const auto opened = Crypto::pkcs12ToPem(*content, passphrase);
+    if (const auto *pem = std::get_if<QByteArray>(&opened))
+        return *pem;
+    switch (std::get<Crypto::Pkcs12Fault>(opened)) {
+    case Crypto::Pkcs12Fault::WrongPassphrase:
+        return lockedError(path, passphrase);
+    case Crypto::Pkcs12Fault::Damaged:
+        return tlsError(TlsFilesText::tr("%1 is a damaged PKCS#12 file").arg(path));
+    case Crypto::Pkcs12Fault::UnsupportedCipher:
+        break;
+    }
+    return tlsError(
+        TlsFilesText::tr("%1 uses a cipher that OpenSSL lacks here: export it again with AES")
+            .arg(path));
+}
+
+Result<QList<QSslCertificate>> certificates(const QString &path, const QByteArray &passphrase)
+{
+    const Result<QByteArray> pem = pemOf(path, passphrase);
+    if (!pem)
+        return pem.error();
+    QList<QSslCertificate> all = QSslCertificate::fromData(*pem, QSsl::Pem);
+    if (!all.isEmpty())
+        return all;
+    if (pem->contains("BEGIN PKCS7"))
+        return tlsError(
+            TlsFilesText::tr("%1 is a PKCS#7 bundle: convert it with openssl pkcs7 -print_certs")
+                .arg(path));
+    return tlsError(holdsKey(*pem)
+                        ? TlsFilesText::tr("%1 contains a key but no certificate").arg(path)
+                        : TlsFilesText::tr("%1 contains no PEM or DER certificate").arg(path));
+}
+
+Result<QSslKey> privateKey(const QString &path, const QByteArray &pem, const QByteArray &passphrase)
 {
     for (const auto algorithm : {QSsl::Rsa, QSsl::Ec}) {
-        if (const QSslKey key(text, algorithm, QSsl::Pem, QSsl::PrivateKey, passphrase);
+        if (const QSslKey key(pem, algorithm, QSsl::Pem, QSsl::PrivateKey, passphrase);
             !key.isNull())
             return key;
     }
-    if (const QSslKey key = crypto.opaqueKey(text, passphrase); !key.isNull())
+    if (const QSslKey key = Crypto::opaqueKey(pem, passphrase); !key.isNull())
         return key;
-    if (isEncrypted(text))
+    if (isEncrypted(pem))
         return lockedError(path, passphrase);
-    if (!holdsKey(text) && text.contains("CERTIFICATE-----"))
+    if (!holdsKey(pem) && pem.contains("CERTIFICATE-----"))
         return tlsError(TlsFilesText::tr("%1 contains a certificate but no key").arg(path));
-    return tlsError(TlsFilesText::tr("%1 contains no PEM key").arg(path));
+    return tlsError(TlsFilesText::tr("%1 contains no PEM or DER key").arg(path));
 }
 
 /// Why a server would refuse the certificate, if so. Its own refusal would tell us less.
-std::optional<Error> faultOf(const QSslCertificate &certificate, const QString &path,
-                             const Crypto &crypto)
+std::optional<Error> faultOf(const QSslCertificate &certificate, const QString &path)
 {
     const auto now = QDateTime::currentDateTimeUtc();
     const auto told = [](const QDateTime &time) {
@@ -192,54 +133,39 @@ std::optional<Error> faultOf(const QSslCertificate &certificate, const QString &
         return tlsError(TlsFilesText::tr("%1 is not valid before %2")
                             .arg(path, told(certificate.effectiveDate())));
     }
-    if (!crypto.isForClients(certificate))
+    if (!Crypto::isForClients(certificate))
         return tlsError(
             TlsFilesText::tr("%1 is not a client certificate: it lacks clientAuth").arg(path));
     return {};
 }
 
-/// A certificate, with those that vouch for it, and its key.
-struct Identity
+const QString &fileWithKey(const ConnectionString &connection)
 {
-    QList<QSslCertificate> chain;
-    QSslKey key;
-};
-
-Result<Identity> identityIn(const QString &pkcs12, const QByteArray &passphrase)
-{
-    auto text = read(pkcs12);
-    if (!text)
-        return text.error();
-    QByteArray content = *text;
-    QBuffer buffer(&content);
-    buffer.open(QIODevice::ReadOnly);
-    QSslCertificate certificate;
-    QList<QSslCertificate> authorities;
-    QSslKey key;
-    if (!QSslCertificate::importPkcs12(&buffer, &key, &certificate, &authorities, passphrase))
-        return lockedError(pkcs12, passphrase);
-    return Identity{QList{certificate} + authorities, key};
+    return connection.keyFile.isEmpty() ? connection.certFile : connection.keyFile;
 }
 
-Result<Identity> identityOf(const ConnectionString &connection, const QByteArray &passphrase,
-                            const Crypto &crypto)
+Result<void> addClientCertificate(QSslConfiguration &tls, const ConnectionString &connection,
+                                  const QByteArray &passphrase)
 {
-    if (connection.keyFile.isEmpty())
-        return identityIn(connection.certFile, passphrase);
-    const auto chain = certificates(connection.certFile);
+    const auto chain = certificates(connection.certFile, passphrase);
     if (!chain)
         return chain.error();
-    const auto text = read(connection.keyFile);
-    if (!text)
-        return text.error();
-    const auto key = privateKey(connection.keyFile, *text, passphrase, crypto);
+    const QString &keyFile = fileWithKey(connection);
+    const auto pem = pemOf(keyFile, passphrase);
+    if (!pem)
+        return pem.error();
+    const auto key = privateKey(keyFile, *pem, passphrase);
     if (!key)
         return key.error();
-    if (!crypto.isKeyOf(chain->first(), *text, passphrase)) {
+    if (!Crypto::isKeyOf(chain->first(), *pem, passphrase)) {
         return tlsError(TlsFilesText::tr("the key %1 does not match the certificate %2")
-                            .arg(connection.keyFile, connection.certFile));
+                            .arg(keyFile, connection.certFile));
     }
-    return Identity{*chain, *key};
+    if (const auto fault = faultOf(chain->first(), connection.certFile))
+        return *fault;
+    tls.setLocalCertificateChain(*chain);
+    tls.setPrivateKey(*key);
+    return {};
 }
 
 } // namespace
@@ -249,20 +175,14 @@ Result<QSslConfiguration> tlsConfiguration(const ConnectionString &connection,
 {
     QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
     if (!connection.caFile.isEmpty()) {
-        const auto authorities = certificates(connection.caFile);
+        const auto authorities = certificates(connection.caFile, passphrase.toUtf8());
         if (!authorities)
             return authorities.error();
         tls.setCaCertificates(*authorities);
     }
     if (!connection.certFile.isEmpty()) {
-        static const Crypto crypto;
-        const auto identity = identityOf(connection, passphrase.toUtf8(), crypto);
-        if (!identity)
-            return identity.error();
-        if (const auto fault = faultOf(identity->chain.first(), connection.certFile, crypto))
-            return *fault;
-        tls.setLocalCertificateChain(identity->chain);
-        tls.setPrivateKey(identity->key);
+        if (const auto added = addClientCertificate(tls, connection, passphrase.toUtf8()); !added)
+            return added.error();
     }
     return tls;
 }
@@ -271,10 +191,55 @@ bool wantsPassphrase(const ConnectionString &connection)
 {
     if (connection.certFile.isEmpty())
         return false;
-    if (connection.keyFile.isEmpty())
-        return !identityIn(connection.certFile, {});
-    const auto text = read(connection.keyFile);
-    return text && isEncrypted(*text);
+    const Result<QByteArray> content = readTlsFile(fileWithKey(connection));
+    if (!content)
+        return false;
+    if (!Pem::isPkcs12(*content))
+        return isEncrypted(Pem::normalized(*content));
+    const auto opened = Crypto::pkcs12ToPem(*content, {});
+    const auto *fault = std::get_if<Crypto::Pkcs12Fault>(&opened);
+    return fault && *fault == Crypto::Pkcs12Fault::WrongPassphrase;
+}
+
+Result<void> checkTlsFiles(const ConnectionString &connection)
+{
+    for (const QString &path : {connection.caFile, connection.certFile, connection.keyFile}) {
+        if (path.isEmpty() || !QFileInfo(expandedPath(path)).isReadable())
+            continue;
+        const Result<QByteArray> content = readTlsFile(path);
+        if (!content)
+            return content.error();
+        if (path == connection.certFile && connection.keyFile.isEmpty() && !Pem::isPkcs12(*content)
+            && !holdsKey(Pem::normalized(*content))) {
+            return Error{.code = Error::Code::InvalidArgument,
+                         .detail = TlsFilesText::tr("%1 contains no key. Set both cert and key, or "
+                                                    "ETCDCTL_CERT and ETCDCTL_KEY.")
+                                       .arg(path)};
+        }
+    }
+    return {};
+}
+
+bool endsAtTrustAnchor(const QList<QSslError> &errors, const QSslCertificate &peer,
+                       const QList<QSslCertificate> &trusted)
+{
+    const auto now = QDateTime::currentDateTimeUtc();
+    const bool isPeerTrusted =
+        trusted.contains(peer) && peer.effectiveDate() <= now && now <= peer.expiryDate();
+    return std::ranges::all_of(errors, [&](const QSslError &error) {
+        switch (error.error()) {
+        // OpenSSL reports this only for a certificate from the trust store, which has no expired
+        // ones. A wrong signature, name or date below that certificate is a further error.
+        case QSslError::UnableToGetIssuerCertificate:
+            return true;
+        case QSslError::UnableToGetLocalIssuerCertificate:
+        case QSslError::UnableToVerifyFirstCertificate:
+        case QSslError::SelfSignedCertificateInChain:
+            return isPeerTrusted;
+        default:
+            return false;
+        }
+    });
 }
 
 } // namespace EtcdRegistry

@@ -5,6 +5,7 @@
 #include "base/result.h"
 
 #include <QSslConfiguration>
+#include <QSslError>
 
 namespace EtcdRegistry {
 
@@ -17,5 +18,14 @@ Result<QSslConfiguration> tlsConfiguration(const ConnectionString &connection,
 
 /// Whether the client certificate's key can be read only with a passphrase.
 bool wantsPassphrase(const ConnectionString &connection);
+
+/// Fails (InvalidArgument) if a file exists but is too large or is no certificate file at all, or
+/// if the client certificate has no key. tlsConfiguration() reports all other faults.
+Result<void> checkTlsFiles(const ConnectionString &connection);
+
+/// Whether the errors of a handshake only say that the chain ends at one of `trusted` instead of
+/// at a root. OpenSSL needs a root, while Go and curl accept any certificate as a trust anchor.
+bool endsAtTrustAnchor(const QList<QSslError> &errors, const QSslCertificate &peer,
+                       const QList<QSslCertificate> &trusted);
 
 } // namespace EtcdRegistry

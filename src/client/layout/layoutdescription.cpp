@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "layout/layoutdescription.h"
 
+#include "base/duration.h"
 #include "base/json.h"
 
 #include <QCoreApplication>
@@ -106,8 +107,7 @@ private:
         else if (name == "parts"_L1)
             readParts(value);
         else if (name == "ttl"_L1)
-            to.ttl = std::chrono::seconds(
-                qint64(std::ceil(qBound(1.0, Json::text(value).toDouble(), 1e9))));
+            to.ttl = std::chrono::ceil<std::chrono::seconds>(duration(name, value));
         else if (name != "$schema"_L1)
             takeSemantics(name, value);
     }
@@ -189,10 +189,20 @@ private:
         return paths;
     }
 
+    std::chrono::milliseconds duration(const QString &name, QByteArrayView value)
+    {
+        const auto parsed =
+            parseDuration(Json::text(value), {.name = name, .min = std::chrono::milliseconds(1)});
+        if (!parsed)
+            fail(value, parsed.error().detail);
+        return parsed ? *parsed : m_result.ttl;
+    }
+
     void readHeartbeat(QByteArrayView value)
     {
+        const auto time = parseDuration(Json::text(value), {});
         const double percent =
-            std::ceil(100 * Json::text(value).toDouble() / double(m_result.ttl.count()));
+            time ? std::ceil(100 * std::chrono::duration<double>(*time) / m_result.ttl) : 0;
         if (percent > 0 && percent < 100)
             m_result.heartbeatPercent = quint8(percent);
         else

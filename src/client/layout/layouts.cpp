@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "layout/layouts.h"
 
+#include "base/userfile.h"
 #include "layout/claims.h"
 #include "layout/nativelayout.h"
 #include "layout/titledlayout.h"
@@ -34,12 +35,16 @@ namespace {
 
 /// The layouts that an invalid file may be meant to define: by the file's name, and by what looks
 /// like the field "name" in it.
-QStringList intendedNames(const QFileInfo &file, QByteArray text)
+QStringList intendedNames(const QFileInfo &info)
 {
     static const QRegularExpression field(uR"((?<![\w/])name["']?\s*[:=]?\s*["']?([\w.-]+))"_s,
                                           QRegularExpression::CaseInsensitiveOption);
-    QStringList names{file.completeBaseName()};
-    const QString content = QString::fromUtf8(text.replace('\0', "")); // it may be UTF-16
+    QStringList names{info.completeBaseName()};
+    QFile file(info.filePath()); // read raw, because its encoding or size may be the fault
+    if (!info.isFile() || !file.open(QIODevice::ReadOnly))
+        return names;
+    const QString content =
+        QString::fromUtf8(file.read(maxFileSize(FileKind::Layout)).replace('\0', ""));
     for (const QRegularExpressionMatch &match : field.globalMatch(content))
         names += match.captured(1);
     return names;
@@ -72,22 +77,29 @@ struct Descriptions
         // QDir::System includes dangling links
         const QFileInfoList files = folder.entryInfoList({u"*.json"_s}, QDir::Files | QDir::System);
         for (const QFileInfo &info : files) {
-            QFile file(info.filePath());
-            const bool isOpen = info.isFile() && file.open(QIODevice::ReadOnly);
-            const QByteArray text = isOpen ? file.readAll() : QByteArray();
-            const QString reason = isOpen          ? add(text)
-                                   : info.isFile() ? file.errorString()
-                                                   : LayoutsText::tr("not a regular file");
-            if (reason.isEmpty())
+            const QString fault = addFile(info);
+            if (fault.isEmpty())
                 continue;
-            errors += LayoutsText::tr("%1: %2. Fix or remove this layout file.")
-                          .arg(info.filePath(), reason.chopped(reason.endsWith(u'.') ? 1 : 0));
-            const QStringList names = intendedNames(info, text);
+            errors += LayoutsText::tr("%1. Fix or remove this layout file.")
+                          .arg(fault.chopped(fault.endsWith(u'.') ? 1 : 0));
+            const QStringList names = intendedNames(info);
             for (const QString &name : names)
                 faults.insert(name, errors.constLast());
             unusable += names;
         }
         all.removeIf([&](const LayoutDescription &each) { return unusable.contains(each.name); });
+    }
+
+    /// Returns the path and why the file is not usable; empty: it was added.
+    QString addFile(const QFileInfo &info)
+    {
+        if (!info.isFile())
+            return LayoutsText::tr("%1: not a regular file").arg(info.filePath());
+        const Result<QByteArray> text = readUserFile(info.filePath(), FileKind::Layout);
+        if (!text)
+            return text.error().detail;
+        const QString reason = add(*text);
+        return reason.isEmpty() ? reason : info.filePath() + u": "_s + reason;
     }
 
     /// Returns why the text is not a usable layout; empty: it was added.

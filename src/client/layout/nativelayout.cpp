@@ -201,11 +201,17 @@ Result<Layout::Record> NativeLayout::encode(const Service &service) const
     });
     const auto key =
         prefix(service.nameSpace, service.name) + QLatin1StringView(hash(service.name, url));
-    if (!service.key.isEmpty() && service.key != key)
+    if (service.key.isEmpty() || service.key == key)
+        return Record{key, Json::object(fields)};
+    // Somebody wrote this key by hand; a restore must not move it.
+    const QStringList parts = service.key.split(u'/');
+    if (!service.key.startsWith(prefix(service.nameSpace)) || parts.contains("."_L1)
+        || parts.contains(".."_L1)) {
         return Error{
             .code = Error::Code::InvalidArgument,
             .detail = LayoutText::tr("The key does not match the document: expected %1.").arg(key)};
-    return Record{key, Json::object(fields)};
+    }
+    return Record{service.key, service.document};
 }
 
 Instance NativeLayout::decode(const Entry &entry, Api api,

@@ -246,6 +246,10 @@ void InstancePanel::setFilterFault(const QString &fault)
 void InstancePanel::setFilter(const InstanceFilter &filter)
 {
     m_model.setFilter(filter);
+    if (m_model.arrangement().isFiltering()) { // a regular expression can take many seconds
+        m_heading->refresh();
+        summarize();
+    }
 }
 
 void InstancePanel::setStateFilter(std::optional<InstanceState> state)
@@ -278,6 +282,9 @@ void InstancePanel::summarize()
         m_stack->setCurrentWidget(m_nothingJoined);
     } else if (!m_filterFault.isEmpty()) {
         m_nothingMatches->setText(tr("Invalid filter"), m_filterFault);
+        m_stack->setCurrentWidget(m_nothingMatches);
+    } else if (m_model.arrangement().isFiltering()) {
+        m_nothingMatches->setText(tr("Filtering…"), tr("Press Escape in the filter to cancel."));
         m_stack->setCurrentWidget(m_nothingMatches);
     } else if (counts.rows() > 0) {
         QString hint = tr("The filter hides %1.").arg(instancesText(counts.rows()));

@@ -60,7 +60,9 @@ QString ScopeHeading::countsLine() const
         parts.append(service && counts.downServices == 0 ? serviceSummary(*service)
                                                          : countsText({counts.of}));
     }
-    if (m_model.rowCount() < counts.rows())
+    if (m_model.arrangement().isFiltering())
+        parts.append(tr("filtering…"));
+    else if (m_model.rowCount() < counts.rows())
         parts.append(tr("%Ln shown", nullptr, m_model.rowCount()));
     return parts.join(u" · ");
 }

@@ -14,6 +14,7 @@ public:
     explicit ScopeHeading(const InstanceModel &model); ///< which must outlive it
 
     QString scopeName() const;
+    void refresh();
 
 Q_SIGNALS:
     void scopeRequested(const EtcdRegistry::Scope &scope);
@@ -24,7 +25,6 @@ protected:
 private:
     QString countsLine() const;
     QString markup(const QString &counts, double room) const;
-    void refresh();
 
     const InstanceModel &m_model;
 };

@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
+#include "base/userfile.h"
 #include "gui/connections/profiledialog.h"
 #include "gui/connections/testdialog.h"
 #include "gui/style/colors.h"
@@ -318,10 +319,8 @@ void SavedConnections::importFile()
     auto *dialog = new QFileDialog(window(), tr("Import connections"), {}, tr("JSON (*.json)"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
-        QFile file(path);
-        const QString fault = file.open(QFile::ReadOnly)
-                                  ? m_profiles.import(file.readAll())
-                                  : tr("Can't read %1: %2.").arg(path, file.errorString());
+        const Result<QByteArray> text = readUserFile(path, FileKind::Connections);
+        const QString fault = text ? m_profiles.import(*text) : text.error().detail;
         load();
         if (!fault.isEmpty())
             tell(fault);

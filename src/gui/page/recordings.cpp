@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "gui/page/recordings.h"
 
+#include "base/userfile.h"
 #include "demo/demosession.h"
 #include "demo/recording.h"
 #include "gui/scenario/scenariofile.h"
 #include "gui/widgets/noticebar.h"
 #include "model/base/savefile.h"
 #include "model/session/session.h"
-
-#include <QFile>
 
 namespace EtcdRegistry {
 
@@ -59,17 +58,16 @@ void Recordings::play(int pace)
 
 void Recordings::load(const QString &path, int pace)
 {
-    const auto refuse = [&](const QString &why) {
-        m_notice->show(tr("%1 can't be played. %2").arg(QDir::toNativeSeparators(path), why),
-                       tr("&Try again"), [this, path, pace] { load(path, pace); });
+    const auto refuse = [&](const QString &message) {
+        m_notice->show(message, tr("&Try again"), [this, path, pace] { load(path, pace); });
     };
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly))
-        return refuse(file.errorString());
-    const auto parsed =
-        Scenario::parse(file.readAll(), m_session.connection(), DemoPlayer::effects(m_demo));
+    const Result<QByteArray> text = readUserFile(path, FileKind::Scenario);
+    if (!text)
+        return refuse(text.error().detail);
+    const auto parsed = Scenario::parse(*text, m_session.connection(), DemoPlayer::effects(m_demo));
     if (const auto *fault = std::get_if<Scenario::Fault>(&parsed))
-        return refuse(fault->message());
+        return refuse(
+            tr("%1 can't be played. %2").arg(QDir::toNativeSeparators(path), fault->message()));
     m_notice->dismiss();
     m_player->play(std::get<Scenario>(parsed), pace);
     Q_EMIT changed();

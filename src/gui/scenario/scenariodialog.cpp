@@ -2,6 +2,7 @@
 #include "gui/scenario/scenariodialog.h"
 
 #include "base/plaintext.h"
+#include "base/userfile.h"
 #include "gui/scenario/scenariofile.h"
 #include "gui/style/measures.h"
 #include "model/base/savefile.h"
@@ -100,14 +101,13 @@ void ScenarioDialog::setPath(const QString &path)
 
 bool ScenarioDialog::load(const QString &path)
 {
-    QFile file(path);
-    if (file.open(QIODevice::ReadOnly)) {
-        m_fileContent = file.readAll();
+    const Result<QByteArray> text = readUserFile(path, FileKind::Scenario);
+    if (text) {
+        m_fileContent = *text;
         setText(QString::fromUtf8(m_fileContent), path);
         return true;
     }
-    m_ui->message->say(Kind::Error, tr("%1 can't be read: %2. Select another file.")
-                                        .arg(QDir::toNativeSeparators(path), file.errorString()));
+    m_ui->message->say(Kind::Error, text.error().detail);
     m_ui->goButton->hide();
     return false;
 }
@@ -124,7 +124,8 @@ void ScenarioDialog::save(const std::function<void()> &next)
 {
     if (m_path.isEmpty())
         return saveAs(next);
-    if (QFile file(m_path); file.open(QIODevice::ReadOnly) && file.readAll() != m_fileContent) {
+    if (const auto stored = readUserFile(m_path, FileKind::Scenario);
+        stored ? *stored != m_fileContent : QFileInfo(m_path).isReadable()) {
         m_ui->goButton->hide();
         return m_ui->message->say(Kind::Error,
                                   tr("%1 was changed by another window or program. Use Save as to "

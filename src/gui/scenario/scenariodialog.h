@@ -56,7 +56,7 @@ private:
     const QString m_cluster;  ///< as its name stands in a button
     QString m_path;           ///< empty: the text has no file yet
     QString m_savedText;      ///< the text as it was loaded or saved last
-    QByteArray m_fileContent; ///< the same, byte for byte
+    QByteArray m_fileContent; ///< the same, as read from the file
     State m_state = State::Idle;
 };
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/connections/etcdctlvariables.h"
 
+#include "base/pastedconnection.h"
+
 #include <QCoreApplication>
 #include <QProcessEnvironment>
 
@@ -20,22 +22,24 @@ EtcdctlVariables EtcdctlVariables::ofEnvironment()
     EtcdctlVariables variables;
     const auto environment = QProcessEnvironment::systemEnvironment();
     for (const QString &name : environment.keys()) {
-        if (name.startsWith("ETCDCTL_"_L1) && name != endpoints
-            && !environment.value(name).isEmpty())
+        if (name.startsWith("ETCDCTL_"_L1) && !environment.value(name).isEmpty())
             variables.m_left.insert(name, environment.value(name));
     }
+    variables.m_endpoints = variables.m_left.take(endpoints);
+    if (const QString api = variables.m_left.take(u"ETCDCTL_API"_s); !api.isEmpty())
+        variables.m_api = api == u"2" ? Api::V2 : Api::V3;
     return variables;
 }
 
 Result<ConnectionString> EtcdctlVariables::connection()
 {
-    const QString hosts = qEnvironmentVariable("ETCDCTL_ENDPOINTS");
+    EtcdctlVariables variables = ofEnvironment();
+    const QString hosts = variables.takeHosts();
     if (hosts.isEmpty()) {
         return Error{.code = Error::Code::InvalidArgument,
                      .detail = QCoreApplication::translate("EtcdRegistry::EtcdctlVariables",
                                                            "ETCDCTL_ENDPOINTS is not set.")};
     }
-    EtcdctlVariables variables = ofEnvironment();
     Result<ConnectionString> parsed = variables.parse(hosts);
     if (!parsed)
         return parsed;
@@ -48,7 +52,17 @@ Result<ConnectionString> EtcdctlVariables::connection()
                          "or unset ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY.")};
     }
     variables.complete(connection);
+    if (!connection.api)
+        connection.api = variables.m_api;
     return connection;
+}
+
+QString EtcdctlVariables::takeHosts()
+{
+    if (!m_endpoints.isEmpty())
+        return m_endpoints;
+    const QString domain = m_left.take(u"ETCDCTL_DISCOVERY_SRV"_s);
+    return domain.isEmpty() ? domain : "srv://"_L1 + domain;
 }
 
 bool EtcdctlVariables::isCertificate(const QString &name)
@@ -58,11 +72,20 @@ bool EtcdctlVariables::isCertificate(const QString &name)
 
 Result<ConnectionString> EtcdctlVariables::parse(const QString &text) const
 {
-    const QString hosts = text.trimmed();
+    const Result<UnwrappedConnection> unwrapped = unwrapConnection(text);
+    if (!unwrapped)
+        return unwrapped.error();
+    const QString &hosts = unwrapped->text;
     const bool hasCertificates = std::ranges::any_of(left(), &isCertificate);
     const bool saysProtocol = hosts.section(u'?', 0, 0).contains("://"_L1);
-    return ConnectionString::parse(
-        hasCertificates && !saysProtocol && !hosts.isEmpty() ? "https://"_L1 + hosts : hosts);
+    if (!hasCertificates || saysProtocol || hosts.isEmpty())
+        return ConnectionString::parse(text);
+    const auto secure = ConnectionString::parse("https://"_L1 + hosts);
+    if (!secure)
+        return secure;
+    ConnectionString connection = *secure;
+    connection.warnings += unwrapped->warnings;
+    return connection;
 }
 
 void EtcdctlVariables::complete(ConnectionString &connection)

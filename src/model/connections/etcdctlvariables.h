@@ -20,6 +20,10 @@ public:
     /// is not set, or wrong.
     static Result<ConnectionString> connection();
 
+    /// ETCDCTL_ENDPOINTS, or else ETCDCTL_DISCOVERY_SRV as a connection string; empty: neither.
+    QString takeHosts();
+    std::optional<Api> api() const { return m_api; } ///< ETCDCTL_API
+
     /// Parses a connection string. Where these variables name certificates, hosts without a
     /// protocol are https.
     Result<ConnectionString> parse(const QString &text) const;
@@ -27,13 +31,15 @@ public:
     void complete(ConnectionString &connection);
     QString takePassword(); ///< null: there is none
 
-    /// The names of those that were not taken, for warnings. ETCDCTL_ENDPOINTS is none of them, as
-    /// it may be overridden.
+    /// The names of those that were not taken, for warnings. ETCDCTL_ENDPOINTS and ETCDCTL_API
+    /// are never among them, as they are often set for etcdctl alone.
     QStringList left() const { return m_left.keys(); }
     static bool isCertificate(const QString &name);
 
 private:
     QMap<QString, QString> m_left;
+    QString m_endpoints;
+    std::optional<Api> m_api;
     QString m_passwordOfLogin; ///< in ETCDCTL_USER, as "user:password"
 };
 

@@ -4,6 +4,7 @@
 #include "base/connectionstring.h"
 #include "base/json.h"
 #include "base/plaintext.h"
+#include "base/userfile.h"
 #include "model/base/savefile.h"
 
 #include <QCoreApplication>
@@ -120,20 +121,22 @@ bool mergeProfile(Profile &stored, const Profile &before, const Profile &after)
 /// Reads the profiles of a file into `all`. Returns an empty text, or why that is not possible.
 QString parse(const QByteArray &json, QList<Profile> &all)
 {
-    QJsonParseError fault;
-    const QJsonDocument document = QJsonDocument::fromJson(json, &fault);
-    if (!document.isObject()) {
-        return fault.error == QJsonParseError::NoError
-                   ? ProfilesText::tr("it has no saved connections")
-                   : ProfilesText::tr("%1 at byte %2").arg(fault.errorString()).arg(fault.offset);
+    if (const auto fault = Json::fault(json)) {
+        const auto [line, column] = Json::position(json, fault->offset);
+        return ProfilesText::tr("%1 at line %2, column %3")
+            .arg(fault->reason)
+            .arg(line)
+            .arg(column);
     }
+    const QJsonDocument document = QJsonDocument::fromJson(json);
+    if (!document.isObject())
+        return ProfilesText::tr("it has no saved connections");
     if (document["version"_L1].toInt() > version)
         return ProfilesText::tr("it was written by a newer version of this program");
     const QJsonValue profiles = document["profiles"_L1];
     if (!profiles.isArray())
         return ProfilesText::tr("it has no saved connections");
-    // QJsonObject hides repeated fields. A byte order mark may precede the brace.
-    const auto fields = Json::fields(json.sliced(json.indexOf('{')));
+    const auto fields = Json::fields(json); // QJsonObject hides repeated fields
     if (!fields)
         return fields.error().message();
     QString error = checkFieldNames(*fields, {u"version"_s, u"profiles"_s});
@@ -199,16 +202,15 @@ Profiles::Profiles(const QString &file)
 QString Profiles::load()
 {
     m_all.clear();
-    QFile file(m_file);
-    if (!file.exists())
+    if (!QFile::exists(m_file))
         return {};
-    QString fault;
-    if (!file.open(QFile::ReadOnly))
-        fault = file.errorString();
-    else if (const QByteArray json = file.readAll(); file.error() != QFile::NoError)
-        fault = file.errorString();
-    else if (!json.trimmed().isEmpty()) // earlier releases left an empty file on a full disk
-        fault = parse(json, m_all);
+    const Result<QByteArray> json = readUserFile(m_file, FileKind::Connections);
+    if (!json) {
+        return ProfilesText::tr("The saved connections can't be used. %1 The file was not changed.")
+            .arg(json.error().detail);
+    }
+    // Earlier releases left an empty file on a full disk.
+    const QString fault = json->trimmed().isEmpty() ? QString() : parse(*json, m_all);
     if (fault.isEmpty())
         return {};
     m_all.clear();

@@ -3,6 +3,7 @@
 
 #include "base/json.h"
 #include "base/plaintext.h"
+#include "base/userfile.h"
 #include "layout/layouts.h"
 #include "live/liveinstance.h"
 
@@ -97,11 +98,19 @@ QString endpoint(const ConnectionString &connection)
                                           : connection.endpoints.first().toString();
 }
 
+/// curl and etcdctl have the same flags for them.
+QString tlsFlags(const ConnectionString &connection)
+{
+    const bool isCombined = connection.keyFile.isEmpty() && !isPkcs12(connection.certFile);
+    return shellOption(u"--cacert"_s, expandedPath(connection.caFile))
+           + shellOption(u"--cert"_s, expandedPath(connection.certFile))
+           + shellOption(u"--key"_s,
+                         expandedPath(isCombined ? connection.certFile : connection.keyFile));
+}
+
 QString curl(const ConnectionString &connection)
 {
-    return u"curl -sS"_s + shellOption(u"--cacert"_s, connection.caFile)
-           + shellOption(u"--cert"_s, connection.certFile)
-           + shellOption(u"--key"_s, connection.keyFile);
+    return u"curl -sS"_s + tlsFlags(connection);
 }
 
 QString curlV2(const Instance &instance, const ConnectionString &connection)
@@ -175,9 +184,7 @@ QString etcdctl(const Instance &instance, const ConnectionString &connection)
                               : u" --user %1:\"$PASSWORD\""_s.arg(shellQuoted(connection.user));
     const QString command = u"ETCDCTL_API=3 etcdctl"_s
                             + shellOption(u"--endpoints"_s, endpoints.join(u','))
-                            + shellOption(u"--cacert"_s, connection.caFile)
-                            + shellOption(u"--cert"_s, connection.certFile)
-                            + shellOption(u"--key"_s, connection.keyFile) + login;
+                            + tlsFlags(connection) + login;
     // "--" ends the options, as a value may begin with a dash
     const QString put = u"-- "_s + shellQuoted(key) + u" \\\n  "_s
                         + shellQuoted(QString::fromUtf8(document(instance))) + u'\n';

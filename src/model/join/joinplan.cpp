@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/join/joinplan.h"
+#include "base/duration.h"
 #include "base/json.h"
 #include "layout/documentfields.h"
 #include "layout/layouts.h"
@@ -32,14 +33,10 @@ constexpr milliseconds minHeartbeat = 100ms;
 
 using Field = JoinPlan::Field;
 
-/// Reads a number of seconds. No value: the text is no number, or is absurdly large.
-std::optional<milliseconds> seconds(QString text)
+/// The range is not checked here, because the form explains its own limits.
+Result<milliseconds> typedDuration(const QString &text)
 {
-    bool ok = false;
-    const double value = text.replace(u',', u'.').toDouble(&ok) * 1000;
-    if (!ok || !(std::abs(value) < 1e15))
-        return {};
-    return milliseconds(std::llround(value));
+    return parseDuration(text, {.name = JoinPlanText::tr("This"), .min = -maxDuration});
 }
 
 /// Reads a port; 0 if the text is empty. No value: it is not a valid port.
@@ -230,21 +227,20 @@ private:
 
     void checkTimes()
     {
-        if (const auto ttl = seconds(m_form.ttl.trimmed())) {
+        if (const auto ttl = typedDuration(m_form.ttl)) {
             m_service.ttl = *ttl;
             checkTtl(*ttl);
         } else {
-            refuse(Field::Ttl, JoinPlanText::tr("Enter a number of seconds, such as 10."));
+            refuse(Field::Ttl, ttl.error().detail);
         }
         if (m_plan.remarks.value(Field::Ttl, {false, {}}).error)
             return;
 
         const milliseconds longest = m_plan.longestHeartbeat = m_service.ttl / 2;
         const QString typed = m_form.heartbeat.trimmed();
-        const auto heartbeat = typed.isEmpty() ? longest : seconds(typed);
+        const auto heartbeat = typed.isEmpty() ? longest : typedDuration(typed);
         if (!heartbeat)
-            refuse(Field::Heartbeat,
-                   JoinPlanText::tr("Enter a number of seconds, such as 5 or 2.5."));
+            refuse(Field::Heartbeat, heartbeat.error().detail);
         else if (*heartbeat < minHeartbeat)
             refuse(Field::Heartbeat,
                    JoinPlanText::tr("At least %1 s.").arg(secondsText(minHeartbeat)));

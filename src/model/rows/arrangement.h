@@ -63,6 +63,7 @@ public:
     const QList<ServiceCounts> &services() const { return m_services; } ///< of all rows
     /// For each of the services, how many of its instances pass the filters; empty: there are none.
     std::vector<int> matching() const;
+    bool isFiltering() const { return m_filtering.running; } ///< shown() is not final yet
     bool isWorking() const { return m_filtering.running || m_sorting.running; }
 
 Q_SIGNALS:

@@ -5,11 +5,10 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
+#include "base/userfile.h"
 #include "model/connections/profiles.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
-
-#include <QFile>
 
 namespace EtcdRegistry {
 
@@ -32,8 +31,8 @@ ClusterGuard::ClusterGuard(Session &session, Profile opened, Settings &settings)
 
 void ClusterGuard::reload()
 {
-    QFile file(Profiles::defaultFile());
-    const auto content = file.open(QFile::ReadOnly) ? std::optional(file.readAll()) : std::nullopt;
+    const auto text = readUserFile(Profiles::defaultFile(), FileKind::Connections);
+    const auto content = text ? std::optional(*text) : std::nullopt;
     if (std::exchange(m_fileContent, content) == content && content)
         return;
     Profiles profiles;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/servicefile.h"
 
+#include "base/userfile.h"
 #include "layout/layouts.h"
 #include "model/base/savefile.h"
 
@@ -36,13 +37,18 @@ Result<StoredServices> readStoredServices(const QString &path)
                                          "because %1 can't be read: %2. Fix or remove the file.")
                              .arg(QDir::toNativeSeparators(path), reason)};
     };
-    QFile file(path);
-    if (!file.exists())
+    if (!QFile::exists(path))
         return StoredServices();
-    if (!file.open(QFile::ReadOnly))
-        return failure(file.errorString());
+    const Result<QByteArray> text = readUserFile(path, FileKind::Services);
+    if (!text) {
+        return Error{.code = Error::Code::InvalidArgument,
+                     .detail =
+                         ServiceFile::tr("Down services and minimums are not loaded or saved. "
+                                         "%1 Fix or remove the file.")
+                             .arg(text.error().detail)};
+    }
     QJsonParseError error;
-    const QJsonObject root = QJsonDocument::fromJson(file.readAll(), &error).object();
+    const QJsonObject root = QJsonDocument::fromJson(*text, &error).object();
     if (error.error != QJsonParseError::NoError)
         return failure(ServiceFile::tr("%1 at byte %2").arg(error.errorString()).arg(error.offset));
     if (root["version"_L1].toInt() > ServiceFile::formatVersion)

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/settingsstore.h"
 
+#include "base/userfile.h"
 #include "model/base/savefile.h"
 
 #include <QDateTime>
 #include <QDir>
 #include <QRegularExpression>
 #include <QSettings>
-
-#include <optional>
+#include <QTemporaryFile>
 
 namespace EtcdRegistry {
 
@@ -16,12 +16,23 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// No value: the file exists and can't be read.
-std::optional<QVariantMap> readIni(const QString &file)
+Result<QVariantMap> readIni(const QString &file)
 {
-    const QSettings ini(file, QSettings::IniFormat);
-    if (ini.status() == QSettings::AccessError)
-        return {};
+    if (!QFile::exists(file))
+        return QVariantMap();
+    const Result<QByteArray> text = readUserFile(file, FileKind::Settings);
+    if (!text)
+        return text.error();
+    // QSettings reads only files, and only UTF-8.
+    QTemporaryFile converted;
+    const bool isConverted = text->size() != QFileInfo(file).size();
+    if (isConverted
+        && !(converted.open() && converted.write(*text) == text->size() && converted.flush())) {
+        return Error{.code = Error::Code::InvalidArgument,
+                     .detail = SettingsStore::tr("Can't convert %1 to UTF-8: %2.")
+                                   .arg(QDir::toNativeSeparators(file), converted.errorString())};
+    }
+    const QSettings ini(isConverted ? converted.fileName() : file, QSettings::IniFormat);
     QVariantMap values;
     const QStringList keys = ini.allKeys();
     for (const QString &key : keys) {
@@ -82,8 +93,11 @@ QByteArray iniText(const QVariantMap &values)
 
 SettingsStore::SettingsStore(const QString &file)
     : m_file(file)
-    , m_values(readIni(file).value_or(QVariantMap()))
 {
+    if (const Result<QVariantMap> stored = readIni(file))
+        m_values = *stored;
+    else
+        m_error = tr("Default settings are used. %1").arg(stored.error().detail);
     m_saveTimer.setSingleShot(true);
     connect(&m_saveTimer, &QTimer::timeout, this, &SettingsStore::save);
 }
@@ -134,7 +148,7 @@ QString SettingsStore::write() const
 {
     const auto stored = readIni(m_file);
     if (!stored)
-        return tr("%1 can't be read. Check its permissions.").arg(QDir::toNativeSeparators(m_file));
+        return stored.error().detail;
     QVariantMap values = *stored;
     for (const Edit &edit : m_unsaved)
         edit(values);

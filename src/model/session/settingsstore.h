@@ -33,7 +33,7 @@ public:
     void reload(const QString &key);
 
     bool save();                                     ///< now; false: see error()
-    const QString &error() const { return m_error; } ///< of the last save; empty: none
+    const QString &error() const { return m_error; } ///< of loading, or of the last save
 
 Q_SIGNALS:
     void errorChanged();
