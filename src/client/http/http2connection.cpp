@@ -26,6 +26,10 @@ constexpr int connectionWindow = 16 * 1024 * 1024;
 constexpr qsizetype readAtOnce = 256 * 1024;
 /// Bytes that Qt reads ahead while the event loop is busy; the node has to wait with the rest.
 constexpr qint64 readAhead = 1024 * 1024;
+constexpr std::chrono::seconds timeToFinish{2};
+// In ticks of a second, so that a stalled event loop is not taken for a silent node:
+constexpr int ticksUntilProbe = 2;
+constexpr int ticksUntilDead = 6;
 
 namespace {
 
@@ -63,11 +67,19 @@ struct Http2Connection::Callbacks
             *flags |= NGHTTP2_DATA_FLAG_EOF;
             // Proxies of etcd cancel what ends here. Others, which pass it on by HTTP/1.1, wait for
             // the end, and would never say that there is no gRPC.
-            if (call->m_answer != Answer::Message
-                && static_cast<Http2Connection *>(connection)->m_speaksGrpc)
+            call->m_isRequestOpen = call->m_answer != Answer::Message
+                                    && static_cast<Http2Connection *>(connection)->m_speaksGrpc;
+            if (call->m_isRequestOpen)
                 *flags |= NGHTTP2_DATA_FLAG_NO_END_STREAM;
         }
         return size;
+    }
+
+    static ssize_t sendEnd(nghttp2_session *, int, uint8_t *, size_t, uint32_t *flags,
+                           nghttp2_data_source *, void *)
+    {
+        *flags |= NGHTTP2_DATA_FLAG_EOF;
+        return 0;
     }
 
     static int header(nghttp2_session *session, const nghttp2_frame *frame, const uint8_t *name,
@@ -140,6 +152,8 @@ Http2Connection::Http2Connection(const QUrl &endpoint, Route &route,
     connect(&m_greeting, &QTimer::timeout, this,
             [this] { end(Http2ConnectionText::tr("the HTTP/2 handshake timed out")); });
     m_greeting.start(greeting);
+    connect(&m_finishingTimer, &QTimer::timeout, this, &Http2Connection::resetOverdue);
+    connect(&m_silenceTimer, &QTimer::timeout, this, &Http2Connection::checkSignOfLife);
     connectSocket(route);
 }
 
@@ -196,7 +210,7 @@ bool Http2Connection::isFull() const
 void Http2Connection::retire()
 {
     m_isRetired = true;
-    if (m_exchanges.empty() && !m_isOver)
+    if (m_exchanges.empty() && m_finishing.empty() && !m_isOver)
         QMetaObject::invokeMethod(
             this, [this] { end({}); }, Qt::QueuedConnection);
 }
@@ -228,6 +242,9 @@ std::unique_ptr<Exchange> Http2Connection::call(const HttpRequest &request,
         exchange->m_request.append({"authorization", authorization});
     exchange->m_message = Grpc::framed(request.grpcMessage);
     exchange->m_answer = answer;
+    exchange->m_mayFinish =
+        answer == Answer::FirstMessage
+        || (answer == Answer::Message && request.effect == Effect::Read && !request.large);
     m_exchanges.push_back(exchange.get());
     if (m_isGreeted)
         submit(*exchange);
@@ -246,6 +263,8 @@ void Http2Connection::submit(Http2Exchange &exchange)
                            uint8_t(isSecret ? NGHTTP2_NV_FLAG_NO_INDEX : NGHTTP2_NV_FLAG_NONE)});
     }
     const nghttp2_data_provider message{.source = {}, .read_callback = &Callbacks::send};
+    if (exchange.m_answer == Answer::Stream && !m_silenceTimer.isActive())
+        m_silenceTimer.start(std::chrono::seconds(1));
     exchange.m_receivedBefore = m_received;
     exchange.m_stream = nghttp2_submit_request(m_session, nullptr, headers.data(), headers.size(),
                                                &message, &exchange);
@@ -266,14 +285,60 @@ void Http2Connection::cancel(Http2Exchange &exchange)
     if (m_isOver)
         return;
     if (exchange.m_stream > 0 && !exchange.m_isFinished) {
-        nghttp2_session_set_stream_user_data(m_session, exchange.m_stream, nullptr);
-        nghttp2_submit_rst_stream(m_session, NGHTTP2_FLAG_NONE, exchange.m_stream, NGHTTP2_CANCEL);
-        flushSoon();
+        release(exchange);
         if (m_received == exchange.m_receivedBefore) // perhaps the connection is dead
             m_isRetired = true;
     }
     if (m_isRetired || (exchange.m_answer == Answer::Stream && m_exchanges.empty()))
         retire();
+}
+
+/// Nobody waits for the call any more. etcd counts a reset stream as a failed call, which can fire
+/// its alerts, so a short call gets some time to finish.
+void Http2Connection::release(const Http2Exchange &exchange)
+{
+    nghttp2_session_set_stream_user_data(m_session, exchange.m_stream, nullptr);
+    flushSoon();
+    if (!exchange.m_mayFinish || exchange.m_sent < exchange.m_message.size()) {
+        nghttp2_submit_rst_stream(m_session, NGHTTP2_FLAG_NONE, exchange.m_stream, NGHTTP2_CANCEL);
+        return;
+    }
+    if (exchange.m_isRequestOpen) {
+        const nghttp2_data_provider nothing{.source = {}, .read_callback = &Callbacks::sendEnd};
+        nghttp2_submit_data(m_session, NGHTTP2_FLAG_END_STREAM, exchange.m_stream, &nothing);
+    }
+    m_finishing.emplace_back(exchange.m_stream, QDeadlineTimer(timeToFinish));
+    if (!m_finishingTimer.isActive())
+        m_finishingTimer.start(timeToFinish);
+}
+
+void Http2Connection::resetOverdue()
+{
+    for (; !m_finishing.empty(); m_finishing.pop_front()) {
+        const auto &[stream, deadline] = m_finishing.front();
+        if (nghttp2_session_get_stream_remote_close(m_session, stream) < 0) // it has finished
+            continue;
+        if (!deadline.hasExpired())
+            return;
+        nghttp2_submit_rst_stream(m_session, NGHTTP2_FLAG_NONE, stream, NGHTTP2_CANCEL);
+        flushSoon();
+    }
+    m_finishingTimer.stop();
+    if (m_isRetired)
+        retire();
+}
+
+/// A quiet watch and a dead connection look the same. Any HTTP/2 peer has to acknowledge SETTINGS,
+/// whereas etcd hangs up on a client that sends PING this often.
+void Http2Connection::checkSignOfLife()
+{
+    if (++m_silentTicks == ticksUntilProbe) {
+        nghttp2_submit_settings(m_session, NGHTTP2_FLAG_NONE, nullptr, 0);
+        flush();
+    } else if (m_silentTicks == ticksUntilDead) {
+        end(Http2ConnectionText::tr("the watch's connection has been silent for %1 s")
+                .arg(ticksUntilDead));
+    }
 }
 
 void Http2Connection::read()
@@ -288,6 +353,7 @@ void Http2Connection::read()
             return end(Http2ConnectionText::tr("the server supports only HTTP/1.1"));
         }
         m_received += quint64(size);
+        m_silentTicks = 0;
         const ssize_t used = nghttp2_session_mem_recv(
             m_session, reinterpret_cast<const uint8_t *>(m_buffer.constData()), size_t(size));
         if (used < 0)
@@ -314,9 +380,7 @@ void Http2Connection::deliver()
             continue;
         if (!exchange->m_isFinished && exchange->hasFirstMessage()) {
             exchange->finish({}, false);
-            nghttp2_session_set_stream_user_data(m_session, exchange->m_stream, nullptr);
-            nghttp2_submit_rst_stream(m_session, NGHTTP2_FLAG_NONE, exchange->m_stream,
-                                      NGHTTP2_CANCEL);
+            release(*exchange);
         }
         if (exchange->m_isFinished && exchange->isNoGrpc()) {
             m_isRetired = true;
@@ -365,6 +429,8 @@ void Http2Connection::close()
 {
     m_isOver = true;
     m_greeting.stop();
+    m_finishingTimer.stop();
+    m_silenceTimer.stop();
     m_socket->disconnect(this);
     m_socket->abort();
     deleteLater();

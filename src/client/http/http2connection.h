@@ -3,11 +3,13 @@
 
 #include "http/exchange.h"
 
+#include <QDeadlineTimer>
 #include <QPointer>
 #include <QTimer>
 #include <QUrl>
 
 #include <chrono>
+#include <deque>
 #include <list>
 #include <memory>
 
@@ -25,7 +27,8 @@ class Http2Exchange; ///< see http2exchange.h
 ///
 /// The node has to greet within a time, by its SETTINGS; else it does not speak HTTP/2, and no call
 /// has been sent. A connection that takes no more calls ends with its last one, and deletes itself.
-/// It never sends a PING, which etcd punishes. Lives in the thread that made it.
+/// One that carries streams also ends if the node gives no sign of life on it for six seconds.
+/// Lives in the thread that made it.
 class Http2Connection : public QObject
 {
     Q_OBJECT
@@ -72,6 +75,9 @@ private:
     void flush();
     void submit(Http2Exchange &exchange);
     void cancel(Http2Exchange &exchange);
+    void release(const Http2Exchange &exchange);
+    void resetOverdue();
+    void checkSignOfLife();
     void deliver();
     void end(const QString &why);
 
@@ -81,6 +87,10 @@ private:
     QTimer m_greeting;
     std::list<Http2Exchange *> m_exchanges;          ///< those under way
     std::list<QPointer<Http2Exchange>> m_progressed; ///< to be told so once nghttp2 has returned
+    std::deque<std::pair<int, QDeadlineTimer>> m_finishing; ///< streams: see release()
+    QTimer m_finishingTimer;
+    QTimer m_silenceTimer;
+    int m_silentTicks = 0; ///< of m_silenceTimer, since the last byte from the node
     QString m_tlsDetail;
     quint64 m_received = 0; ///< bytes
     QByteArray m_buffer;

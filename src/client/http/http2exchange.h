@@ -56,7 +56,9 @@ private:
     std::optional<Error> m_failure;
     bool m_isFinished = false;
     bool m_isUntouched = false;
-    bool m_isTold = false; ///< finished() was emitted
+    bool m_mayFinish = false;     ///< if nobody waits for it, it is cheap and harmless
+    bool m_isRequestOpen = false; ///< the message was sent, but not the end of the request
+    bool m_isTold = false;        ///< finished() was emitted
 };
 
 } // namespace EtcdRegistry
