@@ -45,6 +45,7 @@ etcd_registry_tests(unit
         stores
         testsupport
         tlsfiles
+        tokens
         transport
         userfile
         watch

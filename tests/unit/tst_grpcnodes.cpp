@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
 #include "etcd/apiv3.h"
+#include "etcd/callsv3.h"
 #include "etcd/etcderror.h"
 #include "fakeserver.h"
 #include "http/grpc.h"
@@ -30,6 +31,7 @@ private Q_SLOTS:
     void sendsAgainWhatWasNotRead_data();
     void sendsAgainWhatWasNotRead();
     void tellsEtcdsError();
+    void renewsAnOutdatedToken();
     void asksAnotherWhere_data();
     void asksAnotherWhere();
     void goesByHttpWhere_data();
@@ -152,6 +154,22 @@ void TestGrpcNodes::tellsEtcdsError()
     QCOMPARE(reply->status, 404);
     QCOMPARE(reply->body, "etcdserver: requested lease not found");
     QCOMPARE(errorFromReply(*reply).code, Error::Code::NotFound);
+}
+
+/// Before 3.4.19 and 3.5.2 this refusal has the code Unknown, like a failure of the node.
+void TestGrpcNodes::renewsAnOutdatedToken()
+{
+    Http2Server node;
+    node.answer({{.grpcStatus = "2", .grpcMessage = "auth: revision in header is old"},
+                 good(Message(ApiV3::Authenticate::token, u"new"_s).protobuf())});
+    ConnectionString connection = at({node.url()}, u"timeout=30000"_s);
+    connection.user = u"ops"_s;
+    Transport transport(connection);
+    transport.setClassifier(etcdClassifier());
+    transport.setAuthorization(Api::V3, "old");
+    CallsV3 calls(transport, "/v3", connection);
+    QVERIFY(await(calls.call(request)));
+    QCOMPARE(node.calls().last().headers.value("authorization"), "new");
 }
 
 void TestGrpcNodes::asksAnotherWhere_data()

@@ -23,9 +23,22 @@ CallsV3::CallsV3(Transport &transport, const QByteArray &path, const ConnectionS
     , m_credentials(connection.credentials)
 {}
 
-static HttpRequest requiringLeader(HttpRequest request)
+static bool saysAuthIsDisabled(const Error &error)
 {
-    // With this header a node without a leader says so at once, instead of after 7 s.
+    return error.detail.contains("authentication is not enabled"_L1);
+}
+
+static bool needsOtherToken(const Error &error, bool hadToken)
+{
+    // etcd takes a request without a token for one of the client certificate's user, who may have
+    // no right to it. 3.4 rejects all tokens once authentication is disabled.
+    return (error.code == Error::Code::PermissionDenied && !hadToken)
+           || error.code == Error::Code::LoginRequired || error.code == Error::Code::LoginRefused
+           || saysAuthIsDisabled(error);
+}
+
+HttpRequest CallsV3::requiringLeader(HttpRequest request)
+{
     request.header = "Grpc-Metadata-hasleader: true";
     return request;
 }
@@ -53,23 +66,13 @@ QFuture<Result<HttpReply>> CallsV3::call(const HttpRequest &request)
         || !m_transport.route().hasCertificate())
         return send(request);
     return logIn() | then(this, [=, this](const Result<void> &loggedIn) {
-               m_isAuthDisabled =
-                   !loggedIn && loggedIn.error().detail.contains("is not enabled"_L1);
-               return loggedIn || m_isAuthDisabled ? send(request)
-                                                   : ready(Result<HttpReply>(loggedIn.error()));
+               return loggedIn ? send(request) : ready(Result<HttpReply>(loggedIn.error()));
            });
 }
 
 QFuture<Result<HttpReply>> CallsV3::send(const HttpRequest &request)
 {
-    return m_transport.send(request) | then(this, [=, this](const Result<HttpReply> &reply) {
-               if (!needsNewToken(reply))
-                   return ready(reply);
-               return logIn() | then(this, [=, this](const Result<void> &loggedIn) {
-                          return loggedIn ? m_transport.send(request)
-                                          : ready(Result<HttpReply>(loggedIn.error()));
-                      });
-           });
+    return sendRenewing({}, request);
 }
 
 QFuture<Result<HttpReply>> CallsV3::ask(const QUrl &endpoint, const HttpRequest &request)
@@ -77,26 +80,32 @@ QFuture<Result<HttpReply>> CallsV3::ask(const QUrl &endpoint, const HttpRequest 
     // A node of another cluster rejects every token, and must not cause a login each time.
     const bool mayLogIn =
         !m_transport.hasAuthorization(Api::V3) || m_transport.pool().hasBelonged(endpoint);
-    return m_transport.ask(endpoint, request)
-           | then(this, [=, this](const Result<HttpReply> &reply) {
-                 if (!mayLogIn || !needsNewToken(reply))
-                     return ready(reply);
-                 return logIn() | then(this, [=, this](const Result<void> &loggedIn) {
-                            return loggedIn ? m_transport.ask(endpoint, request) : ready(reply);
-                        });
-             });
+    return mayLogIn ? sendRenewing(endpoint, request) : m_transport.ask(endpoint, request);
 }
 
-bool CallsV3::needsNewToken(const Result<HttpReply> &reply) const
+QFuture<Result<HttpReply>> CallsV3::sendRenewing(const QUrl &endpoint, const HttpRequest &request,
+                                                 int round, bool hasLoggedIn)
 {
-    if (m_user.isEmpty() || !reply || reply->status < 400)
-        return false;
-    const Error error = errorFromReply(*reply);
-    // etcd takes a request without a token for one of the client certificate's user, who may have
-    // no right to it.
-    return (error.code == Error::Code::PermissionDenied && !m_transport.hasAuthorization(Api::V3))
-           || error.code == Error::Code::LoginRequired || error.code == Error::Code::LoginRefused
-           || error.detail.contains("auth store is old"_L1);
+    constexpr int lastRound = 3;
+    const auto renew = [=, this, changes = m_tokenChanges,
+                        hadToken =
+                            m_transport.hasAuthorization(Api::V3)](const Result<HttpReply> &reply) {
+        if (m_user.isEmpty() || !reply || reply->status < 400 || round == lastRound)
+            return ready(reply);
+        // Roles often change in bursts, each of which outdates the token that was just issued.
+        const Error error = errorFromReply(*reply);
+        if (hasLoggedIn ? !isOutdatedToken(error.detail) : !needsOtherToken(error, hadToken))
+            return ready(reply);
+        if (changes != m_tokenChanges) // another request has renewed it meanwhile
+            return sendRenewing(endpoint, request, round + 1, hasLoggedIn);
+        return logIn() | then(this, [=, this](const Result<void> &loggedIn) {
+                   if (loggedIn)
+                       return sendRenewing(endpoint, request, round + 1, true);
+                   return ready(endpoint.isEmpty() ? Result<HttpReply>(loggedIn.error()) : reply);
+               });
+    };
+    return (endpoint.isEmpty() ? m_transport.send(request) : m_transport.ask(endpoint, request))
+           | then(this, renew);
 }
 
 Result<QByteArray> CallsV3::tokenIn(const Result<HttpReply> &reply)
@@ -136,9 +145,12 @@ void CallsV3::logIn(const QString &password)
     const HttpRequest login = authentication(m_user, password, m_path);
     m_transport.send(login) | then(this, [this](const Result<HttpReply> &reply) {
         const Result<QByteArray> token = tokenIn(reply);
-        if (token)
-            m_transport.setAuthorization(Api::V3, *token);
-        m_loginWaiters.tell(token ? Result<void>() : token.error());
+        if (!token && !saysAuthIsDisabled(token.error()))
+            return m_loginWaiters.tell(token.error());
+        m_isAuthDisabled = !token;
+        m_transport.setAuthorization(Api::V3, token ? *token : QByteArray());
+        ++m_tokenChanges;
+        m_loginWaiters.tell({});
     });
 }
 

@@ -15,7 +15,8 @@ namespace EtcdRegistry {
 class Transport;
 
 /// Makes calls of etcd's v3 API: by gRPC, or to the JSON gateway of nodes that don't speak it. Logs
-/// in if the connection has a user, and again when the token has expired.
+/// in if the connection has a user, again when the token is no longer valid, and drops the token
+/// when authentication is disabled.
 class CallsV3 : public QObject
 {
     Q_OBJECT
@@ -33,6 +34,8 @@ public:
     /// node's refusal.
     QFuture<Result<HttpReply>> ask(const QUrl &endpoint, const HttpRequest &request);
 
+    /// Makes a node without a leader say so at once, instead of after 7 s.
+    static HttpRequest requiringLeader(HttpRequest request);
     static HttpRequest authentication(const QString &user, const QString &password,
                                       const QByteArray &path = "/v3");
     /// The token in the response to authentication(), checked to be safe in a header.
@@ -41,7 +44,9 @@ public:
     Transport &transport() { return m_transport; }
 
 private:
-    bool needsNewToken(const Result<HttpReply> &reply) const;
+    /// endpoint: the only node to ask; empty: any. round: how often the request was sent before.
+    QFuture<Result<HttpReply>> sendRenewing(const QUrl &endpoint, const HttpRequest &request,
+                                            int round = 0, bool hasLoggedIn = false);
     QFuture<Result<void>> logIn();
     void logIn(const QString &password);
 
@@ -50,6 +55,7 @@ private:
     QString m_user;
     std::shared_ptr<Credentials> m_credentials;
     bool m_isAuthDisabled = false;
+    int m_tokenChanges = 0;
     Waiters<Result<void>> m_loginWaiters;
 };
 

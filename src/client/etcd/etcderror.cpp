@@ -35,8 +35,16 @@ static Error::Code codeOfV2(int errorCode, bool anonymous)
     }
 }
 
+bool isOutdatedToken(const QString &message)
+{
+    return message.contains("revision of auth store is old"_L1)
+           || message.contains("auth: revision in header is old"_L1);
+}
+
 static Error::Code codeOfGrpc(int code, const QString &message)
 {
+    if (isOutdatedToken(message)) // with the code Unknown before 3.4.19 and 3.5.2
+        return Error::Code::LoginRefused;
     switch (code) {
     case 3: // invalid argument, and whatever is wrong with a login
         if (message.contains("user name is empty"_L1))
@@ -133,7 +141,7 @@ Error errorFromReply(const HttpReply &reply)
     }
     explainSize(error, reply);
     if (reply.status >= 500 && error.code != Error::Code::NoLeader
-        && error.code != Error::Code::NotServed)
+        && error.code != Error::Code::NotServed && !isOutdatedToken(error.detail))
         error.code = Error::Code::Unavailable;
     return error;
 }
@@ -183,7 +191,7 @@ static bool isEtcdsError(const HttpRequest &request, const HttpReply &reply)
         body = body.value("error"_L1).toObject();
     const QString message = body.value("message"_L1).toString(body.value("error"_L1).toString());
     return message.contains("etcdserver: "_L1) || message.startsWith("grpc: "_L1)
-           || reply.body.startsWith("CommonName of client");
+           || isOutdatedToken(message) || reply.body.startsWith("CommonName of client");
 }
 
 /// Looks only at the beginning of the body: the rest may be 40 MB, and is checked when it is
@@ -204,18 +212,23 @@ static bool isEtcdsAnswer(const HttpRequest &request, const HttpReply &reply)
     return has(R"("header")") || (has(R"("error")") && isEtcdsError(request, reply));
 }
 
+/// Whether another node may do better. etcd answers "too many requests" with 429.
+static bool isFaultOfNode(const Error &error)
+{
+    return (error.httpStatus >= 500 && !isOutdatedToken(error.detail))
+           || error.code == Error::Code::Unavailable;
+}
+
 NodeVerdict verdictOf(const HttpRequest &request, const HttpReply &reply)
 {
     if (reply.grpcStatus) { // who answers gRPC, and not that there is no such method, is etcd
         const Error error = reply.status < 300 ? Error() : errorFromReply(reply);
-        const bool cannotNow = reply.status >= 500 || error.code == Error::Code::Unavailable;
-        return cannotNow ? NodeVerdict{error} : NodeVerdict{{}, clusterIdIn(reply)};
+        return isFaultOfNode(error) ? NodeVerdict{error} : NodeVerdict{{}, clusterIdIn(reply)};
     }
     if (reply.status < 300 && isEtcdsAnswer(request, reply))
         return {{}, clusterIdIn(reply)};
     Error error = errorFromReply(reply);
-    // etcd answers "too many requests" with 429.
-    const bool cannotNow = reply.status >= 500 || error.code == Error::Code::Unavailable;
+    const bool cannotNow = isFaultOfNode(error);
     if (reply.status >= 300 && isEtcdsError(request, reply))
         return cannotNow ? NodeVerdict{error} : NodeVerdict{{}, clusterIdIn(reply)};
     // A proxy that hands on nothing but gRPC: there is no use in waiting.

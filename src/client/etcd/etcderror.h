@@ -15,6 +15,9 @@ struct NodeVerdict;
 /// count more than the HTTP status, which differs between builds of one version.
 Error errorFromReply(const HttpReply &reply);
 
+/// Whether etcd's message says that users or roles have changed since the token was issued.
+bool isOutdatedToken(const QString &message);
+
 /// Whether an answer to one of our requests comes from etcd, and to which cluster the node belongs.
 /// The form of the body decides, as a web server or proxy in etcd's place may answer with any
 /// status.
