@@ -115,6 +115,7 @@ etcd_registry_library(client
         cluster/nodeprobe.cpp cluster/nodeprobe.h
         cluster/nodes.cpp cluster/nodes.h
         cluster/sharedconnection.cpp cluster/sharedconnection.h
+        cluster/statusqueries.cpp cluster/statusqueries.h
         holding/heartbeat.cpp holding/heartbeat.h
         holding/heartbeatlease.cpp holding/heartbeatlease.h
         holding/heartbeats.cpp holding/heartbeats.h

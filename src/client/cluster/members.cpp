@@ -174,7 +174,7 @@ QFuture<Node> Members::askVersion(const QUrl &endpoint)
 QFuture<Node> Members::askStatus(const Node &node)
 {
     const auto sent = BootClock::now();
-    return askV3(node.endpoint, ApiV3::requestOf(ApiV3::status))
+    return m_status.status(node)
            | then(this, [this, sent, node = node](const Result<HttpReply> &reply) mutable {
                  const bool isGrpc = reply && reply->grpcStatus;
                  const bool isGrpcOnly = !node.reachable; // or it is no node
@@ -205,7 +205,7 @@ QFuture<Node> Members::askStatus(const Node &node)
 
 QFuture<Node> Members::askWithoutLogin(const Node &node)
 {
-    return m_transport.ask(node.endpoint, {.path = "/metrics", .withLogin = false})
+    return m_status.metrics(node.endpoint)
            | then(this, [this, node = node](const Result<HttpReply> &reply) mutable {
                  if (!reply || reply->status != 200)
                      return ready(node);

@@ -3,6 +3,7 @@
 
 #include "base/result.h"
 #include "cluster/nodeanswers.h"
+#include "cluster/statusqueries.h"
 #include "http/http.h"
 
 #include <QFuture>
@@ -70,6 +71,7 @@ private:
 
     Connection &m_connection;
     Transport &m_transport;
+    StatusQueries m_status{m_connection, std::bind_front(&Members::askV3, this)};
     QSet<QUrl> m_verified; ///< addresses at which isOneOf() last found a member
 };
 
