@@ -55,7 +55,6 @@ public:
 
     void forwardSignals();
     Api api() const { return connection.text().api.value_or(connection.cluster().api); }
-    QFuture<Result<Listing>> list(const QString &prefix);
     Registry *otherFor(const Service &service);
     Registry *otherWith(qint64 id) const;
     QFuture<Result<void>> leave(const QList<qint64> &ids);
@@ -333,40 +332,37 @@ QList<Registration> Registry::registrations() const
 
 // ---- what is registered
 
-QFuture<Result<Listing>> Registry::Private::list(const QString &prefix)
-{
-    if (!KeyScope::isRootless(prefix))
-        return connection.store().list(prefix);
-    const auto scope = std::make_shared<KeyScope>(connection, prefix);
-    return scope->list() | then(&connection, [scope](const Result<Listing> &all) { return all; });
-}
-
 QFuture<Result<Snapshot>> Registry::list(const QString &name)
 {
-    return d->connection.withStore<Listing>([this, name] {
-        return d->list(layoutOf(connection()).prefix(connection().nameSpace, name));
-    }) | then(this, [this, name](const Result<Listing> &listing) {
-               if (!listing)
-                   return ready(Result<Snapshot>(withDeniedKeys(listing.error(), connection(),
-                                                                connection().nameSpace, name)));
-               if (listing->noLeader)
-                   Q_EMIT noLeader(*listing->noLeader);
-               return d->decoders->run([listing, name, api = d->connection.cluster().api,
-                                        &layout = layoutOf(connection())]() -> Result<Snapshot> {
-                   QList<Instance> instances =
-                       layout.decodeAll(listing->entries, api, listing->observed);
-                   // Not every layout can tell a service by the beginning of its keys.
-                   if (!name.isEmpty() && descriptionOf(layout.id(api)))
-                       instances.removeIf(
-                           [&](const Instance &each) { return !hasName(each, name); });
-                   return Snapshot{.instances = instances,
-                                   .api = api,
-                                   .revision = listing->revision,
-                                   .endpoint = listing->endpoint,
-                                   .observed = listing->observed,
-                                   .hasLeader = !listing->noLeader};
-               });
-           });
+    const auto scope = std::make_shared<KeyScope>(
+        d->connection, layoutOf(connection()).prefix(connection().nameSpace, name));
+    return d->connection.withStore<Listing>([scope] { return scope->list(); })
+           | then(this, [this, name, scope](const Result<Listing> &listing) {
+                 if (!listing)
+                     return ready(Result<Snapshot>(withDeniedKeys(listing.error(), connection(),
+                                                                  connection().nameSpace, name)));
+                 if (listing->noLeader)
+                     Q_EMIT noLeader(*listing->noLeader);
+                 if (scope->isPartial())
+                     Q_EMIT listedPartially();
+                 return d->decoders->run([listing, name, isPartial = scope->isPartial(),
+                                          api = d->connection.cluster().api,
+                                          &layout = layoutOf(connection())]() -> Result<Snapshot> {
+                     QList<Instance> instances =
+                         layout.decodeAll(listing->entries, api, listing->observed);
+                     // Not every layout can tell a service by the beginning of its keys.
+                     if (!name.isEmpty() && descriptionOf(layout.id(api)))
+                         instances.removeIf(
+                             [&](const Instance &each) { return !hasName(each, name); });
+                     return Snapshot{.instances = instances,
+                                     .api = api,
+                                     .revision = listing->revision,
+                                     .endpoint = listing->endpoint,
+                                     .observed = listing->observed,
+                                     .hasLeader = !listing->noLeader,
+                                     .isPartial = isPartial};
+                 });
+             });
 }
 
 QFuture<Result<Snapshot>> Registry::listWithTtls(const QString &name, qsizetype mostLeases)

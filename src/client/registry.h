@@ -159,6 +159,7 @@ Q_SIGNALS:
     void noLeader(const EtcdRegistry::Error &error);
     /// Progress of listWithTtls(): so many of its leases have been queried.
     void leasesQueried(qsizetype done, qsizetype total);
+    void listedPartially(); ///< see Snapshot::isPartial
 
 private:
     friend struct RegistryAccess;

@@ -407,8 +407,7 @@ void TestCliScripts::watchSaysWhyNot()
     QVERIFY2(watch.error.contains("http://127.0.0.1:1"), watch.error);
 }
 
-/// The store was wiped and started again as it was first, which gives the cluster its former ID:
-/// nobody has left.
+/// The store was wiped and started again as it was first, which gives the cluster its former ID.
 void TestCliScripts::watchBeginsAnew()
 {
     QFETCH(QString, store);
@@ -424,11 +423,13 @@ void TestCliScripts::watchBeginsAnew()
     etcd.wipe(0, u"new"_s);
     QVERIFY(etcd.restart(0));
     QVERIFY(etcd.put(api, u"services/mail/1"_s, other));
-    while (!watch.output.contains("joined") && watch.waitForReadyRead(hangLimit))
+    while (watch.output.count('\n') < 21 && watch.waitForReadyRead(hangLimit))
         watch.output += watch.readAllStandardOutput();
     watch.terminate();
     QCOMPARE(watch.end().status(), 0);
-    QCOMPARE(eventsIn(watch.output), QByteArrayList{"joined"});
+    QByteArrayList events = eventsIn(watch.output);
+    std::ranges::sort(events);
+    QCOMPARE(events, QByteArrayList(20, "gone") << "joined");
     QVERIFY2(watch.error.count("A new cluster") == 1, watch.error);
 }
 

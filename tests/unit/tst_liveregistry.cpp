@@ -382,13 +382,11 @@ void TestLiveRegistry::staysAndRecovers()
     api == Api::V3 ? node.hasV3(11, now) : node.hasV2(11, now);
     QTRY_VERIFY(listener.isLive());
     QVERIFY(listener.status.heard > heard);
-    if (api == Api::V3) {
+    if (api == Api::V3)
         QCOMPARE(node.watchedFrom(), 11);
-        node.push(watchV3, FakeEtcd::putV3("web/b", 11));
-    }
-    QTRY_COMPARE(listener.has.size(), 2);
+    QCOMPARE(listener.has.size(), 2); // from a listing
     QCOMPARE(listener.events, (QList{Kind::Connected, Kind::CutOff, Kind::Recovered}));
-    QCOMPARE(listener.counts.last(), api == Api::V3 ? 0 : 1);
+    QCOMPARE(listener.counts.last(), 1);
 }
 
 void TestLiveRegistry::doesNotRunInCircles_data()

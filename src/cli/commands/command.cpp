@@ -6,6 +6,7 @@
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
+#include "model/facts/detectionnotes.h"
 
 #include <QTimer>
 
@@ -27,6 +28,9 @@ Command::Command(Options options)
         complain(tr("The cluster ID has changed: the cluster was rebuilt. Any registrations of "
                     "this process will be written again."));
     });
+    connect(
+        &m_registry, &Registry::listedPartially, this, [] { complain(partialViewNote()); },
+        Qt::SingleShotConnection);
     connect(&m_registry, &Registry::noLeader, this, [this](const Error &error) {
         if (!std::exchange(m_toldLeaderless, true))
             complain(

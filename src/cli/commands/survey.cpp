@@ -118,7 +118,8 @@ bool SurveyCommand::reportGaps() const
     QStringList errors = m_session.errors();
     if (const auto &error = m_session.status().error)
         errors.append(tr("The results may be out of date. %1").arg(error->message()));
-    const QStringList lines = errors + m_session.registries().gaps();
+    const QStringList lines =
+        errors + m_session.registries().gaps() + m_session.registries().limits();
     for (const QString &line : lines)
         complain(line);
     return errors.isEmpty();

@@ -69,7 +69,10 @@ void ExportCommand::start()
               if (!snapshot)
                   return fail(snapshot.error());
               const QByteArray lines = exportLines(*snapshot, m_options.connection);
-              if (!lines.isEmpty())
+              if (snapshot->isPartial) { // a script must not take it for a complete backup
+                  print(lines);
+                  finish(Failed);
+              } else if (!lines.isEmpty())
                   finishWith(lines);
               else if (!snapshot->instances.isEmpty()) // and all were left out
                   finish(NothingFound);

@@ -48,6 +48,7 @@ WatchCommand::WatchCommand(const Options &options)
     , m_live(scopeOf(options))
     , m_registries(scopeOf(options), m_live)
 {
+    m_live.setFallbackService(options.name());
     connect(&m_live, &LiveCluster::began, this, &WatchCommand::begin);
     connect(&m_live, &LiveCluster::changed, this, &WatchCommand::apply);
     connect(&m_live, &LiveCluster::deadlinesRead, this,
@@ -61,6 +62,8 @@ WatchCommand::WatchCommand(const Options &options)
             [this](RegistryId registry, const LiveEvent &event) {
                 if (registry == m_registries.shown().value(0)) // all report the same
                     tellEvent(event);
+                if (event.kind == LiveEvent::Kind::Replaced)
+                    tellVanished();
             });
     connect(&m_lateTimer, &QTimer::timeout, this, &WatchCommand::tellLate);
 }
@@ -127,6 +130,7 @@ void WatchCommand::begin(RegistryId registry, const QList<LiveInstance> &instanc
 void WatchCommand::apply(const QList<Change> &changes)
 {
     bool other = false;
+    m_forgotten.clear();
     for (const Change &change : changes) {
         const Instance &instance = *change.live.instance;
         if (!isWanted(instance))
@@ -137,6 +141,8 @@ void WatchCommand::apply(const QList<Change> &changes)
         } else {
             m_instances.insert(instance.id(), change.live);
         }
+        if (change.kind == Change::Kind::Forgotten)
+            m_forgotten.append(change.live.instance);
         if (!isNews(change.kind))
             continue;
         other = true;
@@ -144,6 +150,14 @@ void WatchCommand::apply(const QList<Change> &changes)
     }
     if (other)
         lookAtLeases();
+}
+
+/// Reports the instances that a rebuilt or restored cluster lacks.
+void WatchCommand::tellVanished()
+{
+    const QList<InstancePtr> vanished = std::exchange(m_forgotten, {});
+    for (const InstancePtr &instance : vanished)
+        tell(u"gone"_s, *instance);
 }
 
 /// The leases of one service come first, in case the budget does not cover the whole cluster.
@@ -182,8 +196,8 @@ void WatchCommand::tellLate()
 
 void WatchCommand::reportGaps()
 {
-    const QStringList before =
-        std::exchange(m_reportedGaps, m_registries.errors() + m_registries.gaps());
+    const QStringList before = std::exchange(
+        m_reportedGaps, m_registries.errors() + m_registries.gaps() + m_registries.limits());
     for (const QString &gap : std::as_const(m_reportedGaps)) {
         if (!before.contains(gap))
             complain(gap);

@@ -24,6 +24,7 @@ private:
     void begin(RegistryId registry, const QList<LiveInstance> &instances);
     void apply(const QList<Change> &changes);
     void tellLate();
+    void tellVanished();
     void tellStatus(const LiveStatus &status);
     void reportGaps();
     void tellEvent(const LiveEvent &event);
@@ -40,6 +41,7 @@ private:
     QHash<InstanceId, LiveInstance> m_instances; ///< those that the user asked for
     QSet<InstanceId> m_late;                     ///< instances that were told to be late
     QHash<RegistryId, Instance::Clock::time_point> m_looked;
+    QList<InstancePtr> m_forgotten; ///< in the latest changes
     QStringList m_reportedGaps;
     QDeadlineTimer m_uncheckedNotice; ///< until leases that stay unchecked are reported
     LiveStatus::Freshness m_freshness = LiveStatus::Freshness::Connecting;

@@ -8,12 +8,17 @@
 
 namespace EtcdRegistry {
 
+bool isDenial(const Error &error)
+{
+    constexpr int unauthorizedInV2 = 110;
+    return error.code == Error::Code::PermissionDenied
+           || (error.code == Error::Code::LoginRefused && error.etcdCode == unauthorizedInV2);
+}
+
 Error withDeniedKeys(Error error, const ConnectionString &registry, const QString &nameSpace,
                      const QString &service)
 {
-    constexpr int unauthorizedInV2 = 110; // a wrong password or a missing permission
-    if (error.code != Error::Code::PermissionDenied
-        && (error.code != Error::Code::LoginRefused || error.etcdCode != unauthorizedInV2))
+    if (!isDenial(error))
         return error;
     const Layout &layout = layoutOf(registry);
     QString prefix = layout.prefix(nameSpace);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/keyscope.h"
 
+#include "etcd/gatewayjson.h"
 #include "etcd/keyranges.h"
 #include "etcd/storev3.h"
 #include "layout/layouts.h"
@@ -12,6 +13,8 @@
 #include <vector>
 
 namespace EtcdRegistry {
+
+constexpr std::chrono::seconds permissionsInterval{10};
 
 namespace {
 
@@ -25,6 +28,10 @@ public:
     {}
 
     QUrl endpoint() const override { return m_parts.front()->endpoint(); }
+    bool detectsSilence() const override
+    {
+        return std::ranges::all_of(m_parts, &Watch::detectsSilence);
+    }
 
     void add(std::unique_ptr<Watch> part)
     {
@@ -68,6 +75,13 @@ bool isLargeAndUnrelated(const Listing &head, const Layout &layout)
            && nativeLayout().decode(first, Api::V3, {}).problem == Instance::Problem::None;
 }
 
+bool areSameRanges(const QList<KeyRange> &some, const QList<KeyRange> &others)
+{
+    return std::ranges::equal(some, others, [](const KeyRange &a, const KeyRange &b) {
+        return a.begin == b.begin && a.end == b.end;
+    });
+}
+
 } // namespace
 
 KeyScope::KeyScope(Connection &connection, const QString &prefix)
@@ -76,10 +90,41 @@ KeyScope::KeyScope(Connection &connection, const QString &prefix)
     , m_needsResolving(isRootless(prefix))
 {
     setRanges({rangeOf(prefix)});
+    connect(&m_permissionsTimer, &QTimer::timeout, this, &KeyScope::checkPermissions);
+}
+
+bool KeyScope::narrowTo(const QString &prefix)
+{
+    if (prefix.size() <= m_prefix.size())
+        return false;
+    m_prefix = prefix;
+    m_needsResolving = false;
+    setRanges({rangeOf(prefix)});
+    return true;
+}
+
+bool KeyScope::covers(const QString &key) const
+{
+    const QByteArray bytes = GatewayJson::bytesOf(key);
+    return !m_connection.storeV3() || !intersected(m_ranges, {bytes, bytes + '\0'}).isEmpty();
+}
+
+/// etcd refuses a read after a permission was revoked, but gives no sign of a new one.
+void KeyScope::checkPermissions()
+{
+    if (!isPartial())
+        return m_permissionsTimer.stop();
+    m_connection.store().readable() | then(this, [this](const Result<QList<KeyRange>> &readable) {
+        if (readable && isPartial()
+            && !areSameRanges(intersected(*readable, rangeOf(m_prefix)), m_permitted))
+            Q_EMIT permissionsChanged();
+    });
 }
 
 void KeyScope::setRanges(const QList<KeyRange> &ranges)
 {
+    if (m_watch && areSameRanges(ranges, m_ranges))
+        return;
     m_ranges = ranges;
     m_reached = std::make_shared<QList<qint64>>(ranges.size(), 0);
     if (m_watch) { // it has the former ranges
@@ -93,16 +138,23 @@ QFuture<Result<void>> KeyScope::resolve()
 {
     const KeyRange all = rangeOf(m_prefix);
     const auto narrow = [this, all](const Result<Listing> &probe) {
-        if (probe)
+        if (probe) {
+            m_permitted.clear();
             return excludeUnrelated({all});
+        }
         const Result<void> failure = probe.error();
-        if (probe.error().code != Error::Code::PermissionDenied
-            || m_connection.text().user.isEmpty())
+        if (probe.error().code != Error::Code::PermissionDenied)
             return ready(failure);
         return m_connection.store().readable()
                | then(this, [=, this](const Result<QList<KeyRange>> &readable) {
+                     if (!readable && readable.error().retryable())
+                         return ready(Result<void>(readable.error()));
                      const auto ranges = readable ? intersected(*readable, all) : QList<KeyRange>();
-                     return ranges.isEmpty() ? ready(failure) : excludeUnrelated(ranges);
+                     if (ranges.isEmpty())
+                         return ready(failure);
+                     m_permitted = ranges;
+                     m_permissionsTimer.start(permissionsInterval);
+                     return excludeUnrelated(ranges);
                  });
     };
     return m_connection.store().peek(all.begin, all.end, 1, false) | then(this, narrow);
@@ -141,7 +193,7 @@ QFuture<Result<Listing>> KeyScope::list()
                               : ready(Result<Listing>(resolved.error()));
                });
     };
-    if (m_needsResolving && !m_watch)
+    if ((m_needsResolving && !m_watch) || isPartial())
         return resolveAndList();
     return listRanges() | then(this, [resolveAndList](const Result<Listing> &listing) {
                const bool isDenied =
@@ -176,14 +228,17 @@ std::unique_ptr<Watch> KeyScope::watch(const QUrl &endpoint, qint64 revision)
     return merged;
 }
 
-QFuture<Result<Fingerprint>> KeyScope::fingerprint(qint64 sinceRevision)
+QFuture<Result<Fingerprint>> KeyScope::fingerprint(qint64 sinceRevision, bool withNewest)
 {
     StoreV3 *store = m_connection.storeV3();
     if (!store)
         return m_connection.store().fingerprint(m_prefix, sinceRevision);
     QList<QFuture<Result<Fingerprint>>> parts;
-    for (qsizetype i = 0; i < m_ranges.size(); ++i)
-        parts += store->fingerprint(m_ranges.at(i), std::max(sinceRevision, m_reached->at(i)));
+    for (qsizetype i = 0; i < m_ranges.size(); ++i) {
+        const qint64 known = std::max(sinceRevision, m_reached->at(i));
+        parts +=
+            store->fingerprint(m_ranges.at(i), withNewest ? std::optional(known) : std::nullopt);
+    }
     const auto sum = [reached = m_reached](const QList<Result<Fingerprint>> &done) {
         qint64 count = 0;
         qint64 newest = 0;
@@ -194,7 +249,9 @@ QFuture<Result<Fingerprint>> KeyScope::fingerprint(qint64 sinceRevision)
             if (done[i]->newest > reached->at(i))
                 newest = std::max(newest, done[i]->newest);
         }
-        Fingerprint all = *done.first();
+        // The ranges are read at different moments, and only the earliest holds for all.
+        Fingerprint all = **std::ranges::min_element(
+            done, {}, [](const Result<Fingerprint> &part) { return part->revision; });
         all.count = count;
         all.newest = newest;
         return Result<Fingerprint>(all);

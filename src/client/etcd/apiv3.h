@@ -51,6 +51,7 @@ constexpr Field sortOrder{5, "sort_order"};
 constexpr Field sortTarget{6, "sort_target"};
 constexpr Field serializable{7, "serializable"};
 constexpr Field keysOnly{8, "keys_only"};
+constexpr Field countOnly{9, "count_only"};
 constexpr Field minModRevision{10, "min_mod_revision"};
 constexpr int descend = 2;
 constexpr int byModRevision = 3;

@@ -80,8 +80,8 @@ public:
     virtual std::unique_ptr<Watch> watch(const QUrl &endpoint, const QString &prefix,
                                          qint64 revision) = 0;
 
-    /// How the keys below the prefix have changed since a revision; much cheaper than a listing. v2
-    /// tells the store's revision only. A revision below `sinceRevision` never comes from a node
+    /// The store's revision and, in v3, the number of keys below the prefix. No value is read, so
+    /// Fingerprint::newest stays 0. A revision below `sinceRevision` never comes from a node
     /// that merely lags behind.
     virtual QFuture<Result<Fingerprint>> fingerprint(const QString &prefix,
                                                      qint64 sinceRevision) = 0;

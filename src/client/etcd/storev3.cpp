@@ -279,22 +279,26 @@ QFuture<Result<void>> StoreV3::pulse(const QUrl &endpoint)
              });
 }
 
-QFuture<Result<Fingerprint>> StoreV3::fingerprint(const QString &prefix, qint64 sinceRevision)
+QFuture<Result<Fingerprint>> StoreV3::fingerprint(const QString &prefix, qint64)
 {
-    return fingerprint(rangeOf(prefix), sinceRevision);
+    return fingerprint(rangeOf(prefix), std::nullopt);
 }
 
-QFuture<Result<Fingerprint>> StoreV3::fingerprint(const KeyRange &range, qint64 sinceRevision)
+QFuture<Result<Fingerprint>> StoreV3::fingerprint(const KeyRange &range,
+                                                  std::optional<qint64> writtenSince)
 {
-    // min_mod_revision filters the entries, but the count is still that of all keys.
-    return m_calls.call(
-               m_calls.requestOf(V3::range, {{V3::Range::key, range.begin},
-                                             {V3::Range::end, range.end},
-                                             {V3::Range::minModRevision, sinceRevision + 1},
-                                             {V3::Range::sortTarget, V3::Range::byModRevision},
-                                             {V3::Range::sortOrder, V3::Range::descend},
-                                             {V3::Range::keysOnly, true},
-                                             {V3::Range::limit, 1}}))
+    Message query{{V3::Range::key, range.begin}, {V3::Range::end, range.end}};
+    if (writtenSince) {
+        // min_mod_revision filters the entries, but the count is still that of all keys.
+        query.append({{V3::Range::minModRevision, *writtenSince + 1},
+                      {V3::Range::sortTarget, V3::Range::byModRevision},
+                      {V3::Range::sortOrder, V3::Range::descend},
+                      {V3::Range::keysOnly, true},
+                      {V3::Range::limit, 1}});
+    } else {
+        query.append({V3::Range::countOnly, true});
+    }
+    return m_calls.call(m_calls.requestOf(V3::range, query))
            | then(this, [](const Result<HttpReply> &reply) -> Result<Fingerprint> {
                  const Result<Answer> answer = Answer::of(reply);
                  if (!answer)
@@ -330,6 +334,8 @@ QFuture<Result<QList<KeyRange>>> StoreV3::readable()
         QList<KeyRange> ranges;
         for (const auto &each : roles) {
             const Result<Answer> role = Answer::of(each);
+            if (!role && role.error().retryable())
+                return Ranges(role.error());
             if (!role)
                 continue;
             const QList<Answer> permissions = role->messages(V3::Auth::permissions);
@@ -342,7 +348,10 @@ QFuture<Result<QList<KeyRange>>> StoreV3::readable()
         }
         return Ranges(ranges);
     };
-    return m_calls.call(m_calls.requestOf(V3::userGet, {{V3::Auth::name, m_user}}))
+    const QString self = m_user.isEmpty() ? m_calls.transport().route().commonName() : m_user;
+    if (self.isEmpty())
+        return m_calls.transport().later(Ranges(QList<KeyRange>()));
+    return m_calls.call(m_calls.requestOf(V3::userGet, {{V3::Auth::name, self}}))
            | then(this, [this, read](const Result<HttpReply> &reply) {
                  const Result<Answer> user = Answer::of(reply);
                  if (!user)

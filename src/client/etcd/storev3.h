@@ -52,7 +52,9 @@ public:
     // For ranges instead of a prefix. list() needs at least one.
     QFuture<Result<Listing>> list(const QList<KeyRange> &ranges) { return m_listing.list(ranges); }
     std::unique_ptr<Watch> watch(const QUrl &endpoint, const KeyRange &range, qint64 revision);
-    QFuture<Result<Fingerprint>> fingerprint(const KeyRange &range, qint64 sinceRevision);
+    /// With `writtenSince` it finds Fingerprint::newest too, for which etcd reads every value.
+    QFuture<Result<Fingerprint>> fingerprint(const KeyRange &range,
+                                             std::optional<qint64> writtenSince);
 
     // One request to one node, without hedging or failover, for callers with a budget.
     QFuture<Result<LeaseTime>> timeToLive(const QUrl &endpoint, qint64 lease);

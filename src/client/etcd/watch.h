@@ -29,7 +29,7 @@ struct WatchEnd
 {
     enum class Reason {
         Broken,    ///< connection, node or leader lost: follow another node from the last revision
-        Compacted, ///< the store has forgotten what comes next: list again
+        Compacted, ///< what comes next is forgotten, or too large to receive: list again
         Refused,   ///< login or request refused: list again, which logs in or tells the reason
     };
 
@@ -50,6 +50,9 @@ public:
     using QObject::QObject;
 
     virtual QUrl endpoint() const = 0;
+    /// Whether the watch ends by itself when its connection goes silent. HTTP/1.1 has no way to
+    /// request a sign of life during a response.
+    virtual bool detectsSilence() const { return false; }
 
 Q_SIGNALS:
     void opened(qint64 revision); ///< the store's current one; v2: 0

@@ -65,9 +65,17 @@ void WatchV3::read(const QByteArray &bytes)
                 return;
         }
     }
-    if (m_lines.isTooLong() || m_messages.isBroken(LineSplitter::longestLine))
-        end({.code = Error::Code::Protocol,
-             .detail = tr("a watch response is too large or malformed")});
+    if (!m_lines.isTooLong() && !m_messages.isBroken(LineSplitter::longestLine))
+        return;
+    // etcd sends up to 1,000 missed revisions at once, and any other node would send them again.
+    if (m_created && !m_messages.isBroken(std::numeric_limits<qint64>::max())) {
+        return end({.code = Error::Code::Unavailable,
+                    .detail = tr("the missed events exceed %1 MiB")
+                                  .arg(LineSplitter::longestLine / 1024 / 1024)},
+                   WatchEnd::Reason::Compacted);
+    }
+    end({.code = Error::Code::Protocol,
+         .detail = tr("a watch response is too large or malformed")});
 }
 
 void WatchV3::take(const Result<Line> &line)

@@ -21,6 +21,7 @@ public:
     explicit WatchV3(std::unique_ptr<Stream> stream);
 
     QUrl endpoint() const override { return m_stream->endpoint(); }
+    bool detectsSilence() const override { return m_stream->isGrpc(); }
 
     struct Line
     {

@@ -2,6 +2,7 @@
 #include "holding/keepalive.h"
 
 #include "base/log.h"
+#include "cluster/deniedkeys.h"
 #include "layout/layouts.h"
 
 #include <algorithm>
@@ -107,8 +108,12 @@ void KeepAlive::beaten(const Heartbeat &heartbeat, const QStringList &keys, Regi
         ++registration.beatsSent;
         registration.beatsMissed += bool(error);
         registration.rejoins += what == RegistrationEvent::Written;
-        registration.lastError = error;
-        if (!error) {
+        if (error) {
+            registration.lastError =
+                withDeniedKeys(*error, m_connection.text(), registration.service.nameSpace,
+                               registration.service.name);
+        } else {
+            registration.lastError.reset();
             registration.lastBeat = now;
             registration.lease = heartbeat.lease().id;
         }

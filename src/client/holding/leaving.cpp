@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "base/ready.h"
+#include "cluster/deniedkeys.h"
 
 #include <algorithm>
 
@@ -138,8 +139,11 @@ QList<Registration> Leaving::ended(const QList<Leave> &leaves, const Result<void
         if (!held)
             continue;
         Registration &registration = held->registration;
-        if (!result)
-            registration.lastError = result.error();
+        if (!result) {
+            registration.lastError =
+                withDeniedKeys(result.error(), m_connection.text(), registration.service.nameSpace,
+                               registration.service.name);
+        }
         held->happen(result ? RegistrationEvent::Removed : RegistrationEvent::NotRemoved,
                      result ? Cause::Asked : Cause::Refused);
         if (!leave.leases.isEmpty() && (!result || leave.writes == Applied::MaybeAgain))

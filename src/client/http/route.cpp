@@ -87,6 +87,13 @@ bool Route::hasCertificate() const
     return m_tls && *m_tls && !(*m_tls)->localCertificate().isNull();
 }
 
+QString Route::commonName() const
+{
+    return hasCertificate()
+               ? (*m_tls)->localCertificate().subjectInfo(QSslCertificate::CommonName).value(0)
+               : QString();
+}
+
 QFuture<Result<void>> Route::open()
 {
     return m_tunnel ? m_tunnel->open() : ready(Result<void>());

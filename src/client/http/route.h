@@ -33,6 +33,7 @@ public:
     /// Why no connection can be made: a file of certificates is unusable.
     std::optional<Error> fault() const;
     bool hasCertificate() const; ///< one of the client's, which etcd may take for a login
+    QString commonName() const;  ///< of that certificate: the user's name for etcd; may be empty
 
     QNetworkProxy proxyTo(const QUrl &endpoint) const;
     /// Waits until the tunnel, if there is one, is open: without it no node is reached.

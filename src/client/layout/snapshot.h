@@ -16,7 +16,8 @@ struct Snapshot
     qint64 revision = 0; ///< v2: X-Etcd-Index
     QString endpoint;    ///< the node that answered
     Instance::Clock::time_point observed;
-    bool hasLeader = true; ///< false: no node has one, so this may be behind, and nothing expires
+    bool hasLeader = true;  ///< false: no node has one, so this may be behind, and nothing expires
+    bool isPartial = false; ///< v3: it has only the keys that the user's roles allow reading
 
     bool operator==(const Snapshot &) const = default;
 };

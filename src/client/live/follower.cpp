@@ -48,19 +48,22 @@ void Follower::follow()
     m_unopenedTimer.start(2 * m_connection.text().timeout);
     connect(m_watch.get(), &Watch::opened, this, [this](qint64 revision) {
         m_isOpen = true;
-        m_opened = Clock::now();
+        m_opened = m_received = Clock::now();
+        m_openedAtRevision = revision;
         m_unopenedTimer.stop();
         if (revision > m_table.revision()) // events were missed, if any are below our prefix
             m_caughtUpTimer.start();
         Q_EMIT opened(revision);
     });
     connect(m_watch.get(), &Watch::events, this, [this](const QList<Event> &news, qint64 revision) {
+        m_received = Clock::now();
         m_revision = std::max(m_revision, revision);
         if (!news.isEmpty()) {
             m_hasTold = true;
             m_laterTimer.reset(); // no proxy holds events back
         }
-        if (isCatchingUp())
+        // Only missed events: in a busy registry the new ones never pause.
+        if (isCatchingUp() && !news.isEmpty() && news.last().entry.modRevision < m_openedAtRevision)
             m_caughtUpTimer.start();
         Q_EMIT events(news, revision);
         count(news.size());

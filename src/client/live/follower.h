@@ -42,6 +42,10 @@ public:
     QUrl endpoint() const { return m_watch->endpoint(); } ///< precondition: isFollowing()
     qint64 revision() const { return m_revision; }        ///< the last that this watch has told
     bool hasTold() const { return m_hasTold; }            ///< whether this watch told an event
+    /// Whether the watch is open and will end if its connection dies: see Watch.
+    bool detectsSilence() const { return m_isOpen && m_watch->detectsSilence(); }
+    /// The time since the open watch last received anything.
+    std::chrono::milliseconds silence() const { return since(m_received); }
 
 Q_SIGNALS:
     void opened(qint64 revision); ///< see Watch
@@ -80,8 +84,10 @@ private:
     bool m_isOpen = false;
     bool m_hasTold = false;
     qint64 m_revision = 0;
+    qint64 m_openedAtRevision = 0;
     Clock::time_point m_requested;
     Clock::time_point m_opened;
+    Clock::time_point m_received;
     BackOffTimer m_laterTimer{std::chrono::seconds(30), std::chrono::minutes(10)};
     QTimer m_unopenedTimer;
     QTimer m_caughtUpTimer;

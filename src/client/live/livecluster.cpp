@@ -23,6 +23,7 @@ public:
 
     ConnectionString text;
     std::chrono::milliseconds checkInterval{0};
+    QString fallbackService;
     int leaseBudget = defaultLeaseBudget;
     QList<InstanceId> onScreen;
     bool isBackground = false;
@@ -133,6 +134,7 @@ void LiveCluster::follow(RegistryId registry)
             running->leases.add(registry, *sync);
         Q_EMIT happened(registry, event);
     });
+    sync->setFallbackService(d->fallbackService);
     sync->start();
 }
 
@@ -183,6 +185,11 @@ void LiveCluster::refresh()
 void LiveCluster::setCheckInterval(std::chrono::milliseconds interval)
 {
     d->checkInterval = interval;
+}
+
+void LiveCluster::setFallbackService(const QString &name)
+{
+    d->fallbackService = name;
 }
 
 void LiveCluster::setLeaseBudget(int queriesPerSecond)

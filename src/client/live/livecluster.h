@@ -34,6 +34,9 @@ public:
 
     /// For registries that are followed from now on: see LiveRegistry::setCheckInterval().
     void setCheckInterval(std::chrono::milliseconds interval);
+    /// For registries that are followed from now on: if the user may not read one, only the keys of
+    /// this service are followed.
+    void setFallbackService(const QString &name);
     void setLeaseBudget(int queriesPerSecond); ///< at least 1
     /// The instances whose countdowns are visible: their leases are queried individually. For
     /// other healthy v3 instances, Instance::expires stays as it was last reported.

@@ -26,10 +26,15 @@ LiveDetection::LiveDetection(Connection &first, PulseSource &pulses, std::option
         m_hasWatched = true;
         if (revision < m_position.revision()) // the store may have been rebuilt
             searchAgainAfter(searchPauseWithoutWatch);
+        if (std::exchange(m_wasCutOff, false)) // or restored, with registries that no event shows
+            searchAgainAfter(searchPause);
     });
+    connect(&m_scope, &KeyScope::permissionsChanged, this,
+            [this] { searchAgainAfter(searchPause); });
     connect(&m_follower, &Follower::stuck, this, [this](Follower::Obstacle obstacle) {
         const bool isOutdated = obstacle == Follower::Obstacle::Outdated;
         m_needsWatch = !isOutdated;
+        m_wasCutOff |= !isOutdated && m_hasWatched;
         // After a compaction or with an expired token, one search is enough to watch again.
         if (obstacle != Follower::Obstacle::NoNode)
             searchAgainAfter(isOutdated && m_hasWatched ? searchPause : searchPauseWithoutWatch);
@@ -92,7 +97,7 @@ void LiveDetection::searchV2()
 void LiveDetection::searchV3()
 {
     m_follower.drop();
-    m_needsWatch = m_hasWatched = m_awaitsToken = false;
+    m_needsWatch = m_hasWatched = m_wasCutOff = m_awaitsToken = false;
     m_nextSearch = BootClock::time_point::max();
     m_v3 = std::make_unique<DetectionV3>(m_connection);
     m_v3->look(m_hints)

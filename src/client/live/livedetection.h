@@ -54,6 +54,7 @@ private:
     bool m_awaitsToken = false;
     bool m_needsWatch = false;
     bool m_hasWatched = false; ///< since the last search
+    bool m_wasCutOff = false;  ///< since then
     QTimer m_timer;
 };
 

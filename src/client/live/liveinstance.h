@@ -84,7 +84,7 @@ struct Change
         Left,         ///< it was deleted before its TTL ran out
         Expired,      ///< its TTL ran out
         Gone,         ///< left or expired: the store does not say which
-        Forgotten,    ///< it was in a cluster that was rebuilt, and is not in the new one
+        Forgotten,    ///< it is not in the rebuilt cluster, or may no longer be read
     };
 
     Kind kind = Kind::Joined;

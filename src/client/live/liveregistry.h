@@ -29,8 +29,7 @@ public:
     ~LiveRegistry() override;
 
     /// How often what is known is compared with the store; to be set before start(). By default it
-    /// is 60 s, or less until the watch tells an event. In v2 it is 5 s, and at most every other
-    /// check is followed by a listing.
+    /// is 5 s, or over gRPC up to 60 s if a check is slow.
     void setCheckInterval(std::chrono::milliseconds interval);
 
     void start();

@@ -37,6 +37,7 @@ struct LiveStatus
     QString endpoint;                    ///< the node whose events or listings are used
     Instance::Clock::time_point heard{}; ///< last sign of life of the node that is followed
     QDateTime heardAt;                   ///< the same by the wall clock
+    bool isPartial = false; ///< only the keys that the user's roles allow reading are followed
 
     /// The time for which states and countdowns hold. It stands still while nothing is heard:
     /// without a leader nothing expires, and instances may beat although we do not hear of it.

@@ -41,6 +41,8 @@ LiveSync::LiveSync(const ConnectionString &connection, Connection &first, PulseS
     connect(&m_lostEvents, &LostEvents::lost, this, &LiveSync::repaired);
     connect(&m_storeCheck, &StoreCheck::agrees, this, &LiveSync::nothingChanged);
     connect(&m_storeCheck, &StoreCheck::anotherStore, this, &LiveSync::rebuilt);
+    connect(&m_storeCheck, &StoreCheck::denied, this, &LiveSync::resynchronise);
+    connect(&m_scope, &KeyScope::permissionsChanged, this, &LiveSync::resynchronise);
     connect(&m_storeCheck, &StoreCheck::failed, this, &LiveSync::cutOff);
     connect(&m_retryTimer, &QTimer::timeout, this, &LiveSync::retry);
 }
@@ -86,6 +88,8 @@ void LiveSync::live()
 {
     if (m_follower.isOpen() && m_pulse.leader() != Pulse::Leader::Found)
         return;
+    if (m_hasGap) // after the missed events, which tell more than a listing
+        return resynchronise();
     m_wasSilent = false;
     const bool wasStale = m_report.isStale();
     if (wasStale)
@@ -101,11 +105,16 @@ void LiveSync::cutOff(const Error &error)
     m_wasSilent = false;
     m_follower.drop();
     m_early.clear();
+    const ConnectionString &text = m_connection.text();
+    if (!m_report.hasBegun() && isDenial(error) && !m_fallbackService.isEmpty()
+        && m_scope.narrowTo(layoutOf(text).prefix(text.nameSpace, m_fallbackService)))
+        return start();
+    m_hasGap = true;
     m_lister.stop();
     if (byPolling()) // the next try begins with a watch, as these may work again
         endPolling();
     m_table.disturb(Clock::now());
-    m_report.cutOff(error);
+    m_report.cutOff(withDeniedKeys(error, text, text.nameSpace, m_fallbackService));
     m_retryTimer.begin(error.code == Error::Code::NoLeader ? std::optional(longestWait)
                                                            : std::nullopt);
     m_retryTimer.lengthen();
@@ -136,9 +145,9 @@ void LiveSync::listed(const Result<Listing> &listing, milliseconds sinceLast)
     if (!listing && m_follower.isOpen() && !m_isListingNecessary)
         return; // the listing was only a check of a watch that works
     if (!listing)
-        return cutOff(
-            withDeniedKeys(listing.error(), m_connection.text(), m_connection.text().nameSpace));
+        return cutOff(listing.error());
 
+    m_report.setPartial(m_scope.isPartial());
     if (!m_follower.isFollowing() || byListings())
         m_report.setEndpoint(listing->endpoint);
     if (!m_report.hasBegun())
@@ -151,7 +160,7 @@ void LiveSync::listed(const Result<Listing> &listing, milliseconds sinceLast)
     m_report.heard(listing->observed);
     if (m_lister.isWantedAgain())
         return m_lister.list();
-    m_isListingNecessary = false;
+    m_isListingNecessary = m_hasGap = false;
     if (byListings())
         goOnByListings();
     else if (m_follower.isOpen())
@@ -176,13 +185,19 @@ void LiveSync::begin(const Listing &listing)
 void LiveSync::reconcile(const Listing &listing, milliseconds sinceLast)
 {
     if (listing.revision < m_lister.revisionBefore() && !m_isRebuilt) {
-        if (isV2()) // the node may lag behind, or the store be another one
+        if (isV2()) { // the node may lag behind, or the store be another one
             m_storeCheck.check();
-        else // v3 listings never lag behind
+        } else { // v3 listings never lag behind
             m_isRebuilt = true;
+            m_follower.drop(); // it waits for a revision of the former store
+        }
     }
     const bool isRebuilt = std::exchange(m_isRebuilt, false);
-    const QList<Change> changes = m_table.reconcile(listing, isRebuilt);
+    QList<Change> changes = m_table.reconcile(listing, isRebuilt);
+    for (Change &change : changes) {
+        if (isGone(change.kind) && !m_scope.covers(change.live.instance->key))
+            change.kind = Change::Kind::Forgotten;
+    }
     if (isV2())
         Q_EMIT deadlinesRead(listing.observed);
     tell(changes);
@@ -191,7 +206,7 @@ void LiveSync::reconcile(const Listing &listing, milliseconds sinceLast)
     const int news = newsIn(changes);
     if (m_report.isStale())
         m_report.countNews(changes);
-    else if (m_isListingNecessary && (news > 0 || !isV2()))
+    else if (m_isListingNecessary && (news > 0 || (!isV2() && !m_hasGap)))
         m_report.happen(LiveEvent::Kind::Resynchronised, news, m_report.status().error);
     else if (news > 0 && m_follower.isOpen())
         m_lostEvents.suspect(changes);
@@ -216,6 +231,8 @@ void LiveSync::watchOpened(qint64 revision)
     }
     if (isV2())
         return resynchronise(); // for what was written before the stream opened
+    const auto now = Clock::now();
+    m_hasGap |= m_report.status().time(now) < now; // as after a suspend
     if (!m_follower.isCatchingUp())
         live();
     // The node lags behind, or the watch waits for a revision that another store reaches in years.

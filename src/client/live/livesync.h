@@ -28,6 +28,7 @@ public:
              std::chrono::milliseconds checkInterval);
 
     void start();
+    void setFallbackService(const QString &name) { m_fallbackService = name; } ///< see LiveCluster
     void refresh(); ///< lists now, or tries again now if it is cut off
 
     /// Whether the cluster is healthy enough for queries about heartbeats.
@@ -93,6 +94,10 @@ private:
     Renewals m_renewals;
     LiveReport m_report;
 
+    QString m_fallbackService;
+    /// Whether the cluster was out of sight since the last listing. It may have been restored from
+    /// a backup meanwhile, which no event or revision shows.
+    bool m_hasGap = false;
     bool m_isRebuilt = false;          ///< whether what is known is of a cluster that is no more
     bool m_isListingNecessary = false; ///< whether nothing goes on without the current listing
     bool m_wasSilent = false; ///< whether nodes opened no watch in time before the last listing

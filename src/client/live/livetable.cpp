@@ -87,7 +87,7 @@ QList<Change> LiveTable::reconcile(const Listing &listing, bool anew)
         if (m_removed.value(entry.key) > listing.revision)
             continue;
         listed.insert(entry.key);
-        if (const auto change = put(entry, now, anew))
+        if (const auto change = put(entry, now, anew || contradicts(entry, listing.revision)))
             changes.append(*change);
     }
     QStringList missing;
@@ -110,6 +110,19 @@ QList<Change> LiveTable::reconcile(const Listing &listing, bool anew)
     m_looked = now;
     updateSiblings(now, changes);
     return changes;
+}
+
+/// Whether a listing at this revision has an entry that cannot follow from what is known. Then the
+/// store was restored from a backup, and has reused the revisions since.
+bool LiveTable::contradicts(const Entry &entry, qint64 revision) const
+{
+    const LiveInstance *live = find(entry.key);
+    if (!live || live->instance->modRevision > revision)
+        return false;
+    const Instance &known = *live->instance;
+    return entry.modRevision < known.modRevision
+           || (entry.modRevision == known.modRevision
+               && (entry.value != known.document || entry.lease != known.lease));
 }
 
 QList<Change> LiveTable::apply(const QList<Event> &events, qint64 revision, Clock::time_point now)
@@ -173,7 +186,7 @@ std::optional<Change> LiveTable::put(const Entry &entry, Clock::time_point now, 
     const bool same =
         entry.value == before->document && m_siblings.of(entry.key) == before->siblings;
     // A v2 listing shows all deadlines anew, but only a write moves them.
-    if (anew ? same && entry.modRevision == before->modRevision
+    if (anew ? same && entry.modRevision == before->modRevision && entry.lease == before->lease
              : entry.modRevision <= before->modRevision && !cutsShort(entry, *before, now))
         return std::nullopt;
     *known = next(*known, entry, now);

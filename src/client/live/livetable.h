@@ -71,6 +71,7 @@ public:
 
 private:
     Change::Kind howItWent(const LiveInstance &gone, Clock::time_point now) const;
+    bool contradicts(const Entry &entry, qint64 revision) const;
     std::optional<Change> put(const Entry &entry, Clock::time_point now, bool anew = false);
     std::optional<Change> remove(const QString &key, qint64 revision, Clock::time_point now,
                                  std::optional<Change::Kind> how = {});

@@ -91,7 +91,12 @@ void Pulse::answered(const Result<void> &pulse)
     // A node that takes no more requests is about to shut down, and its watches are silent already.
     const bool goesAway = !pulse && others && pulse.error().code == Error::Code::Unavailable;
     if (!goesAway && !isSilent) {
-        m_missed = 0;
+        // Whatever has silenced the previous request's connection may have hit the watch's too.
+        if (std::exchange(m_missed, 0) > 0 && m_follower.isOpen() && !m_follower.detectsSilence()) {
+            return m_follower.end({.code = Error::Code::Timeout,
+                                   .endpoint = m_endpoint.toString(),
+                                   .detail = tr("another connection to the node went silent")});
+        }
         m_leaderlessSince.reset();
         Q_EMIT alive(std::exchange(m_leader, Leader::Found));
     } else if (++m_missed >= (others ? 1 : 2) && m_follower.isOpen()) { // the only one: twice

@@ -12,8 +12,13 @@ namespace EtcdRegistry {
 
 using std::chrono::milliseconds;
 
-constexpr auto checkIntervalV2 = 5000ms;
-constexpr auto checkIntervalV3 = 60000ms;
+constexpr auto usualCheckInterval = 5000ms;
+constexpr auto longestCheckInterval = 60000ms;
+/// A watch that has received something within this time is connected.
+constexpr auto recentSignOfLife = 1s;
+/// etcd reports a quiet watch's progress every 10 to 11 minutes. If it does not, a proxy that
+/// responds on our connection may have lost its own.
+constexpr auto progressOverdue = 12min;
 constexpr auto pollInterval = 2000ms;
 
 StoreCheck::StoreCheck(Connection &connection, KeyScope &scope, LiveTable &table, Lister &lister,
@@ -28,6 +33,7 @@ StoreCheck::StoreCheck(Connection &connection, KeyScope &scope, LiveTable &table
     connect(&m_timer, &QTimer::timeout, this, &StoreCheck::check);
     connect(&follower, &Follower::events, this,
             [this](const QList<Event> &events) { m_hadEvents |= !events.isEmpty(); });
+    connect(&lister, &Lister::listed, this, [this] { m_searched = 0; }); // it may be another store
 }
 
 void StoreCheck::start(bool byPolling)
@@ -38,14 +44,14 @@ void StoreCheck::start(bool byPolling)
 
 void StoreCheck::schedule()
 {
-    // A watch that has told nothing yet may be held back, so the store is checked more often.
-    const milliseconds untold = std::max<milliseconds>(checkIntervalV2, 50 * m_took);
-    const bool isV2 = m_connection.cluster().api == Api::V2;
-    m_timer.start(m_byPolling            ? std::max<milliseconds>(pollInterval, 4 * m_lister.took())
-                  : m_interval > 0ms     ? m_interval
-                  : isV2                 ? checkIntervalV2
-                  : m_follower.hasTold() ? checkIntervalV3
-                                         : std::min(checkIntervalV3, untold));
+    // Where the watch cannot notice that it is dead, the check has to do so in time.
+    const milliseconds paced =
+        m_follower.detectsSilence()
+            ? std::clamp<milliseconds>(50 * m_took, usualCheckInterval, longestCheckInterval)
+            : usualCheckInterval;
+    m_timer.start(m_byPolling        ? std::max<milliseconds>(pollInterval, 4 * m_lister.took())
+                  : m_interval > 0ms ? m_interval
+                                     : paced);
 }
 
 void StoreCheck::check()
@@ -53,19 +59,42 @@ void StoreCheck::check()
     if (!m_report.hasBegun() || m_report.isStale() || m_lister.isListing()
         || std::exchange(m_isChecking, true))
         return;
-    const qint64 from = m_table.revision();
-    m_scope.fingerprint(from)
+    const auto take = [this, from = m_table.revision(),
+                       asked = BootClock::now()](const Result<Fingerprint> &fingerprint) {
+        m_isChecking = false;
+        m_took = since(asked);
+        if (fingerprint)
+            return checked(*fingerprint, from);
+        const Error::Code code = fingerprint.error().code;
+        if (code == Error::Code::PermissionDenied || code == Error::Code::LoginRequired
+            || code == Error::Code::LoginRefused)
+            Q_EMIT denied();
+        else if (m_byPolling)
+            Q_EMIT failed(fingerprint.error());
+        else // pulses and listings will say what is wrong
+            m_timer.start(LostEvents::grace);
+    };
+    m_scope.fingerprint(m_table.revision(), false)
         | then(this,
-               [this, from, asked = BootClock::now()](const Result<Fingerprint> &fingerprint) {
-                   m_isChecking = false;
-                   m_took = since(asked);
-                   if (fingerprint)
-                       checked(*fingerprint, from);
-                   else if (m_byPolling)
-                       Q_EMIT failed(fingerprint.error());
-                   else // pulses and listings will say what is wrong
-                       m_timer.start(LostEvents::grace);
-               });
+               [this](const Result<Fingerprint> &counted) { return searchIfUnexplained(counted); })
+        | then(this, take);
+}
+
+QFuture<Result<Fingerprint>> StoreCheck::searchIfUnexplained(const Result<Fingerprint> &counted)
+{
+    const bool isConnected =
+        m_follower.isOpen()
+        && m_follower.silence()
+               < (m_follower.detectsSilence() ? progressOverdue : recentSignOfLife);
+    const qint64 known = m_table.revision();
+    if (!counted || isV2() || isConnected || counted->count != m_table.keyCount()
+        || counted->revision <= std::max(known, m_searched))
+        return ready(counted);
+    return m_scope.fingerprint(known, true) | then(this, [this](const Result<Fingerprint> &found) {
+               if (found && found->newest <= m_table.revision())
+                   m_searched = found->revision;
+               return found;
+           });
 }
 
 /// from: the revision that was known as the fingerprint was asked for.
@@ -77,18 +106,19 @@ void StoreCheck::checked(const Fingerprint &fingerprint, qint64 from)
         return;
     }
     // The v2 index moves with each write, whatever its key is.
-    const bool isV2 = m_connection.cluster().api == Api::V2;
     const qint64 surplus = fingerprint.count - m_table.keyCount();
-    const bool isSame = isV2 ? fingerprint.revision <= m_table.revision()
-                             : fingerprint.newest <= m_table.revision() && surplus == 0;
+    const bool isSame = isV2() ? fingerprint.revision <= m_table.revision()
+                               : fingerprint.newest <= m_table.revision() && surplus == 0;
     if (m_byPolling) {
         if (isSame)
             Q_EMIT agrees(fingerprint);
         else
             m_lister.list();
-    } else if (isV2) { // only a listing can tell more, and it has its price
-        const auto price =
-            std::max<milliseconds>(2 * m_timer.intervalAsDuration(), 20 * m_lister.took());
+    } else if (isV2()) { // only a listing can tell more, and it has its price
+        const bool isConnected = m_follower.silence() < recentSignOfLife;
+        const auto price = std::max<milliseconds>(isConnected ? 2 * m_timer.intervalAsDuration()
+                                                              : recentSignOfLife,
+                                                  20 * m_lister.took());
         if (!isSame && since(m_lister.ended()) > price)
             m_lister.list();
     } else if (isSame) {

@@ -9,10 +9,13 @@
 
 namespace EtcdRegistry {
 
-/// Compares what is known with the store now and then, by the store's fingerprint, as a watch may
-/// lose events unnoticed, and lists everything where they differ. By polling (see
-/// LiveStatus::Means), where no watch works, these checks are the only way to notice changes, and
-/// come often.
+/// Compares what is known with the store every few seconds, as a watch may lose events unnoticed,
+/// and lists everything where they differ. By polling (see LiveStatus::Means), where no watch
+/// works, these checks are the only way to notice changes.
+///
+/// In v3 a check reads only the revision and the number of keys. The search for the latest write
+/// makes etcd read every value, and follows only if the store has changed while nothing proves that
+/// the watch is connected.
 class StoreCheck : public QObject
 {
     Q_OBJECT
@@ -28,10 +31,13 @@ public:
 Q_SIGNALS:
     void agrees(const EtcdRegistry::Fingerprint &fingerprint); ///< by polling only
     void anotherStore();                                       ///< its revisions are smaller
-    void failed(const EtcdRegistry::Error &error);             ///< by polling only
+    void denied();                                 ///< the credentials or permissions have changed
+    void failed(const EtcdRegistry::Error &error); ///< by polling only
 
 private:
+    bool isV2() const { return m_connection.cluster().api == Api::V2; }
     void schedule();
+    QFuture<Result<Fingerprint>> searchIfUnexplained(const Result<Fingerprint> &counted);
     void checked(const Fingerprint &fingerprint, qint64 from);
 
     Connection &m_connection;
@@ -47,6 +53,7 @@ private:
     bool m_isSuspicious = false; ///< the last check did not agree
     bool m_hadEvents = false;    ///< since that check
     qint64 m_surplus = 0;        ///< how many more keys the store had in that check
+    qint64 m_searched = 0;       ///< the store's revision when a search last found no missed write
     QTimer m_timer;
 };
 

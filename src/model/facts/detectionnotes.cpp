@@ -19,4 +19,9 @@ QStringList detectionNotes(const Detection::Found &found)
     return notes;
 }
 
+QString partialViewNote()
+{
+    return Detection::tr("Only keys you have permission to read are shown");
+}
+
 } // namespace EtcdRegistry

@@ -8,4 +8,7 @@ namespace EtcdRegistry {
 /// Lines for users about what else is in the store, and about what was not searched.
 QStringList detectionNotes(const Detection::Found &found);
 
+/// For a listing or view that the user's roles limit.
+QString partialViewNote();
+
 } // namespace EtcdRegistry

@@ -65,6 +65,7 @@ RegistryList::RegistryList(const ConnectionString &connection, LiveCluster &live
             });
     connect(&live, &LiveCluster::detected, this, [this](const Detection::Found &found) {
         m_searchError.reset();
+        m_isSearchPartial = found.isPartial;
         m_notes = detectionNotes(found);
         m_gaps = detectionNotes({.isPartial = found.isPartial, .hasMore = found.hasMore});
         searched(found.registries);
@@ -171,6 +172,15 @@ bool RegistryList::isComplete() const
 {
     return m_search == Search::Done && !m_statuses.isEmpty()
            && std::all_of(m_statuses.cbegin(), m_statuses.cend(), isSettled);
+}
+
+QStringList RegistryList::limits() const
+{
+    const bool isPartial = std::any_of(m_statuses.cbegin(), m_statuses.cend(),
+                                       [](const LiveStatus &status) { return status.isPartial; });
+    return isPartial && m_search == Search::Done && !m_isSearchPartial
+               ? QStringList{partialViewNote()}
+               : QStringList();
 }
 
 QStringList RegistryList::errors() const

@@ -45,8 +45,9 @@ public:
     bool isComplete() const;
     /// A sentence for each registry that is missing or out of date while others are live.
     QStringList errors() const;
-    const QStringList &notes() const { return m_notes; } ///< see detectionNotes()
-    const QStringList &gaps() const { return m_gaps; }   ///< those about what was not searched
+    QStringList notes() const { return m_notes + limits(); } ///< see detectionNotes()
+    const QStringList &gaps() const { return m_gaps; }       ///< those about what was not searched
+    QStringList limits() const; ///< a note if permissions hide keys and gaps() does not say so
 
 Q_SIGNALS:
     void changed();
@@ -69,6 +70,7 @@ private:
     const std::optional<Api> m_onlyStore;
     RegistryId m_own;
     bool m_isOwnFound = false;
+    bool m_isSearchPartial = false;
     Choices m_choices;
     QMap<RegistryId, LiveStatus> m_statuses;
     LiveStatus m_status;
