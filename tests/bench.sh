@@ -31,6 +31,8 @@
 #   leases-10k     10,000 leases with mixed TTLs, of which 50 stop: lease queries a second, against
 #                  100. Only if named: leases-election, leases-follower, leases-restricted and
 #                  leases-100k; see docs/leases.md
+#   idle-guest     five minutes of an idle session with 100 registrations on the reference cluster,
+#                  by etcd's metrics: failed gRPC calls, and traffic against 10 kB a second
 #
 # Each line is a JSON object: `value` is ours (the median, where there are several runs), `ratio`
 # is that divided by the figure for `against`, another's or the target. Of the event loop of the
@@ -45,7 +47,7 @@ names=("$@")
 [ $# -gt 0 ] || names=(
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
-    ten-clusters overview-5k
+    ten-clusters overview-5k idle-guest
 )
 
 build() { cmake --build --preset ci --target "$@" >/dev/null; }
@@ -73,6 +75,10 @@ for name in "${names[@]}"; do
     failover-list | failover-write)
         build bench_failover
         build/ci/bin/bench_failover "$name"
+        ;;
+    idle-guest)
+        build bench_guest
+        build/ci/bin/bench_guest
         ;;
     leases-10k)
         build bench_leases

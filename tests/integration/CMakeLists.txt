@@ -53,6 +53,9 @@ etcd_registry_tests(integration
         referencecli
         clilayouts
         livecluster
+        liveproof
+        authchanges
+        goodguest
         leasechecks
         clistatus
         docs
@@ -68,7 +71,8 @@ etcd_registry_label(peers gopeer) # it needs what tests/peers.sh installs
 etcd_registry_label(debian installed)
 # tests/lateretcds.sh repeats these with each later etcd
 etcd_registry_label(etcds
-    cli doctor holding holdingfaults live members registry secure wires wrongnodes)
+    authchanges cli doctor goodguest holding holdingfaults live liveproof members registry secure
+    wires wrongnodes)
 
 # The longest start first
 set_tests_properties(tst_cli tst_demoeffects tst_demonodes tst_demooutages tst_failover tst_holding

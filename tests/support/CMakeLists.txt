@@ -9,6 +9,7 @@ add_library(testsupport STATIC
     fakeserver.cpp fakeserver.h
     fill.cpp fill.h
     hanglimit.h
+    idlesession.cpp idlesession.h
     leasefleet.cpp leasefleet.h
     leasekeeper.cpp leasekeeper.h
     nginx.cpp nginx.h
@@ -21,12 +22,15 @@ add_library(testsupport STATIC
     seen.h
     seencluster.cpp seencluster.h
     serverlist.cpp serverlist.h
+    silencingrelay.cpp silencingrelay.h
     testclock.cpp testclock.h
     timedout.h
     waiting.h
+    wirerows.h
 )
 target_include_directories(testsupport PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(testsupport PUBLIC EtcdRegistry::Demo EtcdRegistry::Scenario Qt6::Test)
+target_link_libraries(testsupport PUBLIC
+    EtcdRegistry::Demo EtcdRegistry::Model EtcdRegistry::Scenario Qt6::Test)
 # For advanceBootClock()
 target_link_options(testsupport INTERFACE
     LINKER:--wrap=clock_gettime,--undefined=__wrap_clock_gettime)

@@ -320,6 +320,14 @@ bool EtcdCluster::enableAuthV3(const QString &user, const QString &password, boo
            && done(u"enable"_s, {}) && authenticateAsRoot(0);
 }
 
+bool EtcdCluster::setAuthEnabled(bool isEnabled)
+{
+    if (post(isEnabled ? u"/v3/auth/enable"_s : u"/v3/auth/disable"_s, {}).status != 200)
+        return false;
+    m_authorizationV3.clear();
+    return !isEnabled || authenticateAsRoot(0);
+}
+
 bool EtcdCluster::permit(Access access, const QString &prefix)
 {
     const QString first = prefix.isEmpty() ? QString(QChar::Null) : prefix;

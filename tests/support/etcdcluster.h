@@ -77,6 +77,7 @@ public:
     /// Logins are required from now on. The user may read and, unless readOnly, write below
     /// services/; root's password is "root". The helpers below use root.
     bool enableAuth(Api api, const QString &user, const QString &password, bool readOnly = false);
+    bool setAuthEnabled(bool isEnabled);          ///< in v3, after enableAuth()
     enum class Access { Read, Write, ReadWrite }; ///< numbered as in etcd's API
     /// Sets the v3 permission of enableAuth()'s user on an ASCII key prefix; empty: on all keys.
     bool permit(Access access, const QString &prefix);

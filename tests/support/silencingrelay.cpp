@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: MIT
+#include "silencingrelay.h"
+
+#include <QNetworkProxy>
+#include <QTcpSocket>
+
+namespace EtcdRegistry {
+
+static void silenceConnection(QTcpSocket *client)
+{
+    auto *node = client->findChild<QTcpSocket *>();
+    client->disconnect(node);
+    node->disconnect(client);
+}
+
+SilencingRelay::SilencingRelay(const QUrl &node)
+    : m_node(node)
+{
+    connect(this, &QTcpServer::newConnection, this, [this] {
+        while (QTcpSocket *client = nextPendingConnection())
+            serve(client);
+    });
+    listen(QHostAddress::LocalHost);
+}
+
+QString SilencingRelay::host() const
+{
+    return QStringLiteral("127.0.0.1:%1").arg(serverPort());
+}
+
+void SilencingRelay::serve(QTcpSocket *client)
+{
+    auto *node = new QTcpSocket(client);
+    connect(client, &QTcpSocket::disconnected, client, &QObject::deleteLater);
+    if (m_isBlocked)
+        return client->abort();
+    connect(client, &QTcpSocket::readyRead, node, [=] { node->write(client->readAll()); });
+    connect(node, &QTcpSocket::errorOccurred, client, &QTcpSocket::disconnectFromHost);
+    connect(node, &QTcpSocket::readyRead, client, [=, this] {
+        const QByteArray bytes = node->readAll();
+        client->write(bytes);
+        if (!m_lastValue.isEmpty()
+            && (bytes.contains(m_lastValue) || bytes.contains(m_lastValue.toBase64()))) {
+            m_lastValue.clear();
+            silenceConnection(client);
+        }
+    });
+    node->setProxy(QNetworkProxy::NoProxy);
+    node->connectToHost(m_node.host(), quint16(m_node.port()));
+}
+
+void SilencingRelay::silenceAll()
+{
+    const auto clients = findChildren<QTcpSocket *>(Qt::FindDirectChildrenOnly);
+    for (QTcpSocket *client : clients)
+        silenceConnection(client);
+}
+
+void SilencingRelay::setBlocked(bool isBlocked)
+{
+    m_isBlocked = isBlocked;
+    if (isBlocked)
+        qDeleteAll(findChildren<QTcpSocket *>(Qt::FindDirectChildrenOnly));
+}
+
+} // namespace EtcdRegistry

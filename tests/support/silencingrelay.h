@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QTcpServer>
+#include <QUrl>
+
+namespace EtcdRegistry {
+
+/// A TCP relay on loopback whose connections can stay open and carry nothing, as after a NAT has
+/// forgotten them. New connections work. Needs the event loop of the thread that made it.
+class SilencingRelay : public QTcpServer
+{
+public:
+    explicit SilencingRelay(const QUrl &node);
+
+    QString host() const; ///< with the port
+
+    void silenceAll();
+    /// Silences the next connection on which the node sends this value, as it is or in base64.
+    void silenceAfter(const QByteArray &value) { m_lastValue = value; }
+    /// While blocked, all connections are closed, new ones at once.
+    void setBlocked(bool isBlocked);
+
+private:
+    void serve(QTcpSocket *client);
+
+    QUrl m_node;
+    QByteArray m_lastValue;
+    bool m_isBlocked = false;
+};
+
+} // namespace EtcdRegistry
