@@ -148,8 +148,8 @@ void TestAuthChanges::namesThePrefixOfADeniedHeartbeat()
     };
     QTRY_VERIFY2(lastError().contains(u"key prefix services/"), qPrintable(lastError()));
     const auto left = await(registry.leaveAll());
-    QVERIFY2(left || left.error().message().contains(u"key prefix services/"),
-             qPrintable(left.error().message()));
+    const QString why = left ? QString() : left.error().message();
+    QVERIFY2(left || why.contains(u"key prefix services/"), qPrintable(why));
 }
 
 void TestAuthChanges::watchesTheOnlyReadableService()
@@ -178,7 +178,7 @@ void TestAuthChanges::listsTheReadableNamespaces()
     const QString text = asOps(etcd, options);
     const QByteArray warning = "Only keys you have permission to read";
 
-    Cli list({u"-e"_s, text, u"list"_s});
+    Cli list({u"-e"_s, text, u"list"_s, u"--json"_s});
     QVERIFY2(list.run().status() == 0, list.error);
     QCOMPARE(list.output.count("http://h:1"), 2);
     QVERIFY2(list.error.contains(warning), list.error);
