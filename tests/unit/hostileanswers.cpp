@@ -448,7 +448,7 @@ static void rowsOfV3()
     watch("a store that is younger", lines(FakeEtcd::created(-7)), "=web/a={}");
     watch("never created", lines(""), "Timeout");
     watch("created for ever", endless({}, begin.repeated(100)), "=web/a={}");
-    watch("a line without an end", endless(begin), "Protocol");
+    watch("a line without an end", endless(begin), "Unavailable"); // like a huge backlog
     watch("compacted each time",
           lines(begin + FakeEtcd::lineV3(5, R"(,"canceled":true,"compact_revision":"9")")),
           "NotFound");

@@ -112,8 +112,9 @@ void TestHostile::answers()
     scene.hostilePath = what.path;
     scene.fails = !expected.contains(u'=');
     // Whoever waits in vain does not wait for long; else even a busy machine is in time.
+    const bool isBacklog = answer.more && operation == "v3 watch";
     const bool waits = expected.contains("Timeout"_L1) || expected.contains("Unreachable"_L1)
-                       || expected.contains("Unavailable"_L1);
+                       || (expected.contains("Unavailable"_L1) && !isBacklog);
     scene.options = waits ? u"&timeout=250&deadline=300"_s : u"&timeout=2000&deadline=4000"_s;
     if (!waits && (answer.more || answer.bytes.size() > MiB)) // only a size limit may end these
         scene.options = u"&timeout=100000&deadline=100000"_s;
