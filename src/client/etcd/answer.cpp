@@ -57,7 +57,8 @@ quint64 Answer::id(const Field &field) const
 {
     if (const auto *message = std::get_if<QByteArray>(&m_fields))
         return quint64(lastField(*message, field.number).id());
-    return text(field).toULongLong();
+    const QString digits = text(field); // a lease ID is signed
+    return digits.startsWith(u'-') ? quint64(digits.toLongLong()) : digits.toULongLong();
 }
 
 QString Answer::text(const Field &field) const

@@ -38,7 +38,8 @@ constexpr char16_t escape = 0xDC00; // plus a byte that is not UTF-8
 QString keyFrom(const QByteArray &bytes)
 {
     const QString text = QString::fromUtf8(bytes);
-    if (!text.contains(QChar::ReplacementCharacter))
+    // fromUtf8() drops a leading byte order mark
+    if (!text.contains(QChar::ReplacementCharacter) && !bytes.startsWith("\xef\xbb\xbf"))
         return text;
     QString result;
     for (qsizetype at = 0; at < bytes.size();) {
@@ -78,6 +79,8 @@ QByteArray prefixBegin(const QByteArray &prefix)
 
 QByteArray prefixEnd(QByteArray prefix)
 {
+    while (prefix.endsWith('\xff'))
+        prefix.chop(1);
     if (prefix.isEmpty())
         return QByteArray(1, '\0'); // stands for the end of all keys
     ++prefix.back();
