@@ -130,6 +130,11 @@ etcd_registry_library(client
         holding/pausing.cpp holding/pausing.h
         holding/registration.cpp holding/registration.h
         holding/registrationstate.cpp holding/registrationstate.h
+        keys/keyspace.cpp keys/keyspace.h
+        keys/keyspacev2.cpp keys/keyspacev2.h
+        keys/keyspacev3.cpp keys/keyspacev3.h
+        keys/leasesv3.cpp
+        keys/pagerv3.cpp keys/pagerv3.h
         live/backofftimer.h
         live/follower.cpp live/follower.h
         live/leasechecker.cpp live/leasechecker.h

@@ -38,6 +38,17 @@ etcd_registry_library(model
         journal/journalmodel.cpp journal/journalmodel.h
         journal/presence.cpp journal/presence.h
         journal/sharedjournalfile.cpp journal/sharedjournalfile.h
+        keys/clusterkeys.cpp keys/clusterkeys.h
+        keys/keyhistory.cpp keys/keyhistory.h
+        keys/keylistmodel.cpp keys/keylistmodel.h
+        keys/keyowners.cpp keys/keyowners.h
+        keys/keysearch.cpp keys/keysearch.h
+        keys/keytext.cpp keys/keytext.h
+        keys/keytreemodel.cpp keys/keytreemodel.h
+        keys/leasemodel.cpp keys/leasemodel.h
+        keys/leasereader.cpp keys/leasereader.h
+        keys/removal.cpp keys/removal.h
+        keys/valuepages.cpp keys/valuepages.h
         rows/arrangement.cpp rows/arrangement.h
         rows/comparerows.cpp rows/comparerows.h
         rows/countdown.h

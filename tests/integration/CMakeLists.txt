@@ -11,6 +11,7 @@ etcd_registry_tests(integration
     PRECOMPILED tests
     LIBRARIES EtcdRegistry::Doctor EtcdRegistry::Model
     SOURCES churn.cpp churn.h doccommands.cpp doccommands.h docpage.cpp docpage.h holdingfixture.h
+        keysfixture.h
     CLASSES
         apply
         change
@@ -28,6 +29,8 @@ etcd_registry_tests(integration
         holding
         holdingfaults
         interop
+        keyreads
+        keywrites
         live
         livesoak
         localetcd
@@ -71,8 +74,8 @@ etcd_registry_label(peers gopeer) # it needs what tests/peers.sh installs
 etcd_registry_label(debian installed)
 # tests/lateretcds.sh repeats these with each later etcd
 etcd_registry_label(etcds
-    authchanges cli doctor goodguest holding holdingfaults live liveproof members registry secure
-    wires wrongnodes)
+    authchanges cli doctor goodguest holding holdingfaults keyreads keywrites live liveproof members
+    registry secure wires wrongnodes)
 
 # The longest start first
 set_tests_properties(tst_cli tst_demoeffects tst_demonodes tst_demooutages tst_failover tst_holding

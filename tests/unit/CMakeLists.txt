@@ -23,6 +23,7 @@ etcd_registry_tests(unit
         journalentry
         journalmodel
         json
+        keytexts
         layout
         layouts
         linesplitter

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: MIT
+#include "keys/keyspace.h"
+
+namespace EtcdRegistry {
+
+static ConnectionString withoutRegistry(ConnectionString text, Api api)
+{
+    text.api = api;
+    text.layout = ConnectionString().layout;
+    text.root.clear();
+    text.nameSpace.clear();
+    return text;
+}
+
+Keyspace::Keyspace(Api api, Connection &first)
+    : m_connection(withoutRegistry(first.text(), api), first)
+    , m_api(api)
+{}
+
+QFuture<Result<Swapped>> Keyspace::swap(const Swap &swap)
+{
+    return write<Swapped>([this, swap] { return m_connection.store().swap(swap); });
+}
+
+QFuture<Result<bool>> Keyspace::remove(const Entry &seen)
+{
+    return write<bool>([this, seen] { return m_connection.store().remove(seen); });
+}
+
+QString childDirectory(const QString &prefix, const QString &key)
+{
+    return key.first(key.indexOf(u'/', std::max<qsizetype>(prefix.size(), 1)) + 1);
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: MIT
+#include "model/keys/clusterkeys.h"
+
+#include "layout/layouts.h"
+#include "layout/nativelayout.h"
+#include "model/session/session.h"
+#include "registryaccess.h"
+
+namespace EtcdRegistry {
+
+ClusterKeys::ClusterKeys(Session &session)
+    : m_session(session)
+    , m_v2(RegistryAccess::connectionTo(session.registry(), {}))
+    , m_v3(RegistryAccess::connectionTo(session.registry(), {}))
+{
+    connect(&session.registries(), &RegistryList::changed, this, &ClusterKeys::updatePrefixes);
+    updatePrefixes();
+}
+
+void ClusterKeys::updatePrefixes()
+{
+    const ConnectionString &own = m_session.connection();
+    for (const Api api : {Api::V2, Api::V3}) {
+        QStringList prefixes = owners(api).prefixes();
+        if (!own.nameSpace.isEmpty())
+            prefixes = {layoutOf(own).prefix(own.nameSpace)};
+        keyspace(api).setKnownPrefixes(prefixes);
+    }
+}
+
+QList<Api> ClusterKeys::apis() const
+{
+    if (const std::optional<Api> only = m_session.connection().api)
+        return {*only};
+    if (!m_session.cluster() || m_session.cluster()->api == Api::V3) // else v2 would be used
+        return {Api::V3};
+    return m_session.mainRegistry().api() == Api::V2 ? QList{Api::V2, Api::V3}
+                                                     : QList{Api::V3, Api::V2};
+}
+
+Keyspace &ClusterKeys::keyspace(Api api)
+{
+    return api == Api::V2 ? static_cast<Keyspace &>(m_v2) : m_v3;
+}
+
+KeyOwners ClusterKeys::owners(Api api) const
+{
+    const RegistryList &registries = m_session.registries();
+    return {api, registries.shown() + registries.choices().keys()};
+}
+
+std::optional<Instance> ClusterKeys::shownInstance(Api api, const QString &key) const
+{
+    for (const Row &row : m_session.rows()) {
+        if (row.instance->api == api && row.instance->key == key)
+            return *row.instance;
+    }
+    return {};
+}
+
+QString ClusterKeys::refusalOf(const Session &session)
+{
+    // A null ID would mean the connection's own layout, which may be a read-only one.
+    return session.writeRefusal(nativeLayout().id(Api::V3));
+}
+
+QString ClusterKeys::refusal(const KeyOwner &owner) const
+{
+    const QString refusal = refusalOf(m_session);
+    return refusal.isEmpty() ? owner.refusal() : refusal;
+}
+
+Result<void> ClusterKeys::checkWrite(const KeyOwner &owner, Consent consent)
+{
+    if (Result<void> allowed = m_session.checkWrite(nativeLayout().id(Api::V3)); !allowed)
+        return allowed;
+    QString why = owner.refusal();
+    if (why.isEmpty() && m_session.guards().isProduction && consent != Consent::Production)
+        why = tr("This cluster is in production, so the change must be confirmed. Try again.");
+    return why.isEmpty() ? Result<void>() : Error{.code = Error::Code::ReadOnly, .detail = why};
+}
+
+static Entry entryWith(Entry entry, const QByteArray &value)
+{
+    entry.value = value;
+    return entry;
+}
+
+std::optional<ValueFault> ClusterKeys::checkValue(Api api, const Entry &seen,
+                                                  const QByteArray &value) const
+{
+    if (seen.key.isEmpty())
+        return ValueFault{tr("Enter a key.")};
+    if (api == Api::V2) {
+        if (const Result<void> storable = KeyspaceV2::checkStorable(seen.key, value); !storable)
+            return ValueFault{storable.error().message()};
+    }
+    const Entry entry = seen.modRevision == 0 ? entryWith(seen, value) : seen;
+    const std::optional<Instance> instance = KeyOwners::instanceOf(entry, owners(api).of(entry));
+    return instance ? checkEditedValue(*instance, value) : std::nullopt;
+}
+
+QFuture<Result<Swapped>> ClusterKeys::write(Api api, const Entry &seen, const QByteArray &value,
+                                            Consent consent)
+{
+    const auto send = [this, api, seen, value, consent] {
+        const bool isNew = seen.modRevision == 0;
+        for (const Entry &entry : {entryWith(seen, value), isNew ? entryWith(seen, value) : seen}) {
+            if (const Result<void> allowed = checkWrite(owners(api).of(entry), consent); !allowed)
+                return ready(Result<Swapped>(allowed.error()));
+        }
+        if (const std::optional<ValueFault> fault = checkValue(api, seen, value)) {
+            return ready(Result<Swapped>(
+                Error{.code = Error::Code::InvalidArgument, .detail = fault->message}));
+        }
+        return keyspace(api).swap({seen, value}) | then(this, [this](const Result<Swapped> &done) {
+                   Q_EMIT written();
+                   return done;
+               });
+    };
+    if (seen.modRevision != 0 || checkValue(api, seen, value))
+        return ready(true) | then(this, [send](bool) { return send(); });
+    // A swap alone would report an existing key with the same value as created.
+    return keyspace(api).get(seen.key)
+           | then(this, [send](const Result<std::optional<Entry>> &found) {
+                 if (found && *found)
+                     return ready(Result<Swapped>(Swapped{Swapped::Outcome::Conflict, *found}));
+                 return found ? send() : ready(Result<Swapped>(found.error()));
+             });
+}
+
+} // namespace EtcdRegistry

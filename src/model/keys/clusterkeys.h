@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "keys/keyspacev2.h"
+#include "keys/keyspacev3.h"
+#include "layout/editrules.h"
+#include "model/keys/keyowners.h"
+
+namespace EtcdRegistry {
+
+class Session;
+
+/// What the user was asked before a write.
+enum class Consent {
+    Ordinary,
+    Production, ///< the user has confirmed it, knowing that the cluster is in production
+};
+
+/// The raw keys and leases of a session's cluster, and the guards on them. Every write goes through
+/// checkWrite(): here, and in Removal. Lives in the session's thread; the session must outlive it.
+class ClusterKeys : public QObject
+{
+    Q_OBJECT
+public:
+    explicit ClusterKeys(Session &session);
+
+    Session &session() const { return m_session; }
+    /// The stores that can be browsed, that of the main registry first.
+    QList<Api> apis() const;
+    Keyspace &keyspace(Api api);
+    KeyspaceV2 &v2() { return m_v2; }
+    KeyspaceV3 &v3() { return m_v3; }
+    KeyOwners owners(Api api) const;
+    /// The instance that the session shows for this key, if any.
+    std::optional<Instance> shownInstance(Api api, const QString &key) const;
+
+    /// Why keys of this owner can't be changed, for the user; empty: they can.
+    QString refusal(const KeyOwner &owner = {}) const;
+    static QString refusalOf(const Session &session); ///< for keys without an owner
+    /// The same as an error, with the guards as they are at this moment.
+    Result<void> checkWrite(const KeyOwner &owner, Consent consent);
+
+    /// Why the value can't be written to the key. `seen` has a modRevision of 0 for a new key.
+    std::optional<ValueFault> checkValue(Api api, const Entry &seen, const QByteArray &value) const;
+    /// Creates the key, without a TTL, or replaces its value as Store::swap() does.
+    QFuture<Result<Swapped>> write(Api api, const Entry &seen, const QByteArray &value,
+                                   Consent consent);
+
+Q_SIGNALS:
+    void written(); ///< keys may have changed through this object or a Removal
+
+private:
+    void updatePrefixes();
+
+    Session &m_session;
+    KeyspaceV2 m_v2;
+    KeyspaceV3 m_v3;
+};
+
+} // namespace EtcdRegistry

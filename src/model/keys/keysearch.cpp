@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: MIT
+#include "model/keys/keysearch.h"
+
+#include "etcd/gatewayjson.h"
+#include "model/keys/keytext.h"
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+static QList<KeyListModel::Item> matchesOn(const KeyPage &page, const QString &text, bool inValues,
+                                           const KeyOwners &owners)
+{
+    const QByteArray bytes = GatewayJson::bytesOf(text);
+    const bool isBinary = !QByteArrayView(bytes).isValidUtf8();
+    const auto has = [&](const Entry &entry) {
+        if (isBinary) {
+            return GatewayJson::bytesOf(entry.key).contains(bytes)
+                   || (inValues && entry.value.contains(bytes));
+        }
+        return entry.key.contains(text, Qt::CaseInsensitive)
+               || (inValues && QString::fromUtf8(entry.value).contains(text, Qt::CaseInsensitive));
+    };
+    QList<KeyListModel::Item> found;
+    for (const KeyItem &item : page.items) {
+        if (has(item.entry))
+            found.append({item.entry.key, owners.ofPrefix(item.entry.key).title()});
+    }
+    return found;
+}
+
+KeySearch::KeySearch(ClusterKeys &keys)
+    : m_keys(keys)
+{}
+
+void KeySearch::start(Api api, const QString &text, bool inValues)
+{
+    m_api = api;
+    m_text = keyFromText(text).value_or(text);
+    m_inValues = inValues;
+    m_searched = m_total = m_matchCount = 0;
+    m_isComplete = m_isRestricted = false;
+    m_error.reset();
+    m_matches.setItems({});
+    m_pager =
+        m_keys.keyspace(api).list({}, inValues ? KeyPager::Mode::Values : KeyPager::Mode::Keys);
+    readPage();
+    Q_EMIT progressed();
+}
+
+void KeySearch::cancel()
+{
+    m_pager.reset();
+    Q_EMIT progressed();
+}
+
+void KeySearch::readPage()
+{
+    m_pager->next() | then(m_pager.get(), [this](const Result<KeyPage> &page) {
+        if (!page) {
+            m_error = page.error();
+            return cancel();
+        }
+        m_workers.run([page, text = m_text, inValues = m_inValues, owners = m_keys.owners(m_api)] {
+            return matchesOn(*page, text, inValues, owners);
+        }) | then(m_pager.get(), [this, page](const auto &found) { take(*page, found); });
+    });
+}
+
+void KeySearch::take(const KeyPage &page, const QList<KeyListModel::Item> &found)
+{
+    m_searched += page.items.size();
+    m_total = std::max(page.total, m_searched);
+    m_matchCount += found.size();
+    m_isRestricted = page.isRestricted;
+    m_isComplete = page.isLast;
+    m_matches.append(found.mid(0, maxListed - m_matches.rowCount()));
+    if (page.isLast)
+        m_pager.reset();
+    else
+        readPage();
+    Q_EMIT progressed();
+}
+
+QString KeySearch::summary() const
+{
+    QStringList parts{m_matchCount == 1 ? tr("1 match") : tr("%L1 matches").arg(m_matchCount)};
+    if (m_matchCount > maxListed)
+        parts += tr("the first %L1 are listed").arg(maxListed);
+    if (m_isComplete)
+        parts += tr("%1 searched").arg(keyCountText(m_searched));
+    else if (!isRunning())
+        parts += tr("stopped after %1").arg(keyCountText(m_searched));
+    else if (m_total > 0)
+        parts += tr("%L1 of %2 searched").arg(m_searched).arg(keyCountText(m_total));
+    else
+        parts = QStringList{tr("Searching...")};
+    if (m_isRestricted)
+        parts += tr("only keys that this user may read");
+    return parts.join(u" · "_s);
+}
+
+} // namespace EtcdRegistry

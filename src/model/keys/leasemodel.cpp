@@ -1,0 +1,306 @@
+// SPDX-License-Identifier: MIT
+#include "model/keys/leasemodel.h"
+
+#include "base/plaintext.h"
+#include "model/base/durationtext.h"
+#include "model/base/timetext.h"
+#include "model/keys/keytext.h"
+#include "model/rows/registrytitles.h"
+#include "model/session/session.h"
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+LeaseModel::LeaseModel(ClusterKeys &keys, int queriesPerSecond)
+    : m_keys(keys)
+    , m_reader(keys, queriesPerSecond)
+{
+    m_nextRound.setSingleShot(true);
+    m_updateTimer.setSingleShot(true);
+    connect(&m_nextRound, &QTimer::timeout, this,
+            [this] { m_keys.session().isPaused() ? m_nextRound.start() : refresh(); });
+    connect(&m_updateTimer, &QTimer::timeout, this, &LeaseModel::update);
+    connect(&keys, &ClusterKeys::written, this, &LeaseModel::refresh);
+    connect(&m_reader, &LeaseReader::listed, this, &LeaseModel::takeList);
+    connect(&m_reader, &LeaseReader::finished, this, &LeaseModel::finishRound);
+    connect(&m_reader, &LeaseReader::read, this, [this](const LeaseDetails &lease) {
+        m_leases[lease.id].details = lease;
+        scheduleUpdate();
+    });
+    connect(&m_reader, &LeaseReader::gone, this, [this](qint64 id) {
+        m_leases.remove(id);
+        scheduleUpdate();
+    });
+}
+
+void LeaseModel::setActive(bool active)
+{
+    m_isActive = active;
+    m_reader.stop();
+    refresh();
+}
+
+void LeaseModel::refresh()
+{
+    m_nextRound.stop();
+    if (!m_isActive)
+        return;
+    m_round.start();
+    m_reader.start();
+}
+
+void LeaseModel::takeList(const QList<qint64> &ids)
+{
+    QHash<qint64, Item> leases;
+    leases.reserve(ids.size());
+    for (const qint64 id : ids)
+        leases.insert(id, {leases.size(), m_leases.value(id).details});
+    for (const qint64 id : leaseIdsFromText(m_filter)) { // a restricted list may lack it
+        if (m_leases.contains(id) && !leases.contains(id))
+            leases.insert(id, m_leases.value(id));
+    }
+    m_leases = std::move(leases);
+    m_instances.clear();
+    for (const Row &row : m_keys.session().rows()) {
+        if (row.instance->lease != 0)
+            m_instances.insert(row.instance->lease, row.instance);
+    }
+    m_listedAt = QDateTime::currentDateTime();
+    m_error.reset();
+    m_reader.readFirst(leaseIdsFromText(m_filter));
+    update();
+}
+
+/// The pause keeps the average load on etcd at a third of the limit.
+void LeaseModel::finishRound(const std::optional<Error> &error)
+{
+    m_error = error;
+    const std::chrono::milliseconds took(m_round.elapsed());
+    m_nextRound.start(error ? 5s : std::max<std::chrono::milliseconds>(3s, 2 * took));
+    update();
+}
+
+void LeaseModel::setFilter(const QString &text)
+{
+    m_filter = text.trimmed();
+    if (m_filter.startsWith("0x"_L1, Qt::CaseInsensitive) && !leaseIdsFromText(m_filter).isEmpty())
+        m_filter.remove(0, 2);
+    setRows(wantedRows());
+    m_reader.readFirst(leaseIdsFromText(m_filter));
+    Q_EMIT updated();
+}
+
+void LeaseModel::setFrozen(bool frozen)
+{
+    m_isFrozen = frozen;
+    if (!frozen)
+        scheduleUpdate();
+}
+
+void LeaseModel::readRows(int first, int last)
+{
+    QList<qint64> unread;
+    for (int row = std::max(first, 0); row <= last; ++row) {
+        if (m_leases.contains(m_rows.at(row)) && !details(m_rows.at(row)))
+            unread.append(m_rows.at(row));
+    }
+    if (!unread.isEmpty() && !m_error)
+        m_reader.readFirst(unread);
+}
+
+void LeaseModel::scheduleUpdate()
+{
+    if (!m_updateTimer.isActive())
+        m_updateTimer.start(m_leases.size() > 5000 ? 1000ms : 200ms);
+}
+
+void LeaseModel::update()
+{
+    m_updateTimer.stop();
+    const auto isGone = [this](qint64 id) { return !m_leases.contains(id); };
+    if (!m_isFrozen || std::ranges::all_of(m_rows, isGone))
+        setRows(wantedRows());
+    if (!m_rows.isEmpty())
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+    Q_EMIT updated();
+}
+
+bool LeaseModel::matches(qint64 id, const Item &item) const
+{
+    const auto has = [this](const QString &text) {
+        return text.contains(m_filter, Qt::CaseInsensitive);
+    };
+    if (m_filter.isEmpty() || has(leaseIdText(id)) || has(QString::number(id)))
+        return true;
+    const auto [first, end] = m_instances.equal_range(id);
+    return std::any_of(first, end, [&](const InstancePtr &each) { return has(each->service); })
+           || (item.details && item.details->keys && std::ranges::any_of(*item.details->keys, has));
+}
+
+QList<qint64> LeaseModel::wantedRows() const
+{
+    std::vector<std::tuple<bool, qint64, qint64>> order;
+    for (const auto &[id, item] : m_leases.asKeyValueRange()) {
+        if (matches(id, item))
+            order.emplace_back(!item.details,
+                               item.details ? item.details->time.left.count() : item.position, id);
+    }
+    std::ranges::sort(order);
+    QList<qint64> rows;
+    rows.reserve(qsizetype(order.size()));
+    for (const auto &each : order)
+        rows.append(std::get<2>(each));
+    return rows;
+}
+
+/// Appends the new rows, moves all to their places with the old ones last, and removes these: three
+/// steps, however many rows change.
+void LeaseModel::setRows(const QList<qint64> &rows)
+{
+    if (rows == m_rows)
+        return;
+    QSet<qint64> old(m_rows.cbegin(), m_rows.cend());
+    QList<qint64> added;
+    for (const qint64 id : rows) {
+        if (!old.remove(id))
+            added.append(id);
+    }
+    if (!added.isEmpty()) {
+        beginInsertRows({}, rowCount(), rowCount() + int(added.size()) - 1);
+        m_rows += added;
+        endInsertRows();
+    }
+    Q_EMIT layoutAboutToBeChanged({}, VerticalSortHint);
+    const QList<qint64> before = std::exchange(m_rows, rows + old.values());
+    for (const QModelIndex &each : persistentIndexList())
+        changePersistentIndex(each, index(rowOf(before.at(each.row())), each.column()));
+    Q_EMIT layoutChanged({}, VerticalSortHint);
+    if (!old.isEmpty()) {
+        beginRemoveRows({}, int(rows.size()), rowCount() - 1);
+        m_rows.resize(rows.size());
+        endRemoveRows();
+    }
+}
+
+const LeaseDetails *LeaseModel::details(qint64 id) const
+{
+    const auto item = m_leases.constFind(id);
+    return item != m_leases.cend() && item->details ? &*item->details : nullptr;
+}
+
+QList<KeyListModel::Item> LeaseModel::attachedKeys(qint64 id) const
+{
+    const LeaseDetails *lease = details(id);
+    if (!lease || !lease->keys)
+        return {};
+    QHash<QString, const Instance *> instances;
+    for (auto [each, end] = m_instances.equal_range(id); each != end; ++each)
+        instances.insert((*each)->key, each->get());
+    const KeyOwners owners = m_keys.owners(Api::V3);
+    QList<KeyListModel::Item> items;
+    for (const QString &key : *lease->keys) {
+        const Instance *instance = instances.value(key);
+        items.append(
+            {key, instance ? servicePath(ServiceId::of(*instance)) : owners.ofPrefix(key).title()});
+    }
+    return items;
+}
+
+/// Its services, or else its first key.
+QString LeaseModel::usedBy(qint64 id) const
+{
+    constexpr qsizetype maxNamed = 5;
+    QSet<ServiceId> services;
+    for (auto [each, end] = m_instances.equal_range(id); each != end; ++each)
+        services.insert(ServiceId::of(**each));
+    QStringList names;
+    for (const ServiceId &service : std::as_const(services))
+        names.append(servicePath(service));
+    names.sort();
+    if (names.size() > maxNamed)
+        names = names.first(maxNamed) << tr("%L1 more").arg(names.size() - maxNamed);
+    if (!names.isEmpty())
+        return plainLine(names.join(tr(", ")));
+    const LeaseDetails *lease = details(id);
+    if (lease && !lease->keys)
+        return tr("keys that this user may not read");
+    return lease ? keyLine(lease->keys->value(0)) : QString();
+}
+
+QString LeaseModel::summary() const
+{
+    if (!isListed())
+        return m_error ? QString() : tr("Loading...");
+    const qsizetype count = m_leases.size();
+    const QString all = count == 1 ? tr("1 lease") : tr("%L1 leases").arg(count);
+    QStringList parts{m_filter.isEmpty() ? all : tr("%L1 of %2").arg(m_rows.size()).arg(all)};
+    if (const auto unread =
+            std::ranges::count_if(m_leases, [](auto &each) { return !each.details; }))
+        parts += tr("%L1 not checked yet").arg(unread);
+    parts += tr("listed at %1").arg(clockText(m_listedAt));
+    if (m_reader.isRestricted())
+        parts += tr("only leases of keys that this user may read");
+    return parts.join(u" · "_s);
+}
+
+int LeaseModel::rowCount(const QModelIndex &parent) const
+{
+    return parent.isValid() ? 0 : int(m_rows.size());
+}
+
+int LeaseModel::columnCount(const QModelIndex &parent) const
+{
+    return parent.isValid() ? 0 : ColumnCount;
+}
+
+QString LeaseModel::text(qint64 id, int column) const
+{
+    const LeaseDetails *lease = details(id);
+    switch (column) {
+    case Id:
+        return leaseIdText(id);
+    case Remaining:
+        return lease                   ? wholeDurationText(lease->time.left)
+               : m_leases.contains(id) ? tr("not checked")
+                                       : tr("gone");
+    case Ttl:
+        return lease ? wholeDurationText(lease->time.granted) : QString();
+    case Keys:
+        return lease && lease->keys ? QLocale().toString(lease->keys->size()) : QString();
+    default:
+        return usedBy(id);
+    }
+}
+
+static bool isLeaseFigure(int column)
+{
+    return column != LeaseModel::Id && column != LeaseModel::UsedBy;
+}
+
+QVariant LeaseModel::data(const QModelIndex &index, int role) const
+{
+    if (!index.isValid())
+        return {};
+    const qint64 id = m_rows.at(index.row());
+    if (role == Qt::DisplayRole)
+        return text(id, index.column());
+    if (role == Qt::TextAlignmentRole && isLeaseFigure(index.column()))
+        return int(Qt::AlignRight | Qt::AlignVCenter);
+    if (role == Qt::AccessibleDescriptionRole)
+        return tr("Lease %1, remaining: %2, %3").arg(text(id, Id), text(id, Remaining), usedBy(id));
+    return {};
+}
+
+QVariant LeaseModel::headerData(int section, Qt::Orientation, int role) const
+{
+    if (role == Qt::TextAlignmentRole && isLeaseFigure(section))
+        return int(Qt::AlignRight | Qt::AlignVCenter);
+    if (role != Qt::DisplayRole)
+        return {};
+    return QStringList{tr("Lease"), tr("Remaining"), tr("TTL"), tr("Keys"), tr("Used by")}.value(
+        section);
+}
+
+} // namespace EtcdRegistry
