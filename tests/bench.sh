@@ -20,6 +20,8 @@
 #                  slowest tab switch, against 350 MiB, 5 % of a core and 50 ms
 #   overview-5k    the overview of 5,000 services at 1,000 changes a second: the longest stall,
 #                  against 50 ms
+#   keys-1m        the Keys view on 1,000,000 keys: until its first rows, against 1 s; then memory and
+#                  stalls while it browses, shows 1.5 MB values and searches, against 50 MiB and 50 ms
 #   filter-100k, expand-100k, select-100k, palette-100k    until the window has painted it
 #   hold-10k-v3, hold-5k-v2    so many registrations held for half a minute: what that takes of one
 #                  core, against 1 %, and against the npm client
@@ -47,7 +49,7 @@ names=("$@")
 [ $# -gt 0 ] || names=(
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
-    ten-clusters overview-5k idle-guest
+    ten-clusters overview-5k idle-guest keys-1m
 )
 
 build() { cmake --build --preset ci --target "$@" >/dev/null; }
@@ -79,6 +81,10 @@ for name in "${names[@]}"; do
     idle-guest)
         build bench_guest
         build/ci/bin/bench_guest
+        ;;
+    keys-1m)
+        build bench_keys
+        build/ci/bin/bench_keys
         ;;
     leases-10k)
         build bench_leases

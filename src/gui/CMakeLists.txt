@@ -53,6 +53,16 @@ etcd_registry_library(gui
         problems/problemmonitor.cpp problems/problemmonitor.h
         problems/problemsview.cpp problems/problemsview.h
         problems/titleline.cpp problems/titleline.h
+        keys/keycommands.cpp keys/keycommands.h
+        keys/keydetails.cpp keys/keydetails.h
+        keys/keypages.cpp keys/keypages.h
+        keys/keysview.cpp keys/keysview.h
+        keys/keytree.cpp keys/keytree.h
+        keys/leasesview.cpp keys/leasesview.h
+        keys/newkeydialog.cpp keys/newkeydialog.h
+        keys/parts.cpp keys/parts.h
+        keys/removaldialog.cpp keys/removaldialog.h
+        keys/valueview.cpp keys/valueview.h
         scenario/scenariodialog.cpp scenario/scenariodialog.h
         scenario/scenarioeditor.cpp scenario/scenarioeditor.h
         scenario/scenariofile.cpp scenario/scenariofile.h
@@ -107,6 +117,7 @@ etcd_registry_library(gui
         edit/diffview.cpp edit/diffview.h
         edit/editdialog.cpp edit/editdialog.h
         actions/actions.cpp actions/actions.h
+        actions/keyactions.cpp
         actions/pageactions.cpp actions/pageactions.h
         actions/palette.cpp actions/palette.h
         actions/paletteentries.cpp actions/paletteentries.h

@@ -32,6 +32,9 @@ if(ETCD_REGISTRY_GUI)
     target_link_libraries(bench_window PRIVATE EtcdRegistry::Gui measure testsupport)
     add_dependencies(bench_live bench_window)
 
+    add_executable(bench_keys bench_keys.cpp)
+    target_link_libraries(bench_keys PRIVATE EtcdRegistry::Gui measure testsupport)
+
     add_executable(bench_views bench_views.cpp)
     target_link_libraries(bench_views PRIVATE EtcdRegistry::Gui measure)
 endif()

@@ -20,6 +20,7 @@ etcd_registry_tests(gui
         joindialog
         journalpanel
         keyboard
+        keysview
         killeddemo
         lifetimes
         mainwindow

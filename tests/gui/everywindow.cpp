@@ -8,6 +8,8 @@
 #include "gui/browser/servicetree.h"
 #include "gui/connections/testdialog.h"
 #include "gui/demo/missingetcd.h"
+#include "gui/keys/keytree.h"
+#include "gui/keys/removaldialog.h"
 #include "gui/overview/summaryview.h"
 #include "gui/page/secretdialog.h"
 #include "gui/page/secretprompter.h"
@@ -116,6 +118,42 @@ void leaveOthers(MainWindow &window)
     }))->open();
 }
 
+/// Triggers an action of the Keys or Leases view as soon as it has something to act on.
+void triggerWhenEnabled(const MainWindow &window, const QString &name)
+{
+    auto *action = child<QAction>(window, name);
+    if (!eventually([&] { return action->isEnabled(); }))
+        qFatal("%s is disabled", qPrintable(name));
+    action->trigger();
+    const auto *dialog = window.findChild<RemovalDialog *>();
+    if (dialog && !eventually([&] { return dialog->removal().state() == Removal::State::Ready; }))
+        qFatal("%s is not ready", qPrintable(name));
+}
+
+void clickWhenVisible(const MainWindow &window, const QString &name)
+{
+    auto *button = child<QPushButton>(window, name);
+    if (!eventually([&] { return button->isVisible(); }))
+        qFatal("%s is hidden", qPrintable(name));
+    button->click();
+}
+
+void waitUntilVisible(const MainWindow &window, const QString &name)
+{
+    if (!eventually([&] { return child<QWidget>(window, name)->isVisible(); }))
+        qFatal("%s is hidden", qPrintable(name));
+}
+
+void showKeyTree(MainWindow &window)
+{
+    child<QAction>(window, u"showKeysAction"_s)->trigger();
+    child(window, u"keyPrefix"_s)->clear();
+    auto *tree = window.findChild<KeyTree *>();
+    if (!eventually([&] { return tree->model()->hasChildren(tree->model()->index(0, 0)); }))
+        qFatal("no keys");
+    tree->setCurrentIndex(tree->model()->index(0, 0));
+}
+
 /// What there is before a connection.
 const QList<Step> &firstSteps()
 {
@@ -193,6 +231,33 @@ const QList<Step> &laterSteps()
              window.findChild<InstancePanel *>()->select(
                  *window.session()->ourInstances().cbegin());
          }},
+        {"key",
+         [](MainWindow &window) {
+             triggerWhenEnabled(window, u"showKeyAction"_s);
+             waitUntilVisible(window, u"value"_s);
+         }},
+        {"key-edit", [](MainWindow &window) { triggerWhenEnabled(window, u"editKeyAction"_s); }},
+        {"lease",
+         [](MainWindow &window) {
+             clickWhenVisible(window, u"showLeaseButton"_s);
+             waitUntilVisible(window, u"showLeaseKeyButton"_s);
+         }},
+        {"lease-revoke",
+         [](MainWindow &window) { triggerWhenEnabled(window, u"revokeLeaseAction"_s); }},
+        {"leases", [](MainWindow &window) { child(window, u"leaseSearch"_s)->clear(); }},
+        {"keys", showKeyTree},
+        action("key-new", "newKeyAction"),
+        {"keys-delete",
+         [](MainWindow &window) { triggerWhenEnabled(window, u"deleteKeysAction"_s); }},
+        {"keys-search",
+         [](MainWindow &window) {
+             child(window, u"keySearch"_s)->setText(u"orders"_s);
+             QTest::keyClick(child(window, u"keySearch"_s), Qt::Key_Return);
+             const auto *matches = child<TableView>(window, u"keyMatches"_s)->model();
+             if (!eventually([&] { return matches->rowCount() > 0; }))
+                 qFatal("no matches");
+         }},
+        action("instances-again", "showInstancesAction"),
         action("registries", "registriesAction", true),
         action("scenario", "editScenarioAction"),
         {"password",

@@ -28,6 +28,14 @@ constexpr std::pair<QLatin1StringView, SessionPage::Offer> needs[]{
     {"showHosts"_L1, SessionPage::Offer::Page},
     {"showProblems"_L1, SessionPage::Offer::Page},
     {"showNodes"_L1, SessionPage::Offer::Page},
+    {"showKeys"_L1, SessionPage::Offer::Page},
+    {"showLeases"_L1, SessionPage::Offer::Page},
+    {"newKey"_L1, SessionPage::Offer::Page},
+    {"searchKeys"_L1, SessionPage::Offer::Page},
+    {"showKey"_L1, SessionPage::Offer::Registered},
+    {"editKey"_L1, SessionPage::Offer::Key},
+    {"deleteKeys"_L1, SessionPage::Offer::KeyOrPrefix},
+    {"revokeLease"_L1, SessionPage::Offer::Lease},
     {"join"_L1, SessionPage::Offer::Page},
     {"joinLike"_L1, SessionPage::Offer::Selection},
     {"inspect"_L1, SessionPage::Offer::Selection},
@@ -92,12 +100,18 @@ constexpr auto actionIcons = std::to_array<std::pair<QLatin1StringView, QLatin1S
     {"showHosts"_L1, "hosts"_L1},
     {"showProblems"_L1, "problems"_L1},
     {"showNodes"_L1, "nodes"_L1},
+    {"showKeys"_L1, "keys"_L1},
+    {"showLeases"_L1, "leases"_L1},
     {"tour"_L1, "help"_L1},
 });
 
 /// Why an action that changes the cluster is disabled; empty for all others.
 QString writeRefusalOf(const QString &id, const SessionPage::Refusals &refusals)
 {
+    if (id == "newKey"_L1 || id == "revokeLease"_L1)
+        return refusals.anyKey;
+    if (id == "editKey"_L1 || id == "deleteKeys"_L1)
+        return refusals.selectedKey;
     if (id == "join"_L1)
         return refusals.scope;
     if (id == "joinLike"_L1 || id == "leave"_L1 || id == "beat"_L1)

@@ -36,6 +36,7 @@ PageActions::PageActions(const Actions &actions, Settings &settings, QObject *pa
     setUpDemoActions();
     setUpViewActions();
     setUpPageSwitches();
+    setUpKeyActions();
 }
 
 void PageActions::setCurrent(SessionPage *page)
@@ -232,6 +233,8 @@ void PageActions::setUpPageSwitches()
     switchTo("showHosts"_L1, Browser::Page::Services, InstancePanel::Mode::Hosts);
     switchTo("showProblems"_L1, Browser::Page::Problems);
     switchTo("showNodes"_L1, Browser::Page::Nodes);
+    switchTo("showKeys"_L1, Browser::Page::Keys);
+    switchTo("showLeases"_L1, Browser::Page::Leases);
 }
 
 QList<InstanceId> PageActions::selectedIds() const

@@ -32,6 +32,7 @@ private:
     void setUpDemoActions();
     void setUpViewActions();
     void setUpPageSwitches();
+    void setUpKeyActions();
     QList<InstanceId> selectedIds() const;
     void copy(const std::function<QString(const Instance &)> &textOf);
 

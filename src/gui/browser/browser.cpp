@@ -11,6 +11,7 @@
 #include "gui/browser/servicemenu.h"
 #include "gui/browser/servicetree.h"
 #include "gui/journal/journalpanel.h"
+#include "gui/keys/keypages.h"
 #include "gui/overview/summaryview.h"
 #include "gui/problems/problemsview.h"
 #include "gui/style/measures.h"
@@ -60,10 +61,13 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     , m_held(new HeldPanel(session))
     , m_nodes(new NodesPanel(session))
     , m_problems(new ProblemsView(session))
+    , m_keyPages(std::make_unique<KeyPages>(session, settings))
     , m_serviceMenu(new ServiceMenu(session, *m_tree))
 {
     setUpRail(); // in the order of the Tab key
-    m_panels->setPanels(m_tree, m_instances, m_details, {m_problems, scrollable(m_nodes)});
+    m_panels->setPanels(
+        m_tree, m_instances, m_details,
+        {m_problems, scrollable(m_nodes), m_keyPages->keysPage(), m_keyPages->leasesPage()});
     setUpTabs();
     setUpTreeMenu();
     auto *layout = new QHBoxLayout(this);
@@ -222,7 +226,7 @@ void Browser::restore()
     if (const QStringList scope = m_view.scope.value(); !scope.isEmpty())
         m_tree->setScope(
             {scope.first(), scope.value(1), RegistryId::fromString(m_view.scopeRegistry.value())});
-    m_rail->setCurrent(m_view.page.value());
+    setPage(Page(m_view.page.value()));
 }
 
 Browser::~Browser()
@@ -307,8 +311,14 @@ void Browser::chooseIfSeen()
 
 void Browser::changePane(int step)
 {
-    QList<QWidget *> panes{m_tree,  m_instances->content(), m_details, m_problems,
-                           m_nodes, m_tabs->currentWidget()};
+    QList<QWidget *> panes{m_tree,
+                           m_instances->content(),
+                           m_details,
+                           m_problems,
+                           m_nodes,
+                           m_keyPages->keysPage(),
+                           m_keyPages->leasesPage(),
+                           m_tabs->currentWidget()};
     if (m_panels->widget(0) != m_tree) // see addColumn()
         panes.prepend(m_panels->widget(0));
     const auto hasFocus = [](const QWidget *pane) {

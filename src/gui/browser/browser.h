@@ -7,6 +7,8 @@
 
 #include <QWidget>
 
+#include <memory>
+
 class QTabWidget;
 
 namespace EtcdRegistry {
@@ -15,6 +17,7 @@ class DetailsPanel;
 class HeldPanel;
 class InstancePanel;
 class JournalPanel;
+class KeyPages;
 class NodesPanel;
 class Panels;
 class ProblemsView;
@@ -23,13 +26,14 @@ class ServiceTree;
 class Session;
 class ViewSwitch;
 
-/// Shows a session on three pages: the services, with tree, table and details; the problems; and
-/// the nodes. The journal and our registrations are below each. The settings keep its layout.
+/// Shows a session on several pages: the services, with tree, table and details; the problems; the
+/// keys; the leases; and the nodes. The journal and our registrations are below each. The settings
+/// keep its layout.
 class Browser : public QWidget
 {
     Q_OBJECT
 public:
-    enum class Page { Services, Problems, Nodes }; ///< settings store the values
+    enum class Page { Services, Problems, Nodes, Keys, Leases }; ///< settings store the values
 
     /// `connection`: under which the settings keep the state, see Settings::view(). Empty: they
     /// keep nothing of it.
@@ -43,6 +47,7 @@ public:
     void addColumn(QWidget *panel); ///< left of the tree; it is deleted with the browser
     Panels *panels() const { return m_panels; }
     ServiceMenu *serviceMenu() const { return m_serviceMenu; }
+    KeyPages &keyPages() const { return *m_keyPages; }
 
     Page page() const;
     void setPage(Page page);
@@ -107,6 +112,7 @@ private:
     HeldPanel *m_held;
     NodesPanel *m_nodes;
     ProblemsView *m_problems;
+    std::unique_ptr<KeyPages> m_keyPages;
     ServiceMenu *m_serviceMenu;
     std::optional<Instance> m_joined; ///< it is to be chosen
     QList<Scope> m_visited{Scope()};

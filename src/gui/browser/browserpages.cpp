@@ -5,6 +5,7 @@
 #include "gui/browser/nodespanel.h"
 #include "gui/browser/panels.h"
 #include "gui/browser/servicetree.h"
+#include "gui/keys/keypages.h"
 #include "gui/problems/problemsview.h"
 #include "gui/style/icons.h"
 #include "gui/widgets/viewswitch.h"
@@ -13,24 +14,37 @@
 #include <QAbstractButton>
 #include <QStackedWidget>
 
+#include <array>
+
 using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
+
+constexpr std::array railPages{Browser::Page::Services, Browser::Page::Problems,
+                               Browser::Page::Keys, Browser::Page::Leases, Browser::Page::Nodes};
+
+static int railIndexOf(Browser::Page page)
+{
+    return int(std::ranges::find(railPages, page) - railPages.begin());
+}
 
 void Browser::setUpRail()
 {
     m_rail->add(u"servicesPage"_s, tr("Services"), Theme::icon("services"_L1));
     m_rail->add(u"problemsPage"_s, {}, Theme::icon("problems"_L1));
+    m_rail->add(u"keysPage"_s, tr("Keys"), Theme::icon("keys"_L1));
+    m_rail->add(u"leasesPage"_s, tr("Leases"), Theme::icon("leases"_L1));
     m_rail->add(u"nodesPage"_s, {}, Theme::icon("nodes"_L1));
-    connect(m_rail, &ViewSwitch::currentChanged, this, [this](int index) {
-        m_panels->pages()->setCurrentIndex(index);
+    connect(m_rail, &ViewSwitch::currentChanged, this, [this] {
+        m_panels->pages()->setCurrentIndex(int(page()));
         Q_EMIT selectionChanged();
     });
     const auto showCounts = [this] {
         const int count = m_problems->count(); // 0 may mean unknown, so it is not shown
-        m_rail->button(int(Page::Problems))
+        m_rail->button(railIndexOf(Page::Problems))
             ->setText(tr("Problems") + u'\n' + (count > 0 ? QLocale().toString(count) : QString()));
-        m_rail->button(int(Page::Nodes))->setText(tr("Nodes") + u'\n' + m_nodes->countText());
+        m_rail->button(railIndexOf(Page::Nodes))
+            ->setText(tr("Nodes") + u'\n' + m_nodes->countText());
     };
     showCounts();
     connect(m_problems, &ProblemsView::countChanged, this, showCounts);
@@ -43,16 +57,23 @@ void Browser::setUpRail()
         focusPage();
     });
     m_problems->setActive(false);
+    connect(m_keyPages.get(), &KeyPages::selectionChanged, this, &Browser::selectionChanged);
+    connect(m_keyPages.get(), &KeyPages::instanceRequested, this,
+            [this](const InstanceId &id) { showInstances({id}); });
+    connect(m_keyPages.get(), &KeyPages::pageRequested, this, [this](const QWidget *page) {
+        setPage(Page(m_panels->pages()->indexOf(page)));
+        focusPage();
+    });
 }
 
 Browser::Page Browser::page() const
 {
-    return Page(m_rail->current());
+    return railPages.at(size_t(m_rail->current()));
 }
 
 void Browser::setPage(Page page)
 {
-    m_rail->setCurrent(int(page));
+    m_rail->setCurrent(railIndexOf(page));
 }
 
 void Browser::focusPage()

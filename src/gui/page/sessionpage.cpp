@@ -10,6 +10,7 @@
 #include "gui/browser/servicemenu.h"
 #include "gui/browser/statechips.h"
 #include "gui/demo/demopanel.h"
+#include "gui/keys/keypages.h"
 #include "gui/page/clusternotices.h"
 #include "gui/page/recordings.h"
 #include "gui/page/secretprompter.h"
@@ -330,6 +331,8 @@ void SessionPage::makeBrowser()
     const auto *notices = new ClusterNotices(*m_session, m_trouble, m_browser);
     connect(notices, &ClusterNotices::nodesRequested, m_browser, &Browser::showNodes);
     connect(notices, &ClusterNotices::journalRequested, m_browser, &Browser::showJournal);
+    m_browser->keyPages().setClusterName([this] { return m_title; });
+    connect(&m_browser->keyPages(), &KeyPages::done, this, &SessionPage::done);
     connect(m_browser, &Browser::joinRequested, this, &SessionPage::joinRequested);
     connect(m_browser, &Browser::registriesRequested, this, &SessionPage::registriesRequested);
     connect(m_browser->instances(), &InstancePanel::otherStoreRequested, this, [this](Api store) {
@@ -436,6 +439,8 @@ void SessionPage::fitTools(int width)
 
 void SessionPage::focusFilter()
 {
+    if (m_browser->keyPages().focusSearch())
+        return;
     m_browser->setPage(Browser::Page::Services);
     m_filter->setFocus(Qt::ShortcutFocusReason);
     m_filter->selectAll();

@@ -63,6 +63,10 @@ public:
         Playing = 1 << 9,      ///< a recorded demo is played
         Registered = 1 << 10,  ///< a chosen instance is still registered
         Unsaved = 1 << 11,     ///< the connection could be saved
+        // What is selected in the Keys and Leases views
+        Key = 1 << 20,
+        KeyOrPrefix = 1 << 21,
+        Lease = 1 << 22,
     };
     Q_DECLARE_FLAGS(Offers, Offer)
 
@@ -72,6 +76,8 @@ public:
         QString scope;      ///< to the registry that is selected in the tree
         QString selection;  ///< to those of the selected instances
         QString connection; ///< to the connection's own
+        QString anyKey;
+        QString selectedKey; ///< or prefix
     };
 
     explicit SessionPage(Settings &settings, QWidget *parent = nullptr);

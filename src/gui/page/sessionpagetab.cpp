@@ -3,6 +3,7 @@
 #include "gui/browser/browser.h"
 #include "gui/browser/commands.h"
 #include "gui/browser/instancepanel.h"
+#include "gui/keys/keypages.h"
 #include "gui/page/closedialog.h"
 #include "gui/page/recordings.h"
 #include "gui/page/sessionpage.h"
@@ -133,6 +134,10 @@ SessionPage::Offers SessionPage::offers() const
                        return webUrl(row.instance->url).has_value();
                    }));
     offers.setFlag(Offer::Held, isAnySelected([](const Row &row) { return row.ours; }));
+    const KeyPages &keys = m_browser->keyPages();
+    offers.setFlag(Offer::Key, keys.availability(KeyPages::Command::Edit).hasTarget);
+    offers.setFlag(Offer::KeyOrPrefix, keys.availability(KeyPages::Command::Delete).hasTarget);
+    offers.setFlag(Offer::Lease, keys.availability(KeyPages::Command::Revoke).hasTarget);
     offers.setFlag(Offer::RunningScenario, m_scenarios->isRunning());
     offers.setFlag(Offer::Unsaved, !isDemo() && m_profile.name.isEmpty());
     offers.setFlag(Offer::Demo, isDemo());
@@ -147,6 +152,8 @@ SessionPage::Refusals SessionPage::refusals() const
     if (m_state != State::Open)
         return {};
     Refusals refusals{.scope = m_browser->writeRefusal(), .connection = m_session->writeRefusal()};
+    refusals.anyKey = m_browser->keyPages().availability(KeyPages::Command::Create).refusal;
+    refusals.selectedKey = m_browser->keyPages().availability(KeyPages::Command::Delete).refusal;
     refusals.selection = refusals.scope; // if nothing is selected
     m_browser->instances()->isAnySelected([&](const Row &row) {
         refusals.selection = m_session->writeRefusal(row.instance->registry);

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/keys/removal.h"
+
+#include <functional>
+
+class QWidget;
+
+namespace EtcdRegistry {
+
+/// Opens the dialogs that change keys and leases, as children of `page`.
+class KeyCommands : public QObject
+{
+    Q_OBJECT
+public:
+    KeyCommands(ClusterKeys &keys, QWidget &page, std::function<QString()> clusterName);
+
+    void create(Api api, const QString &prefix);
+    void edit(Api api, const Entry &seen); ///< with a modRevision of 0: a new key
+    void remove(const Removal::Target &target);
+
+Q_SIGNALS:
+    void done(const QString &message);
+
+private:
+    ClusterKeys &m_keys;
+    QWidget &m_page;
+    const std::function<QString()> m_clusterName;
+};
+
+} // namespace EtcdRegistry

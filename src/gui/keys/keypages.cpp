@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: MIT
+#include "gui/keys/keypages.h"
+
+#include "gui/keys/keycommands.h"
+#include "gui/keys/keysview.h"
+#include "gui/keys/leasesview.h"
+#include "model/session/session.h"
+#include "model/session/settings.h"
+
+#include <QEvent>
+#include <QVBoxLayout>
+
+namespace EtcdRegistry {
+
+static void fillKeyPage(QWidget &page, QWidget *view)
+{
+    auto *layout = new QVBoxLayout(&page);
+    layout->setContentsMargins({});
+    layout->addWidget(view);
+    page.setFocusProxy(view);
+    view->show();
+}
+
+KeyPages::KeyPages(Session &session, Settings &settings)
+    : m_session(session)
+    , m_settings(settings)
+    , m_keysPage(std::make_unique<QWidget>())
+    , m_leasesPage(std::make_unique<QWidget>())
+{
+    m_keysPage->installEventFilter(this);
+    m_leasesPage->installEventFilter(this);
+}
+
+KeyPages::~KeyPages()
+{
+    // Deleting a page would show the next one, and a view would report to a half-deleted browser.
+    disconnect();
+    m_keysPage->removeEventFilter(this);
+    m_leasesPage->removeEventFilter(this);
+}
+
+bool KeyPages::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::Show && watched == m_keysPage.get())
+        keys();
+    else if (event->type() == QEvent::Show)
+        leases();
+    return false;
+}
+
+KeyCommands &KeyPages::commands()
+{
+    if (!m_commands) {
+        m_clusterKeys = std::make_unique<ClusterKeys>(m_session);
+        m_commands = std::make_unique<KeyCommands>(*m_clusterKeys, *m_keysPage,
+                                                   [this] { return m_clusterName(); });
+        connect(m_commands.get(), &KeyCommands::done, this, &KeyPages::done);
+    }
+    return *m_commands;
+}
+
+KeysView &KeyPages::keys()
+{
+    if (m_keys)
+        return *m_keys;
+    KeyCommands &keyCommands = commands();
+    m_keys = new KeysView(*m_clusterKeys, keyCommands, m_keysPage.get());
+    connect(m_keys, &KeysView::selectionChanged, this, &KeyPages::selectionChanged);
+    connect(m_keys, &KeysView::instanceRequested, this, &KeyPages::instanceRequested);
+    connect(m_keys, &KeysView::leaseRequested, this, [this](qint64 id) {
+        Q_EMIT pageRequested(leasesPage());
+        leases().showLease(id);
+    });
+    fillKeyPage(*m_keysPage, m_keys);
+    return *m_keys;
+}
+
+LeasesView &KeyPages::leases()
+{
+    if (m_leases)
+        return *m_leases;
+    KeyCommands &keyCommands = commands();
+    const int budget = std::clamp(m_settings.leaseBudget.value(), 1, Settings::maxLeaseBudget);
+    m_leases = new LeasesView(*m_clusterKeys, keyCommands, budget, m_leasesPage.get());
+    connect(m_leases, &LeasesView::selectionChanged, this, &KeyPages::selectionChanged);
+    connect(m_leases, &LeasesView::instanceRequested, this, &KeyPages::instanceRequested);
+    connect(m_leases, &LeasesView::keyRequested, this,
+            [this](const QString &key) { showKey(Api::V3, key); });
+    fillKeyPage(*m_leasesPage, m_leases);
+    return *m_leases;
+}
+
+void KeyPages::showKey(Api api, const QString &key)
+{
+    Q_EMIT pageRequested(keysPage());
+    keys().showKey(api, key);
+}
+
+Availability KeyPages::availability(Command command) const
+{
+    const bool hasKeys = m_keys && !m_keysPage->isHidden();
+    if (command == Command::Revoke && m_leases && !m_leasesPage->isHidden())
+        return m_leases->canRevoke();
+    if (command == Command::Edit && hasKeys)
+        return m_keys->canEdit();
+    if (command == Command::Delete && hasKeys)
+        return m_keys->canDelete();
+    return {command == Command::Create, ClusterKeys::refusalOf(m_session)};
+}
+
+void KeyPages::refresh()
+{
+    if (m_keys && m_keys->isVisible())
+        m_keys->refresh();
+    if (m_leases)
+        m_leases->refresh();
+}
+
+bool KeyPages::focusSearch()
+{
+    if (m_keysPage->isVisible())
+        keys().focusSearch();
+    else if (m_leasesPage->isVisible())
+        leases().focusSearch();
+    return m_keysPage->isVisible() || m_leasesPage->isVisible();
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "gui/keys/parts.h"
+#include "layout/registryid.h"
+
+#include <QObject>
+
+#include <functional>
+#include <memory>
+
+namespace EtcdRegistry {
+
+class ClusterKeys;
+class KeyCommands;
+class KeysView;
+class LeasesView;
+class Session;
+class Settings;
+
+/// The pages of the Keys and Leases views, and the links between them. A view is made when it is
+/// first needed. The pages are deleted with this object, whichever layout they were put in.
+class KeyPages : public QObject
+{
+    Q_OBJECT
+public:
+    enum class Command { Create, Edit, Delete, Revoke };
+
+    KeyPages(Session &session, Settings &settings);
+    ~KeyPages() override;
+
+    void setClusterName(std::function<QString()> name) { m_clusterName = std::move(name); }
+    QWidget *keysPage() const { return m_keysPage.get(); }
+    QWidget *leasesPage() const { return m_leasesPage.get(); }
+    KeysView &keys();
+    LeasesView &leases();
+
+    Availability availability(Command command) const; ///< for the visible view
+    void refresh();                                   ///< the visible view
+    bool focusSearch();                               ///< false: neither view is visible
+    void showKey(Api api, const QString &key);
+
+Q_SIGNALS:
+    void pageRequested(QWidget *page);
+    void instanceRequested(const EtcdRegistry::InstanceId &id);
+    void selectionChanged();
+    void done(const QString &message);
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    KeyCommands &commands();
+
+    Session &m_session;
+    Settings &m_settings;
+    std::function<QString()> m_clusterName = [] { return QString(); };
+    std::unique_ptr<ClusterKeys> m_clusterKeys;
+    std::unique_ptr<KeyCommands> m_commands;
+    std::unique_ptr<QWidget> m_keysPage; ///< also the parent of all dialogs
+    std::unique_ptr<QWidget> m_leasesPage;
+    KeysView *m_keys = nullptr;
+    LeasesView *m_leases = nullptr;
+};
+
+} // namespace EtcdRegistry

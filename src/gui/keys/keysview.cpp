@@ -1,0 +1,325 @@
+// SPDX-License-Identifier: MIT
+#include "gui/keys/keysview.h"
+
+#include "cluster/keysurvey.h"
+#include "gui/keys/keycommands.h"
+#include "gui/keys/keydetails.h"
+#include "gui/keys/keytree.h"
+#include "gui/problems/titleline.h"
+#include "gui/style/measures.h"
+#include "gui/widgets/noticebar.h"
+#include "gui/widgets/pagelayout.h"
+#include "gui/widgets/tableview.h"
+#include "gui/widgets/viewswitch.h"
+#include "model/keys/keytext.h"
+#include "model/session/session.h"
+
+#include <QBoxLayout>
+#include <QCheckBox>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QSplitter>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+KeysView::KeysView(ClusterKeys &keys, KeyCommands &commands, QWidget *parent)
+    : QWidget(parent)
+    , m_keys(keys)
+    , m_commands(commands)
+    , m_apis(keys.apis())
+    , m_model(keys)
+    , m_search(keys)
+    , m_history(keys)
+    , m_title(new TitleLine(tr("Keys")))
+    , m_create(makeSmallButton(u"newKeyButton"_s, tr("New key...")))
+    , m_edit(makeSmallButton(u"editKeyButton"_s, tr("Edit...")))
+    , m_delete(makeSmallButton(u"deleteKeysButton"_s, tr("Delete...")))
+    , m_stores(new ViewSwitch(Qt::Horizontal))
+    , m_prefix(makeSearchField(u"keyPrefix"_s, tr("Key prefix"), tr("Go to a prefix")))
+    , m_query(makeSearchField(u"keySearch"_s, tr("Search keys"), tr("Search all keys (Enter)")))
+    , m_inValues(new QCheckBox(tr("Values too")))
+    , m_progress(new QProgressBar)
+    , m_cancel(makeSmallButton(u"cancelSearchButton"_s, tr("Cancel")))
+    , m_tree(new KeyTree(m_model))
+    , m_matches(makeKeyTable(m_search.matches(), u"keyMatches"_s, tr("Search results")))
+    , m_notice(new NoticeBar(this))
+{
+    for (const Api api : m_apis)
+        m_stores->add(api == Api::V2 ? u"v2Store"_s : u"v3Store"_s,
+                      api == Api::V2 ? u"v2"_s : u"v3"_s);
+    setUpLayout();
+    setUpContextMenu();
+    m_notice->setNextStep(tr("Try again"), [this] { isSearching() ? search() : refresh(); });
+
+    connect(m_create, &QPushButton::clicked, this, &KeysView::create);
+    connect(m_edit, &QPushButton::clicked, this, &KeysView::edit);
+    connect(m_delete, &QPushButton::clicked, this, &KeysView::remove);
+    connect(m_stores, &ViewSwitch::currentChanged, this, [this] {
+        openTree();
+        search();
+    });
+    connect(m_prefix, &QLineEdit::returnPressed, this, [this] {
+        m_query->clear();
+        openTree();
+    });
+    connect(m_query, &QLineEdit::returnPressed, this, &KeysView::search);
+    for (QLineEdit *field : {m_prefix, m_query}) {
+        connect(field, &QLineEdit::textChanged, this, [this, field](const QString &text) {
+            if (text.isEmpty())
+                field == m_prefix ? openTree() : search();
+        });
+    }
+    connect(m_inValues, &QCheckBox::toggled, this, &KeysView::search);
+    connect(m_cancel, &QPushButton::clicked, &m_search, &KeySearch::cancel);
+    for (const QTreeView *list : std::initializer_list<QTreeView *>{m_tree, m_matches})
+        connect(list->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+                &KeysView::followSelection);
+
+    connect(&m_model, &KeyTreeModel::loaded, this, &KeysView::selectWanted);
+    connect(&m_model, &KeyTreeModel::loaded, this, &KeysView::showState);
+    connect(&m_model, &KeyTreeModel::failed, this,
+            [this](const Error &error) { m_notice->setState(error.message()); });
+    connect(&m_search, &KeySearch::progressed, this, [this] {
+        if (m_search.error() && isSearching())
+            m_notice->setState(m_search.error()->message());
+        showState();
+    });
+    connect(&m_history, &KeyHistory::changed, this, &KeysView::showState);
+    connect(&keys.session(), &Session::guardsChanged, this, &KeysView::showState);
+    connect(&keys, &ClusterKeys::written, this, [this] {
+        if (isVisible())
+            refresh();
+    });
+    showState();
+}
+
+void KeysView::setUpLayout()
+{
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+    m_prefix->setToolTip(tr("Write other bytes as \\xNN, and a backslash as \\\\"));
+    m_inValues->setObjectName(u"searchValues"_s);
+    m_progress->setAccessibleName(tr("Search progress"));
+    m_progress->setTextVisible(false);
+    m_progress->setMaximumWidth(Measures::characters(14));
+
+    QBoxLayout *heading = makeControlRow();
+    heading->setContentsMargins(0, 0, Measures::cellPadding(), 0);
+    heading->addWidget(m_title, 1);
+    for (QPushButton *button : {m_create, m_edit, m_delete})
+        heading->addWidget(button);
+    QBoxLayout *controls = makeControlRow();
+    controls->addWidget(m_stores);
+    controls->addWidget(m_prefix, 1);
+    controls->addWidget(m_query, 1);
+    for (QWidget *control : std::initializer_list<QWidget *>{m_inValues, m_progress, m_cancel})
+        controls->addWidget(control);
+
+    auto *lists = new QWidget;
+    m_lists = new PageLayout(lists);
+    m_lists->addWidget(m_tree);
+    m_lists->addWidget(m_matches);
+    auto *details = new KeyDetails(m_keys, m_history);
+    connect(details, &KeyDetails::instanceRequested, this, &KeysView::instanceRequested);
+    connect(details, &KeyDetails::leaseRequested, this, &KeysView::leaseRequested);
+    m_splitter = makeDetailsSplitter(lists, details);
+
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->setSpacing(0);
+    layout->addLayout(heading);
+    layout->addLayout(controls);
+    layout->addWidget(m_splitter, 1);
+    layout->addWidget(m_notice);
+    m_stores->setVisible(m_apis.size() > 1);
+    setFocusProxy(lists);
+}
+
+void KeysView::setUpContextMenu()
+{
+    QWidget *lists = m_splitter->widget(0);
+    lists->setContextMenuPolicy(Qt::ActionsContextMenu);
+    const auto add = [&](const QString &text, const QKeySequence &keys) {
+        QAction *action = lists->addAction(text, keys);
+        action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
+        return action;
+    };
+    QAction *copy = add(tr("Copy key"), QKeySequence::Copy);
+    connect(copy, &QAction::triggered, this, [this] {
+        QGuiApplication::clipboard()->setText(keyText(selectedKey() + selectedPrefix()));
+    });
+    for (const auto &[button, key] :
+         {std::pair(m_create, Qt::Key_Insert), std::pair(m_edit, Qt::Key_F2),
+          std::pair(m_delete, Qt::Key_Delete)}) {
+        QAction *action = add(button->text(), key);
+        connect(action, &QAction::triggered, button, &QPushButton::click);
+        connect(this, &KeysView::selectionChanged, action,
+                [action, button = button] { action->setEnabled(button->isEnabled()); });
+    }
+}
+
+Api KeysView::api() const
+{
+    return m_apis.at(m_stores->current());
+}
+
+bool KeysView::isSearching() const
+{
+    return m_lists->currentWidget() == m_matches;
+}
+
+QString KeysView::selectedKey() const
+{
+    if (isSearching()) {
+        const QModelIndex index = m_matches->selectionModel()->selectedRows().value(0);
+        return m_search.matches().items().value(index.row()).key;
+    }
+    const QModelIndex index = m_tree->selectionModel()->selectedRows().value(0);
+    return m_model.kind(index) == KeyTreeModel::Kind::Key ? m_model.key(index) : QString();
+}
+
+QString KeysView::selectedPrefix() const
+{
+    const QModelIndex index = m_tree->selectionModel()->selectedRows().value(0);
+    return !isSearching() && m_model.kind(index) == KeyTreeModel::Kind::Directory
+               ? m_model.key(index)
+               : QString();
+}
+
+void KeysView::openTree()
+{
+    QString prefix = keyFromText(m_prefix->text()).value_or(m_prefix->text());
+    if (api() == Api::V2 && prefix.startsWith(u'/'))
+        prefix.remove(0, 1);
+    m_isOpen = true;
+    m_wanted = prefix;
+    m_notice->setState({});
+    m_model.open(api(), prefix);
+    m_tree->setColumnHidden(KeyTreeModel::Count, api() == Api::V2);
+    if (!prefix.isEmpty()) {
+        m_model.fetchMore(m_model.index(0, 0));
+        m_tree->expand(m_model.index(0, 0));
+    }
+    m_history.open(api(), {});
+    followSelection();
+}
+
+void KeysView::selectWanted()
+{
+    const QModelIndex first = m_model.index(0, 0, m_model.index(0, 0));
+    if (m_wanted.isEmpty() || m_model.kind(first) == KeyTreeModel::Kind::Placeholder)
+        return;
+    if (m_model.key(first) == std::exchange(m_wanted, {}))
+        m_tree->setCurrentIndex(first);
+}
+
+void KeysView::showKey(Api api, const QString &key)
+{
+    m_query->clear();
+    m_prefix->setText(keyText(key));
+    m_stores->setCurrent(int(m_apis.indexOf(api)));
+    openTree();
+}
+
+void KeysView::search()
+{
+    const QString text = m_query->text();
+    m_notice->setState({});
+    m_lists->setCurrentWidget(text.isEmpty() ? static_cast<QWidget *>(m_tree) : m_matches);
+    text.isEmpty() ? m_search.cancel() : m_search.start(api(), text, m_inValues->isChecked());
+    followSelection();
+}
+
+void KeysView::refresh()
+{
+    m_notice->setState({});
+    m_isOpen ? m_model.refresh() : openTree();
+    m_history.refresh();
+}
+
+void KeysView::focusSearch()
+{
+    m_query->setFocus(Qt::ShortcutFocusReason);
+    m_query->selectAll();
+}
+
+void KeysView::followSelection()
+{
+    if (const QString key = selectedKey(); key != m_history.key())
+        m_history.open(api(), key);
+    showState();
+}
+
+void KeysView::showState()
+{
+    m_title->setSummary(isSearching() ? m_search.summary() : m_model.summary());
+    m_progress->setVisible(m_search.isRunning());
+    m_cancel->setVisible(m_search.isRunning());
+    m_progress->setMaximum(m_search.total() > 0 ? 100 : 0);
+    m_progress->setValue(int(100 * m_search.searched() / std::max<qint64>(m_search.total(), 1)));
+    m_splitter->widget(1)->setVisible(!m_history.key().isEmpty());
+    showAvailability(m_create, canCreate());
+    showAvailability(m_edit, canEdit());
+    showAvailability(m_delete, canDelete());
+    Q_EMIT selectionChanged();
+}
+
+Availability KeysView::canCreate() const
+{
+    return {true, m_keys.refusal()};
+}
+
+Availability KeysView::canEdit() const
+{
+    return {m_history.current() != nullptr, m_keys.refusal(m_history.owner())};
+}
+
+Availability KeysView::canDelete() const
+{
+    const QString prefix = selectedPrefix();
+    return prefix.isEmpty()
+               ? canEdit()
+               : Availability{true, m_keys.refusal(m_keys.owners(api()).ofPrefix(prefix))};
+}
+
+void KeysView::create()
+{
+    m_commands.create(api(), selectedPrefix() + directoryOf(selectedKey()));
+}
+
+void KeysView::edit()
+{
+    if (const Entry *entry = m_history.current())
+        m_commands.edit(api(), *entry);
+}
+
+void KeysView::remove()
+{
+    if (const Entry *entry = m_history.current())
+        m_commands.remove({Removal::Kind::Key, api(), *entry});
+    else if (const QString prefix = selectedPrefix(); !prefix.isEmpty())
+        m_commands.remove({Removal::Kind::Prefix, api(), {.key = prefix}});
+}
+
+void KeysView::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    if (!event->spontaneous())
+        refresh();
+}
+
+void KeysView::keyPressEvent(QKeyEvent *event)
+{
+    QLineEdit *field = m_query->text().isEmpty() ? m_prefix : m_query;
+    if (event->key() != Qt::Key_Escape || field->text().isEmpty())
+        return QWidget::keyPressEvent(event);
+    m_search.isRunning() ? m_search.cancel() : field->clear();
+}
+
+} // namespace EtcdRegistry

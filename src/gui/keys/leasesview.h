@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "gui/keys/parts.h"
+#include "model/keys/leasemodel.h"
+
+#include <QWidget>
+
+namespace EtcdRegistry {
+
+class EmptyState;
+class KeyCommands;
+class NoticeBar;
+class PageLayout;
+class TitleLine;
+
+/// The Leases view: all leases by remaining time, and the keys of the selected one. It reads them
+/// only while it is visible.
+class LeasesView : public QWidget
+{
+    Q_OBJECT
+public:
+    LeasesView(ClusterKeys &keys, KeyCommands &commands, int queriesPerSecond,
+               QWidget *parent = nullptr);
+
+    void showLease(qint64 id); ///< searches for it, and selects it
+    void refresh() { m_model.refresh(); }
+    void focusSearch();
+
+    Availability canRevoke() const;
+    void revoke();
+
+Q_SIGNALS:
+    void selectionChanged(); ///< or what is available for it
+    void keyRequested(const QString &key);
+    void instanceRequested(const EtcdRegistry::InstanceId &id);
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    void setUpTable();
+    QWidget *createDetails();
+    qint64 selectedLease() const; ///< 0: none
+    QString selectedKey() const;  ///< else the first one
+    void readVisible();
+    void showState();
+    void showDetails();
+    void showLinks();
+
+    ClusterKeys &m_keys;
+    KeyCommands &m_commands;
+    const bool m_hasLeases;
+    LeaseModel m_model;
+    KeyListModel m_attached;
+    TitleLine *m_title;
+    QLineEdit *m_query;
+    QPushButton *m_revoke;
+    TableView *m_table;
+    EmptyState *m_empty;
+    FactsView *m_facts;
+    QPushButton *m_showKey;
+    QPushButton *m_showInstance;
+    TableView *m_keyTable;
+    PageLayout *m_lists = nullptr;
+    QSplitter *m_splitter = nullptr;
+    NoticeBar *m_notice;
+    qint64 m_wanted = 0; ///< the lease to select as soon as it is listed
+    InstanceId m_instance;
+};
+
+} // namespace EtcdRegistry

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: MIT
+#include "gui/keys/parts.h"
+
+#include "gui/style/colors.h"
+#include "gui/style/fonts.h"
+#include "gui/style/measures.h"
+#include "gui/widgets/factsview.h"
+#include "gui/widgets/rowdelegate.h"
+#include "gui/widgets/tableview.h"
+#include "gui/widgets/writeguards.h"
+#include "model/keys/keylistmodel.h"
+
+#include <QAbstractTextDocumentLayout>
+#include <QBoxLayout>
+#include <QHeaderView>
+#include <QLineEdit>
+#include <QPainter>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QSplitter>
+
+namespace EtcdRegistry {
+
+namespace {
+
+/// Keys in a list often differ only at their ends, so they are elided in the middle.
+class KeyListDelegate : public RowDelegate
+{
+public:
+    using RowDelegate::RowDelegate;
+
+protected:
+    bool isCut(const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        return index.column() == KeyListModel::Key || RowDelegate::isCut(option, index);
+    }
+
+    void paintCell(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
+                   const QModelIndex &index) const override
+    {
+        if (index.column() != KeyListModel::Key)
+            return paintText(painter, rect, option, index);
+        painter.setFont(Theme::documentFont());
+        painter.drawText(rect, Qt::AlignVCenter,
+                         painter.fontMetrics().elidedText(index.data().toString(), Qt::ElideMiddle,
+                                                          rect.width()));
+    }
+};
+
+} // namespace
+
+void showAvailability(QPushButton *button, const Availability &availability)
+{
+    showRefusal(button, availability.refusal);
+    button->setEnabled(availability.hasTarget && availability.refusal.isEmpty());
+}
+
+QPushButton *makeSmallButton(const QString &objectName, const QString &text)
+{
+    auto *button = new QPushButton(text);
+    button->setObjectName(objectName);
+    button->setProperty("small", true);
+    return button;
+}
+
+QLineEdit *makeSearchField(const QString &objectName, const QString &name, const QString &hint)
+{
+    auto *field = new QLineEdit;
+    field->setObjectName(objectName);
+    field->setAccessibleName(name);
+    field->setPlaceholderText(hint);
+    field->setClearButtonEnabled(true);
+    return field;
+}
+
+QBoxLayout *makeControlRow()
+{
+    auto *row = new QHBoxLayout;
+    row->setContentsMargins(Measures::cellPadding(), 0, Measures::cellPadding(), Measures::gap());
+    row->setSpacing(Measures::gap());
+    return row;
+}
+
+TableView *makeKeyTable(KeyListModel &model, const QString &objectName, const QString &name)
+{
+    auto *table = new TableView;
+    table->setObjectName(objectName);
+    table->setAccessibleName(name);
+    table->setModel(&model);
+    table->setSelectionMode(QAbstractItemView::SingleSelection);
+    table->setItemDelegate(new KeyListDelegate(table));
+    table->setColumnWidths({0, 24});
+    table->header()->setStretchLastSection(false);
+    table->header()->setSectionResizeMode(KeyListModel::Key, QHeaderView::Stretch);
+    return table;
+}
+
+FactsView *makeFittedFacts(const QString &name)
+{
+    auto *facts = new FactsView;
+    facts->setAccessibleName(name);
+    facts->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    QObject::connect(
+        facts->document()->documentLayout(), &QAbstractTextDocumentLayout::documentSizeChanged,
+        facts, [facts](const QSizeF &size) { facts->setFixedHeight(facts->heightFor(size)); });
+    return facts;
+}
+
+QSplitter *makeDetailsSplitter(QWidget *list, QWidget *details)
+{
+    details->setBackgroundRole(QPalette::Base);
+    details->setAutoFillBackground(true);
+    auto *area = new QScrollArea;
+    area->setFrameShape(QFrame::NoFrame);
+    area->setWidgetResizable(true);
+    area->setWidget(details);
+    area->setFocusProxy(details);
+    auto *splitter = new QSplitter;
+    splitter->setHandleWidth(1);
+    splitter->setChildrenCollapsible(false);
+    splitter->addWidget(list);
+    splitter->addWidget(area);
+    splitter->setSizes({Measures::units(1000), Measures::units(1000)}); // as proportions
+    area->hide();
+    return splitter;
+}
+
+} // namespace EtcdRegistry

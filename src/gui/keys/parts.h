@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QString>
+
+class QBoxLayout;
+class QLineEdit;
+class QPushButton;
+class QSplitter;
+class QWidget;
+
+/// What the Keys and Leases views have in common.
+namespace EtcdRegistry {
+
+class FactsView;
+class KeyListModel;
+class TableView;
+
+/// The state of a command that writes.
+struct Availability
+{
+    bool hasTarget = false; ///< something is selected that it applies to
+    QString refusal{};      ///< why it is not allowed; empty: it is
+};
+void showAvailability(QPushButton *button, const Availability &availability);
+
+QPushButton *makeSmallButton(const QString &objectName, const QString &text);
+QLineEdit *makeSearchField(const QString &objectName, const QString &name, const QString &hint);
+QBoxLayout *makeControlRow(); ///< with the margins of a table's cells
+TableView *makeKeyTable(KeyListModel &model, const QString &objectName, const QString &name);
+FactsView *makeFittedFacts(const QString &name); ///< as high as its text
+/// The details are on the right and scroll in a low window. Hide them with widget(1).
+QSplitter *makeDetailsSplitter(QWidget *list, QWidget *details);
+
+} // namespace EtcdRegistry

@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: MIT
+#include "fill.h"
+#include "gui/browser/browser.h"
+#include "gui/edit/diffview.h"
+#include "gui/edit/editdialog.h"
+#include "gui/keys/keytree.h"
+#include "gui/keys/newkeydialog.h"
+#include "gui/keys/removaldialog.h"
+#include "gui/widgets/tableview.h"
+#include "rawkeys.h"
+#include "referencecluster.h"
+#include "testmain.h"
+#include "testwindow.h"
+
+#include <QLabel>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace KeysViewTests {
+
+/// The Keys and Leases views in the main window.
+class TestKeysView : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void createsEditsAndDeletesAKey();
+    void loadsMoreAsItScrolls();
+    void productionNeedsTheCount();
+    void readOnlyDisablesEveryWrite();
+    void linksInstanceKeyAndLease();
+};
+
+template <typename T = QWidget>
+static T *part(const TestWindow &window, const char *name = "")
+{
+    return child<T>(*window.operator->(), *name ? QString::fromLatin1(name) : QString());
+}
+
+static void enter(const TestWindow &window, const char *field, const QString &text)
+{
+    part<QLineEdit>(window, field)->setText(text);
+    QTest::keyClick(part(window, field), Qt::Key_Return);
+}
+
+static void click(const TestWindow &window, const char *button)
+{
+    QTRY_VERIFY(part(window, button)->isVisible() && part(window, button)->isEnabled());
+    part<QAbstractButton>(window, button)->click();
+    drainEvents();
+}
+
+static QString valueIn(const TestWindow &window)
+{
+    return part<QPlainTextEdit>(window, "value")->toPlainText();
+}
+
+static void save(const TestWindow &window, const QString &value)
+{
+    child<QPlainTextEdit>(*part<EditDialog>(window), u"editor"_s)->setPlainText(value);
+    click(window, "nextButton");
+    click(window, "nextButton");
+}
+
+void TestKeysView::createsEditsAndDeletesAKey()
+{
+    EtcdCluster etcd;
+    QVERIFY(etcd.start());
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString(u"?api=v3"_s)));
+    window.trigger("newKey");
+    QCOMPARE(window.page().browser()->page(), Browser::Page::Keys);
+    part<QLineEdit>(window, "newKey")->setText(u"/registry/a"_s);
+    QVERIFY(!part(window, "nextButton")->isEnabled());
+    part<QLineEdit>(window, "newKey")->setText(uR"(app/\xff)"_s);
+    click(window, "nextButton");
+    save(window, u"one"_s);
+    QTRY_VERIFY(!window->findChild<EditDialog *>());
+    QCOMPARE(RawKeys::get(etcd, "app/\xff"), "one");
+    const QAbstractItemModel *tree = part<KeyTree>(window)->model();
+    QTRY_COMPARE(tree->index(0, 0).data(), u"app/"_s);
+
+    enter(window, "keyPrefix", uR"(app/\xff)"_s);
+    QTRY_COMPARE(valueIn(window), u"one"_s);
+    window.trigger("editKey");
+    QVERIFY(RawKeys::put(etcd, "app/\xff", "theirs"));
+    save(window, u"ours"_s);
+    QTRY_VERIFY(part(window, "conflict")->isVisible());
+    QCOMPARE(RawKeys::get(etcd, "app/\xff"), "theirs");
+    save(window, u"ours"_s);
+    QTRY_COMPARE(valueIn(window), u"ours"_s);
+    QTRY_VERIFY(!window->findChild<EditDialog *>());
+
+    click(window, "changesMode");
+    QTRY_VERIFY(part<DiffView>(window)->toPlainText().contains("theirs"_L1));
+    click(window, "hexMode");
+    click(window, "earlierButton");
+    QTRY_VERIFY(valueIn(window).contains("74 68 65 69 72 73"_L1));
+
+    window.trigger("deleteKeys");
+    click(window, "confirmButton");
+    QTRY_VERIFY(!window->findChild<RemovalDialog *>());
+    QVERIFY(!RawKeys::get(etcd, "app/\xff"));
+    QTRY_COMPARE(tree->index(0, 0, tree->index(0, 0)).data(), u"No keys"_s);
+    QVERIFY(!part<QAction>(window, "deleteKeysAction")->isEnabled());
+}
+
+void TestKeysView::loadsMoreAsItScrolls()
+{
+    EtcdCluster etcd;
+    QVERIFY(etcd.start());
+    QList<Layout::Record> records;
+    for (int i = 0; i < 1600; ++i)
+        records.append({u"flat/%1"_s.arg(1000 + i), "x"});
+    QVERIFY(fill(connectionTo(etcd.connectionString()), Api::V3, records));
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString(u"?api=v3"_s)));
+    window.trigger("showKeys");
+    auto *view = part<KeyTree>(window);
+    const QAbstractItemModel *tree = view->model();
+    QTRY_COMPARE(tree->index(0, 0).data(), u"flat/"_s);
+    view->expand(tree->index(0, 0));
+    QTRY_COMPARE(tree->rowCount(tree->index(0, 0)), 501);
+    view->scrollToBottom();
+    QTRY_COMPARE(tree->rowCount(tree->index(0, 0)), 1001);
+
+    window.trigger("filter");
+    QCOMPARE(window->focusWidget(), part(window, "keySearch"));
+    enter(window, "keySearch", u"2599"_s);
+    QTRY_COMPARE(part<TableView>(window, "keyMatches")->model()->index(0, 0).data(),
+                 u"flat/2599"_s);
+    QCOMPARE(tree->rowCount(tree->index(0, 0)), 1001);
+}
+
+void TestKeysView::productionNeedsTheCount()
+{
+    EtcdCluster etcd;
+    QVERIFY(etcd.start() && RawKeys::put(etcd, "app/1", "1") && RawKeys::put(etcd, "app/2", "2"));
+    const TestWindow window;
+    const QString connection = etcd.connectionString(u"?api=v3"_s);
+    QVERIFY(window.open(
+        connection,
+        {.name = u"prod"_s, .environment = Environment::Production, .connection = connection}));
+    window.trigger("showKeys");
+    auto *view = part<KeyTree>(window);
+    QTRY_COMPARE(view->model()->index(0, 0).data(), u"app/"_s);
+    view->setCurrentIndex(view->model()->index(0, 0));
+    window.trigger("deleteKeys");
+    QTRY_VERIFY(part(window, "typedCount")->isVisible());
+    QCOMPARE(part<QLabel>(window, "question")->text(),
+             u"Delete the prefix app/ on prod (production)? It has 2 keys."_s);
+    QVERIFY(!part(window, "confirmButton")->isEnabled());
+    part<QLineEdit>(window, "typedCount")->setText(u"2"_s);
+    click(window, "confirmButton");
+    QTRY_COMPARE(view->model()->index(0, 0).data(), u"No keys"_s);
+}
+
+void TestKeysView::readOnlyDisablesEveryWrite()
+{
+    EtcdCluster etcd;
+    QVERIFY(etcd.start() && etcd.put(Api::V3, u"key"_s, "1", 600));
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString(u"?api=v3&readonly=true"_s)));
+    const auto checkDisabled = [&](std::initializer_list<const char *> names) {
+        for (const char *name : names) {
+            const QObject *control = part<QObject>(window, name);
+            QVERIFY2(!control->property("enabled").toBool(), name);
+            QCOMPARE(control->property("toolTip"), u"This connection is read-only."_s);
+        }
+    };
+    window.trigger("showKeys");
+    enter(window, "keyPrefix", u"key"_s);
+    QTRY_COMPARE(valueIn(window), u"1"_s);
+    checkDisabled({"newKeyAction", "editKeyAction", "deleteKeysAction", "newKeyButton",
+                   "editKeyButton", "deleteKeysButton"});
+    click(window, "showLeaseButton");
+    QTRY_VERIFY(part(window, "leaseKeys")->isVisible());
+    checkDisabled({"revokeLeaseAction", "revokeButton"});
+}
+
+void TestKeysView::linksInstanceKeyAndLease()
+{
+    ReferenceCluster cluster;
+    QVERIFY2(cluster.start(), qPrintable(cluster.error()));
+    const auto instance = cluster.instances().at(ReferenceCluster::instancesPerLayout);
+    const TestWindow window;
+    QVERIFY(window.open(cluster.connectionString()));
+    window.trigger("showLeases");
+    auto *leases = part<TableView>(window, "leases");
+    QTRY_COMPARE(leases->model()->rowCount(), cluster.instances().size());
+    enter(window, "leaseSearch", QString::number(instance.lease));
+    QCOMPARE(leases->model()->rowCount(), 1);
+    leases->setCurrentIndex(leases->model()->index(0, 0));
+    click(window, "showLeaseKeyButton");
+    QTRY_VERIFY(valueIn(window).contains(u":%1"_s.arg(instance.port)));
+    click(window, "showInstanceButton");
+    QCOMPARE(window.page().browser()->page(), Browser::Page::Services);
+    QTRY_COMPARE(window.page().selectedRows().size(), 1);
+    QCOMPARE(window.page().selectedRows().constFirst().instance->key, instance.key);
+
+    window.trigger("showKey");
+    click(window, "showLeaseButton");
+    QTRY_VERIFY(part<QAction>(window, "revokeLeaseAction")->isEnabled());
+    window.trigger("revokeLease");
+    const QAbstractItemModel *removed = part<TableView>(window, "removedKeys")->model();
+    QTRY_COMPARE(removed->index(0, 1).data(), u"Kratos/account"_s);
+    click(window, "confirmButton");
+    QTRY_COMPARE(leases->model()->rowCount(), 0);
+    QVERIFY(!cluster.etcd().get(Api::V3, instance.key));
+}
+
+QTEST_MAIN(TestKeysView)
+
+} // namespace KeysViewTests
+
+#include "tst_keysview.moc"
