@@ -221,7 +221,7 @@ void TestKeyReads::searchFindsKeysAndValuesAndCanBeCancelled()
 
     connect(&search, &KeySearch::progressed, &search, [&] {
         if (search.isRunning() && search.searched() > 0)
-            search.cancel();
+            search.stop();
     });
     search.start(api, u"needle"_s, true);
     QTRY_VERIFY(!search.isRunning());

@@ -76,7 +76,7 @@ KeysView::KeysView(ClusterKeys &keys, KeyCommands &commands, QWidget *parent)
         });
     }
     connect(m_inValues, &QCheckBox::toggled, this, &KeysView::search);
-    connect(m_cancel, &QPushButton::clicked, &m_search, &KeySearch::cancel);
+    connect(m_cancel, &QPushButton::clicked, &m_search, &KeySearch::stop);
     for (const QTreeView *list : std::initializer_list<QTreeView *>{m_tree, m_matches})
         connect(list->selectionModel(), &QItemSelectionModel::selectionChanged, this,
                 &KeysView::followSelection);
@@ -232,7 +232,7 @@ void KeysView::search()
     const QString text = m_query->text();
     m_notice->setState({});
     m_lists->setCurrentWidget(text.isEmpty() ? static_cast<QWidget *>(m_tree) : m_matches);
-    text.isEmpty() ? m_search.cancel() : m_search.start(api(), text, m_inValues->isChecked());
+    text.isEmpty() ? m_search.stop() : m_search.start(api(), text, m_inValues->isChecked());
     followSelection();
 }
 
@@ -319,7 +319,7 @@ void KeysView::keyPressEvent(QKeyEvent *event)
     QLineEdit *field = m_query->text().isEmpty() ? m_prefix : m_query;
     if (event->key() != Qt::Key_Escape || field->text().isEmpty())
         return QWidget::keyPressEvent(event);
-    m_search.isRunning() ? m_search.cancel() : field->clear();
+    m_search.isRunning() ? m_search.stop() : field->clear();
 }
 
 } // namespace EtcdRegistry

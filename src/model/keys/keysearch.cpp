@@ -48,7 +48,7 @@ void KeySearch::start(Api api, const QString &text, bool inValues)
     Q_EMIT progressed();
 }
 
-void KeySearch::cancel()
+void KeySearch::stop()
 {
     m_pager.reset();
     Q_EMIT progressed();
@@ -59,7 +59,7 @@ void KeySearch::readPage()
     m_pager->next() | then(m_pager.get(), [this](const Result<KeyPage> &page) {
         if (!page) {
             m_error = page.error();
-            return cancel();
+            return stop();
         }
         m_workers.run([page, text = m_text, inValues = m_inValues, owners = m_keys.owners(m_api)] {
             return matchesOn(*page, text, inValues, owners);

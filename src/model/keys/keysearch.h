@@ -17,7 +17,7 @@ public:
 
     /// `text` may have the escapes of keyText().
     void start(Api api, const QString &text, bool inValues);
-    void cancel(); ///< the matches so far stay
+    void stop(); ///< the matches so far stay
 
     KeyListModel &matches() { return m_matches; }
     const KeyListModel &matches() const { return m_matches; }
