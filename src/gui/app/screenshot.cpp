@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: MIT
+// A polished child is fully constructed.
+// clazy:excludeall=child-event-qobject-cast
 #include "gui/app/screenshot.h"
 
 #include "base/plaintext.h"
