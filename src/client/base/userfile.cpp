@@ -97,6 +97,8 @@ private:
             return file.readAll();
         QByteArray bytes;
         bytes.reserve(file.size());
+        qint64 total = 0;
+        bool isBinary = false; // such a file is only measured, which takes no memory
         // Not QFile::read(), which waits on a terminal or a pipe until its buffer is full.
         for (QByteArray chunk(64 * kibibyte, Qt::Uninitialized);;) {
             const ssize_t size = ::read(file.handle(), chunk.data(), size_t(chunk.size()));
@@ -104,9 +106,12 @@ private:
                 continue;
             if (size < 0)
                 return failure(qt_error_string(errno));
-            if (bytes.size() + size > limit)
+            if ((total += size) > limit)
                 return tooLarge();
-            bytes.append(chunk.constData(), size);
+            if (!isBinary)
+                bytes.append(chunk.constData(), size);
+            if (total == size && m_kind != FileKind::Certificate)
+                isBinary = bytes.contains(QByteArray(8, '\0'));
             if (size == 0 || (m_kind == FileKind::Password && bytes.contains('\n')))
                 return bytes;
         }
