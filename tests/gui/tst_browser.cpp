@@ -643,9 +643,9 @@ void TestBrowser::saysThatItIsFiltering()
     };
     panel->setFilter(*InstanceFilter::parse(u"/absent/"_s));
     QVERIFY(says("filtering"_L1));
-    QVERIFY(settles() && says("Nothing matches"_L1));
+    QVERIFY(settles() && !says("filtering"_L1));
     panel->setFilter(*InstanceFilter::parse(u"/absent|s1/"_s));
-    QVERIFY(says("filtering"_L1) && !says("Nothing matches"_L1));
+    QVERIFY(says("to cancel"_L1)); // instead of the former filter's empty result
     QVERIFY(settles() && !says("filtering"_L1));
 }
 

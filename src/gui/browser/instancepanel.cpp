@@ -277,14 +277,14 @@ void InstancePanel::summarize()
     } else if (!showsInstances() && mode() == Mode::Services
                && (hasRows || std::ranges::any_of(m_model.services(), hasNoRows))) {
         m_stack->setCurrentWidget(m_overview);
+    } else if (m_model.arrangement().isFiltering()) {
+        m_nothingMatches->setText(tr("Filtering…"), tr("Press Escape in the filter to cancel."));
+        m_stack->setCurrentWidget(m_nothingMatches);
     } else if (m_session.update()->rows.isEmpty()) {
         tellEmpty();
         m_stack->setCurrentWidget(m_nothingJoined);
     } else if (!m_filterFault.isEmpty()) {
         m_nothingMatches->setText(tr("Invalid filter"), m_filterFault);
-        m_stack->setCurrentWidget(m_nothingMatches);
-    } else if (m_model.arrangement().isFiltering()) {
-        m_nothingMatches->setText(tr("Filtering…"), tr("Press Escape in the filter to cancel."));
         m_stack->setCurrentWidget(m_nothingMatches);
     } else if (counts.rows() > 0) {
         QString hint = tr("The filter hides %1.").arg(instancesText(counts.rows()));
