@@ -47,9 +47,12 @@ ChildProcess::ChildProcess(const QStringList &command, QObject *parent)
         m_group = processId();
         if (isatty(STDIN_FILENO))
             m_terminalTimer.start(100ms);
+        if (getpid() == 1) // as in a container
+            m_orphanTimer.start(500ms);
     });
     connect(this, &QProcess::finished, this, &ChildProcess::ended);
     connect(&m_terminalTimer, &QTimer::timeout, this, &ChildProcess::shareTerminal);
+    connect(&m_orphanTimer, &QTimer::timeout, this, &ChildProcess::reapOrphans);
 }
 
 void ChildProcess::killGroup()
@@ -87,6 +90,18 @@ void ChildProcess::shareTerminal()
         giveTerminalTo(pid_t(m_group));
         ::kill(-pid_t(m_group), SIGCONT);
     }
+}
+
+/// Process 1 inherits all orphans, which stay zombies until it waits for them.
+void ChildProcess::reapOrphans() const
+{
+#ifdef Q_OS_LINUX
+    // Qt waits for the command, and for ssh, which is the child of another thread.
+    siginfo_t child{};
+    while (waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT | __WNOTHREAD) == 0
+           && child.si_pid != 0 && child.si_pid != m_group)
+        waitpid(std::exchange(child.si_pid, 0), nullptr, 0);
+#endif
 }
 
 void ChildProcess::ended()

@@ -29,10 +29,12 @@ public:
 
 private:
     void shareTerminal();
+    void reapOrphans() const;
     void ended();
 
     qint64 m_group = 0; ///< the command's process group: its first processId()
     QTimer m_terminalTimer;
+    QTimer m_orphanTimer;
 };
 
 } // namespace EtcdRegistry::Cli

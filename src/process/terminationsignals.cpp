@@ -2,8 +2,11 @@
 #include "process/terminationsignals.h"
 
 #include <QSocketNotifier>
+#include <QTimer>
 
+#include <atomic>
 #include <csignal>
+#include <ctime>
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -12,20 +15,42 @@ namespace {
 
 constexpr int caught[] = {SIGINT, SIGTERM, SIGHUP};
 
+constexpr int repeatWindowMs = 250;
+
 int pipeEnds[2];
+std::atomic<bool> endsAtSecond = false;
+std::atomic<qint64> lastAtMs = 0; ///< 0: no signal yet
+std::atomic<int> lastSignal = 0;
+std::atomic<pid_t> lastSender = 0;
 
 /// Does only what is safe in a signal handler; the event loop reads the pipe and does the rest.
-extern "C" void tellPipe(int received)
+extern "C" void tellPipe(int received, siginfo_t *info, void *)
 {
+    timespec now{};
+    clock_gettime(CLOCK_MONOTONIC, &now);
+    const qint64 nowMs = qint64(now.tv_sec) * 1000 + now.tv_nsec / 1'000'000;
+    if (info->si_code == SI_USER && received == lastSignal && info->si_pid == lastSender
+        && nowMs - lastAtMs < repeatWindowMs)
+        return;
+    lastSignal = received;
+    lastSender = info->si_pid;
+    if (lastAtMs.exchange(nowMs) != 0 && endsAtSecond) {
+        std::signal(received, SIG_DFL);
+        std::raise(received);
+        return;
+    }
     const char number = char(received);
     [[maybe_unused]] const auto written = write(pipeEnds[1], &number, 1);
 }
 
-extern "C" void tellPipeOnce(int received)
+/// Ignored signals stay ignored.
+void handleWith(const struct sigaction &action)
 {
-    for (const int signal : caught)
-        std::signal(signal, SIG_DFL);
-    tellPipe(received);
+    for (const int signal : caught) {
+        struct sigaction former = {};
+        if (sigaction(signal, nullptr, &former) == 0 && former.sa_handler != SIG_IGN)
+            sigaction(signal, &action, nullptr);
+    }
 }
 
 } // namespace
@@ -39,14 +64,19 @@ TerminationSignals::TerminationSignals(QObject *parent, Tell tell)
         fcntl(end, F_SETFD, FD_CLOEXEC); // processes that we start must not inherit them
     auto *notifier = new QSocketNotifier(pipeEnds[0], QSocketNotifier::Read, this);
     connect(notifier, &QSocketNotifier::activated, this, [this] {
-        if (char number = 0; read(pipeEnds[0], &number, 1) == 1)
-            Q_EMIT received(number);
+        char number = 0;
+        if (read(pipeEnds[0], &number, 1) != 1)
+            return;
+        if (endsAtSecond)
+            QTimer::singleShot(repeatWindowMs, this, [] { handleWith({}); });
+        Q_EMIT received(number);
     });
-    const auto handler = tell == Tell::All ? tellPipe : tellPipeOnce;
-    for (const int signal : caught) {
-        if (std::signal(signal, handler) == SIG_IGN)
-            std::signal(signal, SIG_IGN);
-    }
+    endsAtSecond = tell == Tell::First;
+    struct sigaction action = {};
+    action.sa_sigaction = tellPipe;
+    action.sa_flags = SA_SIGINFO | SA_RESTART;
+    sigfillset(&action.sa_mask);
+    handleWith(action);
 }
 
 } // namespace EtcdRegistry

@@ -7,7 +7,8 @@ namespace EtcdRegistry {
 
 /// Turns SIGINT, SIGTERM and SIGHUP into a Qt signal. With Tell::First only the first one is told,
 /// and any further one ends the process at once. A signal that is ignored already (nohup) stays
-/// ignored. There can be only one such object in a process.
+/// ignored. A signal that a process sends twice in a moment, as timeout(1) does, counts once. There
+/// can be only one such object in a process.
 class TerminationSignals : public QObject
 {
     Q_OBJECT
