@@ -7,6 +7,7 @@
 #include "layout/layouts.h"
 
 #include <QCoreApplication>
+#include <QHostAddress>
 
 #include <algorithm>
 
@@ -116,15 +117,21 @@ QString drainReason(const Instance &instance)
 QStringList joinWarnings(const Service &service, const ConnectionString &connection)
 {
     const ConnectionString own = connectionFor(service, connection);
-    const LayoutDescription *about = descriptionOf(own);
-    if (!about)
-        return {};
     const Result<Layout::Record> record = layoutOf(own).encode(service);
     if (!record)
         return {};
     const Instance instance = layoutOf(own).decode({.key = record->key, .value = record->value},
                                                    own.api.value_or(Api::V3), {});
-    QStringList warnings = EntryReader(*about, instance).reasons(about->warnings);
+    QStringList warnings;
+    const QHostAddress host(instance.hostname);
+    if (host == QHostAddress::AnyIPv4 || host == QHostAddress::AnyIPv6)
+        warnings += SemanticsText::tr("%1 is an address to listen on: no client can connect to it. "
+                                      "Register an address of this machine instead.")
+                        .arg(instance.hostname);
+    const LayoutDescription *about = descriptionOf(own);
+    if (!about)
+        return warnings;
+    warnings += EntryReader(*about, instance).reasons(about->warnings);
     if (instance.isDrained)
         warnings += SemanticsText::tr("The instance will receive no traffic: %1.")
                         .arg(drainReason(instance));
