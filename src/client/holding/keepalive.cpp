@@ -16,6 +16,9 @@ using State = Registration::State;
 constexpr std::chrono::milliseconds shortestInterval = 10ms;
 constexpr auto reviewInterval = 500ms;
 constexpr auto slept = 3s; ///< a review that is so late shows that the machine was asleep
+/// For each write by a user other than root, etcd checks the permission on every key of the lease,
+/// and applies nothing else meanwhile. A thousand keys on one lease stall the whole cluster.
+constexpr qsizetype maxKeysPerAuthenticatedLease = 50;
 
 KeepAlive::KeepAlive(Connection &connection, HeldTable &table)
     : m_connection(connection)
@@ -59,13 +62,17 @@ std::shared_ptr<Heartbeat> KeepAlive::heartbeatFor(const Service &service)
 {
     if (m_connection.cluster().api == Api::V2 || service.ownLease)
         return newHeartbeat(service);
-    std::weak_ptr<Heartbeat> &shared =
-        m_shared[{service.nameSpace, service.ttl, service.heartbeat, service.whenTaken}];
-    std::shared_ptr<Heartbeat> heartbeat = shared.lock();
-    if (!heartbeat) {
-        heartbeat = newHeartbeat(service);
-        shared = heartbeat;
+    const bool isAuthenticated =
+        !m_connection.text().user.isEmpty() || m_connection.transport().route().hasCertificate();
+    const Sharers sharers{service.nameSpace, service.ttl, service.heartbeat, service.whenTaken};
+    std::erase_if(m_shared, [](const auto &shared) { return shared.second.expired(); });
+    for (auto [shared, end] = m_shared.equal_range(sharers); shared != end; ++shared) {
+        std::shared_ptr<Heartbeat> heartbeat = shared->second.lock();
+        if (!isAuthenticated || heartbeat->keys().size() < maxKeysPerAuthenticatedLease)
+            return heartbeat;
     }
+    std::shared_ptr<Heartbeat> heartbeat = newHeartbeat(service);
+    m_shared.emplace(sharers, heartbeat);
     return heartbeat;
 }
 

@@ -62,7 +62,7 @@ private:
     /// What the services that share a heartbeat have in common.
     using Sharers = std::tuple<QString, std::chrono::milliseconds, std::chrono::milliseconds,
                                Service::WhenTaken>;
-    std::map<Sharers, std::weak_ptr<Heartbeat>> m_shared;
+    std::multimap<Sharers, std::weak_ptr<Heartbeat>> m_shared;
     QList<qint64> m_beaten; ///< registrations with beats that changed() has yet to tell
     QTimer m_reviewTimer;
     Heartbeat::Clock::time_point m_reviewed;
