@@ -27,10 +27,13 @@ etcd_registry_library(client
         base/userfile.cpp base/userfile.h
         base/waiters.h
         base/workers.h
+        http/addresses.cpp http/addresses.h
         http/answerjudge.cpp http/answerjudge.h
         http/attempt.cpp http/attempt.h
         http/channels.cpp http/channels.h
         http/crypto.cpp http/crypto.h
+        http/dialedsocket.h
+        http/dialer.cpp http/dialer.h
         http/endpointpool.cpp http/endpointpool.h
         http/exchange.h
         http/failures.cpp http/failures.h
@@ -38,16 +41,19 @@ etcd_registry_library(client
         http/grpcnodes.h
         http/hedging.cpp http/hedging.h
         http/http.h
+        http/http1exchange.cpp http/http1exchange.h
+        http/http1response.cpp http/http1response.h
         http/identitycheck.cpp http/identitycheck.h
+        http/idlesockets.cpp http/idlesockets.h
         http/linesplitter.cpp http/linesplitter.h
         http/nodepings.cpp http/nodepings.h
         http/operation.h
         http/pem.cpp http/pem.h
         http/pipeline.cpp http/pipeline.h
-        http/replyexchange.cpp http/replyexchange.h
         http/route.cpp http/route.h
         http/sshtunnel.cpp http/sshtunnel.h
         http/stream.cpp http/stream.h
+        http/timeouts.cpp http/timeouts.h
         http/tlsfiles.cpp http/tlsfiles.h
         http/transport.cpp http/transport.h
         etcd/answer.cpp etcd/answer.h
@@ -108,12 +114,14 @@ etcd_registry_library(client
         cluster/foundregistry.cpp cluster/foundregistry.h
         cluster/keyscope.cpp cluster/keyscope.h
         cluster/keysurvey.cpp cluster/keysurvey.h
+        cluster/memberrows.cpp cluster/memberrows.h
         cluster/members.cpp cluster/members.h
         cluster/node.cpp cluster/node.h
         cluster/nodeanswers.cpp cluster/nodeanswers.h
         cluster/nodelimits.cpp cluster/nodelimits.h
         cluster/nodeprobe.cpp cluster/nodeprobe.h
         cluster/nodes.cpp cluster/nodes.h
+        cluster/portchoice.cpp cluster/portchoice.h
         cluster/sharedconnection.cpp cluster/sharedconnection.h
         cluster/statusqueries.cpp cluster/statusqueries.h
         holding/heartbeat.cpp holding/heartbeat.h

@@ -95,12 +95,13 @@ void Registry::Private::forwardSignals()
     const Transport *transport = &connection.transport();
     connect(transport, &Transport::clusterReplaced, &holding, &Holding::beatNow);
     connect(transport, &Transport::clusterReplaced, q, &Registry::clusterReplaced);
-    connect(transport, &Transport::failedOver, q, [this](const QUrl &endpoint, const Error &error) {
-        if (error.code == Error::Code::OtherCluster && !strangers.contains(endpoint)) {
-            strangers.insert(endpoint);
-            Q_EMIT q->strangerFound(error);
-        }
-    });
+    connect(transport, &Transport::strangerFound, q,
+            [this](const QUrl &endpoint, const Error &error) {
+                if (!strangers.contains(endpoint)) {
+                    strangers.insert(endpoint);
+                    Q_EMIT q->strangerFound(error);
+                }
+            });
 }
 
 Registry::~Registry() = default;

@@ -9,8 +9,6 @@
 
 #include <QHostInfo>
 #include <QLocale>
-#include <QTcpSocket>
-#include <QTimer>
 
 #include <algorithm>
 
@@ -150,6 +148,8 @@ void ConnectionTest::fail(const Error &error)
 void ConnectionTest::lookUp()
 {
     const QString host = m_endpoint.host();
+    if (isUnixSocket(m_endpoint))
+        return pass(tr("not needed for a Unix socket"));
     if (m_connection.transport().route().proxyTo(m_endpoint).type() != QNetworkProxy::DefaultProxy)
         return pass(tr("resolved by the proxy"));
     QHostInfo::lookupHost(host, this, [this, host](const QHostInfo &found) {
@@ -168,24 +168,13 @@ void ConnectionTest::lookUp()
 /// Connects to the first host, whether or not others could be reached: the user is to hear of it.
 void ConnectionTest::reachPort()
 {
-    Route &route = m_connection.transport().route();
-    QUrl plain = m_endpoint;
-    plain.setScheme(u"http"_s); // certificates are the next step
-    QTcpSocket *socket = route.newSocket(plain, this);
-    const auto end = [this, socket](const QString &fault) {
-        socket->disconnect();
-        socket->deleteLater();
-        if (fault.isEmpty())
-            return pass({});
-        fail(
-            {.code = Error::Code::Unreachable, .endpoint = m_endpoint.toString(), .detail = fault});
-    };
-    connect(socket, &QTcpSocket::connected, this, [end] { end({}); });
-    connect(
-        socket, &QTcpSocket::errorOccurred, this, [end, socket] { end(socket->errorString()); },
-        Qt::QueuedConnection);
-    QTimer::singleShot(m_connection.text().deadline, socket, [end] { end(tr("timed out")); });
-    route.connect(*socket, plain);
+    Transport &transport = m_connection.transport();
+    if (!transport.pool().order().contains(m_endpoint)) // it was written without a port
+        m_endpoint.setPort(ConnectionString::standardPort);
+    transport.route().tryToConnect(m_endpoint, transport.deadline(), this)
+        | then(this, [this](const Result<void> &connected) {
+              connected ? pass({}) : fail(connected.error());
+          });
 }
 
 /// Asks for what needs no login. Anything but a fault of certificates is for the next step.
@@ -247,6 +236,8 @@ void ConnectionTest::reportRegistries(const Result<Listing> &own, const QList<Fo
 void ConnectionTest::checkNodes()
 {
     QList<QUrl> endpoints = m_connection.text().endpoints;
+    // The pool has the ports that were chosen for these.
+    endpoints.removeIf([this](const QUrl &each) { return m_connection.text().lacksPort(each); });
     for (const auto known = m_connection.transport().pool().order(); const QUrl &each : known) {
         if (!endpoints.contains(each))
             endpoints.append(each);
@@ -268,7 +259,7 @@ void ConnectionTest::checkNodes()
 void ConnectionTest::tryToWatch()
 {
     m_watch = m_connection.store().watch(m_connection.transport().lastAnswered(), m_prefix, 0);
-    take(opened(*m_watch, m_connection.text().deadline));
+    take(opened(*m_watch, m_connection.transport().deadline()));
 }
 
 } // namespace EtcdRegistry

@@ -28,10 +28,9 @@ public:
 
     Findings all()
     {
-        const auto isTls = [](const QUrl &endpoint) { return endpoint.scheme() == "https"_L1; };
-        conclude(Check::Reach, reach(m_seen), tr("All nodes are reachable."));
+        conclude(Check::Reach, reach(m_seen), reachVerdict(m_seen));
         conclude(Check::Tls, tls(m_seen),
-                 std::ranges::any_of(m_seen.connection.endpoints, isTls)
+                 std::ranges::any_of(m_seen.connection.endpoints, usesTls)
                      ? tr("The TLS handshake succeeds.")
                      : tr("TLS is not in use."));
         if (m_seen.isReached()) {

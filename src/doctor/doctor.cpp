@@ -123,7 +123,7 @@ void Doctor::take(const Result<Listing> &listing)
         m_seen.registry = listing.error();
         return;
     }
-    tryToWatch();
+    tryToWatch(QDeadlineTimer(m_connection.transport().deadline()));
     lookForTurns(layoutOf(m_seen.connection).ownOf(listing->entries));
     if (listing->entries.isEmpty())
         findOtherNamespaces();
@@ -223,15 +223,20 @@ void Doctor::findDirectoryTtls()
         ask(prefix.left(end + 1), end + 1 == prefix.size());
 }
 
-void Doctor::tryToWatch()
+/// A watch that is only late, as on a busy node, is no sign of a proxy: it is tried again.
+void Doctor::tryToWatch(QDeadlineTimer deadline)
 {
     const QUrl endpoint = m_connection.transport().lastAnswered();
     m_watch = m_connection.store().watch(
         endpoint, layoutOf(m_seen.connection).prefix(m_seen.connection.nameSpace), 0);
     connect(m_watch.get(), &Watch::events, this, qOverload<const QList<Event> &>(&Doctor::take));
-    question(opened(*m_watch, m_seen.connection.deadline), [this](const Result<void> &watched) {
+    const auto limit =
+        std::max(m_connection.transport().deadline(), m_connection.transport().timeout(endpoint));
+    question(opened(*m_watch, limit), [this, deadline](const Result<void> &watched) {
         m_seen.watch = watched;
         m_seen.isWatchSilent = !watched && watched.error().code == Error::Code::Timeout;
+        if (m_seen.isWatchSilent && !deadline.hasExpired())
+            tryToWatch(deadline);
     });
 }
 

@@ -54,7 +54,7 @@ private:
     void findOtherNamespaces();
     void findLeadingSlash();
     void findDirectoryTtls();
-    void tryToWatch();
+    void tryToWatch(QDeadlineTimer deadline);
     void lookForTurns(const QList<Entry> &entries);
     void take(const QList<Event> &events);
 

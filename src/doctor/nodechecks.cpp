@@ -29,13 +29,13 @@ using Code = Error::Code;
 /// True if the node is a host of the connection; others are known from the membership only.
 bool isSeed(const Node &node, const Observations &seen)
 {
-    return seen.connection.endpoints.contains(node.endpoint);
+    return seen.connection.possibleEndpoints().contains(node.endpoint);
 }
 
 /// True if a member of a remote cluster advertises a loopback address, which leads to this machine.
 bool isMisleading(const Node &node, const Observations &seen)
 {
-    const auto isLocal = [](const QUrl &endpoint) { return isLoopback(endpoint.host()); };
+    const auto isLocal = [](const QUrl &endpoint) { return isLoopback(originOf(endpoint).host()); };
     return !isSeed(node, seen) && isLocal(node.endpoint)
            && !std::ranges::all_of(seen.connection.endpoints, isLocal);
 }
@@ -130,8 +130,9 @@ Findings reach(const Observations &seen)
 {
     Findings found;
     for (const Node &node : seen.nodes) {
-        if (node.reachable || node.endpoint.isEmpty() || node.lastError->code == Code::Tls
-            || isMisleading(node, seen) || node.kind == Kind::WantsHttp)
+        if (node.reachable || node.isOutOfReach || node.endpoint.isEmpty()
+            || node.lastError->code == Code::Tls || isMisleading(node, seen)
+            || node.kind == Kind::WantsHttp)
             continue;
         if (const QString advice = adviceOn(node.kind); !advice.isEmpty()) {
             found += Finding{.check = Check::Reach,
@@ -150,10 +151,13 @@ Findings reach(const Observations &seen)
                 NodeChecksText::tr("The node is unreachable: %1.").arg(node.lastError->reason()),
             .where = node.endpoint.toString(),
             .advice =
-                seed ? NodeChecksText::tr(
-                    "Check that etcd is running and that the network allows the connection.")
-                     : NodeChecksText::tr("A member advertises this address. Check that it is "
-                                          "running, and check its --advertise-client-urls.")};
+                seed && node.lastError->code == Code::Timeout
+                    ? NodeChecksText::tr("Check the node and the network. If they are slow, raise "
+                                         "timeout= in the connection string.")
+                : seed ? NodeChecksText::tr(
+                      "Check that etcd is running and that the network allows the connection.")
+                       : NodeChecksText::tr("A member advertises this address. Check that it is "
+                                            "running, and check its --advertise-client-urls.")};
     }
     if (seen.nodes.isEmpty() && seen.opened.error().code != Code::Tls) {
         found += Finding{.check = Check::Reach,
@@ -162,6 +166,16 @@ Findings reach(const Observations &seen)
                          .where = seen.connection.toString()};
     }
     return found;
+}
+
+QString reachVerdict(const Observations &seen)
+{
+    const auto unchecked = std::ranges::count(seen.nodes, true, &Node::isOutOfReach);
+    if (unchecked == 0)
+        return NodeChecksText::tr("All nodes are reachable.");
+    return NodeChecksText::tr("The cluster is reached through a forwarded port or a balancer. "
+                              "Members not reachable from here, and not checked: %1.")
+        .arg(unchecked);
 }
 
 Findings tls(const Observations &seen)
@@ -215,6 +229,8 @@ Findings membership(const Observations &seen)
     };
     for (const Node &node : seen.nodes) {
         const QString endpoint = node.endpoint.toString();
+        if (node.isOutOfReach)
+            continue;
         if (node.endpoint.isEmpty()) {
             add(seen.connection.toString(),
                 NodeChecksText::tr("Member %1 has not started yet.").arg(node.id),
@@ -433,13 +449,15 @@ Findings alarms(const Observations &seen)
 
 Finding silentWatch(const QString &where)
 {
-    return {.check = Check::Watch,
-            .severity = Severity::Error,
-            .what = NodeChecksText::tr("Reads succeed, but watch events do not arrive. A proxy is "
-                                       "probably buffering the responses."),
-            .where = where,
-            .advice = NodeChecksText::tr("Disable response buffering (nginx: proxy_buffering off), "
-                                         "or connect to etcd directly.")};
+    return {
+        .check = Check::Watch,
+        .severity = Severity::Error,
+        .what = NodeChecksText::tr("Reads succeed, but watch events do not arrive. A proxy is "
+                                   "probably buffering the responses."),
+        .where = where,
+        .advice = NodeChecksText::tr(
+            "Disable response buffering (nginx: proxy_buffering off), "
+            "or connect to etcd directly. If there is no proxy, raise timeout= and deadline=.")};
 }
 
 bool reachesOnlyLearners(const Observations &seen)

@@ -9,6 +9,7 @@ namespace EtcdRegistry {
 // anything. Pure functions; any thread.
 
 Findings reach(const Observations &seen);
+QString reachVerdict(const Observations &seen); ///< what holds if reach() finds nothing
 Findings tls(const Observations &seen);
 Findings membership(const Observations &seen);
 Findings versions(const Observations &seen);

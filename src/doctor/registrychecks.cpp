@@ -193,7 +193,7 @@ Findings AddressCheck::run(const InstanceRefs &registry, const ConnectionString 
     using Host = AddressFaults::Host;
     const bool needsUrl = !descriptionOf(connection);
     bool isOneMachine = std::ranges::all_of(
-        connection.endpoints, [](const QUrl &node) { return isLoopback(node.host()); });
+        connection.endpoints, [](const QUrl &node) { return isLoopback(originOf(node).host()); });
     InstanceRefs loopback;
     QMap<Form, InstanceRefs> malformed;
     const auto before = std::exchange(m_cache, {});

@@ -119,7 +119,10 @@ public:
                          "StrictModes no\nPidFile none\nPermitRootLogin yes\n"_s.arg(
                              QString::number(port), path(u"host"_s), path(u"user.pub"_s)));
         write(u"config"_s, u"IdentityFile %1\nIdentitiesOnly yes\nStrictHostKeyChecking no\n"
-                           "UserKnownHostsFile /dev/null\nBatchMode yes\n"_s.arg(path(u"user"_s)));
+                           "UserKnownHostsFile /dev/null\nBatchMode yes\n"
+                           // The user's own forward fails, as its port is taken.
+                           "LocalForward 127.0.0.1:%2 127.0.0.1:%2\n"_s.arg(path(u"user"_s),
+                                                                            QString::number(port)));
         write(u"ssh"_s, u"#!/bin/sh\nexec %1 -F %2 \"$@\"\n"_s.arg(ssh, path(u"config"_s)));
         QFile::setPermissions(path(u"ssh"_s),
                               QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);

@@ -47,6 +47,8 @@ etcd_registry_tests(unit
         testsupport
         tlsfiles
         tokens
+        http1
+        timeouts
         transport
         userfile
         watch

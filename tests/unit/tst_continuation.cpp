@@ -2,10 +2,8 @@
 #include "await.h"
 #include "base/continuation.h"
 #include "base/ready.h"
-#include "http/replyexchange.h"
 #include "testmain.h"
 
-#include <QTcpServer>
 #include <QThread>
 
 #include <optional>
@@ -100,24 +98,6 @@ private Q_SLOTS:
     {
         QCOMPARE(await(whenAll(QList{doubled(ready(4)), ready(1)}, this)), QList({8, 1}));
         QCOMPARE(await(whenAll(QList<QFuture<int>>(), this)), QList<int>());
-    }
-
-    void abandonedRequestMayStillFail()
-    {
-        QTest::failOnWarning(QRegularExpression(u"only be called once"_s));
-        QTcpServer server;
-        QVERIFY(server.listen(QHostAddress::LocalHost));
-        QNetworkAccessManager network;
-        QNetworkReply *reply =
-            network.get(QNetworkRequest(QUrl(u"http://127.0.0.1:%1"_s.arg(server.serverPort()))));
-        ReplyExchange exchange(reply);
-        exchange.abort();
-        QVERIFY(exchange.isFinished());
-        // What Qt's network thread has queued when the node fails at the same moment
-        QVERIFY(QMetaObject::invokeMethod(
-            reply, "httpError",
-            Q_ARG(QNetworkReply::NetworkError, QNetworkReply::RemoteHostClosedError),
-            Q_ARG(QString, QString())));
     }
 
 private:

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "hostile.h"
 #include "http/attempt.h"
-#include "http/replyexchange.h"
+#include "http/http1exchange.h"
+#include "http/route.h"
 #include "testmain.h"
 #include "waiting.h"
 
 #include <QElapsedTimer>
 #include <QFile>
-#include <QNetworkAccessManager>
 
 using namespace EtcdRegistry;
 
@@ -164,12 +164,13 @@ void TestHostile::dripsForEver()
     QFETCH(Answer, answer);
     FakeServer node;
     node.on("/", answer);
-    QNetworkAccessManager network;
+    Route route(*ConnectionString::parse(node.url().toString()));
+    const QByteArray request = http1Request(node.url(), {.path = "/"}, {});
     std::optional<Result<HttpReply>> result;
     QElapsedTimer timer;
     timer.start();
     auto *attempt = new Attempt(
-        [&] { return std::make_unique<ReplyExchange>(network.get(QNetworkRequest(node.url()))); },
+        [&] { return std::make_unique<Http1Exchange>(node.url(), request, route, nullptr); },
         node.url(), 100ms, [&](Result<HttpReply> reply) { result = std::move(reply); }, this);
     attempt->beLarge(QDeadlineTimer(500), QDeadlineTimer(QDeadlineTimer::Forever),
                      [](const auto &tell) { tell(true); });

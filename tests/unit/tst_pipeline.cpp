@@ -63,7 +63,7 @@ static ConnectionString nodes(std::initializer_list<const FakeServer *> servers)
 
 static bool isPipelined(const FakeServer::Request &request)
 {
-    return !request.headers.contains("connection"); // Qt asks for what HTTP/1.1 does anyway
+    return !request.headers.contains("connection"); // which only single requests have
 }
 
 /// Until a frequent request goes through the pipeline; false: it never did.

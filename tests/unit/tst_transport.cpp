@@ -4,7 +4,6 @@
 #include "etcd/etcderror.h"
 #include "fakeserver.h"
 #include "http/attempt.h"
-#include "http/replyexchange.h"
 #include "http/stream.h"
 #include "http/transport.h"
 #include "testclock.h"
@@ -53,7 +52,7 @@ private Q_SLOTS:
     void hedgesWhatHasToEnd();
     void hedgesALargeAnswerOfASilentNode();
     void dropsTheSlowerAnswer();
-    void abortsNothingThatHasFailed();
+    void reusesConnectionsUntilOneFails();
     void pingsWhoeverDoesNotAnswer();
     void saysWhenAWriteMayComeLater();
     void doesNotFollowRedirects();
@@ -81,24 +80,6 @@ private:
             hosts.append(server->url().authority());
         return *ConnectionString::parse(hosts.join(','_L1) + "/?"_L1 + options);
     }
-};
-
-/// One whose error is known, and whose end is still in the queue: a real one is so for one turn.
-class FailedReply : public QNetworkReply
-{
-    Q_OBJECT
-public:
-    explicit FailedReply(int &aborted)
-        : m_aborted(aborted)
-    {
-        setError(ServiceUnavailableError, u"Service Unavailable"_s);
-    }
-    void abort() override { ++m_aborted; }
-
-private:
-    qint64 readData(char *, qint64) override { return -1; }
-
-    int &m_aborted;
 };
 
 constexpr char path[] = "/v2/keys/a";
@@ -493,18 +474,16 @@ void TestTransport::dropsTheSlowerAnswer()
     QVERIFY(transport.pool().order().first() == one.url());
 }
 
-/// Qt would write of an "internal problem" to standard error, among what our tools say.
-void TestTransport::abortsNothingThatHasFailed()
+void TestTransport::reusesConnectionsUntilOneFails()
 {
-    int aborted = 0;
-    bool done = false;
-    const auto send = [&] { return std::make_unique<ReplyExchange>(new FailedReply(aborted)); };
-    QPointer timedOut = new Attempt(
-        send, QUrl(u"http://127.0.0.1:1"_s), 1ms, [&](const auto &) { done = true; }, this);
-    QTRY_VERIFY(done && !timedOut);
-    delete new Attempt(
-        send, QUrl(u"http://127.0.0.1:1"_s), 1s, [](const auto &) {}, this);
-    QCOMPARE(aborted, 0);
+    FakeServer balancer;
+    for (const int status : {200, 200, 503, 200})
+        balancer.on(path, FakeServer::reply(status, "{}"));
+    Transport transport(nodes({&balancer}, u"timeout=60000"_s));
+    QVERIFY(await(transport.send({.path = path})) && await(transport.send({.path = path})));
+    QCOMPARE(balancer.connectionsAccepted(), 1);
+    QVERIFY(await(transport.send({.path = path})));
+    QCOMPARE(balancer.connectionsAccepted(), 2);
 }
 
 void TestTransport::pingsWhoeverDoesNotAnswer()

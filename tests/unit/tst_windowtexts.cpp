@@ -190,7 +190,7 @@ void TestWindowTexts::tellsWhoIsAway()
     QVERIFY(isNoneThere(allAway));
     QCOMPARE(
         troubleText(status, allAway),
-        u"No node is reachable. Can't connect to a:2379, b:2379 (refused). Check the address and port, and that etcd is running. Timed out waiting for c:2379. Check the node and the network, and try again. Showing data from 12:00:00."_s);
+        u"No node is reachable. Can't connect to a:2379, b:2379 (refused). Check the address and port, and that etcd is running. Timed out waiting for c:2379. Check the node and the network. If they are slow, raise timeout= and deadline= in the connection string. Showing data from 12:00:00."_s);
     QVERIFY(!isNoneThere({node(u"a"_s, false), node(u"b"_s, true)}));
     Node stranger = node(u"b"_s, true);
     stranger.lastError->code = Error::Code::OtherCluster;

@@ -38,10 +38,10 @@ QString status(const Node &node, const QList<Node> &all)
     return told.isEmpty() ? u"ok"_s : told.join("; "_L1);
 }
 
-/// True if the node answers, but does not tell whether there is a leader.
+/// True if the node is not known to be down, and nothing shows whether it leads.
 bool isRoleUnseen(const Node &node)
 {
-    return node.reachable && !node.hasLeader;
+    return node.isOutOfReach ? node.leaderId.isEmpty() : node.reachable && !node.hasLeader;
 }
 
 QString role(const Node &node)

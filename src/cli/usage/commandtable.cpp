@@ -331,7 +331,7 @@ QList<Definition> connectionOptionTable()
 
 QString connectionDescription()
 {
-    return CommandTable::tr("The default port is 4001; etcd usually listens on 2379. To discover "
+    return CommandTable::tr("A host without a port tries 4001, then 2379. To discover "
                             "the hosts, use srv://DOMAIN or discovery+https://HOST/TOKEN.");
 }
 

@@ -51,7 +51,7 @@ public:
     {
         if (!readFlag(u"refresh"_s, m_options.take(u"refresh"_s), m_result.refresh)
             || !readReadOnly() || !readApi() || !readWire() || !readTimes() || !readTls()
-            || !readProxy() || !readTunnel())
+            || !readProxy() || !readTunnel() || !readPath() || !readSocketOptions())
             return false;
         const auto cache = m_options.take(u"cache"_s);
         bool isNumber = false;
@@ -85,8 +85,7 @@ private:
             uR"(^\W*(tls|ssl)?[-_]?(ca|cert|ca[-_]?cert)([-_]?file)?\s*$)"_s,
             QRegularExpression::CaseInsensitiveOption);
         for (auto option = m_unknown.cbegin(); option != m_unknown.cend(); ++option) {
-            const bool isEncrypted =
-                m_result.requiresTls() || m_result.endpoints.value(0).scheme() == "https"_L1;
+            const bool isEncrypted = m_result.requiresTls() || usesTls(m_result.endpoints.value(0));
             if (!isEncrypted && option.key().contains(certificate))
                 return fail(
                     tr("Unknown option %1: use ca, cert and key for TLS.").arg(option.key()));
@@ -166,6 +165,8 @@ private:
         else
             m_result.deadline = std::max(m_result.timeout, m_result.deadline);
 
+        m_result.hasTimeout = hasTimeout || m_result.timeout != ConnectionString().timeout;
+        m_result.hasDeadline = hasDeadline || m_result.deadline != ConnectionString().deadline;
         const auto longest = m_result.ttl / 2;
         if (hasHeartbeat && m_result.heartbeat > longest)
             m_result.warnings += tr("The heartbeat interval is reduced to half the ttl, %1 s.")
@@ -234,6 +235,39 @@ private:
                    tr("The tunnel must be an ssh destination, such as %1.").arg(u"ops@bastion"_s));
     }
 
+    /// Reads an option whose value is segments between slashes.
+    bool readSegments(const QString &name, const QString &value, QString &joined)
+    {
+        const QStringList segments = value.split(u'/', Qt::SkipEmptyParts);
+        joined = segments.join(u'/');
+        return (!segments.contains("."_L1) && !segments.contains(".."_L1))
+               || fail(tr("A segment of the option %1 can't be \".\" or \"..\".").arg(name));
+    }
+
+    bool readPath()
+    {
+        if (!readSegments(u"path"_s, m_options.take(u"path"_s), m_result.path))
+            return false;
+        if (m_result.path.isEmpty())
+            return true;
+        m_result.path.prepend(u'/');
+        return m_result.discovery.isEmpty()
+               || fail(tr("The option path needs the host of a reverse proxy, not discovery."));
+    }
+
+    bool readSocketOptions()
+    {
+        const QString nameSpace = m_options.take(u"namespace"_s);
+        if (!isUnixSocket(m_result.endpoints.value(0))) {
+            return nameSpace.isEmpty()
+                   || fail(tr("The option namespace is for Unix sockets. Write the namespace "
+                              "after the hosts: host:2379/shop."));
+        }
+        if (!m_result.proxy.isEmpty() || !m_result.tunnel.isEmpty())
+            return fail(tr("A Unix socket can't be reached through a proxy or a tunnel."));
+        return readSegments(u"namespace"_s, nameSpace, m_result.nameSpace);
+    }
+
     const bool m_mayHaveTls;
     ConnectionString &m_result;
     QMap<QString, QString> m_options; ///< those that have not been read yet
@@ -269,10 +303,14 @@ QList<ConnectionOption> connectionOptions()
         {u"proxy"_s, u"URL"_s,
          OptionsReader::tr("http://HOST:PORT, socks5://HOST:PORT, system or none (default).")},
         {u"tunnel"_s, u"[USER@]HOST[:PORT]"_s, OptionsReader::tr("Connect through this ssh host.")},
+        {u"path"_s, u"PREFIX"_s, OptionsReader::tr("URL path of etcd behind a reverse proxy.")},
+        {u"namespace"_s, u"NAME"_s,
+         OptionsReader::tr("Namespace, after the path of a Unix socket.")},
         {u"timeout"_s, u"MS"_s,
-         OptionsReader::tr("Time limit for one attempt on one node (default: 1000).")},
+         OptionsReader::tr("Time limit for one attempt on one node (default: 1000, adaptive).")},
         {u"deadline"_s, u"MS"_s,
-         OptionsReader::tr("Time limit for an operation, including retries (default: 5000).")},
+         OptionsReader::tr(
+             "Time limit for an operation, including retries (default: 5000, adaptive).")},
         {u"ttl"_s, u"SECONDS"_s, OptionsReader::tr("TTL of new registrations (default: 10).")},
         {u"heartbeat"_s, u"SECONDS"_s,
          OptionsReader::tr("Heartbeat interval (default and maximum: half the TTL).")},
@@ -321,15 +359,18 @@ QString optionsOf(const ConnectionString &connection)
           std::pair(u"key"_s, connection.keyFile),
           std::pair(u"servername"_s, connection.serverName),
           std::pair(u"pin"_s, QString::fromLatin1(connection.pin.toHex())),
-          std::pair(u"proxy"_s, connection.proxy), std::pair(u"tunnel"_s, connection.tunnel)}) {
+          std::pair(u"proxy"_s, connection.proxy), std::pair(u"tunnel"_s, connection.tunnel),
+          std::pair(u"path"_s, connection.path)}) {
         if (!option.isEmpty())
             add(name, option);
     }
+    if (isUnixSocket(connection.endpoints.value(0)) && !connection.nameSpace.isEmpty())
+        add(u"namespace"_s, connection.nameSpace);
     if (connection.readOnly)
         add(u"readonly"_s, u"true"_s);
-    if (connection.timeout != defaults.timeout)
+    if (connection.hasTimeout || connection.timeout != defaults.timeout)
         add(u"timeout"_s, QString::number(connection.timeout.count()));
-    if (connection.deadline != defaults.deadline)
+    if (connection.hasDeadline || connection.deadline != defaults.deadline)
         add(u"deadline"_s, QString::number(connection.deadline.count()));
     if (connection.ttl != defaults.ttl || connection.hasOwnTtl)
         add(u"ttl"_s, seconds(connection.ttl));

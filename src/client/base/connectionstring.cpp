@@ -17,8 +17,6 @@ using namespace Qt::StringLiterals;
 namespace EtcdRegistry {
 namespace {
 
-constexpr int defaultPort = 4001;
-
 /// True if the user probably meant a host.
 bool looksLikeHost(const QString &segment)
 {
@@ -47,10 +45,14 @@ public:
     Result<ConnectionString> parse(const QString &text, const QStringList &warnings)
     {
         m_result.warnings = warnings;
-        if (split(text.trimmed()) && (m_isDiscovery ? readDiscovery() : readHosts())
+        if (split(text.trimmed())
+            && (m_isDiscovery                    ? readDiscovery()
+                : m_scheme.startsWith("unix"_L1) ? readSockets()
+                                                 : readHosts())
             && readNameSpace()) {
             // A discovery service may name https nodes even if its own URL is http.
-            const bool mayHaveTls = m_scheme == "https"_L1 || m_isDiscovery;
+            const bool mayHaveTls =
+                m_scheme == "https"_L1 || m_scheme == "unixs"_L1 || m_isDiscovery;
             m_error = readOptions(m_query, mayHaveTls, m_result);
             const QString hosts = m_hosts.section(u'@', -1).section(u'/', 0, 0);
             if (hidesReadOnly(hosts) || hidesReadOnly(m_result.nameSpace)
@@ -91,8 +93,9 @@ private:
         m_isDiscovery = isDns || m_scheme.startsWith("discovery+"_L1);
         if (m_isDiscovery && !isDns)
             m_scheme.remove(0, "discovery+"_L1.size());
-        if (m_scheme != "http"_L1 && m_scheme != "https"_L1 && !isDns)
-            return fail(tr("Unknown protocol %1: use http or https.").arg(m_scheme));
+        const bool isSocket = !m_isDiscovery && (m_scheme == "unix"_L1 || m_scheme == "unixs"_L1);
+        if (m_scheme != "http"_L1 && m_scheme != "https"_L1 && !isDns && !isSocket)
+            return fail(tr("Unknown protocol %1: use http, https, unix or unixs.").arg(m_scheme));
 
         m_query = rest.section(u'?', 1);
         // Who names a certificate and no protocol means the one that has certificates, as for
@@ -168,6 +171,29 @@ private:
                 && path + 1 < m_hosts.size() && !m_result.discovery.hasFragment())
                || fail(tr("A discovery address must be a single URL with a token, such as %1.")
                            .arg(u"https://discovery.etcd.io/3e86b59982e49066c5d813af1c2e2579"_s));
+    }
+
+    /// Reads `user@/run/a.sock,unix:///run/b.sock`. As for etcd, a path may be relative.
+    bool readSockets()
+    {
+        if (m_hosts.section(u'/', 0, 0).contains(u'@') && !readUser(m_hosts))
+            return false;
+        if (m_hosts.contains(u'@'))
+            return fail(badLogin());
+        for (const QString &each : m_hosts.split(u',')) {
+            QString path = each.trimmed();
+            if (path.startsWith(m_scheme + "://"_L1, Qt::CaseInsensitive))
+                path.remove(0, m_scheme.size() + 3);
+            QUrl endpoint;
+            endpoint.setScheme(m_scheme);
+            endpoint.setPath(Percent::decoded(path));
+            if (path.isEmpty() || path.contains("://"_L1) || !endpoint.isValid())
+                return fail(tr("%1:// must be followed by the path of a socket, such as %2.")
+                                .arg(m_scheme, u"/run/etcd.sock"_s));
+            if (!m_result.endpoints.contains(endpoint))
+                m_result.endpoints.append(endpoint);
+        }
+        return true;
     }
 
     /// Reads `host1,host2/namespace`. As with etcdctl, each host may have the protocol and the user
@@ -249,7 +275,10 @@ private:
             fail(tr("%1 is not a valid host name or IP address.").arg(host));
             return {};
         }
-        endpoint.setPort(match.hasCaptured(2) ? match.captured(2).toUShort() : defaultPort);
+        endpoint.setPort(match.hasCaptured(2) ? match.captured(2).toUShort()
+                                              : ConnectionString::legacyPort);
+        if (!match.hasCaptured(2) && !m_result.endpoints.contains(endpoint))
+            m_result.portlessHosts.append(endpoint.host());
         if (endpoint.port() == 0) {
             fail(tr("The port of %1 must be a number from 1 to 65535.").arg(host));
             return {};
@@ -320,6 +349,23 @@ bool isPkcs12(const QString &file)
            || file.endsWith(".pfx"_L1, Qt::CaseInsensitive);
 }
 
+bool isUnixSocket(const QUrl &endpoint)
+{
+    return endpoint.scheme().startsWith("unix"_L1);
+}
+
+bool usesTls(const QUrl &endpoint)
+{
+    return endpoint.scheme() == "https"_L1 || endpoint.scheme() == "unixs"_L1;
+}
+
+QUrl originOf(const QUrl &endpoint)
+{
+    if (!isUnixSocket(endpoint))
+        return endpoint;
+    return QUrl(usesTls(endpoint) ? u"https://localhost"_s : u"http://localhost"_s);
+}
+
 Result<ConnectionString> ConnectionString::parse(const QString &text)
 {
     const Result<UnwrappedConnection> unwrapped = unwrapConnection(text);
@@ -330,7 +376,24 @@ Result<ConnectionString> ConnectionString::parse(const QString &text)
 
 bool ConnectionString::isPlain() const
 {
-    return discovery.isEmpty() && endpoints.value(0).scheme() == "http"_L1;
+    return discovery.isEmpty() && originOf(endpoints.value(0)).scheme() == "http"_L1;
+}
+
+bool ConnectionString::lacksPort(const QUrl &endpoint) const
+{
+    return endpoint.port() == legacyPort && portlessHosts.contains(endpoint.host());
+}
+
+QList<QUrl> ConnectionString::possibleEndpoints() const
+{
+    QList<QUrl> all = endpoints;
+    for (QUrl endpoint : endpoints) {
+        if (lacksPort(endpoint)) {
+            endpoint.setPort(standardPort);
+            all.append(endpoint);
+        }
+    }
+    return all;
 }
 
 bool ConnectionString::requiresTls() const
@@ -342,8 +405,12 @@ bool ConnectionString::requiresTls() const
 QString ConnectionString::toString() const
 {
     QStringList hosts;
-    for (const auto &endpoint : endpoints)
-        hosts += endpoint.authority(QUrl::FullyEncoded);
+    for (const auto &endpoint : endpoints) {
+        const QUrl written = lacksPort(endpoint) ? endpoint.adjusted(QUrl::RemovePort) : endpoint;
+        hosts += isUnixSocket(endpoint)
+                     ? Percent::encoded(endpoint.path(), u"?@,").replace("://"_L1, "%3A//"_L1)
+                     : written.authority(QUrl::FullyEncoded);
+    }
     const auto login = user.isEmpty() ? QString() : Percent::encoded(user, u":@/?,") + u'@';
     const auto first = discovery.isValid() ? discovery : endpoints.value(0);
     QString result = first.scheme() + "://"_L1 + login;
@@ -352,7 +419,7 @@ QString ConnectionString::toString() const
                  + discovery.authority(QUrl::FullyEncoded) + discovery.path(QUrl::FullyEncoded);
     else
         result += hosts.join(u',');
-    if (!nameSpace.isEmpty())
+    if (!nameSpace.isEmpty() && !isUnixSocket(first))
         result += u'/' + encodedNameSpace(nameSpace);
     if (const QString options = optionsOf(*this); !options.isEmpty())
         result += u'?' + options;

@@ -17,12 +17,17 @@ namespace EtcdRegistry {
 /// Whether the name is that of a PKCS#12 file, which holds a certificate and its key.
 bool isPkcs12(const QString &file);
 
+bool isUnixSocket(const QUrl &endpoint); ///< unix or unixs; the URL's path is the socket's
+bool usesTls(const QUrl &endpoint);      ///< https or unixs
+/// The scheme and host that HTTP and TLS see: the endpoint itself, or localhost for a Unix socket.
+QUrl originOf(const QUrl &endpoint);
+
 /// How to reach a cluster, as users write it:
 /// `protocol://user:password@host1,host2/namespace?options`. This is the connection string of the
 /// npm package etcd-registry 2.1.1 with some additions. Defaults are in parentheses.
 ///
-///   protocol    http or https (http)
-///   host        name, IPv4 or [IPv6], and :port (4001); blanks after a comma are allowed
+///   protocol    http or https (http); unix or unixs, followed by the path of a socket
+///   host        name, IPv4 or [IPv6], and :port (4001, then 2379); blanks may follow a comma
 ///   namespace   any number of segments, with any number of slashes around them; a segment that
 ///               looks like a host or an option gives a warning, unless it is percent-encoded
 ///   refresh     true/false: follow the cluster's membership
@@ -37,10 +42,12 @@ bool isPkcs12(const QString &file);
 ///   pin         SHA-256 fingerprint of a server certificate that is trusted without an authority
 ///   proxy       http://host:port, socks5://host:port, or system, for every connection (none)
 ///   tunnel      a host that ssh can log in to, [user@]host[:port]: all connections go through it
+///   path        what a reverse proxy expects before etcd's own paths (none)
 ///   readonly    true/false: refuse whatever would change the store; also true without a
 ///               value, misspelt or misplaced
-///   timeout     milliseconds an attempt on one node may take without an answer (1000)
-///   deadline    milliseconds an operation may take with all its attempts (5000)
+///   timeout     milliseconds an attempt on one node may take without an answer (1000, or more
+///               on a slow network)
+///   deadline    milliseconds an operation may take with all its attempts (5000, or more)
 ///   ttl         seconds, also fractions, that a registration lives without a heartbeat (10); at
 ///               least 1
 ///   heartbeat   seconds, also fractions, between a registration's heartbeats (half the TTL)
@@ -89,6 +96,19 @@ struct ConnectionString
     bool isExclusive = false;
     /// Whether `ttl` was chosen, so that no layout's default replaces it even if it is 10 s.
     bool hasOwnTtl = false;
+    /// Whether `timeout` and `deadline` were written out, which makes even the default a fixed
+    /// limit.
+    bool hasTimeout = false;
+    bool hasDeadline = false;
+    QString path{}; ///< such as "/etcd", without a trailing slash; empty: none
+    /// Hosts that were written without a port. Their endpoints have `legacyPort`.
+    QStringList portlessHosts{};
+
+    static constexpr int legacyPort = 4001; ///< the npm package's default
+    static constexpr int standardPort = 2379;
+    bool lacksPort(const QUrl &endpoint) const;
+    /// The endpoints, and those of `portlessHosts` once more with `standardPort`.
+    QList<QUrl> possibleEndpoints() const;
 
     /// Whether all nodes are asked by http, without TLS.
     bool isPlain() const;

@@ -114,12 +114,18 @@ QString Error::message() const
                    ? ErrorText::tr("This connection is read-only: nothing was changed.")
                    : detail;
     case Code::Unreachable:
+        if (detail.startsWith("ssh: "_L1)) {
+            return ErrorText::tr("Can't open the SSH tunnel through %1%2. Check that ssh is "
+                                 "installed and can log in to that host.")
+                .arg(where, because);
+        }
         return ErrorText::tr(
                    "Can't connect to %1%2. Check the address and port, and that etcd is running.")
             .arg(where, because);
     case Code::Timeout:
         return ErrorText::tr(
-                   "Timed out waiting for %1%2. Check the node and the network, and try again.")
+                   "Timed out waiting for %1%2. Check the node and the network. If they are slow, "
+                   "raise timeout= and deadline= in the connection string.")
             .arg(where, because);
     case Code::Unavailable:
         return ErrorText::tr(
@@ -166,10 +172,15 @@ QString Error::message() const
         if (httpStatus == 400 && detail.contains("HTTPS"_L1)) // Go and nginx say so
             return ErrorText::tr("%1 requires https%2. Write https:// before the host.")
                 .arg(where, because);
+        if (httpStatus == 401) {
+            return ErrorText::tr("A proxy or web server at %1 requires authentication%2. Put its "
+                                 "user:password@ before the host, or check them.")
+                .arg(where, because);
+        }
         if (httpStatus >= 300) {
             return ErrorText::tr(
                        "%1 is a web server or a proxy, not etcd%2. Check that the address is a "
-                       "client URL.")
+                       "client URL, or set path= for a reverse proxy.")
                 .arg(where, because);
         }
         return ErrorText::tr(

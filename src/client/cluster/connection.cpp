@@ -14,7 +14,8 @@ static auto accessOf(const ConnectionString &text)
 {
     return std::tie(text.endpoints, text.discovery, text.user, text.wire, text.refresh, text.caFile,
                     text.certFile, text.keyFile, text.serverName, text.pin, text.proxy, text.tunnel,
-                    text.timeout, text.deadline);
+                    text.timeout, text.deadline, text.hasTimeout, text.hasDeadline, text.path,
+                    text.portlessHosts);
 }
 
 static ConnectionString forWholeStore(ConnectionString text, Api api)
@@ -74,8 +75,8 @@ QFuture<Result<Cluster>> Connection::open()
         m_api = opened->api;
         m_store = m_shared->store(m_api);
         if (const Result<void> writable = checkWritable(m_text); m_store && !writable) {
-            m_readOnlyStore =
-                std::make_unique<ReadOnlyStore>(transport(), *m_store, writable.error(), trafficKeysOf(m_text));
+            m_readOnlyStore = std::make_unique<ReadOnlyStore>(
+                transport(), *m_store, writable.error(), trafficKeysOf(m_text));
             m_store = m_readOnlyStore.get();
         }
         return opened;
@@ -86,6 +87,11 @@ QFuture<Result<Cluster>> Connection::open()
 QFuture<Result<void>> Connection::reach()
 {
     return m_shared->reach();
+}
+
+QFuture<Result<void>> Connection::choosePorts()
+{
+    return m_shared->choosePorts();
 }
 
 void Connection::close()

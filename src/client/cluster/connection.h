@@ -41,6 +41,8 @@ public:
     /// The first part of open(): opens the tunnel, and asks for the passphrase of the certificate's
     /// key. Whoever asks nodes before the connection is open needs it.
     QFuture<Result<void>> reach();
+    /// A part of reach(): completes the hosts that have no port. Fails if no host is reachable.
+    QFuture<Result<void>> choosePorts();
 
     /// Cancels what is under way and waits for the store's threads. To be called last. A borrowed
     /// transport stays open.

@@ -5,6 +5,7 @@
 #include "base/ready.h"
 #include "cluster/connection.h"
 #include "cluster/discovery.h"
+#include "cluster/memberrows.h"
 #include "cluster/nodeprobe.h"
 #include "etcd/answer.h"
 #include "etcd/apiv3.h"
@@ -14,9 +15,6 @@
 
 #include <QJsonDocument>
 #include <QVersionNumber>
-
-#include <algorithm>
-#include <tuple>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -293,8 +291,10 @@ QFuture<Node> Members::identify(const Node &node)
                      return node;
                  });
     }
+    if (isUnixSocket(node.endpoint) || !m_connection.text().path.isEmpty())
+        return ready(node); // the probe would look elsewhere
     return probe(node.endpoint, m_transport.route().proxyTo(node.endpoint),
-                 m_connection.text().timeout, this)
+                 m_transport.timeout(node.endpoint), this)
            | then(this, [node = node](const Spoken &spoken) mutable {
                  const bool isTls = node.endpoint.scheme() == "https"_L1;
                  const auto is = [&node](Node::Kind kind, const QString &what) {
@@ -332,7 +332,7 @@ QFuture<Error> Members::explained(const Error &error)
     const QUrl endpoint(error.endpoint.section(", "_L1, 0, 0));
     const bool isOdd = error.code == Code::Protocol || error.code == Code::NotServed
                        || error.code == Code::Unreachable;
-    if (!isOdd || !isKnown(endpoint))
+    if (!isOdd || !isKnown(endpoint) || error.httpStatus == 401)
         return m_transport.later(error);
     return ask(endpoint) | then(this, [error](const Node &node) {
                using Kind = Node::Kind;
@@ -369,63 +369,6 @@ void Members::beForeign(Node &node)
                            .detail = tr("belongs to another cluster")};
 }
 
-/// Adds what the membership says: names, ids and learners, members that have not started, and which
-/// nodes are not members.
-static QList<Node> introduced(QList<Node> nodes, const QList<Member> &members)
-{
-    for (Node &node : nodes) {
-        const auto member = std::ranges::find_if(members, [&](const Member &member) {
-            return node.id.isEmpty() ? member.endpoints.contains(node.endpoint)
-                                     : member.id == node.id;
-        });
-        if (member != members.end()) {
-            node.id = member->id;
-            node.name = member->name;
-            node.learner |= member->learner;
-        } else if (!node.id.isEmpty() && !members.isEmpty()) {
-            Members::beForeign(node);
-        }
-    }
-    for (const Member &member : members) {
-        if (member.endpoints.isEmpty())
-            nodes += Node{.id = member.id,
-                          .name = member.name,
-                          .lastError = Error{.code = Error::Code::Unreachable,
-                                             .detail = Members::tr("has not started yet")}};
-    }
-    std::ranges::sort(nodes, {}, [](const Node &node) {
-        return std::tuple(node.name, node.endpoint.toString());
-    });
-    return nodes;
-}
-
-/// Removes addresses, outside the pool, of members that also answer at another one. Such an address
-/// serves just the same, or gRPC only, as is meant where HTTP has an address of its own.
-static void removeSpare(QList<Node> &nodes, const QList<Member> &members, const QList<QUrl> &pool)
-{
-    const auto memberAt = [&](const Node &node) {
-        const auto member = std::ranges::find_if(members, [&](const Member &member) {
-            return member.id == node.id || member.endpoints.contains(node.endpoint);
-        });
-        return member == members.end() ? QString() : member->id;
-    };
-    for (qsizetype i = 0; i < nodes.size();) {
-        const Node &node = nodes.at(i);
-        const bool isOther = node.reachable || node.kind == Node::Kind::GrpcOnly
-                             || node.kind == Node::Kind::WantsHttp;
-        const QString id = memberAt(node);
-        const bool isSpare =
-            isOther && !id.isEmpty() && !pool.contains(node.endpoint)
-            && std::ranges::any_of(std::as_const(nodes), [&](const Node &other) {
-                   return &other != &node && other.reachable && memberAt(other) == id;
-               });
-        if (isSpare)
-            nodes.removeAt(i);
-        else
-            ++i;
-    }
-}
-
 QFuture<Result<QList<Node>>> Members::survey()
 {
     return list() | then(this, [this](const Result<QList<Member>> &told) {
@@ -438,13 +381,12 @@ QFuture<Result<QList<Node>>> Members::survey()
                const auto askThem = [=, this](const QList<bool> &) { return askAll(endpoints); };
                return verify(members) | then(this, askThem)
                       | then(this, [this, members](QList<Node> nodes) {
-                            removeSpare(nodes, members, m_transport.pool().order());
-                            nodes = introduced(nodes, members);
+                            nodes = memberRows(nodes, members, m_transport.pool().order());
                             for (Node &node : nodes) {
                                 // Only root may see a status, but the member list has the ID too.
                                 if (node.clusterId == 0 && node.reachable && !node.name.isEmpty())
                                     node.clusterId = m_transport.pool().clusterId();
-                                if (isForeign(node))
+                                if (isForeign(node) && !node.isOutOfReach)
                                     beForeign(node);
                             }
                             return Result<QList<Node>>(nodes);

@@ -40,10 +40,9 @@ public:
     /// The same for several nodes, in no particular order. Precondition: there are some.
     QFuture<QList<Node>> askAll(const QList<QUrl> &endpoints);
 
-    /// The state of all members, and of all other nodes in the pool; sorted by name. A member is
-    /// listed at each of its addresses, but for those outside the pool that are not needed, as it
-    /// answers at another one. Where no node tells the members, as behind etcd's gRPC proxy, these
-    /// are the nodes in the pool.
+    /// The state of all members, and of all other nodes in the pool; sorted by name. See
+    /// memberRows(). Where no node tells the members, as behind etcd's gRPC proxy, these are the
+    /// nodes in the pool.
     QFuture<Result<QList<Node>>> survey();
 
     /// Asks the node that gave the error, and returns a better one if that is no client port of

@@ -79,6 +79,10 @@ struct Node
     /// while nodes are polled.
     std::optional<qint64> raftLag{};
     NodeLimits limits{}; ///< complete only while nodes are polled
+    /// The cluster is reached through a forwarded port or a balancer, and the address that this
+    /// member advertises does not lead to it from here. That is no fault; its state is unknown.
+    bool isOutOfReach = false;
+    QString leaderId{}; ///< of the member that this one follows; empty: not known
 
     bool operator==(const Node &) const = default;
 };

@@ -122,6 +122,7 @@ void readStatus(Node &node, const Answer &status)
     node.leader = *node.hasLeader && leader == self;
     node.learner = status.integer(ApiV3::Status::isLearner) != 0;
     node.id = idText(self);
+    node.leaderId = idText(leader);
     node.clusterId = header.id(ApiV3::Header::clusterId);
     node.databaseSize = std::max<qint64>(status.integer(ApiV3::Status::dbSize), 0);
     node.committedIndex = status.integer(ApiV3::Status::raftIndex);

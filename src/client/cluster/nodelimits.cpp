@@ -23,7 +23,7 @@ static CertificateValidity validityOf(const QSslCertificate &certificate)
 static QFuture<NodeLimits> queryCertificates(Connection &connection, const QUrl &endpoint,
                                              qint64 quota, QObject *context)
 {
-    if (endpoint.scheme() != u"https")
+    if (!usesTls(endpoint))
         return ready(NodeLimits{.quota = quota});
     Route &route = connection.transport().route();
     auto *socket = qobject_cast<QSslSocket *>(route.newSocket(endpoint, context));
@@ -39,7 +39,7 @@ static QFuture<NodeLimits> queryCertificates(Connection &connection, const QUrl 
     };
     QObject::connect(socket, &QSslSocket::encrypted, socket, finish, Qt::QueuedConnection);
     QObject::connect(socket, &QSslSocket::errorOccurred, socket, finish, Qt::QueuedConnection);
-    QTimer::singleShot(connection.text().deadline, socket, finish);
+    QTimer::singleShot(connection.transport().deadline(), socket, finish);
     route.connect(*socket, endpoint);
     return promise->future();
 }

@@ -8,7 +8,6 @@
 #include <algorithm>
 #include <functional>
 
-using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
@@ -28,6 +27,7 @@ Nodes::Nodes(Connection &connection, QObject *parent)
 {
     for (const QUrl &endpoint : connection.text().endpoints)
         m_nodes.append({.endpoint = endpoint});
+    m_listed = m_nodes;
     connect(&m_askTimer, &QTimer::timeout, this, &Nodes::ask);
     connect(&m_doubtTimer, &QTimer::timeout, this, &Nodes::askDoubted);
     connect(&m_transport, &Transport::failedOver, this,
@@ -47,7 +47,7 @@ Nodes::Nodes(Connection &connection, QObject *parent)
                     failed(node(endpoint), error);
                 if (m_askTimer.isActive() && !m_asking.contains(endpoint))
                     askNode(endpoint);
-                Q_EMIT changed();
+                publish();
             });
     if (connection.text().refresh) {
         connect(&m_membershipTimer, &QTimer::timeout, this, &Nodes::followMembership);
@@ -106,7 +106,29 @@ void Nodes::setInterval(std::chrono::milliseconds interval)
     ask();
 }
 
+void Nodes::publish()
+{
+    const auto isSameMember = [](const Node &a, const Node &b) {
+        return a.reachable && b.reachable && !a.id.isEmpty() && a.id == b.id
+               && a.clusterId == b.clusterId && a.kind == b.kind;
+    };
+    // Addresses from the membership come last, and stay with their member: a balancer's does not.
+    m_listed.clear();
+    for (auto node = m_nodes.cbegin(); node != m_nodes.cend(); ++node) {
+        if (std::none_of(node + 1, m_nodes.cend(), std::bind_front(isSameMember, std::cref(*node))))
+            m_listed.append(*node);
+    }
+    Q_EMIT changed();
+}
+
 void Nodes::ask()
+{
+    if (m_connection.text().portlessHosts.isEmpty())
+        return askPool();
+    m_connection.choosePorts() | then(this, [this](const Result<void> &) { askPool(); });
+}
+
+void Nodes::askPool()
 {
     const QList<QUrl> endpoints = m_transport.pool().order();
     m_nodes.removeIf([&](const Node &node) { return !endpoints.contains(node.endpoint); });
@@ -136,11 +158,18 @@ void Nodes::askNode(const QUrl &endpoint, bool asksFormerLeader)
         if (other.reachable && other.kind == Node::Kind::Etcd && other.endpoint != endpoint)
             committed = std::max(committed, other.committedIndex);
     }
+    const auto started = BootClock::now();
     m_members.ask(endpoint) | then(this, [=, this](Node answer) {
         m_asking.remove(endpoint);
+        if (answer.hasLeader == false)
+            m_transport.reconnectProbes(endpoint, started);
         Node &asked = node(endpoint);
         if (answer.reachable) {
-            answer.name = asked.name;
+            const auto named = std::ranges::find(m_nodes, answer.id, &Node::id);
+            // Behind a balancer, another member may respond each time.
+            const bool isOther =
+                !answer.id.isEmpty() && !asked.id.isEmpty() && asked.id != answer.id;
+            answer.name = !isOther ? asked.name : named == m_nodes.end() ? QString() : named->name;
             answer.lastError = asked.lastError;
             answer.lastErrorAt = asked.lastErrorAt;
             if (asked.kind == Node::Kind::Foreign && asked.id == answer.id)
@@ -161,7 +190,7 @@ void Nodes::askNode(const QUrl &endpoint, bool asksFormerLeader)
             asked.server = answer.server;
             failed(asked, *answer.lastError);
         }
-        Q_EMIT changed();
+        publish();
     });
 }
 
@@ -181,7 +210,7 @@ void Nodes::refreshLimits(const Node &answer)
               if (!limits.serverCertificate.until.isValid())
                   limits.serverCertificate = known->limits.serverCertificate;
               if (std::exchange(known->limits, limits) != limits)
-                  Q_EMIT changed();
+                  publish();
           });
 }
 
@@ -190,8 +219,8 @@ void Nodes::refreshLimits(const Node &answer)
 void Nodes::followLeader(const Node &leader, bool asksFormer)
 {
     for (Node &node : m_nodes) {
-        if (node.endpoint == leader.endpoint || node.clusterId != leader.clusterId
-            || !std::exchange(node.leader, false))
+        if (node.endpoint == leader.endpoint || (!leader.id.isEmpty() && node.id == leader.id)
+            || node.clusterId != leader.clusterId || !std::exchange(node.leader, false))
             continue;
         if (asksFormer && !m_asking.contains(node.endpoint))
             askNode(node.endpoint, false);
@@ -222,7 +251,7 @@ void Nodes::askNames()
             if (known.kind == Node::Kind::Foreign)
                 known.kind = Node::Kind::Etcd;
         }
-        Q_EMIT changed();
+        publish();
     });
 }
 
@@ -255,13 +284,12 @@ void Nodes::adopt(const QList<Member> &members)
     for (const Member &member : members)
         ids.insert(member.id);
     const QList<QUrl> known = m_transport.pool().order();
-    const auto isTls = [](const QUrl &endpoint) { return endpoint.scheme() == "https"_L1; };
-    const bool staysTls = std::ranges::all_of(known, isTls);
+    const bool staysTls = std::ranges::all_of(known, usesTls);
     QList<QUrl> adopted, strangers;
     for (const QUrl &address : endpointsOf(members)) {
         if (known.contains(address))
             adopted.append(address);
-        else if (isTls(address) || !staysTls)
+        else if (usesTls(address) || !staysTls)
             strangers.append(address);
     }
     QList<QFuture<bool>> answers;

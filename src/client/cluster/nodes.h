@@ -30,7 +30,9 @@ class Nodes : public QObject
 public:
     explicit Nodes(Connection &connection, QObject *parent = nullptr);
 
-    const QList<Node> &nodes() const { return m_nodes; }
+    /// A member that responds at several addresses, as through a balancer and directly, is listed
+    /// once.
+    const QList<Node> &nodes() const { return m_listed; }
 
     /// Asks all nodes at once, and again after each `interval`. Zero stops it, which is the
     /// default: a command line tool has no use for it.
@@ -41,6 +43,8 @@ Q_SIGNALS:
 
 private:
     void ask();
+    void askPool();
+    void publish();
     void askDoubted();
     void askNode(const QUrl &endpoint, bool asksFormerLeader = true);
     void refreshLimits(const Node &answer);
@@ -56,7 +60,8 @@ private:
     Connection &m_connection;
     Transport &m_transport;
     Members m_members;
-    QList<Node> m_nodes;
+    QList<Node> m_nodes; ///< one for each address
+    QList<Node> m_listed;
     QSet<QUrl> m_asking;
     QHash<QUrl, BootClock::time_point> m_limitsDue; ///< missing: now
     QTimer m_askTimer;

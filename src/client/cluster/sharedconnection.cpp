@@ -5,6 +5,7 @@
 #include "base/ready.h"
 #include "cluster/clusterchoice.h"
 #include "cluster/discovery.h"
+#include "cluster/portchoice.h"
 #include "etcd/answer.h"
 #include "etcd/apiv3.h"
 #include "etcd/etcderror.h"
@@ -32,8 +33,13 @@ static ConnectionString withoutWrites(ConnectionString text)
 SharedConnection::SharedConnection(const ConnectionString &text)
     : m_text(text)
     , m_transport(withoutWrites(text))
+    , m_hasPorts(text.portlessHosts.isEmpty())
 {
     m_transport.setClassifier(etcdClassifier());
+    HttpRequest leaderCheck = ApiV3::requestOf(ApiV3::memberList);
+    leaderCheck.header = "Grpc-Metadata-hasleader: true";
+    leaderCheck.withLogin = false;
+    m_transport.setLeaderCheck(leaderCheck);
 }
 
 SharedConnection::~SharedConnection()
@@ -66,15 +72,31 @@ QFuture<Result<Cluster>> SharedConnection::openFirst(std::optional<Api> api)
             return found ? chooseCluster() : ready(found);
         }) | then(this, [this](const Result<void> &chosen) { m_clusterWaiters.tell(chosen); });
     };
-    const auto askVersion = [this, api](const Result<void> &chosen) {
+    const auto identify = [this, api](const Result<void> &chosen) {
         if (!chosen)
             return ready(Result<Cluster>(chosen.error()));
-        return m_transport.send({.path = "/version", .effect = Effect::Read})
-               | then(this, [this, api](const Result<HttpReply> &reply) {
-                     return readVersion(api, reply);
-                 });
+        return askVersion() | then(this, [this, api](const Result<HttpReply> &reply) {
+                   return readVersion(api, reply);
+               });
     };
-    return m_clusterWaiters.wait(findCluster) | then(this, askVersion);
+    return m_clusterWaiters.wait(findCluster) | then(this, identify);
+}
+
+/// etcd never asks for credentials here, so a server that does is a reverse proxy.
+QFuture<Result<HttpReply>> SharedConnection::askVersion()
+{
+    const HttpRequest request{.path = "/version", .effect = Effect::Read, .withLogin = false};
+    const auto askAgain = [=, this](const Result<QByteArray> &basic) {
+        if (!basic)
+            return ready(Result<HttpReply>(basic.error()));
+        m_transport.setProxyAuthorization(*basic);
+        return m_transport.send(request);
+    };
+    return m_transport.send(request) | then(this, [=, this](const Result<HttpReply> &reply) {
+               const bool isChallenged =
+                   !reply && reply.error().httpStatus == 401 && !m_text.user.isEmpty();
+               return isChallenged ? basicAuthorization() | then(this, askAgain) : ready(reply);
+           });
 }
 
 void SharedConnection::close()
@@ -89,7 +111,22 @@ void SharedConnection::close()
 QFuture<Result<void>> SharedConnection::reach()
 {
     return m_transport.route().open()
-           | then(this, [this](const Result<void> &open) { return open ? unlock() : ready(open); });
+           | then(this, [this](const Result<void> &open) { return open ? unlock() : ready(open); })
+           | then(this, [this](const Result<void> &unlocked) {
+                 return unlocked && !m_transport.route().fault() ? choosePorts() : ready(unlocked);
+             });
+}
+
+QFuture<Result<void>> SharedConnection::choosePorts()
+{
+    if (m_hasPorts)
+        return ready(Result<void>());
+    return EtcdRegistry::choosePorts(m_transport, m_text)
+           | then(this, [this](const Result<void> &chosen) {
+                 m_hasPorts |= bool(chosen);
+                 const bool hasOthers = m_text.endpoints.size() > m_text.portlessHosts.size();
+                 return hasOthers ? Result<void>() : chosen;
+             });
 }
 
 /// Asks for the passphrase of the client certificate's key, if it has one.
@@ -120,18 +157,28 @@ QFuture<Result<void>> SharedConnection::findNodes()
            });
 }
 
-/// Sets the login of v2, which each request has with it.
-QFuture<Result<void>> SharedConnection::logIn()
+QFuture<Result<QByteArray>> SharedConnection::basicAuthorization()
 {
     auto password = m_text.credentials ? m_text.credentials->ask(Credentials::Secret::Password)
                                        : ready(Result<QString>(QString()));
-    return password | then(this, [this](const Result<QString> &known) -> Result<void> {
+    return password | then(this, [this](const Result<QString> &known) -> Result<QByteArray> {
                if (!known)
                    return known.error();
                const QString login = m_text.user + ':'_L1 + *known;
-               m_transport.setAuthorization(Api::V2, "Basic " + login.toUtf8().toBase64());
-               return {};
+               return QByteArray("Basic " + login.toUtf8().toBase64());
            });
+}
+
+/// Sets the login of v2, which each request has with it.
+QFuture<Result<void>> SharedConnection::logIn()
+{
+    return basicAuthorization()
+           | then(this, [this](const Result<QByteArray> &basic) -> Result<void> {
+                 if (!basic)
+                     return basic.error();
+                 m_transport.setAuthorization(Api::V2, *basic);
+                 return {};
+             });
 }
 
 QFuture<Result<void>> SharedConnection::chooseCluster()
@@ -181,7 +228,7 @@ QFuture<Result<Cluster>> SharedConnection::chooseApi(std::optional<Api> api, con
     nodes.prepend(first);
     const QFuture<bool> arePeers = // found out meanwhile
         api ? ready(false) : arePeerPorts(m_transport, nodes);
-    return servesV2(first, QDeadlineTimer(m_text.deadline))
+    return servesV2(first, QDeadlineTimer(m_transport.deadline()))
            | then(this, [=, this](const Result<void> &served) {
                  if (served)
                      return useV2();
@@ -201,7 +248,7 @@ QFuture<Result<Cluster>> SharedConnection::openByGrpc(const Error &error)
 {
     HttpRequest status = ApiV3::requestOf(ApiV3::status);
     status.withLogin = false;
-    status.within = m_text.timeout;
+    status.within = m_transport.timeout(m_transport.pool().first());
     return m_transport.send(status)
            | then(this, [this, error](const Result<HttpReply> &reply) -> Result<Cluster> {
                  if (!reply || !reply->grpcStatus)

@@ -29,6 +29,7 @@ public:
     /// Opens a store. Without `api`, that is v2 if the cluster serves it, else v3.
     QFuture<Result<Cluster>> open(std::optional<Api> api);
     QFuture<Result<void>> reach(); ///< see Connection::reach()
+    QFuture<Result<void>> choosePorts();
     void close();
 
     Transport &transport() { return m_transport; }
@@ -43,7 +44,9 @@ private:
     QFuture<Result<Cluster>> openFirst(std::optional<Api> api);
     QFuture<Result<void>> unlock();
     QFuture<Result<void>> findNodes();
+    QFuture<Result<QByteArray>> basicAuthorization();
     QFuture<Result<void>> logIn();
+    QFuture<Result<HttpReply>> askVersion();
     QFuture<Result<void>> chooseCluster(); ///< that of the first host, if there are several
     QFuture<Result<void>> servesV2(const QUrl &first, QDeadlineTimer deadline);
     QFuture<Result<Cluster>> openByGrpc(const Error &error);
@@ -60,6 +63,7 @@ private:
     QByteArray m_firstToken; ///< from chooseCluster(); saves a second authentication
     QByteArray m_gatewayPath = "/v3";
     QString m_version;
+    bool m_hasPorts;
     Waiters<Result<void>> m_clusterWaiters;
     std::map<std::optional<Api>, Waiters<Result<Cluster>>> m_waiters;
 };

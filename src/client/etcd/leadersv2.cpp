@@ -19,22 +19,25 @@ QFuture<Result<void>> LeadersV2::pulse(const QUrl &endpoint,
                                        std::optional<std::chrono::milliseconds> timeout)
 {
     return m_transport.ask(endpoint, {.path = "/v2/members/leader"}, timeout)
-           | then(this, [this, endpoint](const Result<HttpReply> &reply) -> Result<void> {
-                 if (!reply)
-                     return reply.error();
-                 if (const auto objection =
-                         m_transport.judge().objection(endpoint, reply->clusterId))
-                     return *objection;
-                 if (reply->status == 200) {
-                     m_seen[endpoint] = reply->received;
-                     return {};
-                 }
-                 Error error = errorFromReply(*reply);
-                 if (error.detail.contains(
-                         "election"_L1)) // etcd says so for as long as it has none
-                     error.code = Error::Code::NoLeader;
-                 return error;
-             });
+           | then(this,
+                  [this, endpoint,
+                   asked = BootClock::now()](const Result<HttpReply> &reply) -> Result<void> {
+                      if (!reply)
+                          return reply.error();
+                      if (const auto objection =
+                              m_transport.judge().objection(endpoint, reply->clusterId))
+                          return *objection;
+                      if (reply->status == 200) {
+                          m_seen[endpoint] = reply->received;
+                          return {};
+                      }
+                      Error error = errorFromReply(*reply);
+                      if (error.detail.contains(
+                              "election"_L1)) // etcd says so for as long as it has none
+                          error.code = Error::Code::NoLeader;
+                      m_transport.reconnectProbes(endpoint, asked);
+                      return error;
+                  });
 }
 
 bool LeadersV2::hadOneLately(const QUrl &endpoint) const

@@ -45,11 +45,34 @@ void Attempt::beLarge(QDeadlineTimer deadline, QDeadlineTimer begun, IsAlive isA
     m_deadline = deadline;
     m_begun = begun;
     m_isAlive = std::move(isAlive);
+    m_isLarge = true;
+}
+
+void Attempt::waitWhileAlive(QDeadlineTimer deadline, IsAlive isAlive)
+{
+    m_isAlive = std::move(isAlive);
+    m_timer.start(std::chrono::ceil<std::chrono::milliseconds>(deadline.remainingTimeAsDuration()));
+    QTimer::singleShot(m_timeout / 2, this, &Attempt::checkLife);
+    m_timeout = m_timer.intervalAsDuration();
+}
+
+void Attempt::checkLife()
+{
+    if (!m_done)
+        return;
+    m_isAlive([self = QPointer(this)](bool alive) {
+        if (!self || !self->m_done)
+            return;
+        if (alive)
+            return QTimer::singleShot(1s, self.data(), &Attempt::checkLife);
+        self->m_timeout -= self->m_timer.remainingTimeAsDuration(); // what the error reports
+        self->abortTimedOut();
+    });
 }
 
 qsizetype Attempt::longest() const
 {
-    return m_isAlive && m_exchange->status() == 200 ? longestLargeAnswer : longestAnswer;
+    return m_isLarge && m_exchange->status() == 200 ? longestLargeAnswer : longestAnswer;
 }
 
 /// Reads what has come. QByteArray::append() would grow the body by a copy, which takes twice the
@@ -70,9 +93,9 @@ void Attempt::read()
     if (std::max<qint64>(m_body.size(), m_exchange->length()) > longest()) {
         m_tooLong = true;
         abort();
-    } else if (m_isAlive && m_longest.hasExpired()) {
+    } else if (m_isLarge && m_longest.hasExpired()) {
         abortTimedOut();
-    } else if (m_isAlive && m_body.size() - m_counted >= slowest) {
+    } else if (m_isLarge && m_body.size() - m_counted >= slowest) {
         m_counted = m_body.size();
         m_timer.start(m_timeout);
     }
@@ -92,7 +115,9 @@ void Attempt::abort()
 
 void Attempt::timeOut()
 {
-    if (!m_isAlive || m_deadline.hasExpired() || (!isComing() && m_begun.hasExpired()))
+    if (const auto limit = m_limit ? m_limit() : m_timeout; limit > m_timeout)
+        return m_timer.start(limit - std::exchange(m_timeout, limit));
+    if (!m_isLarge || m_deadline.hasExpired() || (!isComing() && m_begun.hasExpired()))
         return abortTimedOut();
     // Is the node slow with a large answer, or does it hang?
     m_isAlive([self = QPointer(this)](bool alive) {
@@ -108,6 +133,7 @@ void Attempt::finish()
 {
     const bool isGivenUp = m_timedOut || m_tooLong;
     if (!isGivenUp && m_exchange->isUntouched() && m_sends < sendsAtMost) {
+        m_isUncertain |= m_exchange->isUncertain();
         m_exchange->disconnect(this);
         m_exchange.release()->deleteLater(); // as it is what called us
         return send();
@@ -149,7 +175,7 @@ Result<HttpReply> Attempt::outcome()
                     .received = BootClock::now(),
                     .clusterId = m_exchange->header("x-etcd-cluster-id").toULongLong(nullptr, 16),
                     .date = m_exchange->header("date")};
-    reply.uncertain = m_exchange->isRepeated();
+    reply.uncertain = m_isUncertain;
     reply.grpcStatus = m_exchange->grpcStatus();
     if (reply.grpcStatus == 0)
         reply.body.remove(0, Grpc::prefixSize); // does not move the rest

@@ -38,10 +38,17 @@ public:
     /// Sends the request. Called again if the node did not look at it: another way may be open.
     using Send = std::function<std::unique_ptr<Exchange>()>;
 
+    /// The timeout as of now: what a new connection shows about the network may raise it.
+    using Limit = std::function<std::chrono::milliseconds()>;
+
     Attempt(Send send, const QUrl &endpoint, std::chrono::milliseconds timeout, Done done,
             QObject *parent);
     ~Attempt() override;
 
+    void setLimit(Limit limit) { m_limit = std::move(limit); }
+    /// For a request that is slow by design: the attempt lasts until `deadline` while the node
+    /// gives signs of life. It asks for the first after half its timeout.
+    void waitWhileAlive(QDeadlineTimer deadline, IsAlive isAlive);
     /// For HttpRequest::large: from now on the attempt times out only if the answer has stalled and
     /// the node gives no sign of life. After `deadline`, or if nothing of the answer has come by
     /// `begun`, the next stall ends the attempt in any case, and after longestTime it ends at once.
@@ -59,6 +66,7 @@ private:
     void abortTimedOut();
     void abort();
     void timeOut();
+    void checkLife();
     void finish();
     Result<HttpReply> outcome();
 
@@ -71,10 +79,13 @@ private:
     QDeadlineTimer m_longest{longestTime};
     QDeadlineTimer m_deadline;
     QDeadlineTimer m_begun;
-    IsAlive m_isAlive; ///< set for a large answer only
+    IsAlive m_isAlive;
+    Limit m_limit;
+    bool m_isLarge = false;
     QTimer m_timer;
     QByteArray m_body;
-    qsizetype m_counted = 0; ///< size of m_body when its growth last restarted m_timer
+    qsizetype m_counted = 0;    ///< size of m_body when its growth last restarted m_timer
+    bool m_isUncertain = false; ///< see HttpReply
     bool m_timedOut = false;
     bool m_tooLong = false;
 };

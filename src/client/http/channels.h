@@ -3,18 +3,17 @@
 
 #include "http/grpcnodes.h"
 #include "http/http.h"
+#include "http/idlesockets.h"
 #include "http/pipeline.h"
 #include "http/route.h"
 
 #include <QHash>
 #include <QMap>
-#include <QNetworkAccessManager>
 
 #include <array>
 #include <map>
 #include <memory>
 #include <optional>
-#include <vector>
 
 namespace EtcdRegistry {
 
@@ -26,62 +25,81 @@ class Exchange;
 class Channels
 {
 public:
-    /// Qt opens six connections to a host for each manager. A manager is used where those before it
-    /// have no free connection to the node.
-    static constexpr int networks = 6;
+    /// HTTP/1.1 connections to a node are counted in tiers of five. Using up a tier on all nodes
+    /// before the next one spreads a burst of requests.
+    static constexpr int tiers = 6;
 
     explicit Channels(const ConnectionString &connection);
 
     /// Why the request must not leave: a file of certificates is unusable, or the connection is
     /// read-only.
     std::optional<Error> objection(const HttpRequest &request) const;
-
     Route &route() { return m_route; }
+    const Route &route() const { return m_route; }
     GrpcNodes &grpc() { return m_grpc; }
     const GrpcNodes &grpc() const { return m_grpc; }
 
     /// What requests that carry the login have in their Authorization header.
     void setAuthorization(Api api, const QByteArray &value) { m_authorizations[api] = value; }
     QByteArray authorization(Api api) const { return m_authorizations.value(api); }
+    /// The Authorization header of all requests to the connection string's hosts, for a reverse
+    /// proxy. A v3 token then has a header of its own.
+    void setProxyAuthorization(const QByteArray &value) { m_proxyAuthorization = value; }
     void allowWrites() { m_isReadOnly = false; }
 
-    /// Whether this network has a free connection to the node.
-    bool isFree(const QUrl &endpoint, const HttpRequest &request, int network) const;
-    void take(const QUrl &endpoint, int network) { ++m_inFlight[endpoint][size_t(network)]; }
-    void release(const QUrl &endpoint, int network) { --m_inFlight[endpoint][size_t(network)]; }
+    /// Whether this tier has a free connection to the node.
+    bool isFree(const QUrl &endpoint, const HttpRequest &request, int tier) const;
+    void take(const QUrl &endpoint, int tier) { ++m_inFlight[endpoint][size_t(tier)]; }
+    void release(const QUrl &endpoint, int tier) { --m_inFlight[endpoint][size_t(tier)]; }
 
-    std::unique_ptr<Exchange> send(const QUrl &endpoint, const HttpRequest &request, int network);
+    std::unique_ptr<Exchange> send(const QUrl &endpoint, const HttpRequest &request);
     /// On a connection that no request of send() can hold up.
     std::unique_ptr<Exchange> ask(const QUrl &endpoint, const HttpRequest &request);
     /// On a connection that carries only streams.
     std::unique_ptr<Exchange> stream(const QUrl &endpoint, const HttpRequest &request);
-    /// For requests that are HttpRequest::frequent.
-    Pipeline &pipeline(const QUrl &endpoint);
+    /// For requests that are HttpRequest::frequent: see Pipeline.
+    bool makeRoomInPipeline(const QUrl &endpoint);
+    void sendInPipeline(const QUrl &endpoint, const HttpRequest &request,
+                        std::chrono::milliseconds timeout, Pipeline::Done done);
+
+    enum class Scope {
+        Probes, ///< the connections of ask(); behind a balancer, others lead to other members
+        All,
+    };
+    /// A request that began at `started` has failed. Later requests use new connections, and a
+    /// name's next address, because these may lead to another member. Running requests go on.
+    ///
+    /// Does nothing if the connections were replaced since `started`. After a burst, it acts only
+    /// twice a second: a cluster without quorum has no use for TLS handshakes.
+    void reconnect(const QUrl &endpoint, Scope scope, BootClock::time_point started);
 
     void closeAll();
 
 private:
-    /// One more than `networks`: the last is for ask().
-    using Networks = std::array<QNetworkAccessManager, networks + 1>;
-    static constexpr int probes = networks;
+    struct Addressed
+    {
+        HttpRequest request;
+        QByteArray authorization;
+    };
+    struct Reconnects
+    {
+        std::array<BootClock::time_point, 2> last{}; ///< by Scope
+        BootClock::time_point paidUntil{};
+    };
 
-    void makeNetworks();
-    void renewNetworks();
-    std::shared_ptr<QNetworkAccessManager> streamNetwork();
-    QNetworkAccessManager &network(int index);
+    Addressed addressed(const QUrl &endpoint, HttpRequest request) const;
     std::unique_ptr<Exchange> exchange(const QUrl &endpoint, const HttpRequest &request,
-                                       int network, GrpcNodes::Kind kind);
-    std::unique_ptr<Exchange> reply(const QUrl &endpoint, const HttpRequest &request, int index,
-                                    std::shared_ptr<QNetworkAccessManager> own = nullptr);
+                                       std::optional<GrpcNodes::Kind> kind);
 
     bool m_isReadOnly;
     Route m_route;
+    QByteArray m_pathPrefix;
+    QList<QUrl> m_hosts; ///< of the connection string
     QMap<Api, QByteArray> m_authorizations;
-    std::vector<std::weak_ptr<QNetworkAccessManager>> m_streamNetworks; ///< owned by their streams
-    std::unique_ptr<Networks> m_networks;
-    int m_readings = 0; ///< Route::readings() when they were made
-    std::vector<std::pair<QDeadlineTimer, std::unique_ptr<Networks>>> m_former;
-    QHash<QUrl, std::array<int, networks>> m_inFlight;
+    QByteArray m_proxyAuthorization;
+    QHash<QUrl, std::array<int, tiers>> m_inFlight;
+    QHash<QUrl, Reconnects> m_reconnects;
+    std::map<QUrl, IdleSockets> m_idle;
     std::map<QUrl, Pipeline> m_pipelines;
     GrpcNodes m_grpc;
 };

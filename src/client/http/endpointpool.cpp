@@ -191,6 +191,18 @@ void EndpointPool::setMembers(const QList<QUrl> &members)
     });
 }
 
+void EndpointPool::replaceSeed(const QUrl &former, const QUrl &seed)
+{
+    const qsizetype index = m_seeds.indexOf(former);
+    if (index < 0 || former == seed)
+        return;
+    m_seeds.removeAt(index);
+    m_nodes.remove(former);
+    if (!m_seeds.contains(seed))
+        m_seeds.insert(index, seed);
+    m_nodes.insert(seed, m_nodes.value(seed));
+}
+
 bool EndpointPool::belongs(const QUrl &endpoint, quint64 clusterId)
 {
     if (m_clusterId == 0)

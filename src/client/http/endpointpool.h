@@ -92,6 +92,8 @@ public:
     /// Follows the cluster's membership: nodes that left it are forgotten unless they are seeds.
     /// An empty list changes nothing.
     void setMembers(const QList<QUrl> &members);
+    /// The seed turned out to have another port.
+    void replaceSeed(const QUrl &former, const QUrl &seed);
 
     /// Whether the node's last attempt succeeded and was not overtaken.
     bool isHealthy(const QUrl &endpoint) const;

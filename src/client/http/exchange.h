@@ -10,7 +10,7 @@
 
 namespace EtcdRegistry {
 
-/// One request to one node and its answer, whichever way they travel: see ReplyExchange (HTTP/1.1)
+/// One request to one node and its answer, whichever way they travel: see Http1Exchange (HTTP/1.1)
 /// and Http2Exchange (gRPC). The request is sent at once; signals come from the event loop.
 /// Deleting an exchange aborts the request.
 class Exchange : public QObject
@@ -36,8 +36,8 @@ public:
     /// go another way then. Precondition: isFinished().
     virtual bool isUntouched() const { return false; }
 
-    /// Whether the request was sent more than once, as Qt does when a connection drops.
-    virtual bool isRepeated() const { return false; }
+    /// Whether the node may have carried out a request that isUntouched() all the same.
+    virtual bool isUncertain() const { return false; }
 
     /// Whether the body is one of gRPC: see Grpc::frameSize().
     virtual bool isGrpc() const { return false; }

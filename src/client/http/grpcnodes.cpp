@@ -3,6 +3,7 @@
 
 #include "http/http.h"
 #include "http/http2connection.h"
+#include "http/route.h"
 
 #include <algorithm>
 
@@ -10,13 +11,11 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
 
-constexpr auto longestGreeting = 2500ms; ///< reached with timeout=10000; 250 ms by default
 constexpr auto untilAskedAgain = 60s;
 constexpr auto untilTriedAgain = 1s; ///< a node that did not answer at all
 
-GrpcNodes::GrpcNodes(std::optional<Wire> wire, std::chrono::milliseconds timeout, Route &route)
+GrpcNodes::GrpcNodes(std::optional<Wire> wire, Route &route)
     : m_wire(wire)
-    , m_timeout(timeout)
     , m_route(route)
 {}
 
@@ -72,11 +71,32 @@ void GrpcNodes::retireStreams(const QUrl &endpoint, BootClock::time_point opened
         node.streams->retire();
 }
 
+void GrpcNodes::retire(const QUrl &endpoint, std::optional<Kind> kind)
+{
+    const Node node = m_nodes.value(endpoint);
+    for (size_t i = 0; i < node.connections.size(); ++i) {
+        if (node.connections[i] && (!kind || kind == Kind(i)))
+            node.connections[i]->retire();
+    }
+    if (node.streams && !kind)
+        node.streams->retire();
+}
+
+bool GrpcNodes::tryAgain(const QUrl &endpoint)
+{
+    m_nodes[endpoint].othersUntil = QDeadlineTimer(0);
+    return !m_wire;
+}
+
 Http2Connection *GrpcNodes::connectTo(const QUrl &endpoint)
 {
-    // Where there is no other way, the node has all the time that a request has.
-    const auto greeting =
-        m_wire ? m_timeout : std::min<std::chrono::milliseconds>(longestGreeting, m_timeout / 4);
+    // Only a plain HTTP/1.1 server may refuse HTTP/2 by silence; over TLS, ALPN tells. In all other
+    // cases a late greeting is left to the timeouts of the calls.
+    const Timeouts &timeouts = m_route.timeouts();
+    const bool mayStaySilent = !m_wire && !usesTls(endpoint) && !isSpokenBy(endpoint);
+    const auto quarter = std::min<Timeouts::Duration>(timeouts.attempt(endpoint) / 4, 2500ms);
+    const auto greeting = mayStaySilent ? std::max(quarter, timeouts.travel(endpoint) / 2)
+                                        : timeouts.loginDeadline(endpoint);
     auto *connection = new Http2Connection(endpoint, m_route, greeting, isSpokenBy(endpoint), this);
     connect(connection, &Http2Connection::answered, this, [this, endpoint] {
         Node &node = m_nodes[endpoint];

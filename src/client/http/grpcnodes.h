@@ -28,8 +28,8 @@ class GrpcNodes : public QObject
 {
     Q_OBJECT
 public:
-    /// wire: the only way to go; none: whichever a node knows. timeout: that of the connection.
-    GrpcNodes(std::optional<Wire> wire, std::chrono::milliseconds timeout, Route &route);
+    /// wire: the only way to go; none: whichever a node knows.
+    GrpcNodes(std::optional<Wire> wire, Route &route);
     ~GrpcNodes() override;
 
     /// Whether the next call to the node goes by gRPC.
@@ -48,6 +48,11 @@ public:
     /// Opens no further stream on a connection that existed at this time, as it may be dead.
     void retireStreams(const QUrl &endpoint, BootClock::time_point openedBy);
 
+    /// Later calls of this kind, or all later calls and streams, open new connections.
+    void retire(const QUrl &endpoint, std::optional<Kind> kind = {});
+    /// Tries gRPC with the next call, although it has failed lately. False: `wire` rules it out.
+    bool tryAgain(const QUrl &endpoint);
+
     void closeAll();
 
 private:
@@ -64,7 +69,7 @@ private:
     Http2Connection *connectTo(const QUrl &endpoint);
 
     std::optional<Wire> m_wire;
-    std::chrono::milliseconds m_timeout;
+
     Route &m_route;
     QHash<QUrl, Node> m_nodes;
 };

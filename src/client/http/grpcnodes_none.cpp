@@ -6,9 +6,8 @@
 
 namespace EtcdRegistry {
 
-GrpcNodes::GrpcNodes(std::optional<Wire> wire, std::chrono::milliseconds timeout, Route &route)
+GrpcNodes::GrpcNodes(std::optional<Wire> wire, Route &route)
     : m_wire(wire)
-    , m_timeout(timeout)
     , m_route(route)
 {}
 
@@ -41,6 +40,13 @@ std::unique_ptr<Exchange> GrpcNodes::stream(const QUrl &, const HttpRequest &, c
 }
 
 void GrpcNodes::retireStreams(const QUrl &, BootClock::time_point) {}
+
+void GrpcNodes::retire(const QUrl &, std::optional<Kind>) {}
+
+bool GrpcNodes::tryAgain(const QUrl &)
+{
+    return false;
+}
 
 void GrpcNodes::closeAll() {}
 

@@ -37,7 +37,7 @@ void Hedging::started(Operation &operation, std::chrono::milliseconds timeout)
 void Hedging::overtake(Clock::time_point started, std::chrono::milliseconds took)
 {
     for (const auto &operation : m_running) {
-        if (operation->request.large || operation->request.effect == Effect::Read
+        if (operation->request.large || operation->request.effect != Effect::Write
             || operation->lastStarted >= started)
             continue;
         operation->hedgeAt =

@@ -26,7 +26,7 @@ struct HttpRequest
     QByteArray path; ///< with its query, percent-encoded
     QByteArray body;
     QByteArray contentType = "application/json"; ///< of the body
-    QByteArray header;                           ///< one more "Name: value", or empty
+    QByteArray header;                           ///< more lines "Name: value", joined by CRLF
     /// The same request for nodes that speak gRPC: the path of the method, and the message. Empty:
     /// it always goes by HTTP/1.1.
     QByteArray grpcMethod{};

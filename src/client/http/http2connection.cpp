@@ -229,15 +229,18 @@ std::unique_ptr<Exchange> Http2Connection::call(const HttpRequest &request,
                                                 const QByteArray &authorization, Answer answer)
 {
     std::unique_ptr<Http2Exchange> exchange(new Http2Exchange(*this));
-    exchange->m_request = {{":method", "POST"},
-                           {":scheme", m_endpoint.scheme().toLatin1()},
-                           {":path", request.grpcMethod},
-                           {":authority", m_endpoint.authority(QUrl::FullyEncoded).toLatin1()},
-                           {"content-type", "application/grpc"},
-                           {"te", "trailers"},
-                           {"user-agent", userAgent}};
-    if (const auto metadata = metadataOf(request.header); !metadata.first.isEmpty())
-        exchange->m_request.append(metadata);
+    exchange->m_request = {
+        {":method", "POST"},
+        {":scheme", originOf(m_endpoint).scheme().toLatin1()},
+        {":path", request.grpcMethod},
+        {":authority", originOf(m_endpoint).authority(QUrl::FullyEncoded).toLatin1()},
+        {"content-type", "application/grpc"},
+        {"te", "trailers"},
+        {"user-agent", userAgent}};
+    for (const QByteArray &line : request.header.split('\n')) {
+        if (const auto metadata = metadataOf(line.trimmed()); !metadata.first.isEmpty())
+            exchange->m_request.append(metadata);
+    }
     if (request.withLogin && !authorization.isEmpty())
         exchange->m_request.append({"authorization", authorization});
     exchange->m_message = Grpc::framed(request.grpcMessage);
@@ -256,7 +259,7 @@ void Http2Connection::submit(Http2Exchange &exchange)
     std::vector<nghttp2_nv> headers;
     for (const auto &[name, value] : std::as_const(exchange.m_request)) {
         // A login must not be kept in the tables of either side, where others could guess it.
-        const bool isSecret = name == "authorization";
+        const bool isSecret = name == "authorization" || name == "token";
         headers.push_back({reinterpret_cast<uint8_t *>(const_cast<char *>(name.data())),
                            reinterpret_cast<uint8_t *>(const_cast<char *>(value.data())),
                            size_t(name.size()), size_t(value.size()),

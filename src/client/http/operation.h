@@ -19,7 +19,7 @@ struct Run
 {
     QUrl endpoint;
     Attempt *attempt = nullptr; ///< null: the request is in a pipeline
-    int network = 0;            ///< index in of the network: see Channels
+    int tier = 0;               ///< see Channels
     EndpointPool::Clock::time_point started = EndpointPool::Clock::now();
 
     std::chrono::milliseconds age() const
@@ -49,6 +49,9 @@ struct Operation
     std::optional<HttpReply> doubtful;
     bool reached = false;   ///< a failure in this round may pass, so another round is worth it
     bool uncertain = false; ///< see HttpReply
+    int rounds = 0;         ///< that have failed
+    QList<QUrl> timedOut;   ///< the node of each attempt that did
+    bool hasRetriedGrpc = false;
     QDeadlineTimer rest{0}; ///< pause between two rounds
 
     Run *runOn(const QUrl &endpoint)

@@ -2,11 +2,11 @@
 #include "http/pipeline.h"
 
 #include "base/log.h"
+#include "http/http1exchange.h"
 #include "http/route.h"
 
 #include <QPointer>
 #include <QSslSocket>
-#include <QStringBuilder>
 #include <QTcpSocket>
 
 #include <algorithm>
@@ -104,6 +104,7 @@ struct Pipeline::Lane
     QTcpSocket *socket;
     bool wasOpen = false;
     bool isReadable = false;
+    bool isRetired = false;
     QByteArray toWrite;
     QByteArray read; ///< bytes that are not a whole answer yet
     std::deque<Request> underWay;
@@ -153,7 +154,6 @@ struct Pipeline::Lane
 
 Pipeline::Pipeline(const QUrl &endpoint, Route &route)
     : m_endpoint(endpoint)
-    , m_host(endpoint.authority(QUrl::FullyEncoded).toLatin1())
     , m_route(route)
     , m_nextRest(shortestRest)
 {
@@ -168,7 +168,7 @@ Pipeline::~Pipeline() = default;
 std::list<Pipeline::Lane>::iterator Pipeline::lane()
 {
     return std::ranges::find_if(m_lanes, [](const Lane &each) {
-        return each.isOpen() && each.underWay.size() < requestsOnEach;
+        return !each.isRetired && each.isOpen() && each.underWay.size() < requestsOnEach;
     });
 }
 
@@ -188,12 +188,14 @@ void Pipeline::send(const HttpRequest &request, const QByteArray &authorization,
 {
     const auto lane = this->lane();
     lane->underWay.push_back({std::move(done), QDeadlineTimer(timeout, Qt::PreciseTimer)});
-    lane->toWrite +=
-        request.method % ' ' % request.path % " HTTP/1.1\r\nUser-Agent: " % userAgent % "\r\nHost: "
-        % m_host % "\r\nAccept: application/json\r\nAccept-Encoding: identity\r\nContent-Type: "
-        % request.contentType % "\r\nContent-Length: " % QByteArray::number(request.body.size())
-        % (authorization.isEmpty() ? "" : "\r\nAuthorization: ") % authorization
-        % (request.header.isEmpty() ? "" : "\r\n") % request.header % "\r\n\r\n" % request.body;
+    lane->toWrite += http1Request(m_endpoint, request, authorization);
+    workSoon();
+}
+
+void Pipeline::retire()
+{
+    for (Lane &lane : m_lanes)
+        lane.isRetired = true;
     workSoon();
 }
 
@@ -228,12 +230,12 @@ void Pipeline::work()
         const bool goesOn = lane->work(m_endpoint, ended);
         if (ended.size() > before)
             m_nextRest = shortestRest;
-        if (goesOn) {
+        if (goesOn && !(lane->isRetired && lane->underWay.empty())) {
             isBusy |= !lane->underWay.empty();
             ++lane;
             continue;
         }
-        if (!lane->wasOpen || !lane->underWay.empty()) {
+        if (!goesOn && (!lane->wasOpen || !lane->underWay.empty())) {
             qCInfo(logTransport) << "a pipeline to" << m_endpoint
                                  << "broke:" << lane->socket->errorString();
             m_rest.setRemainingTime(m_nextRest);

@@ -17,7 +17,7 @@ class Route;
 
 /// Sends small idempotent requests that are frequent, such as heartbeats, over a few open
 /// connections to one node. Requests of the same moment go in one write, and answers of the same
-/// moment come from one read, which costs a small part of what QNetworkAccessManager does.
+/// moment come from one read, which costs a small part of single requests.
 ///
 /// The pipeline understands only what etcd answers: HTTP/1.1 with a small Content-Length. Any other
 /// answer, or none in time, ends the connection, and its requests are handed back: they may have
@@ -50,6 +50,9 @@ public:
     void send(const HttpRequest &request, const QByteArray &authorization,
               std::chrono::milliseconds timeout, Done done);
 
+    /// Later requests use new connections; the present ones end with their last response.
+    void retire();
+
 private:
     struct Lane;
 
@@ -59,7 +62,7 @@ private:
     void work();
 
     QUrl m_endpoint;
-    QByteArray m_host;
+
     Route &m_route;
     std::list<Lane> m_lanes;
     QTimer m_timer;

@@ -3,13 +3,13 @@
 
 #include "base/ready.h"
 #include "base/userfile.h"
+#include "http/dialedsocket.h"
 #include "http/tlsfiles.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
-#include <QNetworkAccessManager>
 #include <QNetworkProxyFactory>
-#include <QNetworkReply>
+#include <QPromise>
 #include <QSslCertificate>
 #include <QSslSocket>
 
@@ -22,21 +22,17 @@ namespace EtcdRegistry {
 
 constexpr auto looksEach = 1s;
 
-static bool isSecure(const QUrl &url)
-{
-    return url.scheme() == "https"_L1;
-}
-
 static quint16 portOf(const QUrl &endpoint)
 {
-    return quint16(endpoint.port(isSecure(endpoint) ? 443 : 80));
+    return quint16(endpoint.port(usesTls(endpoint) ? 443 : 80));
 }
 
 Route::Route(const ConnectionString &connection)
     : m_connection(connection)
-    , m_isSecure(std::ranges::any_of(connection.endpoints, isSecure) || connection.requiresTls()
-                 || isSecure(connection.discovery) || connection.discovery.scheme() == "srv"_L1)
+    , m_isSecure(std::ranges::any_of(connection.endpoints, usesTls) || connection.requiresTls()
+                 || usesTls(connection.discovery) || connection.discovery.scheme() == "srv"_L1)
     , m_tunnel(connection.tunnel.isEmpty() ? nullptr : SshTunnel::through(connection.tunnel))
+    , m_timeouts(connection)
 {
     readFilesIfChanged();
 }
@@ -58,7 +54,6 @@ void Route::readFilesIfChanged()
         return;
     m_tls = tls;
     m_written = written;
-    ++m_readings;
 }
 
 void Route::unlock(const QString &passphrase)
@@ -72,7 +67,7 @@ void Route::unlock(const QString &passphrase)
 std::optional<Error> Route::fault() const
 {
     // parse() rejects this, but a program may have set the fields itself.
-    if (m_connection.requiresTls() && !std::ranges::all_of(m_connection.endpoints, isSecure)) {
+    if (m_connection.requiresTls() && !std::ranges::all_of(m_connection.endpoints, usesTls)) {
         return Error{
             .code = Error::Code::InvalidArgument,
             .detail = QCoreApplication::translate(
@@ -96,7 +91,7 @@ QString Route::commonName() const
 
 QFuture<Result<void>> Route::open()
 {
-    return m_tunnel ? m_tunnel->open() : ready(Result<void>());
+    return m_tunnel ? m_tunnel->open(m_timeouts.deadline({})) : ready(Result<void>());
 }
 
 QNetworkProxy Route::proxyTo(const QUrl &endpoint) const
@@ -129,55 +124,13 @@ bool Route::isTrusted(const QSslCertificate &certificate, const QList<QSslError>
                && endsAtTrustAnchor(errors, certificate, (*m_tls)->caCertificates()));
 }
 
-void Route::setUp(QNetworkAccessManager &network) const
-{
-    /// Makes Qt read through a buffer, too. Without a proxy it reads the head of an answer byte by
-    /// byte, with a system call for each. DefaultProxy, which Qt uses anyway, counts as one.
-    class Proxies : public QNetworkProxyFactory
-    {
-    public:
-        explicit Proxies(const Route &route)
-            : m_route(route)
-        {}
-        QList<QNetworkProxy> queryProxy(const QNetworkProxyQuery &query) override
-        {
-            return {m_route.proxyTo(query.url())};
-        }
-
-    private:
-        const Route &m_route;
-    };
-    network.setAutoDeleteReplies(false);
-    network.setRedirectPolicy(QNetworkRequest::ManualRedirectPolicy);
-    network.setProxyFactory(new Proxies(*this)); // which takes ownership
-}
-
-void Route::setUp(QNetworkRequest &request)
-{
-    if (!isSecure(request.url()))
-        return;
-    readFilesIfChanged();
-    if (m_tls && *m_tls)
-        request.setSslConfiguration(**m_tls);
-    request.setPeerVerifyName(m_connection.serverName);
-}
-
-void Route::watch(QNetworkReply &reply) const
-{
-    QObject::connect(&reply, &QNetworkReply::sslErrors, &reply,
-                     [this, &reply](const QList<QSslError> &errors) {
-                         if (isTrusted(reply.sslConfiguration().peerCertificate(), errors))
-                             reply.ignoreSslErrors(errors);
-                     });
-}
-
 QTcpSocket *Route::newSocket(const QUrl &endpoint, QObject *parent,
                              const QList<QByteArray> &protocols)
 {
-    if (!isSecure(endpoint))
-        return new QTcpSocket(parent);
+    if (!usesTls(endpoint))
+        return new DialedSocket<QTcpSocket>(parent);
     readFilesIfChanged();
-    auto *socket = new QSslSocket(parent);
+    auto *socket = new DialedSocket<QSslSocket>(parent);
     QSslConfiguration tls = m_tls && *m_tls ? **m_tls : socket->sslConfiguration();
     tls.setAllowedNextProtocols(protocols);
     socket->setSslConfiguration(tls);
@@ -189,14 +142,81 @@ QTcpSocket *Route::newSocket(const QUrl &endpoint, QObject *parent,
     return socket;
 }
 
-void Route::connect(QTcpSocket &socket, const QUrl &endpoint, QIODevice::OpenMode mode) const
+void Route::measureHandshakes(QTcpSocket &socket, const QUrl &endpoint)
 {
-    socket.setProxy(proxyTo(endpoint));
+    const auto measure = [this, endpoint,
+                          began = std::make_shared<BootClock::time_point>(BootClock::now())] {
+        const auto now = BootClock::now();
+        const auto took = now - std::exchange(*began, now);
+        m_timeouts.handshakeTook(endpoint, std::chrono::duration_cast<Timeouts::Duration>(took),
+                                 now);
+    };
+    QObject::connect(&socket, &QTcpSocket::connected, &socket, measure);
     if (auto *secure = qobject_cast<QSslSocket *>(&socket))
-        secure->connectToHostEncrypted(endpoint.host(), portOf(endpoint), m_connection.serverName,
-                                       mode);
-    else
-        socket.connectToHost(endpoint.host(), portOf(endpoint), mode);
+        QObject::connect(secure, &QSslSocket::encrypted, secure, measure);
+}
+
+/// Whether the host is a name that this machine resolves, and not a proxy.
+static bool isResolvedHere(const QUrl &endpoint, const QNetworkProxy &proxy)
+{
+    if (!QHostAddress(endpoint.host()).isNull() || proxy.type() != QNetworkProxy::DefaultProxy)
+        return false;
+    const QNetworkProxyQuery query(endpoint.host(), portOf(endpoint));
+    return QNetworkProxyFactory::proxyForQuery(query).value(0).type() == QNetworkProxy::NoProxy;
+}
+
+void Route::connect(QTcpSocket &socket, const QUrl &endpoint, QIODevice::OpenMode mode)
+{
+    measureHandshakes(socket, endpoint);
+    socket.setProxy(proxyTo(endpoint));
+    auto *secure = qobject_cast<QSslSocket *>(&socket);
+    if (!isUnixSocket(endpoint) && !isResolvedHere(endpoint, socket.proxy())) {
+        if (secure)
+            secure->connectToHostEncrypted(endpoint.host(), portOf(endpoint),
+                                           m_connection.serverName, mode);
+        else
+            socket.connectToHost(endpoint.host(), portOf(endpoint), mode);
+        return;
+    }
+    std::shared_ptr<Addresses> &addresses = m_addresses[endpoint.authority()];
+    if (!addresses)
+        addresses = std::make_shared<Addresses>();
+    if (!secure)
+        return static_cast<DialedSocket<QTcpSocket> &>(socket).dial(endpoint, addresses, mode);
+    secure->setPeerVerifyName(m_connection.serverName.isEmpty() ? originOf(endpoint).host()
+                                                                : m_connection.serverName);
+    static_cast<DialedSocket<QSslSocket> *>(secure)->dial(endpoint, addresses, mode);
+}
+
+QFuture<Result<void>> Route::tryToConnect(const QUrl &endpoint, std::chrono::milliseconds limit,
+                                          QObject *context)
+{
+    auto *socket = new DialedSocket<QTcpSocket>(context);
+    const auto promise = std::make_shared<QPromise<Result<void>>>();
+    promise->start();
+    const auto end = [=](const QString &why) {
+        if (promise->future().isFinished())
+            return;
+        socket->deleteLater();
+        promise->addResult(why.isEmpty() ? Result<void>()
+                                         : Error{.code = Error::Code::Unreachable,
+                                                 .endpoint = endpoint.toString(),
+                                                 .detail = why});
+        promise->finish();
+    };
+    QObject::connect(socket, &QTcpSocket::connected, socket, [end] { end({}); });
+    QObject::connect(socket, &QTcpSocket::errorOccurred, socket,
+                     [end, socket] { end(socket->errorString()); });
+    QTimer::singleShot(limit, socket,
+                       [end] { end(QCoreApplication::translate("Transport", "timed out")); });
+    connect(*socket, endpoint);
+    return promise->future();
+}
+
+void Route::useNextAddress(const QUrl &endpoint)
+{
+    if (const auto addresses = m_addresses.value(endpoint.authority()))
+        addresses->rotate();
 }
 
 } // namespace EtcdRegistry

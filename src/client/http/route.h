@@ -3,7 +3,9 @@
 
 #include "base/connectionstring.h"
 #include "base/result.h"
+#include "http/addresses.h"
 #include "http/sshtunnel.h"
+#include "http/timeouts.h"
 
 #include <QDateTime>
 #include <QDeadlineTimer>
@@ -13,16 +15,14 @@
 
 #include <optional>
 
-class QNetworkAccessManager;
-class QNetworkReply;
-class QNetworkRequest;
 class QTcpSocket;
 
 namespace EtcdRegistry {
 
-/// The way to the nodes: by which proxy, what we show to them with TLS, and whom we accept. Every
-/// connection to a node is made by it, so that none takes another way. Where a file of certificates
-/// is renewed, connections that are opened later use the new one. Lives in the thread that made it.
+/// The way to the nodes: by which proxy or address, what we show to them with TLS, and whom we
+/// accept. Every connection to a node is made by it, so that none takes another way. Where a file
+/// of certificates is renewed, connections that are opened later use the new one. Lives in the
+/// thread that made it.
 class Route
 {
 public:
@@ -39,33 +39,35 @@ public:
     /// Waits until the tunnel, if there is one, is open: without it no node is reached.
     QFuture<Result<void>> open();
 
-    /// Prepares a manager for requests to nodes: callers delete their replies, no redirect is
-    /// followed, and answers are read through a buffer.
-    void setUp(QNetworkAccessManager &network) const;
-    void setUp(QNetworkRequest &request);
-    /// How often the files of certificates were read. A manager goes on with those of its first
-    /// request to a node.
-    int readings() const { return m_readings; }
-    void watch(QNetworkReply &reply) const; ///< to be called for each reply, at once
+    Timeouts &timeouts() { return m_timeouts; } ///< which each handshake updates
+    const Timeouts &timeouts() const { return m_timeouts; }
 
-    /// A socket for the endpoint, with TLS for https; connect() is to follow.
+    /// A socket for the endpoint, with TLS for https. connect() takes no other socket.
     QTcpSocket *newSocket(const QUrl &endpoint, QObject *parent,
                           const QList<QByteArray> &protocols = {});
     void connect(QTcpSocket &socket, const QUrl &endpoint,
-                 QIODevice::OpenMode mode = QIODevice::ReadWrite) const;
+                 QIODevice::OpenMode mode = QIODevice::ReadWrite);
+    /// Whether the endpoint accepts a connection, which is closed before any TLS handshake.
+    QFuture<Result<void>> tryToConnect(const QUrl &endpoint, std::chrono::milliseconds limit,
+                                       QObject *context);
+    /// New connections to the endpoint try the other addresses of its host first.
+    void useNextAddress(const QUrl &endpoint);
 
 private:
     void readFilesIfChanged();
     bool isTrusted(const QSslCertificate &certificate, const QList<QSslError> &errors) const;
+    void measureHandshakes(QTcpSocket &socket, const QUrl &endpoint);
 
     ConnectionString m_connection;
     bool m_isSecure;                     ///< nodes may speak https: else OpenSSL need not be loaded
     std::shared_ptr<SshTunnel> m_tunnel; ///< null: none
     std::optional<Result<QSslConfiguration>> m_tls; ///< set if m_isSecure
     QList<QDateTime> m_written;                     ///< when the files of m_tls were
-    int m_readings = 0;
+
     QDeadlineTimer m_nextLook{0}; ///< at the files
     QString m_passphrase;
+    Timeouts m_timeouts;
+    QHash<QString, std::shared_ptr<Addresses>> m_addresses; ///< by host and port
 };
 
 } // namespace EtcdRegistry

@@ -7,6 +7,7 @@
 #include <QNetworkProxy>
 #include <QThread>
 
+#include <chrono>
 #include <memory>
 
 namespace EtcdRegistry {
@@ -24,9 +25,9 @@ public:
     static std::shared_ptr<SshTunnel> through(const QString &host);
     ~SshTunnel();
 
-    /// Waits until connections can be made; however long the user takes to log in. Fails with what
-    /// ssh says.
-    QFuture<Result<void>> open();
+    /// Waits until connections can be made. The host has to respond within `connectLimit`, and the
+    /// user then has two minutes to log in. Fails with what ssh says.
+    QFuture<Result<void>> open(std::chrono::milliseconds connectLimit);
     QNetworkProxy proxy() const;
 
 private:

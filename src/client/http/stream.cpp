@@ -14,11 +14,14 @@ Stream::Stream(Send send, const QUrl &endpoint, std::chrono::milliseconds timeou
                Objection objection)
     : m_send(std::move(send))
     , m_endpoint(endpoint)
+    , m_timeout(timeout)
     , m_errorOf(std::move(errorOf))
     , m_objection(std::move(objection))
 {
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, [this] {
+        if (const auto limit = m_limit ? m_limit() : m_timeout; limit > m_timeout)
+            return m_timer.start(limit - std::exchange(m_timeout, limit));
         m_timedOut = true;
         abort();
     });
@@ -77,7 +80,7 @@ void Stream::finish()
         && m_sends < sendsAtMost) {
         m_exchange->disconnect(this);
         m_exchange.release()->deleteLater(); // as it is what called us
-        m_timer.start();
+        m_timer.start(m_timeout);
         return send();
     }
     const QPointer<Stream> self(this);

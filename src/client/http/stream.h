@@ -43,6 +43,9 @@ public:
            Objection objection);
     ~Stream() override;
 
+    /// `limit` gives the timeout as of now, which may have grown when the first one is over.
+    void setLimit(std::function<std::chrono::milliseconds()> limit) { m_limit = std::move(limit); }
+
     const QUrl &endpoint() const { return m_endpoint; }
     /// Whether gRPC's frames are received, instead of what HTTP/1.1 has. Once it has opened.
     bool isGrpc() const { return m_exchange->isGrpc(); }
@@ -67,6 +70,8 @@ private:
     std::unique_ptr<Exchange> m_exchange;
     int m_sends = 0;
     QTimer m_timer;
+    std::chrono::milliseconds m_timeout;
+    std::function<std::chrono::milliseconds()> m_limit;
     ErrorOf m_errorOf;
     Objection m_objection;
     std::optional<Error> m_objected;

@@ -17,6 +17,7 @@ using namespace std::chrono_literals;
 namespace EtcdRegistry {
 
 constexpr auto largeDeadline = 60s;
+constexpr int maxProbeRetries = 3; ///< that lengthen the timeout of ask() and stream()
 
 /// A random pause between two rounds, so that requests that failed together come again apart.
 static std::chrono::milliseconds restBetweenRounds()
@@ -46,8 +47,6 @@ Transport::Transport(const ConnectionString &connection, QObject *parent)
     : QObject(parent)
     , m_pool(connection.endpoints)
     , m_nameSpace(connection.nameSpace)
-    , m_timeout(connection.timeout)
-    , m_deadline(connection.deadline)
     , m_judge(m_pool)
     , m_channels(connection)
     , m_hedging(m_pool, m_running)
@@ -105,6 +104,7 @@ void Transport::meet(const QUrl &endpoint, quint64 clusterId)
     if (const auto objection = m_judge.objection(endpoint, clusterId)) {
         m_pool.failed(endpoint, *objection);
         Q_EMIT failedOver(endpoint, *objection);
+        Q_EMIT strangerFound(endpoint, *objection);
     }
 }
 
@@ -143,25 +143,86 @@ QFuture<Result<HttpReply>> Transport::ask(const QUrl &endpoint, const HttpReques
     if (const auto objection = m_channels.objection(request))
         return later(Result<HttpReply>(*objection));
     QFuture<Result<HttpReply>> future;
-    const auto send = [=, this] { return m_channels.ask(endpoint, request); };
-    auto *attempt =
-        new Attempt(send, endpoint, timeout.value_or(m_timeout), finishing(future), this);
+    const Time started = BootClock::now();
+    const auto limit = [=, this, retries = m_silences] {
+        return timeout.value_or(timeouts().attempt(endpoint, started, retries));
+    };
+    const auto take = [=, this, done = finishing(future)](Result<HttpReply> result) {
+        measure(endpoint, request, started, result);
+        if (!timeout)
+            probed(endpoint, started, result);
+        done(std::move(result));
+    };
+    const auto send = [=, this](const HttpRequest &sent) { return m_channels.ask(endpoint, sent); };
+    auto *attempt = new Attempt([=] { return send(request); }, endpoint, limit(), take, this);
+    attempt->setLimit(limit);
     if (request.large)
         beLarge(*attempt, endpoint, QDeadlineTimer(largeDeadline));
+    else if (request.effect == Effect::Login)
+        awaitLogin(*attempt, endpoint, QDeadlineTimer(timeouts().loginDeadline(endpoint)), send);
     return future;
+}
+
+/// One silent node is no reason to wait longer, but the silence of all may be the network's.
+void Transport::probed(const QUrl &endpoint, Time started, const Result<HttpReply> &result)
+{
+    if (!result && result.error().code == Error::Code::Timeout) {
+        if (started > m_lastResponse && started >= m_lastSilence) {
+            m_silences = std::min(m_silences + 1, maxProbeRetries);
+            m_lastSilence = BootClock::now();
+        }
+        m_channels.reconnect(endpoint, Channels::Scope::All, started);
+    } else if (result && result->status >= 500
+               && m_judge.classifier().errorOf(*result).code == Error::Code::NoLeader) {
+        reconnectProbes(endpoint, started);
+    }
+}
+
+void Transport::reconnectProbes(const QUrl &endpoint, BootClock::time_point asked)
+{
+    m_channels.reconnect(endpoint, Channels::Scope::Probes, asked);
+}
+
+/// A refusal takes a round trip too, and is all that a gRPC-only port gives to HTTP/1.1.
+void Transport::measure(const QUrl &endpoint, const HttpRequest &request, Time started,
+                        const Result<HttpReply> &result)
+{
+    if (!result && result.error().code == Error::Code::Timeout)
+        return;
+    const Time now = BootClock::now();
+    if (!request.large && request.effect != Effect::Login)
+        m_channels.route().timeouts().requestTook(endpoint, started, now);
+    m_lastResponse = now;
+    m_silences = 0;
+}
+
+std::chrono::milliseconds Transport::timeout(const QUrl &endpoint) const
+{
+    return timeouts().attempt(endpoint, Time::min(), m_streamTimeouts.value(endpoint));
 }
 
 std::unique_ptr<Stream> Transport::stream(const QUrl &endpoint, const HttpRequest &request)
 {
     Q_ASSERT(!request.isWrite());
+    const Time started = BootClock::now();
     const auto send = [=, this] { return m_channels.stream(endpoint, request); };
     auto stream = std::make_unique<Stream>(
-        send, endpoint, m_timeout, m_judge.classifier().errorOf,
+        send, endpoint, timeout(endpoint), m_judge.classifier().errorOf,
         [this, endpoint](quint64 clusterId) { return m_judge.objection(endpoint, clusterId); });
-    connect(stream.get(), &Stream::opened, this, [this, endpoint] { m_pool.succeeded(endpoint); });
-    connect(stream.get(), &Stream::ended, this, [this, endpoint](const Error &error) {
+    stream->setLimit([this, endpoint] { return timeout(endpoint); });
+    connect(stream.get(), &Stream::opened, this, [this, endpoint] {
+        m_streamTimeouts.remove(endpoint);
+        m_pool.succeeded(endpoint);
+    });
+    connect(stream.get(), &Stream::ended, this, [this, endpoint, started](const Error &error) {
         qCInfo(logTransport) << "stream from" << error.endpoint << "ended:" << error.detail;
         m_pool.failed(endpoint, error);
+        if (error.code == Error::Code::Timeout)
+            m_streamTimeouts[endpoint] = std::min(m_streamTimeouts[endpoint] + 1, maxProbeRetries);
+        if (error.code == Error::Code::Timeout || error.code == Error::Code::NoLeader) {
+            m_channels.grpc().retireStreams(endpoint, BootClock::now());
+            m_channels.reconnect(endpoint, Channels::Scope::All, started);
+        }
     });
     return stream;
 }
@@ -199,9 +260,8 @@ void Transport::dispatch()
 }
 
 /// The best node that the operation has not asked in this round and that has a free connection, and
-/// the index of the network that has it. The first network's connections to all healthy nodes are
-/// used before the second network's, and those of all networks before any to a node that is not
-/// healthy.
+/// the tier that has it. The first tier of all healthy nodes is used before the second, and all
+/// their tiers before any node that is not healthy.
 std::optional<std::pair<QUrl, int>> Transport::freeNode(const Operation &operation) const
 {
     const QList<QUrl> order = m_pool.order();
@@ -209,34 +269,51 @@ std::optional<std::pair<QUrl, int>> Transport::freeNode(const Operation &operati
         order, [this](const QUrl &endpoint) { return m_pool.isHealthy(endpoint); });
     for (const auto &[first, last] :
          {std::pair(order.begin(), firstOthers), std::pair(firstOthers, order.end())}) {
-        for (int network = 0; network < Channels::networks; ++network) {
+        for (int tier = 0; tier < Channels::tiers; ++tier) {
             for (auto endpoint = first; endpoint != last; ++endpoint) {
                 if (!operation.tried.contains(*endpoint)
-                    && m_channels.isFree(*endpoint, operation.request, network))
-                    return std::pair(*endpoint, network);
+                    && m_channels.isFree(*endpoint, operation.request, tier))
+                    return std::pair(*endpoint, tier);
             }
         }
     }
     return {};
 }
 
-/// The timeout of an attempt that starts now. The first one also starts the operation's deadline.
-std::chrono::milliseconds Transport::timeoutOf(Operation &operation) const
+/// The timeout of an attempt that began at `started`. The first one also starts the operation's
+/// deadline, and each extends it to what is known about the network by then.
+std::chrono::milliseconds Transport::timeoutOf(Operation &operation, const QUrl &endpoint,
+                                               Time started) const
 {
     const HttpRequest &request = operation.request;
     const bool hasToEnd = request.within > 0ms;
+    const Time now = BootClock::now();
     if (!operation.deadline) {
-        operation.began = EndpointPool::Clock::now();
-        operation.deadline = QDeadlineTimer(request.large ? largeDeadline
-                                            : hasToEnd    ? request.within
-                                                          : m_deadline,
-                                            Qt::PreciseTimer);
-        operation.lastRound =
-            request.large ? QDeadlineTimer(m_deadline, Qt::PreciseTimer) : *operation.deadline;
+        operation.began = now;
+        operation.deadline = operation.lastRound = QDeadlineTimer(0);
     }
-    const auto left =
-        std::chrono::ceil<std::chrono::milliseconds>(operation.deadline->remainingTimeAsDuration());
-    return std::min({m_timeout, left, hasToEnd ? request.within / 2 : m_timeout});
+    const auto extend = [&](QDeadlineTimer &timer, std::chrono::milliseconds whole) {
+        if (const auto rest = operation.began + whole - now; rest > 0ms)
+            timer = std::max(timer, QDeadlineTimer(rest, Qt::PreciseTimer));
+    };
+    const auto usual = hasToEnd && !request.large ? request.within : timeouts().deadline(endpoint);
+    extend(operation.lastRound, usual);
+    extend(*operation.deadline, request.large ? largeDeadline
+                                : request.effect == Effect::Login
+                                    ? timeouts().loginDeadline(endpoint)
+                                    : usual);
+
+    const std::chrono::nanoseconds left( // negative once it has passed
+        operation.deadline->deadlineNSecs()
+        - QDeadlineTimer::current(Qt::PreciseTimer).deadlineNSecs());
+    const auto untilDeadline =
+        std::max(std::chrono::ceil<std::chrono::milliseconds>(now - started + left), 0ms);
+    auto limit = timeouts().attempt(endpoint, started, int(operation.timedOut.count(endpoint)));
+    if (hasToEnd) { // leaves time for a second attempt, if five round trips allow that
+        const auto needed = timeouts().travel(endpoint, Time::max()) * 5 / 3;
+        limit = std::min(limit, std::max(request.within / 2, needed));
+    }
+    return std::min(limit, untilDeadline);
 }
 
 /// Sends the request through the pipeline to the best node; false if there is no room in it.
@@ -245,62 +322,94 @@ bool Transport::startInPipeline(const std::shared_ptr<Operation> &operation)
     const QUrl endpoint = m_pool.first();
     if (endpoint.isEmpty() || m_channels.objection(operation->request))
         return false;
-    Pipeline &pipeline = m_channels.pipeline(endpoint);
-    if (!pipeline.makeRoom())
+    if (!m_channels.makeRoomInPipeline(endpoint))
         return false;
-    const auto timeout = timeoutOf(*operation);
-    const HttpRequest &request = operation->request;
-    pipeline.send(request,
-                  request.withLogin ? m_channels.authorization(request.api()) : QByteArray(),
-                  timeout, [this, endpoint, operation](std::optional<HttpReply> reply) {
-                      if (operation->running.empty()) // another node was quicker
-                          return;
-                      if (reply)
-                          finished(endpoint, operation, *std::move(reply));
-                      else
-                          handedBack(endpoint, operation);
-                  });
+    const auto timeout = timeoutOf(*operation, endpoint, BootClock::now());
+    const auto take = [this, endpoint, operation, timeout](std::optional<HttpReply> reply) {
+        if (operation->running.empty()) // another node was quicker
+            return;
+        if (reply)
+            return finished(endpoint, operation, *std::move(reply));
+        if (const Run &run = *operation->runOn(endpoint); run.age() >= timeout)
+            m_channels.reconnect(endpoint, Channels::Scope::All, run.started);
+        handedBack(endpoint, operation);
+    };
+    m_channels.sendInPipeline(endpoint, operation->request, timeout, take);
     m_running.push_back(operation);
     started(operation, {.endpoint = endpoint}, timeout);
     return true;
 }
 
-void Transport::start(const QUrl &endpoint, int network,
-                      const std::shared_ptr<Operation> &operation)
+void Transport::start(const QUrl &endpoint, int tier, const std::shared_ptr<Operation> &operation)
 {
     const HttpRequest &request = operation->request;
-    const auto timeout = timeoutOf(*operation);
-    m_channels.take(endpoint, network);
+    const Time now = BootClock::now();
+    const auto timeout = timeoutOf(*operation, endpoint, now);
+    m_channels.take(endpoint, tier);
     const bool isAsked = request.onlyHere && !m_identification.path.isEmpty()
                          && m_pool.clusterId() != 0 && !m_pool.isProven(endpoint);
-    Attempt *attempt = isAsked ? newAttempt(endpoint, network, m_identification, timeout,
-                                            [=, this](Result<HttpReply> result) {
-                                                identified(endpoint, operation, std::move(result));
-                                            })
-                               : newAttempt(endpoint, network, request, timeout,
-                                            [=, this](Result<HttpReply> result) {
-                                                finished(endpoint, operation, std::move(result));
-                                            });
+    Attempt *attempt =
+        isAsked ? newAttempt(endpoint, m_identification, operation,
+                             [=, this](Result<HttpReply> result) {
+                                 identified(endpoint, operation, std::move(result));
+                             })
+                : newAttempt(endpoint, request, operation, [=, this](Result<HttpReply> result) {
+                      finished(endpoint, operation, std::move(result));
+                  });
     if (request.large)
         beLarge(*attempt, endpoint, *operation->deadline, request.page);
-    started(operation, {endpoint, attempt, network}, timeout);
+    started(operation, {endpoint, attempt, tier, now}, timeout);
 }
 
 void Transport::beLarge(Attempt &attempt, const QUrl &endpoint, QDeadlineTimer deadline, bool page)
 {
     const QDeadlineTimer begun =
-        page ? QDeadlineTimer(3 * m_timeout) : QDeadlineTimer(QDeadlineTimer::Forever);
+        page ? QDeadlineTimer(3 * timeout(endpoint)) : QDeadlineTimer(QDeadlineTimer::Forever);
     attempt.beLarge(deadline, begun, [this, endpoint](auto tell) {
         ask(endpoint, signOfLife(endpoint))
             | then(this, [tell](const Result<HttpReply> &alive) { tell(bool(alive)); });
     });
 }
 
-Attempt *Transport::newAttempt(const QUrl &endpoint, int network, const HttpRequest &request,
-                               std::chrono::milliseconds timeout, Done done)
+/// etcd hashes the password for each login, so repeating a slow one only adds to its load. The
+/// check shares the login's connection if it can: behind a balancer, another proves nothing.
+void Transport::awaitLogin(Attempt &attempt, const QUrl &endpoint, QDeadlineTimer deadline,
+                           std::function<std::unique_ptr<Exchange>(const HttpRequest &)> send)
 {
-    const auto send = [=, this] { return m_channels.send(endpoint, request, network); };
-    return new Attempt(send, endpoint, timeout, std::move(done), this);
+    if (timeouts().isTimeoutFixed())
+        return;
+    const Time started = BootClock::now();
+    const auto limit = [=, this] {
+        // With other nodes to try, a hung one costs no more than the usual timeout.
+        const auto usual = timeouts().attempt(endpoint, started);
+        return m_pool.order().size() > 1 ? std::max(usual / 2, timeouts().travel(endpoint, started))
+                                         : usual * 3 / 2;
+    };
+    attempt.waitWhileAlive(deadline, [=, this](const std::function<void(bool)> &tell) {
+        const auto take = [tell](const Result<HttpReply> &reply) {
+            tell(reply && reply->status < 500);
+        };
+        auto *check =
+            new Attempt([=, this] { return send(m_leaderCheck); }, endpoint, limit(), take, this);
+        check->setLimit(limit);
+    });
+}
+
+Attempt *Transport::newAttempt(const QUrl &endpoint, const HttpRequest &request,
+                               const std::shared_ptr<Operation> &operation, Done done)
+{
+    const auto limit = [=, this, started = BootClock::now()] {
+        return timeoutOf(*operation, endpoint, started);
+    };
+    const auto send = [=, this](const HttpRequest &sent) {
+        return m_channels.send(endpoint, sent);
+    };
+    auto *attempt =
+        new Attempt([=] { return send(request); }, endpoint, limit(), std::move(done), this);
+    attempt->setLimit(limit);
+    if (request.effect == Effect::Login)
+        awaitLogin(*attempt, endpoint, *operation->deadline, send);
+    return attempt;
 }
 
 /// Sends the request itself if the node has shown that it belongs to this cluster.
@@ -319,9 +428,10 @@ void Transport::identified(const QUrl &endpoint, const std::shared_ptr<Operation
     if (!result)
         return finished(endpoint, operation, std::move(result));
     Run &run = *operation->runOn(endpoint);
-    run.attempt = newAttempt(
-        endpoint, run.network, operation->request, timeoutOf(*operation),
-        [=, this](Result<HttpReply> answer) { finished(endpoint, operation, std::move(answer)); });
+    run.attempt =
+        newAttempt(endpoint, operation->request, operation, [=, this](Result<HttpReply> answer) {
+            finished(endpoint, operation, std::move(answer));
+        });
 }
 
 void Transport::started(const std::shared_ptr<Operation> &operation, const Run &run,
@@ -389,14 +499,28 @@ void Transport::finished(const QUrl &endpoint, const std::shared_ptr<Operation> 
     const Run run = *found;
     release(run);
     operation->running.erase(found);
+    measure(endpoint, operation->request, run.started, result);
     if (!result)
-        return failed(endpoint, operation, result.error());
+        return failed(run, operation, result.error());
+    if (needsGrpc(endpoint, *operation, *result)) {
+        operation->running.push_back(run);
+        return handedBack(endpoint, operation);
+    }
     if (const auto objection = m_judge.objection(operation->request, *result)) {
         if (objection->isDoubt)
             operation->doubtful = *result;
-        return failed(endpoint, operation, objection->error);
+        return failed(run, operation, objection->error);
     }
     answered(run, operation, std::move(result).value());
+}
+
+/// Whether to send the request again, once, because the gateway has refused the client's
+/// certificate, and gRPC may have failed only by accident.
+bool Transport::needsGrpc(const QUrl &endpoint, Operation &operation, const HttpReply &reply)
+{
+    return reply.status == 400 && !reply.grpcStatus && !operation.request.grpcMethod.isEmpty()
+           && m_judge.classifier().errorOf(reply).code == Error::Code::Tls
+           && !std::exchange(operation.hasRetriedGrpc, true) && grpc().tryAgain(endpoint);
 }
 
 /// The answer counts: other nodes that were asked as well are let go.
@@ -422,6 +546,11 @@ void Transport::answered(const Run &run, const std::shared_ptr<Operation> &opera
         m_hedging.overtake(run.started, age);
     m_pings.ping();
     m_lastAnswered = run.endpoint;
+    const QHash<QUrl, Error> defectors = std::exchange(m_defectors, {});
+    for (const auto &[defector, error] : defectors.asKeyValueRange()) {
+        if (m_pool.isForeign(defector))
+            Q_EMIT strangerFound(defector, error);
+    }
     reply.sent = reply.received - age;
     reply.uncertain |= operation->uncertain;
     reply.anonymous = !operation->request.withLogin || !hasAuthorization(operation->request.api());
@@ -432,17 +561,34 @@ void Transport::answered(const Run &run, const std::shared_ptr<Operation> &opera
 }
 
 /// Another node is asked, or all of them again after a rest, until the operation's time is over.
-void Transport::failed(const QUrl &endpoint, const std::shared_ptr<Operation> &operation,
+void Transport::failed(const Run &run, const std::shared_ptr<Operation> &operation,
                        const Error &error)
 {
+    const QUrl &endpoint = run.endpoint;
     qCInfo(logTransport) << operation->request.method << operation->request.path << "on"
                          << error.endpoint << "failed:" << error.detail;
     m_pool.failed(endpoint, error);
+    constexpr int tooManyRequests = 429;
+    // A connection that the deadline has cut short may be just about ready for the next request.
+    const bool wasCutShort = error.code == Error::Code::Timeout
+                             && operation->deadline->remainingTimeAsDuration() < 10ms
+                             && run.age() < timeouts().attempt(endpoint, run.started);
+    if (error.httpStatus != tooManyRequests && !wasCutShort)
+        m_channels.reconnect(endpoint, Channels::Scope::All, run.started);
+    if (error.code == Error::Code::Timeout)
+        operation->timedOut.append(endpoint);
     m_pings.ping();
     operation->failures.add(error);
     operation->uncertain = true;
-    operation->reached |= mayChange(error, m_pool);
+    // An endpoint that has worked gets a second chance: a balancer may have dropped one connection.
+    const bool mayRecover = operation->rounds == 0 && error.code == Error::Code::Unreachable
+                            && m_pool.hasBelonged(endpoint);
+    operation->reached |= mayRecover || mayChange(error, m_pool);
     Q_EMIT failedOver(endpoint, error);
+    if (error.code == Error::Code::OtherCluster && m_pool.hasBelonged(endpoint))
+        m_defectors.insert(endpoint, error);
+    else if (error.code == Error::Code::OtherCluster)
+        Q_EMIT strangerFound(endpoint, error);
     if (!operation->running.empty()) {
         startAnother(operation);
         dispatch();
@@ -462,6 +608,7 @@ void Transport::failed(const QUrl &endpoint, const std::shared_ptr<Operation> &o
         return giveUp(*operation);
     }
     if (roundOver) {
+        ++operation->rounds;
         operation->tried.clear();
         operation->reached = false;
         operation->rest = QDeadlineTimer(pause, Qt::PreciseTimer);
@@ -475,7 +622,7 @@ void Transport::failed(const QUrl &endpoint, const std::shared_ptr<Operation> &o
 void Transport::release(const Run &run)
 {
     if (run.attempt)
-        m_channels.release(run.endpoint, run.network);
+        m_channels.release(run.endpoint, run.tier);
 }
 
 /// Ends an operation for which no node gave an answer that counts.
@@ -487,7 +634,8 @@ void Transport::giveUp(const Operation &operation)
         operation.done(*operation.doubtful);
     else
         operation.done(
-            operation.failures.summary(EndpointPool::Clock::now() - operation.began, m_timeout));
+            operation.failures.summary(EndpointPool::Clock::now() - operation.began,
+                                       timeouts().attempt(m_pool.first(), operation.began)));
 }
 
 } // namespace EtcdRegistry

@@ -24,9 +24,11 @@ namespace EtcdRegistry {
 class Stream;
 
 /// Sends HTTP requests to the nodes of one cluster. send() asks the nodes in the pool's order,
-/// gives each the connection's `timeout` to answer, moves on where a node refuses, resets, hangs or
-/// answers 5xx, and goes round the nodes until one answers or the connection's `deadline` is over.
-/// It ends after one round if another would not help, as when no node even accepts a connection.
+/// gives each the time that Timeouts allows, moves on where a node refuses, resets, hangs or
+/// answers 5xx, and goes round the nodes until one answers or the deadline is over. An endpoint may
+/// be a balancer or a name with several addresses, so a failure also replaces the connections to
+/// it. It ends after one round if another would not help, as when no node even accepts a
+/// connection.
 ///
 /// Hedging: where an answer takes unusually long, another node is asked as well, up to three at
 /// once; the first answer counts, and the other requests are dropped. A read takes unusually long
@@ -41,9 +43,9 @@ class Stream;
 /// 500. The first node that names its cluster decides which one this is, and answers from another
 /// cluster count as failures of their nodes. Where nodes of this cluster have moved to another, and
 /// no node names this one any more, the cluster was rebuilt: the transport follows, and emits
-/// clusterReplaced(). Requests may be sent more than once (Qt itself repeats one whose connection
-/// was dropped), so they must be idempotent. Redirects are never followed: no version of etcd
-/// since 3.0 sends any, and Qt would hand our login to their target.
+/// clusterReplaced(). Requests may be sent more than once, so they must be idempotent. Redirects
+/// are never followed: no version of etcd since 3.0 sends any, and their target would get the
+/// login.
 ///
 /// Lives in the thread that made it. The destructor and cancelAll() cancel pending futures, which
 /// skips their continuations.
@@ -71,14 +73,22 @@ public:
     void send(const HttpRequest &request, Done done);
 
     /// Sends a request to this node only, and once, on a connection that no request of send() can
-    /// hold up. The outcome does not count in the pool, and a 5xx answer is a value too. timeout:
-    /// that of the connection if none is given.
+    /// hold up. The outcome does not count in the pool, and a 5xx answer is a value too. Without a
+    /// `timeout`, the usual one applies, and a failure replaces the connection.
     QFuture<Result<HttpReply>> ask(const QUrl &endpoint, const HttpRequest &request,
                                    std::optional<std::chrono::milliseconds> timeout = {});
 
     /// Opens a stream from this node; how the stream fares counts in the pool. It must not outlive
     /// the transport.
     std::unique_ptr<Stream> stream(const QUrl &endpoint, const HttpRequest &request);
+
+    /// What an attempt, a new connection included, and a whole operation may take at present.
+    std::chrono::milliseconds timeout(const QUrl &endpoint) const;
+    std::chrono::milliseconds deadline() const { return timeouts().deadline(m_pool.first()); }
+    /// The member that answered ask() has no leader; another connection may lead to one that has.
+    void reconnectProbes(const QUrl &endpoint, BootClock::time_point asked);
+    /// A cheap request that fails without a leader. A slow login is awaited while it succeeds.
+    void setLeaderCheck(const HttpRequest &request) { m_leaderCheck = request; }
 
     /// A future that gets this value in the next turn of the event loop, for what needs no request.
     template <typename T>
@@ -113,6 +123,7 @@ public:
     {
         m_channels.setAuthorization(api, value);
     }
+    void setProxyAuthorization(const QByteArray &value) { m_channels.setProxyAuthorization(value); }
     bool hasAuthorization(Api api) const { return !m_channels.authorization(api).isEmpty(); }
     void allowWrites() { m_channels.allowWrites(); } ///< lifts ConnectionString::readOnly
 
@@ -121,30 +132,42 @@ public:
 
 Q_SIGNALS:
     void failedOver(const QUrl &endpoint, const EtcdRegistry::Error &error);
+    /// A node belongs to another cluster. One that belonged to this cluster is reported only after
+    /// another has answered for it, because the whole cluster may have been rebuilt.
+    void strangerFound(const QUrl &endpoint, const EtcdRegistry::Error &error);
     void clusterReplaced(); ///< it was rebuilt: all nodes that answer name another cluster
 
 private:
+    using Time = BootClock::time_point;
+
+    const Timeouts &timeouts() const { return m_channels.route().timeouts(); }
     bool startInPipeline(const std::shared_ptr<Operation> &operation);
     std::deque<std::shared_ptr<Operation>>::iterator firstBehind(const Operation &operation);
     void dispatch();
     std::optional<std::pair<QUrl, int>> freeNode(const Operation &operation) const;
-    void start(const QUrl &endpoint, int network, const std::shared_ptr<Operation> &operation);
+    void start(const QUrl &endpoint, int tier, const std::shared_ptr<Operation> &operation);
     /// page: see HttpRequest.
     void beLarge(Attempt &attempt, const QUrl &endpoint, QDeadlineTimer deadline,
                  bool page = false);
-    Attempt *newAttempt(const QUrl &endpoint, int network, const HttpRequest &request,
-                        std::chrono::milliseconds timeout, Done done);
+    void awaitLogin(Attempt &attempt, const QUrl &endpoint, QDeadlineTimer deadline,
+                    std::function<std::unique_ptr<Exchange>(const HttpRequest &)> send);
+    Attempt *newAttempt(const QUrl &endpoint, const HttpRequest &request,
+                        const std::shared_ptr<Operation> &operation, Done done);
+    void probed(const QUrl &endpoint, Time started, const Result<HttpReply> &result);
+    void measure(const QUrl &endpoint, const HttpRequest &request, Time started,
+                 const Result<HttpReply> &result);
+    bool needsGrpc(const QUrl &endpoint, Operation &operation, const HttpReply &reply);
     void identified(const QUrl &endpoint, const std::shared_ptr<Operation> &operation,
                     Result<HttpReply> result);
-    std::chrono::milliseconds timeoutOf(Operation &operation) const;
+    std::chrono::milliseconds timeoutOf(Operation &operation, const QUrl &endpoint,
+                                        Time started) const;
     void started(const std::shared_ptr<Operation> &operation, const Run &run,
                  std::chrono::milliseconds timeout);
     void handedBack(const QUrl &endpoint, const std::shared_ptr<Operation> &operation);
     void finished(const QUrl &endpoint, const std::shared_ptr<Operation> &operation,
                   Result<HttpReply> result);
     void answered(const Run &run, const std::shared_ptr<Operation> &operation, HttpReply reply);
-    void failed(const QUrl &endpoint, const std::shared_ptr<Operation> &operation,
-                const Error &error);
+    void failed(const Run &run, const std::shared_ptr<Operation> &operation, const Error &error);
     void release(const Run &run);
     void hedge(const std::shared_ptr<Operation> &operation);
     void startAnother(const std::shared_ptr<Operation> &operation);
@@ -152,11 +175,15 @@ private:
 
     EndpointPool m_pool;
     QString m_nameSpace;
-    std::chrono::milliseconds m_timeout;
-    std::chrono::milliseconds m_deadline;
     AnswerJudge m_judge;
     HttpRequest m_identification;
+    HttpRequest m_leaderCheck{.path = "/version"};
     QUrl m_lastAnswered;
+    Time m_lastResponse{}; ///< from any node
+    Time m_lastSilence{};  ///< when m_silences last grew
+    int m_silences = 0;    ///< timeouts of ask() in a row, during which no node responded
+    QHash<QUrl, int> m_streamTimeouts; ///< in a row
+    QHash<QUrl, Error> m_defectors;    ///< see strangerFound()
 
     Channels m_channels;
     std::deque<std::shared_ptr<Operation>> m_waiting; ///< for a free connection

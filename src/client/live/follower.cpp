@@ -45,7 +45,7 @@ void Follower::follow()
     m_revision = 0;
     m_hasTold = false;
     // The head of the answer comes in time, or the stream ends by itself.
-    m_unopenedTimer.start(2 * m_connection.text().timeout);
+    m_unopenedTimer.start(2 * m_connection.transport().timeout(nodes.first()));
     connect(m_watch.get(), &Watch::opened, this, [this](qint64 revision) {
         m_isOpen = true;
         m_opened = m_received = Clock::now();

@@ -206,7 +206,7 @@ void ProfileDialog::change(const std::function<void(ConnectionString &)> &how)
     const bool isTls = !m_parsed.caFile.isEmpty() || !m_parsed.certFile.isEmpty();
     for (QUrl &endpoint : m_parsed.endpoints) {
         if (isTls)
-            endpoint.setScheme(u"https"_s);
+            endpoint.setScheme(isUnixSocket(endpoint) ? u"unixs"_s : u"https"_s);
     }
     m_connection->setText(m_parsed.toString());
     tellFaults();

@@ -314,7 +314,7 @@ void StartPage::refresh()
     }
     if (!connection->warnings.isEmpty())
         m_ui->connectionMessage->say(Kind::Warning, connection->warnings.join(u'\n'));
-    m_ui->understood->setFacts(connectionFacts(*connection, text));
+    m_ui->understood->setFacts(connectionFacts(*connection));
 }
 
 void StartPage::renameProfile(const QString &formerName, const QString &name)

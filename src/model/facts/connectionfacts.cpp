@@ -22,25 +22,21 @@ QString clusterName(const ConnectionString &connection)
 {
     const QUrl url =
         connection.endpoints.isEmpty() ? connection.discovery : connection.endpoints.first();
-    const QString place =
-        connection.nameSpace.isEmpty()
-            ? url.authority()
-            : ConnectionFactsText::tr("%1 / %2").arg(url.authority(), connection.nameSpace);
+    const QString host = isUnixSocket(url)           ? url.path()
+                         : connection.lacksPort(url) ? url.adjusted(QUrl::RemovePort).authority()
+                                                     : url.authority();
+    const QString place = connection.nameSpace.isEmpty()
+                              ? host
+                              : ConnectionFactsText::tr("%1 / %2").arg(host, connection.nameSpace);
     const LayoutDescription *layout = descriptionOf(connection);
     return layout ? ConnectionFactsText::tr("%1 (%2)").arg(place, layout->title) : place;
 }
 
-QList<Fact> connectionFacts(const ConnectionString &connection, const QString &typed)
+QList<Fact> connectionFacts(const ConnectionString &connection)
 {
-    constexpr int defaultPort = 4001;
     QStringList nodes;
-    bool portsAreTyped = true;
-    for (const QUrl &endpoint : connection.endpoints) {
+    for (const QUrl &endpoint : connection.endpoints)
         nodes.append(endpoint.toString());
-        portsAreTyped = portsAreTyped
-                        && (endpoint.port() != defaultPort
-                            || typed.contains(u':' + QString::number(defaultPort)));
-    }
     const QString api = connection.api == Api::V2 ? u"v2"_s
                         : connection.api == Api::V3
                             ? u"v3"_s
@@ -68,10 +64,9 @@ QList<Fact> connectionFacts(const ConnectionString &connection, const QString &t
                           ? layout->title
                           : ConnectionFactsText::tr("%1, key prefix %2").arg(layout->title, root)});
     }
-    if (!portsAreTyped)
+    if (!connection.portlessHosts.isEmpty())
         facts.insert(1, {ConnectionFactsText::tr("Port"),
-                         ConnectionFactsText::tr("%1 if omitted; etcd's standard port is 2379")
-                             .arg(defaultPort)});
+                         ConnectionFactsText::tr("4001 if omitted, then 2379")});
     return facts;
 }
 

@@ -10,7 +10,7 @@ namespace EtcdRegistry {
 /// The name of a cluster for users: its first node, and the namespace if the connection has one.
 QString clusterName(const ConnectionString &connection);
 
-/// Explains a connection part by part. `typed` is the text that it was made from.
-QList<Fact> connectionFacts(const ConnectionString &connection, const QString &typed);
+/// Explains a connection part by part.
+QList<Fact> connectionFacts(const ConnectionString &connection);
 
 } // namespace EtcdRegistry

@@ -9,6 +9,8 @@ using namespace Qt::StringLiterals;
 
 static QString canonicalAddress(const QUrl &url)
 {
+    if (isUnixSocket(url))
+        return url.path();
     QString host = url.host();
     if (host.endsWith(u'.'))
         host.chop(1);
@@ -19,7 +21,7 @@ static QString canonicalAddress(const QUrl &url)
 
 static QString routeSuffix(const ConnectionString &connection)
 {
-    return u' ' + connection.proxy + u' ' + connection.tunnel;
+    return connection.path + u' ' + connection.proxy + u' ' + connection.tunnel;
 }
 
 QSet<QString> addressesOf(const ConnectionString &connection)
@@ -58,7 +60,7 @@ ClusterIdentity ClusterIdentity::of(const Result<QList<Node>> &nodes)
 
 bool ClusterIdentity::hasMemberIn(const ConnectionString &connection) const
 {
-    return std::ranges::any_of(connection.endpoints, [this](const QUrl &endpoint) {
+    return std::ranges::any_of(connection.possibleEndpoints(), [this](const QUrl &endpoint) {
         return members.contains(canonicalAddress(endpoint));
     });
 }

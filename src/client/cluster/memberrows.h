@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cluster/nodeanswers.h"
+
+namespace EtcdRegistry {
+
+/// Matches the state of each address to the members, by member ID where the node reports one.
+/// `pool`: the addresses in use, each of which keeps its row. The result is sorted by name.
+///
+/// An advertised address is omitted if its member responds at another one too. If the pool reaches
+/// a member but no advertised address does, the other members are Node::isOutOfReach.
+QList<Node> memberRows(QList<Node> nodes, const QList<Member> &members, const QList<QUrl> &pool);
+
+} // namespace EtcdRegistry

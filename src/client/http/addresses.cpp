@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: MIT
+#include "http/addresses.h"
+
+#include <QCoreApplication>
+#include <QPromise>
+#include <QUrl>
+
+#include <thread>
+
+#include <netdb.h>
+#include <sys/socket.h>
+
+namespace EtcdRegistry {
+
+static Addresses::Found resolveName(const QByteArray &name, const QString &notFound)
+{
+    addrinfo hints{};
+    hints.ai_socktype = SOCK_STREAM;
+    addrinfo *first = nullptr;
+    if (const int error = getaddrinfo(name.constData(), nullptr, &hints, &first); error != 0) {
+        const bool isUnknown = error == EAI_NONAME || error == EAI_NODATA;
+        return Error{.code = Error::Code::Unreachable,
+                     .detail = isUnknown ? notFound : QString::fromUtf8(gai_strerror(error))};
+    }
+    QList<QHostAddress> found;
+    for (const addrinfo *each = first; each; each = each->ai_next) {
+        if (const QHostAddress address(each->ai_addr); !found.contains(address))
+            found.append(address);
+    }
+    freeaddrinfo(first);
+    return found;
+}
+
+QFuture<Addresses::Found> Addresses::lookUp(const QString &name)
+{
+    if (!m_lookup.isFinished())
+        return m_lookup;
+    QPromise<Found> promise;
+    promise.start();
+    m_lookup = promise.future();
+    const QString notFound =
+        QCoreApplication::translate("Transport", "Host %1 not found").arg(name);
+    // Detached: a lookup can't be cancelled, and a dead name server must not delay the exit.
+    std::thread([promise = std::move(promise), ace = QUrl::toAce(name), notFound]() mutable {
+        promise.addResult(resolveName(ace, notFound));
+        promise.finish();
+    }).detach();
+    return m_lookup;
+}
+
+void Addresses::update(const QList<QHostAddress> &found)
+{
+    m_order.removeIf([&](const QHostAddress &known) { return !found.contains(known); });
+    for (const QHostAddress &address : found) {
+        if (!m_order.contains(address))
+            m_order.append(address);
+    }
+    if (m_order.removeOne(m_failed))
+        m_order.append(m_failed);
+}
+
+void Addresses::prefer(const QHostAddress &address)
+{
+    if (m_order.removeOne(address))
+        m_order.prepend(address);
+    if (address == m_failed)
+        m_failed.clear();
+}
+
+void Addresses::rotate()
+{
+    if (m_order.isEmpty())
+        return;
+    m_failed = m_order.takeFirst();
+    m_order.append(m_failed);
+}
+
+} // namespace EtcdRegistry

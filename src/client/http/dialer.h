@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "http/addresses.h"
+
+#include <QAbstractSocket>
+#include <QTimer>
+#include <QUrl>
+
+#include <functional>
+#include <memory>
+
+namespace EtcdRegistry {
+
+/// Opens a connection where QTcpSocket can't do it well: to a Unix socket, or to a host name.
+///
+/// A name is resolved for each connection; if that fails or is slow, its former addresses are used.
+/// An address that refuses, or does not accept within 250 ms, makes the next one start as well.
+///
+/// Calls one of its two functions once, from the event loop. Deleting it cancels that.
+class Dialer : public QObject
+{
+public:
+    using Connected = std::function<void(int descriptor)>; ///< which the function then owns
+    using Failed = std::function<void(QAbstractSocket::SocketError, const QString &why)>;
+
+    /// `addresses`: of the endpoint's host.
+    Dialer(const QUrl &endpoint, std::shared_ptr<Addresses> addresses, Connected connected,
+           Failed failed, QObject *parent);
+
+private:
+    void dialPath();
+    void resolved(const Addresses::Found &found);
+    void dialNext();
+    void succeed(int descriptor);
+    void fail(QAbstractSocket::SocketError error, const QString &why);
+
+    const QUrl m_endpoint;
+    const std::shared_ptr<Addresses> m_addresses;
+    const Connected m_connected;
+    const Failed m_failed;
+    QList<QHostAddress> m_tried;
+    int m_running = 0;
+    bool m_isResolved = false;
+    bool m_isOver = false;
+    QTimer m_stagger;
+};
+
+} // namespace EtcdRegistry

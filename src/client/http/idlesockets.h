@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "base/bootclock.h"
+
+#include <QObject>
+
+#include <deque>
+#include <memory>
+
+class QTcpSocket;
+
+namespace EtcdRegistry {
+
+/// Closes a socket at once and deletes it later, so it is safe within the socket's own signals.
+struct SocketCloser
+{
+    void operator()(QTcpSocket *socket) const;
+};
+using OwnedSocket = std::unique_ptr<QTcpSocket, SocketCloser>;
+
+/// The open HTTP/1.1 connections to one endpoint that carry no request. Lives in the thread that
+/// made it.
+class IdleSockets : public QObject
+{
+public:
+    void add(OwnedSocket socket);
+    OwnedSocket take(); ///< the one that was used last; null: none
+    void clear() { m_idle.clear(); }
+
+private:
+    struct Idle
+    {
+        OwnedSocket socket;
+        BootClock::time_point since;
+    };
+    std::deque<Idle> m_idle;
+};
+
+} // namespace EtcdRegistry
