@@ -1,7 +1,10 @@
 add_library(chaostools STATIC
+    networkschedule.cpp networkschedule.h
     observer.cpp observer.h
+    peernetwork.cpp peernetwork.h
     relay.cpp relay.h
     schedule.cpp schedule.h
+    testnames.cpp testnames.h
 )
 set_target_properties(chaostools PROPERTIES UNITY_BUILD OFF) # gcc would warn of subobject linkage
 target_include_directories(chaostools PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
@@ -10,7 +13,7 @@ target_link_libraries(chaostools PUBLIC testsupport)
 add_executable(chaospeer chaospeer.cpp)
 target_link_libraries(chaospeer PRIVATE EtcdRegistry::Client)
 
-add_executable(chaos chaos.cpp chaosrun.cpp chaosrun.h)
+add_executable(chaos chaos.cpp chaosrun.cpp chaosrun.h networkrun.cpp networkrun.h)
 target_link_libraries(chaos PRIVATE chaostools)
 add_dependencies(chaos chaospeer)
 
@@ -21,13 +24,18 @@ add_executable(soak EXCLUDE_FROM_ALL soak.cpp)
 target_link_libraries(soak PRIVATE testsupport)
 add_dependencies(soak soakpeer)
 
-etcd_registry_tests(chaos PRECOMPILED tests CLASSES chaostools LIBRARIES chaostools)
+etcd_registry_tests(chaos PRECOMPILED tests CLASSES chaostools deployment network
+    LIBRARIES chaostools)
+add_dependencies(chaos_tests etcd-registry)
 # Nodes are killed, hang, ... and a majority hangs: in v3 its leader may wake up, take all leases for
 # expired and revoke them. On a quiet machine all are back within 1 s, which tests/chaos.sh holds
 # it to.
 add_test(NAME tst_chaos COMMAND chaos --seed 8 --back 3)
 set_tests_properties(tst_chaos PROPERTIES LABELS chaos TIMEOUT 400
     RUN_SERIAL ON) # it judges how soon registrations are back
+
+add_test(NAME tst_networkchaos COMMAND chaos --network --seed 1 --seconds 90)
+set_tests_properties(tst_networkchaos PROPERTIES LABELS chaos TIMEOUT 400 RUN_SERIAL ON)
 
 # Not by default: build the target soak, then ctest -C soak -L soak
 add_test(NAME tst_soak CONFIGURATIONS soak COMMAND soak --seconds 90)

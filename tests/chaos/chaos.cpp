@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // See tests/chaos.sh. It fails if our client lost a registration.
 #include "chaosrun.h"
+#include "networkrun.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
@@ -45,6 +46,21 @@ QString toRow(const ChaosClient &client, int registrations, const ChaosResult &r
                              seconds(result.totalAbsence), seconds(result.backAfter));
 }
 
+int runNetworkFaults(const ChaosOptions &options)
+{
+    std::printf("seed %u\n", options.seed);
+    NetworkRun run;
+    const auto result = run.run(options.seed, options.duration, options.registrations);
+    if (!result) {
+        std::fprintf(stderr, "%s\n", qPrintable(run.error()));
+        return 1;
+    }
+    std::printf("%d registrations, %d episodes: %d absences, %d stale views, slowest view %.2f s\n",
+                options.registrations, result->episodes, result->absences, result->staleViews,
+                seconds(result->slowestView));
+    return result->absences == 0 && result->staleViews == 0 ? 0 : 1;
+}
+
 } // namespace
 
 int main(int argc, char *argv[])
@@ -57,6 +73,7 @@ int main(int argc, char *argv[])
         {u"peer"_s, u"ours, npm (v2 only) or both"_s, u"peer"_s, u"ours"_s},
         {u"layout"_s, u"of another registry; may be repeated, and only these are held then"_s,
          u"layout"_s},
+        {u"network"_s, u"combined network faults on the reference cluster instead"_s},
         {u"seconds"_s, u"how long things go wrong"_s, u"seconds"_s, u"90"_s},
         {u"registrations"_s, u"how many are held"_s, u"number"_s, u"1000"_s},
         {u"back"_s, u"after a lost majority all have to be"_s, u"seconds"_s, u"1"_s},
@@ -74,6 +91,8 @@ int main(int argc, char *argv[])
         .duration = std::chrono::seconds(parser.value(u"seconds"_s).toInt()),
         .seed = parser.value(u"seed"_s).toUInt(),
     };
+    if (parser.isSet(u"network"_s))
+        return runNetworkFaults(options);
     const QStringList layouts = parser.values(u"layout"_s);
     for (const QString &layout : layouts)
         options.clients += {.api = Api::V3, .layout = layout};

@@ -6,6 +6,7 @@
 #include <QByteArray>
 #include <QRandomGenerator>
 
+#include <arpa/inet.h>
 #include <array>
 #include <cerrno>
 #include <chrono>
@@ -32,12 +33,12 @@ using Clock = std::chrono::steady_clock;
 
 constexpr size_t mostChunks = 64; ///< of one direction that wait: then its sender has to
 
-sockaddr_in loopback(quint16 port)
+sockaddr_in loopback(quint16 port, const char *host = "127.0.0.1")
 {
     sockaddr_in address{};
     address.sin_family = AF_INET;
     address.sin_port = htons(port);
-    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    address.sin_addr.s_addr = inet_addr(host);
     return address;
 }
 
@@ -113,6 +114,9 @@ struct Link
     Frames frames = {};                  ///< of the node
     bool isLeaving = false;              ///< the client was told GOAWAY
     bool broken = false;
+    bool isSilent = false;
+    QByteArray head = {}; ///< the client's first bytes
+    Clock::time_point accepted = Clock::now();
 };
 
 } // namespace
@@ -138,8 +142,10 @@ public:
     void turn();
 
 private:
+    friend Relay;
+
     void listen();
-    int connectToNode() const;
+    int connectToNode();
     void accept();
     bool read(Link &link, Direction &direction);
     bool spoil(Link &link, const Direction &direction, QByteArray &bytes) const;
@@ -156,11 +162,16 @@ private:
     std::list<Link> m_links;
     std::vector<pollfd> m_polled;
     Mode m_mode = Mode::Pass;
+    QList<quint16> m_balanced;
+    qsizetype m_turns = 0;
+    std::chrono::milliseconds m_roundTrip{0};
+    QByteArray m_cutOff;
 };
 
-Relay::Relay(quint16 node)
+Relay::Relay(quint16 node, const QByteArray &host, quint16 port)
     : m_node(node)
-    , m_port(LocalEtcd::freePort())
+    , m_host(host)
+    , m_port(port != 0 ? port : LocalEtcd::freePort())
     , m_wake(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK))
 {
     auto loop = std::make_unique<Loop>(*this); // who returns from here may connect
@@ -190,20 +201,61 @@ void Relay::setNode(quint16 node)
     ::eventfd_write(m_wake, 1);
 }
 
+void Relay::inLoop(std::function<void(Loop &)> task) const
+{
+    const std::lock_guard lock(m_callMutex);
+    m_task = &task;
+    ::eventfd_write(m_wake, 1);
+    m_task.wait(&task);
+}
+
+void Relay::balance(const QList<quint16> &nodes) const
+{
+    inLoop([&](Loop &loop) { loop.m_balanced = nodes; });
+}
+
+void Relay::setRoundTrip(std::chrono::milliseconds time) const
+{
+    inLoop([&](Loop &loop) { loop.m_roundTrip = time; });
+}
+
+void Relay::resetConnections() const
+{
+    inLoop([](Loop &loop) { loop.breakLinks([](const Link &link) { return !link.isSilent; }); });
+}
+
+void Relay::silenceConnections() const
+{
+    inLoop([](Loop &loop) {
+        for (Link &link : loop.m_links)
+            link.isSilent = true;
+    });
+}
+
+void Relay::cutOff(const QByteArray &text) const
+{
+    inLoop([&](Loop &loop) {
+        loop.m_cutOff = text;
+        loop.breakLinks(
+            [&](const Link &link) { return !text.isEmpty() && link.head.contains(text); });
+    });
+}
+
 void Relay::Loop::listen()
 {
     m_listener = newSocket();
-    const sockaddr_in address = loopback(m_relay.m_port);
+    const sockaddr_in address = loopback(m_relay.m_port, m_relay.m_host.constData());
     if (::bind(m_listener, reinterpret_cast<const sockaddr *>(&address), sizeof address) != 0
         || ::listen(m_listener, 4096) != 0)
         qFatal("A relay can't listen on port %d", int(m_relay.m_port));
 }
 
 /// -1: it refuses. One that hangs does not: its system takes the connection.
-int Relay::Loop::connectToNode() const
+int Relay::Loop::connectToNode()
 {
     const int socket = newSocket();
-    const sockaddr_in address = loopback(m_node);
+    const sockaddr_in address =
+        loopback(m_balanced.isEmpty() ? m_node : m_balanced[m_turns++ % m_balanced.size()]);
     if (::connect(socket, reinterpret_cast<const sockaddr *>(&address), sizeof address) == 0)
         return socket;
     pollfd polled{socket, POLLOUT, 0};
@@ -269,9 +321,20 @@ bool Relay::Loop::read(Link &link, Direction &direction)
 {
     std::array<char, 1 << 16> buffer;
     const ssize_t size = ::recv(direction.from, buffer.data(), buffer.size(), 0);
+    if (size < 0 && (errno == EAGAIN || errno == EINTR))
+        return true;
+    if (link.isSilent) { // it is closed once the client has given up
+        direction.ended = size <= 0;
+        return !link.directions[0].ended;
+    }
     if (size < 0)
-        return errno == EAGAIN || errno == EINTR;
+        return false;
     QByteArray bytes(buffer.data(), size);
+    if (link.head.isEmpty() && &direction == &link.directions[0]) {
+        link.head = bytes.left(1024);
+        if (!m_cutOff.isEmpty() && link.head.contains(m_cutOff))
+            return false;
+    }
     if (size > 0 && !spoil(link, direction, bytes)) {
         (void)::send(direction.to, bytes.constData(), size_t(bytes.size()), MSG_NOSIGNAL);
         return false;
@@ -280,7 +343,7 @@ bool Relay::Loop::read(Link &link, Direction &direction)
         refuse(link);
         return true;
     }
-    Clock::time_point due = Clock::now();
+    Clock::time_point due = std::max(Clock::now(), link.accepted + m_roundTrip) + m_roundTrip / 2;
     if (m_mode == Mode::Slow)
         due += std::chrono::milliseconds(QRandomGenerator::global()->bounded(300, 701));
     if (!direction.chunks.empty()) // nothing overtakes
@@ -342,6 +405,11 @@ size_t Relay::Loop::watch(int socket, short events)
 
 void Relay::Loop::turn()
 {
+    if (const auto *task = m_relay.m_task.load()) {
+        (*task)(*this);
+        m_relay.m_task = nullptr;
+        m_relay.m_task.notify_one();
+    }
     const Mode mode = m_relay.m_mode;
     if (std::exchange(m_mode, mode) != mode && mode == Mode::Http1Only)
         breakLinks([](const Link &link) { return link.isHttp2 == true; });

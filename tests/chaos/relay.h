@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QtGlobal>
+#include <QByteArray>
+#include <QList>
 
 #include <atomic>
+#include <chrono>
+#include <functional>
+#include <mutex>
 #include <thread>
 
 namespace EtcdRegistry {
 
-/// A TCP relay on 127.0.0.1 in a thread of its own: the network between a client and one node.
-/// While the node refuses connections, so does the relay. setMode(), setNode() and port() are for
-/// any thread.
+/// A TCP relay on loopback in a thread of its own: the network between a client and one node.
+/// While the node refuses connections, so does the relay. Any thread.
 class Relay
 {
 public:
@@ -24,7 +27,8 @@ public:
         Http1Only, ///< HTTP/2 is refused, as by a proxy that does not speak it
     };
 
-    explicit Relay(quint16 node);
+    /// Listens at this IPv4 address and port; 0: a free one.
+    explicit Relay(quint16 node, const QByteArray &host = "127.0.0.1", quint16 port = 0);
     ~Relay();
     Relay(const Relay &) = delete;
     Relay &operator=(const Relay &) = delete;
@@ -34,10 +38,23 @@ public:
     /// From now on it leads to this port; connections that are there are reset.
     void setNode(quint16 node);
 
+    // These have taken effect when they return.
+    void balance(const QList<quint16> &nodes) const; ///< new connections go to these in turn
+    /// Delays data by half of it each way, and a new connection by all of it, as TCP's handshake.
+    void setRoundTrip(std::chrono::milliseconds time) const;
+    void resetConnections() const;
+    void silenceConnections() const; ///< the open ones carry nothing ever again, not even their end
+    /// Resets each connection whose first request has this text, now and later. Empty: none.
+    void cutOff(const QByteArray &text) const;
+
 private:
     class Loop;
+    void inLoop(std::function<void(Loop &)> task) const;
 
+    mutable std::mutex m_callMutex;
+    mutable std::atomic<std::function<void(Loop &)> *> m_task = nullptr;
     std::atomic<quint16> m_node;
+    const QByteArray m_host;
     const quint16 m_port;
     const int m_wake; ///< an eventfd
     std::atomic<Mode> m_mode = Mode::Pass;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "networkschedule.h"
 #include "process/localetcd.h"
 #include "relay.h"
 #include "schedule.h"
@@ -23,6 +24,7 @@ class TestChaosTools : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void sameSeedSameSchedule();
+    void episodesCombineAllKinds();
     void schedule_data();
     void schedule();
     void relayPasses();
@@ -51,6 +53,20 @@ void TestChaosTools::sameSeedSameSchedule()
     QVERIFY(makeSchedule(7, 15min) != makeSchedule(8, 15min));
     const QList<Fault> faults = makeSchedule(7, 90s);
     QCOMPARE(toTable(faults).count(u'\n'), faults.size());
+}
+
+void TestChaosTools::episodesCombineAllKinds()
+{
+    const QList<Episode> episodes = makeEpisodes(7, 15min);
+    QVERIFY(episodes == makeEpisodes(7, 15min) && episodes != makeEpisodes(8, 15min));
+    QSet<int> openers;
+    QSet<qsizetype> sizes;
+    for (const Episode &episode : episodes.first(NetworkFault::kinds))
+        openers.insert(int(episode.faults.first().kind));
+    for (const Episode &episode : episodes)
+        sizes.insert(episode.faults.size());
+    QCOMPARE(openers.size(), NetworkFault::kinds);
+    QCOMPARE(sizes, (QSet<qsizetype>{1, 2, 3}));
 }
 
 void TestChaosTools::schedule_data()

@@ -75,7 +75,11 @@ bool EtcdCluster::startMembers()
         options.arguments = m_options.arguments;
         options.clientPort = LocalEtcd::freePort();
         options.peerPort = LocalEtcd::freePort();
-        cluster += u"%1=http://127.0.0.1:%2"_s.arg(options.name).arg(options.peerPort);
+        const QString peer = u"http://127.0.0.1:%1"_s.arg(
+            m_options.peerRoute ? m_options.peerRoute(options.peerPort) : options.peerPort);
+        cluster += options.name + u'=' + peer;
+        if (m_options.peerRoute)
+            options.arguments += {u"--initial-advertise-peer-urls"_s, peer};
         if (m_options.separateGrpcPort) {
             const QString url =
                 m_options.tls ? u"https://127.0.0.1:%1"_s : u"http://127.0.0.1:%1"_s;

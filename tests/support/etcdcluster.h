@@ -7,6 +7,7 @@
 
 #include <QJsonObject>
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -23,6 +24,9 @@ struct EtcdClusterOptions
     QString program = {};       ///< the etcd to run; empty: ETCD_BINARY, or else the one in PATH
     /// endpoints() speak only gRPC, and HTTP has another port. Needs a recent etcd.
     bool separateGrpcPort = false;
+    /// Gives the port at which the other members reach a member's peer port; null: directly.
+    using PeerRoute = std::function<quint16(quint16)>;
+    PeerRoute peerRoute = {};
 };
 
 /// The newest etcd available, for EtcdClusterOptions::program: ETCD_NEWEST_BINARY, if that is set.

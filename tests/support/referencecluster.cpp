@@ -49,12 +49,13 @@ static void encodeAsItsFramework(ReferenceCluster::Instance &instance)
     instance.value = QJsonDocument(document).toJson(QJsonDocument::Compact);
 }
 
-ReferenceCluster::ReferenceCluster()
+ReferenceCluster::ReferenceCluster(const EtcdClusterOptions::PeerRoute &peerRoute)
     : m_etcd({.members = 3,
               .v2 = false,
               .tls = true,
               .arguments = {u"--bcrypt-cost=4"_s}, // the default takes 80 ms per authentication
-              .program = newestEtcd()})
+              .program = newestEtcd(),
+              .peerRoute = peerRoute})
 {}
 
 ReferenceCluster::~ReferenceCluster() = default;

@@ -36,7 +36,7 @@ public:
         qint64 lease = 0;
     };
 
-    ReferenceCluster();
+    explicit ReferenceCluster(const EtcdClusterOptions::PeerRoute &peerRoute = {});
     ~ReferenceCluster();
 
     /// False: see error(). Use: QVERIFY2(cluster.start(), qPrintable(cluster.error()))
