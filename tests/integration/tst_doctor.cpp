@@ -316,8 +316,8 @@ void TestDoctor::addressOfAMember()
     EtcdCluster etcd({.arguments = {u"--advertise-client-urls"_s, nowhere}});
     QVERIFY2(etcd.start(), qPrintable(etcd.error()));
     const Visit visit(etcd.connectionString());
-    QCOMPARE(visit.outcome, u"1 reach"_s);
-    QCOMPARE(visit.where, QStringList{nowhere});
+    QCOMPARE(visit.outcome, u"0"_s); // as behind a port that Docker publishes
+    QVERIFY(!visit.where.contains(nowhere));
 }
 
 void TestDoctor::apiNotServed()

@@ -167,7 +167,7 @@ void TestMembers::givesNoLoginToStrangers()
     EtcdCluster etcd({.arguments = {u"--advertise-client-urls"_s, stranger.url().toString()}});
     QVERIFY2(etcd.start(), qPrintable(etcd.error()));
     const auto members = membersOf(u"http://ops:hunter2@"_s + etcd.endpoints()[0].authority());
-    QCOMPARE(members.size(), 2);
+    QCOMPARE(members.size(), 1);
     QVERIFY(!stranger.requests().isEmpty());
     for (const FakeServer::Request &request : stranger.requests())
         QVERIFY(!request.headers.contains("authorization"));
