@@ -70,6 +70,7 @@ etcd_registry_library(client
         etcd/message.cpp etcd/message.h
         etcd/protobuf.cpp etcd/protobuf.h
         etcd/readonlystore.cpp etcd/readonlystore.h
+        etcd/resend.h
         etcd/store.h
         etcd/storev2.cpp etcd/storev2.h
         etcd/storev3.cpp etcd/storev3.h

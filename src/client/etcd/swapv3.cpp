@@ -3,6 +3,7 @@
 #include "etcd/answer.h"
 #include "etcd/entriesv3.h"
 #include "etcd/gatewayjson.h"
+#include "etcd/resend.h"
 #include "etcd/storev3.h"
 
 namespace EtcdRegistry {
@@ -57,7 +58,7 @@ QFuture<Result<Swapped>> StoreV3::swap(const Swap &swap)
                                        {ApiV3::Txn::success, QList{operationOf(swap)}},
                                        {ApiV3::Txn::failure, reads}});
     request.onlyHere = true;
-    return m_calls.call(request)
+    return resendIfDropped([this, request] { return m_calls.call(request); }, this)
            | then(this, [swap](const Result<HttpReply> &reply) { return outcomeOf(swap, reply); });
 }
 

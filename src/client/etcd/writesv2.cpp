@@ -8,6 +8,7 @@
 #include "etcd/etcderror.h"
 #include "etcd/keysapi.h"
 #include "etcd/leadersv2.h"
+#include "etcd/resend.h"
 #include "http/transport.h"
 
 #include <QCoreApplication>
@@ -294,23 +295,24 @@ QFuture<Result<Swapped>> WritesV2::sendSwap(const Swap &swap, int round)
                                             % "&noValueOnSuccess=true&" % condition);
     }
     request.onlyHere = true;
-    return send(request) | then(this, [this, swap, round](const Result<HttpReply> &reply) {
-               if (!reply)
-                   return ready(Result<Swapped>(reply.error()));
-               const std::optional<Error> error = errorIn(*reply);
-               if (!error)
-                   return ready(Result<Swapped>(Swapped()));
-               if (error->code != Error::Code::Conflict && error->etcdCode != keyNotFound)
-                   return ready(Result<Swapped>(*error));
-               // An unanswered attempt may have been applied, and reverted by a heartbeat since.
-               if (!reply->uncertain && swap.seen.modRevision > 0 && round < maxRounds)
-                   return this->swap(swap, round + 1);
-               return find(swap.seen.key)
-                      | then(this, [swap](const Result<std::optional<Entry>> &found) {
-                            return found ? Result<Swapped>(Swapped::after(swap, *found))
-                                         : found.error();
-                        });
-           });
+    return resendIfDropped([this, request] { return send(request); }, this)
+           | then(this, [this, swap, round](const Result<HttpReply> &reply) {
+                 if (!reply)
+                     return ready(Result<Swapped>(reply.error()));
+                 const std::optional<Error> error = errorIn(*reply);
+                 if (!error)
+                     return ready(Result<Swapped>(Swapped()));
+                 if (error->code != Error::Code::Conflict && error->etcdCode != keyNotFound)
+                     return ready(Result<Swapped>(*error));
+                 // An unanswered attempt may have been applied, and reverted by a heartbeat since.
+                 if (!reply->uncertain && swap.seen.modRevision > 0 && round < maxRounds)
+                     return this->swap(swap, round + 1);
+                 return find(swap.seen.key)
+                        | then(this, [swap](const Result<std::optional<Entry>> &found) {
+                              return found ? Result<Swapped>(Swapped::after(swap, *found))
+                                           : found.error();
+                          });
+             });
 }
 
 // ---- deleting
