@@ -3,6 +3,7 @@ etcd_registry_library(model
     PRECOMPILED core
     LIBRARIES EtcdRegistry::Client
     SOURCES
+        base/clusterfile.cpp base/clusterfile.h
         base/documentdifference.cpp base/documentdifference.h
         base/durationtext.cpp base/durationtext.h
         base/fuzzymatch.cpp base/fuzzymatch.h
@@ -17,6 +18,13 @@ etcd_registry_library(model
         connections/profile.h
         connections/profiles.cpp connections/profiles.h
         connections/sessionsecrets.cpp connections/sessionsecrets.h
+        edit/edit.h
+        edit/editlog.cpp edit/editlog.h
+        edit/editor.cpp edit/editor.h
+        edit/editplan.cpp edit/editplan.h
+        edit/edittexts.cpp edit/edittexts.h
+        edit/editwatch.cpp edit/editwatch.h
+        edit/probe.cpp edit/probe.h
         facts/connectionfacts.cpp facts/connectionfacts.h
         facts/detectionnotes.cpp facts/detectionnotes.h
         facts/instancefacts.cpp facts/instancefacts.h
@@ -59,6 +67,7 @@ etcd_registry_library(model
         rows/registrytitles.cpp rows/registrytitles.h
         rows/row.cpp rows/row.h
         rows/rowkeeper.cpp rows/rowkeeper.h
+        rows/rowoverlay.cpp rows/rowoverlay.h
         rows/serviceid.cpp rows/serviceid.h
         rows/servicestate.cpp rows/servicestate.h
         rows/servicestats.cpp rows/servicestats.h
@@ -73,6 +82,7 @@ etcd_registry_library(model
         session/registrylist.cpp session/registrylist.h
         session/servicefile.cpp session/servicefile.h
         session/session.cpp session/session.h
+        session/sessionedits.cpp session/sessionedits.h
         session/sessionwrites.cpp
         session/settings.cpp session/settings.h
         session/settingsstore.cpp session/settingsstore.h

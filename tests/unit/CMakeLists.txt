@@ -64,6 +64,7 @@ etcd_registry_tests(unit
         nestedfields
         commandtable
     ${grpc}
+        editplan
 )
 
 # Which room may include which; and that a wrong include is seen.

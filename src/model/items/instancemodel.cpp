@@ -341,6 +341,8 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
         return row.instance->key;
     case StateRole:
         return int(row.state);
+    case UnreachableRole:
+        return row.reach == Reach::Unreachable;
     case OursRole:
         return row.ours;
     case GoneRole:

@@ -132,6 +132,7 @@ QString curlV2(const Instance &instance, const ConnectionString &connection)
            + shellQuoted(u"value="_s + QString::fromUtf8(document(instance))) + ttl + u'\n';
 }
 
+/// This and etcdctl() assign no variables, because fish has another syntax for that.
 QString curlV3(const Instance &instance, const ConnectionString &connection)
 {
     const QString key = keyIn(Api::V3, instance, connection);
@@ -142,17 +143,15 @@ QString curlV3(const Instance &instance, const ConnectionString &connection)
         return curl(connection) + token + u' ' + shellQuoted(endpoint(connection) + path)
                + u" \\\n  -d "_s + body;
     };
-    const auto assign = [](const QString &name, const QString &command, const QString &field) {
-        return u"%1=$(%2 |\n  sed 's/.*\"%3\":\"\\([^\"]*\\)\".*/\\1/')\n"_s.arg(name, command,
-                                                                                 field);
+    const auto fieldOf = [](const QString &command, const QString &field) {
+        return u"\"$(%1 |\n  sed 's/.*\"%2\":\"\\([^\"]*\\)\".*/\\1/')\""_s.arg(command, field);
     };
-    QString result;
     if (!connection.user.isEmpty()) {
         const QString name = QString::fromUtf8(Json::quoted(connection.user));
         const QString login = shellQuoted(u"{\"name\":%1,\"password\":\""_s.arg(name))
                               + u"\"$PASSWORD\""_s + shellQuoted(u"\"}"_s);
-        result += assign(u"TOKEN"_s, post(u"/v3/auth/authenticate"_s, login), u"token"_s);
-        token = u" -H \"Authorization: $TOKEN\""_s;
+        token = u" -H 'Authorization: '"_s
+                + fieldOf(post(u"/v3/auth/authenticate"_s, login), u"token"_s);
     }
     const auto base64 = [](const QByteArray &bytes) {
         return QString::fromLatin1(bytes.toBase64());
@@ -160,14 +159,12 @@ QString curlV3(const Instance &instance, const ConnectionString &connection)
     const QString put =
         u"{\"key\":\"%1\",\"value\":\"%2\""_s.arg(base64(key.toUtf8()), base64(instance.document));
     if (!instance.hasTtl)
-        return result + post(u"/v3/kv/put"_s, shellQuoted(put + u'}')) + u'\n';
-    result += assign(u"LEASE"_s,
-                     post(u"/v3/lease/grant"_s,
-                          shellQuoted(u"{\"TTL\":%1}"_s.arg(ttlOf(instance, connection).count()))),
-                     u"ID"_s);
-    return result
-           + post(u"/v3/kv/put"_s,
-                  shellQuoted(put + u",\"lease\":\""_s) + u"$LEASE"_s + shellQuoted(u"\"}"_s))
+        return post(u"/v3/kv/put"_s, shellQuoted(put + u'}')) + u'\n';
+    const QString grant =
+        post(u"/v3/lease/grant"_s,
+             shellQuoted(u"{\"TTL\":%1}"_s.arg(ttlOf(instance, connection).count())));
+    return post(u"/v3/kv/put"_s, shellQuoted(put + u",\"lease\":\""_s) + fieldOf(grant, u"ID"_s)
+                                     + shellQuoted(u"\"}"_s))
            + u'\n';
 }
 
@@ -190,9 +187,9 @@ QString etcdctl(const Instance &instance, const ConnectionString &connection)
                         + shellQuoted(QString::fromUtf8(document(instance))) + u'\n';
     if (!instance.hasTtl)
         return command + u" put "_s + put;
-    return u"LEASE=$(%1 lease grant %2 | cut -d' ' -f2)\n"_s.arg(command).arg(
-               ttlOf(instance, connection).count())
-           + command + u" put --lease=$LEASE "_s + put;
+    return u"%1 put \\\n  --lease=\"$(%1 lease grant %2 | cut -d' ' -f2)\" \\\n  "_s.arg(
+               command, QString::number(ttlOf(instance, connection).count()))
+           + put;
 }
 
 /// A connection string with the connection's nodes and the instance's own namespace.

@@ -5,6 +5,7 @@
 #include "base/plaintext.h"
 #include "layout/documentfields.h"
 #include "layout/layouts.h"
+#include "layout/semantics.h"
 #include "model/base/documentdifference.h"
 #include "model/base/timetext.h"
 #include "model/join/copyas.h"
@@ -59,6 +60,24 @@ int freePortLike(const Instance &instance, const Rows &rows, bool (*isTakenHere)
             return port;
     }
     return 0;
+}
+
+QString duplicateWarning(const Instance &planned, const Rows &rows)
+{
+    const bool isTaken = !planned.host.isEmpty() && std::ranges::any_of(rows, [&](const Row &row) {
+        const Instance &other = *row.instance;
+        return other.service == planned.service && other.registry == planned.registry
+               && other.nameSpace == planned.nameSpace && other.key != planned.key
+               && std::ranges::any_of(endpointsOf(other), [&](const QString &url) {
+                      return url.section("://"_L1, -1).section(u'/', 0, 0).section(u'?', 0, 0)
+                             == planned.host;
+                  });
+    });
+    return isTaken
+               ? JoinLikeText::tr("%1 is already registered, and would get a double share of the "
+                                  "traffic. To change that instance, edit it instead.")
+                     .arg(plainLine(planned.host))
+               : QString();
 }
 
 QString takenText(const Layout::Record &ours, const QByteArray &theirs, const Row *row)

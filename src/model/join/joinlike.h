@@ -21,4 +21,7 @@ int freePortLike(const Instance &instance, const Rows &rows, bool (*isTakenHere)
 /// instance that has the key; null if it is not listed.
 QString takenText(const Layout::Record &ours, const QByteArray &theirs, const Row *row);
 
+/// A warning if another key of the same service has the planned instance's address; else empty.
+QString duplicateWarning(const Instance &planned, const Rows &rows);
+
 } // namespace EtcdRegistry

@@ -114,6 +114,7 @@ public:
         for (Service &service : m_plan.services) {
             service.ttl = m_service.ttl;
             service.heartbeat = m_service.heartbeat;
+            service.isPermanent = m_service.isPermanent;
         }
         return std::move(m_plan);
     }
@@ -227,13 +228,18 @@ private:
 
     void checkTimes()
     {
+        const QString typedTtl = m_form.ttl.trimmed();
+        m_service.isPermanent = m_form.isLeftInPlace && (typedTtl.isEmpty() || typedTtl == "0"_L1);
+        if (m_service.isPermanent)
+            return warn(Field::Ttl,
+                        JoinPlanText::tr("Without a TTL, it stays until it is deleted."));
         if (const auto ttl = typedDuration(m_form.ttl)) {
             m_service.ttl = *ttl;
             checkTtl(*ttl);
         } else {
             refuse(Field::Ttl, ttl.error().detail);
         }
-        if (m_plan.remarks.value(Field::Ttl, {false, {}}).error)
+        if (m_form.isLeftInPlace || m_plan.remarks.value(Field::Ttl, {false, {}}).error)
             return;
 
         const milliseconds longest = m_plan.longestHeartbeat = m_service.ttl / 2;

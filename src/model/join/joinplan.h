@@ -20,7 +20,8 @@ struct JoinForm
     QString heartbeat;
     QString document; ///< a JSON object, or a field on each line: see Json::typedField()
     int count = 1;
-    bool rejoins = true; ///< registers again when somebody else takes the key
+    bool rejoins = true;        ///< registers again when somebody else takes the key
+    bool isLeftInPlace = false; ///< written once, without heartbeats; an empty `ttl` means none
 
     bool operator==(const JoinForm &) const = default;
 };

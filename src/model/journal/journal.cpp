@@ -2,6 +2,7 @@
 #include "model/journal/journal.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "model/rows/rowoverlay.h"
 #include "model/rows/serviceid.h"
 
 #include <QStandardPaths>
@@ -205,7 +206,9 @@ void Journal::recordChanges(const QList<Change> &changes)
 void Journal::recordChange(const Change &change, qint64 clockOffset)
 {
     const Instance &instance = *change.live.instance;
-    JournalEntry entry = entryOf(instance, kindOf(change.kind), wallTime(change.at, clockOffset));
+    const bool lostAddress = instance.hostname.isEmpty() && change.before; // as by a drain
+    JournalEntry entry = entryOf(lostAddress ? withAddressOf(instance, *change.before) : instance,
+                                 kindOf(change.kind), wallTime(change.at, clockOffset));
     entry.ours = isOurs(instance.id(), change.at);
     entry.duration = durationOf(change);
     if (const auto removed = m_removed.constFind(instance.id()); removed != m_removed.cend()) {
@@ -232,6 +235,13 @@ void Journal::expectLeave(const InstanceId &id)
     m_removed.removeIf([now](auto each) { return now - each.value() > comingBackTime; });
     if (!m_ours.contains(id))
         m_removed.insert(id, now);
+}
+
+void Journal::recordOverwritten(const Instance &instance, bool wasDrain)
+{
+    JournalEntry entry = entryOf(instance, Kind::Ours, QDateTime::currentDateTimeUtc());
+    entry.what = wasDrain ? What::DrainEnded : What::EditOverwritten;
+    record(entry);
 }
 
 bool Journal::isOurs(const InstanceId &id, Clock::time_point at) const

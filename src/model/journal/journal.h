@@ -57,6 +57,7 @@ public Q_SLOTS:
     /// Call it before this window deletes a key, so that entries tell who did it. Keys that this
     /// client holds are ignored.
     void expectLeave(const EtcdRegistry::InstanceId &id);
+    void recordOverwritten(const EtcdRegistry::Instance &instance, bool wasDrain);
     /// For Registry::leftAgain().
     void recordLeftAgain(const EtcdRegistry::Registration &registration);
     void recordNode(const EtcdRegistry::Node &node); ///< call it for each that may have changed

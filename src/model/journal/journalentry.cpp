@@ -78,6 +78,9 @@ QString oursText(const JournalEntry &entry)
     case What::DirectoryGone:
         return JournalEntryText::tr("the directory of %1 expired or was deleted; re-registering")
             .arg(who);
+    case What::EditOverwritten:
+    case What::DrainEnded:
+        return overwrittenText(who, entry.what == What::DrainEnded);
     case What::TwoOwners:
         return JournalEntryText::tr("write conflict on %1: this app and another process write "
                                     "different documents to its key")
@@ -243,6 +246,15 @@ bool JournalEntry::isTrouble() const
     default:
         return false;
     }
+}
+
+QString overwrittenText(const QString &instance, bool wasDrain)
+{
+    return (wasDrain ? JournalEntryText::tr(
+                "%1 is in traffic again: its owner or another client ended the drain")
+                     : JournalEntryText::tr(
+                         "%1 lost its edit: its owner or another client overwrote it"))
+        .arg(instance);
 }
 
 QString kindName(JournalEntry::Kind kind)

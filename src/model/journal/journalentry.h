@@ -61,6 +61,9 @@ struct JournalEntry
         // An instance of somebody else that this window has deleted
         LeftHere, ///< it has gone
         PutBack,  ///< Kind::Joined: its owner has put it back, after `duration`
+        // Kind::Ours, about an instance of another client that was changed from this machine
+        EditOverwritten,
+        DrainEnded,
     };
 
     QDateTime time; ///< UTC, milliseconds
@@ -89,6 +92,9 @@ struct JournalEntry
 
     bool operator==(const JournalEntry &) const = default;
 };
+
+/// That an edit or a drain of the instance was overwritten, without a final full stop.
+QString overwrittenText(const QString &instance, bool wasDrain);
 
 /// "joined", "late", ... in the user's language.
 QString kindName(JournalEntry::Kind kind);

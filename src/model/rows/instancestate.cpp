@@ -157,8 +157,8 @@ QString stateMeaning(InstanceState state)
     Q_UNREACHABLE();
 }
 
-QString stateSentence(const Row &row, Instance::Clock::time_point now,
-                      const std::optional<QDateTime> &silentSince)
+static QString registrationSentence(const Row &row, Instance::Clock::time_point now,
+                                    const std::optional<QDateTime> &silentSince)
 {
     if (silentSince)
         return InstanceStateText::tr("Unknown since %1. Last seen: %2.")
@@ -223,6 +223,21 @@ QString stateSentence(const Row &row, Instance::Clock::time_point now,
     }
 }
 
+QString stateSentence(const Row &row, Instance::Clock::time_point now,
+                      const std::optional<QDateTime> &silentSince)
+{
+    const QString sentence = registrationSentence(row, now, silentSince);
+    switch (row.reach) {
+    case Reach::Unknown:
+        break;
+    case Reach::Reachable:
+        return InstanceStateText::tr("%1 Reachable at the last check.").arg(sentence);
+    case Reach::Unreachable:
+        return InstanceStateText::tr("Registered but not reachable. %1").arg(sentence);
+    }
+    return sentence;
+}
+
 QString spokenRow(const Row &row, Instance::Clock::time_point now,
                   const std::optional<QDateTime> &silentSince)
 {
@@ -231,6 +246,8 @@ QString spokenRow(const Row &row, Instance::Clock::time_point now,
                       silentSince ? InstanceStateText::tr("unknown since %1, last seen: %2")
                                         .arg(clockText(*silentSince), stateName(row.state))
                                   : stateName(row.state)};
+    if (row.reach == Reach::Unreachable)
+        parts.append(InstanceStateText::tr("not reachable"));
     if (row.ours)
         parts.append(InstanceStateText::tr("registered by this app"));
     if (hasCountdown(row, now) && !silentSince) {

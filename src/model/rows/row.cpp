@@ -11,9 +11,10 @@ namespace {
 
 bool looksAlike(const Row &a, const Row &b)
 {
-    return a.state == b.state && a.ours == b.ours && a.changed == b.changed
+    return a.state == b.state && a.ours == b.ours && a.changed == b.changed && a.reach == b.reach
            && (a.instance == b.instance
                || (a.instance->document == b.instance->document
+                   && a.instance->url == b.instance->url
                    && a.instance->siblings == b.instance->siblings));
 }
 
@@ -33,6 +34,15 @@ void count(RowsUpdate &update)
 }
 
 } // namespace
+
+QList<Instance> instancesOf(const Rows &rows)
+{
+    QList<Instance> instances;
+    instances.reserve(rows.size());
+    for (const Row &row : rows)
+        instances.append(*row.instance);
+    return instances;
+}
 
 StateCounts &StateCounts::operator+=(const StateCounts &other)
 {

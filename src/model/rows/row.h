@@ -14,17 +14,23 @@
 
 namespace EtcdRegistry {
 
+/// The result of the last check whether an instance's address accepts connections.
+enum class Reach : quint8 { Unknown, Reachable, Unreachable };
+
 /// One instance as the window shows it: what watching it told, and what the session adds.
 struct Row : LiveInstance
 {
     InstanceState state = InstanceState::Alive;
     bool ours = false; ///< held by this client
+    Reach reach = Reach::Unknown;
 
     bool operator==(const Row &) const = default;
 };
 
 /// Sorted by clusterLess; implicitly shared.
 using Rows = QList<Row>;
+
+QList<Instance> instancesOf(const Rows &rows);
 
 /// How many instances are in each state; indexed by InstanceState.
 struct StateCounts

@@ -98,6 +98,14 @@ void RowKeeper::restore(const ServiceRecords &records)
         deliverNow();
 }
 
+void RowKeeper::setOverlay(const RowOverlay &overlay)
+{
+    m_overlay = overlay;
+    m_services.invalidate();
+    if (!m_paused)
+        deliverNow();
+}
+
 void RowKeeper::dismiss(const ServiceId &service)
 {
     m_services.dismiss(service, m_rows);
@@ -163,6 +171,9 @@ void RowKeeper::set(const LiveInstance &live, Clock::time_point now)
                                                    : nullptr;
     if (before)
         tellLate(*before, row, now);
+    if (before && live.instance->isDrained && live.instance->hostname.isEmpty())
+        row.instance =
+            std::make_shared<const Instance>(withAddressOf(*live.instance, *before->instance));
     m_nextState = std::min(m_nextState, nextState(row));
     // If the map has this key already, it keeps the former instance as key, which sorts the same.
     m_pending.insert_or_assign(live.instance, std::move(row));
@@ -390,7 +401,8 @@ void RowKeeper::assess()
 RowsUpdatePtr RowKeeper::updateTo(const Rows &registered)
 {
     auto update = std::make_shared<const RowsUpdate>(
-        m_services.update(m_delivered, registered, QDateTime::currentDateTimeUtc()));
+        m_services.update(m_delivered, m_overlay.over(registered, m_services.listed()),
+                          QDateTime::currentDateTimeUtc()));
     if (const ServiceRecords changes = m_services.takeChanges(); !changes.isEmpty())
         Q_EMIT recordsChanged(changes);
     return update;

@@ -3,6 +3,7 @@
 
 #include "holding/registration.h"
 #include "live/liveregistry.h"
+#include "model/rows/rowoverlay.h"
 #include "model/rows/servicetracker.h"
 
 #include <QHash>
@@ -38,6 +39,8 @@ public:
     /// Call it at once for each registration that begins or ends: the watch may report its key
     /// before setOurs() is called, or after the registration has ended.
     void claim(const QList<Registration> &registrations);
+
+    void setOverlay(const RowOverlay &overlay); ///< delivered at once, unless paused
 
     // See ServiceTracker.
     void restore(const ServiceRecords &records);
@@ -85,6 +88,7 @@ private:
     Rows m_delivered; ///< as in the last update
     std::map<InstancePtr, std::optional<Row>, Less> m_pending; ///< changed since; no value: gone
     ServiceTracker m_services;
+    RowOverlay m_overlay;
     QSet<InstanceId> m_waiting;                    ///< changed while paused
     QHash<InstanceId, Clock::time_point> m_ours;   ///< the time of its last beat
     QHash<InstanceId, Clock::time_point> m_claims; ///< until when a join of this key is ours

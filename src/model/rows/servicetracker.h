@@ -44,6 +44,8 @@ public:
 
     /// Only services of registries that are listed have a state.
     void setListed(RegistryId registry, bool isListed);
+    const QSet<RegistryId> &listed() const { return m_listed; }
+    void invalidate() { m_isDirty = true; } ///< makes an update due
     /// Not for our own test registrations, which neither cause an outage nor end one.
     void record(const Change &change, const QDateTime &now);
 

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/servicefile.h"
 
-#include "base/userfile.h"
 #include "layout/layouts.h"
+#include "model/base/clusterfile.h"
 #include "model/base/savefile.h"
 
-#include <QCryptographicHash>
 #include <QDir>
 #include <QJsonArray>
-#include <QJsonDocument>
 #include <QJsonObject>
 #include <QStandardPaths>
 
@@ -37,29 +35,12 @@ Result<StoredServices> readStoredServices(const QString &path)
                                          "because %1 can't be read: %2. Fix or remove the file.")
                              .arg(QDir::toNativeSeparators(path), reason)};
     };
-    if (!QFile::exists(path))
-        return StoredServices();
-    const Result<QByteArray> text = readUserFile(path, FileKind::Services);
-    if (!text) {
-        return Error{.code = Error::Code::InvalidArgument,
-                     .detail =
-                         ServiceFile::tr("Down services and minimums are not loaded or saved. "
-                                         "%1 Fix or remove the file.")
-                             .arg(text.error().detail)};
-    }
-    QJsonParseError error;
-    const QJsonObject root = QJsonDocument::fromJson(*text, &error).object();
-    if (error.error != QJsonParseError::NoError)
-        return failure(ServiceFile::tr("%1 at byte %2").arg(error.errorString()).arg(error.offset));
-    if (root["version"_L1].toInt() > ServiceFile::formatVersion)
-        return failure(ServiceFile::tr("a newer release wrote it"));
-    if (root["version"_L1].toInt() < 1 || !root["services"_L1].isArray())
-        return failure(ServiceFile::tr("it has no version or no list of services"));
-    StoredServices stored;
-    const QJsonArray addresses = root["addresses"_L1].toArray(),
-                     services = root["services"_L1].toArray();
-    for (const auto &address : addresses)
-        stored.addresses.insert(address.toString());
+    const Result<QJsonObject> root =
+        readClusterFile(path, ServiceFile::formatVersion, "services"_L1);
+    if (!root)
+        return failure(root.error().detail);
+    StoredServices stored{.addresses = addressesIn(*root)};
+    const QJsonArray services = root->value("services"_L1).toArray();
     for (const auto &each : services) {
         const QJsonObject entry = each.toObject();
         const ServiceId id{RegistryId::fromString(entry["registry"_L1].toString()),
@@ -69,13 +50,6 @@ Result<StoredServices> readStoredServices(const QString &path)
         stored.services[id] = entry;
     }
     return stored;
-}
-
-QStringList sortedAddresses(const QSet<QString> &addresses)
-{
-    QStringList list = addresses.values();
-    list.sort();
-    return list;
 }
 
 QByteArray storedServicesJson(const StoredServices &stored)
@@ -90,11 +64,7 @@ QByteArray storedServicesJson(const StoredServices &stored)
         entry.insert("name"_L1, id.name);
         services.append(entry);
     }
-    return QJsonDocument(QJsonObject{{u"version"_s, ServiceFile::formatVersion},
-                                     {u"addresses"_s, QJsonArray::fromStringList(
-                                                          sortedAddresses(stored.addresses))},
-                                     {u"services"_s, services}})
-        .toJson();
+    return clusterFileJson(ServiceFile::formatVersion, stored.addresses, "services"_L1, services);
 }
 
 /// Undefined, which removes the field, if there is no outage.
@@ -165,34 +135,14 @@ QString ServiceFile::defaultFolder()
            + "/etcd-registry-browser/services"_L1;
 }
 
-/// The file that has one of the addresses; else an unreadable one, which may; else a new one.
-QString ServiceFile::findFile() const
-{
-    const QDir folder(m_folder);
-    const QByteArray hash = QCryptographicHash::hash(
-        sortedAddresses(m_addresses).join(u',').toUtf8(), QCryptographicHash::Sha1);
-    QString path = folder.filePath(
-        u"%1-%2.json"_s.arg(m_clusterId, QLatin1StringView(hash.toHex().first(12))));
-    if (QFile::exists(path))
-        return path;
-    const QStringList names = folder.entryList({m_clusterId + "-*.json"_L1}, QDir::Files);
-    for (const QString &name : names) {
-        const Result<StoredServices> stored = readStoredServices(folder.filePath(name));
-        if (!stored)
-            path = folder.filePath(name);
-        else if (stored->addresses.intersects(m_addresses))
-            return folder.filePath(name);
-    }
-    return path;
-}
-
 void ServiceFile::open(const ClusterIdentity &cluster, const ConnectionString &connection)
 {
     flush();
-    m_clusterId = QString::number(cluster.id, 16);
+    m_clusterId = cluster.id;
     m_addresses = cluster.addressesVia(connection);
     ServiceRecords records;
-    const Result<StoredServices> stored = readStoredServices(findFile());
+    const Result<StoredServices> stored =
+        readStoredServices(findClusterFile(m_folder, *m_clusterId, m_addresses));
     setError(stored ? QString() : stored.error().detail);
     if (stored) {
         for (const auto &[id, entry] : stored->services) {
@@ -221,9 +171,9 @@ void ServiceFile::store(const ServiceRecords &changes)
 
 void ServiceFile::flush()
 {
-    if (m_unsaved.isEmpty() || m_clusterId.isEmpty())
+    if (m_unsaved.isEmpty() || !m_clusterId)
         return;
-    const QString path = findFile();
+    const QString path = findClusterFile(m_folder, *m_clusterId, m_addresses);
     setError(withFileLock(path, [&] {
         const Result<StoredServices> current = readStoredServices(path);
         if (!current)

@@ -35,12 +35,11 @@ Q_SIGNALS:
     void errorChanged(const QString &error); ///< in the user's language; empty: it works again
 
 private:
-    QString findFile() const;
     void setError(const QString &error);
 
     const QString m_folder;
     const Access m_access;
-    QString m_clusterId; ///< hexadecimal; empty until open()
+    std::optional<quint64> m_clusterId; ///< no value until open()
     QSet<QString> m_addresses;
     ServiceRecords m_unsaved;
     QString m_error;

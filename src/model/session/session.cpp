@@ -8,6 +8,7 @@
 #include "live/livecluster.h"
 #include "model/journal/journal.h"
 #include "model/rows/rowkeeper.h"
+#include "model/session/sessionedits.h"
 
 #include <algorithm>
 
@@ -60,6 +61,7 @@ Session::Session(const ConnectionString &connection, const QString &journalFolde
     , m_keeper(new RowKeeper)
     , m_journal(new Journal(journalFolder, journalName(connection)))
     , m_registries(connection, *m_live)
+    , m_edits(std::make_unique<SessionEdits>(*this))
 {
     m_journal->setLegacyName(legacyJournalName(connection));
     startLiveThread();
@@ -125,6 +127,10 @@ void Session::startLiveThread()
         QMetaObject::invokeMethod(m_journal, [this, ours = withRegistries({registration})] {
             m_journal->recordLeftAgain(ours.first());
         });
+    });
+    connect(m_edits.get(), &SessionEdits::overlayChanged, m_keeper, &RowKeeper::setOverlay);
+    connect(&m_edits->editor(), &Editor::overwritten, m_journal, [this](const Edit &edit) {
+        m_journal->recordOverwritten(edit.instance, edit.isDrain);
     });
     connect(this, &Session::nodeSeen, m_journal, &Journal::recordNode);
     connect(m_journal, &Journal::recorded, &m_journalModel, &JournalModel::append);
@@ -211,6 +217,7 @@ RegistryId Session::mainRegistry() const
 void Session::storeServicesIn(const QString &folder, ServiceFile::Access access)
 {
     m_stored = Stored::Waiting;
+    m_edits->storeIn(SessionEdits::folderIn(folder));
     m_serviceFile = new ServiceFile(folder, access);
     moveTo(m_journalThread, *m_serviceFile);
     connect(m_keeper, &RowKeeper::recordsChanged, m_serviceFile, &ServiceFile::store);
@@ -228,9 +235,13 @@ void Session::loadServices()
     m_registry.members() | then(this, [this](const Result<QList<Node>> &members) {
         if (!members && members.error().retryable()) // the ID names the file
             QTimer::singleShot(nodesInterval, this, &Session::loadServices);
-        QMetaObject::invokeMethod(m_serviceFile,
-                                  [file = m_serviceFile, cluster = ClusterIdentity::of(members),
-                                   text = connection()] { file->open(cluster, text); });
+        const ClusterIdentity cluster = ClusterIdentity::of(members);
+        m_edits->open(members) | then(this, [this, cluster] {
+            QMetaObject::invokeMethod(m_serviceFile,
+                                      [file = m_serviceFile, cluster, text = connection()] {
+                                          file->open(cluster, text);
+                                      });
+        });
     });
 }
 
@@ -279,6 +290,8 @@ QStringList Session::errors() const
     QStringList errors = m_registries.errors();
     if (!m_storeError.isEmpty())
         errors.append(m_storeError);
+    if (m_stored == Stored::Loaded && !m_edits->error().isEmpty())
+        errors.append(m_edits->error());
     return errors;
 }
 
@@ -356,6 +369,7 @@ void Session::apply(const RowsUpdatePtr &update)
 
 void Session::remember(const QList<Change> &changes)
 {
+    m_edits->notice(changes);
     for (const Change &change : changes) {
         if (isNews(change.kind) && !m_ours.contains(change.live.instance->id()))
             m_losses.record(change);

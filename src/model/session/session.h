@@ -22,6 +22,7 @@ namespace EtcdRegistry {
 class Batch;
 class Journal;
 class RowKeeper;
+class SessionEdits;
 
 /// An open connection to a cluster: the registry client, which holds our own registrations, and a
 /// LiveCluster in a thread of its own, whose rows are kept here. When no node answers, the rows
@@ -49,8 +50,8 @@ public:
     /// instances, else the connection's own.
     RegistryId mainRegistry() const;
 
-    /// Loads down services and minimums from a folder and, unless read-only, keeps them there. Call
-    /// it before start().
+    /// Loads down services and minimums from a folder and, unless read-only, keeps them there.
+    /// Edits and drains are stored below it in any case. Call it before start().
     void storeServicesIn(const QString &folder, ServiceFile::Access access);
     void dismiss(const ServiceId &service); ///< see ServiceTracker
     void setMinimum(const ServiceId &service, int minimum);
@@ -116,14 +117,20 @@ public:
     const Guards &guards() const { return m_guards; }
     /// Read-only pauses the heartbeats of our registrations, which then expire.
     void setGuards(const Guards &guards);
-    bool isReadOnly() const; ///< by its connection or by its guards
+    bool isReadOnly() const;       ///< by its connection or by its guards
+    QString accessRefusal() const; ///< why nothing can be changed, for the user; empty: it can
     /// Why the registry (null: the connection's own) can't be changed, for the user; empty: it can.
     QString writeRefusal(RegistryId registry = {}) const;
     /// The same as an error, after aboutToWrite(). join() and leave() call it for each key.
     Result<void> checkWrite(RegistryId registry = {});
 
-    Batch *join(QList<Service> services, RegistryId registry = {});
-    /// Leaves those instances that are our registrations, and deletes the others as they were seen.
+    SessionEdits &edits() const { return *m_edits; }
+
+    enum class Upkeep { Heartbeats, None }; ///< None: written once, and left in place
+    Batch *join(QList<Service> services, RegistryId registry = {},
+                Upkeep upkeep = Upkeep::Heartbeats);
+    /// Leaves those instances that are our registrations, and deletes the others as they were seen,
+    /// after storing what is needed to undo that.
     Batch *leave(const QList<Instance> &instances);
     /// Leaves all our registrations, unless it is read-only. Emits leftAll(), or leavingFailed()
     /// at the latest when the cluster has confirmed nothing for three seconds.
@@ -133,6 +140,7 @@ Q_SIGNALS:
     void leaving();      ///< leaveAll() begins: join nothing from now on
     void aboutToWrite(); ///< the last moment for setGuards()
     void guardsChanged();
+    void cannotUndo(const QString &reason); ///< of a leave(), which goes on
     void leftAll();
     void leavingFailed(const QString &message); ///< which services remain, and what becomes of them
     void updated(const EtcdRegistry::RowsUpdatePtr &update); ///< rows have changed
@@ -171,6 +179,7 @@ private:
     Journal *m_journal;
     ServiceFile *m_serviceFile = nullptr; ///< in m_journalThread
     RegistryList m_registries;
+    std::unique_ptr<SessionEdits> m_edits;
     Stored m_stored = Stored::Unused;
     QString m_storeError;
 

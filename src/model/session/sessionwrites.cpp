@@ -2,10 +2,11 @@
 // The members of Session that change the cluster, and the guards that they check.
 #include "base/continuation.h"
 #include "base/ready.h"
-#include "layout/layouts.h"
+#include "layout/editrules.h"
 #include "model/journal/journal.h"
 #include "model/session/batch.h"
 #include "model/session/session.h"
+#include "model/session/sessionedits.h"
 
 namespace EtcdRegistry {
 
@@ -32,18 +33,21 @@ bool Session::isReadOnly() const
     return connection().readOnly || m_guards.access == Guards::Access::ReadOnly;
 }
 
-QString Session::writeRefusal(RegistryId registry) const
+QString Session::accessRefusal() const
 {
     if (isReadOnly())
         return tr("This connection is read-only.");
-    if (const LayoutDescription *layout =
-            registry.isNull() ? descriptionOf(connection()) : descriptionOf(registry);
-        layout && layout->written.isEmpty())
-        return tr("The %1 layout is read-only.").arg(layout->title);
     if (m_guards.access == Guards::Access::Undecided)
         return tr("Changes are blocked until it is known whether this cluster is saved as "
                   "production or read-only.");
     return {};
+}
+
+QString Session::writeRefusal(RegistryId registry) const
+{
+    const QString ofLayout =
+        editRefusal(registry.isNull() ? RegistryId(Api::V3, connection().layout) : registry);
+    return isReadOnly() || ofLayout.isEmpty() ? accessRefusal() : ofLayout;
 }
 
 Result<void> Session::checkWrite(RegistryId registry)
@@ -66,7 +70,7 @@ void Session::toggleBeats(const QList<InstanceId> &ids)
     }
 }
 
-Batch *Session::join(QList<Service> services, RegistryId registry)
+Batch *Session::join(QList<Service> services, RegistryId registry, Upkeep upkeep)
 {
     const bool isOwn = registry.isNull() || registry == m_registries.own();
     if (!isOwn) {
@@ -74,9 +78,11 @@ Batch *Session::join(QList<Service> services, RegistryId registry)
             assignRegistry(service, registry);
     }
     Registry &client = isOwn ? m_registry : m_registry.beside(connectionOf(registry));
-    const auto step = [this, services, registry, &client](int i) {
+    const auto step = [this, services, registry, upkeep, &client](int i) {
         if (const Result<void> allowed = checkWrite(registry); !allowed)
             return ready(allowed);
+        if (upkeep == Upkeep::None)
+            return client.write(services[i]) | then(this, &withoutValue<Registry::WrittenOnce>);
         return client.join(services[i]) | then(this, &withoutValue<Registration>);
     };
     return new Batch(int(services.size()), step, this);
@@ -84,13 +90,26 @@ Batch *Session::join(QList<Service> services, RegistryId registry)
 
 Batch *Session::leave(const QList<Instance> &instances)
 {
-    const auto step = [this, instances](int i) {
-        const Instance &instance = instances[i];
+    const auto remove = [this](const Instance &instance) {
         if (const Result<void> allowed = checkWrite(instance.registry); !allowed)
             return ready(allowed);
         QMetaObject::invokeMethod(
             m_journal, [journal = m_journal, id = instance.id()] { journal->expectLeave(id); });
         return m_registry.remove(instance) | then(this, &withoutValue<bool>);
+    };
+    const auto step = [this, instances, remove](int i) {
+        QList<Instance> others = i == 0 ? instances : QList<Instance>();
+        others.removeIf([this](const Instance &each) {
+            return m_ours.contains(each.id()) || !writeRefusal(each.registry).isEmpty();
+        });
+        if (others.isEmpty())
+            return remove(instances[i]);
+        return m_edits->editor().recordDeletes(others)
+               | then(this, [this, remove, first = instances[i]](const Result<void> &stored) {
+                     if (!stored)
+                         Q_EMIT cannotUndo(stored.error().message());
+                     return remove(first);
+                 });
     };
     return new Batch(int(instances.size()), step, this);
 }

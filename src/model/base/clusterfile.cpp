@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: MIT
+#include "model/base/clusterfile.h"
+
+#include "base/userfile.h"
+
+#include <QCoreApplication>
+#include <QCryptographicHash>
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+
+#include <limits>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+
+struct ClusterFileText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::ClusterFile)
+};
+
+static QStringList sortedAddresses(const QSet<QString> &addresses)
+{
+    QStringList list = addresses.values();
+    list.sort();
+    return list;
+}
+
+QString findClusterFile(const QString &folder, quint64 clusterId, const QSet<QString> &addresses)
+{
+    const QDir directory(folder);
+    const QString id = QString::number(clusterId, 16);
+    const QByteArray hash = QCryptographicHash::hash(sortedAddresses(addresses).join(u',').toUtf8(),
+                                                     QCryptographicHash::Sha1);
+    QString path =
+        directory.filePath(u"%1-%2.json"_s.arg(id, QLatin1StringView(hash.toHex().first(12))));
+    if (QFile::exists(path))
+        return path;
+    const QStringList names = directory.entryList({id + "-*.json"_L1}, QDir::Files);
+    for (const QString &name : names) {
+        const Result<QJsonObject> file = readClusterFile(
+            directory.filePath(name), std::numeric_limits<int>::max(), "addresses"_L1);
+        if (!file)
+            path = directory.filePath(name);
+        else if (addressesIn(*file).intersects(addresses))
+            return directory.filePath(name);
+    }
+    return path;
+}
+
+Result<QJsonObject> readClusterFile(const QString &path, int maxVersion, QLatin1StringView list)
+{
+    const auto failure = [](const QString &reason) {
+        return Error{.code = Error::Code::InvalidArgument, .detail = reason};
+    };
+    if (!QFile::exists(path))
+        return QJsonObject();
+    const Result<QByteArray> text = readUserFile(path, FileKind::Services);
+    if (!text)
+        return failure(text.error().reason());
+    QJsonParseError error;
+    const QJsonObject root = QJsonDocument::fromJson(*text, &error).object();
+    if (error.error != QJsonParseError::NoError)
+        return failure(
+            ClusterFileText::tr("%1 at byte %2").arg(error.errorString()).arg(error.offset));
+    if (root["version"_L1].toInt() > maxVersion)
+        return failure(ClusterFileText::tr("a newer release wrote it"));
+    if (root["version"_L1].toInt() < 1 || !root[list].isArray())
+        return failure(ClusterFileText::tr("it has no version or no list of %1").arg(list));
+    return root;
+}
+
+QSet<QString> addressesIn(const QJsonObject &file)
+{
+    QSet<QString> addresses;
+    const QJsonArray all = file["addresses"_L1].toArray();
+    for (const auto &address : all)
+        addresses.insert(address.toString());
+    return addresses;
+}
+
+QByteArray clusterFileJson(int version, const QSet<QString> &addresses, QLatin1StringView list,
+                           const QJsonArray &entries)
+{
+    return QJsonDocument(
+               QJsonObject{{u"version"_s, version},
+                           {u"addresses"_s, QJsonArray::fromStringList(sortedAddresses(addresses))},
+                           {list, entries}})
+        .toJson();
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "layout/instance.h"
+
+#include <QDateTime>
+
+namespace EtcdRegistry {
+
+/// One write to another client's instance, with what is needed to take it back. A value; any
+/// thread.
+struct Edit
+{
+    enum class Action { Edit, Weight, Drain, Undrain, Delete, Undo };
+    enum class State {
+        Pending, ///< recorded before the write, which may or may not have been applied
+        Done,
+        Closed,      ///< undone, undrained, or no longer relevant
+        Overwritten, ///< by its owner or another client
+    };
+
+    QString id;
+    Action action = Action::Edit;
+    State state = State::Pending;
+    QDateTime time;
+    Instance instance;                ///< before the write
+    QString key;                      ///< that is written: the instance's, or a sibling's
+    std::optional<QByteArray> before; ///< no value: the key was absent
+    std::optional<QByteArray> after;  ///< no value: the key is deleted
+    QDateTime expires;                ///< v2: when the key would have expired; invalid: never
+    bool isDrain = false; ///< it takes the instance out of traffic, until it is undrained
+
+    bool isOpen() const { return state == State::Pending || state == State::Done; }
+    bool isOpenDrain() const { return isDrain && isOpen(); }
+    bool deletesInstance() const { return !after && key == instance.key; }
+};
+
+using Edits = QList<Edit>; ///< the oldest first
+
+QString actionWord(Edit::Action action); ///< for files and JSON: "edit", "drain", ...
+
+} // namespace EtcdRegistry

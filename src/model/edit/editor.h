@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "base/workers.h"
+#include "model/edit/editlog.h"
+#include "model/edit/editplan.h"
+
+#include <QObject>
+
+namespace EtcdRegistry {
+
+class Registry;
+
+/// Edits, weights, drains and restores instances. Every write is a compare-and-swap that keeps the
+/// lease, and is recorded in the EditLog before it is sent. Lives in the thread of its Registry,
+/// which must outlive it; the disk is used from another thread.
+class Editor : public QObject
+{
+    Q_OBJECT
+public:
+    enum class Confirmed { No, ForProduction };
+    /// Called before each write; an error prevents it.
+    using Guard = std::function<Result<void>(Confirmed confirmed)>;
+
+    Editor(Registry &registry, Guard guard);
+
+    /// Until it is called, edits are kept in memory. Null: the cluster's log is not known yet, and
+    /// drains are refused.
+    void setLog(std::shared_ptr<EditLog> log);
+    const Edits &edits() const { return m_edits; } ///< as they were read or written last
+
+    QFuture<Result<EditSurvey>> survey(const QList<Instance> &instances);
+    QFuture<Result<EditPlan>> plan(const EditRequest &request);
+    /// Carries out the planned steps one after the other, until one fails. In the result none is
+    /// Planned, and the warnings are about edits that could not be stored.
+    QFuture<EditPlan> apply(EditPlan plan, Confirmed confirmed);
+
+    /// Stores what is needed to undo the deletion of these instances.
+    QFuture<Result<void>> recordDeletes(const QList<Instance> &instances);
+    QFuture<Result<void>> reload();
+    QFuture<Result<void>> changeLog(const std::function<void(Edits &edits)> &change);
+
+Q_SIGNALS:
+    void editsChanged();
+    void overwritten(const EtcdRegistry::Edit &edit); ///< once for each; see EditWatch
+
+private:
+    struct Run;
+
+    QFuture<Result<void>> useLog(const std::function<Result<Edits>(EditLog &log)> &use);
+    void setEdits(const Edits &edits);
+    void applyNext(const std::shared_ptr<Run> &run);
+    void finishRun(const std::shared_ptr<Run> &run);
+
+    Registry &m_registry;
+    const Guard m_guard;
+    std::shared_ptr<EditLog> m_log = std::make_shared<EditLog>();
+    Edits m_edits;
+    Workers m_worker{1};
+};
+
+} // namespace EtcdRegistry

@@ -1,0 +1,389 @@
+// SPDX-License-Identifier: MIT
+#include "model/edit/editplan.h"
+
+#include "base/jsonpath.h"
+#include "base/plaintext.h"
+#include "layout/documentfields.h"
+#include "layout/editrules.h"
+#include "layout/layouts.h"
+#include "layout/semantics.h"
+#include "layout/siblingkeys.h"
+#include "model/base/documentdifference.h"
+#include "model/rows/instancestate.h"
+#include "model/rows/rowoverlay.h"
+#include "model/rows/serviceid.h"
+
+#include <QCoreApplication>
+#include <QUuid>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+
+namespace {
+
+/// Plans the step for one instance.
+class StepPlanner
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::EditPlan)
+public:
+    StepPlanner(const EditRequest &request, const EditSurvey &survey, const Instance &seen)
+        : m_request(request)
+        , m_survey(survey)
+        , m_seen(seen)
+        , m_about(descriptionOf(seen.registry))
+        , m_isRegistered(survey.instances.contains(seen.id()))
+        , m_now(survey.instances.value(seen.id(), seen))
+        , m_step{.edit = newEdit(request.action, withAddressOf(m_now, seen))}
+    {
+        for (const Edit &edit : survey.edits) {
+            if (edit.isOpenDrain() && edit.instance.key == seen.key
+                && edit.instance.registry == seen.registry)
+                m_drains.append(&edit);
+        }
+    }
+
+    EditStep plan()
+    {
+        using Action = Edit::Action;
+        const Action action = m_request.action;
+        const QString refusal = action == Action::Edit     ? editRefusal(m_seen.registry)
+                                : action == Action::Weight ? weightRefusal(m_seen.registry)
+                                : action == Action::Undo   ? QString()
+                                                           : drainRefusal(m_seen.registry);
+        if (!refusal.isEmpty())
+            end(Status::Refused, refusal);
+        else if (action == Action::Undo)
+            undo();
+        else if (!m_isRegistered)
+            planForAbsent();
+        else if (action == Action::Edit)
+            edit();
+        else if (action == Action::Weight)
+            setWeight();
+        else if (action == Action::Drain)
+            drain();
+        else
+            undrain();
+        if (m_step.status == Status::Planned)
+            complete();
+        return m_step;
+    }
+
+private:
+    using Status = EditStep::Status;
+
+    void end(Status status, const QString &message)
+    {
+        m_step.status = status;
+        m_step.message = message;
+    }
+
+    void gone() { end(Status::Gone, tr("It is no longer registered, and is not recreated.")); }
+    Entry entry() const { return m_survey.entries.value(m_now.id(), seenEntry(m_now)); }
+
+    void planForAbsent()
+    {
+        const Edit *drain = m_drains.isEmpty() ? nullptr : m_drains.constLast();
+        if (!drain || !drain->deletesInstance())
+            gone();
+        else if (m_request.action == Edit::Action::Undrain)
+            recreate(*drain);
+        else if (m_request.action == Edit::Action::Drain)
+            end(Status::Unchanged, tr("It is already drained."));
+        else
+            end(Status::Refused, tr("Its key is deleted while it is drained. Undrain it first."));
+    }
+
+    void edit()
+    {
+        if (m_request.value && m_now.document != m_seen.document
+            && m_now.document != *m_request.value) {
+            m_step.current = m_now.document;
+            return end(Status::Conflict, tr("Another client has changed the document meanwhile."));
+        }
+        Instance edited = withValue(m_now, m_request.value.value_or(m_now.document));
+        for (const EditRequest::Field &field : m_request.fields) {
+            const Result<QByteArray> value =
+                withField(edited, field.path,
+                          field.isJson ? field.text.toUtf8()
+                                       : typedLikeField(edited, field.path, field.text));
+            if (!value)
+                return end(Status::Refused, value.error().detail);
+            edited = withValue(m_now, *value);
+        }
+        setValue(edited.document);
+    }
+
+    void setWeight()
+    {
+        if (const Result<void> valid = checkWeight(m_now.registry, m_request.weight); !valid)
+            return end(Status::Refused, valid.error().detail);
+        const QString &path = m_about->weight.path;
+        const QByteArray number = QByteArray::number(m_request.weight);
+        setField(path,
+                 isStringField(path, {.layout = m_about->name}) ? '"' + number + '"' : number);
+    }
+
+    void drain()
+    {
+        if (m_now.isDrained)
+            return end(Status::Unchanged, tr("It is already drained."));
+        if (m_about->drain.deletes)
+            m_step.swap = {.seen = entry()};
+        else
+            setField(m_about->drain.path, m_about->drain.value);
+        if (m_step.result && !m_step.result->isDrained) {
+            end(Status::Refused, tr("Setting %1 would not take this instance out of traffic.")
+                                     .arg(m_about->drain.path));
+        }
+    }
+
+    void undrain()
+    {
+        if (!m_now.isDrained) {
+            const auto last =
+                std::find_if(m_survey.edits.rbegin(), m_survey.edits.rend(),
+                             [this](const Edit &edit) { return edit.instance.id() == m_now.id(); });
+            const bool wasEnded = last != m_survey.edits.rend() && last->isDrain
+                                  && last->state == Edit::State::Overwritten;
+            return end(Status::Unchanged,
+                       wasEnded ? tr("It is not drained: its owner has registered it again.")
+                                : tr("It is not drained."));
+        }
+        const QString &path = m_about->drain.path;
+        const Edit *drain = m_drains.isEmpty() ? nullptr : m_drains.constLast();
+        const bool isOurs =
+            drain && !drain->deletesInstance()
+            && (m_now.api == Api::V2 || drain->instance.createRevision == m_now.createRevision);
+        if (!isOurs && !m_about->drain.restore.isEmpty()) {
+            setField(path, m_about->drain.restore);
+        } else if (!isOurs) {
+            end(Status::Refused,
+                !m_survey.logError.isEmpty()
+                    ? m_survey.logError
+                    : tr("Its previous value is not stored for this cluster address. Undrain it "
+                         "where it was drained, or edit the document."));
+        } else if (drain->key != m_now.key) {
+            setSibling(drain->key, drain->before);
+        } else if (drain->action == Edit::Action::Drain && drain->after == m_now.document) {
+            setValue(drain->instance.document);
+        } else { // keep what was changed in other fields since
+            const QByteArray fields = fieldsOf(drain->instance);
+            const QByteArrayView old = Json::valueAt(fields, path, m_about->sensitivity());
+            setField(path, old.isNull() ? std::nullopt : std::optional(old.toByteArray()));
+        }
+    }
+
+    void undo()
+    {
+        const auto edit = std::ranges::find(m_survey.edits, m_request.editId, &Edit::id);
+        if (edit == m_survey.edits.end())
+            return end(Status::Refused, tr("The previous value is no longer stored."));
+        m_step.closes += edit->id;
+        const auto written = m_survey.entries.constFind({m_now.registry, edit->key});
+        const auto value =
+            written == m_survey.entries.cend() ? std::nullopt : std::optional(written->value);
+        if (value == edit->before && m_isRegistered)
+            return end(Status::Unchanged, tr("It already has its previous value."));
+        if (!m_isRegistered && !edit->deletesInstance())
+            return gone();
+        if (value != edit->after || m_now.lease != edit->instance.lease || !edit->isOpen())
+            return end(Status::Conflict, tr("The key was written again since, so undoing would "
+                                            "overwrite a newer value."));
+        if (edit->deletesInstance())
+            return recreate(*edit);
+        if (edit->key != m_now.key)
+            return setSibling(edit->key, edit->before);
+        m_step.swap = {entry(), edit->before};
+        if (edit->before)
+            m_step.result = withValue(m_now, *edit->before);
+    }
+
+    void recreate(const Edit &deletion)
+    {
+        const Instance &original = deletion.instance;
+        const std::chrono::milliseconds left(
+            QDateTime::currentDateTimeUtc().msecsTo(deletion.expires));
+        if (m_survey.endedLeases.contains(original.lease)
+            || (original.api == Api::V2 && original.hasTtl && left.count() <= 0))
+            return end(Status::Gone, tr("Its lease or TTL has ended, so it is not recreated."));
+        m_step.swap = {{.key = original.key,
+                        .lease = original.lease,
+                        .hasTtl = original.hasTtl,
+                        .timeLeft = left},
+                       original.document};
+        m_step.edit.instance = original;
+        m_step.result = original;
+    }
+
+    void setValue(const QByteArray &value)
+    {
+        if (const std::optional<ValueFault> fault = checkEditedValue(m_now, value))
+            return end(Status::Refused, fault->message);
+        m_step.swap = {entry(), value};
+        m_step.result = withValue(m_now, value);
+    }
+
+    void setField(const QString &path, const std::optional<QByteArray> &json)
+    {
+        if (m_about->siblings.contains(path)) {
+            return setSibling(m_now.key.first(m_now.key.lastIndexOf(u'/') + 1) + path,
+                              json ? std::optional(Json::text(*json).toUtf8()) : std::nullopt);
+        }
+        const Result<QByteArray> value = withField(m_now, path, json);
+        value ? setValue(*value) : end(Status::Refused, value.error().detail);
+    }
+
+    /// A new sibling shares the instance's lease: a weight without its URL makes requests fail.
+    void setSibling(const QString &key, const std::optional<QByteArray> &value)
+    {
+        const auto sensitivity = m_about->isKeyAnyCase ? Qt::CaseInsensitive : Qt::CaseSensitive;
+        const Entry own = entry();
+        Entry seen{.key = key, .lease = own.lease, .hasTtl = own.hasTtl, .timeLeft = own.timeLeft};
+        QList<Entry> others;
+        const QStringView directory = QStringView(key).first(key.lastIndexOf(u'/') + 1);
+        for (auto each = m_survey.entries.cbegin(); each != m_survey.entries.cend(); ++each) {
+            if (each.key().registry != m_now.registry
+                || !each->key.startsWith(directory, sensitivity))
+                continue;
+            if (each->key.compare(key, sensitivity) == 0 && each->modRevision > seen.modRevision)
+                seen = *each;
+            else
+                others.append(*each);
+        }
+        if (value)
+            others.append({.key = seen.key, .value = *value, .modRevision = seen.modRevision + 1});
+        m_step.swap = {seen, value, own};
+        m_step.result = SiblingKeys(m_now.registry, others).attachedTo(m_now);
+    }
+
+    void complete()
+    {
+        Edit &edit = m_step.edit;
+        const Swap &swap = m_step.swap;
+        edit.key = swap.seen.key;
+        edit.before = swap.seen.modRevision > 0 ? std::optional(swap.seen.value) : std::nullopt;
+        edit.after = swap.value;
+        if (edit.before == edit.after)
+            return end(Status::Unchanged, tr("It already has this value."));
+        const bool wasOut = !m_isRegistered || m_now.isDrained;
+        const bool isOut =
+            m_step.result ? m_step.result->isDrained : m_about && m_about->drain.deletes;
+        edit.isDrain = !wasOut && isOut && drainRefusal(m_now.registry).isEmpty();
+        if (wasOut && !isOut) {
+            for (const Edit *drain : std::as_const(m_drains))
+                m_step.closes += drain->id;
+        }
+        m_step.message = !m_step.result ? tr("delete the key")
+                         : !m_isRegistered
+                             ? tr("restore the key")
+                             : plainLine(differenceText(instanceDifference(m_now, *m_step.result)));
+    }
+
+    const EditRequest &m_request;
+    const EditSurvey &m_survey;
+    const Instance &m_seen;
+    const LayoutDescription *m_about;
+    const bool m_isRegistered;
+    const Instance m_now; ///< m_seen, unless it is registered
+    QList<const Edit *> m_drains;
+    EditStep m_step;
+};
+
+bool takesTraffic(const Instance &instance)
+{
+    const LayoutDescription *about = descriptionOf(instance.registry);
+    return isInTraffic(instance)
+           && !(about && about->weight.allowsZero && weightOf(instance) == "0"_L1);
+}
+
+QStringList lastInstanceWarnings(const EditPlan &plan, QHash<InstanceId, Instance> instances)
+{
+    QList<ServiceId> reduced;
+    for (const EditStep &step : plan.steps) {
+        if (step.status != EditStep::Status::Planned)
+            continue;
+        const InstanceId id = step.edit.instance.id();
+        if (instances.contains(id) && takesTraffic(instances.take(id)))
+            reduced.append(ServiceId::of(step.edit.instance));
+        if (step.result)
+            instances.insert(id, *step.result);
+    }
+    QSet<ServiceId> served;
+    for (const Instance &instance : std::as_const(instances)) {
+        if (takesTraffic(instance))
+            served.insert(ServiceId::of(instance));
+    }
+    QStringList warnings;
+    for (const ServiceId &service : std::as_const(reduced)) {
+        if (served.contains(service))
+            continue;
+        const LayoutDescription *about = descriptionOf(service.registry);
+        const QString warning =
+            StepPlanner::tr("This takes the last instance of %1 out of traffic.")
+                .arg(plainLine(service.name));
+        warnings += about && !about->ifEmpty.isEmpty()
+                        ? warning + u' ' + LayoutDescription::translated(about->ifEmpty)
+                        : warning;
+    }
+    warnings.removeDuplicates();
+    return warnings;
+}
+
+QStringList notesOf(const EditStep &step)
+{
+    const Edit &edit = step.edit;
+    const LayoutDescription *about = descriptionOf(edit.instance.registry);
+    switch (edit.action) {
+    case Edit::Action::Edit:
+        return {editConsequence(edit.instance)};
+    case Edit::Action::Weight:
+        return {LayoutDescription::translated(about->weight.note), editConsequence(edit.instance)};
+    case Edit::Action::Drain:
+        return {LayoutDescription::translated(about->drain.note), editConsequence(edit.instance)};
+    default:
+        return {};
+    }
+}
+
+} // namespace
+
+qsizetype EditPlan::count(EditStep::Status status) const
+{
+    return std::ranges::count(steps, status, &EditStep::status);
+}
+
+EditPlan planEdits(const EditRequest &request, const EditSurvey &survey)
+{
+    EditPlan plan;
+    for (const Instance &instance : request.instances) {
+        plan.steps.append(StepPlanner(request, survey, instance).plan());
+        if (plan.steps.constLast().status == EditStep::Status::Planned)
+            plan.notes += notesOf(plan.steps.constLast());
+    }
+    plan.notes.removeAll(QString());
+    plan.notes.removeDuplicates();
+    plan.warnings = lastInstanceWarnings(plan, survey.instances);
+    return plan;
+}
+
+Edit newEdit(Edit::Action action, const Instance &instance)
+{
+    Edit edit{.id = QUuid::createUuid().toString(QUuid::WithoutBraces),
+              .action = action,
+              .time = QDateTime::currentDateTimeUtc(),
+              .instance = instance,
+              .key = instance.key,
+              .before = instance.document};
+    if (instance.api == Api::V2 && instance.expires) {
+        const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(
+            *instance.expires - Instance::Clock::now());
+        edit.expires = edit.time.addMSecs(left.count());
+    }
+    return edit;
+}
+
+} // namespace EtcdRegistry

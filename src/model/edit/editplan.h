@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "etcd/swap.h"
+#include "model/edit/edit.h"
+
+#include <QSet>
+
+namespace EtcdRegistry {
+
+/// What the user wants to do to some instances.
+struct EditRequest
+{
+    struct Field
+    {
+        QString path;
+        QString text;
+        bool isJson = false; ///< else it takes the type of the field: see typedLikeField()
+    };
+
+    Edit::Action action = Edit::Action::Edit; ///< not Delete
+    QList<Instance> instances;
+    /// Edit: replaces the document of the instance, unless that has changed.
+    std::optional<QByteArray> value{};
+    QList<Field> fields{}; ///< Edit without a value: set in whatever the document is now
+    qint64 weight = 0;
+    QString editId{}; ///< Undo
+};
+
+/// The services of some instances as etcd has them now, and what was done to them.
+struct EditSurvey
+{
+    QHash<InstanceId, Instance> instances;
+    QHash<InstanceId, Entry> entries; ///< all keys, including siblings
+    QSet<qint64> endedLeases;         ///< among those of instances that we deleted
+    Edits edits;
+    QString logError; ///< why `edits` is empty
+};
+
+/// What a request means for one instance, and later how that ended.
+struct EditStep
+{
+    enum class Status {
+        Planned,
+        Done,
+        Unchanged, ///< there is nothing to do
+        Refused,
+        Conflict,
+        Gone,
+        Failed,
+    };
+
+    Status status = Status::Planned;
+    QString message; ///< Planned and Done: the change in a few words; else a sentence that says why
+    Edit edit;       ///< its `instance` is always set, and has an address even if it is drained
+    Swap swap{};
+    std::optional<Instance> result{};    ///< the instance afterwards; no value: deleted
+    QStringList closes{};                ///< the edits that this one takes back
+    std::optional<QByteArray> current{}; ///< Conflict: the value in etcd
+    std::optional<Error> error{};        ///< Failed
+};
+
+struct EditPlan
+{
+    QList<EditStep> steps;
+    QStringList warnings; ///< such as that a service loses its last instance
+    QStringList notes;    ///< what clients and owners will do
+
+    qsizetype count(EditStep::Status status) const;
+};
+
+/// Pure, but for the clock and random IDs; any thread.
+EditPlan planEdits(const EditRequest &request, const EditSurvey &survey);
+
+/// A record of this write, to be stored before it is sent.
+Edit newEdit(Edit::Action action, const Instance &instance);
+
+} // namespace EtcdRegistry

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: MIT
+#include "model/edit/edittexts.h"
+
+#include "base/plaintext.h"
+#include "model/rows/instancestate.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace EtcdRegistry {
+
+struct EditText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Edit)
+};
+
+QString actionText(Edit::Action action, int count)
+{
+    const QString instances = instancesText(count);
+    switch (action) {
+    case Edit::Action::Weight:
+        return EditText::tr("Set the weight of %1").arg(instances);
+    case Edit::Action::Drain:
+        return EditText::tr("Drain %1").arg(instances);
+    case Edit::Action::Undrain:
+        return EditText::tr("Undrain %1").arg(instances);
+    case Edit::Action::Undo:
+        return EditText::tr("Undo the change to %1").arg(instances);
+    default:
+        return EditText::tr("Edit %1").arg(instances);
+    }
+}
+
+QString doneText(Edit::Action action, int count)
+{
+    const QString instances = instancesText(count);
+    switch (action) {
+    case Edit::Action::Weight:
+        return EditText::tr("Changed the weight of %1.").arg(instances);
+    case Edit::Action::Drain:
+        return EditText::tr("Drained %1.").arg(instances);
+    case Edit::Action::Undrain:
+        return EditText::tr("Undrained %1.").arg(instances);
+    case Edit::Action::Undo:
+        return EditText::tr("Undid the change to %1.").arg(instances);
+    default:
+        return EditText::tr("Edited %1.").arg(instances);
+    }
+}
+
+QString nameToConfirm(const QList<Instance> &instances, const QString &fallback)
+{
+    constexpr int maxLength = 40;
+    const QString service = instances.value(0).service;
+    const bool canBeTyped =
+        !service.isEmpty() && service == plainText(service, maxLength).trimmed();
+    const bool isShared =
+        std::ranges::count(instances, service, &Instance::service) == instances.size();
+    return canBeTyped && isShared ? service : fallback;
+}
+
+QString copyWarning(const QList<Instance> &instances)
+{
+    if (std::ranges::none_of(instances, &Instance::hasTtl))
+        return {};
+    return EditText::tr(
+        "Running this on the same cluster takes the live key off its owner's lease or "
+        "TTL: the instance can then expire although it is healthy. To change a "
+        "running instance, edit it instead.");
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/edit/edit.h"
+
+namespace EtcdRegistry {
+
+// Texts that the window and the command line share, in the user's language. Any thread.
+
+QString actionText(Edit::Action action, int count); ///< "Drain 2 instances"
+QString doneText(Edit::Action action, int count);   ///< "Drained 2 instances."
+
+/// What the user types to confirm a change of several instances in production: the name of their
+/// service, or `fallback` if there are several or it can't be typed as it is shown.
+QString nameToConfirm(const QList<Instance> &instances, const QString &fallback);
+
+/// That running a copied command would take one of these keys from its owner; empty: it would not.
+QString copyWarning(const QList<Instance> &instances);
+
+} // namespace EtcdRegistry

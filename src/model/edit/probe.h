@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "base/connectionstring.h"
+#include "model/rows/row.h"
+
+#include <QObject>
+
+#include <memory>
+
+namespace EtcdRegistry {
+
+class Route;
+
+struct ProbeResult
+{
+    InstancePtr instance;
+    /// Unknown: it could not be checked, as when it has no TCP port or the proxy failed.
+    Reach reach = Reach::Unknown;
+    QString detail; ///< plain text in the user's language, such as "HTTP 503"
+    int httpStatus = 0;
+    std::chrono::milliseconds duration{0};
+};
+
+/// Checks once whether instances accept connections at their first address, through the proxy or
+/// tunnel of a connection. It follows no redirect, reads no body, and never uses etcd's credentials
+/// or certificates. Begins from the event loop; deleting it cancels it.
+class Probe : public QObject
+{
+    Q_OBJECT
+public:
+    static constexpr int maxInFlight = 20;
+    static constexpr std::chrono::seconds timeLimit{3}; ///< for each instance
+
+    /// `path`: of an HTTP GET, which must get a status below 400; empty: a TCP connect only.
+    Probe(const ConnectionString &connection, QList<InstancePtr> instances, QString path,
+          QObject *parent = nullptr);
+    ~Probe() override;
+
+    /// Built from host and port alone, so that nothing else in a registered URL has an effect.
+    /// Invalid: the instance has no TCP address.
+    static QUrl targetOf(const Instance &instance);
+    static bool isValidPath(const QString &path); ///< it can't change the host
+
+Q_SIGNALS:
+    void checked(qsizetype index, const EtcdRegistry::ProbeResult &result);
+    void finished();
+
+private:
+    using Report = std::function<void(Reach reach, const QString &detail, int httpStatus)>;
+
+    void startNext();
+    void connectTo(const QUrl &target, QObject *attempt, const Report &report) const;
+    void get(const QUrl &target, QObject *attempt, const Report &report) const;
+
+    std::unique_ptr<Route> m_route;
+    const QList<InstancePtr> m_instances;
+    const QString m_path;
+    QString m_routeError;
+    qsizetype m_next = 0;
+    qsizetype m_done = 0;
+};
+
+QString reachText(Reach reach); ///< "Registered but not reachable", in the user's language
+
+} // namespace EtcdRegistry

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: MIT
+#include "model/rows/rowoverlay.h"
+
+#include "base/plaintext.h"
+
+#include <algorithm>
+
+namespace EtcdRegistry {
+
+Rows RowOverlay::over(Rows rows, const QSet<RegistryId> &listed) const
+{
+    const auto find = [&rows](const Instance &instance) {
+        const auto place = std::partition_point(rows.cbegin(), rows.cend(), [&](const Row &row) {
+            return clusterLess(*row.instance, instance);
+        });
+        return std::pair(place - rows.cbegin(),
+                         place != rows.cend() && isSameRow(*place->instance, instance));
+    };
+    for (const auto &[original, isDeleted] : drained) {
+        const auto [at, isThere] = find(*original);
+        if (isThere && rows.at(at).instance->isDrained) {
+            rows[at].instance =
+                std::make_shared<const Instance>(withAddressOf(*rows.at(at).instance, *original));
+        } else if (!isThere && isDeleted && listed.contains(original->registry)) {
+            Instance absent = *original;
+            absent.isDrained = true;
+            absent.expires.reset();
+            rows.insert(at,
+                        Row{{.instance = std::make_shared<const Instance>(absent), .older = true},
+                            InstanceState::Drained});
+        }
+    }
+    for (const Row &result : probed) {
+        const auto [at, isThere] = find(*result.instance);
+        // A result does not hold for another address, nor for a process that has restarted.
+        if (isThere && rows.at(at).instance->url == result.instance->url
+            && rows.at(at).instance->lease == result.instance->lease)
+            rows[at].reach = result.reach;
+    }
+    return rows;
+}
+
+Instance withAddressOf(Instance drained, const Instance &original)
+{
+    if (drained.isDrained && drained.hostname.isEmpty()) {
+        drained.hostname = original.hostname;
+        drained.host = original.host;
+        drained.port = original.port;
+        drained.url = original.url;
+    }
+    return drained;
+}
+
+QString addressText(const Instance &instance)
+{
+    return plainLine(!instance.url.isEmpty()    ? instance.url
+                     : !instance.host.isEmpty() ? instance.host
+                                                : instance.key);
+}
+
+} // namespace EtcdRegistry

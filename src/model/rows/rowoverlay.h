@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/rows/row.h"
+
+#include <QSet>
+
+namespace EtcdRegistry {
+
+/// An instance that was drained from this machine, as it was before.
+struct DrainedInstance
+{
+    InstancePtr original;
+    bool isDeleted = false; ///< the drain deleted its key, and its lease is alive
+};
+
+/// What this app knows about instances beyond what etcd has. A value; any thread.
+struct RowOverlay
+{
+    QList<DrainedInstance> drained;
+    Rows probed; ///< with their `reach`
+
+    /// The sorted rows, in which drained instances keep their address or their row, and probed ones
+    /// have their result. Only instances of `listed` registries are added.
+    Rows over(Rows rows, const QSet<RegistryId> &listed) const;
+};
+
+/// The instance with the address that it had before a drain removed it.
+Instance withAddressOf(Instance drained, const Instance &original);
+QString addressText(const Instance &instance); ///< its URL, else its host, else its key; plain
+
+} // namespace EtcdRegistry

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: MIT
+#include "model/session/sessionedits.h"
+
+#include "layout/editrules.h"
+#include "layout/titledlayout.h"
+#include "model/session/session.h"
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+
+SessionEdits::SessionEdits(Session &session)
+    : m_session(session)
+    , m_editor(session.registry(),
+               [this](Editor::Confirmed confirmed) { return checkWrite(confirmed); })
+    , m_watch(m_editor)
+{
+    connect(&m_watch, &EditWatch::changed, this, &SessionEdits::publish);
+}
+
+QString SessionEdits::folderIn(const QString &servicesFolder)
+{
+    return servicesFolder + "/edits"_L1;
+}
+
+void SessionEdits::storeIn(const QString &folder)
+{
+    m_folder = folder;
+    m_editor.setLog(nullptr);
+}
+
+QFuture<void> SessionEdits::open(const Result<QList<Node>> &members)
+{
+    const ClusterIdentity cluster = ClusterIdentity::of(members);
+    if (members
+        || !members.error().retryable()) // else a drain would go to the file of an unknown ID
+        m_editor.setLog(std::make_shared<EditLog>(m_folder, cluster.id,
+                                                  cluster.addressesVia(m_session.connection())));
+    return m_watch.start();
+}
+
+Result<void> SessionEdits::checkWrite(Editor::Confirmed confirmed)
+{
+    Q_EMIT m_session.aboutToWrite();
+    QString refusal = m_session.accessRefusal();
+    if (refusal.isEmpty() && m_session.guards().isProduction
+        && confirmed != Editor::Confirmed::ForProduction)
+        refusal = tr("This is a production cluster. Confirm the change again.");
+    if (refusal.isEmpty())
+        return {};
+    return Error{.code = Error::Code::ReadOnly, .detail = refusal};
+}
+
+QString SessionEdits::refusal(Edit::Action action, const Rows &rows) const
+{
+    QString refusal = m_session.accessRefusal();
+    if (!refusal.isEmpty())
+        return refusal;
+    RegistryId registry;
+    QString ofLayout;
+    for (const Row &row : rows) {
+        if (std::exchange(registry, row.instance->registry) != row.instance->registry) {
+            ofLayout = action == Edit::Action::Edit     ? editRefusal(registry)
+                       : action == Edit::Action::Weight ? weightRefusal(registry)
+                                                        : drainRefusal(registry);
+        }
+        const bool isDrained = row.instance->isDrained;
+        refusal = !ofLayout.isEmpty()                             ? ofLayout
+                  : action == Edit::Action::Drain && isDrained    ? tr("Already drained.")
+                  : action == Edit::Action::Undrain && !isDrained ? tr("Not drained.")
+                                                                  : QString();
+        if (refusal.isEmpty())
+            break;
+    }
+    return refusal;
+}
+
+std::optional<Edit> SessionEdits::lastEdit() const
+{
+    const Edits &edits = m_editor.edits();
+    const auto found = std::find_if(edits.rbegin(), edits.rend(), [](const Edit &edit) {
+        return edit.isOpen() && edit.action != Edit::Action::Undo;
+    });
+    return found == edits.rend() ? std::nullopt : std::optional(*found);
+}
+
+/// The journal has no revisions, so an entry belongs to the last edit of its kind shortly before
+/// it.
+std::optional<Edit> SessionEdits::editOf(const JournalEntry &entry) const
+{
+    using Kind = JournalEntry::Kind;
+    constexpr qint64 maxDelayMs = 300'000, clockNoiseMs = 2;
+    const Edits &edits = m_editor.edits();
+    const auto found = std::find_if(edits.rbegin(), edits.rend(), [&](const Edit &edit) {
+        const bool isOfKind = edit.deletesInstance()
+                                  ? entry.kind == Kind::Left || entry.kind == Kind::Gone
+                                  : entry.kind == Kind::Changed;
+        return isOfKind && edit.instance.id() == InstanceId{entry.registry, entry.key}
+               && edit.time.msecsTo(entry.time) >= -clockNoiseMs;
+    });
+    if (found == edits.rend() || !found->isOpen() || found->time.msecsTo(entry.time) > maxDelayMs)
+        return {};
+    return *found;
+}
+
+void SessionEdits::showProbes(const QList<ProbeResult> &results)
+{
+    m_probed.removeIf([this](auto each) { return !m_session.row(*each.value().instance); });
+    for (const ProbeResult &result : results) {
+        Row row{{.instance = result.instance}};
+        row.reach = result.reach;
+        m_probed.insert(result.instance->id(), row);
+    }
+    publish();
+}
+
+void SessionEdits::publish()
+{
+    RowOverlay overlay{m_watch.drained(), m_probed.values()};
+    const QString &scope = m_session.connection().nameSpace;
+    overlay.drained.removeIf([&](const DrainedInstance &each) {
+        return each.original->registry == m_session.registries().own() && !scope.isEmpty()
+               && !isBelow(each.original->nameSpace, scope);
+    });
+    for (const DrainedInstance &each : std::as_const(overlay.drained)) {
+        if (each.isDeleted) // its registry may have no key left by which it could be detected
+            m_session.registries().offer(each.original->registry);
+    }
+    const bool hasOverlay = !overlay.drained.isEmpty() || !overlay.probed.isEmpty();
+    if (std::exchange(m_hasOverlay, hasOverlay) || hasOverlay)
+        Q_EMIT overlayChanged(overlay);
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cluster/node.h"
+#include "model/edit/editor.h"
+#include "model/edit/editwatch.h"
+#include "model/edit/probe.h"
+
+namespace EtcdRegistry {
+
+struct JournalEntry;
+class Session;
+
+/// The part of a Session that changes and checks the instances of other clients: its Editor under
+/// the session's guards, and what the rows show of drains and probes.
+class SessionEdits : public QObject
+{
+    Q_OBJECT
+public:
+    explicit SessionEdits(Session &session);
+
+    static QString folderIn(const QString &servicesFolder);
+
+    Editor &editor() { return m_editor; }
+    /// Stores edits in a folder instead of in memory, once open() has identified the cluster.
+    void storeIn(const QString &folder);
+    QFuture<void>
+    open(const Result<QList<Node>> &members); ///< finishes when overlay() has the drains
+    void notice(const QList<Change> &changes) { m_watch.notice(changes); }
+    const QString &error() const { return m_watch.error(); }
+
+    /// Why the action is not available for any of the rows, for the user; empty: it is.
+    QString refusal(Edit::Action action, const Rows &rows) const;
+    std::optional<Edit> lastEdit() const; ///< that could be undone, and is not itself an undo
+    /// The stored edit that caused this entry; no value: there is none that could be undone.
+    std::optional<Edit> editOf(const JournalEntry &entry) const;
+
+    void
+    showProbes(const QList<ProbeResult> &results); ///< they replace earlier ones of their instances
+
+Q_SIGNALS:
+    void overlayChanged(const EtcdRegistry::RowOverlay &overlay);
+
+private:
+    Result<void> checkWrite(Editor::Confirmed confirmed);
+    void publish();
+
+    Session &m_session;
+    Editor m_editor;
+    EditWatch m_watch;
+    QString m_folder;
+    QHash<InstanceId, Row> m_probed;
+    bool m_hasOverlay = false;
+};
+
+} // namespace EtcdRegistry
