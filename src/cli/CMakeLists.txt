@@ -8,6 +8,7 @@ etcd_registry_library(cli
         commands/command.cpp commands/command.h
         commands/dispatch.cpp commands/dispatch.h
         commands/doctorcommand.cpp commands/doctorcommand.h
+        commands/editcommand.cpp commands/editcommand.h
         commands/importrecords.cpp commands/importrecords.h
         commands/importservices.cpp commands/importservices.h
         commands/instancecommands.cpp commands/instancecommands.h
@@ -15,6 +16,7 @@ etcd_registry_library(cli
         commands/layoutcommands.cpp commands/layoutcommands.h
         commands/memberscommand.cpp commands/memberscommand.h
         commands/portwatch.cpp commands/portwatch.h
+        commands/probecommand.cpp commands/probecommand.h
         commands/profilelist.cpp commands/profilelist.h
         commands/runcommand.cpp commands/runcommand.h
         commands/statuscommand.cpp commands/statuscommand.h
@@ -23,6 +25,7 @@ etcd_registry_library(cli
         commands/transfer.cpp commands/transfer.h
         commands/transfercommands.cpp commands/transfercommands.h
         commands/watchcommand.cpp commands/watchcommand.h
+        options/editoptions.cpp options/editoptions.h
         options/environment.cpp options/environment.h
         options/options.cpp options/options.h
         options/serviceinput.cpp options/serviceinput.h

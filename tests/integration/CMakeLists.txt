@@ -62,6 +62,8 @@ etcd_registry_tests(integration
         leasechecks
         clistatus
         docs
+        cliedit
+        replace
 )
 if(ETCD_REGISTRY_SANITIZE)
     target_compile_definitions(integration_tests PRIVATE ETCD_REGISTRY_SANITIZED)
@@ -75,7 +77,7 @@ etcd_registry_label(debian installed)
 # tests/lateretcds.sh repeats these with each later etcd
 etcd_registry_label(etcds
     authchanges cli doctor goodguest holding holdingfaults keyreads keywrites live liveproof members
-    registry secure wires wrongnodes)
+    registry replace secure wires wrongnodes)
 
 # The longest start first
 set_tests_properties(tst_cli tst_demoeffects tst_demonodes tst_demooutages tst_failover tst_holding

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
+#include "cli.h"
 #include "conditions.h"
 #include "etcdcluster.h"
 #include "paths.h"
@@ -27,6 +28,7 @@ private Q_SLOTS:
     void initTestCase();
     void seesOurs();
     void isSeen();
+    void followsADrain();
 
 private:
     static constexpr auto target = "shop/hello"_L1;
@@ -104,6 +106,41 @@ void TestGoPeer::isSeen()
     peer.kill();
     QVERIFY(peer.waitForFinished());
     QTRY_VERIFY(seen().isEmpty());
+}
+
+void TestGoPeer::followsADrain()
+{
+    const QString etcd = m_etcd.endpoints().constFirst().toString();
+    Cli first({etcd, u"hold"_s, target, u"127.0.0.1:1"_s}),
+        second({etcd, u"hold"_s, target, u"127.0.0.1:2"_s}), resolver({etcd, u"resolve"_s, target});
+    for (Cli *peer : {&first, &second, &resolver}) {
+        peer->setProgram(m_program);
+        QVERIFY(peer->startAndRead(1));
+    }
+    const auto resolved = [&] {
+        return (resolver.output += resolver.readAllStandardOutput())
+            .trimmed()
+            .split('\n')
+            .constLast();
+    };
+    const auto run = [&](const QString &command) {
+        return Cli({u"-e"_s, etcd, u"--layout"_s, u"etcd-naming"_s, command, u"hello"_s, u"--url"_s,
+                    u"127.0.0.1:1"_s, u"--yes"_s})
+            .run()
+            .status();
+    };
+    const QString key = target + "/127.0.0.1:1"_L1;
+    const auto before = m_etcd.get(Api::V3, key);
+    QTRY_COMPARE(resolved(), "[127.0.0.1:1 127.0.0.1:2]");
+    QCOMPARE(run(u"drain"_s), 0);
+    QTRY_COMPARE(resolved(), "[127.0.0.1:2]");
+    QVERIFY(waitForTtl(m_etcd, Api::V3, 5s)); // its owner keeps the lease alive
+    QCOMPARE(run(u"undrain"_s), 0);
+    QTRY_COMPARE(resolved(), "[127.0.0.1:1 127.0.0.1:2]");
+    QCOMPARE(m_etcd.get(Api::V3, key), before);
+    QVERIFY(!resolver.output.contains("[]"));
+    first.kill();
+    QTRY_COMPARE(resolved(), "[127.0.0.1:2]"); // it is on its owner's lease again
 }
 
 QTEST_GUILESS_MAIN(TestGoPeer)

@@ -140,7 +140,7 @@ void TestStress::command()
     // Not found comes first, for short runs: these paths create and destroy the most connections.
     for (const QString &arguments :
          {u"list"_s, u"lookup none"_s, u"export"_s, u"leave none --yes"_s,
-          u"copy-as etcdctl none"_s, u"status none"_s})
+          u"copy-as etcdctl none"_s, u"status none"_s, u"drain none --yes"_s, u"probe none"_s})
         add({m_empty, arguments, {1}});
     // A watch also ends with 3 if its time is over before it has connected.
     add({m_empty, u"watch --until joined --for 1s"_s, {1, 3}});
@@ -158,6 +158,11 @@ void TestStress::command()
         {m_found, u"status orders"_s, {0, 1}},
         {m_found, u"list orders --layout all"_s, {0}},
         {m_found, u"members"_s, {0}},
+        // Runs at the same time may conflict.
+        {m_found, u"edit cart --layout kratos --field version=# --yes"_s, {0, 3}},
+        {m_found, u"weight mail # --layout kratos --yes"_s, {0, 3}},
+        {m_found, u"drain catalog --layout kratos --yes"_s, {0, 3}},
+        {m_found, u"undrain catalog --layout kratos --yes"_s, {0, 3}},
         {m_found, u"detect"_s, {0}},
         {m_found, u"doctor"_s, {0, 1}},
         {m_found, u"leave victim# --yes"_s, {0}, {}, false, true},

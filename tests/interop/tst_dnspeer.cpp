@@ -19,6 +19,7 @@ private Q_SLOTS:
     void looksUpWhatDnsAnswers();
     void resolvesWhatWeJoin();
     void survivesWhatWeWrite();
+    void drainsUnderLoad();
     void healthyHasNoFinding();
 
 private:
@@ -97,6 +98,24 @@ void TestDnsPeer::survivesWhatWeWrite()
         QCOMPARE(join.cli.end().status(), join.joined ? 0 : 2);
     }
     QCOMPARE(accepted, 11);
+}
+
+void TestDnsPeer::drainsUnderLoad()
+{
+    const auto value = [this] { return m_etcd.get(Api::V3, u"/skydns/test/shop/web/x1"_s); };
+    const auto before = value();
+    const QString name = u"web.shop.test"_s, drained = u"127.0.0.5"_s, other = u"127.0.0.6"_s;
+    for (const auto &[command, expected] : {std::pair(u"drain"_s, QStringList{other}),
+                                            std::pair(u"undrain"_s, QStringList{drained, other})}) {
+        Cli cli(ours(u"--layout skydns %1 %2 --url %3 --yes"_s.arg(command, name, drained)));
+        cli.start();
+        do
+            QVERIFY(answers(name).contains(other));
+        while (!cli.waitForFinished(0) && cli.state() != QProcess::NotRunning);
+        QVERIFY2(cli.end().status() == 0, cli.error);
+        QCOMPARE(answers(name), expected);
+    }
+    QCOMPARE(value(), before);
 }
 
 void TestDnsPeer::healthyHasNoFinding()

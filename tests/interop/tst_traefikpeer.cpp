@@ -3,6 +3,7 @@
 #include "process/freeport.h"
 #include "testmain.h"
 
+#include <QNetworkReply>
 #include <QTcpServer>
 #include <QTcpSocket>
 #include <QTest>
@@ -22,6 +23,7 @@ private Q_SLOTS:
     void initTestCase();
     void looksUpWhatTraefikRoutes();
     void refusesToWrite();
+    void drainsUnderLoad();
     void healthyHasNoFinding();
 
 private:
@@ -94,6 +96,42 @@ void TestTraefikPeer::refusesToWrite()
     QVERIFY(Cli(ours(u"--layout traefik leave web --yes"_s)).run().status() > 1);
     QVERIFY(Cli(ours(u"--layout traefik join web -h 127.0.0.1 -p 1"_s)).run().status() > 1);
     QCOMPARE(lookedUp(u"traefik"_s, u"web"_s), before);
+}
+
+void TestTraefikPeer::drainsUnderLoad()
+{
+    const auto keys = [this] {
+        return PeerProgram(u"etcdctl"_s, {u"--endpoints"_s, etcdAddress(), u"get"_s, u"--prefix"_s,
+                                          u"traefik/"_s})
+            .run()
+            .output;
+    };
+    const QByteArray before = keys();
+    QVERIFY(before.contains("servers/0/url"));
+    QNetworkAccessManager network;
+    QStringList served; // by which backend; empty: the request failed
+    const std::function<void()> request = [&] {
+        QNetworkReply *reply = network.get(QNetworkRequest(QUrl("http://"_L1 + m_address)));
+        connect(reply, &QNetworkReply::finished, &network, [&, reply] {
+            served += reply->error() == QNetworkReply::NoError
+                          ? QString::fromUtf8(reply->readAll().trimmed())
+                          : QString();
+            reply->deleteLater();
+            request();
+        });
+    };
+    request();
+    const auto recent = [&] { return sortedSet(served.mid(served.size() - 100)); };
+    QTRY_COMPARE(recent(), sortedSet({url(0), url(2)}));
+    QCOMPARE(Cli(ours(u"drain web --yes --url "_s + url(0))).runAside().status(), 0);
+    QTRY_COMPARE(recent(), QStringList{url(2)});
+    const qsizetype drainedAt = served.size();
+    QTRY_VERIFY(served.size() > drainedAt + 500);
+    QCOMPARE(sortedSet(served.mid(drainedAt)), QStringList{url(2)});
+    QCOMPARE(Cli(ours(u"undrain web --yes --url "_s + url(0))).runAside().status(), 0);
+    QTRY_COMPARE(recent(), sortedSet({url(0), url(2)}));
+    QCOMPARE(served.count(QString()), 0);
+    QCOMPARE(keys(), before);
 }
 
 void TestTraefikPeer::healthyHasNoFinding()

@@ -10,22 +10,15 @@
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
 #include "model/rows/registrytitles.h"
+#include "model/session/sessionedits.h"
 
+#include <QFile>
 #include <QRandomGenerator>
 
 using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {
 namespace {
-
-QList<Instance> instancesIn(const Rows &rows)
-{
-    QList<Instance> instances;
-    instances.reserve(rows.size());
-    for (const Row &row : rows)
-        instances.append(*row.instance);
-    return instances;
-}
 
 bool showsStates(const Options &options)
 {
@@ -46,13 +39,9 @@ QByteArray rowsWithStates(const Rows &rows, const RegistryTitles &titles, const 
                        instance.url, stateName(row.state), versionOf(instance)});
             continue;
         }
-        objects.append(Json::object({{u"layout"_s, Json::quoted(instance.registry.layout())},
-                                     {u"namespace"_s, Json::quoted(instance.nameSpace)},
-                                     {u"name"_s, Json::quoted(instance.service)},
-                                     {u"url"_s, Json::quoted(instance.url)},
-                                     {u"key"_s, Json::quoted(instance.key)},
-                                     {u"state"_s, Json::quoted(stateWord(row.state))},
-                                     {u"document"_s, documentJson(instance)}}));
+        objects.append(Json::object(identityFields(instance)
+                                    + Json::Fields{{u"state"_s, Json::quoted(stateWord(row.state))},
+                                                   {u"document"_s, documentJson(instance)}}));
     }
     return listed(table, objects, {}, options);
 }
@@ -64,6 +53,14 @@ const Instance &randomInstance(const QList<Instance> &instances)
 
 } // namespace
 
+ListAllCommand::ListAllCommand(const Options &options)
+    : SurveyCommand(options)
+{
+    // For the addresses of drained instances; finding the cluster's file costs a round trip.
+    if (showsStates(options) && QFile::exists(SessionEdits::folderIn(ServiceFile::defaultFolder())))
+        m_session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::ReadOnly);
+}
+
 void ListAllCommand::surveyed()
 {
     showsStates(m_options) ? checkLeases([this] { report(); }) : report();
@@ -73,14 +70,14 @@ void ListAllCommand::report()
 {
     Rows rows = selectedRows();
     if (!showsStates(m_options)) { // nothing would mark them as broken
-        tellBroken(instancesIn(rows));
+        tellBroken(instancesOf(rows));
         rows.removeIf(
             [](const Row &row) { return row.instance->problem == Instance::Problem::NotAnObject; });
     }
     const QByteArray output =
         showsStates(m_options)
             ? rowsWithStates(rows, RegistryTitles(m_session.services()), m_options)
-            : text(instancesIn(rows), m_options, Options::Output::Names);
+            : text(instancesOf(rows), m_options, Options::Output::Names);
     if (rows.isEmpty())
         reportNothingFound();
     if ((!rows.isEmpty() || m_options.output == Options::Output::Json) && !print(output))
@@ -91,7 +88,7 @@ void ListAllCommand::report()
 void LookupAllCommand::surveyed()
 {
     const bool isWhole = reportGaps();
-    const QList<Instance> all = instancesIn(selectedRows());
+    const QList<Instance> all = instancesOf(selectedRows());
     const QList<Instance> candidates = lookupCandidates(all, m_options.name());
     if (candidates.isEmpty()) {
         all.isEmpty()

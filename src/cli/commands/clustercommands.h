@@ -10,7 +10,7 @@ class ListAllCommand : public SurveyCommand
 {
     Q_OBJECT
 public:
-    using SurveyCommand::SurveyCommand;
+    explicit ListAllCommand(const Options &options);
 
 private:
     void surveyed() override;

@@ -5,10 +5,12 @@
 #include "cli/commands/clustercommands.h"
 #include "cli/commands/doctorcommand.h"
 #include "cli/commands/importservices.h"
+#include "cli/commands/editcommand.h"
 #include "cli/commands/instancecommands.h"
 #include "cli/commands/joincommand.h"
 #include "cli/commands/layoutcommands.h"
 #include "cli/commands/memberscommand.h"
+#include "cli/commands/probecommand.h"
 #include "cli/commands/profilelist.h"
 #include "cli/commands/runcommand.h"
 #include "cli/commands/statuscommand.h"
@@ -67,7 +69,9 @@ std::unique_ptr<Command> makeCommand(const Options &options)
         {u"join"_s, makeAs<JoinCommand>},       {u"leave"_s, makeAs<LeaveCommand>},
         {u"list"_s, makeAs<ListCommand>},       {u"lookup"_s, makeAs<LookupCommand>},
         {u"members"_s, makeAs<MembersCommand>}, {u"watch"_s, makeAs<WatchCommand>},
-        {u"status"_s, makeAs<StatusCommand>},
+        {u"status"_s, makeAs<StatusCommand>},   {u"edit"_s, makeAs<EditCommand>},
+        {u"weight"_s, makeAs<EditCommand>},     {u"drain"_s, makeAs<EditCommand>},
+        {u"undrain"_s, makeAs<EditCommand>},    {u"probe"_s, makeAs<ProbeCommand>},
     };
     static decltype(makers) forAllLayouts{{u"export"_s, makeAs<ExportAllCommand>},
                                           {u"list"_s, makeAs<ListAllCommand>},

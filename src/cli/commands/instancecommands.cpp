@@ -3,17 +3,18 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
+#include "base/ready.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
+#include "model/session/servicefile.h"
+#include "model/session/sessionedits.h"
 
 #include <QLocale>
 #include <QTimer>
 
 #include <algorithm>
-#include <iostream>
-#include <string>
 
 #include <unistd.h>
 
@@ -28,8 +29,12 @@ void ListCommand::start()
 {
     constexpr qsizetype mostLeases = 1000; // the user waits, and each is a request to the leader
     const bool tellsTtls = m_options.output == Options::Output::Table;
-    auto listed = tellsTtls ? m_registry.listWithTtls(m_options.name(), mostLeases)
-                            : m_registry.list(m_options.name());
+    auto listed =
+        tellsTtls
+            ? m_registry.listWithTtls(m_options.name(), mostLeases)
+                  | then(this,
+                         [this](const Result<Snapshot> &all) { return withDrainedAddresses(all); })
+            : m_registry.list(m_options.name());
     listed | then(this, [this](const Result<Snapshot> &snapshot) {
         if (!snapshot)
             return fail(snapshot.error());
@@ -52,6 +57,31 @@ void ListCommand::start()
             return finish(Failed);
         finishEmpty(snapshot->instances);
     });
+}
+
+/// Some frameworks are drained by removing the address, which is then only in the stored drain.
+QFuture<Result<Snapshot>> ListCommand::withDrainedAddresses(const Result<Snapshot> &snapshot)
+{
+    const auto lacksAddress = [](const Instance &each) {
+        return each.isDrained && each.hostname.isEmpty();
+    };
+    if (!snapshot || std::ranges::none_of(snapshot->instances, lacksAddress))
+        return ready(snapshot);
+    return m_registry.members()
+           | then(this, [this, all = *snapshot](const Result<QList<Node>> &members) mutable {
+                 const ClusterIdentity cluster = ClusterIdentity::of(members);
+                 const Result<Edits> edits =
+                     EditLog(SessionEdits::folderIn(ServiceFile::defaultFolder()), cluster.id,
+                             cluster.addressesVia(m_options.connection))
+                         .read();
+                 for (const Edit &edit : edits ? *edits : Edits()) {
+                     if (const auto at =
+                             std::ranges::find(all.instances, edit.instance.id(), &Instance::id);
+                         edit.isOpenDrain() && at != all.instances.end())
+                         *at = withAddressOf(*at, edit.instance);
+                 }
+                 return Result<Snapshot>(all);
+             });
 }
 
 // ---- lookup
@@ -144,15 +174,11 @@ bool LeaveCommand::confirm(const QList<Instance> &instances) const
     for (const Instance &instance : instances)
         complain(u"  %1  %2"_s.arg(instance.service, instance.url));
     complain(deleteConsequence(instances.constFirst().registry));
-    const QString question =
-        instances.size() == 1 ? tr("Deregister 1 instance on %1 by deleting its key? [y/N] ")
-                              : tr("Deregister %n instances on %1 by deleting their keys? [y/N] ",
-                                   nullptr, int(instances.size()));
-    std::cerr << question.arg(m_options.connection.toString()).toStdString() << std::flush;
-    std::string answer;
-    std::getline(std::cin, answer);
-    const QString given = QString::fromStdString(answer).trimmed().toLower();
-    const bool isYes = given == "y"_L1 || given == "yes"_L1;
+    const QString question = instances.size() == 1
+                                 ? tr("Deregister 1 instance on %1 by deleting its key?")
+                                 : tr("Deregister %n instances on %1 by deleting their keys?",
+                                      nullptr, int(instances.size()));
+    const bool isYes = askYesOrNo(question.arg(m_options.connection.toString()));
     if (!isYes)
         complain(tr("Cancelled. Nothing was deleted."));
     return isYes;

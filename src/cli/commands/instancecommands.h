@@ -14,6 +14,9 @@ class ListCommand : public Command
 public:
     using Command::Command;
     void start() override;
+
+private:
+    QFuture<Result<Snapshot>> withDrainedAddresses(const Result<Snapshot> &snapshot);
 };
 
 /// The command `lookup NAME`: prints one instance, chosen at random. With --count it makes that

@@ -3,6 +3,7 @@
 
 #include "cli/output/output.h"
 #include "layout/layouts.h"
+#include "layout/semantics.h"
 #include "layout/servicenames.h"
 #include "layout/titledlayout.h"
 
@@ -18,7 +19,7 @@ ConnectionString scopeOf(const Options &options)
     ConnectionString connection = options.connection;
     if (options.allLayouts)
         connection.nameSpace.clear(); // isSelected() applies it to every registry
-    else if (options.command != "status"_L1)
+    else if (!options.detectsRegistries())
         connection.isNativeOnly = true;
     return connection;
 }
@@ -39,6 +40,12 @@ bool isSelected(const ServiceId &service, const Options &options)
                  .key = layoutOf(service.registry).prefix(service.nameSpace, service.name),
                  .registry = service.registry},
         options);
+}
+
+bool hasUrl(const Instance &instance, const Options &options)
+{
+    return options.url.isEmpty() || instance.host == options.url || instance.key == options.url
+           || endpointsOf(instance).contains(options.url);
 }
 
 SurveyCommand::SurveyCommand(const Options &options)
@@ -123,6 +130,16 @@ bool SurveyCommand::reportGaps() const
     for (const QString &line : lines)
         complain(line);
     return errors.isEmpty();
+}
+
+void SurveyCommand::finishWithoutMatch(bool hasService)
+{
+    if (hasService && !m_options.url.isEmpty())
+        complain(tr("No instance of %1 has the URL %2.").arg(m_options.name(), m_options.url));
+    else
+        reportNothingFound();
+    const bool isPrinted = m_options.output != Options::Output::Json || print(jsonArray({}));
+    finish(reportGaps() && isPrinted ? NothingFound : Failed);
 }
 
 void SurveyCommand::reportNothingFound() const

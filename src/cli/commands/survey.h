@@ -13,6 +13,7 @@ ConnectionString scopeOf(const Options &options);
 /// Whether the command's NAME and namespace select it.
 bool isSelected(const Instance &instance, const Options &options);
 bool isSelected(const ServiceId &service, const Options &options);
+bool hasUrl(const Instance &instance, const Options &options); ///< or there is no --url
 
 /// Base class of the commands that take one look at what the window would show.
 class SurveyCommand : public Command
@@ -35,6 +36,7 @@ protected:
     /// Reports on stderr what is missing or out of date. Returns false if that is due to an error.
     bool reportGaps() const;
     void reportNothingFound() const;
+    void finishWithoutMatch(bool hasService); ///< for NAME, or else for --url
 
     Session m_session;
 

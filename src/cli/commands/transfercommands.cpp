@@ -6,6 +6,7 @@
 #include "cli/commands/transfer.h"
 #include "cli/output/output.h"
 #include "cli/output/registrationreporter.h"
+#include "model/edit/edittexts.h"
 #include "model/join/copyas.h"
 
 #include <algorithm>
@@ -124,13 +125,18 @@ void CopyAsCommand::start()
               const auto format = std::ranges::find(formats, m_options.format, &CopyFormat::name);
               QByteArray text;
               int without = 0;
+              QList<Instance> copied;
               for (const Instance &instance : snapshot->instances) {
                   if (!m_options.url.isEmpty() && instance.url != m_options.url)
                       continue;
                   const QString command = format->text(instance, m_options.connection);
                   text += command.toUtf8();
                   without += command.isEmpty();
+                  if (!command.isEmpty())
+                      copied += instance;
               }
+              if (const QString warning = copyWarning(copied); !warning.isEmpty())
+                  complain(tr("Warning: %1").arg(warning));
               if (without > 0) {
                   complain(without == 1 ? tr("Skipped 1 instance that this format can't express: "
                                              "it is broken, needs the other etcd API, or has a key "

@@ -2,12 +2,15 @@
 #include "cli/options/options.h"
 
 #include "base/duration.h"
+#include "cli/options/editoptions.h"
 #include "cli/options/environment.h"
 #include "cli/options/serviceinput.h"
 #include "cli/usage/commandtable.h"
 #include "cli/usage/help.h"
 #include "cli/usage/unknowncommand.h"
 #include "layout/layouts.h"
+#include "model/connections/profiles.h"
+#include "model/edit/probe.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
@@ -131,7 +134,7 @@ private:
         m_result.verbose = m_parser.isSet(u"verbose"_s);
         m_result.yes = m_parser.isSet(u"yes"_s);
         m_result.check = m_parser.isSet(u"check"_s);
-        m_result.writeOnly = m_parser.isSet(u"write-only"_s);
+        m_result.writeOnly = m_parser.isSet(u"write-only"_s) || m_parser.isSet(u"no-ttl"_s);
         m_result.dryRun = m_parser.isSet(u"dry-run"_s);
         m_result.url = value(u"url"_s);
         if (!command->choices.isEmpty()) {
@@ -142,6 +145,10 @@ private:
                                      command->choices.join(u", "_s), m_result.format));
             }
         }
+        if (m_result.writeOnly && (!m_result.program.isEmpty() || m_result.arguments.size() > 1))
+            return fail(tr("--write-only and --no-ttl can't be used with a command."));
+        if (!readEdit())
+            return false;
         return command->name == "join"_L1 ? readProgram()
                : command->name == "leave"_L1
                    ? readLeave()
@@ -161,6 +168,27 @@ private:
                             .arg(server));
         m_result.program = QStringList{u"node"_s, server};
         return true;
+    }
+
+    bool readEdit()
+    {
+        m_result.httpPath = value(u"path"_s);
+        if (m_parser.isSet(u"path"_s) && !Probe::isValidPath(m_result.httpPath))
+            return fail(tr("--path must be a URL path that begins with /."));
+        if (!m_result.isEdit())
+            return true;
+        const auto request =
+            editRequestOf(m_result.command, m_result.arguments, m_parser.values(u"field"_s));
+        if (!request)
+            return fail(request.error().detail);
+        m_result.edit = *request;
+        if (Profiles profiles; m_parser.isSet(u"profile"_s) && profiles.load().isEmpty()) {
+            const auto profile = profiles.find(value(u"profile"_s));
+            m_result.isProduction = profile && profile->environment == Environment::Production;
+        }
+        return m_result.yes || m_result.dryRun || isatty(STDIN_FILENO)
+               || fail(tr("Can't ask for confirmation without a terminal. Add --yes to make the "
+                          "change, or --dry-run to see it."));
     }
 
     bool readLeave()
@@ -250,7 +278,7 @@ private:
         if (m_parser.isSet(u"layout"_s)) {
             connection.layout = value(u"layout"_s);
             connection.isNativeOnly =
-                m_result.command == "status"_L1 && connection.layout == "native"_L1;
+                m_result.detectsRegistries() && connection.layout == "native"_L1;
         }
         if (m_parser.isSet(u"root"_s))
             connection.root = value(u"root"_s);
@@ -265,17 +293,17 @@ private:
                                   u"lookup"_s,  u"status"_s, u"watch"_s};
         const LayoutDescription *description = descriptionOf(connection);
         m_result.mayUseV2 = description && !description->api && !connection.api
-                            && readers.contains(m_result.command);
+                            && (readers.contains(m_result.command) || m_result.detectsRegistries());
         connection = withLayout(connection);
-        if (description || m_result.command == "detect"_L1 || m_result.command == "status"_L1)
+        if (description || m_result.command == "detect"_L1 || m_result.detectsRegistries())
             m_result.warnings += layoutFileErrors();
         return true;
     }
 
     bool readAllLayouts()
     {
-        const QStringList commands{u"status"_s, u"list"_s,   u"lookup"_s, u"watch"_s,
-                                   u"export"_s, u"doctor"_s, u"detect"_s, u"members"_s};
+        const QStringList commands{u"status"_s, u"list"_s,   u"lookup"_s,  u"watch"_s, u"export"_s,
+                                   u"doctor"_s, u"detect"_s, u"members"_s, u"probe"_s};
         if (!commands.contains(m_result.command))
             return fail(tr("%1 needs one layout. --layout all is for %2.")
                             .arg(m_result.command, commands.join(u", "_s)));
@@ -337,6 +365,16 @@ private:
 };
 
 } // namespace
+
+bool Options::isEdit() const
+{
+    return QStringList{u"edit"_s, u"weight"_s, u"drain"_s, u"undrain"_s}.contains(command);
+}
+
+bool Options::detectsRegistries() const
+{
+    return isEdit() || command == "status"_L1 || command == "probe"_L1;
+}
 
 Message usageError(const QString &reason, const QString &command)
 {

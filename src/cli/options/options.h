@@ -3,6 +3,7 @@
 
 #include "base/connectionstring.h"
 #include "layout/service.h"
+#include "model/edit/editplan.h"
 #include "scenario/scenario.h"
 
 #include <QStringList>
@@ -43,11 +44,14 @@ struct Options
     bool check = false;
     bool writeOnly = false;
     bool dryRun = false;
-    bool mayUseV2 = false;   ///< the command only reads, and v3 is just its layout's default
-    bool allLayouts = false; ///< --layout all; the connection has the native layout then
+    bool mayUseV2 = false;     ///< the command only reads, and v3 is just its layout's default
+    bool allLayouts = false;   ///< --layout all; the connection has the native layout then
+    bool isProduction = false; ///< by its saved connection
     int count = 1;
-    int port = 0;   ///< join; 0: none
-    QString format; ///< copy-as: a name in copyFormats()
+    int port = 0;     ///< join; 0: none
+    QString format;   ///< copy-as: a name in copyFormats()
+    EditRequest edit; ///< edit, weight, drain and undrain; without instances
+    QString httpPath; ///< probe; empty: a TCP connect
     QString url;
     QString until;                                  ///< watch: the event that ends it; empty: none
     std::optional<std::chrono::milliseconds> lasts; ///< watch: for how long; none: no limit
@@ -60,6 +64,8 @@ struct Options
     QStringList warnings; ///< for standard error, in addition to those of the connection
 
     QString name() const { return arguments.value(0); } ///< name of the service; empty: none given
+    bool isEdit() const;            ///< the command is edit, weight, drain or undrain
+    bool detectsRegistries() const; ///< unless it is given a layout or a namespace
 };
 
 /// What is to be printed instead of running a command.

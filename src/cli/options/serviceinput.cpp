@@ -29,6 +29,7 @@ public:
         preset.nameSpace = m_options.connection.nameSpace;
         preset.ttl = m_options.connection.ttl;
         preset.heartbeat = m_options.connection.heartbeat;
+        preset.isPermanent = m_parser.isSet(u"no-ttl"_s);
         if (m_parser.isSet(u"let-go"_s))
             preset.whenTaken = Service::WhenTaken::LetGo;
         if (m_parser.isSet(u"no-take-over"_s))

@@ -15,6 +15,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstdio>
+#include <iostream>
 #include <utility>
 
 #include <unistd.h>
@@ -138,6 +139,15 @@ QByteArray jsonObjects(const QByteArrayList &objects, Options::Output output)
     for (const QByteArray &object : objects)
         result += plainJson(object) + '\n';
     return result;
+}
+
+Json::Fields identityFields(const Instance &instance)
+{
+    return {{u"layout"_s, Json::quoted(instance.registry.layout())},
+            {u"namespace"_s, Json::quoted(instance.nameSpace)},
+            {u"name"_s, Json::quoted(instance.service)},
+            {u"url"_s, Json::quoted(instance.url)},
+            {u"key"_s, Json::quoted(instance.key)}};
 }
 
 QByteArray listed(const Table &table, const QByteArrayList &objects, const QString &names,
@@ -324,6 +334,20 @@ void tellProgress(qsizetype done, qsizetype all, const QString &activity)
                          + CommandText::tr("%1 of %2").arg(done).arg(all);
     isProgressShown = done < all;
     writeError('\r' + text.toUtf8() + (done < all ? "" : "\r\x1b[K"));
+}
+
+QString ask(const QString &question)
+{
+    std::cerr << plainText(question).toStdString() << ' ' << std::flush;
+    std::string answer;
+    std::getline(std::cin, answer);
+    return QString::fromStdString(answer).trimmed();
+}
+
+bool askYesOrNo(const QString &question)
+{
+    const QString answer = ask(question + " [y/N]"_L1).toLower();
+    return answer == "y"_L1 || answer == "yes"_L1;
 }
 
 void complain(const QString &text)

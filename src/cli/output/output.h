@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "base/json.h"
 #include "cli/options/options.h"
 #include "layout/instance.h"
 
@@ -21,6 +22,8 @@ QByteArray trees(const QList<Instance> &instances, bool color);
 
 /// The document as JSON; a text where the registry's values are no JSON.
 QByteArray documentJson(const Instance &instance);
+
+Json::Fields identityFields(const Instance &instance); ///< layout, namespace, name, url and key
 
 /// One array of the documents as their owners wrote them, each on a new line. Values that are no
 /// documents are left out.
@@ -51,6 +54,9 @@ bool hasReader(); ///< false: the reader of standard output has gone away
 
 /// Shows on standard error, if that is a terminal, how many are done; clears the line at the end.
 void tellProgress(qsizetype done, qsizetype all, const QString &activity = {});
+
+QString ask(const QString &question);     ///< on standard error; returns the trimmed answer
+bool askYesOrNo(const QString &question); ///< the default is no
 
 /// Writes one line to standard error.
 void complain(const QString &text);

@@ -36,6 +36,7 @@ const QList<CommandInfo> &CommandTable::commands()
     const QStringList service{u"port"_s, u"hostname"_s, u"count"_s,       u"field"_s,
                               u"doc"_s,  u"let-go"_s,   u"no-take-over"_s};
     const QStringList output{u"output"_s, u"json"_s};
+    const QStringList edit = QStringList{u"url"_s, u"dry-run"_s, u"yes"_s} + output;
     static const QList<CommandInfo> table{
         {u"join"_s,
          u"NAME [SERVER.js | -- COMMAND [ARGUMENT...]]"_s,
@@ -52,8 +53,8 @@ const QList<CommandInfo> &CommandTable::commands()
             "SERVER.js is short for -- node SERVER.js."),
          1,
          2,
-         service + QStringList{u"wait"_s, u"slack"_s, u"check"_s} + output
-             + QStringList{u"verbose"_s},
+         service + QStringList{u"wait"_s, u"slack"_s, u"check"_s, u"write-only"_s, u"no-ttl"_s}
+             + output + QStringList{u"verbose"_s},
          {},
          false,
          u"register"_s},
@@ -83,6 +84,38 @@ const QList<CommandInfo> &CommandTable::commands()
          {},
          false,
          u"deregister"_s},
+        {u"edit"_s, u"NAME"_s, tr("change the document of a running instance"),
+         tr("With --field, changes every instance of NAME, or the one that --url selects. "
+            "Otherwise "
+            "opens the document of one instance in VISUAL or EDITOR. The key keeps its lease, and "
+            "a "
+            "value that has changed meanwhile is not overwritten.\n"
+            "Like weight, drain and undrain, it finds the service in any detected registry, shows "
+            "the "
+            "change and asks for confirmation. The exit status is 1 if an instance has gone, 2 if "
+            "its "
+            "framework does not support the change, and 3 on a conflict.\n"
+            "JSON fields: layout, namespace, name, url, key, action, result, message, writtenKey, "
+            "before and after."),
+         1, 1, QStringList{u"field"_s} + edit},
+        {u"weight"_s, u"NAME N"_s, tr("set the weight of a service's instances"),
+         tr("Writes N as the framework expects it. Weight 0 is refused where it means the default "
+            "weight. Output and exit statuses are those of edit."),
+         2, 2, edit},
+        {u"drain"_s, u"NAME"_s, tr("take a service's instances out of traffic"),
+         tr("Without --url, drains all instances of NAME. The previous value is stored on this "
+            "machine first, for undrain and etcd-registry-browser. Output and exit statuses are "
+            "those of edit."),
+         1, 1, edit},
+        {u"undrain"_s, u"NAME"_s, tr("put drained instances back into traffic"),
+         tr("Restores what drain changed. Output and exit statuses are those of edit."), 1, 1,
+         edit},
+        {u"probe"_s, u"NAME"_s, tr("check whether a service's instances are reachable"),
+         tr("Opens a TCP connection to each instance, or requests --path, through the connection's "
+            "proxy or tunnel. Checks 20 at a time, for up to 3 s each, without following redirects "
+            "or sending credentials. The exit status is 0 if all are reachable, else 1.\n"
+            "JSON fields: layout, namespace, name, url, key, reachable, status, ms and message."),
+         1, 1, QStringList{u"url"_s, u"path"_s} + output},
         {u"status"_s, u"[NAME]"_s, tr("show the state of each service, worst first"),
          tr("Covers all detected registries, unless a layout or a namespace is given. A service is "
             "down if no instance is in traffic. It is degraded if instances are late or broken, or "
@@ -245,7 +278,13 @@ const QList<OptionInfo> &CommandTable::options()
          {},
          u"KEY=TEXT"_s,
          tr("Add a field to the document; may be repeated. Use KEY:=JSON for non-string values. "
-            "metadata.zone=eu sets a nested field if the layout declares that object.")},
+            "metadata.zone=eu sets a nested field if the layout declares that object."),
+         {},
+         {},
+         false,
+         {{u"edit"_s,
+           tr("Set the field at a dotted path; may be repeated. A number or boolean keeps "
+              "its type. Use KEY:=JSON for any other type.")}}},
         {u"doc"_s,
          {},
          u"FILE"_s,
@@ -280,7 +319,15 @@ const QList<OptionInfo> &CommandTable::options()
          {},
          tr("Deregister while COMMAND refuses connections, and re-register when it recovers.")},
         {u"write-only"_s, {}, {}, tr("Write the keys once and exit. They expire after their TTL.")},
-        {u"dry-run"_s, {}, {}, tr("Print the planned keys in export format without writing them.")},
+        {u"no-ttl"_s, {}, {}, tr("Like --write-only, but the keys stay until they are deleted.")},
+        {.name = u"dry-run"_s,
+         .text = tr("Show the changes without writing them."),
+         .textFor = {{u"apply"_s,
+                      tr("Print the planned keys in export format without writing them.")}}},
+        {u"path"_s,
+         {},
+         u"PATH"_s,
+         tr("Send an HTTP GET for PATH; a status below 400 counts as reachable.")},
         {u"url"_s, {}, u"URL"_s, tr("Select only instances with this URL.")},
         {u"yes"_s, {}, {}, tr("Do not ask for confirmation.")},
         {.name = u"verbose"_s,
@@ -355,6 +402,7 @@ QList<Definition> environmentTable()
          CommandTable::tr(
              "Default credentials. Ignored with --profile. On a terminal, you are prompted for a "
              "missing password. Unused ETCDCTL variables are reported on stderr.")},
+        {u"VISUAL, EDITOR"_s, CommandTable::tr("The editor that edit runs.")},
         {u"NO_COLOR"_s,
          CommandTable::tr("If not empty, disables colours unless --color always is given.")},
     };
@@ -366,7 +414,7 @@ QList<Definition> exitStatusTable()
         {u"0"_s, CommandTable::tr("Success.")},
         {u"1"_s,
          CommandTable::tr("Nothing was found, a confirmation was declined, the event of --until "
-                          "did not occur, or status or doctor reported a problem.")},
+                          "did not occur, or status, doctor or probe reported a problem.")},
         {u"2"_s, CommandTable::tr("Invalid command line or input file.")},
         {u"3"_s, CommandTable::tr("The cluster was unreachable, the request was refused, or the "
                                   "output could not be written.")},

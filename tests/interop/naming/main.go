@@ -3,6 +3,7 @@
 // Lists or holds an endpoint as Go programs do that use etcd's own naming for gRPC:
 //
 //	naming ETCD list TARGET
+//	naming ETCD resolve TARGET         prints the addresses that the resolver gives gRPC, at each change
 //	naming ETCD hold TARGET ADDRESS    until it is killed, with a TTL of 3 s
 package main
 
@@ -11,15 +12,29 @@ import (
 	"fmt"
 	"log"
 	"os"
+	"sort"
 
 	"go.etcd.io/etcd/clientv3"
 	"go.etcd.io/etcd/clientv3/naming/endpoints"
+	"go.etcd.io/etcd/clientv3/naming/resolver"
+	grpcresolver "google.golang.org/grpc/resolver"
 )
 
 func must(err error) {
 	if err != nil {
 		log.Fatal(err)
 	}
+}
+
+type printer struct{ grpcresolver.ClientConn }
+
+func (printer) UpdateState(state grpcresolver.State) {
+	addresses := []string{}
+	for _, each := range state.Addresses {
+		addresses = append(addresses, each.Addr)
+	}
+	sort.Strings(addresses)
+	fmt.Println(addresses)
 }
 
 func main() {
@@ -29,6 +44,13 @@ func main() {
 	manager, err := endpoints.NewManager(client, target)
 	must(err)
 	ctx := context.Background()
+	if command == "resolve" {
+		builder, err := resolver.NewBuilder(client)
+		must(err)
+		_, err = builder.Build(grpcresolver.Target{Endpoint: target}, printer{}, grpcresolver.BuildOptions{})
+		must(err)
+		select {}
+	}
 	if command == "list" {
 		all, err := manager.List(ctx)
 		must(err)

@@ -1,0 +1,304 @@
+// SPDX-License-Identifier: MIT
+#include "cli/commands/editcommand.h"
+
+#include "base/continuation.h"
+#include "base/plaintext.h"
+#include "base/userfile.h"
+#include "cli/output/output.h"
+#include "cli/output/table.h"
+#include "layout/editrules.h"
+#include "layout/layouts.h"
+#include "layout/servicenames.h"
+#include "model/base/linediff.h"
+#include "model/base/savefile.h"
+#include "model/base/valuetext.h"
+#include "model/edit/edittexts.h"
+#include "model/session/sessionedits.h"
+
+#include <QProcess>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace EtcdRegistry::Cli {
+
+namespace {
+
+QString resultWord(EditStep::Status status)
+{
+    static constexpr std::array words{"planned"_L1,  "done"_L1, "unchanged"_L1, "refused"_L1,
+                                      "conflict"_L1, "gone"_L1, "failed"_L1};
+    return words.at(size_t(status));
+}
+
+QByteArray stepJson(const EditStep &step)
+{
+    const Edit &edit = step.edit;
+    const bool writes =
+        step.status == EditStep::Status::Planned || step.status == EditStep::Status::Done;
+    const auto text = [writes](const std::optional<QByteArray> &value) {
+        return writes && value ? Json::quoted(QString::fromUtf8(*value)) : "null"_ba;
+    };
+    return Json::object(
+        identityFields(edit.instance)
+        + Json::Fields{{u"action"_s, Json::quoted(actionWord(edit.action))},
+                       {u"result"_s, Json::quoted(resultWord(step.status))},
+                       {u"message"_s, Json::quoted(step.message)},
+                       {u"writtenKey"_s, writes ? Json::quoted(edit.key) : "null"_ba},
+                       {u"before"_s, text(edit.before)},
+                       {u"after"_s, text(edit.after)}});
+}
+
+void showDiff(const QByteArray &before, const QByteArray &after)
+{
+    const QList<DiffLine> lines = lineDiff(before, after);
+    for (const DiffLine &line : lines)
+        complain(line.marked());
+}
+
+/// Those of one service, preferring the connection's own namespace; several services if that does
+/// not decide.
+QList<Instance> ofExactService(QList<Instance> instances, const QString &nameSpace)
+{
+    if (!nameSpace.isEmpty()
+        || std::ranges::count(instances, nameSpace, &Instance::nameSpace) > 0) {
+        QSet<RegistryId> decided;
+        for (const Instance &instance : std::as_const(instances)) {
+            if (!nameSpace.isEmpty() || instance.nameSpace.isEmpty())
+                decided.insert(instance.registry);
+        }
+        instances.removeIf([&](const Instance &each) {
+            return each.nameSpace != nameSpace && decided.contains(each.registry);
+        });
+    }
+    return instances;
+}
+
+} // namespace
+
+EditCommand::EditCommand(const Options &options)
+    : SurveyCommand(options)
+    , m_request(options.edit)
+{
+    m_session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::ReadOnly);
+    m_session.setGuards({.isProduction = options.isProduction});
+}
+
+void EditCommand::surveyed()
+{
+    QList<Instance> named = instancesOf(selectedRows());
+    named.removeIf([this](const Instance &each) { return !hasExactName(each, m_options.name()); });
+    QList<Instance> instances = named;
+    instances.removeIf([this](const Instance &each) { return !hasUrl(each, m_options); });
+    m_request.instances = ofExactService(instances, m_options.connection.nameSpace);
+    if (m_request.instances.isEmpty())
+        return finishWithoutMatch(!named.isEmpty());
+    QStringList places;
+    for (const Instance &each : std::as_const(m_request.instances)) {
+        const QString root = each.registry.root();
+        places += u"--layout "_s + each.registry.layout()
+                  + (root.isEmpty() ? root : " --root "_L1 + root)
+                  + (each.api == Api::V2 ? u" (api=v2)"_s : QString())
+                  + (each.nameSpace.isEmpty() ? QString()
+                                              : tr(" with the namespace %1").arg(each.nameSpace));
+    }
+    places.removeDuplicates();
+    if (places.size() > 1) {
+        complain(tr("%1 is registered in several places. Select one with --url, or with: %2.")
+                     .arg(m_options.name(), places.join(u"; "_s)));
+        return finish(WrongUsage);
+    }
+    if (m_session.isReadOnly() && !m_options.dryRun)
+        return fail({.code = Error::Code::ReadOnly});
+    if (m_request.action == Edit::Action::Edit && m_request.fields.isEmpty() && !readFromEditor())
+        return;
+    m_session.edits().editor().plan(m_request) | then(this, [this](const Result<EditPlan> &plan) {
+        if (plan)
+            return review(*plan);
+        keepDraft();
+        fail(plan.error());
+    });
+}
+
+/// Returns false if that ends the command.
+bool EditCommand::readFromEditor()
+{
+    const auto end = [this](ExitStatus status, const QString &message) {
+        complain(message);
+        keepDraft();
+        finish(status);
+        return false;
+    };
+    const Instance &instance = m_request.instances.constFirst();
+    if (const QString refusal = editRefusal(instance.registry); !refusal.isEmpty())
+        return end(Failed, refusal);
+    if (m_request.instances.size() > 1) {
+        for (const Instance &each : std::as_const(m_request.instances))
+            complain(u"  "_s + addressText(each));
+        return end(WrongUsage,
+                   tr("Select one of these instances with --url, or change all with --field."));
+    }
+    const QString editor = qEnvironmentVariable("VISUAL", qEnvironmentVariable("EDITOR"));
+    if (editor.trimmed().isEmpty())
+        return end(WrongUsage, tr("Set EDITOR to your editor, or use --field PATH=VALUE."));
+    const ValueText original(instance.document);
+    m_draftFolder.emplace();
+    const QString path = m_draftFolder->filePath(
+        original.format() == ValueText::Format::Json ? u"document.json"_s : u"value.txt"_s);
+    if (const QString error = m_draftFolder->isValid()
+                                  ? saveFile(path, original.text().toUtf8() + '\n')
+                                  : m_draftFolder->errorString();
+        !error.isEmpty())
+        return end(Failed, error);
+    QProcess process;
+    process.setProcessChannelMode(QProcess::ForwardedChannels);
+    process.setInputChannelMode(QProcess::ForwardedInputChannel);
+    process.start(u"sh"_s, {u"-c"_s, editor + " \"$1\""_L1, u"sh"_s, path}); // as git does
+    if (!process.waitForFinished(-1) || process.exitStatus() != QProcess::NormalExit
+        || process.exitCode() != 0)
+        return end(Declined, tr("The editor failed or was aborted. Nothing was changed."));
+    m_draft = path;
+    Result<QByteArray> typed = readUserFile(path, FileKind::Document);
+    if (!typed)
+        return end(WrongUsage, typed.error().message());
+    QByteArray text = std::move(typed).value();
+    if (text.endsWith('\n'))
+        text.chop(1);
+    m_request.value = original.valueOf(QString::fromUtf8(text));
+    if (!m_request.value)
+        return end(WrongUsage, tr("The file must contain pairs of hexadecimal digits."));
+    if (const auto fault = checkEditedValue(instance, text);
+        fault && original.format() != ValueText::Format::Hex) {
+        const Json::Position at = Json::position(text, std::max<qsizetype>(fault->offset, 0));
+        return end(WrongUsage,
+                   tr("Line %1, column %2: %3")
+                       .arg(QString::number(at.line), QString::number(at.column), fault->message));
+    }
+    return true;
+}
+
+void EditCommand::keepDraft()
+{
+    if (m_draft.isEmpty())
+        return;
+    m_draftFolder->setAutoRemove(false);
+    complain(tr("Your text is kept in %1.").arg(std::exchange(m_draft, {})));
+}
+
+void EditCommand::review(const EditPlan &plan)
+{
+    using Status = EditStep::Status;
+    if (plan.count(Status::Refused) > 0) { // a script must not find half of its change applied
+        EditPlan refused = plan;
+        refused.steps.removeIf([](const EditStep &step) { return step.status != Status::Refused; });
+        complain(tr("Nothing was changed."));
+        return report(refused);
+    }
+    if (plan.count(Status::Planned) == 0)
+        return report(plan);
+    const EditStep &first = plan.steps.constFirst();
+    if (m_request.value)
+        showDiff(first.edit.instance.document, *m_request.value);
+    const bool asks = !m_options.yes && !m_options.dryRun;
+    for (const EditStep &step : plan.steps) {
+        if (asks)
+            complain(u"  %1  %2  %3"_s.arg(step.edit.instance.service,
+                                           addressText(step.edit.instance), step.message));
+    }
+    for (const QString &note : plan.notes)
+        complain(note);
+    for (const QString &warning : plan.warnings)
+        complain(tr("Warning: %1").arg(warning));
+    if (m_options.dryRun)
+        return report(plan);
+    if (asks && !confirm(plan)) {
+        complain(tr("Cancelled. Nothing was changed."));
+        keepDraft();
+        return finish(Declined);
+    }
+    m_session.edits().editor().apply(plan, Editor::Confirmed::ForProduction)
+        | then(this, [this](const EditPlan &result) {
+              for (const QString &warning : result.warnings)
+                  complain(warning);
+              report(result);
+          });
+}
+
+bool EditCommand::confirm(const EditPlan &plan) const
+{
+    const int count = int(plan.count(EditStep::Status::Planned));
+    const QString what = actionText(m_request.action, count),
+                  where = m_options.connection.toString();
+    if (!m_options.isProduction)
+        return askYesOrNo(tr("%1 on %2?").arg(what, where));
+    if (count == 1)
+        return askYesOrNo(tr("%1 in production, on %2?").arg(what, where));
+    const QString name = nameToConfirm(m_request.instances, u"production"_s);
+    return ask(tr("%1 in production, on %2? Type \"%3\" to confirm:").arg(what, where, name))
+           == name;
+}
+
+void EditCommand::report(const EditPlan &plan)
+{
+    using Status = EditStep::Status;
+    Table table({tr("NAME"), tr("URL"), tr("RESULT"), tr("CHANGE")}, 1);
+    QByteArrayList objects;
+    QString serviceNames;
+    QStringList reasons;
+    for (const EditStep &step : plan.steps) {
+        const Instance &instance = step.edit.instance;
+        const bool isTrouble = step.status > Status::Unchanged;
+        table.add({instance.service, addressText(instance), resultWord(step.status),
+                   isTrouble ? QString() : step.message});
+        objects += stepJson(step);
+        serviceNames += plainText(instance.service) + u'\n';
+        if (isTrouble && !reasons.contains(step.message)) {
+            reasons += step.message;
+            complain(u"%1: %2"_s.arg(addressText(instance), step.message));
+        }
+        if (step.current && m_request.value)
+            showDiff(m_request.instances.constFirst().document, *step.current);
+    }
+    if (!reasons.isEmpty())
+        keepDraft();
+    if (!print(listed(table, objects, serviceNames, m_options))
+        || plan.count(Status::Failed) + plan.count(Status::Conflict) > 0)
+        return finish(Failed);
+    if (plan.count(Status::Refused) > 0) {
+        const RegistryId registry = m_request.instances.constFirst().registry;
+        const bool isReadOnly =
+            !editRefusal(registry).isEmpty()
+            && (m_request.action == Edit::Action::Edit || !drainRefusal(registry).isEmpty());
+        return finish(isReadOnly ? Failed : WrongUsage);
+    }
+    if (plan.count(Status::Gone) > 0)
+        return finish(NothingFound);
+    awaitOwners(plan);
+}
+
+/// v2 has no leases, so many owners write their whole document with each heartbeat.
+void EditCommand::awaitOwners(const EditPlan &plan)
+{
+    constexpr auto usualHeartbeat = 5s, margin = 2s;
+    const auto awaited = std::make_shared<QSet<QString>>();
+    for (const EditStep &step : plan.steps) {
+        if (step.status == EditStep::Status::Done && step.edit.instance.api == Api::V2
+            && step.edit.instance.hasTtl)
+            awaited->insert(step.edit.id);
+    }
+    const auto check = [this, awaited] {
+        for (const Edit &edit : m_session.edits().editor().edits()) {
+            if (edit.state == Edit::State::Overwritten && awaited->remove(edit.id))
+                complain(overwrittenText(addressText(edit.instance), edit.isDrain) + u'.');
+        }
+        if (awaited->isEmpty())
+            finish(Done);
+    };
+    connect(&m_session.edits().editor(), &Editor::editsChanged, this, check);
+    QTimer::singleShot(usualHeartbeat + margin, this, [this] { finish(Done); });
+    check();
+}
+
+} // namespace EtcdRegistry::Cli

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cli/commands/survey.h"
+#include "model/edit/editplan.h"
+
+#include <QTemporaryDir>
+
+namespace EtcdRegistry::Cli {
+
+/// The commands `edit`, `weight`, `drain` and `undrain`: plan the change, ask the user, write it.
+class EditCommand : public SurveyCommand
+{
+    Q_OBJECT
+public:
+    explicit EditCommand(const Options &options);
+
+private:
+    void surveyed() override;
+    bool readFromEditor();
+    void review(const EditPlan &plan);
+    bool confirm(const EditPlan &plan) const;
+    void report(const EditPlan &plan);
+    void awaitOwners(const EditPlan &plan);
+    void keepDraft();
+
+    EditRequest m_request;
+    std::optional<QTemporaryDir> m_draftFolder; ///< of the file that the user's editor has changed
+    QString m_draft;
+};
+
+} // namespace EtcdRegistry::Cli

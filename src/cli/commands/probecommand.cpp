@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: MIT
+#include "cli/commands/probecommand.h"
+
+#include "base/plaintext.h"
+#include "cli/output/output.h"
+#include "cli/output/table.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry::Cli {
+
+void ProbeCommand::surveyed()
+{
+    QList<InstancePtr> instances;
+    const Rows rows = selectedRows();
+    for (const Row &row : rows) {
+        if (hasUrl(*row.instance, m_options))
+            instances += row.instance;
+    }
+    if (instances.isEmpty())
+        return finishWithoutMatch(!rows.isEmpty());
+    m_results.resize(instances.size());
+    const auto *probe = new Probe(m_options.connection, instances, m_options.httpPath, this);
+    connect(probe, &Probe::checked, this,
+            [this](qsizetype index, const ProbeResult &result) { m_results[index] = result; });
+    connect(probe, &Probe::finished, this, &ProbeCommand::report);
+}
+
+void ProbeCommand::report()
+{
+    Table table({tr("NAME"), tr("URL"), tr("RESULT"), tr("DETAILS")}, 1);
+    QByteArrayList objects;
+    QString serviceNames;
+    for (const ProbeResult &result : std::as_const(m_results)) {
+        const Instance &instance = *result.instance;
+        table.add(
+            {instance.service, addressText(instance), reachText(result.reach), result.detail});
+        const bool isKnown = result.reach != Reach::Unknown;
+        objects += Json::object(
+            identityFields(instance)
+            + Json::Fields{{u"reachable"_s, !isKnown                           ? "null"
+                                            : result.reach == Reach::Reachable ? "true"
+                                                                               : "false"},
+                           {u"status"_s,
+                            result.httpStatus > 0 ? QByteArray::number(result.httpStatus) : "null"},
+                           {u"ms"_s, QByteArray::number(qint64(result.duration.count()))},
+                           {u"message"_s, Json::quoted(result.detail)}});
+        serviceNames += plainText(instance.service) + u'\n';
+    }
+    if (!print(listed(table, objects, serviceNames, m_options)))
+        return finish(Failed);
+    const bool areAllReachable =
+        std::ranges::count(m_results, Reach::Reachable, &ProbeResult::reach) == m_results.size();
+    finish(!reportGaps() ? Failed : areAllReachable ? Done : SomethingFound);
+}
+
+} // namespace EtcdRegistry::Cli
