@@ -56,6 +56,16 @@ QList<DemoEffect> DemoEffectList::make(int nodes, Api api)
                            tr("The Kratos service inventory is late, then down. It stays in the "
                               "tree, in red, with its last instances."),
                            u""_s, u"inventory"_s});
+        effects += {
+            {u"edit"_s, Group::Documents, tr("Edit a document"),
+             tr("An instance of checkout gets the weight 50, on its own lease. Select the journal "
+                "entry to undo it, or press F2 to edit."),
+             u""_s, u"checkout"_s},
+            {u"drain"_s, Group::Documents, tr("Drain an instance"),
+             tr("An instance of checkout stays registered but gets no traffic. Select it to "
+                "undrain it."),
+             u""_s, u"checkout"_s},
+        };
     }
     if (nodes > 1) {
         effects += {

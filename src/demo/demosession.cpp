@@ -130,8 +130,8 @@ void DemoSession::perform(const QString &effect)
     else if (effect == "compaction"_L1)
         m_faults.cutOffWatches(
             [this] { m_cast->changeForgotten([this](bool) { m_faults.compact(); }); });
-    else
-        m_cast->invite(effect); // the others are scenarios of that name
+    else if (effect != "edit"_L1 && effect != "drain"_L1) // the window does these, as an operator
+        m_cast->invite(effect);                           // the others are scenarios of that name
 }
 
 void DemoSession::putRight()

@@ -47,6 +47,7 @@ etcd_registry_library(gui
         wall/walltiles.cpp wall/walltiles.h
         journal/journaldelegate.cpp journal/journaldelegate.h
         journal/journalpanel.cpp journal/journalpanel.h
+        journal/journalundo.cpp journal/journalundo.h
         problems/clusterfindings.cpp problems/clusterfindings.h
         problems/problemfinder.cpp problems/problemfinder.h
         problems/problemmodel.cpp problems/problemmodel.h
@@ -92,6 +93,7 @@ etcd_registry_library(gui
         browser/servicetree.cpp browser/servicetree.h
         browser/statechips.cpp browser/statechips.h
         demo/demochoice.cpp demo/demochoice.h
+        demo/demoedits.cpp demo/demoedits.h
         demo/demopanel.cpp demo/demopanel.h
         demo/effectbutton.cpp demo/effectbutton.h
         demo/missingetcd.cpp demo/missingetcd.h
@@ -115,7 +117,11 @@ etcd_registry_library(gui
         connections/startpage.cpp connections/startpage.h
         connections/testdialog.cpp connections/testdialog.h
         edit/diffview.cpp edit/diffview.h
+        edit/editcommands.cpp edit/editcommands.h
         edit/editdialog.cpp edit/editdialog.h
+        edit/instancelist.cpp edit/instancelist.h
+        edit/plandialog.cpp edit/plandialog.h
+        edit/probedialog.cpp edit/probedialog.h
         actions/actions.cpp actions/actions.h
         actions/keyactions.cpp
         actions/pageactions.cpp actions/pageactions.h

@@ -44,6 +44,7 @@ etcd_registry_tests(gui
         problems
         overview
         tabs
+        editwindow
 )
 target_include_directories(gui_tests PRIVATE ../unit)
 add_dependencies(gui_tests etcd-registry etcd-registry-browser)

@@ -8,6 +8,7 @@
 #include "gui/browser/servicetree.h"
 #include "gui/connections/testdialog.h"
 #include "gui/demo/missingetcd.h"
+#include "gui/edit/editdialog.h"
 #include "gui/keys/keytree.h"
 #include "gui/keys/removaldialog.h"
 #include "gui/overview/summaryview.h"
@@ -80,6 +81,24 @@ Step action(const char *name, const char *action, bool waitsForList = false)
                 child<QAction>(window, QString::fromLatin1(action))->trigger();
             },
             waitsForList};
+}
+
+Step plan(const char *name, const char *id)
+{
+    return {name, [name, id](MainWindow &window) {
+                action(name, id).open(window);
+                if (!eventually(
+                        [&] { return child<QPushButton>(window, u"applyButton"_s)->isEnabled(); }))
+                    qFatal("nothing to do in %s", name);
+            }};
+}
+
+void selectKratos(const MainWindow &window)
+{
+    for (const Row &row : window.session()->rows()) {
+        if (row.instance->service == "checkout"_L1)
+            return window.findChild<InstancePanel *>()->select(row.instance->id());
+    }
 }
 
 void showSummary(const MainWindow &window, const QString &action, const QString &view)
@@ -226,6 +245,21 @@ const QList<Step> &laterSteps()
         action("inspect", "inspectAction"),
         action("leave", "leaveAction"),
         {"leave-others", leaveOthers},
+        {"edit",
+         [](MainWindow &window) {
+             selectKratos(window);
+             child<QAction>(window, u"editAction"_s)->trigger();
+         }},
+        {"edit-conflict",
+         [](MainWindow &window) {
+             child<QAction>(window, u"editAction"_s)->trigger();
+             window.findChild<EditDialog *>()->conflicted(R"({"version":"v2"})");
+             child<QPushButton>(window, u"nextButton"_s)->click();
+         }},
+        plan("weight", "weightAction"),
+        plan("drain", "drainAction"),
+        action("probe", "probeAction"),
+        {"details-other", [](MainWindow &) {}},
         {"details",
          [](MainWindow &window) {
              window.findChild<InstancePanel *>()->select(

@@ -41,6 +41,12 @@ constexpr std::pair<QLatin1StringView, SessionPage::Offer> needs[]{
     {"inspect"_L1, SessionPage::Offer::Selection},
     {"leave"_L1, SessionPage::Offer::Registered},
     {"beat"_L1, SessionPage::Offer::Held},
+    {"edit"_L1, SessionPage::Offer::Registered},
+    {"weight"_L1, SessionPage::Offer::Target},
+    {"drain"_L1, SessionPage::Offer::Target},
+    {"undrain"_L1, SessionPage::Offer::Target},
+    {"probe"_L1, SessionPage::Offer::Target},
+    {"undo"_L1, SessionPage::Offer::Undoable},
     {"copyUrl"_L1, SessionPage::Offer::Selection},
     {"copyKey"_L1, SessionPage::Offer::Selection},
     {"copyDocument"_L1, SessionPage::Offer::Selection},
@@ -84,6 +90,10 @@ constexpr auto actionIcons = std::to_array<std::pair<QLatin1StringView, QLatin1S
     {"inspect"_L1, "inspect"_L1},
     {"beat"_L1, "heartbeat"_L1},
     {"leave"_L1, "leave"_L1},
+    {"edit"_L1, "edit"_L1},
+    {"weight"_L1, "weight"_L1},
+    {"drain"_L1, "drain"_L1},
+    {"undo"_L1, "undo"_L1},
     {"copyRows"_L1, "copy"_L1},
     {"export"_L1, "export"_L1},
     {"refresh"_L1, "refresh"_L1},
@@ -116,7 +126,14 @@ QString writeRefusalOf(const QString &id, const SessionPage::Refusals &refusals)
         return refusals.scope;
     if (id == "joinLike"_L1 || id == "leave"_L1 || id == "beat"_L1)
         return refusals.selection;
-    return id == "openScenario"_L1 || id == "editScenario"_L1 ? refusals.connection : QString();
+    if (id == "openScenario"_L1 || id == "editScenario"_L1)
+        return refusals.connection;
+    return id == "edit"_L1      ? refusals.edit
+           : id == "weight"_L1  ? refusals.weight
+           : id == "drain"_L1   ? refusals.drain
+           : id == "undrain"_L1 ? refusals.undrain
+           : id == "undo"_L1    ? refusals.undo
+                                : QString();
 }
 
 /// Actions whose keys mean something else in a text field, and so act in the table only.
@@ -210,6 +227,7 @@ QStringList Actions::synonymsOf(const QAction &action)
     const QHash<QString, QStringList> synonyms{
         {u"join"_s, {tr("register")}},
         {u"leave"_s, {tr("deregister"), tr("delete"), tr("remove")}},
+        {u"probe"_s, {tr("probe"), tr("ping")}},
         {u"disconnect"_s, {tr("disconnect")}},
         {u"showServices"_s, {tr("overview")}},
         {u"showProblems"_s, {tr("doctor")}},

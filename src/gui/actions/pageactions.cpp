@@ -8,6 +8,8 @@
 #include "gui/browser/panels.h"
 #include "gui/browser/servicemenu.h"
 #include "gui/demo/demopanel.h"
+#include "gui/edit/editcommands.h"
+#include "gui/overview/summaryview.h"
 #include "gui/page/recordings.h"
 #include "gui/scenario/scenarios.h"
 #include "gui/wall/wall.h"
@@ -15,6 +17,7 @@
 #include "model/join/copyas.h"
 #include "model/session/alerts.h"
 #include "model/session/session.h"
+#include "model/session/sessionedits.h"
 #include "model/session/settings.h"
 
 #include <QAction>
@@ -32,6 +35,7 @@ PageActions::PageActions(const Actions &actions, Settings &settings, QObject *pa
     , m_settings(settings)
 {
     setUpInstanceActions();
+    setUpEditActions();
     setUpScenarioActions();
     setUpDemoActions();
     setUpViewActions();
@@ -87,6 +91,14 @@ void PageActions::attach(SessionPage *page)
     TableView *table = page->browser()->instances()->table();
     table->addActions({m_actions["inspect"_L1], m_actions["beat"_L1], m_actions["leave"_L1],
                        m_actions["joinLike"_L1]});
+    const QList<QAction *> traffic{m_actions["weight"_L1], m_actions["drain"_L1],
+                                   m_actions["undrain"_L1], m_actions["probe"_L1]};
+    table->addAction(QString())->setSeparator(true);
+    table->addAction(m_actions["edit"_L1]);
+    table->addActions(traffic);
+    SummaryView *hosts = page->browser()->instances()->hosts();
+    hosts->setContextMenuPolicy(Qt::ActionsContextMenu);
+    hosts->addActions(traffic);
     auto *separator = new QAction(table);
     separator->setSeparator(true);
     table->addActions({separator, m_actions["copyUrl"_L1], m_actions["copyKey"_L1],
@@ -138,6 +150,28 @@ void PageActions::setUpInstanceActions()
     });
     connect(m_actions["openUrl"_L1], &QAction::triggered, this,
             [this] { m_page->commands()->openUrls(m_page->selectedRows()); });
+}
+
+void PageActions::setUpEditActions()
+{
+    using Action = Edit::Action;
+    for (const auto &[id, action] :
+         {std::pair("edit"_L1, Action::Edit), std::pair("weight"_L1, Action::Weight),
+          std::pair("drain"_L1, Action::Drain), std::pair("undrain"_L1, Action::Undrain)}) {
+        connect(m_actions[id], &QAction::triggered, this, [this, action = action] {
+            m_page->commands()->edits()->run(action, instancesOf(m_page->targetRows()));
+        });
+    }
+    connect(m_actions["undo"_L1], &QAction::triggered, this, [this] {
+        if (const std::optional<Edit> edit = m_page->session()->edits().lastEdit())
+            m_page->commands()->edits()->undo(*edit);
+    });
+    connect(m_actions["probe"_L1], &QAction::triggered, this, [this] {
+        // The demo's addresses are made up, and may be somebody's real machines.
+        m_page->commands()->edits()->probe(instancesOf(m_page->targetRows()),
+                                           m_page->isDemo() ? ProbeDialog::Scope::Loopback
+                                                            : ProbeDialog::Scope::All);
+    });
 }
 
 void PageActions::setUpScenarioActions()

@@ -28,6 +28,7 @@ public:
 
 private:
     void setUpInstanceActions();
+    void setUpEditActions();
     void setUpScenarioActions();
     void setUpDemoActions();
     void setUpViewActions();

@@ -11,6 +11,7 @@
 #include "gui/browser/servicemenu.h"
 #include "gui/browser/servicetree.h"
 #include "gui/journal/journalpanel.h"
+#include "gui/journal/journalundo.h"
 #include "gui/keys/keypages.h"
 #include "gui/overview/summaryview.h"
 #include "gui/problems/problemsview.h"
@@ -113,6 +114,9 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     connect(m_held, &HeldPanel::joinRequested, this, &Browser::joinRequested);
     connect(m_held, &HeldPanel::leaveRequested, this, &Browser::leaveRequested);
     connect(m_details, &DetailsPanel::leaveRequested, this, &Browser::leaveRequested);
+    connect(m_details, &DetailsPanel::editRequested, this, &Browser::editRequested);
+    connect(new JournalUndo(session, *m_journal), &JournalUndo::requested, this,
+            &Browser::undoRequested);
     connect(m_details, &DetailsPanel::emptyChanged, m_panels, &Panels::setDetailsEmpty);
     connect(m_details, &DetailsPanel::closeRequested, this, [this] {
         m_instances->table()->clearSelection();

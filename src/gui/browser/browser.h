@@ -2,6 +2,7 @@
 #pragma once
 
 #include "layout/service.h"
+#include "model/edit/edit.h"
 #include "model/rows/arrangement.h"
 #include "model/session/settings.h"
 
@@ -76,6 +77,9 @@ Q_SIGNALS:
     void joinRequested();
     void registriesRequested();
     void leaveRequested(const QList<EtcdRegistry::Instance> &instances);
+    void editRequested(EtcdRegistry::Edit::Action action,
+                       const QList<EtcdRegistry::Instance> &instances);
+    void undoRequested(const EtcdRegistry::Edit &edit);
     void clearFilterRequested();
 
 protected:

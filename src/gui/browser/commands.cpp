@@ -6,10 +6,12 @@
 #include "gui/browser/inspectdialog.h"
 #include "gui/browser/joindialog.h"
 #include "gui/browser/leavedialog.h"
+#include "gui/edit/editcommands.h"
 #include "gui/widgets/exportdialog.h"
 #include "gui/widgets/noticebar.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "model/edit/edittexts.h"
 #include "model/join/copyas.h"
 #include "model/join/joinlike.h"
 #include "model/rows/registrytitles.h"
@@ -42,7 +44,11 @@ Commands::Commands(Session &session, const Settings &settings, const QString &cl
     , m_notice(notice)
     , m_window(window)
     , m_undo(new NoticeBar(window))
+    , m_edits(new EditCommands(session, notice, window))
 {
+    m_edits->setParent(this);
+    m_edits->setClusterName(clusterName);
+    connect(m_edits, &EditCommands::done, this, &Commands::done);
     if (window->layout())
         window->layout()->addWidget(m_undo);
     m_leaveTimer.setSingleShot(true);
@@ -51,6 +57,12 @@ Commands::Commands(Session &session, const Settings &settings, const QString &cl
             m_undo->dismiss();
         leaveNow(std::exchange(m_soonLeft, {}));
     });
+}
+
+void Commands::setClusterName(const QString &name)
+{
+    m_clusterName = name;
+    m_edits->setClusterName(name);
 }
 
 void Commands::join(const Service &prefilled, RegistryId registry, int port)
@@ -91,7 +103,9 @@ void Commands::join(JoinDialog *dialog, const QList<Service> &services, bool tak
     if (takeOver) // the user was asked about this one only
         asked.first().whenThere = WhenThere::Replace;
     const RegistryId registry = dialog->registry();
-    const Batch *batch = m_session.join(asked, registry);
+    const Batch *batch = m_session.join(asked, registry,
+                                        dialog->leavesInPlace() ? Session::Upkeep::None
+                                                                : Session::Upkeep::Heartbeats);
     connect(batch, &Batch::progressed, dialog, &JoinDialog::joined);
     connect(batch, &Batch::finished, this, [=, this, service = services.last()] {
         const Layout &layout = layoutOf(registry);
@@ -196,7 +210,7 @@ void Commands::leave(const QList<Instance> &instances)
     dialog->open();
 }
 
-/// Leaves the user some time to think better of it: what others registered can't be put back.
+/// Leaves the user some time to think better of it: clients react at once.
 void Commands::leaveSoon(const QList<Instance> &instances)
 {
     constexpr auto timeToThink = std::chrono::seconds(5);
@@ -311,6 +325,8 @@ void Commands::copyAs(const CopyFormat &format, const QList<Row> &rows)
                                   QGuiApplication::clipboard()->setText(documents.join(u'\n'));
                               });
     QGuiApplication::clipboard()->setText(texts.join(u'\n'));
+    if (const QString warning = copyWarning(instancesOf(rows)); !warning.isEmpty())
+        m_notice->show(tr("Copied. %1").arg(warning), {}, {});
 }
 
 void Commands::openUrls(const QList<Row> &rows)

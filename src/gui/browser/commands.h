@@ -17,6 +17,7 @@ namespace EtcdRegistry {
 
 struct Error;
 class Batch;
+class EditCommands;
 class JoinDialog;
 class NoticeBar;
 struct CopyFormat;
@@ -33,7 +34,8 @@ public:
     Commands(Session &session, const Settings &settings, const QString &clusterName,
              NoticeBar *notice, QWidget *window);
 
-    void setClusterName(const QString &name) { m_clusterName = name; } ///< as users know it
+    void setClusterName(const QString &name); ///< as users know it
+    EditCommands *edits() const { return m_edits; }
 
     void join(const Service &prefilled, RegistryId registry = {}, int port = 0); ///< see JoinDialog
     void joinLike(const Instance &instance);                                     ///< on a free port
@@ -70,7 +72,8 @@ private:
     QString m_clusterName;
     NoticeBar *m_notice;
     QWidget *m_window;
-    NoticeBar *m_undo;          ///< of its own, so that no other notice takes the button away
+    NoticeBar *m_undo; ///< of its own, so that no other notice takes the button away
+    EditCommands *m_edits;
     QList<Instance> m_soonLeft; ///< when m_leaveTimer ends
     QTimer m_leaveTimer;
     QList<Batch *> m_leaving;

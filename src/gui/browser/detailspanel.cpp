@@ -9,7 +9,9 @@
 #include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/signlabel.h"
+#include "gui/widgets/writeguards.h"
 #include "model/session/session.h"
+#include "model/session/sessionedits.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QHBoxLayout>
@@ -59,6 +61,21 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
         button->setProperty("small", true);
         buttons->addWidget(button);
     }
+    const auto addEditButton = [&](Edit::Action action, const QString &text, Qt::Key key) {
+        auto *button = new QPushButton(text);
+        button->setObjectName(actionWord(action) + "Button"_L1);
+        button->setProperty("small", true);
+        button->setShortcut(Qt::ALT | Qt::SHIFT | key);
+        connect(button, &QPushButton::clicked, this,
+                [this, action] { Q_EMIT editRequested(action, {*m_row->instance}); });
+        buttons->addWidget(button);
+        button->hide();
+        m_editButtons.append({action, button});
+    };
+    addEditButton(Edit::Action::Edit, tr("Edit..."), Qt::Key_E);
+    addEditButton(Edit::Action::Weight, tr("Weight..."), Qt::Key_W);
+    addEditButton(Edit::Action::Drain, tr("Drain..."), Qt::Key_R);
+    addEditButton(Edit::Action::Undrain, tr("Undrain..."), Qt::Key_N);
     buttons->addStretch();
     m_leave->setToolTip(tr("Deregister this instance by deleting its key"));
     m_leave->setShortcut(QKeySequence(u"Alt+Shift+L"_s)); // the window has no letter left
@@ -203,6 +220,12 @@ void DetailsPanel::showButtons()
         m_row->ours && (m_here || m_session.ourInstances().contains(m_row->instance->id()));
     m_beat->setVisible(isHeld);
     m_leave->setVisible(isHeld);
+    const Edit::Action hidden =
+        m_row->instance->isDrained ? Edit::Action::Drain : Edit::Action::Undrain;
+    for (const auto &[action, button] : std::as_const(m_editButtons)) {
+        button->setVisible(m_here && !isHeld && action != hidden);
+        showRefusal(button, m_session.edits().refusal(action, {*m_row}));
+    }
     m_beat->setEnabled(!m_session.isReadOnly());
     m_leave->setEnabled(!m_session.isReadOnly());
     const bool isPaused = m_row->state == InstanceState::Paused;

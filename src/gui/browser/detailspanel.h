@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/edit/edit.h"
 #include "model/facts/instancefacts.h"
 
 #include <QSplitter>
@@ -37,6 +38,8 @@ public:
 Q_SIGNALS:
     void emptyChanged(bool isEmpty);
     void closeRequested();
+    void editRequested(EtcdRegistry::Edit::Action action,
+                       const QList<EtcdRegistry::Instance> &instances);
     void leaveRequested(const QList<EtcdRegistry::Instance> &instances);
 
 protected:
@@ -58,6 +61,7 @@ private:
     SignLabel *m_state;
     QPushButton *m_beat;
     QPushButton *m_leave;
+    QList<std::pair<Edit::Action, QPushButton *>> m_editButtons;
     FactsView *m_facts;
     QLabel *m_stripLabel;
     PresenceStrip *m_strip;

@@ -4,6 +4,7 @@
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
+#include "model/edit/probe.h"
 #include "model/items/instancemodel.h"
 
 #include <QPainter>
@@ -53,11 +54,15 @@ void InstanceDelegate::paintCell(QPainter &painter, const QRect &rect,
         break;
     case InstanceModel::Url: {
         const int further = index.data(InstanceModel::EndpointsRole).toInt() - 1;
-        const QString more = further > 0 ? u" +%1"_s.arg(further) : QString();
+        const bool isUnreachable = index.data(InstanceModel::UnreachableRole).toBool();
+        const QString more = isUnreachable ? u" ✕"_s
+                             : further > 0 ? u" +%1"_s.arg(further)
+                                           : QString();
         paintText(painter, rect.adjusted(0, 0, -option.fontMetrics.horizontalAdvance(more), 0),
                   option, index);
         if (!isSelected(option))
-            painter.setPen(Theme::color(Theme::Role::Dim, option.palette));
+            painter.setPen(Theme::color(isUnreachable ? Theme::Role::Error : Theme::Role::Dim,
+                                        option.palette));
         painter.drawText(rect, Qt::AlignRight | Qt::AlignVCenter, more);
         break;
     }
@@ -89,6 +94,18 @@ void InstanceDelegate::paintLife(QPainter &painter, const QRect &rect,
         painter.setPen(Theme::color(state, option.palette));
     Theme::drawFigures(painter, number, Qt::AlignRight, text);
 
+    if (index.data(InstanceModel::UnreachableRole).toBool()) {
+        const QString sentence = reachText(Reach::Unreachable);
+        const QRect rest = rect.adjusted(number.width() + Measures::cellPadding(), 0, 0, 0);
+        if (!isSelected(option))
+            painter.setPen(Theme::color(Theme::Role::Error, option.palette));
+        painter.drawText(rest, Qt::AlignVCenter,
+                         metrics.horizontalAdvance(sentence) <= rest.width()
+                             ? sentence
+                             : metrics.elidedText(InstanceModel::tr("not reachable"),
+                                                  Qt::ElideRight, rest.width()));
+        return;
+    }
     const QVariant life = index.data(InstanceModel::LifeRole);
     QRectF bar = rect.adjusted(number.width() + Measures::cellPadding(), 0, 0, 0);
     if (!life.isValid() || bar.width() < Measures::dialogMargin())

@@ -144,6 +144,10 @@ void InstancePanel::setUpSummaries()
     m_modes->add(u"hostsMode"_s, tr("Hosts"));
     connect(m_modes, &ViewSwitch::currentChanged, this, &InstancePanel::summarize);
     connect(m_modes, &ViewSwitch::currentChanged, this, &InstancePanel::dropHostFilter);
+    for (const SummaryView *view : {m_overview, m_hosts})
+        connect(view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+                &InstancePanel::selectionChanged);
+    connect(m_modes, &ViewSwitch::currentChanged, this, &InstancePanel::selectionChanged);
     connect(m_overview, &SummaryView::opened, this, [this](const ServiceCounts &service) {
         Q_EMIT scopeRequested(Scope::of(service.id()));
     });
@@ -164,6 +168,29 @@ void InstancePanel::dropHostFilter()
     const auto filter = InstanceFilter::parse(std::exchange(m_hostFilter, {}));
     if (filter && !filter->isEmpty() && *filter == m_model.arrangement().filter())
         Q_EMIT filterRequested({});
+}
+
+Rows InstancePanel::targetRows() const
+{
+    Rows rows;
+    if (showsInstances()) {
+        rows = selectedRows();
+        rows.removeIf([](const Row &row) { return row.state == InstanceState::Down; });
+        return rows;
+    }
+    const bool areHosts = mode() == Mode::Hosts;
+    const SummaryView *view = areHosts ? m_hosts : m_overview;
+    const QModelIndexList selected = view->selectionModel()->selectedRows();
+    QSet<ServiceId> names;
+    for (const QModelIndex &index : selected)
+        names.insert(view->summaries().rows().at(index.row()).totals.id());
+    if (names.isEmpty())
+        return {};
+    std::ranges::copy_if(m_session.rows(), std::back_inserter(rows), [&](const Row &row) {
+        return names.contains(areHosts ? ServiceId{.name = row.instance->hostname}
+                                       : ServiceId::of(*row.instance));
+    });
+    return rows;
 }
 
 InstancePanel::Mode InstancePanel::mode() const

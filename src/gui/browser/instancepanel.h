@@ -46,6 +46,10 @@ public:
     InstanceTable shown() const;  ///< what the table shows now, or would if it had more room
     QString selectedText() const; ///< the selected rows of it, for a spreadsheet
     bool isAnySelected(const std::function<bool(const Row &)> &is) const;
+    /// The selected instances that are registered or drained; or all those of the selected hosts or
+    /// services.
+    Rows targetRows() const;
+    SummaryView *hosts() const { return m_hosts; }
     std::optional<Row> currentRow() const;
     void select(const InstanceId &id);           ///< if it is shown
     void selectAll(const QSet<InstanceId> &ids); ///< those that are shown

@@ -10,6 +10,7 @@
 #include "gui/widgets/writeguards.h"
 #include "layout/layouts.h"
 #include "layout/servicenames.h"
+#include "model/join/joinlike.h"
 #include "ui_joindialog.h"
 
 #include <QComboBox>
@@ -92,6 +93,7 @@ JoinDialog::JoinDialog(const ConnectionString &connection, QWidget *parent)
     connect(m_ui->document, &QPlainTextEdit::textChanged, this, &JoinDialog::refresh);
     connect(m_ui->count, &QSpinBox::valueChanged, this, &JoinDialog::refresh);
     connect(m_ui->rejoins, &QCheckBox::toggled, this, &JoinDialog::refresh);
+    connect(m_ui->leftInPlace, &QCheckBox::toggled, this, &JoinDialog::refresh);
     connect(m_joinButton, &QPushButton::clicked, this, [this] { join(); });
     connect(cancel, &QPushButton::clicked, this, &JoinDialog::discard);
     refresh();
@@ -155,7 +157,7 @@ void JoinDialog::setProduction(bool isProduction)
 Instance JoinDialog::planned() const
 {
     return layoutOf(m_connection)
-        .decode({.key = m_plan.record->key, .value = m_plan.record->value}, Api::V3, {});
+        .decode({.key = m_plan.record->key, .value = m_plan.record->value}, registry().api(), {});
 }
 
 void JoinDialog::reject()
@@ -222,7 +224,13 @@ JoinForm JoinDialog::form() const
             .heartbeat = m_ui->heartbeat->text(),
             .document = m_ui->document->toPlainText(),
             .count = m_ui->count->value(),
-            .rejoins = m_ui->rejoins->isChecked()};
+            .rejoins = m_ui->rejoins->isChecked(),
+            .isLeftInPlace = leavesInPlace()};
+}
+
+bool JoinDialog::leavesInPlace() const
+{
+    return m_ui->leftInPlace->isChecked();
 }
 
 void JoinDialog::setForm(const JoinForm &form)
@@ -265,6 +273,13 @@ void JoinDialog::refresh()
                 m_plan.remarks.insert(JoinPlan::Field::Name, {false, warning});
         }
     }
+    if (m_plan.record && !m_plan.remarks.contains(JoinPlan::Field::Port)) {
+        if (const QString warning = duplicateWarning(planned(), m_registered); !warning.isEmpty())
+            m_plan.remarks.insert(JoinPlan::Field::Port, {false, warning});
+    }
+    m_ui->heartbeat->setEnabled(!leavesInPlace());
+    m_ui->rejoins->setEnabled(!leavesInPlace());
+    m_ui->ttl->setPlaceholderText(leavesInPlace() ? tr("none") : QString());
     m_takeOver->hide(); // both buttons are about the key before this change
     m_elsewhere->hide();
     showRemarks();

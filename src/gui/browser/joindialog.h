@@ -34,8 +34,9 @@ public:
     /// Offers a registry of the cluster in the selector, which is shown if there are several.
     void addRegistry(const QString &title, const ConnectionString &connection);
     RegistryId registry() const; ///< that is selected
+    bool leavesInPlace() const;  ///< see JoinForm
 
-    /// What is registered now, to warn of DNS records that the new one would hide.
+    /// What is registered now, to warn of duplicates and of DNS records that would be hidden.
     void setRegistered(const Rows &rows) { m_registered = rows; }
 
     /// Fills the form with this service. `port` takes the place of its own port, unless it is 0.

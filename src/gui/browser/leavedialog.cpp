@@ -6,6 +6,8 @@
 #include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/rowdelegate.h"
 #include "gui/widgets/scrollview.h"
+#include "gui/widgets/writeguards.h"
+#include "model/edit/edittexts.h"
 #include "model/rows/registrytitles.h"
 
 #include <QDialogButtonBox>
@@ -27,8 +29,7 @@ namespace {
 
 constexpr int mostCharactersWide = 132;
 constexpr int visibleKeys = 8;
-constexpr int longestName = 40; ///< that must be typed
-constexpr int mostNamed = 3;    ///< services that a warning is about
+constexpr int mostNamed = 3; ///< services that a warning is about
 
 enum class Keeper { Us, Owner, Nobody };
 
@@ -139,13 +140,7 @@ LeaveDialog::LeaveDialog(const QList<Instance> &instances, const QSet<InstanceId
     layout->addStretch();
 
     auto *buttons = new QDialogButtonBox;
-    const auto sameService = [&](const Instance &instance) {
-        return instance.service == instances.first().service;
-    };
-    const QString &service = instances.first().service;
-    const bool canBeTyped =
-        !service.isEmpty() && service == plainText(service, longestName).trimmed();
-    m_name = canBeTyped && std::ranges::all_of(instances, sameService) ? service : clusterName;
+    m_name = nameToConfirm(instances, clusterName);
     m_leave =
         buttons->addButton(one ? tr("&Deregister 1 instance")
                                : tr("&Deregister %n instances", nullptr, int(instances.size())),
@@ -167,17 +162,10 @@ LeaveDialog::LeaveDialog(const QList<Instance> &instances, const QSet<InstanceId
 
 void LeaveDialog::askForName()
 {
-    auto *name = new QLineEdit;
-    auto *question =
-        new QLabel(tr("&Type \"%1\" to confirm:").arg(QString(m_name).replace(u'&', u"&&"_s)));
-    question->setTextFormat(Qt::PlainText);
-    question->setBuddy(name);
+    QLineEdit *name = addNameField(*qobject_cast<QBoxLayout *>(layout()), m_name);
     m_leave->setEnabled(false);
     connect(name, &QLineEdit::textChanged, this,
             [this](const QString &text) { m_leave->setEnabled(text.trimmed() == m_name); });
-    auto *column = qobject_cast<QVBoxLayout *>(layout());
-    column->insertWidget(column->count() - 1, question);
-    column->insertWidget(column->count() - 1, name);
     name->setFocus();
 }
 

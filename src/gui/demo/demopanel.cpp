@@ -2,6 +2,7 @@
 #include "gui/demo/demopanel.h"
 
 #include "demo/demosession.h"
+#include "gui/demo/demoedits.h"
 #include "gui/demo/effectbutton.h"
 #include "gui/demo/sightings.h"
 #include "gui/style/fonts.h"
@@ -68,6 +69,7 @@ DemoPanel::DemoPanel(DemoSession &demo, Session &session, QWidget *parent)
     tell(nullptr);
 
     connect(&demo, &DemoSession::performed, this, &DemoPanel::begin);
+    performDemoEdits(demo, session, this);
     connect(&demo, &DemoSession::noted, this, [this](const QString &message) {
         setPuttingRight(false);
         if (m_begun && m_begun->light() == Light::Waiting) // it may be seen nevertheless

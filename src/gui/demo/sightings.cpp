@@ -136,6 +136,8 @@ constexpr std::pair<QLatin1StringView, bool (*)(const Sight &)> rules[]{
     {"fight"_L1, changesAgainAndAgain},
     {"zombie"_L1, [](const Sight &sight) { return sight.touched(InstanceState::NoTtl); }},
     {"broken"_L1, [](const Sight &sight) { return sight.touched(InstanceState::Broken); }},
+    {"edit"_L1, [](const Sight &sight) { return sight.has({EntryKind::Changed}); }},
+    {"drain"_L1, [](const Sight &sight) { return sight.touched(InstanceState::Drained); }},
     {"hostile"_L1, hasHostileName},
     {"kill-node"_L1, [](const Sight &sight) { return sight.has(What::NoAnswer); }},
     {"hang-node"_L1, [](const Sight &sight) { return sight.has(What::NoAnswer); }},

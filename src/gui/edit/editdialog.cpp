@@ -116,8 +116,10 @@ void EditDialog::setProduction(bool isProduction)
 /// toPlainText() would turn non-breaking spaces into spaces.
 QString EditDialog::typedText() const
 {
-    return m_editor->document()->toRawText().replace(QChar::ParagraphSeparator, u'\n').replace(
-        QChar::LineSeparator, u'\n');
+    return m_editor->document()
+        ->toRawText()
+        .replace(QChar::ParagraphSeparator, u'\n')
+        .replace(QChar::LineSeparator, u'\n');
 }
 
 /// Shows what is wrong with the text, and returns its value if nothing is.
@@ -137,7 +139,8 @@ std::optional<QByteArray> EditDialog::check(bool movesCursor)
     const bool isError = fault.has_value();
     if (const auto invalid = Json::fault(typed);
         !fault && invalid && m_text.format() == ValueText::Format::Json)
-        fault = {tr("The value is no longer valid JSON: %1.").arg(invalid->reason), invalid->offset};
+        fault = {tr("The value is no longer valid JSON: %1.").arg(invalid->reason),
+                 invalid->offset};
     if (!fault) {
         m_fault->clear();
         return value;
@@ -167,6 +170,8 @@ void EditDialog::advance()
     } else if (const std::optional<QByteArray> value = check(true)) {
         m_value = *value;
         m_changes->setValues(m_seen, m_value);
+        if (const QString warning = m_adviser ? m_adviser(m_value) : QString(); !warning.isEmpty())
+            m_fault->say(FieldMessage::Kind::Warning, warning);
         setStage(Stage::Reviewing);
     } else {
         m_editor->setFocus();
@@ -188,8 +193,8 @@ void EditDialog::setStage(Stage stage)
                     : stage == Stage::Saving ? tr("Saving...")
                     : m_isProduction         ? tr("&Save in production")
                                              : tr("&Save"));
-    m_next->setEnabled(
-        isEditing || (stage == Stage::Reviewing && (m_value != m_seen || m_allowsUnchanged)));
+    m_next->setEnabled(isEditing
+                       || (stage == Stage::Reviewing && (m_value != m_seen || m_allowsUnchanged)));
     m_next->setProperty("destructive", m_isProduction && !isEditing);
     m_next->setProperty("primary", !m_isProduction || isEditing);
     m_next->style()->unpolish(m_next); // for the style sheet to see the properties

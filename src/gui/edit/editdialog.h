@@ -33,7 +33,12 @@ public:
 
     void setValidator(Validator validator); ///< without one, any value can be saved
     void setNote(const QString &note);      ///< shown throughout, such as what the owner will do
-    void setProduction(bool isProduction);  ///< the save button then says so
+    /// Returns a warning to show with the changes; empty: none.
+    void setAdviser(std::function<QString(const QByteArray &value)> adviser)
+    {
+        m_adviser = std::move(adviser);
+    }
+    void setProduction(bool isProduction);              ///< the save button then says so
     void allowUnchanged() { m_allowsUnchanged = true; } ///< for a key that does not exist yet
 
     void reject() override; ///< asks first if something was typed
@@ -58,6 +63,7 @@ private:
     QByteArray m_seen;
     QByteArray m_value; ///< under review
     Validator m_validator;
+    std::function<QString(const QByteArray &)> m_adviser;
     Stage m_stage = Stage::Editing;
     bool m_isProduction = false;
     bool m_allowsUnchanged = false;

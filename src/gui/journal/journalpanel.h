@@ -32,6 +32,7 @@ public:
     /// The controls that filter and export the journal. They belong in the corner of the tab bar,
     /// where they take no room from the entries.
     QWidget *tools() const { return m_tools; }
+    TableView *table() const { return m_table; }
     void takeTools();                 ///< shows them above the entries
     void showNewest();                ///< and follows new entries again
     void search(const QString &text); ///< as if it had been typed into the filter

@@ -10,6 +10,7 @@
 #include "gui/browser/servicemenu.h"
 #include "gui/browser/statechips.h"
 #include "gui/demo/demopanel.h"
+#include "gui/edit/editcommands.h"
 #include "gui/keys/keypages.h"
 #include "gui/page/clusternotices.h"
 #include "gui/page/recordings.h"
@@ -25,6 +26,7 @@
 #include "model/session/alerts.h"
 #include "model/session/clusterguard.h"
 #include "model/session/session.h"
+#include "model/session/sessionedits.h"
 #include "model/session/settings.h"
 
 #include <QBoxLayout>
@@ -341,6 +343,10 @@ void SessionPage::makeBrowser()
         Q_EMIT registryRequested(other);
     });
     connect(m_browser, &Browser::leaveRequested, m_commands, &Commands::leave);
+    connect(m_browser, &Browser::editRequested, m_commands->edits(), &EditCommands::run);
+    connect(m_browser, &Browser::undoRequested, m_commands->edits(), &EditCommands::undo);
+    connect(&m_session->edits().editor(), &Editor::editsChanged, m_browser,
+            [this] { Q_EMIT offersChanged(); });
     connect(m_browser->instances(), &InstancePanel::filterRequested, m_filter, &QLineEdit::setText);
     connect(m_browser, &Browser::clearFilterRequested, this, &SessionPage::clearFilter);
     connect(m_browser, &Browser::selectionChanged, this, &SessionPage::offersChanged);

@@ -63,6 +63,8 @@ public:
         Playing = 1 << 9,      ///< a recorded demo is played
         Registered = 1 << 10,  ///< a chosen instance is still registered
         Unsaved = 1 << 11,     ///< the connection could be saved
+        Target = 1 << 12,      ///< instances, hosts or services are selected
+        Undoable = 1 << 13,    ///< an edit is stored that could be undone
         // What is selected in the Keys and Leases views
         Key = 1 << 20,
         KeyOrPrefix = 1 << 21,
@@ -76,6 +78,11 @@ public:
         QString scope;      ///< to the registry that is selected in the tree
         QString selection;  ///< to those of the selected instances
         QString connection; ///< to the connection's own
+        QString edit;       ///< to the first selected instance
+        QString weight;     ///< to any of targetRows(), like the next two
+        QString drain;
+        QString undrain;
+        QString undo;
         QString anyKey;
         QString selectedKey; ///< or prefix
     };
@@ -124,6 +131,7 @@ public:
     Refusals refusals() const;
     bool isProduction() const;
     QList<Row> selectedRows() const;
+    Rows targetRows() const; ///< see InstancePanel
 
     Session *session() const { return m_session.get(); } ///< null while the demo cluster starts
     Browser *browser() const { return m_browser; } ///< not null from listed() on, like the next two

@@ -12,6 +12,7 @@
 #include "model/rows/servicestate.h"
 #include "model/rows/weburls.h"
 #include "model/session/session.h"
+#include "model/session/sessionedits.h"
 
 namespace EtcdRegistry {
 
@@ -134,6 +135,8 @@ SessionPage::Offers SessionPage::offers() const
                        return webUrl(row.instance->url).has_value();
                    }));
     offers.setFlag(Offer::Held, isAnySelected([](const Row &row) { return row.ours; }));
+    offers.setFlag(Offer::Target, !targetRows().isEmpty());
+    offers.setFlag(Offer::Undoable, m_session->edits().lastEdit().has_value());
     const KeyPages &keys = m_browser->keyPages();
     offers.setFlag(Offer::Key, keys.availability(KeyPages::Command::Edit).hasTarget);
     offers.setFlag(Offer::KeyOrPrefix, keys.availability(KeyPages::Command::Delete).hasTarget);
@@ -159,7 +162,20 @@ SessionPage::Refusals SessionPage::refusals() const
         refusals.selection = m_session->writeRefusal(row.instance->registry);
         return !refusals.selection.isEmpty();
     });
+    const Rows targets = targetRows();
+    const SessionEdits &edits = m_session->edits();
+    refusals.edit = edits.refusal(Edit::Action::Edit, targets.mid(0, 1));
+    refusals.weight = edits.refusal(Edit::Action::Weight, targets);
+    refusals.drain = edits.refusal(Edit::Action::Drain, targets);
+    refusals.undrain = edits.refusal(Edit::Action::Undrain, targets);
+    refusals.undo = m_session->accessRefusal();
     return refusals;
+}
+
+Rows SessionPage::targetRows() const
+{
+    return m_browser->page() == Browser::Page::Services ? m_browser->instances()->targetRows()
+                                                        : Rows();
 }
 
 QList<Row> SessionPage::selectedRows() const

@@ -39,7 +39,7 @@ void NoticeBar::show(const QString &message, const QString &nextStep, std::funct
     m_message->setText(message);
     m_next->setText(nextStep);
     m_action = std::move(action);
-    m_next->show();
+    m_next->setVisible(!nextStep.isEmpty());
     m_dismiss->show();
     QFrame::show();
 }

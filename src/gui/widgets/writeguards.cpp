@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "gui/widgets/writeguards.h"
 
+#include <QBoxLayout>
 #include <QCoreApplication>
+#include <QLabel>
+#include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
 
@@ -33,14 +36,30 @@ void confirmInProduction(QWidget *parent, const QString &question, const QString
     box->open();
 }
 
+QLineEdit *addNameField(QBoxLayout &column, const QString &name)
+{
+    auto *field = new QLineEdit;
+    field->setObjectName(QStringLiteral("nameField"));
+    auto *question = new QLabel(WriteGuardsText::tr("&Type \"%1\" to confirm:")
+                                    .arg(QString(name).replace(u'&', QStringLiteral("&&"))));
+    question->setTextFormat(Qt::PlainText);
+    question->setBuddy(field);
+    column.insertWidget(column.count() - 1, question);
+    column.insertWidget(column.count() - 1, field);
+    return field;
+}
+
 void confirmDiscard(QWidget *dialog, const std::function<void()> &discard)
 {
-    auto *box = new QMessageBox(QMessageBox::NoIcon, dialog->windowTitle(),
-                                WriteGuardsText::tr("Discard your input?"), QMessageBox::NoButton, dialog);
+    auto *box =
+        new QMessageBox(QMessageBox::NoIcon, dialog->windowTitle(),
+                        WriteGuardsText::tr("Discard your input?"), QMessageBox::NoButton, dialog);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
-    const QPushButton *confirm = box->addButton(WriteGuardsText::tr("&Discard"), QMessageBox::DestructiveRole);
-    box->setDefaultButton(box->addButton(WriteGuardsText::tr("&Keep editing"), QMessageBox::RejectRole));
+    const QPushButton *confirm =
+        box->addButton(WriteGuardsText::tr("&Discard"), QMessageBox::DestructiveRole);
+    box->setDefaultButton(
+        box->addButton(WriteGuardsText::tr("&Keep editing"), QMessageBox::RejectRole));
     QObject::connect(confirm, &QPushButton::clicked, dialog, discard);
     box->open();
 }

@@ -5,6 +5,8 @@
 
 #include <functional>
 
+class QBoxLayout;
+class QLineEdit;
 class QWidget;
 
 namespace EtcdRegistry {
@@ -22,7 +24,11 @@ void showRefusal(Control *control, const QString &reason)
 void confirmInProduction(QWidget *parent, const QString &question, const QString &action,
                          const std::function<void()> &confirmed);
 
-/// Asks before a dialog with typed input closes. Returns at once; calls `discard` if the user agrees.
+/// Adds a field before the last item of a dialog's column, in which the user is to type `name`.
+QLineEdit *addNameField(QBoxLayout &column, const QString &name);
+
+/// Asks before a dialog with typed input closes. Returns at once; calls `discard` if the user
+/// agrees.
 void confirmDiscard(QWidget *dialog, const std::function<void()> &discard);
 
 } // namespace EtcdRegistry

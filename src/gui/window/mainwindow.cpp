@@ -233,8 +233,7 @@ void MainWindow::updateActions()
     const SessionPage::Offers offers = page ? page->offers() : SessionPage::Offers();
     const auto refusals = page ? page->refusals() : SessionPage::Refusals();
     m_actions->enable(offers, refusals);
-    m_ui->instanceMenu->setToolTipsVisible(!refusals.scope.isEmpty()
-                                           || !refusals.selection.isEmpty());
+    m_ui->instanceMenu->setToolTipsVisible(true); // they say why an action is disabled
     m_ui->scenarioMenu->setToolTipsVisible(!refusals.connection.isEmpty());
     m_ui->statusLine->setScenarioRunning(offers.testFlag(SessionPage::Offer::RunningScenario));
     m_pageActions->update();

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "gui/edit/probedialog.h"
+#include "model/edit/editplan.h"
+
+#include <QObject>
+
+namespace EtcdRegistry {
+
+class EditDialog;
+class NoticeBar;
+class Session;
+
+/// Opens the dialogs that edit, weight, drain, restore and probe instances of a session, and
+/// reports what becomes of the changes.
+class EditCommands : public QObject
+{
+    Q_OBJECT
+public:
+    /// The dialogs are children of `window`. The session must outlive them.
+    EditCommands(Session &session, NoticeBar *notice, QWidget *window);
+
+    void setClusterName(const QString &name) { m_clusterName = name; }
+
+    void run(Edit::Action action, const QList<Instance> &instances); ///< Edit: only the first
+    void undo(const Edit &edit);
+    void probe(const QList<Instance> &instances, ProbeDialog::Scope scope);
+
+Q_SIGNALS:
+    void done(const QString &message);
+
+private:
+    void edit(const Instance &instance);
+    void save(EditDialog *dialog, const EditRequest &request, bool isProduction);
+    void confirm(const EditRequest &request);
+    void report(Edit::Action action, const EditPlan &result);
+    void warn(const QString &message);
+
+    Session &m_session;
+    NoticeBar *m_notice;
+    QWidget *m_window;
+    QString m_clusterName;
+};
+
+} // namespace EtcdRegistry

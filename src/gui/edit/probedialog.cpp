@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: MIT
+#include "gui/edit/probedialog.h"
+
+#include "gui/edit/instancelist.h"
+#include "gui/style/measures.h"
+#include "gui/widgets/fieldmessage.h"
+#include "model/session/session.h"
+#include "model/session/sessionedits.h"
+
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QHostAddress>
+#include <QLineEdit>
+#include <QPushButton>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+ProbeDialog::ProbeDialog(Session &session, const QList<Instance> &instances, Scope scope,
+                         QWidget *parent)
+    : QDialog(parent)
+    , m_session(session)
+    , m_path(new QLineEdit)
+    , m_pathMessage(new FieldMessage(this))
+    , m_list(new InstanceList(tr("Result"), instances))
+    , m_summary(new FieldMessage(this))
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("Check reachability"));
+    for (qsizetype row = 0; row < instances.size(); ++row) {
+        if (scope == Scope::Loopback
+            && !QHostAddress(Probe::targetOf(instances[row]).host()).isLoopback()) {
+            m_list->setRemark(row, tr("The demo checks only loopback addresses."),
+                              InstanceState::Unchecked);
+            continue;
+        }
+        m_instances += std::make_shared<const Instance>(instances[row]);
+        m_rows += row;
+    }
+    m_path->setObjectName(u"path"_s);
+    m_path->setPlaceholderText(tr("e.g. /healthz"));
+    m_pathMessage->setBuddy(m_path);
+    m_pathMessage->setHelp(tr("Leave blank to only open a TCP connection. The check runs from this "
+                              "machine, or through the connection's proxy or tunnel."));
+    m_summary->setObjectName(u"outcome"_s);
+    auto *form = new QFormLayout;
+    form->addRow(tr("HTTP &path"), m_path);
+    auto *buttons = new QDialogButtonBox;
+    m_check = buttons->addButton(tr("C&heck %1").arg(instancesText(int(m_instances.size()))),
+                                 QDialogButtonBox::ActionRole);
+    m_check->setObjectName(u"checkButton"_s);
+    m_check->setDefault(true);
+    m_check->setEnabled(!m_instances.isEmpty());
+    buttons->addButton(tr("&Close"), QDialogButtonBox::RejectRole);
+    auto *layout = new QVBoxLayout(this);
+    Measures::fitDialog(*layout);
+    layout->addLayout(form);
+    layout->addWidget(m_pathMessage);
+    layout->addWidget(m_list, 1);
+    layout->addWidget(m_summary);
+    layout->addWidget(buttons);
+    m_path->setFocus();
+    connect(m_check, &QPushButton::clicked, this, &ProbeDialog::start);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    Measures::resizeOnScreen(
+        *this, QSize(Measures::units(800), sizeHint().height() + Measures::units(40)));
+}
+
+void ProbeDialog::start()
+{
+    const QString path = m_path->text().trimmed();
+    if (!path.isEmpty() && !Probe::isValidPath(path))
+        return m_pathMessage->say(FieldMessage::Kind::Error,
+                                  tr("Enter a path that begins with /."));
+    m_pathMessage->clear();
+    m_check->setEnabled(false);
+    for (const qsizetype row : std::as_const(m_rows))
+        m_list->setRemark(row, tr("Checking..."));
+    m_probe = new Probe(m_session.connection(), m_instances, path, this);
+    connect(m_probe, &Probe::checked, this, [this](qsizetype index, const ProbeResult &result) {
+        m_results += result;
+        m_list->setRemark(m_rows.at(index),
+                          tr("%1: %2").arg(reachText(result.reach), result.detail),
+                          result.reach == Reach::Reachable     ? InstanceState::Alive
+                          : result.reach == Reach::Unreachable ? InstanceState::Broken
+                                                               : InstanceState::Unchecked);
+        const auto count = [this](Reach reach) {
+            return QString::number(std::ranges::count(m_results, reach, &ProbeResult::reach));
+        };
+        m_summary->say(FieldMessage::Kind::Help,
+                       tr("%1 reachable, %2 not reachable, %3 not checked.")
+                           .arg(count(Reach::Reachable), count(Reach::Unreachable),
+                                QString::number(m_list->topLevelItemCount() - m_results.size()
+                                                + std::ranges::count(m_results, Reach::Unknown,
+                                                                     &ProbeResult::reach))));
+    });
+    connect(m_probe, &Probe::finished, this, &ProbeDialog::stop);
+}
+
+void ProbeDialog::stop()
+{
+    if (!m_probe)
+        return;
+    m_probe->disconnect(this);
+    std::exchange(m_probe, nullptr)->deleteLater();
+    m_session.edits().showProbes(std::exchange(m_results, {}));
+    m_check->setEnabled(true);
+}
+
+void ProbeDialog::done(int result)
+{
+    stop();
+    QDialog::done(result);
+}
+
+} // namespace EtcdRegistry

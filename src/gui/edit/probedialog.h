@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/edit/probe.h"
+
+#include <QDialog>
+
+class QLineEdit;
+class QPushButton;
+
+namespace EtcdRegistry {
+
+class FieldMessage;
+class InstanceList;
+class Session;
+
+/// Checks whether instances are reachable when the user asks for it, and has the session show the
+/// results. Show it with open(); it deletes itself when it closes. The session must outlive it.
+class ProbeDialog : public QDialog
+{
+    Q_OBJECT
+public:
+    enum class Scope { All, Loopback }; ///< of the addresses that may be contacted
+
+    ProbeDialog(Session &session, const QList<Instance> &instances, Scope scope,
+                QWidget *parent = nullptr);
+
+    void done(int result) override;
+
+private:
+    void start();
+    void stop();
+
+    Session &m_session;
+    QList<InstancePtr> m_instances; ///< that may be contacted
+    QList<qsizetype> m_rows;        ///< of each of them in the list
+    QList<ProbeResult> m_results;
+    Probe *m_probe = nullptr;
+    QLineEdit *m_path;
+    FieldMessage *m_pathMessage;
+    InstanceList *m_list;
+    FieldMessage *m_summary;
+    QPushButton *m_check = nullptr;
+};
+
+} // namespace EtcdRegistry
