@@ -20,7 +20,7 @@ class Unwrapper
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::ConnectionString)
 public:
-    Result<UnwrappedConnection> unwrap(const QString &text)
+    Result<UnwrappedConnection> read(const QString &text)
     {
         if (text.size() > maxConnectionLength) {
             return refusal(tr("The connection string exceeds the limit of %1 characters.")
@@ -225,7 +225,7 @@ private:
 Result<UnwrappedConnection> unwrapConnection(const QString &text)
 {
     // A byte order mark comes along with $(cat FILE).
-    return Unwrapper().unwrap(text.mid(text.startsWith(u'\ufeff') ? 1 : 0).trimmed());
+    return Unwrapper().read(text.mid(text.startsWith(u'\ufeff') ? 1 : 0).trimmed());
 }
 
 } // namespace EtcdRegistry
