@@ -86,6 +86,7 @@ etcd_registry_library(model
         session/sessionwrites.cpp
         session/settings.cpp session/settings.h
         session/settingsstore.cpp session/settingsstore.h
+        session/storedname.h
 )
 
 # Secrets are kept in the system's keychain; without QtKeychain they are asked for in each session.

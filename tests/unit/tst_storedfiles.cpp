@@ -25,6 +25,11 @@ class TestStoredFiles : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void keepsTheNamesOfStoredViews()
+    {
+        const auto connection = ConnectionString::parse(u"localhost?timeout=1000&deadline=5000"_s);
+        QCOMPARE(Settings::viewName(connection.value()), u"http://localhost:4001"_s);
+    }
     void init();
     void survivesAFullDisk_data();
     void survivesAFullDisk();

@@ -9,6 +9,7 @@
 #include "model/journal/journal.h"
 #include "model/rows/rowkeeper.h"
 #include "model/session/sessionedits.h"
+#include "model/session/storedname.h"
 
 #include <algorithm>
 
@@ -27,19 +28,16 @@ constexpr qsizetype mostGone = 20'000;
 QString journalName(ConnectionString connection)
 {
     connection.user.clear();
-    connection.isNativeOnly = false;
-    connection.hasOwnTtl = false;
     connection.readOnly = false;
-    return connection.toString();
+    return asStored(connection).toString();
 }
 
 /// The name that the first release used: with the user, and fewer escapes in the namespace.
 QString legacyJournalName(ConnectionString connection)
 {
     connection.readOnly = false;
-    connection.hasOwnTtl = false;
     const QString nameSpace = std::exchange(connection.nameSpace, {});
-    QString name = connection.toString();
+    QString name = asStored(connection).toString();
     if (!nameSpace.isEmpty())
         name.insert(name.section(u'?', 0, 0).size(), u'/' + Percent::encoded(nameSpace, u"?@"));
     return name;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/settings.h"
+#include "model/session/storedname.h"
 
 #include "layout/layouts.h"
 #include "live/livecluster.h"
@@ -206,7 +207,7 @@ void Settings::setRegistries(const QString &profile, const ConnectionString &con
 static QString alertsKey(const QString &profile, const ConnectionString &connection)
 {
     return "notifications/"_L1
-           + hashedKey(profile.isEmpty() ? u'\n' + connection.toString() : profile);
+           + hashedKey(profile.isEmpty() ? u'\n' + asStored(connection).toString() : profile);
 }
 
 static QString lastAlertsKey(const ConnectionString &connection)
@@ -230,9 +231,7 @@ void Settings::setAlerts(const QString &profile, const ConnectionString &connect
 
 QString Settings::viewName(ConnectionString connection)
 {
-    connection.isNativeOnly = false; // stored views do not have these in their names
-    connection.hasOwnTtl = false;
-    return connection.toString();
+    return asStored(std::move(connection)).toString();
 }
 
 QStringList Settings::shortcuts(const QString &action, const QStringList &byDefault) const
