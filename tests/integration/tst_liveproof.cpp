@@ -37,7 +37,7 @@ class TestLiveProof : public ApiTest
 {
     Q_OBJECT
 private Q_SLOTS:
-    void noticesSilentConnections_data() { addV3WireRows(); }
+    void noticesSilentConnections_data() { addWireRows(); }
     void noticesSilentConnections();
     void noticesASilentWatch_data() { addWireRows(); }
     void noticesASilentWatch();
