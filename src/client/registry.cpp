@@ -230,10 +230,20 @@ QFuture<QList<Registration>> Registry::shutDown(std::chrono::milliseconds limit)
 QFuture<QList<Registration>> Registry::shutDownFully(std::chrono::milliseconds limit)
 {
     auto *timer = new QTimer(this);
-    timer->start(limit);
-    connect(this, &Registry::registrationsChanged, timer, [timer](const QList<Registration> &all) {
+    // Counted in ticks, which a busy event loop drops: our own delays are not the cluster's.
+    constexpr auto tick = 100ms;
+    auto *ticks = new QTimer(timer);
+    ticks->setTimerType(Qt::PreciseTimer);
+    ticks->start(tick);
+    const auto waited = std::make_shared<std::chrono::milliseconds>(0);
+    connect(ticks, &QTimer::timeout, timer, [=] {
+        *waited += tick;
+        if (*waited >= limit)
+            timer->start(0ms);
+    });
+    connect(this, &Registry::registrationsChanged, timer, [waited](const QList<Registration> &all) {
         if (std::ranges::count(all, Registration::State::Left, &Registration::state) > 0)
-            timer->start();
+            *waited = 0ms;
     });
     return d->shutDown(timer);
 }
