@@ -282,10 +282,11 @@ void TestCliInput::takesDurations()
 
 void TestCliInput::followsEtcdctlsVariables()
 {
-    QVERIFY(m_etcd.put(Api::V3, u"services/onlyV3/1"_s, R"({"name":"onlyV3"})"));
+    // ETCDCTL_API must not move a script to the other store.
+    QVERIFY(m_etcd.put(m_etcd.api(), u"services/usual/1"_s, R"({"name":"usual"})"));
     const auto cli =
-        shell(u"ETCD_REGISTRY= ETCDCTL_API=3 ETCDCTL_ENDPOINTS=%1 er list onlyV3"_s.arg(host()));
-    QCOMPARE(cli->error + cli->output, "onlyV3\n");
+        shell(u"ETCD_REGISTRY= ETCDCTL_API=3 ETCDCTL_ENDPOINTS=%1 er list usual"_s.arg(host()));
+    QCOMPARE(cli->error + cli->output, "usual\n");
     // Refused before any lookup in DNS
     const auto srv = shell(u"ETCD_REGISTRY= ETCDCTL_DISCOVERY_SRV=a:1 er list"_s);
     QVERIFY2(srv->error.startsWith("ETCDCTL_DISCOVERY_SRV: srv://"), srv->error);

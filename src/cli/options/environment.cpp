@@ -5,7 +5,6 @@
 #include "base/readonlyspelling.h"
 #include "base/userfile.h"
 #include "http/tlsfiles.h"
-#include "layout/layouts.h"
 #include "model/connections/etcdctlvariables.h"
 #include "model/connections/keychain.h"
 #include "model/connections/profiles.h"
@@ -31,7 +30,6 @@ struct Source
 {
     QString name;
     QString text;
-    bool isEtcdctls = false;
 };
 
 Error wrong(const QString &detail)
@@ -68,7 +66,7 @@ Result<Source> chosen(const ConnectionOptions &options, EtcdctlVariables &variab
         return Source{u"ETCD_REGISTRY"_s, text};
     if (const QString text = variables.takeHosts(); !text.isEmpty()) {
         const bool isDomain = qEnvironmentVariableIsEmpty("ETCDCTL_ENDPOINTS");
-        return Source{isDomain ? u"ETCDCTL_DISCOVERY_SRV"_s : u"ETCDCTL_ENDPOINTS"_s, text, true};
+        return Source{isDomain ? u"ETCDCTL_DISCOVERY_SRV"_s : u"ETCDCTL_ENDPOINTS"_s, text};
     }
     return Source{u"--etcd"_s, u"127.0.0.1:4001"_s};
 }
@@ -213,11 +211,6 @@ Result<ConnectionString> connectionFrom(const ConnectionOptions &options)
         return wrong(CommandLineText::tr("ETCDCTL_CERT and ETCDCTL_KEY must be set together."));
     if (const Result<void> files = checkTlsFiles(connection); !files)
         return files.error();
-    // Many shells set ETCDCTL_API for etcdctl alone, so it only applies to etcdctl's cluster.
-    const auto *layout =
-        descriptionOf(ConnectionString{.layout = options.layout.value_or(connection.layout)});
-    if (source->isEtcdctls && !connection.api && !(layout && layout->api))
-        connection.api = variables.api();
     const Result<QString> password = findPassword(connection, options, variables);
     if (!password)
         return password.error();

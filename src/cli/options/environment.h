@@ -13,7 +13,6 @@ struct ConnectionOptions
     std::optional<QString> etcd;
     std::optional<QString> profile;
     std::optional<QString> passwordFile;
-    std::optional<QString> layout;
 };
 
 /// Returns the connection to use. The cluster is named by --etcd or --profile, else by the variable

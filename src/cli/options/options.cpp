@@ -264,8 +264,7 @@ private:
         };
         const auto connection = connectionFrom({.etcd = given(u"etcd"_s),
                                                 .profile = given(u"profile"_s),
-                                                .passwordFile = given(u"password-file"_s),
-                                                .layout = given(u"layout"_s)});
+                                                .passwordFile = given(u"password-file"_s)});
         if (!connection)
             return fail(connection.error().detail);
         m_result.connection = *connection;

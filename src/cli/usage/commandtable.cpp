@@ -393,8 +393,7 @@ QList<Definition> environmentTable()
         {u"ETCD_REGISTRY_PASSPHRASE"_s, CommandTable::tr("Passphrase of the client key.")},
         {u"ETCDCTL_ENDPOINTS"_s, CommandTable::tr("Fallback for ETCD_REGISTRY.")},
         {u"ETCDCTL_DISCOVERY_SRV"_s, CommandTable::tr("Fallback for ETCDCTL_ENDPOINTS.")},
-        {u"ETCDCTL_API"_s,
-         CommandTable::tr("Default for api, if one of those two variables names the cluster.")},
+        {u"ETCDCTL_API"_s, CommandTable::tr("Ignored. Use the connection option api.")},
         {u"ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY"_s,
          CommandTable::tr("Defaults for ca, cert and key. With a certificate, hosts without a "
                           "protocol use https. Ignored with --profile.")},

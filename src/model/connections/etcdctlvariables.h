@@ -22,7 +22,6 @@ public:
 
     /// ETCDCTL_ENDPOINTS, or else ETCDCTL_DISCOVERY_SRV as a connection string; empty: neither.
     QString takeHosts();
-    std::optional<Api> api() const { return m_api; } ///< ETCDCTL_API
 
     /// Parses a connection string. Where these variables name certificates, hosts without a
     /// protocol are https.
@@ -39,7 +38,7 @@ public:
 private:
     QMap<QString, QString> m_left;
     QString m_endpoints;
-    std::optional<Api> m_api;
+    std::optional<Api> m_api;  ///< ETCDCTL_API, for connection() only
     QString m_passwordOfLogin; ///< in ETCDCTL_USER, as "user:password"
 };
 
