@@ -110,7 +110,8 @@ struct Held
     /// Its exit status; by SIGKILL nothing is left.
     int end(int signal)
     {
-        ::kill(pid_t(cli.processId()), signal);
+        if (cli.processId() > 0) // 0 would signal the whole process group
+            ::kill(pid_t(cli.processId()), signal);
         return cli.end().status();
     }
 

@@ -63,8 +63,8 @@ etcd_registry_tests(unit
         summary
         nestedfields
         commandtable
-    ${grpc}
         editplan
+    ${grpc}
 )
 
 # Which room may include which; and that a wrong include is seen.
