@@ -29,8 +29,9 @@ QFuture<Result<Registry::Replaced>> Registry::replace(const Instance &seen, cons
         if (!swapped->current)
             return Replaced{Replaced::Outcome::Gone};
         return Replaced{Replaced::Outcome::Conflict,
-                        std::make_shared<const Instance>(layoutOf(seen.registry).decode(
-                            *swapped->current, seen.api, Instance::Clock::now()))};
+                        std::make_shared<const Instance>(
+                            layoutOf(seen.registry)
+                                .decode(*swapped->current, seen.api, Instance::Clock::now()))};
     };
     return target.withStore<Swapped>([&target, entry = seenEntry(seen), value] {
         return target.store().replace(entry, value);

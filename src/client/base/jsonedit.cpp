@@ -109,7 +109,8 @@ std::optional<QByteArray> changedAt(QByteArrayView container, const QString &pat
         const Member &member = members[i];
         const bool descends = i == at && member.name.size() < path.size();
         const std::optional<QByteArray> inner =
-            descends ? changedAt(member.value, path.sliced(member.name.size() + 1), value, sensitivity)
+            descends
+                ? changedAt(member.value, path.sliced(member.name.size() + 1), value, sensitivity)
             : i == at ? value
                       : member.value.toByteArray();
         if (inner)
@@ -143,9 +144,10 @@ Result<QByteArray> withValueAt(const QByteArray &object, const QString &path,
     if (const auto changed = changedAt(QByteArrayView(object).trimmed(), path, value, sensitivity))
         return merged(object, *changed);
     return Error{.code = Error::Code::InvalidArgument,
-                 .detail = JsonText::tr("%1 can't be set: it is not inside an object or an array of "
-                                        "this document.")
-                               .arg(quotable(path))};
+                 .detail =
+                     JsonText::tr("%1 can't be set: it is not inside an object or an array of "
+                                  "this document.")
+                         .arg(quotable(path))};
 }
 
 } // namespace EtcdRegistry::Json

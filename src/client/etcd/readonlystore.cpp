@@ -5,7 +5,8 @@
 
 namespace EtcdRegistry {
 
-ReadOnlyStore::ReadOnlyStore(Transport &transport, Store &store, Error refusal, QStringList writableNames)
+ReadOnlyStore::ReadOnlyStore(Transport &transport, Store &store, Error refusal,
+                             QStringList writableNames)
     : m_transport(transport)
     , m_store(&store)
     , m_refusal(std::move(refusal))

@@ -61,8 +61,7 @@ std::optional<ValueFault> weightFault(const LayoutDescription &about, const Inst
     const Result<void> valid = checkWeight(after.registry, isInteger ? weight : -1);
     if (valid)
         return {};
-    return ValueFault{valid.error().detail,
-                      offsetOfField(after.document, about.weight.path)};
+    return ValueFault{valid.error().detail, offsetOfField(after.document, about.weight.path)};
 }
 
 /// Of equal names the first counts, as in Go's url.Values.
@@ -123,13 +122,15 @@ std::optional<ValueFault> checkEditedValue(const Instance &instance, const QByte
     const Instance edited = withValue(instance, value);
     if (edited.problem == Instance::Problem::NotAnObject) {
         if (const auto fault = Json::fault(value))
-            return ValueFault{EditRulesText::tr("Invalid JSON: %1.").arg(fault->reason), fault->offset};
+            return ValueFault{EditRulesText::tr("Invalid JSON: %1.").arg(fault->reason),
+                              fault->offset};
         return ValueFault{EditRulesText::tr("The document must be a JSON object."), 0};
     }
     if (edited.problem == Instance::Problem::KeyMismatch && instance.problem != edited.problem) {
-        return ValueFault{EditRulesText::tr("The key is derived from name and url, so an edit can't "
-                                            "change them. Register a new instance instead."),
-                          offsetOfField(value, edited.url == instance.url ? u"name"_s : u"url"_s)};
+        return ValueFault{
+            EditRulesText::tr("The key is derived from name and url, so an edit can't "
+                              "change them. Register a new instance instead."),
+            offsetOfField(value, edited.url == instance.url ? u"name"_s : u"url"_s)};
     }
     if (!about || edited.problem == Instance::Problem::KeyShape)
         return {};
@@ -146,11 +147,13 @@ Result<QByteArray> withField(const Instance &instance, const QString &path,
         return withQueryItem(instance.document, path, json);
     const bool isBlank = about && about->mayLackValue && isNull(instance.document);
     if (!instance.isObject() && !isBlank)
-        return invalidEdit(EditRulesText::tr("The value is not a JSON object, so it has no fields."));
+        return invalidEdit(
+            EditRulesText::tr("The value is not a JSON object, so it has no fields."));
     QByteArray document = isBlank ? "{}"_ba : instance.document;
     if (!about)
         return Json::withValueAt(document, path, json);
-    for (const LayoutDescription::Field &field : about->fields) { // a declared object may be missing
+    for (const LayoutDescription::Field &field :
+         about->fields) { // a declared object may be missing
         const QString outer = field.dottedPath();
         const bool isObject = field.type == LayoutDescription::Type::Object
                               || field.type == LayoutDescription::Type::Texts;
@@ -253,7 +256,8 @@ QString editConsequence(const Instance &instance)
     if (about)
         return EditRulesText::tr("The owner may overwrite the change when it registers again.");
     return instance.api == Api::V2
-               ? EditRulesText::tr("If its owner is running, the next heartbeat overwrites the change.")
+               ? EditRulesText::tr(
+                   "If its owner is running, the next heartbeat overwrites the change.")
                : EditRulesText::tr("The change stays until the owner restarts or loses its lease.");
 }
 

@@ -69,7 +69,7 @@ struct LayoutDescription
     /// How traffic to one instance is weighted or stopped.
     struct Control
     {
-        QString path; ///< dotted, of the field that is written; empty: none
+        QString path;            ///< dotted, of the field that is written; empty: none
         QByteArray value;        ///< drain: what the field is set to, as JSON
         QByteArray restore;      ///< drain: what ends one that we did not begin; empty: unknown
         bool deletes = false;    ///< drain: the key is deleted instead
@@ -126,10 +126,10 @@ struct LayoutDescription
     bool hasNumbers = false;       ///< instances have numbers, not UUIDs
     KeyPattern::Values usualParts; ///< of the key, which a service does not tell
     std::chrono::seconds ttl{10};
-    QString ifLeft; ///< a sentence: what follows if a living instance's key is deleted
-    QString hazard; ///< a sentence: what a bad value would break; may be empty
+    QString ifLeft;   ///< a sentence: what follows if a living instance's key is deleted
+    QString hazard;   ///< a sentence: what a bad value would break; may be empty
     QString ifEdited; ///< a sentence: whether the owner overwrites an edit; may be empty
-    QString ifEmpty; ///< a sentence: what clients do if no instance is in traffic; may be empty
+    QString ifEmpty;  ///< a sentence: what clients do if no instance is in traffic; may be empty
     Control weight;
     Control drain;
 

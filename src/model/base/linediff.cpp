@@ -87,13 +87,15 @@ QList<DiffLine> lineDiff(const QByteArray &before, const QByteArray &after)
     const Format first = ValueText::formatOf(before), second = ValueText::formatOf(after);
     const bool isHex = first == Format::Hex || second == Format::Hex;
     const auto linesOf = [isHex](const QByteArray &value, Format format) {
-        return value.isEmpty() ? QStringList()
-                               : ValueText::textOf(value, isHex ? Format::Hex : format).split(u'\n');
+        return value.isEmpty()
+                   ? QStringList()
+                   : ValueText::textOf(value, isHex ? Format::Hex : format).split(u'\n');
     };
     const QStringList old = linesOf(before, first), current = linesOf(after, second);
     const qsizetype head = std::ranges::mismatch(old, current).in1 - old.begin();
     const qsizetype tail =
-        std::mismatch(old.rbegin(), old.rend() - head, current.rbegin(), current.rend() - head).first
+        std::mismatch(old.rbegin(), old.rend() - head, current.rbegin(), current.rend() - head)
+            .first
         - old.rbegin();
     QList<DiffLine> lines;
     for (qsizetype i = 0; i < head; ++i)
