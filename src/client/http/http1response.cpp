@@ -2,6 +2,7 @@
 #include "http/http1response.h"
 
 #include <algorithm>
+#include <limits>
 
 namespace EtcdRegistry {
 
@@ -89,10 +90,14 @@ Http1Response::State Http1Response::afterHead()
         m_keepsConnection = false;
         return State::BodyUntilClose;
     }
-    bool isNumber = false;
-    m_left = header("content-length").toLongLong(&isNumber);
-    if (!isNumber || m_left < 0)
+    const QByteArray length = header("content-length");
+    if (length.isEmpty()
+        || !std::ranges::all_of(length, [](char c) { return c >= '0' && c <= '9'; }))
         return State::Invalid;
+    bool fits = false;
+    m_left = length.toLongLong(&fits);
+    if (!fits) // refused by the size limit, like any other long answer
+        m_left = std::numeric_limits<qint64>::max();
     m_length = m_left;
     return m_left == 0 ? State::Complete : State::Body;
 }
