@@ -10,8 +10,10 @@
 #include "testmain.h"
 #include "testnames.h"
 
+#include <QDir>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QScopeGuard>
 #include <QTcpSocket>
 #include <QTemporaryDir>
 
@@ -293,7 +295,11 @@ private Q_SLOTS:
         QFETCH(QString, options);
         QVERIFY(startShared());
         const QTemporaryDir folder;
-        const QString path = folder.filePath(u"etcd.sock"_s);
+        // etcd 3.4 takes only a name of the form host:port, and creates it in its working directory
+        const QString name = u"localhost:0"_s;
+        const QString path = folder.filePath(name);
+        const auto restore = qScopeGuard([old = QDir::currentPath()] { QDir::setCurrent(old); });
+        QVERIFY(QDir::setCurrent(folder.path()));
         const QString text = u"unix://%1?namespace=shop&%2"_s.arg(path, options);
         Cli missing({u"-e"_s, text, u"list"_s});
         QCOMPARE(missing.run().status(), 3);
@@ -303,7 +309,7 @@ private Q_SLOTS:
         LocalEtcd etcd({
             .clientPort = port,
             .arguments = {u"--listen-client-urls"_s,
-                          u"http://127.0.0.1:%1,unix://%2"_s.arg(port).arg(path)},
+                          u"http://127.0.0.1:%1,unix://%2"_s.arg(port).arg(name)},
         });
         bool started = false;
         connect(&etcd, &LocalEtcd::started, this, [&started] { started = true; });

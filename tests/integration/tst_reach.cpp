@@ -76,7 +76,7 @@ void TestReach::byProxy()
     QCOMPARE(await(registry.list())->instances.size(), 1);
     QVERIFY(await(registry.leaveAll()));
     QTRY_VERIFY(!seen.now.contains(joined->key));
-    QVERIFY(proxy.asked().size() > 3);
+    QVERIFY(proxy.asked().size() >= 2); // for the registry and for the live view
     QVERIFY(std::ranges::all_of(proxy.asked(),
                                 [](const QString &host) { return host == "etcd.invalid"_L1; }));
 }

@@ -70,8 +70,9 @@ void TestReadOnly::everyOperationIsKnown()
 {
     const QSet<QString> reads{u"api"_s,         u"list"_s,  u"lost"_s, u"timeToLive"_s, u"watch"_s,
                               u"fingerprint"_s, u"pulse"_s, u"peek"_s, u"readable"_s};
-    const QSet<QString> writes{u"grant"_s,     u"put"_s,    u"keepAlive"_s, u"remove"_s,
-                               u"removeOwn"_s, u"revoke"_s, u"mayWrite"_s}; // all are in store()
+    const QSet<QString> writes{u"grant"_s,    u"put"_s,       u"keepAlive"_s,
+                               u"remove"_s,   u"removeOwn"_s, u"revoke"_s,
+                               u"mayWrite"_s, u"swap"_s}; // all are in store()
     QFile header(sourcePath("src/client/etcd/store.h"));
     QVERIFY(header.open(QFile::ReadOnly));
     static const QRegularExpression operation(u"virtual [^;(]*?(\\w+)\\("_s);
@@ -95,6 +96,7 @@ void TestReadOnly::store()
     QVERIFY(isRefused(await(store.put(key, Kept{.value = "{}"}, lease))));
     QVERIFY(isRefused(await(store.remove({.key = key}))));
     QVERIFY(isRefused(await(store.removeOwn(key, Kept{.value = "{}"}, lease))));
+    QVERIFY(isRefused(await(store.replace({.key = key}, "{}"))));
     QVERIFY(isRefused(await(store.revoke(lease))));
     QVERIFY(isRefused(await(store.mayWrite(u"services/"_s))));
     std::optional<Result<Renewal>> beat;
