@@ -111,6 +111,7 @@ set(CPACK_DEBIAN_DEV_DESCRIPTION
 "The client of etcd-registry-browser as a static library with headers and
 a CMake package. It registers services in etcd, keeps them alive, and
 lists, looks up and watches them.")
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS libsecret-1-0) # QtKeychain loads it at run time
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS etcd-server) # for the demo session; it starts a service
 set(CPACK_DEBIAN_PROGRAMS_DESCRIPTION
 "A desktop app that shows the services registered in etcd and their

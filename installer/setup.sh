@@ -12,8 +12,8 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 packages=(
-    cmake dpkg-dev file fonts-dejavu-core g++ libjemalloc-dev libnghttp2-dev ninja-build
-    qt6-base-dev qt6-qpa-plugins qt6-svg-dev qtkeychain-qt6-dev
+    cmake dpkg-dev file fonts-dejavu-core g++ libjemalloc-dev libnghttp2-dev libsecret-1-0
+    ninja-build qt6-base-dev qt6-qpa-plugins qt6-svg-dev qtkeychain-qt6-dev
 )
 declare -A servers=([etcd]=etcd-server) # the package of each program
 for option in "$@"; do
