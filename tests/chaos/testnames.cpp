@@ -9,7 +9,7 @@
 #include <netdb.h>
 
 static std::mutex testNamesMutex;
-static QHash<QByteArray, QByteArrayList> testNames;
+static QHash<QByteArray, QByteArrayList> testNames; // clazy:exclude=non-pod-global-static
 
 void EtcdRegistry::setTestName(const QByteArray &name, const QByteArrayList &addresses)
 {

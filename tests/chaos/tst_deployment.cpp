@@ -69,7 +69,7 @@ private Q_SLOTS:
         QVERIFY2(etcd.start(), qPrintable(etcd.error()));
         Held held({u"-e"_s, etcd.connectionString(u"?ttl=4"_s), u"join"_s, u"web"_s, u"-p80"_s});
         QVERIFY(held.joined);
-        const auto client = quint16(etcd.endpoints().first().port());
+        const auto client = quint16(etcd.endpoints().constFirst().port());
         QVERIFY(etcd.kill(0));
         LocalEtcd rebuilt({.v2 = false, .clientPort = client}); // another peer port: another ID
         rebuilt.start();

@@ -23,7 +23,7 @@ using namespace std::chrono_literals;
 
 #define VERIFY_RESULT(expression)                                                                  \
     do {                                                                                           \
-        const auto verified = (expression);                                                        \
+        const auto &verified = (expression);                                                       \
         QVERIFY2(verified, verified ? "" : qPrintable(verified.error().message()));                \
     } while (false)
 
@@ -31,7 +31,7 @@ namespace NetworkTests {
 
 static quint16 portOf(const EtcdCluster &etcd, int member = 0)
 {
-    return quint16(etcd.endpoints()[member].port());
+    return quint16(etcd.endpoints().at(member).port());
 }
 
 /// The cluster's connection string with other hosts.
@@ -105,8 +105,8 @@ private Q_SLOTS:
         balancer.balance({portOf(etcd, leader)});
         QVERIFY(peers.isolate(etcd, follower));
         QVERIFY(waitForTtl(etcd, apiOf(options), 12s, leader));
-        QCOMPARE(registry.registrations().first().rejoins, 0);
-        QTRY_COMPARE(registry.registrations().first().state, Registration::State::Alive);
+        QCOMPARE(registry.registrations().constFirst().rejoins, 0);
+        QTRY_COMPARE(registry.registrations().constFirst().state, Registration::State::Alive);
         QVERIFY(!seen.last(joined->key, Change::Kind::Expired));
         VERIFY_RESULT(await(registry.leaveAll()));
         QTRY_VERIFY(seen.now.empty());
@@ -239,7 +239,7 @@ private Q_SLOTS:
         QVERIFY2(etcd.start(), qPrintable(etcd.error()));
         QVERIFY(etcd.enableAuth(Api::V3, u"ops"_s, u"secret"_s));
         Registry registry(
-            *ConnectionString::parse("ops:secret@"_L1 + etcd.endpoints().first().authority()));
+            *ConnectionString::parse("ops:secret@"_L1 + etcd.endpoints().constFirst().authority()));
         QList<QFuture<Result<Registration>>> joins;
         for (Service service = web(); joins.size() < 120; ++service.port)
             joins += registry.join(service);
@@ -262,7 +262,7 @@ private Q_SLOTS:
         QVERIFY2(etcd.start(), qPrintable(etcd.error()));
         const int leader = etcd.waitForLeader();
         const int reached = (leader + 1) % 3;
-        const QString text = etcd.endpoints()[reached].toString();
+        const QString text = etcd.endpoints().at(reached).toString();
 
         Cli members({u"-e"_s, text, u"members"_s, u"--json"_s});
         const QJsonArray rows = QJsonDocument::fromJson(members.run().output).array();
@@ -284,9 +284,9 @@ private Q_SLOTS:
         QVERIFY(startShared());
         const Relay relay(portOf(m_etcd));
         Registry registry(*ConnectionString::parse(
-            through(m_etcd, hostOf(relay) + u',' + m_etcd.endpoints().first().authority())));
+            through(m_etcd, hostOf(relay) + u',' + m_etcd.endpoints().constFirst().authority())));
         registry.setNodesInterval(100ms);
-        QTRY_VERIFY(registry.nodes().size() == 1 && registry.nodes().first().leader);
+        QTRY_VERIFY(registry.nodes().size() == 1 && registry.nodes().constFirst().leader);
     }
 
     void reachesUnixSocket_data() { addWires(); }
@@ -341,7 +341,7 @@ private Q_SLOTS:
         QVERIFY(QFile::setPermissions(folder.path(), QFile::Permissions::fromInt(0x7755)));
         QVERIFY(write(folder.filePath(u"users"_s), "ops:{PLAIN}secret\n"));
         Nginx nginx(
-            etcd.endpoints().first(), {},
+            etcd.endpoints().constFirst(), {},
             u"return 404; } location /my/etcd/ { proxy_pass http://%1/; proxy_buffering off;"
             "proxy_set_header Authorization \"\"; auth_basic etcd; auth_basic_user_file "_s
                 + folder.filePath(u"users"_s) + u';');

@@ -99,6 +99,7 @@ void selectKratos(const MainWindow &window)
         if (row.instance->service == "checkout"_L1)
             return window.findChild<InstancePanel *>()->select(row.instance->id());
     }
+    qFatal("no instance of checkout");
 }
 
 void showSummary(const MainWindow &window, const QString &action, const QString &view)

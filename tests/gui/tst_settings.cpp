@@ -330,17 +330,22 @@ void TestSettings::isNarrowedByWords()
 void TestSettings::survivesABrokenFile_data()
 {
     QTest::addColumn<QByteArray>("content");
-    QTest::newRow("noise") << QByteArray("\0\xff[[[=\n]\x01%%%\n=\n\"", 17);
+    QTest::addColumn<bool>("isReadable");
+    QTest::newRow("noise") << QByteArray("\0\xff[[[=\n]\x01%%%\n=\n\"", 17) << false;
     QTest::newRow("other types") << QByteArray(
         "[view]\nzoom=large\ncompact=@Invalid()\nutc=@Variant(x)\n[journal]\n"
-        "megabytes=many\n[window]\ngeometry=1\n[views]\nkept=,,\n");
-    QTest::newRow("out of range") << QByteArray("[view]\nzoom=-5000000\n[journal]\nmegabytes=-1\n");
+        "megabytes=many\n[window]\ngeometry=1\n[views]\nkept=,,\n")
+                                 << true;
+    QTest::newRow("out of range") << QByteArray("[view]\nzoom=-5000000\n[journal]\nmegabytes=-1\n")
+                                  << true;
 }
 
-/// The window opens, and keeps what is set from then on; other files are left alone.
+/// The window opens, and keeps what is set from then on unless that would overwrite a file that it
+/// could not read. Other files are left alone.
 void TestSettings::survivesABrokenFile()
 {
     QFETCH(QByteArray, content);
+    QFETCH(bool, isReadable);
     m_window.reset();
     m_settings.reset();
     const auto write = [](const QString &path, const QByteArray &text) {
@@ -354,7 +359,8 @@ void TestSettings::survivesABrokenFile()
     QVERIFY(Measures::rowHeight() > 10);
     choose(field<QComboBox>(openDialog(), u"Zoom"_s), u"110 %"_s);
     restart();
-    QCOMPARE(m_settings->zoom.value(), 110);
+    QCOMPARE(m_settings->zoom.value(), isReadable ? 110 : 100);
+    QVERIFY(isReadable || QFileInfo(file()).size() == content.size());
     QCOMPARE(QFileInfo(other).size(), 2);
 }
 

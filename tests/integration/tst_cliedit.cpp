@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: MIT
+// The lambdas end with a local sender or context, before the variables that they capture.
+// clazy:excludeall=lambda-in-connect
 #include "cli.h"
 #include "model/base/savefile.h"
 #include "model/connections/profiles.h"
@@ -59,7 +61,7 @@ private:
     {
         QJsonArray all;
         const QJsonArray keys = range()["kvs"_L1].toArray();
-        for (const QJsonValue each : keys)
+        for (const auto &each : keys)
             all += QJsonArray{each["key"_L1], each["value"_L1], each["lease"_L1]};
         return all;
     }

@@ -88,7 +88,8 @@ void TestGoodGuest::idlesCheaply()
     QVERIFY(waitForHeartbeats(session.registry(), 3));
     const ClusterCost after = ClusterCost::of(cluster.etcd());
     qInfo() << after.bytesPerSecondSince(before) << "bytes a second";
-    QCOMPARE(after.failedCalls, before.failedCalls);
+    QVERIFY2(after.failedCalls == before.failedCalls,
+             before.failures + "became\n" + after.failures);
     QCOMPARE(after.metricsFetchesSince(before), 0);
     QCOMPARE_LT(after.bytesPerSecondSince(before), 10'000.0);
 }

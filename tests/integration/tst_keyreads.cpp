@@ -386,7 +386,7 @@ void TestKeyReads::referenceCluster()
     QCOMPARE(m_keys->apis(), QList{Api::V3});
     KeyTreeModel tree(*m_keys);
     tree.open(Api::V3);
-    QCOMPARE(namesIn(tree).first(3),
+    QCOMPARE(namesIn(tree).mid(0, 3),
              (QStringList{u"/config/"_s, u"/microservices/"_s, u"/registry/"_s}));
     QCOMPARE(tree.index(1, KeyTreeModel::UsedBy).data(), u"Kratos"_s);
     QCOMPARE(tree.index(2, KeyTreeModel::UsedBy).data(), u"Kubernetes, read-only"_s);

@@ -311,7 +311,7 @@ void TestRun::secondSignal()
     cli.terminate();
     QTRY_VERIFY(loggedAt("SIGTERM") != 0);
     QCOMPARE(cli.state(), QProcess::Running);
-    cli.terminate();
+    ::kill(pid_t(cli.processId()), SIGHUP); // a quick repeat of SIGTERM would count as one signal
     QCOMPARE(cli.end().status(), 128 + SIGKILL);
 }
 

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: MIT
+// The lambdas end with a local sender or context, before the variables that they capture.
+// clazy:excludeall=lambda-in-connect
 #include "peerfixture.h"
 #include "process/freeport.h"
 #include "testmain.h"

@@ -20,14 +20,17 @@ ClusterCost ClusterCost::of(EtcdCluster &etcd)
         const QByteArrayList lines = metrics.split('\n');
         for (const QByteArray &line : lines) {
             const double value = line.sliced(line.lastIndexOf(' ') + 1).toDouble();
-            if (line.startsWith("grpc_server_started_total"))
+            if (line.startsWith("grpc_server_started_total")) {
                 cost.calls += int(value);
-            else if (line.startsWith("grpc_server_handled_total") && !line.contains("\"OK\""))
+            } else if (line.startsWith("grpc_server_handled_total") && !line.contains("\"OK\"")
+                       && value > 0) {
                 cost.failedCalls += int(value);
-            else if (line.startsWith("etcd_network_client_grpc_"))
+                cost.failures += line + '\n';
+            } else if (line.startsWith("etcd_network_client_grpc_")) {
                 cost.grpcBytes += value;
-            else if (line.startsWith("promhttp_metric_handler_requests_total"))
+            } else if (line.startsWith("promhttp_metric_handler_requests_total")) {
                 cost.metricsFetches += int(value);
+            }
         }
     }
     return cost;

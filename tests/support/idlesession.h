@@ -21,6 +21,7 @@ struct ClusterCost
     BootClock::time_point at = BootClock::now();
     int calls = 0;
     int failedCalls = 0; ///< ended with any gRPC code but OK
+    QByteArray failures; ///< the metrics that count them, a line each
     double grpcBytes = 0;
     int metricsFetches = 0;
     qsizetype metricsSize = 0; ///< bytes of the largest response

@@ -124,7 +124,7 @@ QByteArrayList TestImport::formsOf(Records &records, QRandomGenerator &random)
             .document = Json::object({{u"note"_s, Json::quoted(note)}}),
             .hostname = u"10.0.0.1"_s,
             .port = random.bounded(1, 65536),
-            .layout = QStringList{u"native"_s, u"kratos"_s, u"go-zero"_s}[random.bounded(3)]};
+            .layout = QStringList{u"native"_s, u"kratos"_s, u"go-zero"_s}.at(random.bounded(3))};
         const Layout::Record record = records.emplace_back(recordOf(service));
         const ConnectionString own = connectionFor(service, {});
         const Entry entry{.key = record.key, .value = record.value};

@@ -176,8 +176,8 @@ void TestPastedConnection::everySyntaxMeansTheSame()
     for (int round = 0; round < 500; ++round) {
         QStringList hosts;
         for (int i = random.bounded(1, 4); i > 0; --i) {
-            hosts += QStringList{u"etcd-%1.shop:%2"_s, u"10.0.0.%1:%2"_s,
-                                 u"[fe80::%1]:%2"_s}[random.bounded(3)]
+            hosts += QStringList{u"etcd-%1.shop:%2"_s, u"10.0.0.%1:%2"_s, u"[fe80::%1]:%2"_s}
+                         .at(random.bounded(3))
                          .arg(i)
                          .arg(random.bounded(1, 65536));
         }

@@ -77,6 +77,7 @@ void Dialer::dialNext()
         order, [this](const QHostAddress &address) { return !m_tried.contains(address); });
     if (m_isOver || next == order.end())
         return;
+    // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): connecting may reorder the list
     const QHostAddress address = *next;
     m_tried.append(address);
     ++m_running;

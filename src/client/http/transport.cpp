@@ -373,8 +373,9 @@ void Transport::beLarge(Attempt &attempt, const QUrl &endpoint, QDeadlineTimer d
 
 /// etcd hashes the password for each login, so repeating a slow one only adds to its load. The
 /// check shares the login's connection if it can: behind a balancer, another proves nothing.
-void Transport::awaitLogin(Attempt &attempt, const QUrl &endpoint, QDeadlineTimer deadline,
-                           std::function<std::unique_ptr<Exchange>(const HttpRequest &)> send)
+void Transport::awaitLogin(
+    Attempt &attempt, const QUrl &endpoint, QDeadlineTimer deadline,
+    const std::function<std::unique_ptr<Exchange>(const HttpRequest &)> &send)
 {
     if (timeouts().isTimeoutFixed())
         return;

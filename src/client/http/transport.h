@@ -150,7 +150,7 @@ private:
     void beLarge(Attempt &attempt, const QUrl &endpoint, QDeadlineTimer deadline,
                  bool page = false);
     void awaitLogin(Attempt &attempt, const QUrl &endpoint, QDeadlineTimer deadline,
-                    std::function<std::unique_ptr<Exchange>(const HttpRequest &)> send);
+                    const std::function<std::unique_ptr<Exchange>(const HttpRequest &)> &send);
     Attempt *newAttempt(const QUrl &endpoint, const HttpRequest &request,
                         const std::shared_ptr<Operation> &operation, Done done);
     void probed(const QUrl &endpoint, Time started, const Result<HttpReply> &result);

@@ -32,7 +32,8 @@ QString keyText(const QString &key)
         } else if (isPlain(character)) {
             text += units;
         } else {
-            for (const char byte : GatewayJson::bytesOf(units.toString()))
+            const QByteArray bytes = GatewayJson::bytesOf(units.toString());
+            for (const char byte : bytes)
                 text += u"\\x%1"_s.arg(uint(uchar(byte)), 2, 16, '0'_L1);
         }
     }
