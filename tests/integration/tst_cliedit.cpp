@@ -31,6 +31,7 @@ private Q_SLOTS:
     void drainsAndRestores();
     void survivesBeingKilled();
     void refusesToDrainWithoutStoring();
+    void forgetsADeniedDrain();
     void reportsAnEndedDrain();
     void doesNotRestoreAfterTheLeaseEnds();
     void usesTheEditor();
@@ -226,6 +227,26 @@ void TestCliEdit::refusesToDrainWithoutStoring()
     QCOMPARE(everything(), before);
     QCOMPARE(weight.run().status(), 0);
     QVERIFY2(weight.error.contains("can't be undone"), weight.error);
+}
+
+/// Or undrain would bring back a key that somebody else has deleted since.
+void TestCliEdit::forgetsADeniedDrain()
+{
+    EtcdCluster etcd;
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    const auto run = [&](const QString &login, const QString &line) {
+        const QString text = login + etcd.endpoints().constFirst().authority() + "?api=v3"_L1;
+        return Cli(QStringList{u"-e"_s, text} + line.split(u' ')).run().status();
+    };
+    QCOMPARE(run({}, u"--layout go-micro join denied -h 127.0.0.1 -p 9 --write-only --no-ttl"_s),
+             0);
+    QVERIFY(etcd.enableAuth(Api::V3, u"viewer"_s, u"secret"_s, true));
+    QVERIFY(etcd.permit(EtcdCluster::Access::Read, {}));
+    QCOMPARE(run(u"viewer:secret@"_s, u"drain denied --yes"_s), 3);
+    QVERIFY(etcd.setAuthEnabled(false));
+    const QJsonObject all{{u"key"_s, u"AA=="_s}, {u"range_end"_s, u"AA=="_s}};
+    etcd.post(u"/v3/kv/deleterange"_s, all);
+    QCOMPARE(run({}, u"undrain denied --yes"_s), 1);
 }
 
 void TestCliEdit::reportsAnEndedDrain()

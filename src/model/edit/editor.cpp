@@ -242,7 +242,8 @@ void Editor::applyNext(const std::shared_ptr<Run> &run)
             step.message = error.retryable()
                                ? tr("%1 The change may have been applied.").arg(error.message())
                                : error.message();
-            run->uncertain = step.edit.id;
+            if (error.code != Error::Code::PermissionDenied && error.code != Error::Code::ReadOnly)
+                run->uncertain = step.edit.id;
             failPlanned(run->plan, tr("Not attempted, because an earlier write failed."));
         } else if (swapped->outcome == Swapped::Outcome::Done) {
             step.status = Status::Done;
