@@ -221,7 +221,7 @@ QString drainRefusal(RegistryId registry)
 {
     const LayoutDescription *about = descriptionOf(registry);
     if (!about) {
-        return EditRulesText::tr("etcd-registry can't be drained: clients use every registered "
+        return EditRulesText::tr("Native instances can't be drained: clients use every registered "
                                  "instance, and a deleted key returns with the next heartbeat.");
     }
     return controlRefusal(*about, about->drain,

@@ -145,11 +145,12 @@ QString EditLog::path() const
 Result<void> EditLog::load(const QString &path)
 {
     const auto failure = [&path](const QString &reason) {
-        return Error{.code = Error::Code::InvalidArgument,
-                     .detail =
-                         EditLogText::tr("The stored edits and drains in %1 can't be read: %2. "
-                                         "Fix or remove the file.")
-                             .arg(QDir::toNativeSeparators(path), reason)};
+        return Error{
+            .code = Error::Code::InvalidArgument,
+            .detail = EditLogText::tr("The stored edits and drains in %1 can't be read: %2. "
+                                      "Repair the file if you can: without it, instances that are "
+                                      "drained now may not be restorable. Otherwise move it away.")
+                          .arg(QDir::toNativeSeparators(path), reason)};
     };
     const auto stamp = stampOf(path);
     const Result<QJsonObject> root = readClusterFile(path, formatVersion, "edits"_L1);
