@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "everywindow.h"
 
+#include "gui/browser/browser.h"
 #include "gui/browser/filterfield.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/joindialog.h"
@@ -9,6 +10,7 @@
 #include "gui/connections/testdialog.h"
 #include "gui/demo/missingetcd.h"
 #include "gui/edit/editdialog.h"
+#include "gui/edit/plandialog.h"
 #include "gui/keys/keytree.h"
 #include "gui/keys/removaldialog.h"
 #include "gui/overview/summaryview.h"
@@ -86,7 +88,13 @@ Step action(const char *name, const char *action, bool waitsForList = false)
 Step plan(const char *name, const char *id)
 {
     return {name, [name, id](MainWindow &window) {
+                const auto *offer = child<QAction>(window, QString::fromLatin1(id));
+                if (!eventually([&] { return offer->isEnabled(); }))
+                    qFatal("%s is disabled: %s", id, qPrintable(offer->toolTip()));
                 action(name, id).open(window);
+                if (auto *weight =
+                        window.findChild<PlanDialog *>()->findChild<QLineEdit *>(u"weight"_s))
+                    weight->setText(u"50"_s);
                 if (!eventually(
                         [&] { return child<QPushButton>(window, u"applyButton"_s)->isEnabled(); }))
                     qFatal("nothing to do in %s", name);
@@ -95,9 +103,15 @@ Step plan(const char *name, const char *id)
 
 void selectKratos(const MainWindow &window)
 {
+    window.findChild<Browser *>()->choose({});
+    const InstanceModel &model = window.findChild<InstancePanel *>()->model();
     for (const Row &row : window.session()->rows()) {
-        if (row.instance->service == "checkout"_L1)
-            return window.findChild<InstancePanel *>()->select(row.instance->id());
+        if (row.instance->service == "checkout"_L1) {
+            const InstanceId id = row.instance->id(); // the rows change while waiting
+            if (!eventually([&] { return model.find(id) >= 0; }))
+                break;
+            return window.findChild<InstancePanel *>()->select(id);
+        }
     }
     qFatal("no instance of checkout");
 }

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "idlesession.h"
 
+#include "conditions.h"
 #include "referencecluster.h"
 #include "waiting.h"
+
+#include <QTest>
 
 #include <algorithm>
 
@@ -47,8 +50,9 @@ double ClusterCost::bytesPerSecondSince(const ClusterCost &before) const
            / ((at - before.at) / 1.0s);
 }
 
-IdleSession::IdleSession(const ReferenceCluster &cluster, const QString &options)
+IdleSession::IdleSession(ReferenceCluster &cluster, const QString &options)
     : Session(*ConnectionString::parse(cluster.connectionString(options)))
+    , m_etcd(cluster.etcd())
 {}
 
 bool IdleSession::settle()
@@ -74,7 +78,11 @@ bool IdleSession::settle()
     for (const Row &row : rows().first(30))
         onScreen.append(row.instance->id());
     setOnScreen(onScreen);
-    return true;
+    // Before its first list of leases, the lease checker asks every member once who leads.
+    return eventually([this] {
+        QTest::qWait(250); // each reading costs every member its metrics
+        return callsOf(m_etcd, "LeaseLeases") > 0;
+    });
 }
 
 } // namespace EtcdRegistry

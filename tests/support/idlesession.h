@@ -35,10 +35,13 @@ public:
     static constexpr int registrationCount = 100;
 
     /// options: of the connection string, such as "?wire=gateway".
-    IdleSession(const ReferenceCluster &cluster, const QString &options = {});
+    IdleSession(ReferenceCluster &cluster, const QString &options = {});
 
     /// Starts and registers, and waits until all instances, leases and members are known.
     [[nodiscard]] bool settle();
+
+private:
+    EtcdCluster &m_etcd;
 };
 
 } // namespace EtcdRegistry
