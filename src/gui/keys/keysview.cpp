@@ -133,9 +133,10 @@ void KeysView::setUpLayout()
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(0);
-    layout->addLayout(heading);
-    layout->addLayout(controls);
+    // Added first: Tab enters at the focus proxy, and would skip controls that precede it.
     layout->addWidget(m_splitter, 1);
+    layout->insertLayout(0, heading);
+    layout->insertLayout(1, controls);
     layout->addWidget(m_notice);
     m_stores->setVisible(m_apis.size() > 1);
     setFocusProxy(lists);

@@ -65,9 +65,10 @@ LeasesView::LeasesView(ClusterKeys &keys, KeyCommands &commands, int queriesPerS
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(0);
-    layout->addLayout(heading);
-    layout->addLayout(controls);
+    // Added first: Tab enters at the focus proxy, and would skip controls that precede it.
     layout->addWidget(m_splitter, 1);
+    layout->insertLayout(0, heading);
+    layout->insertLayout(1, controls);
     layout->addWidget(m_notice);
     setFocusProxy(lists);
     m_query->setEnabled(m_hasLeases);
@@ -88,7 +89,7 @@ void LeasesView::setUpTable()
     m_table->setModel(&m_model);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setItemDelegate(new SignDelegate(-1, {}, m_table));
-    m_table->setColumnWidths({23, 14, 12, 8});
+    m_table->setColumnWidths({23, 14, 12, 8, 12});
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     QAction *copy = m_table->addAction(tr("Copy ID"), QKeySequence::Copy, this, [this] {
         if (const qint64 id = selectedLease())
