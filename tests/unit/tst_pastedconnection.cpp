@@ -212,7 +212,11 @@ void TestPastedConnection::anyTextIsStableOrExplained()
             continue;
         }
         const auto again = ConnectionString::parse(parsed->toString());
-        QVERIFY2(again && again->toString() == parsed->toString() && !again->credentials,
+        // Without its protocol, a host named readonly looks like the option: that fails closed.
+        const bool isGuarded =
+            again && again->readOnly && parsed->toString().contains(",readonly"_L1);
+        QVERIFY2(again && (isGuarded || again->toString() == parsed->toString())
+                     && !again->credentials,
                  qPrintable(text));
     }
 }

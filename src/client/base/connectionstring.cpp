@@ -33,6 +33,8 @@ QString encodedNameSpace(const QString &nameSpace)
         if (looksLikeHost(segment))
             segment.replace(u':', "%3A"_L1).replace(u'.', "%2E"_L1);
     }
+    if (nameSpace.startsWith(u';')) // after "host/", it would separate a pasted list
+        segments.first().replace(0, 1, "%3B"_L1);
     return segments.join(u'/');
 }
 
