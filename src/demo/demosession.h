@@ -25,6 +25,7 @@ public:
     QList<DemoEffect> effects() const;   ///< those that this session can do
     void perform(const QString &effect); ///< by its id
     void putRight();                     ///< restores the first state; righted() or noted() follows
+    void noteEffect(const QString &message); ///< emits noted(), unless a reset has begun since
 
 Q_SIGNALS:
     void waiting(const QString &what);           ///< in the user's language, until ready()
@@ -41,7 +42,6 @@ private:
     void populate();
     void fail(const QString &message);
     void giveUp(const QString &message);
-    void noteEffect(const QString &message);
     void judgeLoss();
 
     DemoCluster m_cluster;

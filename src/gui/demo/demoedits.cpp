@@ -24,7 +24,7 @@ void performDemoEdits(DemoSession &demo, Session &session, QObject *context)
                        && weightOf(*each.instance) != weight;
             });
             if (row == session.rows().end()) {
-                Q_EMIT demo.noted(
+                demo.noteEffect(
                     DemoSession::tr("No instance of checkout is available. Reset the demo first."));
                 return;
             }
@@ -34,14 +34,14 @@ void performDemoEdits(DemoSession &demo, Session &session, QObject *context)
                          .fields = {{u"metadata.weight"_s, weight}}})
                 | then(context, [&demo, &editor, context](const Result<EditPlan> &plan) {
                       if (!plan) {
-                          Q_EMIT demo.noted(plan.error().message());
+                          demo.noteEffect(plan.error().message());
                           return;
                       }
                       editor.apply(*plan, Editor::Confirmed::No)
                           | then(context, [&demo](const EditPlan &result) {
                                 if (const EditStep &step = result.steps.constFirst();
                                     step.status != EditStep::Status::Done)
-                                    Q_EMIT demo.noted(step.message);
+                                    demo.noteEffect(step.message);
                             });
                   });
         });
