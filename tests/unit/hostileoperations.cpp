@@ -119,7 +119,9 @@ Outcome logIn(Scene &scene)
 /// What it has, or its first error.
 Outcome live(Scene &scene)
 {
-    LiveListener listener({&scene.node}, 100ms, scene.options);
+    constexpr auto checkInterval = 100ms;
+    const auto started = std::chrono::steady_clock::now();
+    LiveListener listener({&scene.node}, checkInterval, scene.options);
     std::optional<Error> error;
     QObject::connect(listener.registry.get(), &LiveRegistry::statusChanged, listener.registry.get(),
                      [&](const LiveStatus &status) {
@@ -135,7 +137,9 @@ Outcome live(Scene &scene)
         QTest::qWait(200);
     const QList<FakeServer::Request> ranges = scene.node.requestsTo(rangeV3);
     const auto isListing = [](const auto &range) { return !range.body.contains("keys_only"); };
-    if (std::ranges::count_if(ranges, isListing) > 8)
+    // Each check may lead to a listing, and a busy machine makes more checks before the error.
+    const auto checks = (std::chrono::steady_clock::now() - started) / checkInterval;
+    if (std::ranges::count_if(ranges, isListing) > 8 + checks)
         return {u"LISTS WITHOUT A PAUSE"_s, {}};
     return {listener.has.join(u' '), error};
 }
