@@ -10,7 +10,7 @@ set(CMAKE_VISIBILITY_INLINES_HIDDEN ON)
 
 target_compile_definitions(etcd-registry-options INTERFACE
     QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_URL_CAST_FROM_STRING QT_NO_FOREACH
-    QT_NO_KEYWORDS QT_NO_CONTEXTLESS_CONNECT ETCD_REGISTRY_VERSION="${PROJECT_VERSION}")
+    QT_NO_KEYWORDS QT_NO_CONTEXTLESS_CONNECT)
 # Designated initializers leave fields out on purpose.
 target_compile_options(etcd-registry-options INTERFACE -Wall -Wextra -Wno-missing-field-initializers)
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)

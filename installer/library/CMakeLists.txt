@@ -2,7 +2,7 @@
 # #include <EtcdRegistry/registry.h>. It is a static library, as its interface is not stable yet.
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME dev)
 set(headers
-    base/api.h base/bootclock.h base/connectionstring.h base/credentials.h
+    base/api.h base/bootclock.h base/connectionstring.h base/continuation.h base/credentials.h
     base/error.h base/ready.h base/result.h
     cluster/cluster.h cluster/node.h
     etcd/whenthere.h
@@ -32,8 +32,9 @@ include(CMakePackageConfigHelpers)
 set(package ${CMAKE_INSTALL_LIBDIR}/cmake/EtcdRegistryClient)
 configure_package_config_file(EtcdRegistryClientConfig.cmake.in EtcdRegistryClientConfig.cmake
     INSTALL_DESTINATION ${package})
+# The headers have only gained names since 0.1, so this version satisfies every earlier request.
 write_basic_package_version_file(EtcdRegistryClientConfigVersion.cmake
-    COMPATIBILITY SameMinorVersion)
+    COMPATIBILITY AnyNewerVersion)
 install(EXPORT client DESTINATION ${package} NAMESPACE EtcdRegistry::
     FILE EtcdRegistryClientTargets.cmake)
 install(FILES

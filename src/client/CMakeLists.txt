@@ -25,6 +25,7 @@ etcd_registry_library(client
     base/ready.h
         base/result.h
         base/userfile.cpp base/userfile.h
+        base/version.cpp base/version.h
         base/waiters.h
         base/workers.h
         http/addresses.cpp http/addresses.h
@@ -168,6 +169,8 @@ etcd_registry_library(client
         registryaccess.h registryreplace.cpp
 )
 target_include_directories(etcd-registry-client PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}>)
+set_source_files_properties(base/version.cpp PROPERTIES
+    COMPILE_DEFINITIONS ETCD_REGISTRY_VERSION="${PROJECT_VERSION}" SKIP_PRECOMPILE_HEADERS ON)
 
 qt_add_resources(layouts ${PROJECT_SOURCE_DIR}/resources/layouts/layouts.qrc)
 target_sources(etcd-registry-client PRIVATE ${layouts})

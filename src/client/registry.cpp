@@ -111,6 +111,15 @@ const ConnectionString &Registry::connection() const
     return d->connection.text();
 }
 
+Service Registry::makeService(const QString &name) const
+{
+    const ConnectionString &settings = connection();
+    return {.name = name,
+            .nameSpace = settings.nameSpace,
+            .ttl = settings.ttl,
+            .heartbeat = settings.heartbeat};
+}
+
 QFuture<Result<Cluster>> Registry::open()
 {
     return d->connection.open();

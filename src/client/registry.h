@@ -20,18 +20,19 @@ namespace EtcdRegistry {
 /// the npm package etcd-registry does. LiveRegistry keeps a listing up to date.
 ///
 /// One-shot operations return a future that finishes from this thread's event loop, never inside
-/// the call; consume it with exactly one `.then(context, ...)`. Each operation tries all nodes and
-/// ends within the connection's deadline (5 s by default). Only a listing may take longer: up to a
-/// minute while a node prepares it, and up to five minutes while it arrives. Whatever a node
-/// answers, the client uses no more memory than for a listing of 256 MiB or of a million instances,
-/// and no error quotes more than a thousand characters of the answer. A Service carries its whole
-/// namespace, while list() and lookup() look below the connection's. A service of another layout
-/// than the connection's is held and written in that one, as if it were of this connection.
+/// the call; consume it with `future | then(context, function)` from base/continuation.h. Each
+/// operation tries all nodes and ends within the connection's deadline (5 s by default). Only a
+/// listing may take longer: up to a minute while a node prepares it, and up to five minutes while
+/// it arrives. Whatever a node answers, the client uses no more memory than for a listing of 256
+/// MiB or of a million instances, and no error quotes more than a thousand characters of the
+/// answer. A Service carries its whole namespace, while list() and lookup() look below the
+/// connection's. A service of another layout than the connection's is held and written in that one,
+/// as if it were of this connection.
 ///
 /// Lives in the thread that made it. Its destructor stops all heartbeats at once but deletes no
 /// keys: call leaveAll() first, or the registrations expire with their TTL. It also cancels pending
-/// futures, which skips their `.then()`. The context of a `.then()` must outlive the future or the
-/// registry (Qt asserts that), and a `.then()` that ends the registry has to use deleteLater().
+/// futures, which skips their continuations. With Qt's own `.then()`, attach only one, let its
+/// context outlive the future or the registry, and end the registry from it with deleteLater().
 class Registry : public QObject
 {
     Q_OBJECT
@@ -40,6 +41,10 @@ public:
     ~Registry() override;
 
     const ConnectionString &connection() const;
+
+    /// A service of this name with the connection's namespace, TTL and heartbeat interval. If the
+    /// connection sets no TTL, that is its layout's default. Set the port, then pass it to join().
+    Service makeService(const QString &name) const;
 
     /// Finds out which API the cluster serves (api=auto: v2 if it is served, else v3). Every other
     /// operation does that first by itself; once the API is known it costs nothing.

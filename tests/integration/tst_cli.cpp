@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "apitest.h"
 #include "base/connectionstring.h"
+#include "base/version.h"
 #include "cli.h"
 #include "conditions.h"
 #include "etcdcluster.h"
@@ -220,7 +221,7 @@ void TestCli::helpAndVersion()
     }
     Cli version({u"--version"_s});
     QCOMPARE(version.run().status(), 0);
-    QCOMPARE(version.output, "etcd-registry " ETCD_REGISTRY_VERSION "\n");
+    QCOMPARE(version.output, "etcd-registry " + QByteArray(productVersion) + '\n');
 }
 
 // ---- join, list, lookup

@@ -2,6 +2,7 @@
 #include "cli/options/options.h"
 
 #include "base/duration.h"
+#include "base/version.h"
 #include "cli/options/editoptions.h"
 #include "cli/options/environment.h"
 #include "cli/options/serviceinput.h"
@@ -46,7 +47,7 @@ public:
         const bool asksForHelp = words.value(0) == "help"_L1;
         const CommandInfo *command = findCommand(words.value(asksForHelp ? 1 : 0));
         if (m_parser.isSet(u"version"_s))
-            return Message{Done, u"etcd-registry " ETCD_REGISTRY_VERSION "\n"_s};
+            return Message{Done, u"etcd-registry %1\n"_s.arg(QLatin1StringView(productVersion))};
         if (m_parser.isSet(u"help"_s) || (asksForHelp && (command || words.size() == 1)))
             return Message{Done, helpText(command)};
         if (understood && words == QStringList{u"manual"_s})

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "cli/usage/help.h"
 
+#include "base/version.h"
+
 #include <QCoreApplication>
 
 using namespace Qt::StringLiterals;
@@ -58,8 +60,8 @@ QString manualPage()
 {
     QString text =
         u".\\\" SPDX-License-Identifier: MIT\n"
-        ".TH ETCD-REGISTRY 1 \"\" \"etcd-registry-browser " ETCD_REGISTRY_VERSION "\" "
-        "\"User Commands\"\n.SH NAME\netcd-registry \\- "_s
+        ".TH ETCD-REGISTRY 1 \"\" \"etcd-registry-browser %1\" "
+        "\"User Commands\"\n.SH NAME\netcd-registry \\- "_s.arg(QLatin1StringView(productVersion))
         + ManualText::tr("register, discover and monitor services in etcd")
         + u"\n.SH SYNOPSIS\n.B etcd-registry\n.RI [ OPTIONS ]\n.I COMMAND\n.RI [ ARGUMENTS ]\n"
           ".SH DESCRIPTION\n"_s

@@ -8,8 +8,8 @@
 #include <memory>
 #include <type_traits>
 
-/// The only way to consume a future in this project; tests/futures.cmake rejects Qt's own
-/// continuations, and docs/architecture.md says why.
+/// Continuations that are safe when their context is deleted, which those of Qt 6.4 are not. This
+/// project consumes futures in no other way.
 ///
 /// - Continue: `future | then(context, function)`.
 /// - Abandon, as the consumer: destroy the context.

@@ -3,6 +3,8 @@
 
 #include "base/api.h"
 
+#include <QString>
+
 namespace EtcdRegistry {
 
 /// The cluster that we are connected to, as its nodes describe it.

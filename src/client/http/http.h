@@ -14,9 +14,6 @@
 
 namespace EtcdRegistry {
 
-/// How all requests call this client, for those who read the log of a proxy.
-inline constexpr char userAgent[] = "etcd-registry/" ETCD_REGISTRY_VERSION;
-
 /// What a request does to the store.
 enum class Effect { Read, Write, Login };
 

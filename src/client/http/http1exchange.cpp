@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/http1exchange.h"
 
+#include "base/version.h"
 #include "http/http.h"
 #include "http/route.h"
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "base/version.h"
 #include "gui/app/commandline.h"
 #include "gui/app/leaveandexit.h"
 #include "gui/app/screenshot.h"
@@ -108,7 +109,7 @@ int main(int argc, char *argv[])
     std::signal(SIGPIPE, SIG_IGN);
     QCoreApplication::setOrganizationName(u"etcd-registry-browser"_s);
     QCoreApplication::setApplicationName(u"etcd-registry-browser"_s);
-    QCoreApplication::setApplicationVersion(QLatin1StringView(ETCD_REGISTRY_VERSION));
+    QCoreApplication::setApplicationVersion(QLatin1StringView(productVersion));
     const QString fault = faultWithoutWindow(argc, argv);
     QApplication application = [&] {
         const OpeningDisplay opening(fault);

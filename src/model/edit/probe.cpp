@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
+#include "base/version.h"
 #include "http/http.h"
 #include "http/route.h"
 
