@@ -9,7 +9,6 @@ etcd_registry_library(cli
         commands/dispatch.cpp commands/dispatch.h
         commands/doctorcommand.cpp commands/doctorcommand.h
         commands/editcommand.cpp commands/editcommand.h
-        commands/importrecords.cpp commands/importrecords.h
         commands/importservices.cpp commands/importservices.h
         commands/instancecommands.cpp commands/instancecommands.h
         commands/joincommand.cpp commands/joincommand.h

@@ -87,6 +87,8 @@ etcd_registry_library(model
         session/settings.cpp session/settings.h
         session/settingsstore.cpp session/settingsstore.h
         session/storedname.h
+        transfer/importrecords.cpp transfer/importrecords.h
+        transfer/recordplace.cpp transfer/recordplace.h
 )
 
 # Secrets are kept in the system's keychain; without QtKeychain they are asked for in each session.

@@ -3,11 +3,10 @@
 
 #include "base/json.h"
 #include "base/jsonpath.h"
-#include "cli/commands/importrecords.h"
 #include "cli/output/output.h"
-#include "layout/claims.h"
 #include "layout/layouts.h"
 #include "layout/nativelayout.h"
+#include "model/transfer/recordplace.h"
 
 #include <QCoreApplication>
 #include <QMap>
@@ -87,99 +86,6 @@ private:
         return {.code = Error::Code::InvalidArgument, .detail = why};
     }
 
-    static bool isDump(const ImportRecord &record)
-    {
-        return record.form == Form::DumpV2 || record.form == Form::DumpV3;
-    }
-
-    /// The registry that the record came from.
-    ConnectionString sourceOf(const ImportRecord &record) const
-    {
-        const QString layout = record.layout.isEmpty() ? u"native"_s : record.layout;
-        ConnectionString from = connectionFor({.layout = layout}, m_connection);
-        from.root = record.root;
-        if (!record.key.isEmpty()) // only keys of v3 may begin with a slash, as most roots do
-            from.api = record.key.startsWith(u'/') ? Api::V3 : Api::V2;
-        return from;
-    }
-
-    /// Finds the layout and root that the file omits. False: the key is in no known registry.
-    bool locate(ImportRecord &record) const
-    {
-        const Entry entry{.key = record.key,
-                          .value = isDump(record) ? record.document
-                                                  : Json::text(record.document).toUtf8(),
-                          .lease = record.neverExpires ? 0 : 1};
-        const auto fits = [&](const QString &layout, const QString &root) {
-            ImportRecord trial = record;
-            trial.layout = layout;
-            trial.root = root;
-            const Layout &source = layoutOf(sourceOf(trial));
-            const bool fits = (record.layout.isEmpty() || record.layout == layout)
-                              && entry.key.startsWith(source.prefix({})) && source.owns(entry);
-            if (fits)
-                record = trial;
-            return fits;
-        };
-        if (!isDump(record)
-            && fits(record.layout.isEmpty() ? u"native"_s : record.layout, record.root))
-            return true;
-        if (descriptionOf(m_connection) && fits(m_connection.layout, m_connection.root))
-            return true;
-        const auto claim = bestClaim(entry, record.form == Form::DumpV2 ? Api::V2 : Api::V3);
-        if (claim && claim->about
-            && fits(claim->about->name,
-                    claim->root == claim->about->root ? QString() : claim->root))
-            return true;
-        return Json::fields(entry.value) && fits(u"native"_s, {});
-    }
-
-    /// A document is enough if it is native, or repeats all parts of its key.
-    Result<void> locateDocument(ImportRecord &record) const
-    {
-        const auto has = [&](const QString &field) {
-            return Json::valueAt(record.document, field).startsWith('"');
-        };
-        if (has(u"name"_s) && (has(u"hostname"_s) || has(u"host"_s) || has(u"url"_s))
-            && !has(u"layout"_s))
-            return {};
-        if (const LayoutDescription *about = descriptionOf(m_connection)) {
-            KeyPattern::Values parts = about->usualParts;
-            for (const LayoutDescription::Field &field : about->fields) {
-                const QByteArrayView value = Json::valueAt(record.document, field.dottedPath());
-                for (const QString &name : {u"service"_s, u"instance"_s, u"address"_s}) {
-                    if (field.samePart >= 0 && field.samePart == about->key.indexOf(name))
-                        parts.insert(name, Json::text(value));
-                }
-            }
-            if (!m_connection.nameSpace.isEmpty())
-                parts.insert(u"namespace"_s, m_connection.nameSpace);
-            const QString root = m_connection.root.isEmpty() ? about->root : m_connection.root;
-            record.key = root + (root.isEmpty() || root.endsWith(u'/') ? ""_L1 : "/"_L1)
-                         + about->key.make(parts);
-            if (parts.contains(u"service"_s) && locate(record))
-                return {};
-        }
-        return refusal(tr("this object has no key, and no name and address as in a native "
-                          "document. Use lines as export writes them, or name the document's "
-                          "layout with --layout."));
-    }
-
-    /// The value in etcd; an error if the registry's values are documents, and this is none.
-    static Result<QByteArray> valueOf(const ImportRecord &record, const ConnectionString &from)
-    {
-        if (isDump(record))
-            return record.document;
-        const LayoutDescription *description = descriptionOf(from);
-        if (description
-            && (description->value != LayoutDescription::Value::Json
-                || (description->mayLackValue && record.document.startsWith('"'))))
-            return Json::text(record.document).toUtf8();
-        if (!record.document.startsWith('{'))
-            return refusal(tr("document must be a JSON object"));
-        return record.document;
-    }
-
     /// Tells another registry where the instance is, and what else its owner says of it.
     static void setFrom(Service &service, const Instance &instance, const Layout &layout,
                         const Layout &target)
@@ -199,14 +105,14 @@ private:
     Result<void> add(ImportRecord record)
     {
         if (record.form == Form::Document) {
-            if (const Result<void> located = locateDocument(record); !located)
+            if (const Result<void> located = locateDocument(record, m_connection); !located)
                 return located;
             std::ignore = note(Note::NoKey, record);
-        } else if (const bool isLocated = !record.key.isEmpty() && locate(record);
+        } else if (const bool isLocated = !record.key.isEmpty() && locate(record, m_connection);
                    !isLocated && isDump(record)) {
             return note(Note::NoRegistry, record);
         }
-        const ConnectionString from = sourceOf(record);
+        const ConnectionString from = sourceOf(record, m_connection);
         if (const Result<void> known = checkLayout(from); !known)
             return known;
         // export --layout all has whatever is in the cluster, which must not block the rest.

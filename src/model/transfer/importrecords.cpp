@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "cli/commands/importrecords.h"
+#include "model/transfer/importrecords.h"
 
 #include "base/duration.h"
 #include "base/json.h"
@@ -14,7 +14,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace EtcdRegistry::Cli {
+namespace EtcdRegistry {
 namespace {
 
 class ImportParser
@@ -315,4 +315,4 @@ Error errorInLine(qsizetype line, const QString &reason)
                       + (reason.endsWith(u'.') ? ""_L1 : "."_L1)};
 }
 
-} // namespace EtcdRegistry::Cli
+} // namespace EtcdRegistry

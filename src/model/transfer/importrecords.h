@@ -9,7 +9,7 @@
 #include <chrono>
 #include <optional>
 
-namespace EtcdRegistry::Cli {
+namespace EtcdRegistry {
 
 constexpr qsizetype maxImportRecords = 1'000'000;
 
@@ -49,4 +49,4 @@ Result<ImportRecords> parseImport(const QByteArray &text);
 /// The error, with the number of the line before it.
 Error errorInLine(qsizetype line, const QString &reason);
 
-} // namespace EtcdRegistry::Cli
+} // namespace EtcdRegistry
