@@ -1,7 +1,6 @@
 cmake_minimum_required(VERSION 3.21)
 project(etcd-registry-browser VERSION 1.0.0 LANGUAGES CXX
-    DESCRIPTION "See every service registered in an etcd cluster"
-    HOMEPAGE_URL "https://etcd-registry-browser.github.io/")
+    DESCRIPTION "See every service registered in an etcd cluster")
 
 option(ETCD_REGISTRY_GUI "Build the etcd-registry-browser window" ON)
 option(ETCD_REGISTRY_GRPC "Speak gRPC to etcd, with libnghttp2, and not only to its JSON gateway" ON)
@@ -14,9 +13,14 @@ option(ETCD_REGISTRY_WARNINGS_AS_ERRORS "Treat compiler warnings as errors" OFF)
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/cmake)
 include(EtcdRegistryOptions)
-include(EtcdRegistryBuildSpeed)
 include(EtcdRegistryLibrary)
 
+if(NOT PROJECT_IS_TOP_LEVEL)
+    include(EtcdRegistrySubproject)
+    return()
+endif()
+
+include(EtcdRegistryBuildSpeed)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 

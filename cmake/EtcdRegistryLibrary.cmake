@@ -10,7 +10,9 @@ function(etcd_registry_library name)
     target_include_directories(${name} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/src>)
     target_link_libraries(${name} PUBLIC ${ARG_LIBRARIES}
         PRIVATE $<BUILD_INTERFACE:EtcdRegistry::Options>)
-    target_precompile_headers(${name} REUSE_FROM pch-${ARG_PRECOMPILED})
+    if(PROJECT_IS_TOP_LEVEL)
+        target_precompile_headers(${name} REUSE_FROM pch-${ARG_PRECOMPILED})
+    endif()
 
     # A library is compiled as one source, so a file-static name must be unique in its library. In
     # the dev preset each folder is one source instead, which is faster after an edit. The groups

@@ -1,6 +1,8 @@
 cmake_minimum_required(VERSION 3.21)
 project(service LANGUAGES CXX)
 
-find_package(EtcdRegistryClient 0.1 REQUIRED)
+if(NOT TARGET EtcdRegistry::Client) # an enclosing project may have added the library's sources
+    find_package(EtcdRegistryClient 1.0 REQUIRED)
+endif()
 add_executable(service main.cpp)
 target_link_libraries(service PRIVATE EtcdRegistry::Client)

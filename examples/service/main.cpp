@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
-// A service that registers itself, and is left before it ends:  service [CONNECTION]
+// A service that registers itself, and deregisters before it exits:  service [CONNECTION]
+#include <EtcdRegistry/base/continuation.h>
 #include <EtcdRegistry/registry.h>
 
 #include <QCoreApplication>
@@ -8,6 +9,8 @@
 
 #include <csignal>
 #include <sys/signalfd.h>
+
+using EtcdRegistry::then;
 
 int main(int argc, char **argv)
 {
@@ -26,16 +29,14 @@ int main(int argc, char **argv)
         qFatal("%s", qPrintable(connection ? server.errorString() : connection.error().message()));
 
     EtcdRegistry::Registry registry(*connection);
-    EtcdRegistry::Service service;
-    service.name = "example";
+    EtcdRegistry::Service service = registry.makeService("example");
     service.port = server.serverPort();
-    registry.join(service).then(
-        &app, [](const EtcdRegistry::Result<EtcdRegistry::Registration> &joined) {
-            qInfo("%s", qPrintable(joined ? joined->key : joined.error().message()));
-        });
+    registry.join(service) | then(&app, [](const auto &joined) {
+        qInfo("%s", qPrintable(joined ? joined->key : joined.error().message()));
+    });
     QObject::connect(&asked, &QSocketNotifier::activated, &app, [&] {
         asked.setEnabled(false);
-        registry.shutDown().then(&app, [](const auto &) { QCoreApplication::quit(); });
+        registry.shutDown() | then(&app, [](const auto &) { QCoreApplication::quit(); });
     });
     return app.exec();
 }

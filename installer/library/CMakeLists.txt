@@ -1,24 +1,7 @@
 # The client, for other programs: find_package(EtcdRegistryClient), EtcdRegistry::Client, and
-# #include <EtcdRegistry/registry.h>. It is a static library, as its interface is not stable yet.
+# #include <EtcdRegistry/registry.h>. It is a static library, as it has no stable ABI.
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME dev)
-set(headers
-    base/api.h base/bootclock.h base/connectionstring.h base/continuation.h base/credentials.h
-    base/error.h base/ready.h base/result.h
-    cluster/cluster.h cluster/node.h
-    etcd/whenthere.h
-    holding/registration.h
-    layout/instance.h layout/registryid.h layout/service.h layout/snapshot.h
-    live/liveinstance.h live/liveregistry.h live/livestatus.h
-    registry.h
-)
-# In our own sources includes name the room; there they name the library as well.
-foreach(header IN LISTS headers)
-    set(source ${PROJECT_SOURCE_DIR}/src/client/${header})
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
-    file(READ ${source} text)
-    string(REGEX REPLACE "#include \"([^\"]+)\"" "#include <EtcdRegistry/\\1>" text "${text}")
-    file(CONFIGURE OUTPUT include/EtcdRegistry/${header} CONTENT "${text}" @ONLY)
-endforeach()
+include(EtcdRegistryHeaders)
 install(DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/include/EtcdRegistry
     DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
 

@@ -1,0 +1,27 @@
+# A project that uses the library, built outside the checkout by tests/library.sh.
+cmake_minimum_required(VERSION 3.21)
+project(consumer LANGUAGES CXX)
+
+if(GIT_URL)
+    include(FetchContent)
+    FetchContent_Declare(EtcdRegistry GIT_REPOSITORY ${GIT_URL} GIT_TAG ${GIT_TAG})
+    FetchContent_MakeAvailable(EtcdRegistry)
+elseif(CHECKOUT)
+    add_subdirectory(${CHECKOUT} etcd-registry)
+else()
+    find_package(EtcdRegistryClient 0.1 REQUIRED)
+
+    get_target_property(include EtcdRegistry::Client INTERFACE_INCLUDE_DIRECTORIES)
+    file(GLOB_RECURSE headers RELATIVE ${include} ${include}/EtcdRegistry/*.h)
+    foreach(header IN LISTS headers)
+        file(CONFIGURE OUTPUT alone/${header}.cpp CONTENT "#include <${header}>\n")
+        list(APPEND alone ${CMAKE_CURRENT_BINARY_DIR}/alone/${header}.cpp)
+    endforeach()
+    add_library(each-header-alone OBJECT ${alone})
+    target_link_libraries(each-header-alone PRIVATE EtcdRegistry::Client)
+    target_compile_options(each-header-alone PRIVATE -Wall -Wextra -Werror)
+endif()
+
+add_subdirectory(service)
+add_executable(deletedcontext deletedcontext.cpp)
+target_link_libraries(deletedcontext PRIVATE EtcdRegistry::Client)
