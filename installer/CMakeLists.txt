@@ -1,124 +1,82 @@
-# What users get: programs, desktop file, icon, metainfo and manual pages; the client as a library;
-# and the Debian packages of both.
+# What users get: programs, desktop file, icon, metainfo and documentation; the client as a library;
+# and the Debian packages. The components are:
+#   programs  both programs
+#   command   the command alone; installed only on request
+#   dev       the library
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME programs)
 
-# Without the window there is no browser, and nothing of the desktop.
-set(pages)
+# generate(FILE COMMAND... DEPENDS input): writes the command's output to FILE in the build folder.
+function(generate file)
+    cmake_path(GET file PARENT_PATH folder)
+    file(MAKE_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/${folder})
+    cmake_parse_arguments(ARG "" "DEPENDS" "" ${ARGN})
+    add_custom_command(OUTPUT ${file} COMMAND ${ARG_UNPARSED_ARGUMENTS} > ${file}
+        DEPENDS ${ARG_DEPENDS} VERBATIM)
+    set(generated ${generated} ${CMAKE_CURRENT_BINARY_DIR}/${file} PARENT_SCOPE)
+endfunction()
+
+# compress(NAME FILE): generates NAME.gz as Debian wants it, with the same bytes in every build.
+macro(compress name file)
+    generate(${name}.gz gzip -9n < ${file} DEPENDS ${file})
+endmacro()
+
+# install_with_command(FILE DESTINATION): into both components that have the command.
+function(install_with_command file destination)
+    install(FILES ${file} DESTINATION ${destination})
+    install(FILES ${file} DESTINATION ${destination} COMPONENT command EXCLUDE_FROM_ALL)
+    cmake_path(GET file FILENAME name)
+    set(command_files ${command_files} ${destination}/${name} PARENT_SCOPE)
+endfunction()
+
+set(built ${CMAKE_CURRENT_BINARY_DIR})
+set(data ${CMAKE_INSTALL_DATADIR})
+
 install(TARGETS etcd-registry)
-if(ETCD_REGISTRY_GUI)
-    list(APPEND pages etcd-registry-browser.1)
-    install(TARGETS etcd-registry-browser)
-    install(FILES etcd-registry-browser.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications)
-    install(FILES etcd-registry-browser.svg
-        DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
-    install(FILES etcd-registry-browser.png
-        DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/128x128/apps)
-    install(FILES io.github.etcd_registry_browser.metainfo.xml
-        DESTINATION ${CMAKE_INSTALL_DATADIR}/metainfo)
-endif()
-
-install(FILES ${PROJECT_SOURCE_DIR}/resources/scenario.schema.json
-    ${PROJECT_SOURCE_DIR}/resources/demo/scenario.json
-    DESTINATION ${CMAKE_INSTALL_DATADIR}/${PROJECT_NAME})
-
-# install_compressed(FILE DESTINATION [NAME]): as Debian wants documentation to be, and the same
-# bytes in every build.
-function(install_compressed file destination)
-    set(compressed ${CMAKE_CURRENT_BINARY_DIR}/${ARGV2}.gz)
-    add_custom_command(OUTPUT ${compressed}
-        COMMAND gzip -9n < ${file} > ${compressed}
-        DEPENDS ${file} VERBATIM)
-    list(APPEND compressed_files ${compressed})
-    set(compressed_files ${compressed_files} PARENT_SCOPE)
-    install(FILES ${compressed} DESTINATION ${destination})
-endfunction()
-
-set(doc ${CMAKE_INSTALL_DATADIR}/doc/${PROJECT_NAME})
-foreach(page IN LISTS pages)
-    configure_file(${page} ${page} @ONLY)
-    install_compressed(${CMAKE_CURRENT_BINARY_DIR}/${page} ${CMAKE_INSTALL_MANDIR}/man1 ${page})
-endforeach()
-
-# made(FILE ARGUMENT...): what the command tells of itself
-function(made file)
-    add_custom_command(OUTPUT ${file}
-        COMMAND etcd-registry ${ARGN} > ${file}
-        DEPENDS etcd-registry VERBATIM)
-    list(APPEND compressed_files ${CMAKE_CURRENT_BINARY_DIR}/${file})
-    set(compressed_files ${compressed_files} PARENT_SCOPE)
-endfunction()
-made(etcd-registry.1 manual)
-install_compressed(${CMAKE_CURRENT_BINARY_DIR}/etcd-registry.1 ${CMAKE_INSTALL_MANDIR}/man1
-    etcd-registry.1)
+install(TARGETS etcd-registry RUNTIME COMPONENT command EXCLUDE_FROM_ALL)
+set(command_files ${CMAKE_INSTALL_BINDIR}/etcd-registry)
+generate(etcd-registry.1 etcd-registry manual DEPENDS etcd-registry)
+compress(etcd-registry.1 ${built}/etcd-registry.1)
+install_with_command(${built}/etcd-registry.1.gz ${CMAKE_INSTALL_MANDIR}/man1)
 foreach(completion bash-completion/completions/etcd-registry zsh/vendor-completions/_etcd-registry
             fish/vendor_completions.d/etcd-registry.fish)
     string(REGEX MATCH "^[a-z]+" shell ${completion})
     cmake_path(GET completion FILENAME name)
     cmake_path(GET completion PARENT_PATH folder)
-    file(MAKE_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/${shell})
-    made(${shell}/${name} completion ${shell})
-    install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${shell}/${name}
-        DESTINATION ${CMAKE_INSTALL_DATADIR}/${folder})
+    generate(${shell}/${name} etcd-registry completion ${shell} DEPENDS etcd-registry)
+    install_with_command(${built}/${shell}/${name} ${data}/${folder})
 endforeach()
-# 0.1.0-1+deb12, so that the package of a later release of the distribution counts as newer
-set(CPACK_DEBIAN_PACKAGE_RELEASE 1)
-if(EXISTS /etc/os-release)
-    file(STRINGS /etc/os-release facts)
-    foreach(fact ID VERSION_ID VERSION_CODENAME)
-        string(REGEX MATCH "(^|;)${fact}=\"?([^;\"]+)" found "${facts}")
-        set(${fact} "${CMAKE_MATCH_2}")
-    endforeach()
-    if(NOT VERSION_ID) # as in Debian's sid
-        set(VERSION_ID "${VERSION_CODENAME}")
-    endif()
-    string(REPLACE debian deb ID "${ID}")
-    string(APPEND CPACK_DEBIAN_PACKAGE_RELEASE "+${ID}${VERSION_ID}")
-endif()
-configure_file(changelog.Debian changelog.Debian @ONLY)
-install_compressed(${CMAKE_CURRENT_BINARY_DIR}/changelog.Debian ${doc} changelog.Debian)
-install_compressed(${PROJECT_SOURCE_DIR}/CHANGELOG.md ${doc} changelog)
-add_custom_target(documentation ALL DEPENDS ${compressed_files})
-install(FILES copyright DESTINATION ${doc})
+foreach(file scenario.schema.json demo/scenario.json)
+    install_with_command(${PROJECT_SOURCE_DIR}/resources/${file} ${data}/${PROJECT_NAME})
+endforeach()
 
-set(dev libetcd-registry-client-dev)
-install(FILES copyright ${CMAKE_CURRENT_BINARY_DIR}/changelog.gz
-    ${CMAKE_CURRENT_BINARY_DIR}/changelog.Debian.gz
-    DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/${dev} COMPONENT dev)
+if(ETCD_REGISTRY_GUI)
+    install(TARGETS etcd-registry-browser)
+    install(FILES etcd-registry-browser.desktop DESTINATION ${data}/applications)
+    install(FILES etcd-registry-browser.svg DESTINATION ${data}/icons/hicolor/scalable/apps)
+    install(FILES etcd-registry-browser.png DESTINATION ${data}/icons/hicolor/128x128/apps)
+    install(FILES io.github.etcd_registry_browser.metainfo.xml DESTINATION ${data}/metainfo)
+    configure_file(etcd-registry-browser.1 etcd-registry-browser.1 @ONLY)
+    compress(etcd-registry-browser.1 ${built}/etcd-registry-browser.1)
+    install(FILES ${built}/etcd-registry-browser.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
+endif()
+
 add_subdirectory(library)
+include(debian/packages.cmake)
 
-set(CPACK_GENERATOR DEB)
-set(CPACK_PACKAGE_NAME ${PROJECT_NAME})
-set(CPACK_PACKAGE_CONTACT "The etcd-registry-browser authors <etcd-registry-browser@example.org>")
-set(CPACK_STRIP_FILES ON)
-set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS
-    OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
-set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
-set(CPACK_DEBIAN_PACKAGE_SECTION net)
-set(CPACK_DEBIAN_PACKAGE_PRIORITY optional)
-set(CPACK_DEBIAN_PACKAGE_SOURCE ${PROJECT_NAME})
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "Services registered in an etcd cluster") # of both
-set(CPACK_DEB_COMPONENT_INSTALL ON)
-set(CPACK_COMPONENTS_ALL programs dev)
-set(CPACK_DEBIAN_PROGRAMS_PACKAGE_NAME ${PROJECT_NAME})
-set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_DEV_PACKAGE_NAME ${dev})
-set(CPACK_DEBIAN_DEV_PACKAGE_SECTION libdevel)
-set(CPACK_DEBIAN_DEV_PACKAGE_DEPENDS "qt6-base-dev (>= 6.4)")
-if(ETCD_REGISTRY_GRPC)
-    string(APPEND CPACK_DEBIAN_DEV_PACKAGE_DEPENDS ", libnghttp2-dev")
-endif()
-set(CPACK_DEBIAN_DEV_DESCRIPTION
-"The client of etcd-registry-browser as a static library with headers and
-a CMake package. It registers services in etcd, keeps them alive, and
-lists, looks up and watches them.")
-set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS libsecret-1-0) # QtKeychain loads it at run time
-set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS etcd-server) # for the demo session; it starts a service
-set(CPACK_DEBIAN_PROGRAMS_DESCRIPTION
-"A desktop app that shows the services registered in etcd and their
-health, and registers and deregisters test instances. It supports the v2
-and v3 APIs and the registries of Kratos, go-zero, CoreDNS, the npm package
-etcd-registry and other frameworks.
+# install_documentation(PACKAGE install options...)
+function(install_documentation package)
+    file(GLOB pages ${PROJECT_SOURCE_DIR}/README*.md ${PROJECT_SOURCE_DIR}/SECURITY.md)
+    set(doc ${data}/doc/${package})
+    install(FILES copyright ${built}/changelog.gz ${built}/changelog.Debian.gz ${pages}
+        DESTINATION ${doc} ${ARGN})
+    install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION ${doc} ${ARGN})
+endfunction()
+compress(changelog ${PROJECT_SOURCE_DIR}/CHANGELOG.md)
+compress(changelog.Debian ${built}/changelog.Debian)
+install_documentation(${CPACK_DEBIAN_PROGRAMS_PACKAGE_NAME})
+install_documentation(${CPACK_DEBIAN_COMMAND_PACKAGE_NAME} COMPONENT command EXCLUDE_FROM_ALL)
+install_documentation(${CPACK_DEBIAN_DEV_PACKAGE_NAME} COMPONENT dev)
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/examples
+    DESTINATION ${data}/doc/${CPACK_DEBIAN_DEV_PACKAGE_NAME} COMPONENT dev)
 
-The package includes the command-line tool etcd-registry. The demo requires
-etcd-server.")
-include(CPack)
+add_custom_target(documentation ALL DEPENDS ${generated})

@@ -9,7 +9,6 @@
   <developer id="io.github.etcd_registry_browser">
     <name>The etcd-registry-browser authors</name>
   </developer>
-  <url type="homepage">https://etcd-registry-browser.github.io/</url>
   <description>
     <p>
       Shows the services registered in your etcd clusters: which are down, which are degraded,

@@ -5,7 +5,7 @@
 #   --sanitizers  the asan preset and the fuzzers
 #   --lint        tests/format.sh and tests/lint.sh
 #   --valgrind    tests/stress.sh
-#   --packaging   tests/package.sh and tests/debian.sh
+#   --packaging   installer/release.sh, tests/package.sh and tests/debian.sh
 #   --peers       --tests, and Go, dig, Patroni and PostgreSQL for tests/peers.sh (1 GB)
 # It never enables or starts a service: servers are only unpacked, by installer/unpack.sh.
 set -euo pipefail
@@ -31,7 +31,12 @@ for option in "$@"; do
     --sanitizers) packages+=(clang libclang-rt-dev) ;;
     --lint) packages+=(clang clang-format clang-tidy clazy git) ;;
     --valgrind) packages+=(valgrind) ;;
-    --packaging) packages+=(appstream debootstrap desktop-file-utils lintian) ;;
+    --packaging)
+        packages+=(
+            appstream debootstrap desktop-file-utils fonts-wqy-microhei git libqt6sql6-sqlite lintian
+            patchelf qt6-translations-l10n qt6-wayland weston xvfb
+        )
+        ;;
     *)
         echo "usage: installer/setup.sh [--tests] [--sanitizers] [--lint] [--valgrind] [--packaging] [--peers]" >&2
         exit 2
