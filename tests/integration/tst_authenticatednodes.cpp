@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
 #include "cli.h"
+#include "cluster/connection.h"
+#include "cluster/members.h"
+#include "etcd/callsv3.h"
 #include "etcdcluster.h"
 #include "registry.h"
 #include "testmain.h"
@@ -26,6 +29,10 @@ private Q_SLOTS:
     void refusalDoesNotSelectAnotherCluster();
     void monitorAuthenticates_data() { wires(); }
     void monitorAuthenticates();
+    void forgetsRefusalFromBeforeLogin_data() { wires(); }
+    void forgetsRefusalFromBeforeLogin();
+    void renewsTokenForAdoptedMember_data() { wires(); }
+    void renewsTokenForAdoptedMember();
     void surveyAuthenticatesAtOtherMembers();
     void deadFirstHostStillDecides();
     void followsGrpcOnlyMembers();
@@ -118,6 +125,40 @@ void TestAuthenticatedNodes::monitorAuthenticates()
         return node.reachable && !node.unseen && !node.name.isEmpty();
     };
     QTRY_COMPARE_WITH_TIMEOUT(std::ranges::count_if(registry.nodes(), isFullySeen), 3, patience);
+}
+
+/// The monitor's first request leaves before the connection is open, and the login overtakes it.
+void TestAuthenticatedNodes::forgetsRefusalFromBeforeLogin()
+{
+    QFETCH(QString, options);
+    Connection connection(*ConnectionString::parse("root:root@"_L1 + ours(0) + options));
+    const auto close = qScopeGuard([&] { connection.close(); });
+    QVERIFY(await(connection.open()));
+    bool isFirst = true;
+    StatusQueries queries(connection, [&](const QUrl &endpoint, const HttpRequest &request) {
+        return std::exchange(isFirst, false) ? connection.transport().ask(endpoint, request)
+                                             : connection.calls()->ask(endpoint, request);
+    });
+    const Node node{.endpoint = m_ours.endpoints().constFirst()};
+    QVERIFY(await(queries.status(node)));
+    const auto second = await(queries.status(node));
+    QVERIFY(second);
+    QCOMPARE(second->status, 200);
+}
+
+void TestAuthenticatedNodes::renewsTokenForAdoptedMember()
+{
+    QFETCH(QString, options);
+    Connection connection(*ConnectionString::parse("ops:secret@"_L1 + ours(0) + options));
+    const auto close = qScopeGuard([&] { connection.close(); });
+    QVERIFY(await(connection.open()) && await(connection.store().list(u"services/"_s)));
+    connection.transport().pool().setMembers(m_ours.endpoints());
+    connection.transport().setAuthorization(Api::V3, "expired.1");
+
+    const auto reply = await(
+        connection.calls()->ask(m_ours.endpoints().at(1), ApiV3::requestOf(ApiV3::memberList)));
+    QVERIFY(reply);
+    QCOMPARE(reply->status, 200);
 }
 
 void TestAuthenticatedNodes::surveyAuthenticatesAtOtherMembers()

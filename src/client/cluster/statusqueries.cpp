@@ -47,9 +47,8 @@ QFuture<std::optional<StatusQueries::Circumstances>>
 StatusQueries::circumstancesOf(const Node &node)
 {
     const Api api = m_connection.cluster().api;
-    const auto read = [this, api, version = node.version](const Result<HttpReply> &reply) {
-        const Circumstances now{leadershipIn(reply, api), version,
-                                m_connection.transport().hasAuthorization(Api::V3)};
+    const auto read = [api, version = node.version](const Result<HttpReply> &reply) {
+        const Circumstances now{leadershipIn(reply, api), version, reply && !reply->anonymous};
         return now.leadership.isEmpty() ? std::nullopt : std::optional(now);
     };
     return (api == Api::V3 ? m_askV3(node.endpoint,
@@ -85,7 +84,8 @@ StatusQueries::Reply StatusQueries::queryStatus(const Node &node)
             return ready(reply);
         return circumstancesOf(node)
                | then(this, [=, this](const std::optional<Circumstances> &now) {
-                     if (now)
+                     // A request without a token says nothing about one that was obtained since.
+                     if (now && now->hasToken != reply->anonymous)
                          m_refusals.insert(node.endpoint, {*now, *reply});
                      return reply;
                  });

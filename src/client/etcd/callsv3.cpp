@@ -77,10 +77,20 @@ QFuture<Result<HttpReply>> CallsV3::send(const HttpRequest &request)
 
 QFuture<Result<HttpReply>> CallsV3::ask(const QUrl &endpoint, const HttpRequest &request)
 {
-    // A node of another cluster rejects every token, and must not cause a login each time.
-    const bool mayLogIn =
-        !m_transport.hasAuthorization(Api::V3) || m_transport.pool().hasBelonged(endpoint);
-    return mayLogIn ? sendRenewing(endpoint, request) : m_transport.ask(endpoint, request);
+    // A simple token expires on each member separately, so any node may need a new one. But a node
+    // of another cluster rejects every token, and must not cause a login each time.
+    const bool mayLogIn = !m_transport.hasAuthorization(Api::V3)
+                          || m_transport.pool().hasBelonged(endpoint)
+                          || !m_rejectingTokens.contains(endpoint);
+    const auto note = [this, endpoint](const Result<HttpReply> &reply) {
+        if (reply && reply->status < 400)
+            m_rejectingTokens.remove(endpoint);
+        else if (reply && errorFromReply(*reply).code == Error::Code::LoginRefused)
+            m_rejectingTokens.insert(endpoint);
+        return reply;
+    };
+    return (mayLogIn ? sendRenewing(endpoint, request) : m_transport.ask(endpoint, request))
+           | then(this, note);
 }
 
 QFuture<Result<HttpReply>> CallsV3::sendRenewing(const QUrl &endpoint, const HttpRequest &request,

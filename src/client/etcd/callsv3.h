@@ -9,6 +9,7 @@
 
 #include <QFuture>
 #include <QObject>
+#include <QSet>
 
 namespace EtcdRegistry {
 
@@ -56,6 +57,7 @@ private:
     std::shared_ptr<Credentials> m_credentials;
     bool m_isAuthDisabled = false;
     int m_tokenChanges = 0;
+    QSet<QUrl> m_rejectingTokens; ///< nodes at which a new token did not help
     Waiters<Result<void>> m_loginWaiters;
 };
 

@@ -147,7 +147,13 @@ QFuture<Result<HttpReply>> Transport::ask(const QUrl &endpoint, const HttpReques
     const auto limit = [=, this, retries = m_silences] {
         return timeout.value_or(timeouts().attempt(endpoint, started, retries));
     };
+    const bool isAnonymous = !request.withLogin || !hasAuthorization(request.api());
     const auto take = [=, this, done = finishing(future)](Result<HttpReply> result) {
+        if (result) {
+            HttpReply reply = std::move(result).value();
+            reply.anonymous = isAnonymous;
+            result = std::move(reply);
+        }
         measure(endpoint, request, started, result);
         if (!timeout)
             probed(endpoint, started, result);
