@@ -57,6 +57,8 @@ etcd_registry_library(client
         http/timeouts.cpp http/timeouts.h
         http/tlsfiles.cpp http/tlsfiles.h
         http/transport.cpp http/transport.h
+        http/transportattempts.cpp
+        http/transportoutcomes.cpp
         etcd/answer.cpp etcd/answer.h
         etcd/apiv3.h
         etcd/beatpolicy.h

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: MIT
+// The part of Transport that decides, when an attempt ends, to answer, retry or give up.
+#include "base/log.h"
+#include "http/transport.h"
+
+#include <QCoreApplication>
+#include <QRandomGenerator>
+
+#include <algorithm>
+
+using namespace std::chrono_literals;
+
+namespace EtcdRegistry {
+
+/// A random pause between two rounds, so that requests that failed together come again apart.
+static std::chrono::milliseconds restBetweenRounds()
+{
+    return std::chrono::milliseconds(QRandomGenerator::global()->bounded(100, 200));
+}
+
+/// Whether a further round over the nodes may end better: not after an error that means that no
+/// node is there, or that the node would answer the same again.
+static bool mayChange(const Error &error, const EndpointPool &pool)
+{
+    switch (error.code) {
+    case Error::Code::Unreachable:
+    case Error::Code::Tls:
+    case Error::Code::Protocol: // such as an answer that is too long
+    case Error::Code::NotServed:
+        return false;
+    case Error::Code::OtherCluster:
+    case Error::Code::Unidentified:
+        return pool.isReplaced();
+    default:
+        return true;
+    }
+}
+
+/// The pipeline has handed the request back: it is sent again, if there is time.
+void Transport::handedBack(const QUrl &endpoint, const std::shared_ptr<Operation> &operation)
+{
+    operation->running.erase(operation->runOn(endpoint));
+    operation->tried.removeOne(endpoint);
+    operation->uncertain = true;
+    if (!operation->running.empty())
+        return;
+    m_running.remove(operation);
+    if (operation->deadline->hasExpired()) {
+        operation->failures.add(
+            {.code = Error::Code::Timeout,
+             .endpoint = endpoint.toString(),
+             .detail = QCoreApplication::translate("Transport", "no response in time")});
+        dispatch();
+        return giveUp(*operation);
+    }
+    m_waiting.push_front(operation);
+    dispatch();
+}
+
+void Transport::finished(const QUrl &endpoint, const std::shared_ptr<Operation> &operation,
+                         Result<HttpReply> result)
+{
+    const auto found = operation->runOn(endpoint);
+    const Run run = *found;
+    release(run);
+    operation->running.erase(found);
+    measure(endpoint, operation->request, run.started, result);
+    if (!result)
+        return failed(run, operation, result.error());
+    if (needsGrpc(endpoint, *operation, *result)) {
+        operation->running.push_back(run);
+        return handedBack(endpoint, operation);
+    }
+    if (const auto objection = m_judge.objection(operation->request, *result)) {
+        if (objection->isDoubt)
+            operation->doubtful = *result;
+        return failed(run, operation, objection->error);
+    }
+    answered(run, operation, std::move(result).value());
+}
+
+/// Whether to send the request again, once, because the gateway has refused the client's
+/// certificate, and gRPC may have failed only by accident.
+bool Transport::needsGrpc(const QUrl &endpoint, Operation &operation, const HttpReply &reply)
+{
+    return reply.status == 400 && !reply.grpcStatus && !operation.request.grpcMethod.isEmpty()
+           && m_judge.classifier().errorOf(reply).code == Error::Code::Tls
+           && !std::exchange(operation.hasRetriedGrpc, true) && grpc().tryAgain(endpoint);
+}
+
+/// The answer counts: other nodes that were asked as well are let go.
+void Transport::answered(const Run &run, const std::shared_ptr<Operation> &operation,
+                         HttpReply reply)
+{
+    const auto age = run.age();
+    const bool isShort = !operation->request.large;
+    const bool isShortRead = isShort && operation->request.effect == Effect::Read;
+    m_pool.succeeded(run.endpoint, isShortRead ? std::optional(age) : std::nullopt);
+    while (!operation->running.empty()) {
+        const Run other = operation->running.back();
+        operation->running.pop_back();
+        operation->uncertain = true;
+        if (other.started < run.started)
+            m_pool.overtaken(other.endpoint,
+                             isShortRead ? std::optional(other.age()) : std::nullopt);
+        release(other);
+        delete other.attempt;
+    }
+    m_running.remove(operation);
+    if (isShort && operation->request.effect != Effect::Read)
+        m_hedging.overtake(run.started, age);
+    m_pings.ping();
+    m_lastAnswered = run.endpoint;
+    const QHash<QUrl, Error> defectors = std::exchange(m_defectors, {});
+    for (const auto &[defector, error] : defectors.asKeyValueRange()) {
+        if (m_pool.isForeign(defector))
+            Q_EMIT strangerFound(defector, error);
+    }
+    reply.sent = reply.received - age;
+    reply.uncertain |= operation->uncertain;
+    reply.anonymous = !operation->request.withLogin || !hasAuthorization(operation->request.api());
+    reply.requestSize = operation->request.body.size();
+    reply.nameSpace = m_nameSpace;
+    dispatch();
+    operation->done(std::move(reply));
+}
+
+/// Another node is asked, or all of them again after a rest, until the operation's time is over.
+void Transport::failed(const Run &run, const std::shared_ptr<Operation> &operation,
+                       const Error &error)
+{
+    const QUrl &endpoint = run.endpoint;
+    qCInfo(logTransport) << operation->request.method << operation->request.path << "on"
+                         << error.endpoint << "failed:" << error.detail;
+    m_pool.failed(endpoint, error);
+    constexpr int tooManyRequests = 429;
+    // A connection that the deadline has cut short may be just about ready for the next request.
+    const bool wasCutShort = error.code == Error::Code::Timeout
+                             && operation->deadline->remainingTimeAsDuration() < 10ms
+                             && run.age() < timeouts().attempt(endpoint, run.started);
+    if (error.httpStatus != tooManyRequests && !wasCutShort)
+        m_channels.reconnect(endpoint, Channels::Scope::All, run.started);
+    if (error.code == Error::Code::Timeout)
+        operation->timedOut.append(endpoint);
+    m_pings.ping();
+    operation->failures.add(error);
+    operation->uncertain = true;
+    // An endpoint that has worked gets a second chance: a balancer may have dropped one connection.
+    const bool mayRecover = operation->rounds == 0 && error.code == Error::Code::Unreachable
+                            && m_pool.hasBelonged(endpoint);
+    operation->reached |= mayRecover || mayChange(error, m_pool);
+    Q_EMIT failedOver(endpoint, error);
+    if (error.code == Error::Code::OtherCluster && m_pool.hasBelonged(endpoint))
+        m_defectors.insert(endpoint, error);
+    else if (error.code == Error::Code::OtherCluster)
+        Q_EMIT strangerFound(endpoint, error);
+    if (!operation->running.empty()) {
+        startAnother(operation);
+        dispatch();
+        return;
+    }
+
+    m_running.remove(operation);
+    const QList<QUrl> order = m_pool.order();
+    const bool roundOver = std::ranges::all_of(
+        order, [&](const QUrl &candidate) { return operation->tried.contains(candidate); });
+    if (roundOver && m_pool.isReplaced())
+        m_identityCheck.check();
+    const auto pause = roundOver ? restBetweenRounds() : 0ms;
+    const QDeadlineTimer &deadline = roundOver ? operation->lastRound : *operation->deadline;
+    if ((roundOver && !operation->reached) || deadline.remainingTimeAsDuration() <= pause) {
+        dispatch();
+        return giveUp(*operation);
+    }
+    if (roundOver) {
+        ++operation->rounds;
+        operation->tried.clear();
+        operation->reached = false;
+        operation->rest = QDeadlineTimer(pause, Qt::PreciseTimer);
+        QTimer::singleShot(pause, Qt::PreciseTimer, this, &Transport::dispatch);
+    }
+    m_waiting.push_front(operation);
+    dispatch();
+}
+
+/// Counts the run's connection as free again.
+void Transport::release(const Run &run)
+{
+    if (run.attempt)
+        m_channels.release(run.endpoint, run.tier);
+}
+
+/// Ends an operation for which no node gave an answer that counts.
+void Transport::giveUp(const Operation &operation)
+{
+    if (const auto objection = m_channels.objection(operation.request))
+        operation.done(*objection);
+    else if (operation.doubtful)
+        operation.done(*operation.doubtful);
+    else
+        operation.done(
+            operation.failures.summary(EndpointPool::Clock::now() - operation.began,
+                                       timeouts().attempt(m_pool.first(), operation.began)));
+}
+
+} // namespace EtcdRegistry
