@@ -49,12 +49,10 @@ install_programs() {
 # What is loaded at run time, and so is invisible to ldd
 bundle_plugins_and_data() {
     local plugin
-    # Without wayland-egl Qt draws no title bar, although the window uses no OpenGL.
+    # No OpenGL plug-in: it would load the system's Mesa, which crashes beside older libraries.
     for plugin in \
         platforms/libq{offscreen,wayland-generic,xcb}.so \
         platforminputcontexts/lib{compose,ibus}platforminputcontextplugin.so \
-        wayland-decoration-client/libbradient.so \
-        wayland-graphics-integration-client/libqt-plugin-wayland-egl.so \
         wayland-shell-integration/libxdg-shell.so \
         iconengines/libqsvgicon.so imageformats/libqsvg.so \
         sqldrivers/libqsqlite.so tls/libqopensslbackend.so; do

@@ -48,9 +48,9 @@ for suite in bookworm trixie; do
     servers+=($!)
     await test -S "$tree/run/display/wayland-0"
     in_tree "$tree" chown -R tester /run/display
-    # Every desktop has the keyboard layouts.
-    mkdir -p "$tree/usr/share/X11"
-    cp -rL /usr/share/X11/xkb "$tree/usr/share/X11/"
+    # What every desktop has. The archive needs the keyboard layouts, and must tolerate the others.
+    apt_in_tree update
+    apt_in_tree install fontconfig-config libegl-mesa0 xkb-data
     open_window "$suite-wayland" XDG_RUNTIME_DIR=/run/display XDG_SESSION_TYPE=wayland \
         WAYLAND_DISPLAY=wayland-0 LANGUAGE=zh_CN
     echo "The archive works on $suite."

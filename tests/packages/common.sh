@@ -48,3 +48,11 @@ as_user() {
         HOME=/home/tester PATH=/home/tester/bin:/usr/local/bin:/usr/bin:/bin \
         ETCD_REGISTRY="$ETCD_REGISTRY" "$@"
 }
+
+apt_in_tree() {
+    in_tree "$tree" env DEBIAN_FRONTEND=noninteractive apt-get -y --no-install-recommends \
+        -o Dpkg::Options::=--force-unsafe-io "$@" &>"$work/apt.log" || {
+        cat "$work/apt.log"
+        fail "apt-get $*"
+    }
+}

@@ -18,14 +18,6 @@ build_last_release() {
     cp "$work/old/build"/etcd-registry-browser_*.deb "$old/old.deb"
 }
 
-apt_in_tree() {
-    in_tree "$tree" env DEBIAN_FRONTEND=noninteractive apt-get -y --no-install-recommends \
-        -o Dpkg::Options::=--force-unsafe-io "$@" &>"$work/apt.log" || {
-        cat "$work/apt.log"
-        fail "apt-get $*"
-    }
-}
-
 is_installed() {
     [ "$(in_tree "$tree" dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null)" = installed ]
 }
