@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 namespace EtcdRegistry {
 
 /// The last field of this number: protobuf lets a later one replace it.
-static ProtobufReader lastField(const QByteArray &message, int number)
+static ProtobufReader lastField(QByteArrayView message, int number)
 {
     ProtobufReader found({});
     for (ProtobufReader field(message); field.next();) {
@@ -38,9 +38,12 @@ Result<Answer> Answer::of(const Result<HttpReply> &reply)
         return Answer(streamed.isObject() ? streamed.toObject() : *object);
     }
     ProtobufReader fields(reply->body);
+    bool hasHeader = false;
     while (fields.next()) {
+        if (fields.number() == ApiV3::header.number)
+            hasHeader = !fields.bytes().isEmpty();
     }
-    if (fields.isBroken() || lastField(reply->body, ApiV3::header.number).bytes().isEmpty())
+    if (fields.isBroken() || !hasHeader)
         return GatewayJson::protocolError(*reply);
     return Answer(reply->body);
 }
@@ -113,6 +116,22 @@ QList<Answer> Answer::messages(const Field &field) const
         std::get<QJsonObject>(m_fields).value(QLatin1StringView(field.name)).toArray();
     for (const QJsonValue &value : values)
         all.append(Answer(value.toObject()));
+    return all;
+}
+
+QList<qint64> Answer::ids(const Field &repeated, const Field &field) const
+{
+    QList<qint64> all;
+    if (const auto *message = std::get_if<QByteArray>(&m_fields)) {
+        for (ProtobufReader each(*message); each.next();) {
+            if (each.number() == repeated.number)
+                all.append(lastField(each.bytes(), field.number).id());
+        }
+        return all;
+    }
+    const QList<Answer> parts = messages(repeated);
+    for (const Answer &part : parts)
+        all.append(qint64(part.id(field)));
     return all;
 }
 

@@ -35,6 +35,8 @@ public:
     QStringList texts(const Field &field) const; ///< of a repeated field
     Answer message(const Field &field) const;
     QList<Answer> messages(const Field &field) const; ///< of a repeated field
+    /// id() of each of messages(), without copying them.
+    QList<qint64> ids(const Field &repeated, const Field &field) const;
 
 private:
     std::variant<QByteArray, QJsonObject> m_fields;

@@ -191,7 +191,7 @@ QFuture<Result<void>> StoreV3::revoke(const Lease &lease)
              });
 }
 
-static Result<LeaseTime> leaseTimeIn(const Result<HttpReply> &reply)
+Result<LeaseTime> leaseTimeIn(const Result<HttpReply> &reply)
 {
     const Result<Answer> answer = Answer::of(reply);
     if (!answer)
@@ -206,18 +206,15 @@ static Result<LeaseTime> leaseTimeIn(const Result<HttpReply> &reply)
                      reply->received};
 }
 
-static Result<LeaseList> leaseListIn(const Result<HttpReply> &reply)
+Result<LeaseList> leaseListIn(const Result<HttpReply> &reply)
 {
     const Result<Answer> answer = Answer::of(reply);
     if (!answer)
         return answer.error();
-    LeaseList list{.member = answer->message(V3::header).id(V3::Header::memberId),
-                   .term = termIn(*answer)};
-    const QList<Answer> leases = answer->messages(V3::Lease::leases);
-    list.ids.reserve(leases.size());
-    for (const Answer &lease : leases)
-        list.ids.append(qint64(lease.id(V3::Lease::id)));
-    return list;
+    const Answer header = answer->message(V3::header);
+    return LeaseList{.ids = answer->ids(V3::Lease::leases, V3::Lease::id),
+                     .member = header.id(V3::Header::memberId),
+                     .term = header.integer(V3::Header::raftTerm)};
 }
 
 QFuture<Result<LeaseTime>> StoreV3::timeToLive(qint64 lease)

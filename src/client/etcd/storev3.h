@@ -16,6 +16,11 @@ struct LeaseList
     qint64 term = 0;
 };
 
+/// Decodes a LeaseTimeToLive response. NotFound: the lease has expired. Any thread.
+Result<LeaseTime> leaseTimeIn(const Result<HttpReply> &reply);
+/// Decodes a LeaseLeases response. Any thread.
+Result<LeaseList> leaseListIn(const Result<HttpReply> &reply);
+
 /// etcd's v3 store, by gRPC or through its JSON gateway.
 class StoreV3 : public Store
 {

@@ -6,21 +6,14 @@
 #include "etcd/storev3.h"
 #include "keys/keyspacev3.h"
 
-#include <QCoreApplication>
-
 namespace EtcdRegistry {
 
 namespace V3 = ApiV3;
 
 static Result<QList<qint64>> leaseIdsIn(const Result<HttpReply> &reply)
 {
-    const Result<Answer> answer = Answer::of(reply);
-    if (!answer)
-        return answer.error();
-    QList<qint64> ids;
-    for (const Answer &lease : answer->messages(V3::Lease::leases))
-        ids.append(qint64(lease.id(V3::Lease::id)));
-    return ids;
+    const Result<LeaseList> list = leaseListIn(reply);
+    return list ? Result<QList<qint64>>(list->ids) : list.error();
 }
 
 QFuture<Result<QList<qint64>>> KeyspaceV3::leases(const QUrl &leader)
@@ -39,15 +32,9 @@ QFuture<Result<QList<qint64>>> KeyspaceV3::leases(const QUrl &leader)
 
 static Result<LeaseDetails> leaseDetailsIn(const Result<HttpReply> &reply, qint64 id)
 {
-    const Result<Answer> answer = Answer::of(reply);
-    if (!answer)
-        return answer.error();
-    const qint64 left = answer->integer(V3::Lease::ttl);
-    if (left < 0) {
-        return Error{.code = Error::Code::NotFound,
-                     .endpoint = reply->endpoint.toString(),
-                     .detail = QCoreApplication::translate("Error", "the lease has expired")};
-    }
+    const Result<LeaseTime> time = leaseTimeIn(reply);
+    if (!time)
+        return time.error();
     QByteArrayList attached;
     if (reply->grpcStatus) {
         for (ProtobufReader field(reply->body); field.next();) {
@@ -55,7 +42,8 @@ static Result<LeaseDetails> leaseDetailsIn(const Result<HttpReply> &reply, qint6
                 attached.append(field.bytes().toByteArray());
         }
     } else {
-        for (const QString &encoded : answer->texts(V3::Lease::attachedKeys))
+        const QStringList all = Answer::of(reply)->texts(V3::Lease::attachedKeys);
+        for (const QString &encoded : all)
             attached.append(GatewayJson::fromBase64(encoded.toLatin1()));
     }
     std::ranges::sort(attached);
@@ -63,10 +51,7 @@ static Result<LeaseDetails> leaseDetailsIn(const Result<HttpReply> &reply, qint6
     keys.reserve(attached.size());
     for (const QByteArray &key : std::as_const(attached))
         keys.append(GatewayJson::keyFrom(key));
-    const LeaseTime time{.left = ttlOf(left),
-                         .granted = ttlOf(answer->integer(V3::Lease::grantedTtl)),
-                         .observed = reply->received};
-    return LeaseDetails{id, time, keys};
+    return LeaseDetails{id, *time, keys};
 }
 
 QFuture<Result<LeaseDetails>> KeyspaceV3::lease(qint64 id)
