@@ -25,6 +25,7 @@ private Q_SLOTS:
     void reportsCrashesAndExits_data();
     void reportsCrashesAndExits();
     void coversMoreThanTheBudgetAcrossAnElection();
+    void reportsTtlsReadInTheBackground();
     void checksTheReferenceCluster();
 };
 
@@ -97,6 +98,27 @@ void TestLeaseChecks::coversMoreThanTheBudgetAcrossAnElection()
     QVERIFY(seen.endings.isEmpty());
     QCOMPARE(seen.everLate.size(), 1);
     QTRY_COMPARE(seen.unchecked(), 0);
+}
+
+void TestLeaseChecks::reportsTtlsReadInTheBackground()
+{
+    EtcdCluster etcd({.v2 = false});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    LeaseFleet fleet(etcd, 600, {20s});
+    QVERIFY(fleet.start());
+    SeenCluster seen(etcd.connectionString());
+    seen.cluster.setBackground(true);
+    QTRY_COMPARE(seen.instances.size(), 600);
+    QTRY_COMPARE(seen.unchecked(), 0);
+    const auto withTtl = [&] {
+        return std::ranges::count_if(std::as_const(seen.instances), [](const LiveInstance &live) {
+            return live.instance->ttl.has_value();
+        });
+    };
+    const int lists = callsOf(etcd, "LeaseLeases");
+    QTRY_VERIFY(callsOf(etcd, "LeaseLeases") >= lists + 2); // a whole round, which reads new leases
+    seen.cluster.setBackground(false);
+    QTRY_COMPARE(withTtl(), 600);
 }
 
 void TestLeaseChecks::checksTheReferenceCluster()

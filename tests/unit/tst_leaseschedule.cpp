@@ -146,6 +146,7 @@ private Q_SLOTS:
     void lapsesInTheBackgroundWithoutLists();
     void countsWhatTheBudgetCannotCover();
     void rejectsAnUnorderedList();
+    void forgetsOnlyRemovedLeases();
     void concludesExpiryFromTheList();
     void sharesTheBudgetWithVisibleAndNewLeases();
     void neverExceedsTheBudget();
@@ -233,6 +234,19 @@ void TestLeaseSchedule::countsWhatTheBudgetCannotCover()
         leases.crashes.insert(id, leases.now);
     leases.run(50s);
     QCOMPARE((leases.late + leases.unchecked).size(), 1000);
+}
+
+void TestLeaseSchedule::forgetsOnlyRemovedLeases()
+{
+    Simulation leases(5, 100, false);
+    for (const qint64 id : {1, 3, 3, 2, 9}) // from the middle, the end, again, and an unknown one
+        leases.schedule.remove(id);
+    QCOMPARE(leases.schedule.size(), 2);
+    QCOMPARE(leases.schedule.plan(t0, 100).queries, (QList<qint64>{0, 4}));
+    leases.query(4);
+    QCOMPARE(leases.schedule.outcome(4, t0), Change::Kind::Left);
+    QCOMPARE(leases.schedule.outcome(0, t0), Change::Kind::Gone);
+    QCOMPARE(leases.schedule.outcome(1, t0), Change::Kind::Gone);
 }
 
 void TestLeaseSchedule::rejectsAnUnorderedList()

@@ -47,7 +47,20 @@ void LeaseChecker::setOnScreen(const QList<InstanceId> &instances)
 void LeaseChecker::setBackground(bool isBackground)
 {
     m_schedule.setBackground(isBackground);
-    planSoon();
+    if (isBackground)
+        return planSoon();
+    // Not at once: the burst of queries would compete with painting the tab.
+    if (!m_planTimer.isActive() || m_planTimer.remainingTimeAsDuration() > planInterval)
+        m_planTimer.start(planInterval);
+    QList<Change> changes;
+    const QSet<InstanceId> unreported = std::exchange(m_unreported, {});
+    for (const InstanceId &id : unreported) {
+        LiveSync *sync = m_syncs.value(id.registry);
+        if (const LiveInstance *live = sync ? sync->table().find(id.key) : nullptr)
+            changes.append({Change::Kind::DeadlineRead, *live, live->instance, BootClock::now()});
+    }
+    if (!changes.isEmpty())
+        Q_EMIT changed(changes);
 }
 
 void LeaseChecker::add(RegistryId registry, LiveSync &sync)
@@ -90,6 +103,7 @@ void LeaseChecker::attach(const Instance &instance, bool hasJoined)
 
 void LeaseChecker::detach(const Instance &instance)
 {
+    m_unreported.remove(instance.id());
     const auto keys = m_keys.find(instance.lease);
     if (keys == m_keys.end())
         return;
@@ -240,15 +254,19 @@ QList<Change> LeaseChecker::apply(qint64 lease, const LeaseSchedule::Reading &re
         const LiveInstance *live = table.find(key);
         if (!live)
             continue;
-        const bool isWanted = live->isUnchecked || !live->instance->expires || wasReadLate(*live)
-                              || m_onScreen.contains({registry, key});
-        if (isWanted || reading.time.left <= lateThreshold(*live) + 500ms) {
+        const bool isFirst = !live->instance->expires;
+        const bool isWanted = live->isUnchecked || wasReadLate(*live)
+                              || m_onScreen.contains({registry, key})
+                              || (isFirst && !m_schedule.isBackground());
+        if (isWanted || isFirst || reading.time.left <= lateThreshold(*live) + 500ms) {
             const QList<Change> read =
                 table.look({key}, lease, reading.time, reading.time.observed);
             live = table.find(key);
             isLate |= wasReadLate(*live);
             if (isWanted || wasReadLate(*live))
                 changes += read;
+            else if (isFirst) // a change would have all rows copied, for a TTL that nobody sees
+                m_unreported.insert({registry, key});
         }
         threshold = std::max(threshold, lateThreshold(*live));
     }

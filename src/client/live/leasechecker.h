@@ -36,7 +36,8 @@ public:
     QList<Change> track(QList<Change> changes);
 
 Q_SIGNALS:
-    /// First readings, readings of visible or late instances, and flips of isUnchecked.
+    /// First readings, readings of visible or late instances, and flips of isUnchecked. In the
+    /// background, first readings that change no state wait until it ends.
     void changed(const QList<EtcdRegistry::Change> &changes);
 
 private:
@@ -70,6 +71,7 @@ private:
     BootClock::time_point m_planned;
     QTimer m_planTimer;
     QTimer m_sendTimer;
+    QSet<InstanceId> m_unreported; ///< first read in the background
 };
 
 } // namespace EtcdRegistry

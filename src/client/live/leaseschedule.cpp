@@ -6,7 +6,6 @@
 #include <bit>
 #include <map>
 #include <tuple>
-#include <vector>
 
 using namespace std::chrono_literals;
 
@@ -23,24 +22,32 @@ constexpr auto timeForARound = 1s;
 
 void LeaseSchedule::add(qint64 id, size_t service, bool hasJoined)
 {
-    const auto [lease, isNew] = m_leases.try_emplace(id, State{.service = service});
-    if (isNew)
-        ++m_services[service].leases;
-    // A further instance on a known lease needs a reading too.
-    lease->second.hasJoined |= hasJoined || !lease->second.isUnchecked;
+    if (State *known = find(id)) { // a further instance on a known lease needs a reading too
+        known->hasJoined |= hasJoined || !known->isUnchecked;
+        return;
+    }
+    m_indexes.insert(id, m_leases.size());
+    m_leases.push_back({.id = id, .service = service, .hasJoined = hasJoined});
+    ++m_services[service].leases;
 }
 
 void LeaseSchedule::remove(qint64 id)
 {
-    if (const State *lease = find(id); lease && --m_services[lease->service].leases == 0)
+    State *lease = find(id);
+    if (!lease)
+        return;
+    if (--m_services[lease->service].leases == 0)
         m_services.erase(lease->service);
-    m_leases.erase(id);
+    *lease = m_leases.back();
+    m_indexes.insert(lease->id, m_indexes.value(id));
+    m_indexes.remove(id);
+    m_leases.pop_back();
 }
 
 LeaseSchedule::State *LeaseSchedule::find(qint64 id)
 {
-    const auto lease = m_leases.find(id);
-    return lease == m_leases.end() ? nullptr : &lease->second;
+    const auto index = m_indexes.constFind(id);
+    return index == m_indexes.cend() ? nullptr : &m_leases[*index];
 }
 
 std::optional<LeaseSchedule::Duration> LeaseSchedule::thresholdOf(const State &lease) const
@@ -61,7 +68,8 @@ void LeaseSchedule::read(qint64 id, const Reading &reading, Duration threshold, 
     State *lease = find(id);
     if (!lease)
         return;
-    *lease = {.service = lease->service,
+    *lease = {.id = id,
+              .service = lease->service,
               .ttl = reading.time.granted,
               .threshold = threshold,
               .minExpiry = reading.minExpiry(),
@@ -109,7 +117,8 @@ LeaseSchedule::Plan LeaseSchedule::plan(TimePoint now, int budget)
     const TimePoint nextList =
         std::max(m_listed + m_period, m_isBackground ? m_nextBackgroundList : TimePoint());
     TimePoint nextDue = nextList > now ? nextList : now + m_period;
-    for (auto &[id, lease] : m_leases) {
+    for (State &lease : m_leases) {
+        const qint64 id = lease.id;
         const std::optional<Duration> threshold = thresholdOf(lease);
         if (isUnchecked(lease, threshold, now) != lease.isUnchecked) {
             lease.isUnchecked = !lease.isUnchecked;
@@ -187,7 +196,10 @@ QList<qint64> LeaseSchedule::beginRound(const Round &round, int budget)
         if (rank < ids.size() && probes.size() < limit && !probes.contains(ids[rank]))
             probes.append(ids[rank]);
     };
-    for (const qsizetype rank : {4, 16, 64, 0, 256, 1024}) {
+    // Wider gaps cost more single queries once leases are late, but less while none is.
+    const auto ranks = m_isBackground ? std::vector<qsizetype>{4, 32, 0, 256}
+                                      : std::vector<qsizetype>{4, 16, 64, 0, 256, 1024};
+    for (const qsizetype rank : ranks) {
         for (const auto &[group, ids] : groups)
             probe(ids, rank);
     }
@@ -260,10 +272,10 @@ bool LeaseSchedule::finishRound(const Round &round)
 
 Change::Kind LeaseSchedule::outcome(qint64 id, TimePoint deleted) const
 {
-    const auto found = m_leases.find(id);
-    if (found == m_leases.end())
+    const auto index = m_indexes.constFind(id);
+    if (index == m_indexes.cend())
         return Change::Kind::Gone;
-    const State &lease = found->second;
+    const State &lease = m_leases[*index];
     if (deleted < lease.minExpiry)
         return Change::Kind::Left;
     constexpr auto revocationDelay = 5s; // etcd revokes 1,000 leases a second

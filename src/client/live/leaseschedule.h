@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <unordered_map>
+#include <vector>
 
 namespace EtcdRegistry {
 
@@ -53,6 +54,7 @@ public:
     /// In the background lists are rarer, and a lease that one shows to be on time and to outlive
     /// the next counts as checked until then.
     void setBackground(bool isBackground) { m_isBackground = isBackground; }
+    bool isBackground() const { return m_isBackground; }
     qsizetype size() const { return std::ssize(m_leases); }
 
     /// Takes time linear in size(). budget: queries per second.
@@ -73,6 +75,7 @@ public:
 private:
     struct State
     {
+        qint64 id = 0;
         size_t service = 0;
         Duration ttl{0}; ///< 0: never read
         Duration threshold{0};
@@ -104,7 +107,9 @@ private:
     static std::pair<Priority, TimePoint> nextQuery(const State &lease,
                                                     std::optional<Duration> threshold);
 
-    std::unordered_map<qint64, State> m_leases;
+    /// Contiguous, because a plan or a round spends most of its time on cache misses otherwise.
+    std::vector<State> m_leases;
+    QHash<qint64, size_t> m_indexes; ///< into m_leases
     std::unordered_map<size_t, ServiceState> m_services;
     QSet<qint64> m_onScreen;
     TimePoint m_listed{};
