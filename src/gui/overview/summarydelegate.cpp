@@ -100,9 +100,8 @@ void SummaryDelegate::paintCell(QPainter &painter, const QRect &rect,
     case Summary::Lost:
         if (!isSelected(option))
             painter.setPen(ink);
-        return painter.drawText(
-            rect, Qt::AlignVCenter,
-            option.fontMetrics.elidedText(index.data().toString(), Qt::ElideRight, rect.width()));
+        return painter.drawText(rect, Qt::AlignVCenter,
+                                Theme::elided(painter, index.data().toString(), rect.width()));
     case Summary::Versions:
         if (const auto shares = m_model.versions(index.row()); shares.size() < 2)
             paintText(painter, rect, option, index, Theme::Role::Dim);

@@ -4,6 +4,7 @@
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
 
+#include <QCache>
 #include <QFontMetricsF>
 #include <QPainter>
 
@@ -73,6 +74,25 @@ void paintState(QPainter &painter, const QRectF &rect, InstanceState state, cons
         break;
     }
     painter.restore();
+}
+
+double textWidth(const QFont &font, const QString &text)
+{
+    constexpr qsizetype maxCharacters = 100'000;
+    static QCache<std::pair<size_t, QString>, double> widths(maxCharacters);
+    const std::pair key(qHash(font), text);
+    if (const double *known = widths.object(key))
+        return *known;
+    const double width = QFontMetricsF(font).horizontalAdvance(text);
+    widths.insert(key, new double(width), text.size() + 1);
+    return width;
+}
+
+QString elided(const QPainter &painter, const QString &text, int width)
+{
+    return textWidth(painter.font(), text) <= width
+               ? text
+               : painter.fontMetrics().elidedText(text, Qt::ElideRight, width);
 }
 
 void drawFigures(QPainter &painter, const QRectF &rect, Qt::Alignment alignment,

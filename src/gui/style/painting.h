@@ -5,6 +5,7 @@
 
 #include <Qt>
 
+class QFont;
 class QPainter;
 class QPalette;
 class QRectF;
@@ -17,6 +18,12 @@ namespace EtcdRegistry::Theme {
 /// Measures::signWidth(), or `scale` times that.
 void paintState(QPainter &painter, const QRectF &rect, InstanceState state, const QPalette &palette,
                 double scale = 1);
+
+/// The width of one line. Recent results are cached, because shaping text is most of the cost of a
+/// layout or a repaint. Main thread only.
+double textWidth(const QFont &font, const QString &text);
+/// The text, cut with an ellipsis if it is wider than `width` in the painter's font.
+QString elided(const QPainter &painter, const QString &text, int width);
 
 /// Draws one line of text in which all digits are equally wide, so that a running time does not
 /// jitter: Qt 6.4 can't ask a font for its tabular figures. Uses the painter's font and pen, and

@@ -72,7 +72,7 @@ int Chip::widthFor(bool compact) const
 {
     // Where there is room, a few more instances in a state do not make the chips move.
     const int largest = compact ? m_largest : std::max(m_largest, 99);
-    return fontMetrics().horizontalAdvance(textFor(largest, compact)) + 2 * Measures::chipPadding()
+    return qRound(Theme::textWidth(font(), textFor(largest, compact))) + 2 * Measures::chipPadding()
            + (m_state ? Measures::signWidth() + Measures::narrowGap() : 0);
 }
 

@@ -81,14 +81,13 @@ void RowDelegate::paintText(QPainter &painter, const QRect &rect,
     const QString text = index.data().toString();
     const auto alignment = index.data(Qt::TextAlignmentRole);
     painter.drawText(rect, alignment.isValid() ? alignment.toInt() : Qt::AlignVCenter,
-                     painter.fontMetrics().elidedText(text, Qt::ElideRight, rect.width()));
+                     Theme::elided(painter, text, rect.width()));
 }
 
 void RowDelegate::paintFigures(QPainter &painter, const QRect &rect, const QModelIndex &index)
 {
-    Theme::drawFigures(
-        painter, rect, Qt::Alignment(index.data(Qt::TextAlignmentRole).toInt()),
-        painter.fontMetrics().elidedText(index.data().toString(), Qt::ElideRight, rect.width()));
+    Theme::drawFigures(painter, rect, Qt::Alignment(index.data(Qt::TextAlignmentRole).toInt()),
+                       Theme::elided(painter, index.data().toString(), rect.width()));
 }
 
 void RowDelegate::paintFresh(QPainter &painter, const QStyleOptionViewItem &option, double fresh)

@@ -24,7 +24,15 @@ PageTabs::PageTabs(Settings &settings, QWidget *parent)
         m_tabs.move(from, to);
         remember();
     });
+    m_switchPause.setSingleShot(true);
+    m_switchPause.setInterval(std::chrono::seconds(1));
+    connect(&m_switchPause, &QTimer::timeout, this, &PageTabs::rememberCurrent);
     addTab();
+}
+
+PageTabs::~PageTabs()
+{
+    rememberCurrent();
 }
 
 ClusterTab *PageTabs::currentTab() const
@@ -175,10 +183,16 @@ void PageTabs::remember()
             !text.isEmpty() && !bookmarks.contains(text))
             bookmarks.append(text);
     }
-    if (!currentTab()->bookmark().isEmpty())
+    if (bookmarks == m_bookmarks)
+        return;
+    m_settings.replaceTabs(std::exchange(m_bookmarks, bookmarks), bookmarks);
+    rememberCurrent();
+}
+
+void PageTabs::rememberCurrent()
+{
+    if (m_isRemembered && !currentTab()->bookmark().isEmpty())
         m_settings.currentTab.set(currentTab()->bookmark().toString());
-    if (bookmarks != m_bookmarks)
-        m_settings.replaceTabs(std::exchange(m_bookmarks, bookmarks), bookmarks);
 }
 
 void PageTabs::select(const SessionPage *page)
@@ -195,10 +209,14 @@ void PageTabs::step(int tabs)
 void PageTabs::showCurrent()
 {
     ClusterTab *current = m_tabs.at(m_bar->currentIndex());
+    // Otherwise each switch would visit the widgets of all tabs, to pause and resume their updates.
+    for (ClusterTab *tab : std::as_const(m_tabs))
+        tab->setUpdatesEnabled(tab == current);
     setCurrentWidget(current);
     for (ClusterTab *tab : std::as_const(m_tabs))
         tab->setCurrent(tab == current);
     remember();
+    m_switchPause.start();
     Q_EMIT currentPageChanged();
     if (!m_bar->hasFocus())
         current->focusContent();
@@ -272,6 +290,7 @@ void PageTabs::deregisterAndQuit(const Answers &answers, const std::function<voi
 
 void PageTabs::endAll()
 {
+    rememberCurrent();
     const QScopedValueRollback quiet(m_isRemembered, false);
     while (m_tabs.size() > 1) // the current one last, so that no other prompts for its password
         removeTab(m_tabs.at(m_tabs.constFirst() == currentTab() ? 1 : 0));

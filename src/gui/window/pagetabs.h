@@ -4,6 +4,7 @@
 #include "gui/window/clustertab.h"
 
 #include <QPointer>
+#include <QTimer>
 
 #include <functional>
 
@@ -17,6 +18,7 @@ class PageTabs : public QStackedWidget
     Q_OBJECT
 public:
     PageTabs(Settings &settings, QWidget *parent);
+    ~PageTabs() override;
 
     ClusterTabBar *bar() const { return m_bar; } ///< for the window to place
     ClusterTab *currentTab() const;
@@ -62,12 +64,14 @@ private:
     void removeTab(ClusterTab *tab);
     void showCurrent();
     void remember();
+    void rememberCurrent();
 
     Settings &m_settings;
     ClusterTabBar *m_bar;
     QList<ClusterTab *> m_tabs; ///< in the order of the bar
     QStringList m_bookmarks;    ///< as last stored
     bool m_isRemembered = true;
+    QTimer m_switchPause; ///< saving the settings waits for the disk, which a switch must not
 };
 
 } // namespace EtcdRegistry
