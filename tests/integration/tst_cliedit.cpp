@@ -2,18 +2,23 @@
 // The lambdas end with a local sender or context, before the variables that they capture.
 // clazy:excludeall=lambda-in-connect
 #include "cli.h"
+#include "files.h"
 #include "model/base/savefile.h"
 #include "model/connections/profiles.h"
 #include "peer.h"
 #include "process/freeport.h"
 #include "proxyserver.h"
 #include "referencecluster.h"
+#include "seededrandom.h"
 #include "testmain.h"
 #include "waiting.h"
 
+#include <QDirIterator>
+#include <QElapsedTimer>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QTcpSocket>
+#include <QThread>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -26,11 +31,17 @@ class TestCliEdit : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase() { QVERIFY2(m_etcd.start(), qPrintable(m_etcd.error())); }
+    void cleanup() { m_ownData.reset(); }
     void onTheReferenceCluster();
     void drainsAndRestores_data();
     void drainsAndRestores();
     void survivesBeingKilled();
+    void survivesRandomKills_data();
+    void survivesRandomKills();
     void refusesToDrainWithoutStoring();
+    void reportsADamagedFile();
+    void explainsANegativeWeight();
+    void printsHostileTextPlainly();
     void forgetsADeniedDrain();
     void reportsAnEndedDrain();
     void doesNotRestoreAfterTheLeaseEnds();
@@ -39,15 +50,30 @@ private Q_SLOTS:
     void changesNothingIfReadOnly();
     void leavesInPlace();
     void probes();
+    void probesDrainedInstances();
 
 private:
     QStringList arguments(const QString &line, const QString &options = u"?api=v3"_s) const
     {
         return QStringList{u"-e"_s, m_etcd.connectionString(options)} + line.split(u' ');
     }
+    QProcessEnvironment environment() const
+    {
+        QProcessEnvironment variables = QProcessEnvironment::systemEnvironment();
+        if (m_ownData)
+            variables.insert(u"XDG_DATA_HOME"_s, m_ownData->path());
+        return variables;
+    }
+    QString editsFile() const
+    {
+        return QDirIterator(m_ownData->path(), {u"*.json"_s}, QDir::Files,
+                            QDirIterator::Subdirectories)
+            .next();
+    }
     int statusOf(const QString &line)
     {
         Cli cli(arguments(line));
+        cli.setProcessEnvironment(environment());
         cli.runAside();
         m_output = cli.output;
         m_error = cli.error;
@@ -81,6 +107,7 @@ private:
     }
 
     EtcdCluster m_etcd;
+    std::optional<QTemporaryDir> m_ownData; ///< for a test that needs its own edits file
     QByteArray m_output;
     QByteArray m_error;
 };
@@ -208,6 +235,138 @@ void TestCliEdit::survivesBeingKilled()
         QCOMPARE(everything(), before);
     }
     QVERIFY(untouched > 0 && drained > 1);
+}
+
+void TestCliEdit::survivesRandomKills_data()
+{
+    QTest::addColumn<QString>("key");
+    QTest::addColumn<QByteArray>("fields");
+    QTest::newRow("kratos") << u"/microservices/random/a"_s
+                            << R"("id":"a","endpoints":["grpc://127.0.0.1:9"])"_ba;
+    QTest::newRow("go-micro") << u"/micro/registry/random/a"_s
+                              << R"("nodes":[{"id":"a","address":"127.0.0.1:9"}])"_ba;
+}
+
+/// Half of the kills are spread over the whole command. The others are aimed at the edits file,
+/// and are repeated until several have hit a write, which shows in the lock that is left behind.
+void TestCliEdit::survivesRandomKills()
+{
+    QFETCH(QString, key);
+    QFETCH(QByteArray, fields);
+    constexpr int minKills = 12, minKillsInWrite = 4, maxMicrosecondsInWrite = 3000;
+    m_ownData.emplace();
+    QRandomGenerator random = seededRandom();
+    const QByteArray padding(10'000, 'x'); // makes the write last
+    QVERIFY(m_etcd.put(Api::V3, key,
+                       R"({"name":"random","version":")" + padding + "\"," + fields + '}', 900));
+    const QJsonArray before = everything();
+    const QString target =
+        " random --yes --layout "_L1 + QLatin1StringView(QTest::currentDataTag());
+    QElapsedTimer clock;
+    clock.start();
+    QVERIFY2(statusOf(u"drain"_s + target) == 0, m_error);
+    const int microseconds = int(clock.nsecsElapsed() / 1000);
+    QVERIFY2(statusOf(u"undrain"_s + target) == 0, m_error);
+    const QString lock = editsFile() + ".lock"_L1;
+
+    for (int kills = 0, killsInWrite = 0; kills < minKills || killsInWrite < minKillsInWrite;
+         ++kills) {
+        QVERIFY2(kills < 40 * minKills, "no kill hits a write");
+        QFile::remove(lock); // stale, if an undrain had nothing to write
+        Cli drain(arguments(u"drain"_s + target));
+        drain.setProcessEnvironment(environment());
+        drain.start();
+        QVERIFY(drain.waitForStarted());
+        const bool aimsAtFile = kills % 2 == 0;
+        // The file is written twice: before the write to etcd, and after it.
+        for (int flips = aimsAtFile ? 1 + 2 * random.bounded(2) : 0; flips > 0; --flips) {
+            while (QFile::exists(lock) == (flips == 2) && drain.state() != QProcess::NotRunning) {
+                drain.waitForFinished(0);
+                QThread::usleep(100);
+            }
+        }
+        QThread::usleep(ulong(random.bounded(aimsAtFile ? maxMicrosecondsInWrite : microseconds)));
+        drain.kill();
+        drain.end();
+        killsInWrite += int(QFile::exists(lock));
+
+        QVERIFY2(statusOf(u"undrain"_s + target) == 0, m_error);
+        QJsonArray after = everything();
+        if (after != before) { // etcd may apply the killed command's request only now
+            QVERIFY2(statusOf(u"undrain"_s + target) == 0, m_error);
+            after = everything();
+        }
+        QCOMPARE(after, before);
+    }
+}
+
+void TestCliEdit::reportsADamagedFile()
+{
+    m_ownData.emplace();
+    QVERIFY(putKratos(u"damaged"_s) && putKratos(u"intact"_s));
+    for (const char *id : {"1", "2"}) {
+        const QByteArray node = R"({"id":"a","address":"127.0.0.1:)"_ba + id + "\"}";
+        QVERIFY(m_etcd.put(Api::V3, "/micro/registry/halved/"_L1 + QLatin1StringView(id),
+                           R"({"name":"halved","nodes":[)" + node + "]}", 900));
+    }
+    QCOMPARE(statusOf(u"drain damaged --yes"_s), 0);
+    QCOMPARE(statusOf(u"drain halved --url 127.0.0.1:1 --yes"_s), 0);
+    const QString path = editsFile();
+    const QByteArray content = bytesInFile(path);
+    QCOMPARE(saveFile(path, '\xff' + content), QString());
+    const QJsonArray drained = everything();
+    for (const char *line : {"drain intact", "undrain damaged", "undrain halved",
+                             "undrain halved --url 127.0.0.1:1"}) {
+        for (const char *option : {" --dry-run", " --yes"}) {
+            QVERIFY2(statusOf(QString::fromLatin1(line) + QLatin1StringView(option)) == 3, line);
+            QVERIFY2(m_error.count(path.toUtf8()) == 1, m_error);
+        }
+    }
+    QCOMPARE(everything(), drained);
+    for (const char *option : {" --dry-run", " --yes"}) {
+        QCOMPARE(statusOf("weight intact 3"_L1 + QLatin1StringView(option)), 0);
+        QVERIFY2(m_error.count("can't be undone") == 1, m_error);
+    }
+    QCOMPARE(statusOf(u"probe damaged"_s), 1);
+    QVERIFY2(m_error.contains(path.toUtf8()) && m_output.contains("Not checked"), m_error);
+    QCOMPARE(saveFile(path, content), QString());
+    QCOMPARE(statusOf(u"undrain damaged --yes"_s), 0);
+}
+
+void TestCliEdit::explainsANegativeWeight()
+{
+    for (const char *weight : {"-1", "-20", "-1.5", "-.5", "-- -1", "x"}) {
+        QCOMPARE(statusOf("weight web --yes "_L1 + QLatin1StringView(weight)), 2);
+        QVERIFY2(m_error.contains("The weight must be an integer from 0"), m_error);
+    }
+    QCOMPARE(statusOf(u"weight web 1 --yes -x"_s), 2);
+    QVERIFY2(m_error.contains("Unknown option"), m_error);
+}
+
+void TestCliEdit::printsHostileTextPlainly()
+{
+    m_ownData.emplace();
+    const QString name = u"=<b>\x1b[31m\u202ehostile"_s;
+    const QString quoted = uR"(=<b>\u001b[31m\u202ehostile)"_s;
+    QVERIFY(m_etcd.put(
+        Api::V3, u"/microservices/%1/a"_s.arg(name),
+        uR"({"id":"a","name":"%1","version":"%1","endpoints":["unix://%1"]})"_s.arg(quoted)
+            .toUtf8(),
+        900));
+    int count = 0;
+    for (const char *output : {"table", "json", "names"}) {
+        const QString number = QString::number(++count);
+        for (const QString &line :
+             {u"edit %1 --yes --field version=%1"_s + number, u"weight %1 --yes "_s + number,
+              u"drain %1 --yes"_s, u"probe %1"_s, u"undrain %1 --yes"_s}) {
+            const int status = statusOf(QString(line).replace("%1"_L1, name) + " --output "_L1
+                                        + QLatin1StringView(output));
+            QVERIFY2(status == (line.startsWith("probe"_L1) ? 1 : 0), m_error);
+            const QString shown = QString::fromUtf8(m_output + m_error);
+            QVERIFY(shown.contains("hostile"_L1));
+            QVERIFY2(!shown.contains(u'\x1b') && !shown.contains(u'\u202e'), qPrintable(line));
+        }
+    }
 }
 
 void TestCliEdit::refusesToDrainWithoutStoring()
@@ -421,6 +580,23 @@ void TestCliEdit::probes()
     QCOMPARE(statusOf(u"probe many --path /slow"_s), 1);
     QCOMPARE(connections, 25);
     QVERIFY2(mostWaiting > 1 && mostWaiting <= 20, QByteArray::number(mostWaiting));
+}
+
+void TestCliEdit::probesDrainedInstances()
+{
+    QTcpServer listener;
+    QVERIFY(listener.listen(QHostAddress::LocalHost));
+    const QString address = u"127.0.0.1:%1"_s.arg(listener.serverPort());
+    QVERIFY(putKratos(u"emptied"_s, "grpc://"_L1 + address));
+    QVERIFY(m_etcd.put(
+        Api::V3, u"/micro/registry/deleted/a"_s,
+        uR"({"name":"deleted","nodes":[{"id":"a","address":"%1"}]})"_s.arg(address).toUtf8(), 900));
+    for (const QString &name : {u"emptied"_s, u"deleted"_s}) {
+        QCOMPARE(statusOf(u"drain %1 --yes"_s.arg(name)), 0);
+        QVERIFY2(statusOf(u"probe %1 --json"_s.arg(name)) == 0, m_output + m_error);
+        QCOMPARE(printed("reachable"_L1), true);
+        QCOMPARE(statusOf(u"probe %1 --url %2"_s.arg(name, printed("url"_L1).toString())), 0);
+    }
 }
 
 QTEST_GUILESS_MAIN(TestCliEdit)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "base/jsonedit.h"
+#include "files.h"
 #include "layout/editrules.h"
 #include "layout/layouts.h"
 #include "model/base/linediff.h"
@@ -10,6 +11,7 @@
 #include "testmain.h"
 
 #include <QDir>
+#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -41,6 +43,8 @@ private Q_SLOTS:
     void storesEdits();
     void neverOverwritesADamagedLog_data();
     void neverOverwritesADamagedLog();
+    void guessesNoStoredField_data();
+    void guessesNoStoredField();
 };
 
 constexpr auto kratosKey = "/microservices/web/a"_L1;
@@ -295,6 +299,7 @@ void TestEditPlan::neverOverwritesADamagedLog_data()
     QTest::addColumn<QByteArray>("content");
     QTest::newRow("cut") << R"({"version":1,"ed)"_ba;
     QTest::newRow("empty") << QByteArray();
+    QTest::newRow("not UTF-8") << "\xff{}"_ba;
     QTest::newRow("newer") << R"({"version":2,"addresses":["a:1"],"edits":[]})"_ba;
     QTest::newRow("entry") << R"({"version":1,"addresses":["a:1"],"edits":[{}]})"_ba;
 }
@@ -306,10 +311,48 @@ void TestEditPlan::neverOverwritesADamagedLog()
     QFile file(folder.filePath(u"1-0.json"_s));
     QCOMPARE(saveFile(file.fileName(), content), QString());
     EditLog log(folder.path(), 1, {u"a:1"_s});
-    QVERIFY(log.read().error().message().contains(file.fileName()));
+    QCOMPARE(log.read().error().message().count(file.fileName()), 1);
     QVERIFY(!log.change([](Edits &) {}));
     QVERIFY(file.open(QFile::ReadOnly));
     QCOMPARE(file.readAll(), content);
+}
+
+void TestEditPlan::guessesNoStoredField_data()
+{
+    QTest::addColumn<QString>("field");
+    QTest::addColumn<QString>("replacement");
+    const auto row = [](const char *field, const char *replacement) {
+        QTest::addRow("%s as %s", field, replacement)
+            << QString::fromLatin1(field) << QString::fromLatin1(replacement);
+    };
+    row("lease", R"("lease": 7)");
+    row("lease", R"("lease": "7.0")");
+    row("drain", R"("drain": "true")");
+    row("hasTtl", R"("hasTtl": 1)");
+    row("before", R"("Before": null)");
+    row("after", R"("after": "?")");
+    row("value", R"("value": "eyJpZ")");
+    row("key", R"("key": "")");
+    row("time", R"("time": "yesterday")");
+    row("createRevision", R"("createRevision": "2")");
+}
+
+void TestEditPlan::guessesNoStoredField()
+{
+    QFETCH(QString, field);
+    QFETCH(QString, replacement);
+    const QTemporaryDir folder;
+    const Edit drain = newEdit(
+        Action::Drain, *surveyOf(u"kratos"_s, {{kratosKey, kratosValue}}).instances.begin());
+    QVERIFY(EditLog(folder.path(), 1, {u"a:1"_s}).change([&](Edits &edits) { edits = {drain}; }));
+    const QString path = QDir(folder.path()).entryInfoList(QDir::Files).constFirst().filePath();
+    QString text = QString::fromUtf8(bytesInFile(path));
+    text.replace(QRegularExpression(uR"("%1": [^,\n]*)"_s.arg(field)), replacement);
+    QCOMPARE(saveFile(path, text.toUtf8()), QString());
+    const Result<Edits> read = EditLog(folder.path(), 1, {u"a:1"_s}).read();
+    QVERIFY(!read);
+    QVERIFY2(read.error().detail.contains(uR"("%1" of entry 1)"_s.arg(field)),
+             qPrintable(read.error().detail));
 }
 
 QTEST_GUILESS_MAIN(TestEditPlan)

@@ -190,9 +190,11 @@ void EditCommand::keepDraft()
 void EditCommand::review(const EditPlan &plan)
 {
     using Status = EditStep::Status;
-    if (plan.count(Status::Refused) > 0) { // a script must not find half of its change applied
-        EditPlan refused = plan;
-        refused.steps.removeIf([](const EditStep &step) { return step.status != Status::Refused; });
+    EditPlan refused = plan;
+    refused.steps.removeIf([](const EditStep &step) {
+        return step.status != Status::Refused && step.status != Status::Failed;
+    });
+    if (!refused.steps.isEmpty()) { // a script must not find half of its change applied
         complain(tr("Nothing was changed."));
         return report(refused);
     }
@@ -219,9 +221,11 @@ void EditCommand::review(const EditPlan &plan)
         return finish(Declined);
     }
     m_session.edits().editor().apply(plan, Editor::Confirmed::ForProduction)
-        | then(this, [this](const EditPlan &result) {
-              for (const QString &warning : result.warnings)
-                  complain(warning);
+        | then(this, [this, shown = plan.warnings](const EditPlan &result) {
+              for (const QString &warning : result.warnings) {
+                  if (!shown.contains(warning))
+                      complain(warning);
+              }
               report(result);
           });
 }

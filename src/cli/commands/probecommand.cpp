@@ -11,11 +11,19 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {
 
+ProbeCommand::ProbeCommand(const Options &options)
+    : SurveyCommand(options)
+{
+    // The stored drains have the addresses that are no longer in etcd.
+    m_session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::ReadOnly);
+}
+
 void ProbeCommand::surveyed()
 {
     QList<InstancePtr> instances;
-    const Rows rows = selectedRows();
-    for (const Row &row : rows) {
+    Rows rows = selectedRows();
+    rows.removeIf([](const Row &row) { return row.state == InstanceState::Down; });
+    for (const Row &row : std::as_const(rows)) {
         if (hasUrl(*row.instance, m_options))
             instances += row.instance;
     }
@@ -53,7 +61,9 @@ void ProbeCommand::report()
         return finish(Failed);
     const bool areAllReachable =
         std::ranges::count(m_results, Reach::Reachable, &ProbeResult::reach) == m_results.size();
-    finish(!reportGaps() ? Failed : areAllReachable ? Done : SomethingFound);
+    reportGaps(); // a damaged stored file is reported, but does not void the checks
+    const bool isListed = m_session.registries().errors().isEmpty() && !m_session.status().error;
+    finish(!isListed ? Failed : areAllReachable ? Done : SomethingFound);
 }
 
 } // namespace EtcdRegistry::Cli

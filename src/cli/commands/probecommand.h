@@ -11,7 +11,7 @@ class ProbeCommand : public SurveyCommand
 {
     Q_OBJECT
 public:
-    using SurveyCommand::SurveyCommand;
+    explicit ProbeCommand(const Options &options);
 
 private:
     void surveyed() override;

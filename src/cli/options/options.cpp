@@ -9,6 +9,7 @@
 #include "cli/usage/commandtable.h"
 #include "cli/usage/help.h"
 #include "cli/usage/unknowncommand.h"
+#include "layout/editrules.h"
 #include "layout/layouts.h"
 #include "model/connections/profiles.h"
 #include "model/edit/probe.h"
@@ -59,7 +60,7 @@ public:
             return m_result;
         // An unknown command explains its unknown options.
         if (!understood && (words.isEmpty() || std::ranges::any_of(words, findCommand)))
-            fail(parserError());
+            fail(parserError(words.value(0)));
         else if (readCommand(words) && readOutput() && readNumbers() && readConnection())
             readServices();
         if (m_error.isEmpty())
@@ -349,11 +350,15 @@ private:
     }
 
     /// Qt's text, and for a flag of etcdctl how to pass it.
-    QString parserError() const
+    QString parserError(const QString &command) const
     {
+        const QString unknown = m_parser.unknownOptionNames().value(0);
+        const bool isNumber = !unknown.isEmpty() && (unknown[0].isDigit() || unknown[0] == u'.');
+        if (command == "weight"_L1 && isNumber) // a negative weight looks like an option
+            return checkWeight({}, -1).error().detail;
         const QStringList etcdctls{u"endpoints"_s, u"cacert"_s, u"cert"_s,
                                    u"key"_s,       u"user"_s,   u"password"_s};
-        if (!etcdctls.contains(m_parser.unknownOptionNames().value(0)))
+        if (!etcdctls.contains(unknown))
             return m_parser.errorText();
         return tr("%1 Pass etcdctl's flags as one argument: -e '--endpoints=HOSTS --cacert=FILE'.")
             .arg(m_parser.errorText());

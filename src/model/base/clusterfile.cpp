@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/base/clusterfile.h"
 
+#include "base/json.h"
 #include "base/userfile.h"
 
 #include <QCoreApplication>
@@ -49,21 +50,33 @@ QString findClusterFile(const QString &folder, quint64 clusterId, const QSet<QSt
     return path;
 }
 
+Error invalidClusterFile(const QString &path, const QString &reason)
+{
+    return {
+        .code = Error::Code::InvalidArgument,
+        .detail =
+            ClusterFileText::tr("Can't read %1: %2.").arg(QDir::toNativeSeparators(path), reason)};
+}
+
 Result<QJsonObject> readClusterFile(const QString &path, int maxVersion, QLatin1StringView list)
 {
-    const auto failure = [](const QString &reason) {
-        return Error{.code = Error::Code::InvalidArgument, .detail = reason};
+    const auto failure = [&path](const QString &reason) {
+        return invalidClusterFile(path, reason);
     };
     if (!QFile::exists(path))
         return QJsonObject();
     const Result<QByteArray> text = readUserFile(path, FileKind::Services);
     if (!text)
-        return failure(text.error().reason());
+        return text.error();
     QJsonParseError error;
     const QJsonObject root = QJsonDocument::fromJson(*text, &error).object();
-    if (error.error != QJsonParseError::NoError)
+    if (error.error != QJsonParseError::NoError) {
+        const auto [line, column] =
+            Json::position(*text, std::min<qsizetype>(error.offset, text->size()));
         return failure(
-            ClusterFileText::tr("%1 at byte %2").arg(error.errorString()).arg(error.offset));
+            ClusterFileText::tr("invalid JSON at line %1, column %2 (%3)")
+                .arg(QString::number(line), QString::number(column), error.errorString()));
+    }
     if (root["version"_L1].toInt() > maxVersion)
         return failure(ClusterFileText::tr("a newer release wrote it"));
     if (root["version"_L1].toInt() < 1 || !root[list].isArray())

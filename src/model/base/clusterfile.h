@@ -15,7 +15,9 @@ namespace EtcdRegistry {
 /// The file that has one of the addresses; else an unreadable one, which may; else a new one.
 QString findClusterFile(const QString &folder, quint64 clusterId, const QSet<QString> &addresses);
 
-/// Empty if there is no such file. The error's detail is a reason, without a full stop.
+/// An error in the words of readUserFile(). `reason` has no full stop.
+Error invalidClusterFile(const QString &path, const QString &reason);
+/// Empty if there is no such file. The error's detail is a sentence that names the path.
 Result<QJsonObject> readClusterFile(const QString &path, int maxVersion, QLatin1StringView list);
 QSet<QString> addressesIn(const QJsonObject &file);
 QByteArray clusterFileJson(int version, const QSet<QString> &addresses, QLatin1StringView list,

@@ -7,7 +7,7 @@
 #include "model/base/savefile.h"
 
 #include <QCoreApplication>
-#include <QDir>
+#include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
 
@@ -43,13 +43,6 @@ QJsonValue base64Json(const std::optional<QByteArray> &bytes)
     return bytes ? QJsonValue(QString::fromLatin1(bytes->toBase64())) : QJsonValue();
 }
 
-std::optional<QByteArray> base64Bytes(const QJsonValue &json)
-{
-    if (!json.isString())
-        return {};
-    return QByteArray::fromBase64(json.toString().toLatin1());
-}
-
 /// Keys are stored as bytes, because they need not be UTF-8.
 QJsonObject editJson(const Edit &edit)
 {
@@ -72,36 +65,105 @@ QJsonObject editJson(const Edit &edit)
                                         {u"hasTtl"_s, instance.hasTtl}}}};
 }
 
-std::optional<Edit> editFromJson(const QJsonObject &json)
+/// Reads what editJson() writes. It accepts no other spelling and has no defaults, because a guess
+/// would be written to etcd: a missing lease, for example, would restore a key that never expires.
+class EditReader
 {
-    const QJsonObject fields = json["instance"_L1].toObject();
-    const RegistryId registry = RegistryId::fromString(fields["registry"_L1].toString());
-    const qsizetype action = editActionWords().indexOf(json["action"_L1].toString());
-    const qsizetype state = editStateWords().indexOf(json["state"_L1].toString());
-    const auto key = base64Bytes(json["key"_L1]), instanceKey = base64Bytes(fields["key"_L1]),
-               value = base64Bytes(fields["value"_L1]);
-    if (registry.isNull() || action < 0 || state < 0 || !key || !instanceKey || !value)
-        return {};
-    Instance instance = withValue({.key = GatewayJson::keyFrom(*instanceKey),
-                                   .api = registry.api(),
-                                   .createRevision = fields["createRevision"_L1].toInteger(),
-                                   .lease = fields["lease"_L1].toString().toLongLong(),
-                                   .hasTtl = fields["hasTtl"_L1].toBool(),
-                                   .registry = registry,
-                                   .siblings = fields["siblings"_L1].toString().toUtf8()},
-                                  *value);
-    instance.registry = registry; // even if its layout file is missing at present
-    return Edit{.id = json["id"_L1].toString(),
-                .action = Edit::Action(action),
-                .state = Edit::State(state),
-                .time = QDateTime::fromString(json["time"_L1].toString(), Qt::ISODateWithMs),
-                .instance = instance,
-                .key = GatewayJson::keyFrom(*key),
-                .before = base64Bytes(json["before"_L1]),
-                .after = base64Bytes(json["after"_L1]),
-                .expires = QDateTime::fromString(json["expires"_L1].toString(), Qt::ISODateWithMs),
-                .isDrain = json["drain"_L1].toBool()};
-}
+public:
+    explicit EditReader(QJsonObject json)
+        : m_json(std::move(json))
+    {}
+
+    QLatin1StringView invalidField() const { return m_invalidField; } ///< the first one
+
+    std::optional<Edit> read()
+    {
+        Edit edit{.id = text(m_json, "id"_L1),
+                  .action = Edit::Action(choice("action"_L1, editActionWords())),
+                  .state = Edit::State(choice("state"_L1, editStateWords())),
+                  .time = time("time"_L1),
+                  .instance = instance(field(m_json, "instance"_L1, QJsonValue::Object).toObject()),
+                  .key = GatewayJson::keyFrom(bytes(m_json, "key"_L1)),
+                  .before = bytesOrNull("before"_L1),
+                  .after = bytesOrNull("after"_L1),
+                  .expires =
+                      text(m_json, "expires"_L1).isEmpty() ? QDateTime() : time("expires"_L1),
+                  .isDrain = field(m_json, "drain"_L1, QJsonValue::Bool).toBool()};
+        require(!edit.id.isEmpty(), "id"_L1);
+        require(!edit.key.isEmpty() && !edit.instance.key.isEmpty(), "key"_L1);
+        return m_invalidField.isEmpty() ? std::optional(edit) : std::nullopt;
+    }
+
+private:
+    void require(bool isValid, QLatin1StringView name)
+    {
+        if (!isValid && m_invalidField.isEmpty())
+            m_invalidField = name;
+    }
+
+    QJsonValue field(const QJsonObject &object, QLatin1StringView name, QJsonValue::Type type)
+    {
+        require(object[name].type() == type, name);
+        return object[name];
+    }
+
+    QString text(const QJsonObject &object, QLatin1StringView name)
+    {
+        return field(object, name, QJsonValue::String).toString();
+    }
+
+    QByteArray bytes(const QJsonObject &object, QLatin1StringView name)
+    {
+        const QByteArray encoded = text(object, name).toLatin1();
+        QByteArray decoded = QByteArray::fromBase64(encoded);
+        require(decoded.toBase64() == encoded, name);
+        return decoded;
+    }
+
+    std::optional<QByteArray> bytesOrNull(QLatin1StringView name)
+    {
+        return m_json[name].isNull() ? std::nullopt : std::optional(bytes(m_json, name));
+    }
+
+    qsizetype choice(QLatin1StringView name, const QStringList &words)
+    {
+        const qsizetype index = words.indexOf(text(m_json, name));
+        require(index >= 0, name);
+        return std::max<qsizetype>(index, 0);
+    }
+
+    QDateTime time(QLatin1StringView name)
+    {
+        QDateTime parsed = QDateTime::fromString(text(m_json, name), Qt::ISODateWithMs);
+        require(parsed.isValid(), name);
+        return parsed;
+    }
+
+    Instance instance(const QJsonObject &json)
+    {
+        const RegistryId registry = RegistryId::fromString(text(json, "registry"_L1));
+        require(!registry.isNull(), "registry"_L1);
+        bool isLease = false;
+        const Instance stored{.key = GatewayJson::keyFrom(bytes(json, "key"_L1)),
+                              .api = registry.api(),
+                              .createRevision = json["createRevision"_L1].toInteger(-1),
+                              .lease = text(json, "lease"_L1).toLongLong(&isLease),
+                              .hasTtl = field(json, "hasTtl"_L1, QJsonValue::Bool).toBool(),
+                              .registry = registry,
+                              .siblings = text(json, "siblings"_L1).toUtf8()};
+        require(stored.createRevision >= 0, "createRevision"_L1);
+        require(isLease, "lease"_L1);
+        const QByteArray value = bytes(json, "value"_L1);
+        if (!m_invalidField.isEmpty())
+            return {};
+        Instance decoded = withValue(stored, value);
+        decoded.registry = registry; // even if its layout file is missing at present
+        return decoded;
+    }
+
+    const QJsonObject m_json;
+    QLatin1StringView m_invalidField;
+};
 
 void pruneEdits(Edits &edits)
 {
@@ -144,24 +206,27 @@ QString EditLog::path() const
 
 Result<void> EditLog::load(const QString &path)
 {
-    const auto failure = [&path](const QString &reason) {
-        return Error{
-            .code = Error::Code::InvalidArgument,
-            .detail = EditLogText::tr("The stored edits and drains in %1 can't be read: %2. "
-                                      "Repair the file if you can: without it, instances that are "
-                                      "drained now may not be restorable. Otherwise move it away.")
-                          .arg(QDir::toNativeSeparators(path), reason)};
+    const auto failure = [](Error error) {
+        error.detail = EditLogText::tr("%1 The file stores this cluster's edits and drains. Repair "
+                                       "it if you can: without it, instances that are drained now "
+                                       "may not be restorable. Otherwise move it away.")
+                           .arg(error.detail);
+        return error;
     };
     const auto stamp = stampOf(path);
     const Result<QJsonObject> root = readClusterFile(path, formatVersion, "edits"_L1);
     if (!root)
-        return failure(root.error().detail);
+        return failure(root.error());
     Edits edits;
     const QJsonArray all = root->value("edits"_L1).toArray();
     for (const auto &each : all) {
-        const std::optional<Edit> edit = editFromJson(each.toObject());
-        if (!edit)
-            return failure(EditLogText::tr("entry %1 is invalid").arg(edits.size() + 1));
+        EditReader reader(each.toObject());
+        const std::optional<Edit> edit = reader.read();
+        if (!edit) {
+            return failure(invalidClusterFile(
+                path, EditLogText::tr("the field \"%1\" of entry %2 is missing or invalid")
+                          .arg(reader.invalidField(), QString::number(edits.size() + 1))));
+        }
         edits.append(*edit);
     }
     m_edits = edits;

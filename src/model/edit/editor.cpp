@@ -4,6 +4,7 @@
 #include "cluster/connection.h"
 #include "cluster/deniedkeys.h"
 #include "layout/layouts.h"
+#include "model/edit/edittexts.h"
 #include "registryaccess.h"
 
 #include <algorithm>
@@ -208,8 +209,7 @@ QFuture<EditPlan> Editor::apply(EditPlan plan, Confirmed confirmed)
                                             "not be stored. %1")
                                              .arg(stored.error().message()));
               else if (!stored)
-                  run->plan.warnings +=
-                      tr("This change can't be undone. %1").arg(stored.error().message());
+                  run->plan.warnings += noUndoWarning(stored.error().message());
               applyNext(run);
           });
     return run->promise.future();

@@ -9,6 +9,7 @@
 #include "layout/semantics.h"
 #include "layout/siblingkeys.h"
 #include "model/base/documentdifference.h"
+#include "model/edit/edittexts.h"
 #include "model/rows/instancestate.h"
 #include "model/rows/rowoverlay.h"
 #include "model/rows/serviceid.h"
@@ -55,6 +56,8 @@ public:
                                                            : drainRefusal(m_seen.registry);
         if (!refusal.isEmpty())
             end(Status::Refused, refusal);
+        else if (!m_survey.logError.isEmpty() && action != Action::Edit && action != Action::Weight)
+            end(Status::Failed, m_survey.logError);
         else if (action == Action::Undo)
             undo();
         else if (!m_isRegistered)
@@ -162,10 +165,8 @@ private:
             setField(path, m_about->drain.restore);
         } else if (!isOurs) {
             end(Status::Refused,
-                !m_survey.logError.isEmpty()
-                    ? m_survey.logError
-                    : tr("Its previous value is not stored for this cluster address. Undrain it "
-                         "where it was drained, or edit the document."));
+                tr("Its previous value is not stored for this cluster address. Undrain it "
+                   "where it was drained, or edit the document."));
         } else if (drain->key != m_now.key) {
             setSibling(drain->key, drain->before);
         } else if (drain->action == Edit::Action::Drain && drain->after == m_now.document) {
@@ -273,6 +274,8 @@ private:
         const bool isOut =
             m_step.result ? m_step.result->isDrained : m_about && m_about->drain.deletes;
         edit.isDrain = !wasOut && isOut && drainRefusal(m_now.registry).isEmpty();
+        if (edit.isDrain && !m_survey.logError.isEmpty())
+            return end(Status::Failed, m_survey.logError);
         if (wasOut && !isOut) {
             for (const Edit *drain : std::as_const(m_drains))
                 m_step.closes += drain->id;
@@ -367,6 +370,8 @@ EditPlan planEdits(const EditRequest &request, const EditSurvey &survey)
     plan.notes.removeAll(QString());
     plan.notes.removeDuplicates();
     plan.warnings = lastInstanceWarnings(plan, survey.instances);
+    if (!survey.logError.isEmpty() && plan.count(EditStep::Status::Planned) > 0)
+        plan.warnings += noUndoWarning(survey.logError);
     return plan;
 }
 

@@ -60,6 +60,11 @@ QString nameToConfirm(const QList<Instance> &instances, const QString &fallback)
     return canBeTyped && isShared ? service : fallback;
 }
 
+QString noUndoWarning(const QString &reason)
+{
+    return EditText::tr("This change can't be undone. %1").arg(reason);
+}
+
 QString copyWarning(const QList<Instance> &instances)
 {
     if (std::ranges::none_of(instances, &Instance::hasTtl))

@@ -14,6 +14,8 @@ QString doneText(Edit::Action action, int count);   ///< "Drained 2 instances."
 /// service, or `fallback` if there are several or it can't be typed as it is shown.
 QString nameToConfirm(const QList<Instance> &instances, const QString &fallback);
 
+QString noUndoWarning(const QString &reason); ///< `reason`: why the change is not stored
+
 /// That running a copied command would take one of these keys from its owner; empty: it would not.
 QString copyWarning(const QList<Instance> &instances);
 

@@ -28,17 +28,16 @@ struct StoredServices
 
 Result<StoredServices> readStoredServices(const QString &path)
 {
-    const auto failure = [&path](const QString &reason) {
-        return Error{.code = Error::Code::InvalidArgument,
-                     .detail =
-                         ServiceFile::tr("Down services and minimums are not loaded or saved, "
-                                         "because %1 can't be read: %2. Fix or remove the file.")
-                             .arg(QDir::toNativeSeparators(path), reason)};
+    const auto failure = [](Error error) {
+        error.detail = ServiceFile::tr("%1 Down services and minimums are not loaded or saved. Fix "
+                                       "or remove the file.")
+                           .arg(error.detail);
+        return error;
     };
     const Result<QJsonObject> root =
         readClusterFile(path, ServiceFile::formatVersion, "services"_L1);
     if (!root)
-        return failure(root.error().detail);
+        return failure(root.error());
     StoredServices stored{.addresses = addressesIn(*root)};
     const QJsonArray services = root->value("services"_L1).toArray();
     for (const auto &each : services) {
@@ -46,7 +45,8 @@ Result<StoredServices> readStoredServices(const QString &path)
         const ServiceId id{RegistryId::fromString(entry["registry"_L1].toString()),
                            entry["namespace"_L1].toString(), entry["name"_L1].toString()};
         if (id.registry.isNull())
-            return failure(ServiceFile::tr("a service has no valid registry"));
+            return failure(
+                invalidClusterFile(path, ServiceFile::tr("a service has no valid registry")));
         stored.services[id] = entry;
     }
     return stored;
