@@ -60,6 +60,7 @@ etcd_registry_library(gui
         keys/keysview.cpp keys/keysview.h
         keys/keytree.cpp keys/keytree.h
         keys/leasesview.cpp keys/leasesview.h
+        keys/listpage.cpp keys/listpage.h
         keys/newkeydialog.cpp keys/newkeydialog.h
         keys/parts.cpp keys/parts.h
         keys/removaldialog.cpp keys/removaldialog.h

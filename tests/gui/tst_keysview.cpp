@@ -29,6 +29,7 @@ private Q_SLOTS:
     void productionNeedsTheCount();
     void readOnlyDisablesEveryWrite();
     void linksInstanceKeyAndLease();
+    void tabsInReadingOrder();
 };
 
 template <typename T = QWidget>
@@ -207,6 +208,45 @@ void TestKeysView::linksInstanceKeyAndLease()
     click(window, "confirmButton");
     QTRY_COMPARE(leases->model()->rowCount(), 0);
     QVERIFY(!cluster.etcd().get(Api::V3, instance.key));
+}
+
+void TestKeysView::tabsInReadingOrder()
+{
+    EtcdCluster etcd;
+    QVERIFY(etcd.start() && etcd.put(Api::V3, u"app"_s, "1", 900));
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString(u"?api=v3"_s)));
+    window->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(window.operator->()));
+    /// Those of `names` that a full round of the key reaches, beginning at the first.
+    const auto round = [&](const QStringList &names, Qt::Key key) {
+        QStringList reached;
+        part(window, qPrintable(names.first()))->setFocus();
+        for (int i = 0; i < 100; ++i) {
+            const QString name = window->focusWidget()->objectName();
+            if (i > 0 && name == names.first())
+                break;
+            if (names.contains(name))
+                reached += name;
+            QTest::keyClick(window->focusWidget(), key);
+        }
+        return reached;
+    };
+    for (const auto &[action, list, controls] :
+         {std::tuple("showKeys", "keyTree", u"newKeyButton keyPrefix keySearch keyTree value"_s),
+          {"showLeases", "leases", u"revokeButton leaseSearch leases leaseKeys"_s}}) {
+        window.trigger(action);
+        auto *view = part<QTreeView>(window, list);
+        QCOMPARE(window->focusWidget(), view);
+        QStringList names = (u"clusterTabs "_s + controls + u" qt_tabwidget_tabbar"_s).split(u' ');
+        QVERIFY(eventually([&] {
+            view->setCurrentIndex(view->model()->index(0, 0));
+            return part(window, qPrintable(controls.section(u' ', -1)))->isVisible();
+        }));
+        QCOMPARE(round(names, Qt::Key_Tab), names);
+        std::reverse(names.begin() + 1, names.end());
+        QCOMPARE(round(names, Qt::Key_Backtab), names);
+    }
 }
 
 QTEST_MAIN(TestKeysView)

@@ -12,11 +12,13 @@
 
 namespace EtcdRegistry {
 
-static void fillKeyPage(QWidget &page, QWidget *view)
+static void fillKeyPage(QWidget &page, ListPage *view)
 {
     auto *layout = new QVBoxLayout(&page);
     layout->setContentsMargins({});
     layout->addWidget(view);
+    page.setFocusPolicy(Qt::ClickFocus); // setTabOrder() ignores a widget without a policy
+    view->setTabOrderAfter(&page);
     page.setFocusProxy(view);
     view->show();
 }

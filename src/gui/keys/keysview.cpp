@@ -14,7 +14,6 @@
 #include "model/keys/keytext.h"
 #include "model/session/session.h"
 
-#include <QBoxLayout>
 #include <QCheckBox>
 #include <QClipboard>
 #include <QGuiApplication>
@@ -22,21 +21,19 @@
 #include <QLineEdit>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QSplitter>
 
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
 KeysView::KeysView(ClusterKeys &keys, KeyCommands &commands, QWidget *parent)
-    : QWidget(parent)
+    : ListPage(tr("Keys"), parent)
     , m_keys(keys)
     , m_commands(commands)
     , m_apis(keys.apis())
     , m_model(keys)
     , m_search(keys)
     , m_history(keys)
-    , m_title(new TitleLine(tr("Keys")))
     , m_create(makeSmallButton(u"newKeyButton"_s, tr("New key...")))
     , m_edit(makeSmallButton(u"editKeyButton"_s, tr("Edit...")))
     , m_delete(makeSmallButton(u"deleteKeysButton"_s, tr("Delete...")))
@@ -48,7 +45,6 @@ KeysView::KeysView(ClusterKeys &keys, KeyCommands &commands, QWidget *parent)
     , m_cancel(makeSmallButton(u"cancelSearchButton"_s, tr("Cancel")))
     , m_tree(new KeyTree(m_model))
     , m_matches(makeKeyTable(m_search.matches(), u"keyMatches"_s, tr("Search results")))
-    , m_notice(new NoticeBar(this))
 {
     for (const Api api : m_apis)
         m_stores->add(api == Api::V2 ? u"v2Store"_s : u"v3Store"_s,
@@ -101,50 +97,25 @@ KeysView::KeysView(ClusterKeys &keys, KeyCommands &commands, QWidget *parent)
 
 void KeysView::setUpLayout()
 {
-    setBackgroundRole(QPalette::Base);
-    setAutoFillBackground(true);
     m_prefix->setToolTip(tr("Write other bytes as \\xNN, and a backslash as \\\\"));
     m_inValues->setObjectName(u"searchValues"_s);
     m_progress->setAccessibleName(tr("Search progress"));
     m_progress->setTextVisible(false);
     m_progress->setMaximumWidth(Measures::characters(14));
 
-    QBoxLayout *heading = makeControlRow();
-    heading->setContentsMargins(0, 0, Measures::cellPadding(), 0);
-    heading->addWidget(m_title, 1);
-    for (QPushButton *button : {m_create, m_edit, m_delete})
-        heading->addWidget(button);
-    QBoxLayout *controls = makeControlRow();
-    controls->addWidget(m_stores);
-    controls->addWidget(m_prefix, 1);
-    controls->addWidget(m_query, 1);
-    for (QWidget *control : std::initializer_list<QWidget *>{m_inValues, m_progress, m_cancel})
-        controls->addWidget(control);
-
-    auto *lists = new QWidget;
-    m_lists = new PageLayout(lists);
-    m_lists->addWidget(m_tree);
-    m_lists->addWidget(m_matches);
     auto *details = new KeyDetails(m_keys, m_history);
     connect(details, &KeyDetails::instanceRequested, this, &KeysView::instanceRequested);
     connect(details, &KeyDetails::leaseRequested, this, &KeysView::leaseRequested);
-    m_splitter = makeDetailsSplitter(lists, details);
-
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
-    // Added first: Tab enters at the focus proxy, and would skip controls that precede it.
-    layout->addWidget(m_splitter, 1);
-    layout->insertLayout(0, heading);
-    layout->insertLayout(1, controls);
-    layout->addWidget(m_notice);
+    setParts({.buttons = {m_create, m_edit, m_delete},
+              .controls = {m_stores, m_prefix, m_query, m_inValues, m_progress, m_cancel},
+              .lists = {m_tree, m_matches},
+              .details = details});
     m_stores->setVisible(m_apis.size() > 1);
-    setFocusProxy(lists);
 }
 
 void KeysView::setUpContextMenu()
 {
-    QWidget *lists = m_splitter->widget(0);
+    QWidget *lists = m_lists->parentWidget();
     lists->setContextMenuPolicy(Qt::ActionsContextMenu);
     const auto add = [&](const QString &text, const QKeySequence &keys) {
         QAction *action = lists->addAction(text, keys);
@@ -264,7 +235,7 @@ void KeysView::showState()
     m_cancel->setVisible(m_search.isRunning());
     m_progress->setMaximum(m_search.total() > 0 ? 100 : 0);
     m_progress->setValue(int(100 * m_search.searched() / std::max<qint64>(m_search.total(), 1)));
-    m_splitter->widget(1)->setVisible(!m_history.key().isEmpty());
+    setDetailsVisible(!m_history.key().isEmpty());
     showAvailability(m_create, canCreate());
     showAvailability(m_edit, canEdit());
     showAvailability(m_delete, canDelete());
@@ -310,7 +281,7 @@ void KeysView::remove()
 
 void KeysView::showEvent(QShowEvent *event)
 {
-    QWidget::showEvent(event);
+    ListPage::showEvent(event);
     if (!event->spontaneous())
         refresh();
 }
@@ -319,7 +290,7 @@ void KeysView::keyPressEvent(QKeyEvent *event)
 {
     QLineEdit *field = m_query->text().isEmpty() ? m_prefix : m_query;
     if (event->key() != Qt::Key_Escape || field->text().isEmpty())
-        return QWidget::keyPressEvent(event);
+        return ListPage::keyPressEvent(event);
     m_search.isRunning() ? m_search.stop() : field->clear();
 }
 

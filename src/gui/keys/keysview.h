@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "gui/keys/listpage.h"
 #include "gui/keys/parts.h"
 #include "model/keys/keyhistory.h"
 #include "model/keys/keysearch.h"
 #include "model/keys/keytreemodel.h"
-
-#include <QWidget>
 
 class QCheckBox;
 class QProgressBar;
@@ -15,13 +14,10 @@ namespace EtcdRegistry {
 
 class KeyCommands;
 class KeyTree;
-class NoticeBar;
-class PageLayout;
-class TitleLine;
 class ViewSwitch;
 
 /// The Keys view: the tree of a store or the results of a search, and the selected key.
-class KeysView : public QWidget
+class KeysView : public ListPage
 {
     Q_OBJECT
 public:
@@ -66,7 +62,6 @@ private:
     KeyTreeModel m_model;
     KeySearch m_search;
     KeyHistory m_history;
-    TitleLine *m_title;
     QPushButton *m_create;
     QPushButton *m_edit;
     QPushButton *m_delete;
@@ -78,9 +73,6 @@ private:
     QPushButton *m_cancel;
     KeyTree *m_tree;
     TableView *m_matches;
-    PageLayout *m_lists = nullptr;
-    QSplitter *m_splitter = nullptr;
-    NoticeBar *m_notice;
     QString m_wanted; ///< the key to select as soon as the tree has it
     bool m_isOpen = false;
 };

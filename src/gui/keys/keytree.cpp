@@ -70,7 +70,7 @@ KeyTree::KeyTree(KeyTreeModel &model, QWidget *parent)
     header()->setSectionsMovable(false);
     header()->setSectionResizeMode(KeyTreeModel::Key, QHeaderView::Stretch);
     header()->resizeSection(KeyTreeModel::Count, Measures::characters(12));
-    header()->resizeSection(KeyTreeModel::UsedBy, Measures::characters(24));
+    header()->resizeSection(KeyTreeModel::UsedBy, Measures::characters(28));
     m_loadTimer.setSingleShot(true);
     connect(&m_loadTimer, &QTimer::timeout, this, &KeyTree::loadVisible);
     connect(this, &QTreeView::collapsed, &model, &KeyTreeModel::release);

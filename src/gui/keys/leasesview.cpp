@@ -23,7 +23,6 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScrollBar>
-#include <QSplitter>
 
 namespace EtcdRegistry {
 
@@ -31,12 +30,11 @@ using namespace Qt::StringLiterals;
 
 LeasesView::LeasesView(ClusterKeys &keys, KeyCommands &commands, int queriesPerSecond,
                        QWidget *parent)
-    : QWidget(parent)
+    : ListPage(tr("Leases"), parent)
     , m_keys(keys)
     , m_commands(commands)
     , m_hasLeases(keys.apis().contains(Api::V3))
     , m_model(keys, queriesPerSecond)
-    , m_title(new TitleLine(tr("Leases")))
     , m_query(makeSearchField(u"leaseSearch"_s, tr("Search leases"),
                               tr("Search by hexadecimal or decimal ID, key or service")))
     , m_revoke(makeSmallButton(u"revokeButton"_s, tr("Revoke...")))
@@ -46,31 +44,12 @@ LeasesView::LeasesView(ClusterKeys &keys, KeyCommands &commands, int queriesPerS
     , m_showKey(makeSmallButton(u"showLeaseKeyButton"_s, tr("Show key")))
     , m_showInstance(makeSmallButton(u"showLeaseInstanceButton"_s, tr("Show instance")))
     , m_keyTable(makeKeyTable(m_attached, u"leaseKeys"_s, tr("Attached keys")))
-    , m_notice(new NoticeBar(this))
 {
-    setBackgroundRole(QPalette::Base);
-    setAutoFillBackground(true);
     setUpTable();
-    QBoxLayout *heading = makeControlRow();
-    heading->setContentsMargins(0, 0, Measures::cellPadding(), 0);
-    heading->addWidget(m_title, 1);
-    heading->addWidget(m_revoke);
-    QBoxLayout *controls = makeControlRow();
-    controls->addWidget(m_query);
-    auto *lists = new QWidget;
-    m_lists = new PageLayout(lists);
-    m_lists->addWidget(m_table);
-    m_lists->addWidget(m_empty);
-    m_splitter = makeDetailsSplitter(lists, createDetails());
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
-    // Added first: Tab enters at the focus proxy, and would skip controls that precede it.
-    layout->addWidget(m_splitter, 1);
-    layout->insertLayout(0, heading);
-    layout->insertLayout(1, controls);
-    layout->addWidget(m_notice);
-    setFocusProxy(lists);
+    setParts({.buttons = {m_revoke},
+              .controls = {m_query},
+              .lists = {m_table, m_empty},
+              .details = createDetails()});
     m_query->setEnabled(m_hasLeases);
     m_notice->setNextStep(tr("Try again"), [this] { refresh(); });
 
@@ -210,7 +189,7 @@ void LeasesView::showDetails()
     }
     m_facts->setFacts(facts);
     m_attached.setItems(m_model.attachedKeys(id));
-    m_splitter->widget(1)->setVisible(id != 0);
+    setDetailsVisible(id != 0);
     showLinks();
     showAvailability(m_revoke, canRevoke());
     Q_EMIT selectionChanged();
@@ -238,13 +217,13 @@ void LeasesView::revoke()
 
 void LeasesView::showEvent(QShowEvent *event)
 {
-    QWidget::showEvent(event);
+    ListPage::showEvent(event);
     m_model.setActive(m_hasLeases);
 }
 
 void LeasesView::hideEvent(QHideEvent *event)
 {
-    QWidget::hideEvent(event);
+    ListPage::hideEvent(event);
     m_model.setActive(false);
     m_model.setFrozen(false);
 }
@@ -254,7 +233,7 @@ void LeasesView::keyPressEvent(QKeyEvent *event)
     if (event->key() == Qt::Key_Escape && !m_query->text().isEmpty())
         m_query->clear();
     else
-        QWidget::keyPressEvent(event);
+        ListPage::keyPressEvent(event);
 }
 
 } // namespace EtcdRegistry

@@ -1,22 +1,18 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "gui/keys/listpage.h"
 #include "gui/keys/parts.h"
 #include "model/keys/leasemodel.h"
-
-#include <QWidget>
 
 namespace EtcdRegistry {
 
 class EmptyState;
 class KeyCommands;
-class NoticeBar;
-class PageLayout;
-class TitleLine;
 
 /// The Leases view: all leases by remaining time, and the keys of the selected one. It reads them
 /// only while it is visible.
-class LeasesView : public QWidget
+class LeasesView : public ListPage
 {
     Q_OBJECT
 public:
@@ -55,7 +51,6 @@ private:
     const bool m_hasLeases;
     LeaseModel m_model;
     KeyListModel m_attached;
-    TitleLine *m_title;
     QLineEdit *m_query;
     QPushButton *m_revoke;
     TableView *m_table;
@@ -64,9 +59,6 @@ private:
     QPushButton *m_showKey;
     QPushButton *m_showInstance;
     TableView *m_keyTable;
-    PageLayout *m_lists = nullptr;
-    QSplitter *m_splitter = nullptr;
-    NoticeBar *m_notice;
     qint64 m_wanted = 0; ///< the lease to select as soon as it is listed
     InstanceId m_instance;
 };

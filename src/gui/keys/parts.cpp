@@ -16,8 +16,6 @@
 #include <QLineEdit>
 #include <QPainter>
 #include <QPushButton>
-#include <QScrollArea>
-#include <QSplitter>
 
 namespace EtcdRegistry {
 
@@ -104,25 +102,6 @@ FactsView *makeFittedFacts(const QString &name)
         facts->document()->documentLayout(), &QAbstractTextDocumentLayout::documentSizeChanged,
         facts, [facts](const QSizeF &size) { facts->setFixedHeight(facts->heightFor(size)); });
     return facts;
-}
-
-QSplitter *makeDetailsSplitter(QWidget *list, QWidget *details)
-{
-    details->setBackgroundRole(QPalette::Base);
-    details->setAutoFillBackground(true);
-    auto *area = new QScrollArea;
-    area->setFrameShape(QFrame::NoFrame);
-    area->setWidgetResizable(true);
-    area->setWidget(details);
-    area->setFocusProxy(details);
-    auto *splitter = new QSplitter;
-    splitter->setHandleWidth(1);
-    splitter->setChildrenCollapsible(false);
-    splitter->addWidget(list);
-    splitter->addWidget(area);
-    splitter->setSizes({Measures::units(1000), Measures::units(1000)}); // as proportions
-    area->hide();
-    return splitter;
 }
 
 } // namespace EtcdRegistry

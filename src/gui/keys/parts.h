@@ -6,8 +6,6 @@
 class QBoxLayout;
 class QLineEdit;
 class QPushButton;
-class QSplitter;
-class QWidget;
 
 /// What the Keys and Leases views have in common.
 namespace EtcdRegistry {
@@ -29,7 +27,5 @@ QLineEdit *makeSearchField(const QString &objectName, const QString &name, const
 QBoxLayout *makeControlRow(); ///< with the margins of a table's cells
 TableView *makeKeyTable(KeyListModel &model, const QString &objectName, const QString &name);
 FactsView *makeFittedFacts(const QString &name); ///< as high as its text
-/// The details are on the right and scroll in a low window. Hide them with widget(1).
-QSplitter *makeDetailsSplitter(QWidget *list, QWidget *details);
 
 } // namespace EtcdRegistry
