@@ -17,7 +17,9 @@
 
 #include <QCheckBox>
 #include <QJsonArray>
+#include <QLayout>
 #include <QPlainTextEdit>
+#include <QTreeWidget>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -37,6 +39,7 @@ private Q_SLOTS:
     void drainsAndReportsItsEnd();
     void drainsAHostInProduction();
     void undoesFromTheJournal();
+    void showsAddressAndWarningsInFull();
     void saysWhyItCannot();
     void marksWhatIsNotReachable();
     void duplicatesAndLeavesInPlace();
@@ -227,6 +230,35 @@ void TestEditWindow::undoesFromTheJournal()
     QVERIFY(confirm());
     QTRY_COMPARE(row(target.key).instance->document, target.value);
     QCOMPARE(row(target.key).instance->lease, target.lease);
+}
+
+void TestEditWindow::showsAddressAndWarningsInFull()
+{
+    const QString name(100, u'w'); // makes the warning wrap
+    const QString key = u"/microservices/%1/a"_s.arg(name), url = u"grpc://127.0.0.1:1"_s;
+    QVERIFY(m_cluster.etcd().put(
+        Api::V3, key, uR"({"id":"a","name":"%1","endpoints":["%2"]})"_s.arg(name, url).toUtf8(),
+        900));
+    QVERIFY(open() && select(key));
+    m_window->trigger("drain");
+    const PlanDialog *dialog = child<PlanDialog>(window(), {});
+    QTRY_VERIFY(shows(u"last instance"_s));
+    const int height = dialog->height();
+    child<FieldMessage>(*dialog, u"outcome"_s)
+        ->say(FieldMessage::Kind::Error, u"word "_s.repeated(150));
+    QTRY_VERIFY(dialog->height() > height);
+    QTRY_VERIFY(dialog->height() >= dialog->layout()->totalHeightForWidth(dialog->width()));
+    QVERIFY(confirm());
+    QTRY_COMPARE(row(key).state, InstanceState::Drained);
+    m_window->trigger("undrain");
+    QVERIFY(confirm());
+    QTRY_VERIFY(!row(key).instance->isDrained);
+
+    m_window->trigger("undo");
+    const QTreeWidgetItem *item =
+        child<QTreeWidget>(*child<PlanDialog>(window(), {}), {})->topLevelItem(0);
+    QCOMPARE(item->text(1), url);
+    QVERIFY(item->toolTip(0).remove(u'\n').endsWith(name));
 }
 
 void TestEditWindow::saysWhyItCannot()

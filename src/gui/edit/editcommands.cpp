@@ -7,6 +7,7 @@
 #include "gui/edit/plandialog.h"
 #include "gui/widgets/noticebar.h"
 #include "model/edit/edittexts.h"
+#include "model/rows/rowoverlay.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
 
@@ -44,7 +45,11 @@ void EditCommands::run(Edit::Action action, const QList<Instance> &instances)
 
 void EditCommands::undo(const Edit &edit)
 {
-    confirm({.action = Edit::Action::Undo, .instances = {edit.instance}, .editId = edit.id});
+    // An instance that was drained before the change is stored without its address.
+    const std::optional<Row> row = m_session.row(edit.instance);
+    confirm({.action = Edit::Action::Undo,
+             .instances = {row ? withAddressOf(edit.instance, *row->instance) : edit.instance},
+             .editId = edit.id});
 }
 
 void EditCommands::probe(const QList<Instance> &instances, ProbeDialog::Scope scope)

@@ -25,6 +25,8 @@ InstanceList::InstanceList(const QString &remarkTitle, const QList<Instance> &in
     for (const Instance &instance : instances) {
         items += new QTreeWidgetItem(
             {plainLine(servicePath(ServiceId::of(instance))), addressText(instance)});
+        for (const int column : {0, 1})
+            items.constLast()->setToolTip(column, plainTip(items.constLast()->text(column)));
         items.constLast()->setSizeHint(2, {0, Measures::rowHeight()});
     }
     addTopLevelItems(items);

@@ -12,6 +12,7 @@
 #include "model/session/sessionedits.h"
 
 #include <QDialogButtonBox>
+#include <QEvent>
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QPushButton>
@@ -193,6 +194,17 @@ void PlanDialog::write()
                                  .arg(QString::number(done), QString::number(planned),
                                       obstaclesOf(result).join(u' ')));
           });
+}
+
+/// A window does not grow for wrapped text by itself, and the messages would overlap the list.
+bool PlanDialog::event(QEvent *event)
+{
+    const bool isHandled = QDialog::event(event);
+    if (event->type() == QEvent::LayoutRequest) {
+        if (const int needed = layout()->totalHeightForWidth(width()); needed > height())
+            Measures::resizeOnScreen(*this, QSize(width(), needed));
+    }
+    return isHandled;
 }
 
 void PlanDialog::reject()

@@ -29,6 +29,9 @@ public:
 Q_SIGNALS:
     void applied(const EtcdRegistry::EditPlan &result);
 
+protected:
+    bool event(QEvent *event) override;
+
 private:
     enum class Stage { Reading, Ready, Writing };
 
