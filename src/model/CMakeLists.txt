@@ -88,6 +88,7 @@ etcd_registry_library(model
         session/settingsstore.cpp session/settingsstore.h
         session/storedname.h
         transfer/importrecords.cpp transfer/importrecords.h
+        transfer/importtable.cpp transfer/importtable.h
         transfer/recordplace.cpp transfer/recordplace.h
 )
 
