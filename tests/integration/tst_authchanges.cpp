@@ -199,6 +199,13 @@ void TestAuthChanges::listsTheReadableNamespaces()
     session.start();
     QTRY_VERIFY(session.isComplete() && session.rows().size() == 2);
     QCOMPARE(session.registries().notes().size(), 1);
+
+    // Status 1 would say that nothing is registered.
+    QVERIFY(etcd.remove(Api::V3, u"services/a/web/1"_s));
+    QVERIFY(etcd.remove(Api::V3, u"services/c/web/1"_s));
+    Cli nothing({u"-e"_s, text, u"list"_s});
+    QCOMPARE(nothing.run().status(), 3);
+    QVERIFY2(nothing.error.contains("Nothing found in the keys that you may"), nothing.error);
 }
 
 void TestAuthChanges::readsTheRolesOfACertificate()

@@ -31,6 +31,7 @@ private Q_SLOTS:
     void readsAnyEncoding();
     void refusesPastALimit_data();
     void refusesPastALimit();
+    void acceptsManyLookups();
     void importsItsOwnOutput_data();
     void importsItsOwnOutput();
     void restoresAKeyWrittenByHand();
@@ -133,7 +134,7 @@ void TestCliInput::refusesPastALimit_data()
     }
     row("truncate -s 3G etcd-registry-browser/layouts/kratos.json", "er list --layout kratos",
         "limit of 1 MiB");
-    row(":", "er lookup a --count 1000000000", "from 1 to 100000");
+    row(":", "er lookup a --count 1000000000", "from 1 to 100000000");
     row(":", "er list -e $(printf %020000d 1)", "limit of 16384 characters");
     row(":", "er watch --for 99999w", "at most 1000000000 seconds");
     row("printf '{\"a\":\"%020000d\"}' 1 >f", "er join a -p 1 --count 60000 --doc f", "128 MiB");
@@ -158,6 +159,12 @@ void TestCliInput::refusesPastALimit()
 #endif
     const auto cli = shell(prepare + u"; "_s + limits + line);
     QVERIFY2(cli->status() == 2 && cli->error.contains(words), cli->error);
+}
+
+void TestCliInput::acceptsManyLookups()
+{
+    const auto cli = shell(u"er lookup absent --count 100000000"_s);
+    QVERIFY2(cli->status() == 1 && cli->error.contains("Nothing found"), cli->error);
 }
 
 void TestCliInput::importsItsOwnOutput_data()

@@ -28,9 +28,10 @@ Command::Command(Options options)
         complain(tr("The cluster ID has changed: the cluster was rebuilt. Any registrations of "
                     "this process will be written again."));
     });
-    connect(
-        &m_registry, &Registry::listedPartially, this, [] { complain(partialViewNote()); },
-        Qt::SingleShotConnection);
+    connect(&m_registry, &Registry::listedPartially, this, [this] {
+        if (!std::exchange(m_isPartial, true))
+            complain(partialViewNote());
+    });
     connect(&m_registry, &Registry::noLeader, this, [this](const Error &error) {
         if (!std::exchange(m_toldLeaderless, true))
             complain(
@@ -47,6 +48,11 @@ void Command::finishWith(const QByteArray &output)
 
 void Command::finishEmpty(const QList<Instance> &others)
 {
+    if (m_isPartial) { // the keys that the user may not read may have it
+        complain(tr("Nothing found in the keys that you may read. Name a namespace that your roles "
+                    "allow, or ask for read access to the whole registry."));
+        return finish(Failed);
+    }
     const QString name = m_options.name();
     if (!m_options.url.isEmpty() && !others.isEmpty()) {
         complain(name.isEmpty()

@@ -44,6 +44,7 @@ protected:
     Registry m_registry;
 
 private:
+    bool m_isPartial = false; ///< see Snapshot::isPartial
     bool m_toldLeaderless = false;
     bool m_isEnding = false;
 };

@@ -15,7 +15,7 @@
 namespace EtcdRegistry::Cli {
 
 constexpr int lastPort = 65535;
-constexpr int maxLookups = 100'000;
+constexpr int maxLookups = 100'000'000; ///< each is a request: more would take days
 
 /// Exit status of the process. `join` with a command ends with the status of that command instead.
 enum ExitStatus : int {
