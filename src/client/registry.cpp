@@ -263,6 +263,16 @@ Connection &RegistryAccess::connectionTo(Registry &client, RegistryId registry)
     return (isSameRegistry(text, client.connection()) ? client : client.beside(text)).d->connection;
 }
 
+ConnectionString RegistryAccess::withChosenPorts(Registry &client, ConnectionString text)
+{
+    const QList<QUrl> used = client.d->connection.transport().pool().order();
+    for (QUrl &endpoint : text.endpoints) {
+        if (text.lacksPort(endpoint) && !used.contains(endpoint))
+            endpoint.setPort(ConnectionString::standardPort);
+    }
+    return text;
+}
+
 QFuture<Result<bool>> Registry::remove(const Instance &seen)
 {
     QList<qint64> ids; // several, if clients of one registry were asked for by different names

@@ -373,6 +373,14 @@ private Q_SLOTS:
         QCOMPARE(useFully(host), QString());
         QCOMPARE(useFully(ConnectionString::parse(host)->toString()), QString());
         QCOMPARE(Cli({u"-e"_s, host + ":4001"_L1, u"list"_s}).run().status(), 3);
+        Registry registry(*ConnectionString::parse(host));
+        VERIFY_RESULT(await(registry.join(web())));
+        for (const QString &format : {u"curl-v2"_s, u"etcdctl"_s, u"javascript"_s}) {
+            Cli copy({u"-e"_s, host, u"copy-as"_s, format, web().name});
+            copy.runAside();
+            QVERIFY2(copy.output.contains(host.toLatin1() + ":2379"), copy.output + copy.error);
+        }
+        VERIFY_RESULT(await(registry.leaveAll()));
 
         legacy.close();
         const Relay old(portOf(m_etcd), host.toLatin1(), 4001);

@@ -8,6 +8,7 @@
 #include "cli/output/registrationreporter.h"
 #include "model/edit/edittexts.h"
 #include "model/join/copyas.h"
+#include "registryaccess.h"
 
 #include <algorithm>
 
@@ -123,13 +124,15 @@ void CopyAsCommand::start()
               tellUnknownTtls(*snapshot, m_options.connection);
               const QList<CopyFormat> formats = copyFormats();
               const auto format = std::ranges::find(formats, m_options.format, &CopyFormat::name);
+              const ConnectionString connection =
+                  RegistryAccess::withChosenPorts(m_registry, m_options.connection);
               QByteArray text;
               int without = 0;
               QList<Instance> copied;
               for (const Instance &instance : snapshot->instances) {
                   if (!m_options.url.isEmpty() && instance.url != m_options.url)
                       continue;
-                  const QString command = format->text(instance, m_options.connection);
+                  const QString command = format->text(instance, connection);
                   text += command.toUtf8();
                   without += command.isEmpty();
                   if (!command.isEmpty())

@@ -20,6 +20,7 @@
 #include "model/session/session.h"
 #include "model/session/settings.h"
 #include "process/freeport.h"
+#include "registryaccess.h"
 
 #include <QClipboard>
 #include <QDesktopServices>
@@ -312,8 +313,11 @@ void Commands::whenLeft(const std::function<void()> &next)
 void Commands::copyAs(const CopyFormat &format, const QList<Row> &rows)
 {
     QStringList texts;
-    for (const Row &row : rows)
-        texts.append(format.text(*row.instance, m_session.connectionOf(row.instance->registry)));
+    for (const Row &row : rows) {
+        const ConnectionString connection = RegistryAccess::withChosenPorts(
+            m_session.registry(), m_session.connectionOf(row.instance->registry));
+        texts.append(format.text(*row.instance, connection));
+    }
     texts.removeAll(QString());
     if (texts.isEmpty())
         return m_notice->show(tr("Cannot copy this instance as a command: its value is not a JSON "
