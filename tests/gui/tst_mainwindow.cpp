@@ -477,13 +477,15 @@ void TestMainWindow::showsWhatIsOurs()
     filter->setText(u"/nobody"_s);
     QVERIFY(waitForRows(0));
     filter->setText(u"/nobody[/"_s);
-    const auto isExplained = [this] {
+    const auto isExplained = [this](const QString &title) {
         const auto labels = the<InstancePanel>()->findChildren<QLabel *>();
-        return std::ranges::any_of(labels, [](const QLabel *label) {
-            return label->isVisible() && label->text() == u"Invalid filter"_s;
+        return std::ranges::any_of(labels, [&title](const QLabel *label) {
+            return label->isVisible() && label->text() == title;
         });
     };
-    QTRY_VERIFY(isExplained());
+    QTRY_VERIFY(isExplained(u"Invalid filter"_s));
+    filter->setText(u"/(.*)*[#~]/"_s);
+    QTRY_VERIFY(isExplained(u"Filter stopped"_s));
     filter->clear();
     QVERIFY(waitForRows(3));
 

@@ -38,6 +38,7 @@ private Q_SLOTS:
     void filters();
     void knowsUnknownFields();
     void refusesWhatIsNoExpression();
+    void givesUpRunawayExpression();
     void readsFields();
     void keepsWhatWasSeen();
     void learnsTheCadence();
@@ -304,6 +305,25 @@ void TestModelValues::refusesWhatIsNoExpression()
     const auto parsed = InstanceFilter::parse(u"/a(/"_s);
     QVERIFY(!parsed);
     QVERIFY(parsed.error().detail.contains(u"/a(/"_s));
+}
+
+void TestModelValues::givesUpRunawayExpression()
+{
+    Rows rows = makeRows({u"shop/orders/1"_s, u"shop/orders/2"_s}, start);
+    edit(rows[0], [](Instance &i) { i.document = R"({"a":")" + QByteArray(200, 'x') + "\"}"; });
+    edit(rows[1], [](Instance &i) {
+        i.document = R"({"a":")" + QByteArray(1'500'000, 'x') + "\"}";
+        i.key += QChar(0xd800);
+    });
+    for (const QString &text : {u"/(.*)*[#~]/"_s, u"!/(.*)*[#~]/"_s, u"a:/(x+x+)+[yz]/"_s}) {
+        const InstanceFilter filter = InstanceFilter::parse(text).value();
+        QVERIFY(filter.fault().isEmpty());
+        QVERIFY(!InstanceFilter(filter).matches(rows[0]));
+        QVERIFY2(filter.fault().contains(u"takes too long"), qPrintable(text));
+    }
+    const InstanceFilter harmless = InstanceFilter::parse(u"!/.*[#~]/"_s).value();
+    QVERIFY(harmless.matches(rows[1]));
+    QCOMPARE(harmless.fault(), QString());
 }
 
 void TestModelValues::readsFields()

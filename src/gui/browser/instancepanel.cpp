@@ -288,7 +288,9 @@ void InstancePanel::summarize()
 {
     const StateCounts counts = m_model.scopeCounts();
     m_modes->setVisible(m_model.scope().service.isNull());
-    if (!showsInstances()) { // actions must not apply to rows that are out of sight
+    const QString givenUp = m_model.arrangement().filter().fault();
+    if (!showsInstances()
+        || !givenUp.isEmpty()) { // actions must not apply to rows that are out of sight
         m_awaited = {};
         m_table->selectionModel()->clear();
     }
@@ -296,7 +298,10 @@ void InstancePanel::summarize()
         return each.counts.rows() == 0 && m_model.scope().contains(each.id());
     };
     const bool hasRows = m_model.rowCount() > 0;
-    if (showsInstances() && hasRows) {
+    if (!givenUp.isEmpty()) { // the rows that matched until then are not all
+        m_nothingMatches->setText(tr("Filter stopped"), givenUp);
+        m_stack->setCurrentWidget(m_nothingMatches);
+    } else if (showsInstances() && hasRows) {
         m_stack->setCurrentWidget(m_table);
     } else if (!showsInstances() && mode() == Mode::Hosts
                && (hasRows || !m_session.losses().recent(m_session.now()).isEmpty())) {

@@ -180,6 +180,24 @@ bool InstanceFilter::Needle::is(const QString &text) const
     return text.compare(m_text, Qt::CaseInsensitive) == 0;
 }
 
+// The limit lets `.*x` search the largest value that etcd accepts by default.
+InstanceFilter::Pattern::Pattern(const QString &text)
+    : m_text(text)
+    , m_regex("(*LIMIT_MATCH=2000000)"_L1 + text, QRegularExpression::CaseInsensitiveOption)
+    , m_hasGivenUp(std::make_shared<std::atomic_bool>(false))
+{}
+
+bool InstanceFilter::Pattern::isIn(QStringView text) const
+{
+    if (*m_hasGivenUp)
+        return false;
+    const QRegularExpressionMatch match =
+        m_regex.match(QString::fromRawData(text.data(), text.size()));
+    if (!match.isValid() && text.isValidUtf16())
+        *m_hasGivenUp = true;
+    return match.hasMatch();
+}
+
 Result<InstanceFilter> InstanceFilter::parse(const QString &text)
 {
     InstanceFilter filter;
@@ -199,12 +217,11 @@ Result<InstanceFilter> InstanceFilter::parse(const QString &text)
             wanted = text.sliced(colon + 1);
         }
         if (isEnclosed(wanted, u'/')) {
-            term.regex = QRegularExpression(wanted.sliced(1).chopped(1),
-                                            QRegularExpression::CaseInsensitiveOption);
-            if (!term.regex.isValid()) {
+            term.pattern = Pattern(wanted.sliced(1).chopped(1));
+            if (!term.pattern.regex().isValid()) {
                 return Error{.code = Error::Code::InvalidArgument,
                              .detail = InstanceFilterText::tr("Invalid regular expression %1: %2.")
-                                           .arg(wanted, term.regex.errorString())};
+                                           .arg(wanted, term.pattern.regex().errorString())};
             }
         } else if (isEnclosed(wanted, u'"')) {
             term.isWhole = !term.field.isEmpty();
@@ -224,8 +241,21 @@ Result<InstanceFilter> InstanceFilter::parse(const QString &text)
 
 bool InstanceFilter::matches(const Row &row) const
 {
-    return std::all_of(m_terms.begin(), m_terms.end(),
-                       [&](const Term &term) { return matches(term, row) != term.negated; });
+    return std::all_of(m_terms.begin(), m_terms.end(), [&](const Term &term) {
+        return matches(term, row) != term.negated && !term.pattern.hasGivenUp();
+    });
+}
+
+QString InstanceFilter::fault() const
+{
+    for (const Term &term : m_terms) {
+        if (term.pattern.hasGivenUp()) {
+            return InstanceFilterText::tr("The regular expression /%1/ takes too long. Avoid "
+                                          "nested repetition, such as (.*)*.")
+                .arg(term.pattern.text());
+        }
+    }
+    return {};
 }
 
 void InstanceFilter::fetchAhead(const Rows &rows, qsizetype i)
@@ -254,12 +284,12 @@ bool InstanceFilter::matches(const Term &term, const Row &row)
         if (!text.isNull() && term.isIn(text))
             return true;
     }
-    if (!term.regex.pattern().isEmpty()) {
+    if (!term.pattern.text().isEmpty()) {
         return term.field.isEmpty() && anyText(instance, [&](auto text) {
                    if constexpr (std::is_same_v<decltype(text), QByteArrayView>)
-                       return QString::fromUtf8(text).contains(term.regex);
+                       return term.pattern.isIn(QString::fromUtf8(text));
                    else
-                       return text.contains(term.regex);
+                       return term.pattern.isIn(text);
                });
     }
     return anyText(instance, [&](auto text) { return term.text.isIn(text); });
@@ -267,9 +297,9 @@ bool InstanceFilter::matches(const Term &term, const Row &row)
 
 bool InstanceFilter::Term::isIn(const QString &fieldText) const
 {
-    return !regex.pattern().isEmpty() ? fieldText.contains(regex)
-           : isWhole                  ? value.is(fieldText)
-                                      : value.isIn(QStringView(fieldText));
+    return !pattern.text().isEmpty() ? pattern.isIn(fieldText)
+           : isWhole                 ? value.is(fieldText)
+                                     : value.isIn(QStringView(fieldText));
 }
 
 QStringList InstanceFilter::unknownFields(const Rows &rows) const

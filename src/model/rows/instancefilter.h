@@ -8,6 +8,9 @@
 #include <QRegularExpression>
 #include <QString>
 
+#include <atomic>
+#include <memory>
+
 namespace EtcdRegistry {
 
 /// Selects rows by what the user has typed into the filter field: terms separated by blanks, all of
@@ -32,6 +35,9 @@ public:
 
     bool isEmpty() const { return m_terms.isEmpty(); }
     bool matches(const Row &row) const;
+    /// Empty unless a regular expression has needed too many steps for a text, in this filter or a
+    /// copy. From then on nothing matches.
+    QString fault() const;
     /// Fields that the terms ask for, except those with a !, and that none of these rows has.
     QStringList unknownFields(const Rows &rows) const;
 
@@ -62,14 +68,33 @@ private:
         QByteArray m_ascii; ///< the text's longest ASCII part, in lower case
         bool m_isAscii = true;
     };
+    /// A regular expression that gives up for good when it backtracks excessively.
+    class Pattern
+    {
+    public:
+        Pattern() = default;
+        explicit Pattern(const QString &text);
+
+        const QString &text() const { return m_text; } ///< empty: there is none
+        const QRegularExpression &regex() const { return m_regex; }
+        bool isIn(QStringView text) const;
+        bool hasGivenUp() const { return m_hasGivenUp && *m_hasGivenUp; }
+
+        bool operator==(const Pattern &other) const { return m_text == other.m_text; }
+
+    private:
+        QString m_text;
+        QRegularExpression m_regex;
+        std::shared_ptr<std::atomic_bool> m_hasGivenUp;
+    };
     struct Term
     {
         bool negated = false;
         Needle text;
         QString field; ///< empty: anywhere
         Needle value;
-        bool isWhole = false;     ///< the field must equal the value, not just contain it
-        QRegularExpression regex; ///< empty pattern: none
+        bool isWhole = false; ///< the field must equal the value, not just contain it
+        Pattern pattern;
 
         bool isIn(const QString &fieldText) const;
         bool operator==(const Term &) const = default;
