@@ -16,6 +16,7 @@
 #include <QApplication>
 #include <QScrollBar>
 #include <QSignalSpy>
+#include <QTcpSocket>
 #include <QTest>
 
 using namespace EtcdRegistry;
@@ -36,6 +37,7 @@ private Q_SLOTS:
     void keepsSelectionAndPosition();
     void restsWhenIdleOrHidden();
     void warnsBeforeTheQuota();
+    void listsMembersBehindForwardedPort();
 };
 
 /// The visible labels, facts and table rows.
@@ -247,6 +249,24 @@ void TestProblems::restsWhenIdleOrHidden()
     QCOMPARE(hidden.count(), 0);
     hidden.setActive(true);
     QTRY_COMPARE(hidden.count(), 1);
+}
+
+void TestProblems::listsMembersBehindForwardedPort()
+{
+    QTcpSocket closed; // bound but not listening: the advertised addresses refuse
+    QVERIFY(closed.bind(QHostAddress::LocalHost));
+    const QString advertised = u"http://127.0.0.1:%1"_s.arg(closed.localPort());
+    EtcdCluster etcd(
+        {.members = 3, .v2 = false, .arguments = {u"--advertise-client-urls"_s, advertised}});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    Session session(connectionTo(etcd.endpoints().constFirst().toString()));
+    NodesPanel nodes(session);
+    showPage(nodes);
+    session.start();
+    TRY_SHOWS(nodes, u"1 of 3 reachable from here");
+    QCOMPARE(textOf(nodes).count(u"Not reachable from here"), 2);
+    QTRY_COMPARE(textOf(nodes).count(u"Follower"), 2);
+    QCOMPARE(nodes.countText(), u"1"_s); // no failure
 }
 
 void TestProblems::warnsBeforeTheQuota()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/nodespanel.h"
 
+#include "base/continuation.h"
 #include "gui/journal/journaldelegate.h"
 #include "gui/problems/titleline.h"
 #include "gui/style/measures.h"
@@ -184,26 +185,72 @@ void NodesPanel::addFailovers(const QList<JournalEntry> &entries)
 void NodesPanel::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
+    m_surveyedAt.clear();
+    surveyMembers();
     showDetails();
 }
 
 void NodesPanel::showNodes()
 {
-    m_model.setNodes(m_session.nodes());
-    if (isVisible())
+    QList<Node> nodes = m_session.nodes();
+    for (const Node &member : std::as_const(m_outOfReach)) {
+        if (std::ranges::count(m_session.nodes(), member.id, &Node::id) == 0)
+            nodes.append(member);
+    }
+    m_model.setNodes(nodes);
+    if (isVisible()) {
+        surveyMembers();
         showDetails();
+    }
     Q_EMIT countChanged();
+}
+
+/// A survey queries every advertised address, so it is repeated only when another member responds
+/// or leads, and only if some are out of reach.
+void NodesPanel::surveyMembers()
+{
+    static const auto isIdentified = [](const Node &node) {
+        return node.reachable && !node.id.isEmpty();
+    };
+    QStringList polled;
+    for (const Node &node : m_session.nodes()) {
+        if (isIdentified(node))
+            polled += node.id + u' ' + node.leaderId;
+    }
+    if (m_isSurveying || polled.isEmpty() || polled == m_surveyedAt
+        || (!m_surveyedAt.isEmpty() && m_outOfReach.isEmpty()))
+        return;
+    m_isSurveying = true;
+    m_session.registry().members() | then(this, [this, polled](const Result<QList<Node>> &members) {
+        m_isSurveying = false;
+        if (members ? std::ranges::none_of(*members, isIdentified) : members.error().retryable())
+            return; // the next poll tries again
+        m_surveyedAt = polled;
+        if (members) {
+            m_outOfReach = *members;
+            m_outOfReach.removeIf([](const Node &node) { return !node.isOutOfReach; });
+        }
+        showNodes();
+    });
 }
 
 void NodesPanel::showDetails()
 {
     const QList<Node> &nodes = m_session.nodes();
-    m_title->setSummary(std::ranges::none_of(nodes, &Node::asked)
-                            ? tr("Checking...")
-                            : tr("%1 of %2 reachable")
-                                  .arg(std::ranges::count(nodes, true, &Node::reachable))
-                                  .arg(nodes.size()));
-    m_facts->setFacts(nodeFacts(nodes));
+    const bool isForwarded = m_model.rowCount() > nodes.size();
+    m_title->setSummary(
+        std::ranges::none_of(nodes, &Node::asked)
+            ? tr("Checking...")
+            : (isForwarded ? tr("%1 of %2 reachable from here") : tr("%1 of %2 reachable"))
+                  .arg(std::ranges::count(nodes, true, &Node::reachable))
+                  .arg(m_model.rowCount()));
+    QList<Fact> facts = nodeFacts(nodes);
+    if (isForwarded) {
+        facts.append({tr("Other members"),
+                      tr("State unknown. This connection goes through a forwarded port or a load "
+                         "balancer, and their advertised addresses are not reachable from here.")});
+    }
+    m_facts->setFacts(facts);
     m_table->setMaximumHeight(Measures::headerHeight() + m_model.rowCount() * Measures::rowHeight()
                               + Measures::gap());
     // Columns only grow, so that they do not move with each poll.
@@ -218,7 +265,7 @@ void NodesPanel::showDetails()
 
 QString NodesPanel::countText() const
 {
-    const int all = m_model.rowCount();
+    const int all = int(m_session.nodes().size()); // the model's other rows come last
     int failing = 0;
     for (int row = 0; row < all; ++row)
         failing += m_model.index(row, 0).data(NodeModel::NodeStateRole) == NodeModel::Fails;

@@ -35,9 +35,13 @@ private:
     void setUpFailovers();
     void showNodes();
     void showDetails();
+    void surveyMembers();
     void addFailovers(const QList<JournalEntry> &entries);
 
     Session &m_session;
+    QList<Node> m_outOfReach; ///< members behind a forwarded port, which the session does not poll
+    QStringList m_surveyedAt; ///< the polled members and their leaders at the last survey
+    bool m_isSurveying = false;
     NodeModel m_model;
     JournalModel m_failovers{100};
     TitleLine *m_title;

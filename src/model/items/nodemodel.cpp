@@ -8,13 +8,17 @@
 #include <QLocale>
 
 #include <algorithm>
+#include <tuple>
 
 namespace EtcdRegistry {
 
 namespace {
 
+/// Members that are out of reach come last, and may all advertise the same address.
 bool endpointLess(const Node &a, const Node &b)
 {
+    if (a.isOutOfReach || b.isOutOfReach)
+        return std::tie(a.isOutOfReach, a.name, a.id) < std::tie(b.isOutOfReach, b.name, b.id);
     return a.endpoint < b.endpoint;
 }
 
@@ -32,6 +36,8 @@ QString nodeWarning(const Node &node)
 
 NodeModel::NodeState stateOf(const Node &node)
 {
+    if (node.isOutOfReach)
+        return NodeModel::OutOfReach;
     if (!node.asked)
         return NodeModel::NotAsked;
     if (!node.reachable || node.kind != Node::Kind::Etcd)
@@ -48,6 +54,8 @@ QString nodeStatus(const Node &node)
         return node.unseen ? NodeModel::tr("Reachable") : NodeModel::tr("Healthy");
     case NodeModel::InTrouble:
         return nodeWarning(node);
+    case NodeModel::OutOfReach:
+        return NodeModel::tr("Not reachable from here");
     case NodeModel::Fails:
         break;
     }
@@ -141,13 +149,14 @@ QString NodeModel::text(const Node &node, int column) const
                    QLocale().toString(double(node.latency.count()) / 1000, 'f', 1))
                        : QString();
     case Leader:
-        if (!answers)
+        if (!answers && !node.isOutOfReach)
             return {};
         if (node.leader)
             return tr("Leader");
         if (node.learner)
             return tr("Learner");
-        return node.hasLeader.has_value() ? tr("Follower") : tr("Unknown");
+        return node.hasLeader.has_value() || !node.leaderId.isEmpty() ? tr("Follower")
+                                                                      : tr("Unknown");
     case Version:
         return node.version;
     case Database:
@@ -163,7 +172,7 @@ QString NodeModel::text(const Node &node, int column) const
     case LastError:
         if (const QString condition = conditionOf(node); !condition.isEmpty())
             return condition;
-        return node.lastError
+        return node.lastError && !node.isOutOfReach
                    ? tr("%1  %2").arg(clockText(node.lastErrorAt), node.lastError->message())
                    : QString();
     default:

@@ -27,7 +27,8 @@ public:
         ColumnCount
     };
     enum Role { NodeStateRole = Qt::UserRole + 1 };
-    enum NodeState { NotAsked, Answers, InTrouble, Fails }; ///< InTrouble: it reports troubles
+    /// InTrouble: it reports troubles. OutOfReach: see Node::isOutOfReach.
+    enum NodeState { NotAsked, Answers, InTrouble, Fails, OutOfReach };
 
     using MergingModel::MergingModel;
 
