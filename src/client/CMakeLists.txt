@@ -162,10 +162,12 @@ etcd_registry_library(client
         live/livesync.cpp live/livesync.h
         live/livetable.cpp live/livetable.h
         live/lostevents.cpp live/lostevents.h
+        live/observation.h
         live/passwordguard.cpp live/passwordguard.h
         live/pulse.cpp live/pulse.h
         live/querybudget.cpp live/querybudget.h
         live/renewals.cpp live/renewals.h
+        live/replay.cpp live/replay.h
         live/storecheck.cpp live/storecheck.h
         registry.cpp registry.h
         registryaccess.h registryreplace.cpp

@@ -28,6 +28,8 @@ public:
     /// no longer than the current one.
     bool narrowTo(const QString &prefix);
     bool isPartial() const { return !m_permitted.isEmpty(); } ///< v3: some keys may not be read
+    const QString &prefix() const { return m_prefix; }
+    const QList<KeyRange> &ranges() const { return m_ranges; } ///< v3: those that are read
     bool covers(const QString &key) const;
 
     QFuture<Result<Listing>> list();

@@ -37,6 +37,7 @@ struct WatchEnd
 
     Reason reason = Reason::Broken;
     Error error;
+    qint64 compactRevision = 0; ///< v3, after a compaction: the oldest revision that is left
 };
 
 /// Tells the events of the keys below a prefix, from one node and in their order. Made by

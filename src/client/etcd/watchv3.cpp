@@ -86,7 +86,7 @@ void WatchV3::take(const Result<Line> &line)
         end({.code = Error::Code::NotFound,
              .detail =
                  tr("the history up to revision %1 was compacted").arg(line->compactRevision)},
-            WatchEnd::Reason::Compacted);
+            WatchEnd::Reason::Compacted, line->compactRevision);
         return;
     }
     if (line->canceled) {
@@ -106,12 +106,12 @@ void WatchV3::take(const Result<Line> &line)
     Q_EMIT events(line->events, told);
 }
 
-void WatchV3::end(Error error, std::optional<WatchEnd::Reason> reason)
+void WatchV3::end(Error error, std::optional<WatchEnd::Reason> reason, qint64 compactRevision)
 {
     if (std::exchange(m_ended, true))
         return;
     error.endpoint = endpoint().toString();
-    Q_EMIT ended({reason.value_or(WatchEnd::reasonOf(error)), error});
+    Q_EMIT ended({reason.value_or(WatchEnd::reasonOf(error)), error, compactRevision});
 }
 
 Result<WatchV3::Line> WatchV3::decode(const QByteArray &line)

@@ -43,7 +43,7 @@ public:
 private:
     void read(const QByteArray &bytes);
     void take(const Result<Line> &line);
-    void end(Error error, std::optional<WatchEnd::Reason> reason = {});
+    void end(Error error, std::optional<WatchEnd::Reason> reason = {}, qint64 compactRevision = 0);
 
     std::unique_ptr<Stream> m_stream;
     LineSplitter m_lines;

@@ -7,6 +7,7 @@
 #include "live/livedetection.h"
 #include "live/livesync.h"
 #include "live/passwordguard.h"
+#include "live/replay.h"
 
 #include <algorithm>
 #include <map>
@@ -121,6 +122,8 @@ void LiveCluster::follow(RegistryId registry)
     connect(sync, &LiveSync::changed, this, [=, this](const QList<Change> &changes) {
         Q_EMIT changed(running->leases.track(changes));
     });
+    connect(sync, &LiveSync::observed, this,
+            [=, this](const Observation &observation) { Q_EMIT observed(registry, observation); });
     connect(sync, &LiveSync::deadlinesRead, this,
             [=, this](Instance::Clock::time_point at) { Q_EMIT deadlinesRead(registry, at); });
     connect(&sync->report(), &LiveReport::statusChanged, this, [=, this](const LiveStatus &status) {
@@ -150,6 +153,31 @@ void LiveCluster::unfollow(RegistryId registry)
     sync->report().disconnect(this);
     QTimer::singleShot(0, this, [running] { running->unfollowed.clear(); });
     running->detectWhenListed();
+}
+
+std::optional<Baseline> LiveCluster::baseline(RegistryId registry) const
+{
+    if (!d->running || !d->running->syncs.contains(registry))
+        return std::nullopt;
+    LiveSync &sync = *d->running->syncs.at(registry);
+    if (!sync.isCurrent())
+        return std::nullopt;
+    Baseline baseline{.revision = sync.table().revision(),
+                      .prefix = sync.scope().prefix(),
+                      .isPartial = sync.scope().isPartial(),
+                      .firstRevision = sync.firstRevision()};
+    baseline.instances.reserve(sync.table().size());
+    for (const LiveInstance &live : sync.table().instances())
+        baseline.instances.append(live.instance);
+    return baseline;
+}
+
+std::unique_ptr<Replay> LiveCluster::replay(RegistryId registry) const
+{
+    if (!d->running || !d->running->syncs.contains(registry) || registry.api() != Api::V3)
+        return nullptr;
+    return std::make_unique<Replay>(d->running->connection,
+                                    d->running->syncs.at(registry)->scope().ranges());
 }
 
 void LiveCluster::detect()

@@ -3,12 +3,15 @@
 
 #include "cluster/detection.h"
 #include "live/livestatus.h"
+#include "live/observation.h"
 
 #include <QObject>
 
 #include <memory>
 
 namespace EtcdRegistry {
+
+class Replay;
 
 /// Keeps any number of one cluster's registries up to date, in both stores, over one connection,
 /// and checks their leases within one budget. Its signals are those of LiveRegistry, by registry.
@@ -44,6 +47,11 @@ public:
     /// In the background leases are checked less often; see docs/leases.md.
     void setBackground(bool isBackground);
 
+    /// No value: the registry is not followed, or not up to date.
+    std::optional<Baseline> baseline(RegistryId registry) const;
+    /// For the keys of a followed v3 registry, else null. It must not outlive this object.
+    std::unique_ptr<Replay> replay(RegistryId registry) const;
+
 Q_SIGNALS:
     void openFailed(const EtcdRegistry::Error &error);
     /// Once. `own` is the registry that the connection names.
@@ -56,6 +64,8 @@ Q_SIGNALS:
     void began(EtcdRegistry::RegistryId registry,
                const QList<EtcdRegistry::LiveInstance> &instances);
     void changed(const QList<EtcdRegistry::Change> &changes);
+    /// With every change to the keys, and about once a second while there is none.
+    void observed(EtcdRegistry::RegistryId registry, const EtcdRegistry::Observation &observation);
     void deadlinesRead(EtcdRegistry::RegistryId registry,
                        EtcdRegistry::Instance::Clock::time_point at);
     void statusChanged(EtcdRegistry::RegistryId registry, const EtcdRegistry::LiveStatus &status);

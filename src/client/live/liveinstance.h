@@ -93,6 +93,9 @@ struct Change
     Instance::Clock::time_point at;
     /// Joined: for how long the instance had been away, if it was there before.
     std::optional<std::chrono::milliseconds> away{};
+    /// Of the write or the deletion; for a deletion that only a listing showed, the listing's.
+    /// 0: the instance's key did not change.
+    qint64 revision = 0;
 
     bool operator==(const Change &) const = default;
 };

@@ -77,6 +77,18 @@ void LiveSync::tell(const QList<Change> &changes)
         Q_EMIT changed(changes);
 }
 
+bool LiveSync::isCurrent() const
+{
+    return m_report.isLive() && !m_report.status().isSilent(Clock::now());
+}
+
+void LiveSync::confirmRevision()
+{
+    if (isCurrent())
+        Q_EMIT observed(
+            {.from = m_table.revision(), .revision = m_table.revision(), .isCurrent = true});
+}
+
 /// What is wrong with the node whose events or listings are used.
 Error LiveSync::failure(Error::Code code, const QString &detail) const
 {
@@ -95,6 +107,7 @@ void LiveSync::live()
     if (wasStale)
         m_table.disturb(Clock::now());
     m_report.caughtUp();
+    confirmRevision();
     if (wasStale) // the nodes may have been set up anew meanwhile
         m_storeCheck.check();
 }
@@ -172,6 +185,7 @@ void LiveSync::listed(const Result<Listing> &listing, milliseconds sinceLast)
 void LiveSync::begin(const Listing &listing)
 {
     m_report.heard(listing.observed);
+    m_firstRevision = listing.revision;
     m_table.begin(listing, m_connection.cluster().api, layoutOf(m_connection.text()),
                   [this](const QList<LiveInstance> &all) { Q_EMIT began(all); });
     m_report.happen(LiveEvent::Kind::Connected, int(m_table.size()));
@@ -193,11 +207,22 @@ void LiveSync::reconcile(const Listing &listing, milliseconds sinceLast)
         }
     }
     const bool isRebuilt = std::exchange(m_isRebuilt, false);
+    const qint64 from = m_table.revision();
     QList<Change> changes = m_table.reconcile(listing, isRebuilt);
+    bool isReset = isRebuilt;
     for (Change &change : changes) {
         if (isGone(change.kind) && !m_scope.covers(change.live.instance->key))
             change.kind = Change::Kind::Forgotten;
+        // Other permissions, or a restored store that has reached our revision again
+        isReset |= change.kind == Change::Kind::Forgotten
+                   || (!isV2() && change.revision > 0 && change.revision <= from);
     }
+    // In v2 listings are a regular way to follow, and no watch could show more.
+    using Source = Observation::Source;
+    const Source source = isReset                 ? Source::Reset
+                          : isV2() && isCurrent() ? Source::Events
+                                                  : Source::Listing;
+    Q_EMIT observed({source, from, m_table.revision(), changes, true});
     if (isV2())
         Q_EMIT deadlinesRead(listing.observed);
     tell(changes);
@@ -245,10 +270,13 @@ void LiveSync::apply(const QList<Event> &events, qint64 revision)
     if (!m_report.hasBegun())
         return m_early.append({events, revision});
     const auto now = Clock::now();
+    const bool wasCurrent = isCurrent();
+    const qint64 from = m_table.revision();
     m_report.heard(now);
     const QList<Change> changes = m_table.apply(events, revision, now);
     m_report.countNews(changes);
     tell(changes);
+    Q_EMIT observed({Observation::Source::Events, from, m_table.revision(), changes, wasCurrent});
     if (m_table.size() > Listing::mostEntries)
         return cutOff(Listing{.endpoint = m_report.status().endpoint}.tooMuch());
     if (m_table.removed() > Listing::mostEntries)
@@ -360,6 +388,8 @@ void LiveSync::alive(Pulse::Leader before)
     if (before != Pulse::Leader::Found && m_report.hasBegun() && !m_lister.isListing()
         && !m_follower.isCatchingUp())
         live();
+    else
+        confirmRevision();
 }
 
 /// Elections take a moment, so the end of one is awaited. Then another node may have a leader.

@@ -5,6 +5,7 @@
 #include "live/lister.h"
 #include "live/livereport.h"
 #include "live/lostevents.h"
+#include "live/observation.h"
 #include "live/pulse.h"
 #include "live/renewals.h"
 #include "live/storecheck.h"
@@ -39,11 +40,15 @@ public:
     }
     LiveTable &table() { return m_table; }
     const LiveReport &report() const { return m_report; }
+    const KeyScope &scope() const { return m_scope; }
+    qint64 firstRevision() const { return m_firstRevision; } ///< of the first listing
+    bool isCurrent() const;                                  ///< see Observation
 
 Q_SIGNALS:
     void began(const QList<EtcdRegistry::LiveInstance> &instances);
     void changed(const QList<EtcdRegistry::Change> &changes);
     void deadlinesRead(EtcdRegistry::Instance::Clock::time_point at);
+    void observed(const EtcdRegistry::Observation &observation);
 
 private:
     using Clock = Instance::Clock;
@@ -59,6 +64,7 @@ private:
     void cutOff(const Error &error);
     void live();
     void tell(const QList<Change> &changes);
+    void confirmRevision();
 
     void resynchronise();
     void listed(const Result<Listing> &listing, std::chrono::milliseconds sinceLast);
@@ -95,6 +101,7 @@ private:
     LiveReport m_report;
 
     QString m_fallbackService;
+    qint64 m_firstRevision = 0;
     /// Whether the cluster was out of sight since the last listing. It may have been restored from
     /// a backup meanwhile, which no event or revision shows.
     bool m_hasGap = false;

@@ -180,7 +180,8 @@ std::optional<Change> LiveTable::put(const Entry &entry, Clock::time_point now, 
                       .live = live,
                       .before = {},
                       .at = now,
-                      .away = awayFor(entry.key, now)};
+                      .away = awayFor(entry.key, now),
+                      .revision = entry.modRevision};
     }
     const InstancePtr before = known->instance;
     const bool same =
@@ -196,7 +197,8 @@ std::optional<Change> LiveTable::put(const Entry &entry, Clock::time_point now, 
     return Change{.kind = same ? Change::Kind::Renewed : Change::Kind::Changed,
                   .live = *known,
                   .before = before,
-                  .at = now};
+                  .at = now,
+                  .revision = entry.modRevision};
 }
 
 /// The instance after a new entry; a directory above the key may expire before it.
@@ -245,7 +247,8 @@ std::optional<Change> LiveTable::remove(const QString &key, qint64 revision, Clo
     if (m_gone.size() < mostAway)
         m_gone.insert(key, now);
     const auto kind = how ? *how : howItWent(gone, now);
-    return Change{.kind = kind, .live = std::move(gone), .before = {}, .at = now};
+    return Change{
+        .kind = kind, .live = std::move(gone), .before = {}, .at = now, .revision = revision};
 }
 
 /// Removes everything below a directory that has gone: etcd tells only of the directory itself.

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "live/liveinstance.h"
+
+namespace EtcdRegistry {
+
+/// One step of a followed registry, for those who record its revisions. A value; any thread.
+struct Observation
+{
+    enum class Source {
+        Events,  ///< `changes` are all that happened after `from`, up to `revision`
+        Listing, ///< `changes` are the net difference: what came and went in between is missing
+        Reset,   ///< the store was replaced, or other keys are followed: `from` means nothing
+    };
+
+    Source source = Source::Events;
+    qint64 from = 0;
+    qint64 revision = 0;
+    QList<Change> changes{};
+    /// The store is at `revision` now. False while catching up on events of an unknown age.
+    bool isCurrent = false;
+};
+
+/// All instances of a followed registry at one revision. A value; any thread.
+struct Baseline
+{
+    qint64 revision = 0;
+    QList<InstancePtr> instances{}; ///< in no particular order
+    QString prefix{};               ///< of the keys that are followed
+    bool isPartial = false;         ///< the user may read only some of them
+    qint64 firstRevision = 0;       ///< from which on the registry has been followed
+};
+
+} // namespace EtcdRegistry
