@@ -25,8 +25,13 @@ if(ETCD_REGISTRY_HARDENED)
     check_pie_supported(LANGUAGES CXX)
     set(CMAKE_POSITION_INDEPENDENT_CODE ON)
     target_compile_options(etcd-registry-options INTERFACE -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2
-        -fstack-protector-strong -fstack-clash-protection)
-    target_link_options(etcd-registry-options INTERFACE -Wl,-z,relro,-z,now)
+        -fstack-protector-strong)
+    if(WIN32)
+        target_link_options(etcd-registry-options INTERFACE -fstack-protector-strong) # for libssp
+    elseif(NOT APPLE)
+        target_compile_options(etcd-registry-options INTERFACE -fstack-clash-protection)
+        target_link_options(etcd-registry-options INTERFACE -Wl,-z,relro,-z,now)
+    endif()
 endif()
 if(ETCD_REGISTRY_SANITIZE)
     # Without the checks whose faults the address sanitizer finds as well, or x86 does not mind:

@@ -50,7 +50,7 @@ foreach(file scenario.schema.json demo/scenario.json)
 endforeach()
 
 if(ETCD_REGISTRY_GUI)
-    install(TARGETS etcd-registry-browser)
+    install(TARGETS etcd-registry-browser BUNDLE DESTINATION Applications)
     install(FILES etcd-registry-browser.desktop DESTINATION ${data}/applications)
     install(FILES etcd-registry-browser.svg DESTINATION ${data}/icons/hicolor/scalable/apps)
     install(FILES etcd-registry-browser.png DESTINATION ${data}/icons/hicolor/128x128/apps)

@@ -39,4 +39,5 @@ etcd_registry_library(cli
 )
 
 add_executable(etcd-registry main.cpp)
+etcd_registry_program(etcd-registry)
 target_link_libraries(etcd-registry PRIVATE EtcdRegistry::CommandLine EtcdRegistry::Options)

@@ -3,20 +3,20 @@
 #include "cli/commands/dispatch.h"
 #include "cli/commands/storechoice.h"
 #include "cli/output/output.h"
+#include "process/terminal.h"
 #include "process/utf8locale.h"
 
 #include <QCoreApplication>
 #include <QLoggingCategory>
 #include <QNetworkProxyFactory>
 
-#include <csignal>
 #include <cstdio>
 
 using namespace EtcdRegistry::Cli;
 
 int main(int argc, char *argv[])
 {
-    std::signal(SIGPIPE, SIG_IGN); // else a reader that goes away ends join before it has left
+    EtcdRegistry::prepareStandardStreams();
     QCoreApplication application = [&] {
         const EtcdRegistry::Utf8Locale locale;
         return QCoreApplication(argc, argv);

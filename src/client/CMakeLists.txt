@@ -176,6 +176,13 @@ target_include_directories(etcd-registry-client PUBLIC $<BUILD_INTERFACE:${CMAKE
 set_source_files_properties(base/version.cpp PROPERTIES
     COMPILE_DEFINITIONS ETCD_REGISTRY_VERSION="${PROJECT_VERSION}" SKIP_PRECOMPILE_HEADERS ON)
 
+etcd_registry_platform_sources(etcd-registry-client
+    platform/files platform/helperprocess platform/network platform/shell)
+if(WIN32)
+    etcd_registry_windows_sources(etcd-registry-client platform/job_win.cpp platform/job_win.h)
+    target_link_libraries(etcd-registry-client PRIVATE ws2_32)
+endif()
+
 qt_add_resources(layouts ${PROJECT_SOURCE_DIR}/resources/layouts/layouts.qrc)
 target_sources(etcd-registry-client PRIVATE ${layouts})
 
@@ -194,6 +201,10 @@ if(ETCD_REGISTRY_GRPC)
     )
     target_include_directories(etcd-registry-client PRIVATE ${NGHTTP2_INCLUDE_DIR})
     target_link_libraries(etcd-registry-client PRIVATE nghttp2)
+    if(WIN32 OR APPLE) # where it is not in a folder of the system
+        cmake_path(GET NGHTTP2_LIBRARY PARENT_PATH folder)
+        target_link_directories(etcd-registry-client INTERFACE ${folder})
+    endif()
 else()
     target_sources(etcd-registry-client PRIVATE http/grpcnodes_none.cpp)
     set_source_files_properties(base/connectionoptions.cpp PROPERTIES

@@ -1,10 +1,14 @@
 set(CMAKE_AUTOUIC ON)
 set(CMAKE_AUTOUIC_SEARCH_PATHS ${PROJECT_SOURCE_DIR}/ui)
 
+if(UNIX AND NOT APPLE)
+    set(dbus Qt6::DBus)
+endif()
+
 etcd_registry_library(gui
     ALIAS Gui
     PRECOMPILED widgets
-    LIBRARIES EtcdRegistry::Model EtcdRegistry::Scenario EtcdRegistry::Demo EtcdRegistry::Doctor Qt6::DBus Qt6::Svg Qt6::Widgets
+    LIBRARIES EtcdRegistry::Model EtcdRegistry::Scenario EtcdRegistry::Demo EtcdRegistry::Doctor ${dbus} Qt6::Svg Qt6::Widgets
     SOURCES
         style/icons.cpp style/icons.h
         style/motion.cpp style/motion.h
@@ -151,6 +155,17 @@ etcd_registry_library(gui
         app/tourpictures.cpp app/tourpictures.h
 )
 
+target_sources(etcd-registry-gui PRIVATE window/notification.h)
+if(WIN32)
+    etcd_registry_windows_sources(etcd-registry-gui style/motion_win.cpp)
+    target_sources(etcd-registry-gui PRIVATE window/notification_tray.cpp)
+elseif(APPLE)
+    target_sources(etcd-registry-gui PRIVATE style/motion_mac.cpp window/notification_tray.cpp)
+else()
+    target_sources(etcd-registry-gui PRIVATE
+        style/motion_dbus.cpp style/motion_dbus.h window/notification_dbus.cpp)
+endif()
+
 qt_add_resources(etcd-registry-gui tour PREFIX /tour BASE ${PROJECT_SOURCE_DIR}/resources/tour
     FILES ${PROJECT_SOURCE_DIR}/resources/tour/tour.json)
 file(GLOB icons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/*.svg)
@@ -160,7 +175,7 @@ qt_add_resources(etcd-registry-gui logo PREFIX /icons BASE ${PROJECT_SOURCE_DIR}
     FILES ${PROJECT_SOURCE_DIR}/installer/etcd-registry-browser.svg)
 
 # For each program with the window. The sanitizers have an allocator of their own.
-if(ETCD_REGISTRY_JEMALLOC AND NOT ETCD_REGISTRY_SANITIZE)
+if(ETCD_REGISTRY_JEMALLOC AND NOT ETCD_REGISTRY_SANITIZE AND CMAKE_SYSTEM_NAME STREQUAL Linux)
     find_library(JEMALLOC_LIBRARY jemalloc)
     if(NOT JEMALLOC_LIBRARY)
         message(FATAL_ERROR "libjemalloc is missing: install it (libjemalloc-dev), or build without, "
@@ -170,5 +185,6 @@ if(ETCD_REGISTRY_JEMALLOC AND NOT ETCD_REGISTRY_SANITIZE)
     target_link_libraries(etcd-registry-gui INTERFACE ${JEMALLOC_LIBRARY})
 endif()
 
-add_executable(etcd-registry-browser app/main.cpp)
+add_executable(etcd-registry-browser WIN32 app/main.cpp)
+etcd_registry_program(etcd-registry-browser)
 target_link_libraries(etcd-registry-browser PRIVATE EtcdRegistry::Gui EtcdRegistry::Options)

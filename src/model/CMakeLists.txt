@@ -85,6 +85,7 @@ etcd_registry_library(model
         session/sessionedits.cpp session/sessionedits.h
         session/sessionwrites.cpp
         session/settings.cpp session/settings.h
+        session/settingsfile.h
         session/settingsstore.cpp session/settingsstore.h
         session/storedname.h
         transfer/importrecords.cpp transfer/importrecords.h
@@ -93,7 +94,9 @@ etcd_registry_library(model
 )
 
 # Secrets are kept in the system's keychain; without QtKeychain they are asked for in each session.
-if(ETCD_REGISTRY_KEYCHAIN)
+if(ETCD_REGISTRY_KEYCHAIN AND WIN32)
+    etcd_registry_windows_sources(etcd-registry-model connections/keychain_win.cpp)
+elseif(ETCD_REGISTRY_KEYCHAIN)
     find_package(Qt6Keychain REQUIRED)
     target_sources(etcd-registry-model PRIVATE connections/keychain.cpp)
     target_link_libraries(etcd-registry-model PRIVATE ${QTKEYCHAIN_LIBRARIES})

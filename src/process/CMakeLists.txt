@@ -1,12 +1,11 @@
 etcd_registry_library(process
     ALIAS Process
     PRECOMPILED core
-    LIBRARIES Qt6::Core Qt6::Network
+    LIBRARIES EtcdRegistry::Client
     SOURCES
-        childprocess.cpp childprocess.h
         etcdpackage.cpp etcdpackage.h
         freeport.cpp freeport.h
         localetcd.cpp localetcd.h
-        terminationsignals.cpp terminationsignals.h
-        utf8locale.cpp utf8locale.h
 )
+etcd_registry_platform_sources(etcd-registry-process
+    childprocess etcdguard portreservation terminal terminationsignals utf8locale)

@@ -2,25 +2,24 @@
 #pragma once
 
 #include <QProcess>
-#include <QTimer>
 
 namespace EtcdRegistry::Cli {
 
 /// Runs a command on the standard input and output of this program, and ends it with this program.
-/// Differences between operating systems are dealt with here: if this program is killed, only Linux
-/// ends the command as well.
+/// If this program is killed, Linux and Windows end the command as well; macOS does not.
 ///
 /// The command has a process group of its own, in the background of the terminal. So Ctrl-C reaches
 /// this program, which leaves the registry first, and not the command. A command that needs the
 /// terminal nevertheless (a debugger, a prompt) is stopped when it reads from there; then it is
-/// given the terminal, as a shell does, and Ctrl-C with it.
+/// given the terminal, as a shell does, and Ctrl-C with it. On Windows it shares the console.
 class ChildProcess : public QProcess
 {
     Q_OBJECT
 public:
     explicit ChildProcess(const QStringList &command, QObject *parent = nullptr);
 
-    void killGroup(); ///< sends SIGKILL to the command and to what it started
+    void requestStop(); ///< sends SIGTERM to the command; on Windows Ctrl+Break and WM_CLOSE
+    void killGroup();   ///< kills the command and what it started
 
     static constexpr int notFound = 127;
     static constexpr int notExecutable = 126;
@@ -28,13 +27,8 @@ public:
     int status() const;
 
 private:
-    void shareTerminal();
-    void reapOrphans() const;
-    void ended();
-
-    qint64 m_group = 0; ///< the command's process group: its first processId()
-    QTimer m_terminalTimer;
-    QTimer m_orphanTimer;
+    class Group;
+    Group *m_group; ///< a child, so that it is still there when ~QProcess() emits finished()
 };
 
 } // namespace EtcdRegistry::Cli

@@ -20,6 +20,10 @@ QString commandToInstallEtcd(const QString &osRelease)
         {"arch", "sudo pacman -S etcd"},
         {"suse", "sudo zypper install etcd"},
     };
+    if (QSysInfo::productType() == "macos"_L1)
+        return u"brew install etcd"_s;
+    if (QSysInfo::productType() == "windows"_L1)
+        return {};
     const QSettings file(osRelease, QSettings::IniFormat);
     // The system's own name first, then those that it is like, the closest first
     const QStringList names =
@@ -38,6 +42,11 @@ QString commandToInstallEtcd(const QString &osRelease)
 
 QString howToInstallEtcd(const QString &osRelease)
 {
+    if (QSysInfo::productType() == "windows"_L1) {
+        return QCoreApplication::translate("EtcdRegistry::LocalEtcd",
+                                           "Download etcd.exe from %1 and add its folder to PATH.")
+            .arg("https://github.com/etcd-io/etcd/releases"_L1);
+    }
     const QString command = commandToInstallEtcd(osRelease);
     return command.isEmpty()
                ? QCoreApplication::translate("EtcdRegistry::LocalEtcd",

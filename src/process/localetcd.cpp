@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "process/localetcd.h"
 
+#include "process/etcdguard.h"
 #include "process/etcdpackage.h"
 
 #include <QDir>
@@ -12,41 +13,9 @@
 #include <QStandardPaths>
 #include <QUuid>
 
-#include <csignal>
-#include <unistd.h>
-
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-// The guard starts etcd once for each line on stdin. What etcd prints goes through a FIFO to the
-// log; the end of the FIFO tells that etcd has ended. The guard opens both ends of it: who opens
-// one waits for the other, and for ever if that process was killed. The ended process is not waited
-// for, so that no other process gets its pid while we may still signal it. At the end of stdin the
-// guard kills etcd and removes the folder, which it has made itself: we might be killed in between.
-// It ignores SIGPIPE because its stdout may have no reader any more.
-constexpr auto guardScript = R"(
-trap '' HUP INT TERM PIPE
-folder=$1; shift
-mkdir -m 700 "$folder" || exit
-mkfifo "$folder/output"
-etcd=
-while read -r _; do
-    exec 3<>"$folder/output" 4<"$folder/output"
-    { cat <&4 >>"$folder/etcd.log"; echo ended; } 3>&- &
-    "$@" </dev/null >&3 2>&1 3>&- 4<&- &
-    etcd=$!
-    exec 3>&- 4<&-
-    echo "started $etcd"
-done
-[ -z "$etcd" ] || kill -KILL "$etcd"
-wait
-rm -rf "$folder"
-)";
-
-} // namespace
 
 LocalEtcd::LocalEtcd(Options options, QObject *parent)
     : QObject(parent)
@@ -156,7 +125,7 @@ void LocalEtcd::launch()
 {
     if (!m_guard)
         startGuard();
-    m_guard->write("\n");
+    m_guard->launch();
 }
 
 void LocalEtcd::startGuard()
@@ -179,31 +148,23 @@ void LocalEtcd::startGuard()
     // Without this variable etcd 3.4 refuses to run on arm64
     environment.insert(u"ETCD_UNSUPPORTED_ARCH"_s, QSysInfo::currentCpuArchitecture());
 
-    m_guard = std::make_unique<QProcess>();
-    m_guard->setProcessEnvironment(environment);
-    m_guard->setStandardErrorFile(QProcess::nullDevice());
-    // The guard has its own process group, so that after Ctrl-C our program can still deregister.
-    // Not its own session: Linux would give each etcd as much CPU as all of our session together.
-    m_guard->setChildProcessModifier([] { ::setpgid(0, 0); });
-    connect(m_guard.get(), &QProcess::readyReadStandardOutput, this, &LocalEtcd::readGuard);
-    connect(m_guard.get(), &QProcess::errorOccurred, this,
-            [this] { fail(tr("The shell /bin/sh can't be run: %1").arg(m_guard->errorString())); });
-    connect(m_guard.get(), &QProcess::finished, this, [this](int, QProcess::ExitStatus status) {
-        if (status == QProcess::NormalExit)
-            fail(tr("Can't create the temporary folder %1").arg(m_folder));
+    m_guard = std::make_unique<EtcdGuard>(m_program, arguments(), environment, m_folder);
+    connect(m_guard.get(), &EtcdGuard::started, this, [this](qint64 pid) {
+        m_pid = pid;
+        m_running = true;
+        m_askTimer.start();
     });
-    m_guard->start(u"/bin/sh"_s, QStringList{u"-c"_s, QString::fromLatin1(guardScript),
-                                             u"etcd-guard"_s, m_folder, m_program}
-                                     + arguments());
+    connect(m_guard.get(), &EtcdGuard::ended, this, &LocalEtcd::processEnded);
+    connect(m_guard.get(), &EtcdGuard::failed, this,
+            [this](const QString &program, const QString &reason) {
+                fail(tr("%1 can't be run: %2").arg(QDir::toNativeSeparators(program), reason));
+            });
+    connect(m_guard.get(), &EtcdGuard::folderFailed, this,
+            [this] { fail(tr("Can't create the temporary folder %1").arg(m_folder)); });
 }
 
 void LocalEtcd::stopGuard()
 {
-    if (!m_guard)
-        return;
-    m_guard->disconnect(this);
-    m_guard->closeWriteChannel();
-    m_guard->waitForFinished();
     m_guard.reset();
     m_folder.clear();
     m_running = false;
@@ -243,20 +204,6 @@ QStringList LocalEtcd::arguments() const
     if (servesV2())
         list += u"--enable-v2"_s;
     return list + m_options.arguments;
-}
-
-void LocalEtcd::readGuard()
-{
-    while (m_guard && m_guard->canReadLine()) {
-        const QByteArray line = m_guard->readLine().trimmed();
-        if (line.startsWith("started ")) {
-            m_pid = line.mid(8).toLongLong();
-            m_running = true;
-            m_askTimer.start();
-        } else if (line == "ended") {
-            processEnded();
-        }
-    }
 }
 
 void LocalEtcd::processEnded()
@@ -324,28 +271,26 @@ void LocalEtcd::fail(const QString &message)
 
 void LocalEtcd::terminate()
 {
-    signalProcess(SIGTERM);
+    if (m_running)
+        m_guard->send(EtcdGuard::Signal::Terminate);
 }
 
 void LocalEtcd::kill()
 {
-    signalProcess(SIGKILL);
+    if (m_running)
+        m_guard->send(EtcdGuard::Signal::Kill);
 }
 
 void LocalEtcd::suspend()
 {
-    signalProcess(SIGSTOP);
+    if (m_running)
+        m_guard->send(EtcdGuard::Signal::Suspend);
 }
 
 void LocalEtcd::resumeProcess()
 {
-    signalProcess(SIGCONT);
-}
-
-void LocalEtcd::signalProcess(int signal)
-{
     if (m_running)
-        ::kill(pid_t(m_pid), signal);
+        m_guard->send(EtcdGuard::Signal::Resume);
 }
 
 QUrl LocalEtcd::clientUrl() const

@@ -16,6 +16,8 @@
 
 namespace EtcdRegistry {
 
+class EtcdGuard;
+
 struct LocalEtcdOptions
 {
     QString name = QStringLiteral("local");
@@ -34,8 +36,7 @@ struct LocalEtcdOptions
 
 /// One private etcd member as a real process, for the demo session and for tests: on 127.0.0.1,
 /// with its data in a temporary folder. The process and the folder end with this object, also
-/// when our program is killed: a guard process (a small shell script) waits for the end of the
-/// pipe that we hold, then kills etcd and removes the folder.
+/// when our program is killed: see EtcdGuard.
 ///
 /// The etcd found in PATH is used, unless the options or else the environment variable ETCD_BINARY
 /// name another. Lives in its thread's event loop; only the destructor blocks, for the few
@@ -82,11 +83,9 @@ private:
     void launch();
     void startGuard();
     void stopGuard();
-    void readGuard();
     void processEnded();
     void ask();
     void fail(const QString &message);
-    void signalProcess(int signal);
     QStringList arguments() const;
     QString reasonFromLog() const;
 
@@ -94,7 +93,7 @@ private:
     QString m_program;
     QByteArray m_help; ///< output of etcd --help, for its options; empty: not asked yet
     QString m_folder;
-    std::unique_ptr<QProcess> m_guard;
+    std::unique_ptr<EtcdGuard> m_guard;
     QNetworkAccessManager m_network;
     QTimer m_askTimer;
     QTimer m_startTimer;

@@ -9,6 +9,9 @@ namespace EtcdRegistry {
 /// and any further one ends the process at once. A signal that is ignored already (nohup) stays
 /// ignored. A signal that a process sends twice in a moment, as timeout(1) does, counts once. There
 /// can be only one such object in a process.
+///
+/// On Windows, Ctrl+C is SIGINT. Ctrl+Break, closing the console, logging off and shutting down are
+/// SIGTERM. After the last three, Windows gives the program about five seconds to exit.
 class TerminationSignals : public QObject
 {
     Q_OBJECT

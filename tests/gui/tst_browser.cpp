@@ -13,6 +13,7 @@
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
 #include "gui/style/motion.h"
+#include "gui/style/motion_dbus.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/tableview.h"

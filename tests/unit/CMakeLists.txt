@@ -64,6 +64,7 @@ etcd_registry_tests(unit
         nestedfields
         commandtable
         editplan
+        platform
     ${grpc}
 )
 

@@ -14,6 +14,7 @@
 #include "model/base/valuetext.h"
 #include "model/edit/edittexts.h"
 #include "model/session/sessionedits.h"
+#include "platform/shell.h"
 
 #include <QProcess>
 
@@ -155,7 +156,7 @@ bool EditCommand::readFromEditor()
     QProcess process;
     process.setProcessChannelMode(QProcess::ForwardedChannels);
     process.setInputChannelMode(QProcess::ForwardedInputChannel);
-    process.start(u"sh"_s, {u"-c"_s, editor + " \"$1\""_L1, u"sh"_s, path}); // as git does
+    Platform::startInShell(process, editor, path);
     if (!process.waitForFinished(-1) || process.exitStatus() != QProcess::NormalExit
         || process.exitCode() != 0)
         return end(Declined, tr("The editor failed or was aborted. Nothing was changed."));

@@ -10,13 +10,12 @@
 #include "layout/servicenames.h"
 #include "model/session/servicefile.h"
 #include "model/session/sessionedits.h"
+#include "process/terminal.h"
 
 #include <QLocale>
 #include <QTimer>
 
 #include <algorithm>
-
-#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -49,7 +48,7 @@ void ListCommand::start()
                 tellBroken(snapshot->instances);
             const bool isPrinted = print(text(instances, m_options, Options::Output::Names));
             // People are told of the other store; scripts need not wait for it.
-            if (isPrinted && !m_options.connection.api && isatty(STDERR_FILENO))
+            if (isPrinted && !m_options.connection.api && isTerminal(stderr))
                 return finishBeside(snapshot->instances, Done);
             return finish(isPrinted ? Done : Failed);
         }

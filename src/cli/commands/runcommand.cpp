@@ -196,7 +196,7 @@ void RunCommand::nextStage()
         return m_stageTimer.start(m_wait);
     case Stage::Waiting:
         m_stage = Stage::Terminating;
-        m_server.terminate();
+        m_server.requestStop();
         return m_stageTimer.start(m_options.slack);
     case Stage::Terminating:
         m_stage = Stage::Killing;

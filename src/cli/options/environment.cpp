@@ -8,13 +8,12 @@
 #include "model/connections/etcdctlvariables.h"
 #include "model/connections/keychain.h"
 #include "model/connections/profiles.h"
+#include "process/terminal.h"
 
 #include <QCoreApplication>
 #include <QEventLoop>
 #include <QProcessEnvironment>
 #include <QRegularExpression>
-
-#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 
@@ -86,10 +85,9 @@ QString typed(const QString &question)
 {
     // Shell completion has a terminal too, but hides standard error, and so the question: it
     // must not wait for an answer.
-    if (!isatty(STDIN_FILENO) || !isatty(STDERR_FILENO))
+    if (!isTerminal(stdin) || !isTerminal(stderr))
         return {};
-    const char *answer = getpass(qPrintable(question));
-    return answer ? QString::fromLocal8Bit(answer) : QString();
+    return readSecret(question);
 }
 
 /// The secret of a saved connection; null: it has none. Waits for the keychain.
@@ -199,7 +197,7 @@ Result<ConnectionString> connectionFrom(const ConnectionOptions &options)
     if (!known)
         return known;
     ConnectionString connection = *known;
-    if (connection.credentials && options.etcd && isatty(STDERR_FILENO)) { // for people
+    if (connection.credentials && options.etcd && isTerminal(stderr)) { // for people
         connection.warnings +=
             CommandLineText::tr("The password is visible in the process list. Set "
                                 "ETCD_REGISTRY_PASSWORD instead, or use --password-file.");

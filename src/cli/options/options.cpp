@@ -13,14 +13,13 @@
 #include "layout/layouts.h"
 #include "model/connections/profiles.h"
 #include "model/edit/probe.h"
+#include "process/terminal.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
 
 #include <algorithm>
 #include <optional>
-
-#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -188,7 +187,7 @@ private:
             const auto profile = profiles.find(value(u"profile"_s));
             m_result.isProduction = profile && profile->environment == Environment::Production;
         }
-        return m_result.yes || m_result.dryRun || isatty(STDIN_FILENO)
+        return m_result.yes || m_result.dryRun || isTerminal(stdin)
                || fail(tr("Can't ask for confirmation without a terminal. Add --yes to make the "
                           "change, or --dry-run to see it."));
     }
@@ -198,7 +197,7 @@ private:
         if (m_result.name().isEmpty() && m_result.url.isEmpty()) {
             return fail(tr("Select the instances to deregister with a service NAME or --url."));
         }
-        return m_result.yes || isatty(STDIN_FILENO)
+        return m_result.yes || isTerminal(stdin)
                || fail(tr("Can't ask for confirmation without a terminal. Add --yes to deregister "
                           "the instances."));
     }
@@ -229,11 +228,11 @@ private:
             m_result.output = outputs[*output];
         else if (m_parser.isSet(u"json"_s))
             m_result.output = Output::Json;
-        else if (m_result.command == "list"_L1 && isatty(STDOUT_FILENO) && !m_result.verbose)
+        else if (m_result.command == "list"_L1 && isTerminal(stdout) && !m_result.verbose)
             m_result.output = Output::Table; // for people; scripts get names
         m_result.forShells = value(u"output"_s) == "names0"_L1;
         // https://no-color.org: NO_COLOR counts whatever its value, unless it is empty
-        const bool automatic = isatty(STDOUT_FILENO) && qEnvironmentVariableIsEmpty("NO_COLOR")
+        const bool automatic = isTerminal(stdout) && qEnvironmentVariableIsEmpty("NO_COLOR")
                                && qEnvironmentVariable("TERM") != "dumb"_L1;
         m_result.color = *color == 1 || (*color == 0 && automatic);
         return true;

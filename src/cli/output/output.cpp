@@ -8,6 +8,8 @@
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "model/rows/comparerows.h"
+#include "platform/files.h"
+#include "process/terminal.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -17,8 +19,6 @@
 #include <cstdio>
 #include <iostream>
 #include <utility>
-
-#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 
@@ -302,10 +302,10 @@ bool print(const QByteArray &text)
     std::fwrite(text.constData(), 1, size_t(text.size()), stdout);
     if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0)
         return true;
-    if (errno == EPIPE)
+    if (isBrokenPipe(errno))
         return true;
     complain(CommandText::tr("Can't write the output: %1. Is the disk full?")
-                 .arg(qt_error_string(errno)));
+                 .arg(Platform::errnoText(errno)));
     return false;
 }
 
@@ -324,10 +324,10 @@ static bool isProgressShown = false;
 
 void tellProgress(qsizetype done, qsizetype all, const QString &activity)
 {
-    static const bool isTerminal = isatty(STDERR_FILENO);
+    static const bool isWatched = isTerminal(stderr);
     static QElapsedTimer sinceLast;
     constexpr int often = 100; // ms
-    if (!isTerminal || (done < all && sinceLast.isValid() && sinceLast.elapsed() < often))
+    if (!isWatched || (done < all && sinceLast.isValid() && sinceLast.elapsed() < often))
         return;
     sinceLast.start();
     const QString text = (activity.isEmpty() ? activity : activity + u": "_s)

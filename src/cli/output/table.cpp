@@ -2,14 +2,11 @@
 #include "cli/output/table.h"
 
 #include "base/plaintext.h"
+#include "process/terminal.h"
 
 #include <algorithm>
-#include <cwchar>
 #include <numeric>
 #include <optional>
-
-#include <sys/ioctl.h>
-#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 
@@ -18,26 +15,12 @@ namespace EtcdRegistry::Cli {
 constexpr qsizetype gap = 2;
 constexpr qsizetype narrowest = 6; ///< columns are not cut below this width
 
-static qsizetype columnsOf(char32_t character)
-{
-    const int width = ::wcwidth(wchar_t(character));
-    return width < 0 ? 1 : width;
-}
-
 qsizetype columnsOf(const QString &text)
 {
     qsizetype columns = 0;
     for (const uint c : text.toUcs4())
-        columns += columnsOf(char32_t(c));
+        columns += characterColumns(char32_t(c));
     return columns;
-}
-
-std::optional<qsizetype> terminalColumns()
-{
-    winsize size{};
-    if (!isatty(STDOUT_FILENO) || ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_col == 0)
-        return {};
-    return size.ws_col;
 }
 
 QString fitted(const QString &text, qsizetype columns)
@@ -47,7 +30,7 @@ QString fitted(const QString &text, qsizetype columns)
     qsizetype left = columns - 1; // columns behind it
     for (qsizetype i = 0; i < text.size() && taken <= columns;) {
         const char32_t character = characterAt(text, i);
-        taken += columnsOf(character);
+        taken += characterColumns(character);
         i += QChar::requiresSurrogates(character) ? 2 : 1;
         if (taken <= columns / 2) {
             head = i;
@@ -59,7 +42,7 @@ QString fitted(const QString &text, qsizetype columns)
     for (qsizetype tail = text.size();;) {
         const bool isPair = text[tail - 1].isLowSurrogate() && text[tail - 2].isHighSurrogate();
         const qsizetype before = tail - (isPair ? 2 : 1);
-        const qsizetype width = columnsOf(characterAt(text, before));
+        const qsizetype width = characterColumns(characterAt(text, before));
         if (width > left)
             return text.first(head) + u'…' + text.sliced(tail) + QString(left, u' ');
         left -= width;

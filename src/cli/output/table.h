@@ -3,8 +3,6 @@
 
 #include <QStringList>
 
-#include <optional>
-
 namespace EtcdRegistry::Cli {
 
 /// A table for standard output: rows of texts below a header. Characters in them that are not plain
@@ -37,8 +35,5 @@ qsizetype columnsOf(const QString &text);
 /// as the names of hosts often differ at their ends only. The time that this takes depends on what
 /// is shown, not on the length of the text.
 QString fitted(const QString &text, qsizetype columns);
-
-/// The width of the terminal that standard output is; nothing if it is none.
-std::optional<qsizetype> terminalColumns();
 
 } // namespace EtcdRegistry::Cli

@@ -2,6 +2,7 @@
 #include "base/userfile.h"
 
 #include "base/json.h"
+#include "platform/files.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -105,7 +106,7 @@ private:
             if (size < 0 && errno == EINTR)
                 continue;
             if (size < 0)
-                return failure(qt_error_string(errno));
+                return failure(Platform::errnoText(errno));
             if ((total += size) > limit)
                 return tooLarge();
             if (!isBinary)

@@ -1,33 +1,28 @@
 // SPDX-License-Identifier: MIT
 #include "http/addresses.h"
 
+#include "platform/network.h"
+
 #include <QCoreApplication>
 #include <QPromise>
 #include <QUrl>
 
 #include <thread>
 
-#include <netdb.h>
-#include <sys/socket.h>
-
 namespace EtcdRegistry {
 
 static Addresses::Found resolveName(const QByteArray &name, const QString &notFound)
 {
-    addrinfo hints{};
-    hints.ai_socktype = SOCK_STREAM;
-    addrinfo *first = nullptr;
-    if (const int error = getaddrinfo(name.constData(), nullptr, &hints, &first); error != 0) {
-        const bool isUnknown = error == EAI_NONAME || error == EAI_NODATA;
+    const Platform::HostLookup lookup = Platform::lookUpHost(name);
+    if (!lookup.error.isEmpty()) {
         return Error{.code = Error::Code::Unreachable,
-                     .detail = isUnknown ? notFound : QString::fromUtf8(gai_strerror(error))};
+                     .detail = lookup.isUnknown ? notFound : lookup.error};
     }
     QList<QHostAddress> found;
-    for (const addrinfo *each = first; each; each = each->ai_next) {
-        if (const QHostAddress address(each->ai_addr); !found.contains(address))
+    for (const QHostAddress &address : lookup.addresses) {
+        if (!found.contains(address))
             found.append(address);
     }
-    freeaddrinfo(first);
     return found;
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "http/crypto.h"
 
+#include "platform/network.h"
+
 #include <QLibrary>
 #include <QScopeGuard>
 #include <QSslSocket>
@@ -14,7 +16,7 @@ namespace {
 
 class OpenSsl
 {
-    QLibrary m_library{u"crypto"_s,
+    QLibrary m_library{Platform::cryptoLibraryName(),
                        QSslSocket::sslLibraryVersionNumber() < 0x30000000
                            ? u"1.1"_s
                            : QString::number(QSslSocket::sslLibraryVersionNumber() >> 28)};

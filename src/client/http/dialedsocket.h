@@ -19,7 +19,7 @@ public:
 
     void dial(const QUrl &endpoint, std::shared_ptr<Addresses> addresses, QIODevice::OpenMode mode)
     {
-        const auto adopt = [this, mode](int descriptor) {
+        const auto adopt = [this, mode](qintptr descriptor) {
             this->setSocketDescriptor(descriptor, QAbstractSocket::ConnectedState, mode);
             Q_EMIT this->connected();
             if constexpr (std::is_same_v<Socket, QSslSocket>) {

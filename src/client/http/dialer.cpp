@@ -3,19 +3,12 @@
 
 #include "base/connectionstring.h"
 #include "base/continuation.h"
+#include "platform/network.h"
 
-#include <QFile>
 #include <QNetworkProxy>
 #include <QTcpSocket>
 
 #include <algorithm>
-#include <cerrno>
-#include <cstring>
-
-#include <fcntl.h>
-#include <sys/socket.h>
-#include <sys/un.h>
-#include <unistd.h>
 
 using namespace std::chrono_literals;
 
@@ -42,20 +35,11 @@ Dialer::Dialer(const QUrl &endpoint, std::shared_ptr<Addresses> addresses, Conne
 
 void Dialer::dialPath()
 {
-    const QByteArray path = QFile::encodeName(m_endpoint.path());
-    sockaddr_un address{};
-    address.sun_family = AF_UNIX;
-    if (size_t(path.size()) >= sizeof address.sun_path)
-        return fail(QAbstractSocket::HostNotFoundError, qt_error_string(ENAMETOOLONG));
-    std::memcpy(address.sun_path, path.constData(), size_t(path.size()));
-    const int descriptor = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-    if (descriptor >= 0
-        && ::connect(descriptor, reinterpret_cast<sockaddr *>(&address), sizeof address) == 0)
-        return succeed(descriptor);
-    const QString why = qt_error_string(errno);
-    if (descriptor >= 0)
-        ::close(descriptor);
-    fail(QAbstractSocket::ConnectionRefusedError, why);
+    const Platform::NewSocket socket = Platform::connectToUnixSocket(m_endpoint.path());
+    if (socket.isValid())
+        succeed(socket.descriptor);
+    else
+        fail(socket.error, socket.reason);
 }
 
 void Dialer::resolved(const Addresses::Found &found)
@@ -67,7 +51,7 @@ void Dialer::resolved(const Addresses::Found &found)
         return fail(QAbstractSocket::HostNotFoundError, found.error().detail);
     dialNext();
     if (m_running == 0) // the former addresses have failed already, and there is no other
-        fail(QAbstractSocket::ConnectionRefusedError, qt_error_string(ECONNREFUSED));
+        fail(QAbstractSocket::ConnectionRefusedError, Platform::connectionRefusedText());
 }
 
 void Dialer::dialNext()
@@ -88,11 +72,11 @@ void Dialer::dialNext()
     connect(socket, &QTcpSocket::connected, this, [this, socket, address] {
         if (m_isOver)
             return;
-        const int descriptor = ::fcntl(int(socket->socketDescriptor()), F_DUPFD_CLOEXEC, 0);
-        if (descriptor < 0)
-            return fail(QAbstractSocket::SocketResourceError, qt_error_string(errno));
+        const Platform::NewSocket copy = Platform::duplicateSocket(socket->socketDescriptor());
+        if (!copy.isValid())
+            return fail(copy.error, copy.reason);
         m_addresses->prefer(address);
-        succeed(descriptor);
+        succeed(copy.descriptor);
     });
     const auto failed = [this, socket] {
         --m_running;
@@ -104,7 +88,7 @@ void Dialer::dialNext()
     socket->connectToHost(address, quint16(m_endpoint.port(usesTls(m_endpoint) ? 443 : 80)));
 }
 
-void Dialer::succeed(int descriptor)
+void Dialer::succeed(qintptr descriptor)
 {
     m_isOver = true;
     m_stagger.stop();

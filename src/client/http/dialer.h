@@ -21,7 +21,7 @@ namespace EtcdRegistry {
 class Dialer : public QObject
 {
 public:
-    using Connected = std::function<void(int descriptor)>; ///< which the function then owns
+    using Connected = std::function<void(qintptr descriptor)>; ///< which the function then owns
     using Failed = std::function<void(QAbstractSocket::SocketError, const QString &why)>;
 
     /// `addresses`: of the endpoint's host.
@@ -32,7 +32,7 @@ private:
     void dialPath();
     void resolved(const Addresses::Found &found);
     void dialNext();
-    void succeed(int descriptor);
+    void succeed(qintptr descriptor);
     void fail(QAbstractSocket::SocketError error, const QString &why);
 
     const QUrl m_endpoint;

@@ -4,6 +4,7 @@
 #include "base/continuation.h"
 #include "base/log.h"
 #include "base/waiters.h"
+#include "platform/helperprocess.h"
 
 #include <QCoreApplication>
 #include <QHash>
@@ -14,11 +15,6 @@
 #include <QTimer>
 
 #include <algorithm>
-#include <csignal>
-
-#ifdef Q_OS_LINUX
-#include <sys/prctl.h>
-#endif
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -42,15 +38,7 @@ public:
     {
         m_ssh.setProcessChannelMode(QProcess::SeparateChannels);
         m_ssh.setInputChannelMode(QProcess::ForwardedInputChannel);
-        m_ssh.setChildProcessModifier([] {
-            // Ctrl-C is for the program, which leaves the registry through the tunnel first.
-            std::signal(SIGINT, SIG_IGN);
-            std::signal(SIGHUP, SIG_IGN);
-#ifdef Q_OS_LINUX
-            // The thread that starts ssh ends with the tunnel, or with a program that is killed.
-            prctl(PR_SET_PDEATHSIG, SIGTERM);
-#endif
-        });
+        Platform::makeHelper(m_ssh);
         connect(&m_ssh, &QProcess::finished, this, &Process::ended);
         connect(&m_ssh, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
             if (error == QProcess::FailedToStart) {
@@ -73,7 +61,7 @@ public:
     ~Process() override
     {
         m_ssh.disconnect(this);
-        m_ssh.terminate();
+        Platform::stopHelper(m_ssh);
         m_ssh.waitForFinished(1000);
     }
 
@@ -119,7 +107,7 @@ private:
     {
         m_why = why;
         m_look.stop();
-        m_ssh.terminate();
+        Platform::stopHelper(m_ssh);
     }
 
     void look()

@@ -12,6 +12,7 @@
 #include "gui/window/pagetabs.h"
 #include "model/connections/profiles.h"
 #include "model/session/settings.h"
+#include "process/terminal.h"
 #include "process/terminationsignals.h"
 #include "process/utf8locale.h"
 
@@ -19,7 +20,6 @@
 #include <QNetworkProxyFactory>
 
 #include <algorithm>
-#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 
@@ -105,8 +105,7 @@ QString faultWithoutWindow(int argc, char *argv[])
 
 int main(int argc, char *argv[])
 {
-    // Else a window would end with its next message, once nobody reads these any more.
-    std::signal(SIGPIPE, SIG_IGN);
+    prepareStandardStreams();
     QCoreApplication::setOrganizationName(u"etcd-registry-browser"_s);
     QCoreApplication::setApplicationName(u"etcd-registry-browser"_s);
     QCoreApplication::setApplicationVersion(QLatin1StringView(productVersion));

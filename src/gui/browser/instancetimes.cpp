@@ -28,7 +28,7 @@ InstanceTimes::InstanceTimes(TableView &table, InstanceModel &model, InstanceDel
     connect(&model, &QAbstractItemModel::rowsInserted, this, moved);
     connect(&model, &QAbstractItemModel::rowsRemoved, this, moved);
     connect(&model, &QAbstractItemModel::layoutChanged, this, moved);
-    Motion::ask(QDBusConnection::sessionBus(), this, [this](bool isReduced) {
+    Motion::ask(this, [this](bool isReduced) {
         m_motionIsReduced = isReduced;
         updateFlashing();
     });

@@ -1,29 +1,18 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QDBusConnection>
-#include <QMap>
-#include <QVariantMap>
-
 #include <functional>
 
-/// Finds out whether the desktop asks programs for less motion. Qt 6.4 can't tell: the duration of
-/// animations in its styles is zero on every desktop without a platform plugin. So these functions
-/// ask the desktop portal, which knows the settings of all desktops.
+class QObject;
+
+/// Finds out whether the desktop asks programs for less motion, which Qt 6.4 can't tell.
 namespace EtcdRegistry::Motion {
-
-using Settings = QMap<QString, QVariantMap>; ///< of the desktop, by the portal's groups
-
-/// True if one of the settings of freedesktop.org, GNOME or KDE asks for less motion.
-bool isReduced(const Settings &settings);
 
 /// Whether the user wants no motion, whatever the desktop says.
 void setOff(bool off);
 bool isOff();
 
-/// Asks the portal on this bus, and calls `answer` from the event loop; never if there is no bus or
-/// no portal.
-void ask(const QDBusConnection &bus, QObject *context,
-         const std::function<void(bool isReduced)> &answer);
+/// Asks the desktop, and calls `answer` from the event loop; never if the desktop does not tell.
+void ask(QObject *context, const std::function<void(bool isReduced)> &answer);
 
 } // namespace EtcdRegistry::Motion

@@ -57,8 +57,7 @@ Tour::Tour(SessionPage &page)
     });
     m_timer.setInterval(200ms);
     connect(&m_timer, &QTimer::timeout, this, [this] { follow(); });
-    Motion::ask(QDBusConnection::sessionBus(), this,
-                [this](bool isReduced) { m_motionIsReduced = isReduced; });
+    Motion::ask(this, [this](bool isReduced) { m_motionIsReduced = isReduced; });
 }
 
 Tour::~Tour()

@@ -58,8 +58,7 @@ Wall::Wall(Session &session, Settings &settings, const QString &title, QWidget *
 
     setMoving(settings.flash.value());
     if (settings.flash.value())
-        Motion::ask(QDBusConnection::sessionBus(), this,
-                    [this](bool isReduced) { setMoving(!isReduced); });
+        Motion::ask(this, [this](bool isReduced) { setMoving(!isReduced); });
 }
 
 void Wall::setUpLayout()

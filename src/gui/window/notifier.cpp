@@ -2,12 +2,7 @@
 #include "gui/window/notifier.h"
 
 #include "base/plaintext.h"
-
-#include <QDBusConnection>
-#include <QDBusMessage>
-#include <QDBusPendingCallWatcher>
-#include <QDBusPendingReply>
-#include <QGuiApplication>
+#include "gui/window/notification.h"
 
 using namespace Qt::StringLiterals;
 
@@ -74,32 +69,15 @@ void Notifier::post()
 {
     const QStringList all = lines();
     const QString title = all.value(0), text = all.mid(1).join(u'\n');
-    const QString service = u"org.freedesktop.Notifications"_s,
-                  program = u"etcd-registry-browser"_s;
-    auto message = QDBusMessage::createMethodCall(service, u"/org/freedesktop/Notifications"_s,
-                                                  service, u"Notify"_s);
-    constexpr int defaultTimeout = -1;
-    // Desktops show the title as plain text, but interpret markup in the body.
-    message.setArguments({QGuiApplication::applicationDisplayName(), m_notification, program, title,
-                          text.toHtmlEscaped(), QStringList(),
-                          QVariantMap{{u"desktop-entry"_s, program}}, defaultTimeout});
     Q_EMIT posted(title, text);
-    const auto fail = [this, title] {
+    showNotification(title, text, m_notification, this, [this, title](std::optional<uint> id) {
+        if (id) {
+            m_notification = *id;
+            return;
+        }
         Q_EMIT failed(tr("%1. No desktop notification was shown: check that a notification service "
                          "is running.")
                           .arg(title));
-    };
-    if (!QDBusConnection::sessionBus().isConnected())
-        return fail();
-    auto *call =
-        new QDBusPendingCallWatcher(QDBusConnection::sessionBus().asyncCall(message), this);
-    connect(call, &QDBusPendingCallWatcher::finished, this, [this, call, fail] {
-        call->deleteLater();
-        const QDBusPendingReply<uint> reply = *call;
-        if (reply.isError())
-            fail();
-        else
-            m_notification = reply.value();
     });
 }
 

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "model/base/savefile.h"
 
+#include "platform/files.h"
+
 #include <QCoreApplication>
 #include <QDir>
 #include <QLockFile>
 #include <QSaveFile>
-
-#include <cerrno>
-#include <unistd.h>
 
 namespace EtcdRegistry {
 
@@ -30,13 +29,12 @@ QString saveFile(const QString &path, const QByteArray &content)
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly))
         return failure(file.errorString());
-    if (!QFile::exists(path)) // the user decides who else may read it
-        file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
+    Platform::preparePermissions(file);
     // commit() flushes and syncs too, but replaces the file even if that fails.
     if (file.write(content) != content.size() || !file.flush())
         return failure(file.errorString());
-    if (::fsync(file.handle()) != 0 && errno != EINVAL) // EINVAL: the file system has no sync
-        return failure(qt_error_string(errno));
+    if (const QString error = Platform::syncToDisk(file); !error.isEmpty())
+        return failure(error);
     return file.commit() ? QString() : failure(file.errorString());
 }
 

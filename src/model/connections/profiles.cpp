@@ -6,6 +6,7 @@
 #include "base/plaintext.h"
 #include "base/userfile.h"
 #include "model/base/savefile.h"
+#include "platform/files.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -244,7 +245,7 @@ QString Profiles::change(const std::function<QString(QList<Profile> &)> &how)
         if (fault.isEmpty())
             fault = saveFile(m_file, exported(m_all));
         if (fault.isEmpty())
-            QFile::setPermissions(m_file, QFile::ReadOwner | QFile::WriteOwner);
+            Platform::restrictToOwner(m_file);
         else
             m_all = stored;
         return fault;

@@ -6,6 +6,7 @@
 #include "base/userfile.h"
 #include "layout/layouts.h"
 #include "live/liveinstance.h"
+#include "platform/shell.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -31,11 +32,14 @@ QString shellQuoted(const QString &text)
         const char32_t c = characterAt(text, i);
         size = QChar::requiresSurrogates(c) ? 2 : 1;
         const QStringView character = QStringView(text).sliced(i, size);
-        if (c == U'\'') {
+        const bool isSafe = !Platform::isUnsafeInQuotes(c);
+        if (c == U'\'' && isSafe) {
             word += u"'\\''"_s;
         } else if (c == U'\\') { // which fish takes for an escape in single quotes, too
             word += u"'\"\\\\\"'"_s;
-        } else if (isPlain(c) || c == U'\n') {
+        } else if (c == U'\n') { // which $(printf) would drop
+            word += isSafe ? u"\n"_s : u"'$'\\n''"_s;
+        } else if (isPlain(c) && isSafe) {
             word += character;
         } else {
             word += u"'\"$(printf '"_s;

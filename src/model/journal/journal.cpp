@@ -138,7 +138,7 @@ Journal::~Journal()
 
 QString Journal::defaultFolder()
 {
-    return QStandardPaths::writableLocation(QStandardPaths::AppDataLocation) + "/journal"_L1;
+    return QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) + "/journal"_L1;
 }
 
 void Journal::load()

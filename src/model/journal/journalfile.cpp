@@ -3,6 +3,7 @@
 
 #include "model/base/savefile.h"
 #include "model/journal/journalentry.h"
+#include "platform/files.h"
 
 #include <QCoreApplication>
 #include <QCryptographicHash>
@@ -10,8 +11,6 @@
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <cerrno>
-#include <cstdio>
 #include <tuple>
 
 namespace EtcdRegistry {
@@ -156,12 +155,8 @@ QString JournalFile::appendPart(const QByteArray &lines)
     }
     if (m_file.size() > 0 && m_file.size() + lines.size() > m_limit / 2) {
         m_file.close();
-        // Unlike QFile::rename(), this replaces the target atomically.
-        if (std::rename(QFile::encodeName(path()).constData(),
-                        QFile::encodeName(previousPath()).constData())
-                != 0
-            && errno != ENOENT)
-            return errorText(previousPath(), qt_error_string(errno));
+        if (const QString error = Platform::renameOver(path(), previousPath()); !error.isEmpty())
+            return errorText(previousPath(), error);
         if (const QString error = open(); !error.isEmpty())
             return error;
     }
@@ -189,12 +184,12 @@ QString JournalFile::open()
     const QFileInfoList entries = folder.entryInfoList(QDir::AllEntries | QDir::NoDotAndDotDot);
     for (const QFileInfo &entry : entries) {
         if (isJournal(entry))
-            QFile::setPermissions(entry.filePath(), ours);
+            Platform::restrictToOwner(entry.filePath());
         else if (entry.suffix() != "lock"_L1)
             isShared = true;
     }
     if (!isShared)
-        QFile::setPermissions(m_folder, ours | QFile::ExeOwner);
+        Platform::restrictToOwner(m_folder);
     if (!m_lock) {
         auto lock = std::make_unique<QLockFile>(path() + ".lock"_L1);
         lock->setStaleLockTime(staleLockAge);

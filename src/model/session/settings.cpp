@@ -7,9 +7,9 @@
 #include "model/journal/journal.h"
 #include "model/session/clusteridentity.h"
 #include "model/session/servicefile.h"
+#include "model/session/settingsfile.h"
 
 #include <QCryptographicHash>
-#include <QSettings>
 
 namespace EtcdRegistry {
 
@@ -43,7 +43,7 @@ ViewSettings::ViewSettings(SettingsStore &store, const QString &group, const Vie
 {}
 
 Settings::Settings()
-    : Settings(QSettings().fileName())
+    : Settings(settingsFile())
 {
     m_servicesFolder = ServiceFile::defaultFolder();
 }

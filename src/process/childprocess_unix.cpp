@@ -3,6 +3,7 @@
 
 #include <QFileInfo>
 #include <QStandardPaths>
+#include <QTimer>
 
 #include <csignal>
 #include <sys/wait.h>
@@ -28,8 +29,44 @@ void giveTerminalTo(pid_t group)
 
 } // namespace
 
+/// The command's process group.
+class ChildProcess::Group : public QObject
+{
+public:
+    explicit Group(QProcess *process)
+        : QObject(process)
+    {
+        connect(process, &QProcess::started, this, [this, process] {
+            m_id = pid_t(process->processId());
+            if (isatty(STDIN_FILENO))
+                m_terminalTimer.start(100ms);
+            if (getpid() == 1) // as in a container
+                m_orphanTimer.start(500ms);
+        });
+        connect(process, &QProcess::finished, this, &Group::ended);
+        connect(&m_terminalTimer, &QTimer::timeout, this, &Group::shareTerminal);
+        connect(&m_orphanTimer, &QTimer::timeout, this, &Group::reapOrphans);
+    }
+
+    void send(int signal) const
+    {
+        if (m_id > 0) // 0 would mean our own group
+            ::kill(-m_id, signal);
+    }
+
+private:
+    void shareTerminal() const;
+    void reapOrphans() const;
+    void ended();
+
+    pid_t m_id = 0; ///< the command's first processId()
+    QTimer m_terminalTimer;
+    QTimer m_orphanTimer;
+};
+
 ChildProcess::ChildProcess(const QStringList &command, QObject *parent)
     : QProcess(parent)
+    , m_group(new Group(this))
 {
     setProgram(command.first());
     setArguments(command.mid(1));
@@ -43,22 +80,16 @@ ChildProcess::ChildProcess(const QStringList &command, QObject *parent)
         if (getppid() != us) // our program has ended already: no signal will come
             _exit(EXIT_FAILURE);
     });
-    connect(this, &QProcess::started, this, [this] {
-        m_group = processId();
-        if (isatty(STDIN_FILENO))
-            m_terminalTimer.start(100ms);
-        if (getpid() == 1) // as in a container
-            m_orphanTimer.start(500ms);
-    });
-    connect(this, &QProcess::finished, this, &ChildProcess::ended);
-    connect(&m_terminalTimer, &QTimer::timeout, this, &ChildProcess::shareTerminal);
-    connect(&m_orphanTimer, &QTimer::timeout, this, &ChildProcess::reapOrphans);
+}
+
+void ChildProcess::requestStop()
+{
+    terminate();
 }
 
 void ChildProcess::killGroup()
 {
-    if (m_group > 0) // 0 would mean our own group
-        ::kill(-pid_t(m_group), SIGKILL);
+    m_group->send(SIGKILL);
 }
 
 int ChildProcess::status() const
@@ -72,45 +103,45 @@ int ChildProcess::status() const
     return exitStatus() == NormalExit ? exitCode() : 128 + exitCode();
 }
 
-void ChildProcess::shareTerminal()
+void ChildProcess::Group::shareTerminal() const
 {
     siginfo_t stop{};
     // WNOWAIT only looks: it is Qt that waits for the end of the process.
-    if (waitid(P_PID, id_t(m_group), &stop, WSTOPPED | WNOHANG | WNOWAIT) != 0
+    if (waitid(P_PID, id_t(m_id), &stop, WSTOPPED | WNOHANG | WNOWAIT) != 0
         || (stop.si_status != SIGTTIN && stop.si_status != SIGTTOU && stop.si_status != SIGTSTP))
         return;
     const pid_t foreground = tcgetpgrp(STDIN_FILENO);
-    if (foreground == m_group) { // Ctrl-Z stops the whole job, until the shell's fg
+    if (foreground == m_id) { // Ctrl-Z stops the whole job, until the shell's fg
         giveTerminalTo(getpgrp());
         raise(SIGTSTP);
     } else if (foreground != getpgrp()) {
         raise(SIGTTIN);
     }
     if (tcgetpgrp(STDIN_FILENO) == getpgrp()) {
-        giveTerminalTo(pid_t(m_group));
-        ::kill(-pid_t(m_group), SIGCONT);
+        giveTerminalTo(m_id);
+        send(SIGCONT);
     }
 }
 
 /// Process 1 inherits all orphans, which stay zombies until it waits for them.
-void ChildProcess::reapOrphans() const
+void ChildProcess::Group::reapOrphans() const
 {
 #ifdef Q_OS_LINUX
     // Qt waits for the command, and for ssh, which is the child of another thread.
     siginfo_t child{};
     while (waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT | __WNOTHREAD) == 0
-           && child.si_pid != 0 && child.si_pid != m_group)
+           && child.si_pid != 0 && child.si_pid != m_id)
         waitpid(std::exchange(child.si_pid, 0), nullptr, 0);
 #endif
 }
 
-void ChildProcess::ended()
+void ChildProcess::Group::ended()
 {
     m_terminalTimer.stop();
-    if (isatty(STDIN_FILENO) && tcgetpgrp(STDIN_FILENO) == m_group)
+    if (isatty(STDIN_FILENO) && tcgetpgrp(STDIN_FILENO) == m_id)
         giveTerminalTo(getpgrp());
     // What a script started must not go on serving when it is not registered any more.
-    ::kill(-pid_t(m_group), SIGTERM);
+    send(SIGTERM);
 }
 
 } // namespace EtcdRegistry::Cli

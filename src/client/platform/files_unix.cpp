@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: MIT
+#include "platform/files.h"
+
+#include <QFileInfo>
+#include <QSaveFile>
+
+#include <cerrno>
+#include <cstdio>
+#include <unistd.h>
+
+namespace EtcdRegistry::Platform {
+
+bool restrictToOwner(const QString &path)
+{
+    constexpr auto owner = QFile::ReadOwner | QFile::WriteOwner;
+    return QFile::setPermissions(path, QFileInfo(path).isDir() ? owner | QFile::ExeOwner : owner);
+}
+
+void preparePermissions(QSaveFile &file)
+{
+    if (!QFile::exists(file.fileName())) // Qt copies those of an existing file
+        file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
+}
+
+QString syncToDisk(QFileDevice &file)
+{
+    // EINVAL: the file system has no sync
+    return ::fsync(file.handle()) == 0 || errno == EINVAL ? QString() : errnoText(errno);
+}
+
+QString renameOver(const QString &from, const QString &to)
+{
+    const QByteArray source = QFile::encodeName(from), target = QFile::encodeName(to);
+    return std::rename(source.constData(), target.constData()) == 0 || errno == ENOENT
+               ? QString()
+               : errnoText(errno);
+}
+
+QString errnoText(int error)
+{
+    return qt_error_string(error);
+}
+
+} // namespace EtcdRegistry::Platform

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: MIT
+#ifdef _WIN32
+#include "platform/helperprocess.h"
+
+#include "platform/job_win.h"
+
+#include <QProcess>
+
+namespace EtcdRegistry::Platform {
+
+void makeHelper(QProcess &process)
+{
+    new Job(process);
+}
+
+void stopHelper(QProcess &process)
+{
+    process.kill();
+}
+
+} // namespace EtcdRegistry::Platform
+
+#endif
