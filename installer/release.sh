@@ -34,7 +34,9 @@ cmake --build --preset "$preset" --target etcd-registry-browser documentation
 cpack --config "build/$preset/CPackConfig.cmake" -B "$output" >/dev/null
 rm -r "$output/_CPack_Packages"
 installer/linux/archive.sh "build/$preset" "$output" >/dev/null
-$linux_only || installer/windows/build.sh "$output"
+if ! $linux_only && [ -e installer/windows/build.sh ]; then
+    installer/windows/build.sh "$output"
+fi
 
 cd "$output"
 sums=$(sha256sum -- *)

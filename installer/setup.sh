@@ -11,6 +11,16 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
+# This comes first, because the Bash of macOS is too old for the rest.
+if [ "$(uname -s)" = Darwin ]; then
+    if ! command -v brew >/dev/null; then
+        echo "Homebrew is not installed. Install it from https://brew.sh, then try again." >&2
+        exit 1
+    fi
+    [ $# -eq 0 ] || echo "The options are ignored: tests and packages need Debian." >&2
+    exec brew install cmake etcd libnghttp2 ninja qt qtkeychain
+fi
+
 packages=(
     cmake dpkg-dev file fonts-dejavu-core g++ libjemalloc-dev libnghttp2-dev libsecret-1-0
     ninja-build qt6-base-dev qt6-qpa-plugins qt6-svg-dev qtkeychain-qt6-dev
