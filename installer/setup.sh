@@ -23,7 +23,7 @@ fi
 
 packages=(
     cmake dpkg-dev file fonts-dejavu-core g++ libjemalloc-dev libnghttp2-dev libsecret-1-0
-    ninja-build qt6-base-dev qt6-qpa-plugins qt6-svg-dev qtkeychain-qt6-dev
+    libqt6sql6-sqlite ninja-build qt6-base-dev qt6-qpa-plugins qt6-svg-dev qtkeychain-qt6-dev
 )
 declare -A servers=([etcd]=etcd-server) # the package of each program
 for option in "$@"; do

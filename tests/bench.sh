@@ -22,6 +22,9 @@
 #                  against 50 ms
 #   keys-1m        the Keys view on 1,000,000 keys: until its first rows, against 1 s; then memory and
 #                  stalls while it browses, shows 1.5 MB values and searches, against 50 MiB and 50 ms
+#   history-1m     1,000,000 stored events: one service's history, against 100 ms, and a moment of
+#                  10,000 instances, against 300 ms
+#   history-backfill  45,000 missed events, 1 and 100 to a revision: against 20,000 a second
 #   filter-100k, expand-100k, select-100k, palette-100k    until the window has painted it
 #   hold-10k-v3, hold-5k-v2    so many registrations held for half a minute: what that takes of one
 #                  core, against 1 %, and against the npm client
@@ -49,7 +52,7 @@ names=("$@")
 [ $# -gt 0 ] || names=(
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
-    ten-clusters overview-5k idle-guest keys-1m
+    ten-clusters overview-5k idle-guest keys-1m history-1m history-backfill
 )
 
 build() { cmake --build --preset ci --target "$@" >/dev/null; }
@@ -85,6 +88,10 @@ for name in "${names[@]}"; do
     keys-1m)
         build bench_keys
         build/ci/bin/bench_keys
+        ;;
+    history-1m | history-backfill)
+        build bench_history
+        build/ci/bin/bench_history "$name"
         ;;
     leases-10k)
         build bench_leases

@@ -9,6 +9,7 @@ etcd_registry_library(cli
         commands/dispatch.cpp commands/dispatch.h
         commands/doctorcommand.cpp commands/doctorcommand.h
         commands/editcommand.cpp commands/editcommand.h
+        commands/historycommands.cpp commands/historycommands.h
         commands/importservices.cpp commands/importservices.h
         commands/instancecommands.cpp commands/instancecommands.h
         commands/joincommand.cpp commands/joincommand.h
@@ -28,6 +29,7 @@ etcd_registry_library(cli
         options/environment.cpp options/environment.h
         options/options.cpp options/options.h
         options/serviceinput.cpp options/serviceinput.h
+        output/eventoutput.cpp output/eventoutput.h
         output/output.cpp output/output.h
         output/registrationreporter.cpp output/registrationreporter.h
         output/table.cpp output/table.h

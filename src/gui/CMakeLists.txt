@@ -49,6 +49,10 @@ etcd_registry_library(gui
         wall/walltexts.cpp wall/walltexts.h
         wall/walltile.cpp wall/walltile.h
         wall/walltiles.cpp wall/walltiles.h
+        history/eventspanel.cpp history/eventspanel.h
+        history/historyview.cpp history/historyview.h
+        history/momentpanel.cpp history/momentpanel.h
+        history/timelineview.cpp history/timelineview.h
         journal/journaldelegate.cpp journal/journaldelegate.h
         journal/journalpanel.cpp journal/journalpanel.h
         journal/journalundo.cpp journal/journalundo.h

@@ -1,7 +1,9 @@
+find_package(Qt6 6.4 REQUIRED COMPONENTS Sql)
+
 etcd_registry_library(model
     ALIAS Model
     PRECOMPILED core
-    LIBRARIES EtcdRegistry::Client
+    LIBRARIES EtcdRegistry::Client Qt6::Sql
     SOURCES
         base/clusterfile.cpp base/clusterfile.h
         base/documentdifference.cpp base/documentdifference.h
@@ -29,6 +31,23 @@ etcd_registry_library(model
         facts/detectionnotes.cpp facts/detectionnotes.h
         facts/instancefacts.cpp facts/instancefacts.h
         facts/statustext.cpp facts/statustext.h
+        history/backfill.cpp history/backfill.h
+        history/database.cpp history/database.h
+        history/feed.cpp history/feed.h
+        history/feedwriter.cpp history/feedwriter.h
+        history/history.cpp history/history.h
+        history/historyevent.cpp history/historyevent.h
+        history/historyfile.cpp history/historyfile.h
+        history/historyreader.cpp history/historyreader.h
+        history/historystore.cpp history/historystore.h
+        history/journalfiles.cpp history/journalfiles.h
+        history/journaltable.cpp history/journaltable.h
+        history/moment.cpp history/moment.h
+        history/recorder.cpp history/recorder.h
+        history/report.cpp history/report.h
+        history/retention.cpp history/retention.h
+        history/summaries.cpp history/summaries.h
+        history/timeline.cpp history/timeline.h
         items/instanceexport.cpp items/instanceexport.h
         items/instancemodel.cpp items/instancemodel.h
         items/nodemodel.cpp items/nodemodel.h
@@ -41,11 +60,9 @@ etcd_registry_library(model
         journal/journal.cpp journal/journal.h
         journal/journalentry.cpp journal/journalentry.h
         journal/journalexport.cpp journal/journalexport.h
-        journal/journalfile.cpp journal/journalfile.h
         journal/journaljson.cpp
         journal/journalmodel.cpp journal/journalmodel.h
         journal/presence.cpp journal/presence.h
-        journal/sharedjournalfile.cpp journal/sharedjournalfile.h
         keys/clusterkeys.cpp keys/clusterkeys.h
         keys/keyhistory.cpp keys/keyhistory.h
         keys/keylistmodel.cpp keys/keylistmodel.h

@@ -15,6 +15,9 @@ target_link_libraries(bench_failover PRIVATE measure testsupport)
 add_executable(bench_guest bench_guest.cpp)
 target_link_libraries(bench_guest PRIVATE measure testsupport)
 
+add_executable(bench_history bench_history.cpp)
+target_link_libraries(bench_history PRIVATE EtcdRegistry::Model measure testsupport)
+
 add_executable(bench_leases bench_leases.cpp)
 target_link_libraries(bench_leases PRIVATE measure testsupport)
 

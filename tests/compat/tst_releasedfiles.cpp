@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/connections/profiles.h"
+#include "model/history/historystore.h"
+#include "model/history/journalfiles.h"
 #include "model/items/instanceexport.h"
-#include "model/journal/journal.h"
 #include "model/journal/journalexport.h"
 #include "model/rows/instancecolumn.h"
 #include "model/session/settings.h"
@@ -198,10 +199,11 @@ private Q_SLOTS:
     {
         copyOf(u"journal.jsonl"_s, u"http_127.0.0.1_59497_shop-68ef6ee7d0.jsonl"_s);
         QList<JournalEntry> entries;
-        Journal journal(m_folder.path(), m_shop);
-        connect(&journal, &Journal::recorded, &journal,
+        HistoryStore store;
+        connect(&store, &HistoryStore::entriesLoaded, &store,
                 [&entries](const QList<JournalEntry> &loaded) { entries += loaded; });
-        journal.load();
+        store.open({m_folder.path()},
+                   {.journalFiles = journalFileNames(*ConnectionString::parse(m_shop))});
         QCOMPARE(lossBetween(Released::read(u"journal.jsonl"_s), journalAs(u"jsonl"_s, entries)),
                  QString());
 

@@ -45,6 +45,7 @@ etcd_registry_tests(gui
         overview
         tabs
         editwindow
+        historyview
 )
 target_include_directories(gui_tests PRIVATE ../unit)
 add_dependencies(gui_tests etcd-registry etcd-registry-browser)

@@ -11,6 +11,7 @@
 #include "gui/demo/missingetcd.h"
 #include "gui/edit/editdialog.h"
 #include "gui/edit/plandialog.h"
+#include "gui/history/timelineview.h"
 #include "gui/keys/keytree.h"
 #include "gui/keys/removaldialog.h"
 #include "gui/overview/summaryview.h"
@@ -305,6 +306,17 @@ const QList<Step> &laterSteps()
              const auto *matches = child<TableView>(window, u"keyMatches"_s)->model();
              if (!eventually([&] { return matches->rowCount() > 0; }))
                  qFatal("no matches");
+         }},
+        {"history",
+         [](MainWindow &window) {
+             child<QAction>(window, u"showHistoryAction"_s)->trigger();
+             child<QAbstractButton>(window, u"historyEventsPage"_s)->click();
+             waitUntilVisible(window, u"historyEvents"_s);
+         }},
+        {"history-moment",
+         [](MainWindow &window) {
+             QTest::keyClick(window.findChild<TimelineView *>(), Qt::Key_End);
+             waitUntilVisible(window, u"pastBanner"_s);
          }},
         action("instances-again", "showInstancesAction"),
         action("registries", "registriesAction", true),

@@ -221,7 +221,7 @@ namespace {
 
 struct Fixture
 {
-    Session session{*ConnectionString::parse(u"127.0.0.1:1"_s), QString()};
+    Session session{*ConnectionString::parse(u"127.0.0.1:1"_s)};
     Settings settings{QString()};
     QWidget window;
     NoticeBar notice;

@@ -142,7 +142,7 @@ void TestSettings::appliesAndKeepsEach()
     QCOMPARE(clockText(time), time.toString(u"HH:mm:ss"_s));
     box(dialog, u"Flash changes"_s)->setChecked(false);
     QVERIFY(!m_window->findChild<QAction *>(u"flashAction"_s)->isChecked());
-    box(dialog, u"Keep the journal on disk"_s)->setChecked(false);
+    box(dialog, u"Keep the journal and history on disk"_s)->setChecked(false);
     field<QSpinBox>(dialog, u"Maximum size"_s)->setValue(25);
     auto *columns = field<QLineEdit>(dialog, u"Columns from the document"_s);
     QTest::keyClicks(columns, u"zone, weight"_s);
@@ -161,7 +161,7 @@ void TestSettings::appliesAndKeepsEach()
     QCOMPARE(field<QComboBox>(dialog, u"Zoom"_s)->currentText(), u"200 %"_s);
     QCOMPARE(field<QComboBox>(dialog, u"Show times in"_s)->currentText(), u"UTC"_s);
     QVERIFY(!box(dialog, u"Flash changes"_s)->isChecked());
-    QVERIFY(!box(dialog, u"Keep the journal on disk"_s)->isChecked());
+    QVERIFY(!box(dialog, u"Keep the journal and history on disk"_s)->isChecked());
     QCOMPARE(field<QSpinBox>(dialog, u"Maximum size"_s)->value(), 25);
     QCOMPARE(field<QLineEdit>(dialog, u"Columns from the document"_s)->text(), u"zone, weight"_s);
     QCOMPARE(field<QComboBox>(dialog, u"Delete entries"_s)->currentText(), u"After a month"_s);

@@ -11,7 +11,6 @@
 #include "gui/window/mainwindow.h"
 #include "model/base/savefile.h"
 #include "model/journal/journalentry.h"
-#include "model/journal/journalfile.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
 #include "paths.h"
@@ -45,8 +44,6 @@ private Q_SLOTS:
     void keepsAPicture();
     void copiesNoFormulaFromAnyView();
     void migratesTheFirstReleasesView();
-    void continuesTheFirstReleasesJournal_data();
-    void continuesTheFirstReleasesJournal();
 
 private:
     QString path(const QString &name) const { return m_folder->filePath(name); }
@@ -177,30 +174,6 @@ void TestWindowFiles::migratesTheFirstReleasesView()
         browser.instances()->columns()->setFields({});
     }
     QCOMPARE(Settings(file).lastView.instanceFields.value(), QStringList()); // migrated only once
-}
-
-void TestWindowFiles::continuesTheFirstReleasesJournal_data()
-{
-    QTest::addColumn<QString>("connection");
-    QTest::addColumn<QString>("name");
-    QTest::newRow("user") << "root:secret@127.0.0.1:59059?api=v3"
-                          << "http_root_127.0.0.1_59059_api_v3-439cac5112.jsonl";
-    QTest::newRow("namespace") << "127.0.0.1:1/a%2Cb?api=v3"
-                               << JournalFile::nameOf(u"http://127.0.0.1:1/a,b?api=v3"_s);
-}
-
-void TestWindowFiles::continuesTheFirstReleasesJournal()
-{
-    QFETCH(QString, connection);
-    QFETCH(QString, name);
-    const QByteArray lines = bytesInFile(sourcePath("tests/compat/e0fda4f/journal.jsonl"));
-    for (const QString &file : {name, QString(name + u".1"_s)})
-        QCOMPARE(saveFile(path(file), lines), QString());
-    ConnectionString current = connectionTo(connection);
-    current.user.clear();
-    QCOMPARE(JournalFile(m_folder->path(), current.toString(), 1 << 20).append(lines), QString());
-    Session session(connectionTo(connection), m_folder->path());
-    QTRY_COMPARE(session.journal().rowCount(), 3 * lines.count('\n'));
 }
 
 QTEST_MAIN(TestWindowFiles)

@@ -64,6 +64,8 @@ etcd_registry_tests(integration
         docs
         cliedit
         replace
+        history
+        clihistory
 )
 if(ETCD_REGISTRY_SANITIZE)
     target_compile_definitions(integration_tests PRIVATE ETCD_REGISTRY_SANITIZED)
@@ -76,7 +78,7 @@ etcd_registry_label(peers gopeer) # it needs what tests/peers.sh installs
 etcd_registry_label(debian installed)
 # tests/lateretcds.sh repeats these with each later etcd
 etcd_registry_label(etcds
-    authchanges cli doctor goodguest holding holdingfaults keyreads keywrites live liveproof members
+    authchanges cli doctor goodguest history holding holdingfaults keyreads keywrites live liveproof members
     registry replace secure wires wrongnodes)
 
 # The longest start first

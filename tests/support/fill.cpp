@@ -29,7 +29,8 @@ QList<Layout::Record> loadRecords(int count, int services)
 }
 
 static QList<PlainHttp::Request> fillRequests(const QUrl &endpoint, Api api,
-                                              const QList<Layout::Record> &records, int ttl)
+                                              const QList<Layout::Record> &records, int ttl,
+                                              qsizetype perTransaction)
 {
     const QByteArray seconds = QByteArray::number(ttl);
     QList<PlainHttp::Request> requests;
@@ -41,9 +42,8 @@ static QList<PlainHttp::Request> fillRequests(const QUrl &endpoint, Api api,
                              form + record.value.toPercentEncoding()});
         return requests;
     }
-    constexpr qsizetype operationsAtMost = 100;
     PlainHttp http(endpoint);
-    for (qsizetype i = 0; i < records.size(); i += operationsAtMost) {
+    for (qsizetype i = 0; i < records.size(); i += perTransaction) {
         QByteArray lease;
         if (ttl) {
             const auto reply = http.ask({"POST", "/v3/lease/grant", R"({"TTL":)" + seconds + '}'});
@@ -51,7 +51,7 @@ static QList<PlainHttp::Request> fillRequests(const QUrl &endpoint, Api api,
                     + QJsonDocument::fromJson(reply.body)["ID"_L1].toString().toLatin1() + '"';
         }
         QByteArrayList puts;
-        for (const Layout::Record &record : records.mid(i, operationsAtMost))
+        for (const Layout::Record &record : records.mid(i, perTransaction))
             puts.append(R"({"request_put":{"key":")" + record.key.toUtf8().toBase64()
                         + R"(","value":")" + record.value.toBase64() + '"' + lease + "}}");
         requests.append({"POST", "/v3/kv/txn", R"({"success":[)" + puts.join(',') + "]}"});
@@ -60,12 +60,12 @@ static QList<PlainHttp::Request> fillRequests(const QUrl &endpoint, Api api,
 }
 
 bool fill(const ConnectionString &connection, Api api, const QList<Layout::Record> &records,
-          int ttl)
+          int ttl, qsizetype perTransaction)
 {
     const QUrl endpoint = connection.endpoints.first();
     // A large transaction keeps etcd busy enough
-    return PlainHttp::sendAll(endpoint, fillRequests(endpoint, api, records, ttl),
-                              api == Api::V2 ? 64 : 4);
+    return PlainHttp::sendAll(endpoint, fillRequests(endpoint, api, records, ttl, perTransaction),
+                              api == Api::V2 || perTransaction == 1 ? 64 : 4);
 }
 
 } // namespace EtcdRegistry

@@ -19,6 +19,8 @@ etcd_registry_tests(unit
         hostiletexts
         import
         instancemodel
+        historystore
+        historytexts
         journal
         journalentry
         journalmodel

@@ -10,7 +10,6 @@
 #include "model/items/servicemodel.h"
 #include "model/join/copyas.h"
 #include "model/journal/journalexport.h"
-#include "model/journal/journalfile.h"
 #include "model/journal/journalmodel.h"
 #include "model/rows/weburls.h"
 #include "testmain.h"
@@ -86,7 +85,6 @@ private Q_SLOTS:
     void opensPagesOnly_data();
     void opensPagesOnly();
     void opensEachOnce();
-    void journalIsOurs();
     void exportIsOurs();
 
 private:
@@ -227,30 +225,6 @@ void TestHostileModels::opensEachOnce()
         rows.append(rowOf(instance));
     }
     QCOMPARE(webUrls(rows), QList<QUrl>({QUrl(u"http://a"_s), QUrl(u"http://b"_s)}));
-}
-
-void TestHostileModels::journalIsOurs()
-{
-    constexpr auto ours = QFile::ReadOwner | QFile::WriteOwner | QFile::ReadUser | QFile::WriteUser;
-    const QString cluster = u"http://cluster:2379"_s;
-    const QByteArray line = JournalEntry{.time = QDateTime::currentDateTimeUtc()}.toJson() + '\n';
-    QTemporaryDir folder;
-    const QString path = folder.filePath(u"a/journal"_s);
-    const auto permissionsOf = [](const QString &file) { return QFile::permissions(file); };
-    QVERIFY(JournalFile(path, cluster, 1000).append(line).isEmpty());
-    const QString file = path + u'/' + JournalFile::nameOf(cluster);
-    QCOMPARE(permissionsOf(file), ours);
-    QCOMPARE(permissionsOf(path), ours | QFile::ExeOwner | QFile::ExeUser);
-
-    // Those that a former version left.
-    const QString other = path + u'/' + JournalFile::nameOf(u"http://other:2379"_s) + u".1"_s;
-    QVERIFY(QFile::copy(file, other));
-    for (const QString &each : {file, other, path})
-        QVERIFY(QFile::setPermissions(each, QFile::Permissions(0x7755)));
-    QVERIFY(JournalFile(path, cluster, 1000).append(line).isEmpty());
-    QCOMPARE(permissionsOf(file), ours);
-    QCOMPARE(permissionsOf(other), ours);
-    QCOMPARE(permissionsOf(path), ours | QFile::ExeOwner | QFile::ExeUser);
 }
 
 void TestHostileModels::exportIsOurs()

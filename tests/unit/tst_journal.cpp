@@ -4,7 +4,6 @@
 #include "testmain.h"
 
 #include <QSignalSpy>
-#include <QTemporaryDir>
 #include <QTest>
 
 using namespace EtcdRegistry;
@@ -18,8 +17,6 @@ using What = JournalEntry::What;
 using Clock = Instance::Clock;
 
 namespace {
-
-const QString cluster = u"http://me@10.0.0.1:2379,10.0.0.2:2379/shop?api=v3"_s;
 
 InstancePtr instanceAt(const QString &host, const QByteArray &document = "{}")
 {
@@ -46,11 +43,10 @@ Registration ours(Registration::State state, const QString &host = u"a:80"_s)
             .state = state};
 }
 
-/// A journal in a folder of its own, and what it has recorded.
+/// A journal, and what it has recorded.
 struct Fixture
 {
-    explicit Fixture(qint64 limit = Journal::defaultLimit)
-        : journal(folder.path(), cluster, limit)
+    Fixture()
     {
         QObject::connect(&journal, &Journal::recorded, &journal,
                          [this](const QList<JournalEntry> &entries) { recorded.append(entries); });
@@ -66,7 +62,6 @@ struct Fixture
         return texts;
     }
 
-    QTemporaryDir folder;
     Journal journal;
     QList<JournalEntry> recorded;
 };
@@ -86,14 +81,6 @@ private Q_SLOTS:
     void tellsOfFlappingOnce();
     void comesInBatches();
     void livesInAThread();
-    void outlivesTheWindow();
-    void survivesWhatIsHalfWritten();
-    void staysWithinItsLimit();
-    void saysOnceThatTheDiskDoesNotTakeIt();
-    void letsOneWindowWrite();
-    void forgetsWhatIsOld();
-    void movesToAnotherFolder();
-    void namesFilesSafely();
     void recordsFiftyThousand();
 };
 
@@ -320,9 +307,8 @@ void TestJournal::comesInBatches()
 
 void TestJournal::livesInAThread()
 {
-    const QTemporaryDir folder;
     QThread thread;
-    auto *journal = new Journal(folder.path(), cluster);
+    auto *journal = new Journal;
     journal->moveToThread(&thread);
     connect(&thread, &QThread::finished, journal, &QObject::deleteLater);
     QSignalSpy recorded(journal, &Journal::recorded);
@@ -331,198 +317,10 @@ void TestJournal::livesInAThread()
     QMetaObject::invokeMethod(journal, [=] { journal->recordChanges(changes); });
     QVERIFY(recorded.wait(hangLimit));
     QMetaObject::invokeMethod(journal, [=] { journal->recordChanges(changes); });
+    QMetaObject::invokeMethod(journal, &Journal::flush);
     QMetaObject::invokeMethod(journal, [&thread] { thread.quit(); }); // after that
     QVERIFY(thread.wait(hangLimit));
-    QCOMPARE(JournalFile(folder.path(), cluster, 1000).lastLines(9).size(), 2);
-}
-
-void TestJournal::outlivesTheWindow()
-{
-    const QTemporaryDir folder;
-    const auto now = Clock::now();
-    QList<JournalEntry> loaded;
-    const auto load = [&](const QString &name) {
-        loaded.clear();
-        Journal journal(folder.path() + u"/a/b"_s, name);
-        connect(&journal, &Journal::recorded, this,
-                [&](const QList<JournalEntry> &entries) { loaded += entries; });
-        journal.load();
-        for (int i = 0; i < 800; ++i)
-            journal.recordChanges({change(Change::Kind::Joined, now, u"h%1:80"_s.arg(i))});
-    }; // which writes what waits
-    load(cluster);
-    QCOMPARE(loaded.size(), 0);
-    load(cluster);
-    QCOMPARE(loaded.size(), 800);
-    QCOMPARE(loaded.last().instance, u"h799:80"_s);
-    load(cluster);
-    QCOMPARE(loaded.size(), 1000);
-    QCOMPARE(loaded.first().instance, u"h600:80"_s);
-    load(u"http://other"_s);
-    QCOMPARE(loaded.size(), 0);
-}
-
-void TestJournal::survivesWhatIsHalfWritten()
-{
-    Fixture fixture;
-    fixture.journal.recordChanges({change(Change::Kind::Joined, Clock::now())});
-    fixture.journal.flush();
-    const auto rest = [&] {
-        QStringList hosts;
-        Journal again(fixture.folder.path(), cluster);
-        connect(&again, &Journal::recorded, this, [&](const QList<JournalEntry> &entries) {
-            for (const JournalEntry &entry : entries)
-                hosts += entry.instance;
-        });
-        again.load();
-        return hosts;
-    };
-    {
-        QFile file(fixture.journal.path());
-        QVERIFY(file.open(QIODevice::Append));
-        file.write("{\"time\":\"2026-01-01T00:00:00.000Z\",\"ki");
-    }
-    QCOMPARE(rest(), QStringList{u"a:80"_s});
-
-    const QTemporaryDir other;
-    QVERIFY(QFile::copy(fixture.journal.path(), other.filePath(JournalFile::nameOf(cluster))));
-    Journal next(other.path(), cluster);
-    next.recordChanges({change(Change::Kind::Left, Clock::now(), u"b:80"_s)});
-    next.flush();
-    const auto lines = JournalFile(other.path(), cluster, 1000).lastLines(10);
-    QCOMPARE(lines.size(), 3);
-    QVERIFY(JournalEntry::fromJson(lines.last())); // not glued to the half one
-}
-
-void TestJournal::staysWithinItsLimit()
-{
-    constexpr qint64 limit = 20'000;
-    Fixture fixture(limit);
-    for (int i = 0; i < 500; ++i) {
-        fixture.journal.recordChanges(
-            {change(Change::Kind::Joined, Clock::now(), u"h%1:80"_s.arg(i))});
-        if (i >= 200) // those before come at once
-            fixture.journal.flush();
-        qint64 size = 0;
-        for (const QFileInfo &file : QDir(fixture.folder.path()).entryInfoList(QDir::Files)) {
-            if (!file.fileName().endsWith(u".lock"))
-                size += file.size();
-        }
-        QVERIFY2(size <= limit, qPrintable(QString::number(size)));
-    }
-    // What is left is the end, without a gap, over both files.
-    const auto lines = JournalFile(fixture.folder.path(), cluster, limit).lastLines(1000);
-    QVERIFY2(lines.size() > 40, qPrintable(QString::number(lines.size())));
-    for (qsizetype i = 0; i < lines.size(); ++i)
-        QCOMPARE(JournalEntry::fromJson(lines[i])->instance,
-                 u"h%1:80"_s.arg(500 - lines.size() + i));
-    QCOMPARE(JournalFile(fixture.folder.path(), cluster, limit).lastLines(3).size(), 3);
-}
-
-void TestJournal::saysOnceThatTheDiskDoesNotTakeIt()
-{
-    const QTemporaryDir folder;
-    QFile blocked(folder.filePath(u"journal"_s)); // a file where the folder should be
-    QVERIFY(blocked.open(QIODevice::WriteOnly));
-    Journal journal(blocked.fileName(), cluster);
-    QList<JournalEntry> recorded;
-    connect(&journal, &Journal::recorded, this,
-            [&](const QList<JournalEntry> &entries) { recorded += entries; });
-    journal.load();
-    for (int i = 0; i < 3; ++i) {
-        journal.recordChanges({change(Change::Kind::Joined, Clock::now())});
-        journal.flush();
-    }
-    QCOMPARE(recorded.size(), 4);
-    QCOMPARE(recorded[1].what, What::NotWritten);
-    QVERIFY2(recorded[1].text().contains(blocked.fileName()), qPrintable(recorded[1].text()));
-
-    QVERIFY(blocked.remove()); // it takes them again
-    journal.recordChanges({change(Change::Kind::Left, Clock::now())});
-    journal.flush();
-    QCOMPARE(recorded.size(), 5);
-    QCOMPARE(JournalFile(blocked.fileName(), cluster, 1000).lastLines(10).size(), 1);
-
-    if (!QFile::exists(u"/dev/full"_s))
-        return;
-    const QTemporaryDir full;
-    QVERIFY(QFile::link(u"/dev/full"_s, full.filePath(JournalFile::nameOf(cluster))));
-    JournalFile file(full.path(), cluster, 1000);
-    QTest::ignoreMessage(QtWarningMsg, QRegularExpression(u"sequential device"_s));
-    QVERIFY(!file.append("a line\n").isEmpty());
-}
-
-void TestJournal::letsOneWindowWrite()
-{
-    const QTemporaryDir folder;
-    auto first = std::make_unique<JournalFile>(folder.path(), cluster, 1000);
-    JournalFile second(folder.path(), cluster, 1000);
-    QCOMPARE(first->append("one\n"), QString());
-    QCOMPARE(second.append("two\n"), u"another window is writing this cluster's journal."_s);
-    first.reset();
-    QCOMPARE(second.append("three\n"), QString());
-    QCOMPARE(second.lastLines(9), (QList<QByteArray>{"one", "three"}));
-}
-
-void TestJournal::forgetsWhatIsOld()
-{
-    const QTemporaryDir folder;
-    const auto line = [](int daysAgo) {
-        return JournalEntry{.time = QDateTime::currentDateTimeUtc().addDays(-daysAgo)}.toJson()
-               + '\n';
-    };
-    const QString other = folder.filePath(JournalFile::nameOf(u"http://other:2379"_s) + u".1"_s);
-    const auto write = [&](int daysAgo) {
-        QFile file(other);
-        return file.open(QIODevice::ReadWrite) && file.write(line(daysAgo)) > 0 && file.flush()
-               && file.setFileTime(QDateTime::currentDateTime().addDays(-daysAgo),
-                                   QFileDevice::FileModificationTime);
-    };
-    QVERIFY(write(6));
-    JournalFile file(folder.path(), cluster, 100'000);
-    QCOMPARE(file.append(line(9) + line(8) + line(6) + line(0)), QString());
-    file.moveTo(folder.path(), 100'000, 7);
-    QCOMPARE(file.append(line(0)), QString());
-    QCOMPARE(file.lastLines(9).size(), 3);
-    QVERIFY(QFile::exists(other));
-    QVERIFY(write(8));
-    file.moveTo(folder.path(), 100'000, 7);
-    QCOMPARE(file.append(line(0)), QString());
-    QCOMPARE(file.lastLines(9).size(), 4);
-    QVERIFY(!QFile::exists(other));
-}
-
-/// What comes next goes to the new folder; without one it is not written at all.
-void TestJournal::movesToAnotherFolder()
-{
-    const QTemporaryDir before, after;
-    JournalFile file(before.path(), cluster, 1000);
-    QCOMPARE(file.append("1\n"), QString());
-    file.moveTo(after.path(), 1000);
-    QCOMPARE(file.append("2\n"), QString());
-    file.moveTo({}, 1000);
-    QCOMPARE(file.append("3\n"), QString());
-    QCOMPARE(JournalFile(before.path(), cluster, 1000).lastLines(9), QList<QByteArray>({"1"}));
-    QCOMPARE(JournalFile(after.path(), cluster, 1000).lastLines(9), QList<QByteArray>({"2"}));
-    QCOMPARE(JournalFile(before.path(), cluster, 1000).append("4\n"), QString()); // not locked
-}
-
-void TestJournal::namesFilesSafely()
-{
-    static const QRegularExpression safe(u"^[A-Za-z0-9][A-Za-z0-9._-]{0,80}\\.jsonl$"_s);
-    const QStringList clusters{cluster,
-                               u"http://[::1]:4001"_s,
-                               u"https://höst/a/b/../c"_s,
-                               u"http://"_s + u"h,"_s.repeated(500),
-                               u"http://a/shop"_s,
-                               u"http://a_shop"_s};
-    QSet<QString> names;
-    for (const QString &each : clusters) {
-        const QString name = JournalFile::nameOf(each);
-        QVERIFY2(safe.match(name).hasMatch(), qPrintable(name));
-        names.insert(name);
-    }
-    QCOMPARE(names.size(), clusters.size());
+    QCOMPARE(recorded.size(), 2);
 }
 
 /// It shares its thread with what reads the store's events: 50,000 within 3 s are to be nothing.

@@ -4,7 +4,6 @@
 #include "model/connections/profiles.h"
 #include "model/items/instanceexport.h"
 #include "model/journal/journalexport.h"
-#include "model/journal/journalfile.h"
 #include "model/rows/instancecolumn.h"
 #include "model/session/settings.h"
 #include "testmain.h"
@@ -35,8 +34,6 @@ private Q_SLOTS:
     void survivesAFullDisk();
     void survivesAKill_data();
     void survivesAKill();
-    void retentionSurvivesAFullDisk();
-    void retentionTouchesOnlyJournals();
     void processesKeepEachOthersChanges();
     void windowsKeepEachOthersSettings();
     void windowsKeepEachOthersEdits();
@@ -75,8 +72,6 @@ QString TestStoredFiles::store(const QString &name, const QString &text) const
     const JournalEntry entry{.time = QDateTime::currentDateTimeUtc(), .service = text, .key = text};
     if (name.startsWith("history"_L1))
         return exportJournal(file, {entry});
-    if (name == JournalFile::nameOf(m_cluster))
-        return JournalFile(m_folder->path(), m_cluster, 1 << 20).append(entry.toJson() + '\n');
     return saveFile(file, text.toUtf8()); // scenarios, recordings, pictures, exported connections
 }
 
@@ -106,10 +101,9 @@ void TestStoredFiles::survivesAFullDisk_data()
 {
     QTest::addColumn<QString>("name");
     QTest::addColumn<int>("room");
-    for (const QString &name :
-         {u"connections.json"_s, u"settings.conf"_s, u"scenario.json"_s, u"table.csv"_s,
-          u"table.tsv"_s, u"table.json"_s, u"history.csv"_s, u"history.txt"_s, u"history.jsonl"_s,
-          JournalFile::nameOf(m_cluster)}) {
+    for (const QString &name : {u"connections.json"_s, u"settings.conf"_s, u"scenario.json"_s,
+                                u"table.csv"_s, u"table.tsv"_s, u"table.json"_s, u"history.csv"_s,
+                                u"history.txt"_s, u"history.jsonl"_s}) {
         for (const int room : {0, 300}) // 0: not even for a lock file
             QTest::addRow("%s, %d bytes", qPrintable(name), room) << name << room;
     }
@@ -150,59 +144,8 @@ void TestStoredFiles::survivesAKill()
         return store(name, QString(1000, u'x')).isEmpty();
     }));
     QVERIFY(WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL);
-    if (name != JournalFile::nameOf(m_cluster)) {
-        QCOMPARE(bytesInFile(path(name)), before);
-        QCOMPARE(store(name, u"second"_s), QString());
-        return;
-    }
-    QVERIFY(QTest::qWaitFor([&] { return store(name, u"second"_s).isEmpty(); }, 30'000));
-    const QByteArrayList lines = JournalFile(m_folder->path(), m_cluster, 1 << 20).lastLines(9);
-    QCOMPARE(lines.first(), before.trimmed());
-    QCOMPARE(JournalEntry::fromJson(lines.last()).value_or(JournalEntry()).service, u"second"_s);
-}
-
-void TestStoredFiles::retentionSurvivesAFullDisk()
-{
-    const QDateTime now = QDateTime::currentDateTimeUtc();
-    const QByteArray fresh = JournalEntry{.time = now}.toJson() + '\n';
-    const QByteArray lines =
-        JournalEntry{.time = now.addDays(-60)}.toJson() + '\n' + fresh.repeated(20);
-    JournalFile journal(m_folder->path(), m_cluster, 1 << 20);
-    QCOMPARE(journal.append(lines), QString());
-    journal.moveTo(m_folder->path(), 1 << 20, 30);
-    const pid_t child = inChild([&] {
-        const FullDisk full(300);
-        return !journal.append(fresh).isEmpty();
-    });
-    QCOMPARE(statusOf(child), 0);
-    QCOMPARE(bytesInFile(journal.path()), lines);
-}
-
-void TestStoredFiles::retentionTouchesOnlyJournals()
-{
-    const QDateTime old = QDateTime::currentDateTimeUtc().addDays(-60);
-    const QByteArray line = JournalEntry{.time = old}.toJson() + '\n';
-    const QString ours = JournalFile::nameOf(u"https://other:2379"_s);
-    const QMap<QString, QByteArray> files{{ours, line},
-                                          {u"backup.jsonl"_s, line},
-                                          {u"backup-2026010112.jsonl.1"_s, line},
-                                          {u"http_access-2026010112.jsonl"_s, "{}\n"}};
-    for (const auto &[name, content] : files.asKeyValueRange()) {
-        QCOMPARE(saveFile(path(name), content), QString());
-        QFile file(path(name));
-        QVERIFY(file.open(QFile::ReadOnly) && file.setFileTime(old, QFile::FileModificationTime));
-        QVERIFY(file.setPermissions(file.permissions() | QFile::ReadGroup));
-    }
-    const auto shared = QFile::permissions(m_folder->path()) | QFile::ReadGroup;
-    QVERIFY(QFile::setPermissions(m_folder->path(), shared));
-    JournalFile journal({}, m_cluster, 1000);
-    journal.moveTo(m_folder->path(), 1000, 30);
-    QCOMPARE(journal.append(line), QString());
-    for (const auto &[name, content] : files.asKeyValueRange()) {
-        QCOMPARE(QFile::exists(path(name)), name != ours);
-        QCOMPARE(QFile::permissions(path(name)).testFlag(QFile::ReadGroup), name != ours);
-    }
-    QCOMPARE(QFile::permissions(m_folder->path()), shared);
+    QCOMPARE(bytesInFile(path(name)), before);
+    QCOMPARE(store(name, u"second"_s), QString());
 }
 
 void TestStoredFiles::processesKeepEachOthersChanges()

@@ -5,6 +5,7 @@
 #include "cli/commands/clustercommands.h"
 #include "cli/commands/doctorcommand.h"
 #include "cli/commands/editcommand.h"
+#include "cli/commands/historycommands.h"
 #include "cli/commands/importservices.h"
 #include "cli/commands/instancecommands.h"
 #include "cli/commands/joincommand.h"
@@ -72,10 +73,13 @@ std::unique_ptr<Command> makeCommand(const Options &options)
         {u"status"_s, makeAs<StatusCommand>},   {u"edit"_s, makeAs<EditCommand>},
         {u"weight"_s, makeAs<EditCommand>},     {u"drain"_s, makeAs<EditCommand>},
         {u"undrain"_s, makeAs<EditCommand>},    {u"probe"_s, makeAs<ProbeCommand>},
+        {u"history"_s, makeAs<HistoryCommand>},
     };
     static decltype(makers) forAllLayouts{{u"export"_s, makeAs<ExportAllCommand>},
                                           {u"list"_s, makeAs<ListAllCommand>},
                                           {u"lookup"_s, makeAs<LookupAllCommand>}};
+    if (options.command == "list"_L1 && !options.moment.isNull())
+        return makeAs<ListAtCommand>(options);
     if (options.allLayouts && forAllLayouts.contains(options.command))
         return forAllLayouts[options.command](options);
     if (!options.program.isEmpty())

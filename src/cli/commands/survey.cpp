@@ -6,6 +6,7 @@
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
 #include "layout/titledlayout.h"
+#include "model/history/history.h"
 
 #include <algorithm>
 
@@ -53,6 +54,7 @@ SurveyCommand::SurveyCommand(const Options &options)
     , m_session(scopeOf(options))
 {
     connect(&m_session, &Session::freshnessChanged, this, &SurveyCommand::awaitListing);
+    connect(&m_session.history(), &History::statusChanged, this, &SurveyCommand::awaitListing);
     connect(&m_session, &Session::updated, this, &SurveyCommand::awaitLeases);
     connect(&m_session, &Session::ticked, this, &SurveyCommand::awaitLeases);
 }
@@ -72,11 +74,13 @@ void SurveyCommand::awaitListing()
     if (m_isListed)
         return;
     const LiveStatus &status = m_session.status();
+    const bool isHistoryReady = !m_session.history().isEnabled() || m_session.history().isSettled();
     if (status.freshness == Session::Freshness::Connecting && status.error) {
         m_isListed = true;
         surveyFailed(*status.error);
     } else if (m_session.isComplete()
-               && (status.freshness == Session::Freshness::Live || status.error)) {
+               && ((status.freshness == Session::Freshness::Live && isHistoryReady)
+                   || status.error)) {
         m_isListed = true;
         surveyed();
     }
@@ -122,7 +126,7 @@ void SurveyCommand::awaitLeases()
 
 bool SurveyCommand::reportGaps() const
 {
-    QStringList errors = m_session.errors();
+    QStringList errors = m_session.errors() + m_session.history().problems();
     if (const auto &error = m_session.status().error)
         errors.append(tr("The results may be out of date. %1").arg(error->message()));
     const QStringList lines =

@@ -26,7 +26,7 @@ public:
 protected:
     using RowTest = std::function<bool(const Row &)>;
 
-    virtual void surveyed() = 0;                   ///< all registries are listed
+    virtual void surveyed() = 0; ///< all registries are listed, and an enabled history is ready
     virtual void surveyFailed(const Error &error); ///< none could be; fails the command
 
     Rows selectedRows() const;

@@ -4,13 +4,13 @@
 #include "base/duration.h"
 #include "base/json.h"
 #include "base/plaintext.h"
-#include "cli/commands/survey.h"
+#include "cli/commands/historycommands.h"
+#include "cli/output/eventoutput.h"
 #include "cli/output/output.h"
 #include "cli/output/table.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
-#include "model/base/documentdifference.h"
-#include "model/rows/registrytitles.h"
+#include "model/history/history.h"
 #include "process/terminationsignals.h"
 
 #include <QDateTime>
@@ -22,33 +22,17 @@ namespace EtcdRegistry::Cli {
 
 constexpr auto uncheckedPatience = 10s;
 
-static QString eventOf(Change::Kind kind)
-{
-    switch (kind) {
-    case Change::Kind::Joined:
-        return u"joined"_s;
-    case Change::Kind::Changed:
-        return u"changed"_s;
-    case Change::Kind::Left:
-        return u"left"_s;
-    case Change::Kind::Expired:
-        return u"expired"_s;
-    case Change::Kind::Gone:
-        return u"gone"_s;
-    case Change::Kind::Renewed:
-    case Change::Kind::DeadlineRead:
-    case Change::Kind::Forgotten:
-        break;
-    }
-    return {};
-}
-
 WatchCommand::WatchCommand(const Options &options)
     : Command(options)
-    , m_live(scopeOf(options))
-    , m_registries(scopeOf(options), m_live)
+    , m_session(options.records ? std::make_unique<Session>(scopeOf(options)) : nullptr)
+    , m_ownLive(m_session ? nullptr : std::make_unique<LiveCluster>(scopeOf(options)))
+    , m_live(m_session ? m_session->live() : *m_ownLive)
+    , m_ownRegistries(m_session ? nullptr
+                                : std::make_unique<RegistryList>(scopeOf(options), m_live))
+    , m_registries(m_session ? m_session->registries() : *m_ownRegistries)
 {
-    m_live.setFallbackService(options.name());
+    QMetaObject::invokeMethod(
+        &m_live, [live = &m_live, name = options.name()] { live->setFallbackService(name); });
     connect(&m_live, &LiveCluster::began, this, &WatchCommand::begin);
     connect(&m_live, &LiveCluster::changed, this, &WatchCommand::apply);
     connect(&m_live, &LiveCluster::deadlinesRead, this,
@@ -75,7 +59,11 @@ void WatchCommand::start()
             [this] { finish(m_options.until.isEmpty() ? Done : NothingFound); });
     if (m_options.lasts)
         endAfter(*m_options.lasts);
-    m_registries.start({});
+    if (!m_session)
+        return m_registries.start({});
+    recordHistory(*m_session);
+    connect(&m_session->history(), &History::statusChanged, this, &WatchCommand::reportGaps);
+    m_session->start();
 }
 
 void WatchCommand::endAfter(std::chrono::milliseconds time)
@@ -146,7 +134,7 @@ void WatchCommand::apply(const QList<Change> &changes)
         if (!isNews(change.kind))
             continue;
         other = true;
-        tell(eventOf(change.kind), instance, &change);
+        tell(eventWord(change.kind), instance, &change);
     }
     if (other)
         lookAtLeases();
@@ -164,9 +152,11 @@ void WatchCommand::tellVanished()
 void WatchCommand::lookAtLeases()
 {
     constexpr qsizetype maxUrgent = 100;
-    if (!m_options.name().isEmpty())
-        m_live.setOnScreen(m_instances.size() > maxUrgent ? QList<InstanceId>()
-                                                          : m_instances.keys());
+    if (m_options.name().isEmpty())
+        return;
+    const QList<InstanceId> urgent =
+        m_instances.size() > maxUrgent ? QList<InstanceId>() : m_instances.keys();
+    QMetaObject::invokeMethod(&m_live, [live = &m_live, urgent] { live->setOnScreen(urgent); });
 }
 
 void WatchCommand::tellLate()
@@ -197,7 +187,8 @@ void WatchCommand::tellLate()
 void WatchCommand::reportGaps()
 {
     const QStringList before = std::exchange(
-        m_reportedGaps, m_registries.errors() + m_registries.gaps() + m_registries.limits());
+        m_reportedGaps, m_registries.errors() + m_registries.gaps() + m_registries.limits()
+                            + (m_session ? m_session->history().problems() : QStringList()));
     for (const QString &gap : std::as_const(m_reportedGaps)) {
         if (!before.contains(gap))
             complain(gap);
@@ -255,17 +246,8 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
         change && change->kind == Change::Kind::Changed ? change->before.get() : nullptr;
     QByteArray line;
     if (m_options.output == Output::Json || m_options.output == Output::JsonLines) {
-        Json::Fields fields{{u"time"_s, Json::quoted(time)},
-                            {u"event"_s, Json::quoted(event)},
-                            {u"namespace"_s, Json::quoted(instance.nameSpace)},
-                            {u"name"_s, Json::quoted(instance.service)},
-                            {u"url"_s, Json::quoted(instance.url)},
-                            {u"key"_s, Json::quoted(instance.key)},
-                            {u"document"_s, documentJson(instance)}};
-        if (m_options.allLayouts)
-            fields.insert(2, {u"layout"_s, Json::quoted(instance.registry.layout())});
-        if (before)
-            fields.append({u"before"_s, documentJson(*before)});
+        Json::Fields fields = eventFields(event, instance, before, m_options);
+        fields.prepend({u"time"_s, Json::quoted(time)});
         if (change && change->away)
             fields.append({u"awayMs"_s, QByteArray::number(qint64(change->away->count()))});
         line = plainJson(Json::object(fields));
@@ -274,11 +256,7 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
     } else if (before && !ends(event) && isNoise(*before, instance)) {
         return;
     } else {
-        const QString path = servicePath({m_options.allLayouts ? instance.registry : RegistryId(),
-                                          instance.nameSpace, instance.service});
-        QStringList parts{time, event.leftJustified(7), path, instance.url};
-        if (before)
-            parts += differenceText(instanceDifference(*before, instance));
+        QStringList parts = QStringList{time} + eventColumns(event, instance, before, m_options);
         if (change && change->away)
             parts += tr("(back after %1 s)").arg(double(change->away->count()) / 1000, 0, 'f', 1);
         line = plainText(parts.join(u"  "_s)).toUtf8();

@@ -3,7 +3,7 @@
 
 #include "cli/commands/command.h"
 #include "live/livecluster.h"
-#include "model/session/registrylist.h"
+#include "model/session/session.h"
 
 #include <QHash>
 #include <QSet>
@@ -35,8 +35,12 @@ private:
     bool isWanted(const Instance &instance) const;
     void lookAtLeases();
 
-    LiveCluster m_live;
-    RegistryList m_registries;
+    // With --record the session has the cluster, in another thread, and its registries.
+    std::unique_ptr<Session> m_session;
+    std::unique_ptr<LiveCluster> m_ownLive;
+    LiveCluster &m_live;
+    std::unique_ptr<RegistryList> m_ownRegistries;
+    RegistryList &m_registries;
     QTimer m_lateTimer;
     QHash<InstanceId, LiveInstance> m_instances; ///< those that the user asked for
     QSet<InstanceId> m_late;                     ///< instances that were told to be late

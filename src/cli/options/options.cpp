@@ -137,6 +137,7 @@ private:
         m_result.check = m_parser.isSet(u"check"_s);
         m_result.writeOnly = m_parser.isSet(u"write-only"_s) || m_parser.isSet(u"no-ttl"_s);
         m_result.dryRun = m_parser.isSet(u"dry-run"_s);
+        m_result.records = m_parser.isSet(u"record"_s);
         m_result.url = value(u"url"_s);
         if (!command->choices.isEmpty()) {
             m_result.format = m_result.arguments.takeFirst();
@@ -148,7 +149,7 @@ private:
         }
         if (m_result.writeOnly && (!m_result.program.isEmpty() || m_result.arguments.size() > 1))
             return fail(tr("--write-only and --no-ttl can't be used with a command."));
-        if (!readEdit())
+        if (!readEdit() || !readMoment(u"at"_s) || !readMoment(u"since"_s))
             return false;
         return command->name == "join"_L1 ? readProgram()
                : command->name == "leave"_L1
@@ -156,6 +157,17 @@ private:
                    : m_result.program.isEmpty()
                          || fail(tr("%1 does not run a command: remove the arguments after --.")
                                      .arg(words[0]));
+    }
+
+    bool readMoment(const QString &option)
+    {
+        if (!m_parser.isSet(option))
+            return true;
+        const Result<Moment> moment = Moment::parse(value(option));
+        if (!moment)
+            return fail(u"--%1: %2"_s.arg(option, moment.error().detail));
+        m_result.moment = *moment;
+        return true;
     }
 
     bool readProgram()
@@ -302,8 +314,9 @@ private:
 
     bool readAllLayouts()
     {
-        const QStringList commands{u"status"_s, u"list"_s,   u"lookup"_s,  u"watch"_s, u"export"_s,
-                                   u"doctor"_s, u"detect"_s, u"members"_s, u"probe"_s};
+        const QStringList commands{u"status"_s, u"list"_s,   u"lookup"_s, u"watch"_s,
+                                   u"export"_s, u"doctor"_s, u"detect"_s, u"members"_s,
+                                   u"probe"_s,  u"history"_s};
         if (!commands.contains(m_result.command))
             return fail(tr("%1 needs one layout. --layout all is for %2.")
                             .arg(m_result.command, commands.join(u", "_s)));
@@ -377,7 +390,8 @@ bool Options::isEdit() const
 
 bool Options::detectsRegistries() const
 {
-    return isEdit() || command == "status"_L1 || command == "probe"_L1;
+    return isEdit() || command == "status"_L1 || command == "probe"_L1 || command == "history"_L1
+           || records;
 }
 
 Message usageError(const QString &reason, const QString &command)

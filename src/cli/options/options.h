@@ -4,6 +4,7 @@
 #include "base/connectionstring.h"
 #include "layout/service.h"
 #include "model/edit/editplan.h"
+#include "model/history/moment.h"
 #include "scenario/scenario.h"
 
 #include <QStringList>
@@ -44,6 +45,7 @@ struct Options
     bool check = false;
     bool writeOnly = false;
     bool dryRun = false;
+    bool records = false;      ///< watch --record
     bool mayUseV2 = false;     ///< the command only reads, and v3 is just its layout's default
     bool allLayouts = false;   ///< --layout all; the connection has the native layout then
     bool isProduction = false; ///< by its saved connection
@@ -53,7 +55,8 @@ struct Options
     EditRequest edit; ///< edit, weight, drain and undrain; without instances
     QString httpPath; ///< probe; empty: a TCP connect
     QString url;
-    QString until;                                  ///< watch: the event that ends it; empty: none
+    Moment moment; ///< list --at and history --since; null: not given
+    QString until; ///< watch: the event that ends it; empty: none
     std::optional<std::chrono::milliseconds> lasts; ///< watch: for how long; none: no limit
     std::chrono::milliseconds wait{2000};
     std::chrono::milliseconds slack{5000};

@@ -135,8 +135,13 @@ const QList<CommandInfo> &CommandTable::commands()
             "selects one service. On a terminal, prints a table with URLs and, for up to 1,000 "
             "leases, states and remaining TTLs.\n"
             "JSON fields with --layout all: layout, namespace, name, url, key, state and "
-            "document."),
-         0, 1, QStringList{u"verbose"_s} + output},
+            "document.\n"
+            "With --at, prints the instances of a past moment, without states. A revision is read "
+            "from etcd or, if it is "
+            "compacted, from the history. A time must have been recorded. If a registry's "
+            "instances are not known for that "
+            "moment, the exit status is 3."),
+         0, 1, QStringList{u"at"_s, u"verbose"_s} + output},
         {u"lookup"_s, u"NAME"_s, tr("print a random instance of a service"),
          tr("Instances that are out of traffic are skipped. In the native layout, names that "
             "differ only in punctuation share a key prefix; an exact match of NAME is preferred.\n"
@@ -151,7 +156,17 @@ const QList<CommandInfo> &CommandTable::commands()
             "JSON fields: time, event, namespace, name, url, key and document. A change adds "
             "before (the previous document), a returning instance adds awayMs (its absence in "
             "milliseconds), and --layout all adds layout."),
-         0, 1, QStringList{u"for"_s, u"until"_s, u"verbose"_s} + output},
+         0, 1, QStringList{u"for"_s, u"until"_s, u"record"_s, u"verbose"_s} + output},
+        {u"history"_s, u"[NAME]"_s, tr("print past registry events"),
+         tr("First adds to the history what etcd still has since the last recording. Then prints "
+            "one line per event, the "
+            "oldest first, from all detected registries. Gaps are reported on stderr. The exit "
+            "status is 1 if there is no event.\n"
+            "JSON fields: those of watch, and revision. etcd stores no times, so time is null for "
+            "an event that was not "
+            "observed; earliest and latest then give its bounds, if known. Inside a gap, the "
+            "revision of a departure is null too."),
+         0, 1, QStringList{u"since"_s} + output},
         {u"members"_s, u""_s, tr("list cluster members and their health"),
          tr("Prints a row for each advertised client URL, and for any other host in the connection "
             "string. An unreachable member is reported under STATUS and does not fail the "
@@ -347,6 +362,20 @@ const QList<OptionInfo> &CommandTable::options()
          {},
          u"TIME"_s,
          tr("Exit after TIME, such as 500ms, 30s, 1h30m or 1d (default unit: seconds).")},
+        {u"at"_s,
+         {},
+         u"TIME"_s,
+         tr("List a past moment: an age (90m), a time (18:02, 2026-01-31T18:02) or a revision "
+            "(rev:1234).")},
+        {u"since"_s,
+         {},
+         u"TIME"_s,
+         tr("Print only events that may have happened after an age (90m), a time (18:02, "
+            "2026-01-31T18:02) or a revision (rev:1234).")},
+        {u"record"_s,
+         {},
+         {},
+         tr("Watch all detected registries, and keep their history as the window does.")},
         {u"until"_s,
          {},
          u"EVENT"_s,

@@ -30,6 +30,7 @@ constexpr std::pair<QLatin1StringView, SessionPage::Offer> needs[]{
     {"showNodes"_L1, SessionPage::Offer::Page},
     {"showKeys"_L1, SessionPage::Offer::Page},
     {"showLeases"_L1, SessionPage::Offer::Page},
+    {"showHistory"_L1, SessionPage::Offer::Page},
     {"newKey"_L1, SessionPage::Offer::Page},
     {"searchKeys"_L1, SessionPage::Offer::Page},
     {"showKey"_L1, SessionPage::Offer::Registered},
@@ -112,6 +113,7 @@ constexpr auto actionIcons = std::to_array<std::pair<QLatin1StringView, QLatin1S
     {"showNodes"_L1, "nodes"_L1},
     {"showKeys"_L1, "keys"_L1},
     {"showLeases"_L1, "leases"_L1},
+    {"showHistory"_L1, "history"_L1},
     {"tour"_L1, "help"_L1},
 });
 

@@ -269,6 +269,7 @@ void PageActions::setUpPageSwitches()
     switchTo("showNodes"_L1, Browser::Page::Nodes);
     switchTo("showKeys"_L1, Browser::Page::Keys);
     switchTo("showLeases"_L1, Browser::Page::Leases);
+    switchTo("showHistory"_L1, Browser::Page::History);
 }
 
 QList<InstanceId> PageActions::selectedIds() const

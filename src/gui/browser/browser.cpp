@@ -63,12 +63,13 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     , m_nodes(new NodesPanel(session))
     , m_problems(new ProblemsView(session))
     , m_keyPages(std::make_unique<KeyPages>(session, settings))
+    , m_historyPage(new QWidget)
     , m_serviceMenu(new ServiceMenu(session, *m_tree))
 {
     setUpRail(); // in the order of the Tab key
-    m_panels->setPanels(
-        m_tree, m_instances, m_details,
-        {m_problems, scrollable(m_nodes), m_keyPages->keysPage(), m_keyPages->leasesPage()});
+    m_panels->setPanels(m_tree, m_instances, m_details,
+                        {m_problems, scrollable(m_nodes), m_keyPages->keysPage(),
+                         m_keyPages->leasesPage(), m_historyPage});
     setUpTabs();
     setUpTreeMenu();
     auto *layout = new QHBoxLayout(this);
@@ -322,6 +323,7 @@ void Browser::changePane(int step)
                            m_nodes,
                            m_keyPages->keysPage(),
                            m_keyPages->leasesPage(),
+                           m_historyPage,
                            m_tabs->currentWidget()};
     if (m_panels->widget(0) != m_tree) // see addColumn()
         panes.prepend(m_panels->widget(0));

@@ -16,6 +16,7 @@ namespace EtcdRegistry {
 
 class DetailsPanel;
 class HeldPanel;
+class HistoryView;
 class InstancePanel;
 class JournalPanel;
 class KeyPages;
@@ -28,13 +29,20 @@ class Session;
 class ViewSwitch;
 
 /// Shows a session on several pages: the services, with tree, table and details; the problems; the
-/// keys; the leases; and the nodes. The journal and our registrations are below each. The settings
-/// keep its layout.
+/// history; the keys; the leases; and the nodes. The journal and our registrations are below each.
+/// The settings keep its layout.
 class Browser : public QWidget
 {
     Q_OBJECT
 public:
-    enum class Page { Services, Problems, Nodes, Keys, Leases }; ///< settings store the values
+    enum class Page {
+        Services,
+        Problems,
+        Nodes,
+        Keys,
+        Leases,
+        History
+    }; ///< settings store the values
 
     /// `connection`: under which the settings keep the state, see Settings::view(). Empty: they
     /// keep nothing of it.
@@ -49,6 +57,9 @@ public:
     Panels *panels() const { return m_panels; }
     ServiceMenu *serviceMenu() const { return m_serviceMenu; }
     KeyPages &keyPages() const { return *m_keyPages; }
+
+    HistoryView &historyView(); ///< it is made when it is first needed
+    void setClusterName(const std::function<QString()> &name);
 
     Page page() const;
     void setPage(Page page);
@@ -81,6 +92,7 @@ Q_SIGNALS:
                        const QList<EtcdRegistry::Instance> &instances);
     void undoRequested(const EtcdRegistry::Edit &edit);
     void clearFilterRequested();
+    void done(const QString &message);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
@@ -117,6 +129,9 @@ private:
     NodesPanel *m_nodes;
     ProblemsView *m_problems;
     std::unique_ptr<KeyPages> m_keyPages;
+    QWidget *m_historyPage;
+    HistoryView *m_history = nullptr;
+    std::function<QString()> m_clusterName = [] { return QString(); };
     ServiceMenu *m_serviceMenu;
     std::optional<Instance> m_joined; ///< it is to be chosen
     QList<Scope> m_visited{Scope()};

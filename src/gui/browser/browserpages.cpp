@@ -5,6 +5,7 @@
 #include "gui/browser/nodespanel.h"
 #include "gui/browser/panels.h"
 #include "gui/browser/servicetree.h"
+#include "gui/history/historyview.h"
 #include "gui/keys/keypages.h"
 #include "gui/problems/problemsview.h"
 #include "gui/style/icons.h"
@@ -21,7 +22,8 @@ using namespace Qt::StringLiterals;
 namespace EtcdRegistry {
 
 constexpr std::array railPages{Browser::Page::Services, Browser::Page::Problems,
-                               Browser::Page::Keys, Browser::Page::Leases, Browser::Page::Nodes};
+                               Browser::Page::History,  Browser::Page::Keys,
+                               Browser::Page::Leases,   Browser::Page::Nodes};
 
 static int railIndexOf(Browser::Page page)
 {
@@ -32,10 +34,13 @@ void Browser::setUpRail()
 {
     m_rail->add(u"servicesPage"_s, tr("Services"), Theme::icon("services"_L1));
     m_rail->add(u"problemsPage"_s, {}, Theme::icon("problems"_L1));
+    m_rail->add(u"historyPage"_s, tr("History"), Theme::icon("history"_L1));
     m_rail->add(u"keysPage"_s, tr("Keys"), Theme::icon("keys"_L1));
     m_rail->add(u"leasesPage"_s, tr("Leases"), Theme::icon("leases"_L1));
     m_rail->add(u"nodesPage"_s, {}, Theme::icon("nodes"_L1));
     connect(m_rail, &ViewSwitch::currentChanged, this, [this] {
+        if (page() == Page::History)
+            historyView();
         m_panels->pages()->setCurrentIndex(int(page()));
         Q_EMIT selectionChanged();
     });
@@ -57,6 +62,7 @@ void Browser::setUpRail()
         focusPage();
     });
     m_problems->setActive(false);
+    connect(m_keyPages.get(), &KeyPages::done, this, &Browser::done);
     connect(m_keyPages.get(), &KeyPages::selectionChanged, this, &Browser::selectionChanged);
     connect(m_keyPages.get(), &KeyPages::instanceRequested, this,
             [this](const InstanceId &id) { showInstances({id}); });
@@ -64,6 +70,23 @@ void Browser::setUpRail()
         setPage(Page(m_panels->pages()->indexOf(page)));
         focusPage();
     });
+}
+
+HistoryView &Browser::historyView()
+{
+    if (m_history)
+        return *m_history;
+    m_history = new HistoryView(
+        m_session.history(), [this] { return m_clusterName(); }, m_historyPage);
+    connect(m_history, &HistoryView::done, this, &Browser::done);
+    m_history->fill(*m_historyPage);
+    return *m_history;
+}
+
+void Browser::setClusterName(const std::function<QString()> &name)
+{
+    m_clusterName = name;
+    m_keyPages->setClusterName(name);
 }
 
 Browser::Page Browser::page() const

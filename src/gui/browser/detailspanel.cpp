@@ -10,6 +10,7 @@
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/signlabel.h"
 #include "gui/widgets/writeguards.h"
+#include "model/history/history.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
 
@@ -172,6 +173,11 @@ void DetailsPanel::setGone(const Instance &instance)
     showState();
     m_facts->setFacts(placeFacts(*row.instance));
     showPresence();
+    m_session.history().lastVersion(instance.id())
+        | then(this, [this, shown = row.instance](const std::optional<Instance> &last) {
+              if (last && m_row && m_row->instance == shown)
+                  m_document->setDocument(last->document);
+          });
 }
 
 void DetailsPanel::changeEvent(QEvent *event)

@@ -343,7 +343,11 @@ void InstancePanel::showOutage()
     if (!service || stateOf(*service) != ServiceState::Down)
         return m_outage->setState({});
     QString text = shortageText(*service) + u'.';
-    if (service->downSince.isValid())
+    if (service->wentDown)
+        text += u' '
+                + tr("The last instance went %1, while nothing was recording. See History.")
+                      .arg(service->wentDown->text());
+    else if (service->downSince.isValid())
         text += u' '
                 + tr("The last instance stopped receiving traffic on %1 at %2.")
                       .arg(shownTime(service->downSince).date().toString(Qt::ISODate),

@@ -165,18 +165,24 @@ void NodesPanel::setUpFailovers()
     m_failoversTable->header()->setSectionResizeMode(JournalModel::Time,
                                                      QHeaderView::ResizeToContents);
     const JournalModel &journal = m_session.journal();
-    connect(&journal, &JournalModel::appended, this, &NodesPanel::addFailovers);
-    addFailovers({journal.entries().begin(), journal.entries().end()});
+    connect(&journal, &JournalModel::appended, this, [this](const QList<JournalEntry> &entries) {
+        addFailovers(entries, &JournalModel::append);
+    });
+    connect(&journal, &JournalModel::prepended, this, [this](const QList<JournalEntry> &entries) {
+        addFailovers(entries, &JournalModel::prepend);
+    });
+    addFailovers({journal.entries().begin(), journal.entries().end()}, &JournalModel::append);
 }
 
-void NodesPanel::addFailovers(const QList<JournalEntry> &entries)
+void NodesPanel::addFailovers(const QList<JournalEntry> &entries,
+                              void (JournalModel::*add)(const QList<JournalEntry> &))
 {
     QList<JournalEntry> failovers;
     std::ranges::copy_if(entries, std::back_inserter(failovers), isFailover);
     for (JournalEntry &entry : failovers)
         entry.error.reset(); // too long for a row; the journal has it
     if (!failovers.isEmpty())
-        m_failovers.append(failovers);
+        (m_failovers.*add)(failovers);
     m_failoversTitle->setSummary(
         m_failovers.size() == 0 ? tr("None seen by this app")
                                 : tr("Leader elections and endpoint switches seen by this app"));

@@ -36,7 +36,8 @@ private:
     void showNodes();
     void showDetails();
     void surveyMembers();
-    void addFailovers(const QList<JournalEntry> &entries);
+    void addFailovers(const QList<JournalEntry> &entries,
+                      void (JournalModel::*add)(const QList<JournalEntry> &));
 
     Session &m_session;
     QList<Node> m_outOfReach; ///< members behind a forwarded port, which the session does not poll

@@ -11,6 +11,7 @@
 #include "gui/browser/statechips.h"
 #include "gui/demo/demopanel.h"
 #include "gui/edit/editcommands.h"
+#include "gui/history/historyview.h"
 #include "gui/keys/keypages.h"
 #include "gui/page/clusternotices.h"
 #include "gui/page/recordings.h"
@@ -23,6 +24,7 @@
 #include "layout/layouts.h"
 #include "model/facts/connectionfacts.h"
 #include "model/facts/statustext.h"
+#include "model/history/history.h"
 #include "model/session/alerts.h"
 #include "model/session/clusterguard.h"
 #include "model/session/session.h"
@@ -179,7 +181,7 @@ void SessionPage::startSession(const ConnectionString &connection)
         m_session->disconnect(this);
         m_session.release()->deleteLater(); // a signal of it may have led to this call
     }
-    m_session = std::make_unique<Session>(connection, journalFolder());
+    m_session = std::make_unique<Session>(connection);
     m_session->setBackground(!m_isCurrent);
     nameIt();
     applySettings();
@@ -193,18 +195,12 @@ void SessionPage::startSession(const ConnectionString &connection)
     m_session->start(m_settings.registries(m_profile.name, m_connection));
 }
 
-QString SessionPage::journalFolder() const
-{
-    return m_demo || !m_settings.journalIsKept.value() ? QString() // a demo cluster does not last
-                                                       : m_settings.journalFolder.value();
-}
-
 void SessionPage::applySettings()
 {
-    const qint64 megabytes = std::clamp(m_settings.journalSize.value(), 1, 10'000);
     if (!m_session)
         return;
-    m_session->moveJournal(journalFolder(), megabytes << 20, m_settings.journalDays.value());
+    // A demo cluster does not last.
+    m_session->history().setOptions(m_demo ? HistoryOptions() : m_settings.historyOptions());
     m_session->setLeaseBudget(
         std::clamp(m_settings.leaseBudget.value(), 1, Settings::maxLeaseBudget));
 }
@@ -333,8 +329,8 @@ void SessionPage::makeBrowser()
     const auto *notices = new ClusterNotices(*m_session, m_trouble, m_browser);
     connect(notices, &ClusterNotices::nodesRequested, m_browser, &Browser::showNodes);
     connect(notices, &ClusterNotices::journalRequested, m_browser, &Browser::showJournal);
-    m_browser->keyPages().setClusterName([this] { return m_title; });
-    connect(&m_browser->keyPages(), &KeyPages::done, this, &SessionPage::done);
+    m_browser->setClusterName([this] { return m_title; });
+    connect(m_browser, &Browser::done, this, &SessionPage::done);
     connect(m_browser, &Browser::joinRequested, this, &SessionPage::joinRequested);
     connect(m_browser, &Browser::registriesRequested, this, &SessionPage::registriesRequested);
     connect(m_browser->instances(), &InstancePanel::otherStoreRequested, this, [this](Api store) {
@@ -447,6 +443,8 @@ void SessionPage::focusFilter()
 {
     if (m_browser->keyPages().focusSearch())
         return;
+    if (m_browser->page() == Browser::Page::History)
+        return m_browser->historyView().focusSearch();
     m_browser->setPage(Browser::Page::Services);
     m_filter->setFocus(Qt::ShortcutFocusReason);
     m_filter->selectAll();

@@ -186,8 +186,7 @@ private:
     void saveView();
     void makeAlerts();
     qsizetype registrationsAtStake() const;
-    QString viewName() const;      ///< under which the settings keep the view; empty: they don't
-    QString journalFolder() const; ///< empty: it is not kept
+    QString viewName() const; ///< under which the settings keep the view; empty: they don't
 
     Settings &m_settings;
     State m_state = State::Opening;

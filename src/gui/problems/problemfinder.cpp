@@ -150,7 +150,10 @@ void ProblemFinder::checkServices(const QList<ServiceCounts> &services)
             finding.check = Finding::Check::Down;
             finding.severity = Finding::Severity::Error;
             finding.what =
-                service.downSince.isValid()
+                service.wentDown
+                    ? tr("Went down %1. It had %2.")
+                          .arg(service.wentDown->text(dateTimeText), instancesText(service.lost))
+                : service.downSince.isValid()
                     ? tr("Down since %1. It had %2.")
                           .arg(shownTime(service.downSince).toString(u"yyyy-MM-dd hh:mm:ss"_s),
                                instancesText(service.lost))

@@ -8,7 +8,6 @@
 #include "gui/settings/windowplace.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
-#include "model/journal/journal.h"
 #include "model/session/settings.h"
 
 #include <QAction>
@@ -198,8 +197,8 @@ void SettingsDialog::addLeases()
 
 void SettingsDialog::addJournal()
 {
-    addSection(tr("Journal"));
-    addSwitch(tr("&Keep the journal on disk"), m_settings.journalIsKept, [] {});
+    addSection(tr("Journal and history"));
+    addSwitch(tr("&Keep the journal and history on disk"), m_settings.journalIsKept, [] {});
     m_folder->setText(QDir::toNativeSeparators(m_settings.journalFolder.value()));
     m_folder->setReadOnly(true);
     m_folder->setCursorPosition(0);
@@ -213,10 +212,10 @@ void SettingsDialog::addJournal()
     row->addWidget(m_folder, 1);
     row->addWidget(change);
     both->setFocusProxy(m_folder);
-    addRow(tr("&Folder"), both, tr("Existing journal files are not moved."));
+    addRow(tr("&Folder"), both, tr("Existing files are not moved."));
     auto *size = new QSpinBox;
     size->setRange(1, 10'000);
-    size->setSuffix(tr(" MB"));
+    size->setSuffix(tr(" MiB"));
     size->setValue(m_settings.journalSize.value());
     size->setKeyboardTracking(false); // else the journal would be cut at each digit that is typed
     size->setFocusPolicy(Qt::StrongFocus);
@@ -323,7 +322,8 @@ void SettingsDialog::chooseFolder()
     dialog->setFileMode(QFileDialog::Directory);
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
         const auto name = "etcd-registry-journal"_L1;
-        const bool isOurs = QDir(path).dirName() == name || QDir(path) == Journal::defaultFolder();
+        const bool isOurs =
+            QDir(path).dirName() == name || QDir(path) == Settings::defaultJournalFolder();
         const QString folder = isOurs ? path : QDir(path).filePath(name);
         m_settings.journalFolder.set(folder);
         m_folder->setText(QDir::toNativeSeparators(folder));

@@ -30,21 +30,32 @@ static QStringList sortedAddresses(const QSet<QString> &addresses)
 
 QString findClusterFile(const QString &folder, quint64 clusterId, const QSet<QString> &addresses)
 {
+    return findClusterFile(folder, clusterId, addresses, ".json"_L1, [](const QString &path) {
+        const Result<QJsonObject> file =
+            readClusterFile(path, std::numeric_limits<int>::max(), "addresses"_L1);
+        return file ? std::optional(addressesIn(*file)) : std::nullopt;
+    });
+}
+
+QString
+findClusterFile(const QString &folder, quint64 clusterId, const QSet<QString> &addresses,
+                QLatin1StringView suffix,
+                const std::function<std::optional<QSet<QString>>(const QString &path)> &addressesOf)
+{
     const QDir directory(folder);
     const QString id = QString::number(clusterId, 16);
     const QByteArray hash = QCryptographicHash::hash(sortedAddresses(addresses).join(u',').toUtf8(),
                                                      QCryptographicHash::Sha1);
     QString path =
-        directory.filePath(u"%1-%2.json"_s.arg(id, QLatin1StringView(hash.toHex().first(12))));
+        directory.filePath(u"%1-%2%3"_s.arg(id, QLatin1StringView(hash.toHex().first(12)), suffix));
     if (QFile::exists(path))
         return path;
-    const QStringList names = directory.entryList({id + "-*.json"_L1}, QDir::Files);
+    const QStringList names = directory.entryList({id + "-*"_L1 + suffix}, QDir::Files);
     for (const QString &name : names) {
-        const Result<QJsonObject> file = readClusterFile(
-            directory.filePath(name), std::numeric_limits<int>::max(), "addresses"_L1);
-        if (!file)
+        const std::optional<QSet<QString>> known = addressesOf(directory.filePath(name));
+        if (!known)
             path = directory.filePath(name);
-        else if (addressesIn(*file).intersects(addresses))
+        else if (known->intersects(addresses))
             return directory.filePath(name);
     }
     return path;

@@ -6,6 +6,8 @@
 #include <QJsonObject>
 #include <QSet>
 
+#include <functional>
+
 namespace EtcdRegistry {
 
 // JSON files that belong to one cluster: a version, the cluster's addresses and one list. A file
@@ -14,6 +16,11 @@ namespace EtcdRegistry {
 
 /// The file that has one of the addresses; else an unreadable one, which may; else a new one.
 QString findClusterFile(const QString &folder, quint64 clusterId, const QSet<QString> &addresses);
+/// The same for files of another format. `addressesOf` returns no value for an unreadable one.
+QString findClusterFile(
+    const QString &folder, quint64 clusterId, const QSet<QString> &addresses,
+    QLatin1StringView suffix,
+    const std::function<std::optional<QSet<QString>>(const QString &path)> &addressesOf);
 
 /// An error in the words of readUserFile(). `reason` has no full stop.
 Error invalidClusterFile(const QString &path, const QString &reason);

@@ -11,6 +11,21 @@ void showTimesInUtc(bool utc);
 /// The same point in time, local or in UTC, for a text that is made of it.
 QDateTime shownTime(const QDateTime &time);
 
-QString clockText(const QDateTime &time); ///< "13:20:41"
+QString clockText(const QDateTime &time);      ///< "13:20:41"
+QString dateTimeText(const QDateTime &time);   ///< "2026-01-31 13:20:41"
+QString recentTimeText(const QDateTime &time); ///< the same, without the date if it is today
+
+/// When something happened: at one time, or at an unknown time between two. A value.
+struct TimeBounds
+{
+    QDateTime earliest{}; ///< invalid: not known
+    QDateTime latest{};
+
+    bool isExact() const { return latest.isValid() && earliest == latest; }
+    /// "13:20:41", "between 18:02:10 and 09:15:00", "before 09:15:00"
+    QString text(QString (*format)(const QDateTime &) = recentTimeText) const;
+
+    bool operator==(const TimeBounds &) const = default;
+};
 
 } // namespace EtcdRegistry

@@ -203,6 +203,8 @@ QString SummaryModel::text(int row, int column) const
         if (const auto changed = summary.stats.lastChange)
             return tr("%1 ago").arg(
                 wholeDurationText(std::chrono::floor<std::chrono::seconds>(m_now - *changed)));
+        if (totals.wentDown)
+            return TimeBounds{.latest = totals.downSince}.text();
         if (totals.downSince.isValid())
             return tr("%1 ago").arg(
                 wholeDurationText(1s * totals.downSince.secsTo(QDateTime::currentDateTimeUtc())));
@@ -234,6 +236,8 @@ QVariant SummaryModel::data(const QModelIndex &index, int role) const
     case Qt::TextAlignmentRole:
         return headerData(index.column(), Qt::Horizontal, role);
     case Qt::ToolTipRole:
+        if (index.column() == Summary::Status && totals.wentDown)
+            return tr("Went down %1").arg(totals.wentDown->text());
         if (index.column() == Summary::Status && totals.downSince.isValid())
             return tr("Down since %1 %2")
                 .arg(shownTime(totals.downSince).date().toString(Qt::ISODate),

@@ -5,8 +5,6 @@
 #include "model/rows/rowoverlay.h"
 #include "model/rows/serviceid.h"
 
-#include <QStandardPaths>
-
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
@@ -19,7 +17,6 @@ using What = JournalEntry::What;
 namespace {
 
 constexpr auto batchTime = 100ms;
-constexpr int loaded = 1000; ///< entries that load() reads at most
 constexpr auto flappingTime = 10min;
 constexpr size_t flappingJoins = 3;
 constexpr qsizetype mostRejoins = 20'000; ///< keys that are watched for flapping
@@ -121,36 +118,13 @@ std::optional<milliseconds> durationOf(const Change &change)
 
 } // namespace
 
-Journal::Journal(const QString &folder, const QString &cluster, qint64 limit, QObject *parent)
+Journal::Journal(QObject *parent)
     : QObject(parent)
-    , m_file(folder, cluster, limit)
     , m_timer(this) // a child, so that it moves to another thread, too
 {
     m_timer.setSingleShot(true);
     m_timer.setInterval(batchTime);
     connect(&m_timer, &QTimer::timeout, this, &Journal::flush);
-}
-
-Journal::~Journal()
-{
-    write(m_waiting);
-}
-
-QString Journal::defaultFolder()
-{
-    return QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) + "/journal"_L1;
-}
-
-void Journal::load()
-{
-    QList<JournalEntry> entries;
-    const QList<QByteArray> lines = m_file.lastLines(loaded);
-    for (const QByteArray &line : lines) {
-        if (auto entry = JournalEntry::fromJson(line)) // a line that was cut off is no entry
-            entries.append(std::move(*entry));
-    }
-    if (!entries.isEmpty())
-        Q_EMIT recorded(entries);
 }
 
 void Journal::record(JournalEntry entry)
@@ -163,37 +137,19 @@ void Journal::record(JournalEntry entry)
 void Journal::flush()
 {
     m_timer.stop();
-    if (m_waiting.isEmpty())
-        return;
-    const QList<JournalEntry> entries = std::exchange(m_waiting, {});
-    write(entries);
-    Q_EMIT recorded(entries + std::exchange(m_waiting, {}));
+    if (!m_waiting.isEmpty())
+        Q_EMIT recorded(std::exchange(m_waiting, {}));
 }
 
-void Journal::write(const QList<JournalEntry> &entries)
+void Journal::recordStoreError(const QString &error)
 {
-    if (entries.isEmpty())
-        return;
-    QByteArray lines;
-    lines.reserve(entries.size() * 300);
-    const QList<JournalEntry> claimed = m_file.claim(entries);
-    for (const JournalEntry &entry : claimed)
-        lines.append(entry.toJson()).append('\n');
-    m_unwritten += lines;
-    if (!m_hasSeen) // a failed attempt to connect leaves no file
-        return;
-    const QString error = m_file.append(std::exchange(m_unwritten, {}));
-    if (m_writes && !error.isEmpty())
-        m_waiting.append({.time = QDateTime::currentDateTimeUtc(),
-                          .kind = Kind::Watch,
-                          .what = What::NotWritten,
-                          .error = Error{.code = Error::Code::OutOfSpace, .detail = error}});
-    m_writes = error.isEmpty();
+    if (!error.isEmpty())
+        recordWhat(Kind::Watch, What::NotWritten, {},
+                   Error{.code = Error::Code::OutOfSpace, .detail = error});
 }
 
 void Journal::recordChanges(const QList<Change> &changes)
 {
-    m_hasSeen = true;
     const qint64 offset = wallOffset();
     for (const Change &change : changes) {
         const bool isNoisy = change.kind == Change::Kind::Changed && change.before
@@ -297,7 +253,6 @@ void Journal::recordEvent(const LiveEvent &event, RegistryId registry)
     if (event.count == 0 && reporter != registry && event.at - reportedAt < sameIncident)
         return;
     m_lastEvents.insert(event.kind, {registry, event.at});
-    m_hasSeen = m_hasSeen || event.kind == LiveEvent::Kind::Connected;
     record({.time = wallTime(event.at, wallOffset()),
             .kind = Kind::Watch,
             .what = whatOf(event.kind),
@@ -335,7 +290,6 @@ void Journal::recordOurs(What what, const Registration &registration)
 
 void Journal::recordRegistrations(const QList<Registration> &registrations)
 {
-    m_hasSeen = true;
     for (const Registration &registration : registrations)
         recordRegistration(registration);
 }

@@ -102,6 +102,23 @@ void JournalModel::append(const QList<JournalEntry> &all)
     Q_EMIT appended(entries);
 }
 
+void JournalModel::prepend(const QList<JournalEntry> &entries)
+{
+    std::vector<qint64> passed;
+    for (auto each = entries.rbegin(); each != entries.rend() && size() < m_limit; ++each) {
+        m_entries.push_front(*each);
+        --m_first;
+        if (m_filter.matches(*each))
+            passed.push_back(m_first);
+    }
+    if (!passed.empty()) {
+        beginInsertRows({}, int(m_shown.size()), int(m_shown.size() + passed.size()) - 1);
+        m_shown.insert(m_shown.end(), passed.begin(), passed.end());
+        endInsertRows();
+    }
+    Q_EMIT prepended(entries);
+}
+
 void JournalModel::trim()
 {
     const qsizetype extra = size() - m_limit;

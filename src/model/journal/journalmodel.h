@@ -59,7 +59,8 @@ public:
 
     explicit JournalModel(qsizetype limit = defaultLimit, QObject *parent = nullptr);
 
-    void append(const QList<JournalEntry> &entries); ///< in the order in which they happened
+    void append(const QList<JournalEntry> &entries);  ///< in the order in which they happened
+    void prepend(const QList<JournalEntry> &entries); ///< those of earlier sessions, likewise
     void setFilter(const JournalFilter &filter);
     const JournalFilter &filter() const { return m_filter; }
 
@@ -74,6 +75,7 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 Q_SIGNALS:
+    void prepended(const QList<EtcdRegistry::JournalEntry> &entries);
     /// The entries that are there now besides the former ones, whatever the filter.
     void appended(const QList<EtcdRegistry::JournalEntry> &entries);
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "live/liveinstance.h"
+#include "model/base/timetext.h"
 #include "model/rows/instancestate.h"
 #include "model/rows/serviceid.h"
 
@@ -68,6 +69,8 @@ struct ServiceCounts
     int lost = 0;
     int minimum = 0;     ///< set by the user; 0: none
     QDateTime downSince; ///< invalid: it is not down, or the time is not known
+    /// Set if nothing was watching when it went down; downSince is only when that was noticed.
+    std::optional<TimeBounds> wentDown{};
 
     ServiceId id() const { return {registry, nameSpace, service}; }
     bool operator==(const ServiceCounts &) const = default;

@@ -106,6 +106,13 @@ void RowKeeper::setOverlay(const RowOverlay &overlay)
         deliverNow();
 }
 
+void RowKeeper::adopt(const QList<InstancePtr> &lastInstances, const TimeBounds &when)
+{
+    m_services.adopt(lastInstances, when);
+    Q_EMIT recordsChanged(m_services.takeChanges());
+    schedule();
+}
+
 void RowKeeper::dismiss(const ServiceId &service)
 {
     m_services.dismiss(service, m_rows);

@@ -44,6 +44,7 @@ public:
 
     // See ServiceTracker.
     void restore(const ServiceRecords &records);
+    void adopt(const QList<InstancePtr> &lastInstances, const TimeBounds &when);
     void dismiss(const ServiceId &service);
     void setMinimum(const ServiceId &service, int minimum);
 

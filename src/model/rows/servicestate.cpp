@@ -52,6 +52,10 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
         const QString down = stateName(InstanceState::Down);
         if (!service.downSince.isValid())
             return {ServiceStateText::tr("Down, no traffic"), down};
+        if (service.wentDown)
+            return {ServiceStateText::tr("Down before %1, was %2")
+                        .arg(recentTimeText(service.downSince), lost),
+                    ServiceStateText::tr("Down, was %1").arg(lost), down};
         const QString time = wholeDurationText(std::chrono::seconds(service.downSince.secsTo(now)));
         return {ServiceStateText::tr("Down for %1, was %2").arg(time, lost),
                 ServiceStateText::tr("Down %1").arg(time), down};

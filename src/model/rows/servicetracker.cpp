@@ -120,6 +120,21 @@ void ServiceTracker::restore(const ServiceRecords &records)
     m_isDirty = true;
 }
 
+void ServiceTracker::adopt(QList<InstancePtr> lastInstances, const TimeBounds &when)
+{
+    lastInstances.removeIf([](const InstancePtr &each) { return !offersService(*each); });
+    if (lastInstances.isEmpty() || when.isExact() || !when.latest.isValid()) // it was seen live
+        return;
+    const ServiceId id = ServiceId::of(*lastInstances.constFirst());
+    History &history = m_histories[id];
+    if (!history.left.isEmpty() || !history.expired.isEmpty()
+        || (history.outage.since.isValid() && history.outage.since > when.earliest))
+        return;
+    m_changes.outages[id] = history.outage = {when.latest, int(lastInstances.size()),
+                                              lastInstances.mid(0, maxLastInstances), when};
+    m_isDirty = true;
+}
+
 void ServiceTracker::dismiss(const ServiceId &service, const Rows &registered)
 {
     m_histories.erase(service);
@@ -285,6 +300,7 @@ void ServiceTracker::assess(RowsUpdate &update) const
             excused.insert(id);
         if (!history.graceEnd.isValid()) {
             service.downSince = history.outage.since;
+            service.wentDown = history.outage.unobserved;
             service.lost = hasOutage ? history.outage.was : int(history.expired.size());
         }
     }

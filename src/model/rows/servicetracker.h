@@ -16,6 +16,7 @@ struct Outage
     QDateTime since;              ///< UTC; invalid: there is no outage
     int was = 0;                  ///< how many instances it had
     QList<InstancePtr> instances; ///< the last of them, at most ServiceTracker::maxLastInstances
+    std::optional<TimeBounds> unobserved{}; ///< see ServiceCounts::wentDown
 };
 
 /// What is remembered about a cluster's services between runs. As a change, an invalid outage or a
@@ -50,6 +51,8 @@ public:
     void record(const Change &change, const QDateTime &now);
 
     void restore(const ServiceRecords &records); ///< what was seen in this run takes precedence
+    /// Takes an outage that the history shows, unless a later one is known.
+    void adopt(QList<InstancePtr> lastInstances, const TimeBounds &when);
     /// Forgets an outage or a loss; also the minimum of a service that has no rows.
     void dismiss(const ServiceId &service, const Rows &registered);
     void setMinimum(const ServiceId &service, int minimum);

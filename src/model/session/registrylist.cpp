@@ -174,6 +174,16 @@ bool RegistryList::isComplete() const
            && std::all_of(m_statuses.cbegin(), m_statuses.cend(), isSettled);
 }
 
+QMap<RegistryId, bool> RegistryList::readable() const
+{
+    QMap<RegistryId, bool> isPartial;
+    for (auto each = m_statuses.cbegin(); each != m_statuses.cend(); ++each) {
+        if (each->freshness != LiveStatus::Freshness::Connecting || !each->error)
+            isPartial.insert(each.key(), each->isPartial);
+    }
+    return isPartial;
+}
+
 QStringList RegistryList::limits() const
 {
     const bool isPartial = std::any_of(m_statuses.cbegin(), m_statuses.cend(),

@@ -32,6 +32,8 @@ public:
     bool coversBothStores() const { return m_coversBothStores; }
     RegistryId own() const { return m_own; } ///< that of the connection; null until it is open
     QList<RegistryId> shown() const { return m_statuses.keys(); }
+    /// Those that are shown and have not failed, and whether the user may read only some keys.
+    QMap<RegistryId, bool> readable() const;
     bool isShown(RegistryId registry) const { return m_statuses.contains(registry); }
     const Choices &choices() const { return m_choices; }
     /// The last registry that is shown can't be hidden.

@@ -85,15 +85,21 @@ QJsonValue outageJson(const Outage &outage)
                                      {u"lease"_s, QString::number(each->lease)},
                                      {u"hasTtl"_s, each->hasTtl}});
     }
-    return QJsonObject{{u"since"_s, outage.since.toString(Qt::ISODateWithMs)},
-                       {u"was"_s, outage.was},
-                       {u"instances"_s, instances}};
+    QJsonObject json{{u"since"_s, outage.since.toString(Qt::ISODateWithMs)},
+                     {u"was"_s, outage.was},
+                     {u"instances"_s, instances}};
+    if (outage.unobserved)
+        json.insert("after"_L1, outage.unobserved->earliest.toString(Qt::ISODateWithMs));
+    return json;
 }
 
 Outage outageFromJson(const ServiceId &id, const QJsonObject &json)
 {
     Outage outage{.since = QDateTime::fromString(json["since"_L1].toString(), Qt::ISODateWithMs),
                   .was = json["was"_L1].toInt()};
+    if (const QJsonValue after = json["after"_L1]; after.isString())
+        outage.unobserved =
+            TimeBounds{QDateTime::fromString(after.toString(), Qt::ISODateWithMs), outage.since};
     const QJsonArray instances = json["instances"_L1].toArray();
     for (const auto &each : instances) {
         const QJsonObject fields = each.toObject();

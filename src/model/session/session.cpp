@@ -2,10 +2,11 @@
 #include "model/session/session.h"
 
 #include "base/continuation.h"
-#include "base/percent.h"
 #include "layout/layouts.h"
 #include "layout/titledlayout.h"
 #include "live/livecluster.h"
+#include "model/history/history.h"
+#include "model/history/journalfiles.h"
 #include "model/journal/journal.h"
 #include "model/rows/rowkeeper.h"
 #include "model/session/sessionedits.h"
@@ -23,26 +24,6 @@ constexpr auto nodesInterval = 5000ms;
 constexpr auto tickInterval = 200ms;
 constexpr qsizetype mostGone = 20'000;
 
-/// The name of the cluster for its journal, the same whoever is logged in. Behind another bastion
-/// or proxy the same address may be another cluster's.
-QString journalName(ConnectionString connection)
-{
-    connection.user.clear();
-    connection.readOnly = false;
-    return asStored(connection).toString();
-}
-
-/// The name that the first release used: with the user, and fewer escapes in the namespace.
-QString legacyJournalName(ConnectionString connection)
-{
-    connection.readOnly = false;
-    const QString nameSpace = std::exchange(connection.nameSpace, {});
-    QString name = asStored(connection).toString();
-    if (!nameSpace.isEmpty())
-        name.insert(name.section(u'?', 0, 0).size(), u'/' + Percent::encoded(nameSpace, u"?@"));
-    return name;
-}
-
 /// The object lives in the thread from now on, and as long as that runs.
 void moveTo(QThread &thread, QObject &object)
 {
@@ -52,17 +33,22 @@ void moveTo(QThread &thread, QObject &object)
 
 } // namespace
 
-Session::Session(const ConnectionString &connection, const QString &journalFolder, QObject *parent)
+Session::Session(const ConnectionString &connection, QObject *parent)
     : QObject(parent)
     , m_registry(connection)
     , m_live(new LiveCluster(connection))
     , m_keeper(new RowKeeper)
-    , m_journal(new Journal(journalFolder, journalName(connection)))
+    , m_journal(new Journal)
+    , m_historyStore(new HistoryStore)
     , m_registries(connection, *m_live)
     , m_edits(std::make_unique<SessionEdits>(*this))
 {
-    m_journal->setLegacyName(legacyJournalName(connection));
     startLiveThread();
+    connectHistory();
+    connect(&m_registry, &Registry::clusterReplaced, this, [this] {
+        if (m_isIdentifying)
+            identifyCluster();
+    });
 
     m_tickTimer.setInterval(tickInterval);
     m_registrationsTimer.setSingleShot(true);
@@ -88,6 +74,7 @@ void Session::startLiveThread()
     m_journalThread.setObjectName("journal");
     moveTo(m_thread, *m_keeper);
     moveTo(m_journalThread, *m_journal);
+    moveTo(m_journalThread, *m_historyStore);
     moveTo(m_thread, *m_live);
     connect(m_live, &LiveCluster::began, m_keeper,
             [this](RegistryId registry, const QList<LiveInstance> &all) {
@@ -146,23 +133,60 @@ void Session::startLiveThread()
                 m_presence.recordLate(live, at);
             });
     m_journalThread.start();
-    QMetaObject::invokeMethod(m_journal, &Journal::load);
     m_thread.start();
+}
+
+void Session::connectHistory()
+{
+    m_history = std::make_unique<History>(connection(), *m_live, *m_historyStore);
+    connect(m_journal, &Journal::recorded, m_historyStore, &HistoryStore::append);
+    connect(m_historyStore, &HistoryStore::errorChanged, m_journal, &Journal::recordStoreError);
+    connect(
+        m_historyStore, &HistoryStore::entriesLoaded, this, [this](QList<JournalEntry> entries) {
+            const QString &scope = connection().nameSpace;
+            entries.removeIf([&](const JournalEntry &entry) {
+                const bool isOwn = entry.registry.isNull() || entry.registry == m_registries.own();
+                return isOwn && !entry.key.isEmpty() && !scope.isEmpty()
+                       && !isBelow(entry.nameSpace, scope);
+            });
+            m_journalModel.prepend(entries);
+        });
+    connect(m_history.get(), &History::registriesFound, this,
+            [this](const QList<RegistryId> &found) {
+                for (const RegistryId registry : found)
+                    m_registries.offer(registry);
+                updateStatus();
+            });
+    connect(m_history.get(), &History::outagesFound, this, &Session::adoptOutages);
+}
+
+/// Our test registrations cause no outage, although they mostly go after the window has closed.
+void Session::adoptOutages(QList<PastOutage> outages)
+{
+    QSet<QString> ours;
+    for (const JournalEntry &entry : m_journalModel.entries()) {
+        if (entry.ours)
+            ours.insert(entry.key);
+    }
+    for (PastOutage &outage : outages)
+        outage.instances.removeIf(
+            [&ours](const InstancePtr &each) { return ours.contains(each->key); });
+    QMetaObject::invokeMethod(m_keeper, [this, outages] {
+        for (const PastOutage &outage : outages)
+            m_keeper->adopt(outage.instances, outage.when);
+    });
 }
 
 Session::~Session()
 {
-    QMetaObject::invokeMethod(m_keeper, [this] { m_thread.quit(); }); // after a last dismiss()
+    m_history->close([this] { m_thread.quit(); }); // after a last dismiss()
     m_thread.wait();
     // This is queued: the journal first records what the live registry has told.
-    QMetaObject::invokeMethod(m_journal, [this] { m_journalThread.quit(); });
+    QMetaObject::invokeMethod(m_journal, [this] {
+        m_journal->flush();
+        m_journalThread.quit();
+    });
     m_journalThread.wait();
-}
-
-void Session::moveJournal(const QString &folder, qint64 limit, int days)
-{
-    QMetaObject::invokeMethod(
-        m_journal, [this, folder, limit, days] { m_journal->moveTo(folder, limit, days); });
 }
 
 Session::Clock::time_point Session::now() const
@@ -224,16 +248,22 @@ void Session::storeServicesIn(const QString &folder, ServiceFile::Access access)
         m_storeError = error;
         Q_EMIT freshnessChanged();
     });
-    connect(&m_registry, &Registry::clusterReplaced, this, &Session::loadServices);
 }
 
-void Session::loadServices()
+void Session::identifyCluster()
 {
-    m_stored = Stored::Loading;
+    m_isIdentifying = true;
+    if (m_serviceFile)
+        m_stored = Stored::Loading;
     m_registry.members() | then(this, [this](const Result<QList<Node>> &members) {
         if (!members && members.error().retryable()) // the ID names the file
-            QTimer::singleShot(nodesInterval, this, &Session::loadServices);
+            QTimer::singleShot(nodesInterval, this, &Session::identifyCluster);
         const ClusterIdentity cluster = ClusterIdentity::of(members);
+        if (members || !members.error().retryable())
+            m_history->setOwner({cluster.id, cluster.addressesVia(connection()),
+                                 journalFileNames(asStored(connection()))});
+        if (!m_serviceFile)
+            return;
         m_edits->open(members) | then(this, [this, cluster] {
             QMetaObject::invokeMethod(m_serviceFile,
                                       [file = m_serviceFile, cluster, text = connection()] {
@@ -392,8 +422,10 @@ void Session::updateStatus()
     m_status = status;
     if (isTrouble && freshness() != Freshness::Connecting)
         m_registry.setNodesInterval(nodesInterval); // asks them now who is away
-    if (freshness() != Freshness::Connecting && m_stored == Stored::Waiting)
-        loadServices();
+    if (freshness() != Freshness::Connecting && !m_isIdentifying
+        && (m_serviceFile || m_history->isEnabled()))
+        identifyCluster();
+    m_history->setRegistries(m_registries.readable());
     const bool showsAll = m_registries.isAutomatic() && !connection().api;
     if (freshness() == Freshness::Live && m_registries.isComplete() && rows().isEmpty() && !showsAll
         && !m_lookedElsewhere)

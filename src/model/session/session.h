@@ -20,9 +20,12 @@
 namespace EtcdRegistry {
 
 class Batch;
+class History;
+class HistoryStore;
 class Journal;
 class RowKeeper;
 class SessionEdits;
+struct PastOutage;
 
 /// An open connection to a cluster: the registry client, which holds our own registrations, and a
 /// LiveCluster in a thread of its own, whose rows are kept here. When no node answers, the rows
@@ -34,9 +37,7 @@ public:
     using Clock = Instance::Clock;
     using Freshness = LiveStatus::Freshness;
 
-    /// `journalFolder`: see Journal; empty: the journal is not written to disk.
-    explicit Session(const ConnectionString &connection, const QString &journalFolder = {},
-                     QObject *parent = nullptr);
+    explicit Session(const ConnectionString &connection, QObject *parent = nullptr);
     ~Session() override; ///< waits for its threads
 
     Registry &registry() { return m_registry; }
@@ -85,9 +86,9 @@ public:
     /// If nothing is registered here: sentences that say where else something is.
     const QString &elsewhere() const { return m_elsewhere; }
 
-    /// Has the journal written to another folder, or with an empty one to none. `limit`: of a
-    /// cluster's files, in bytes.
-    void moveJournal(const QString &folder, qint64 limit, int days = 0);
+    /// It stores the journal too, once it has options.
+    History &history() const { return *m_history; }
+    LiveCluster &live() const { return *m_live; } ///< in another thread
     JournalModel &journal() { return m_journalModel; }
     const Presence &presence() const { return m_presence; }
 
@@ -157,10 +158,12 @@ private:
     enum class Stored { Unused, Waiting, Loading, Loaded };
 
     void startLiveThread();
+    void connectHistory();
+    void adoptOutages(QList<PastOutage> outages);
     void tick();
     RegistryId registryOf(const Service &service) const;
     QList<Registration> withRegistries(QList<Registration> registrations) const;
-    void loadServices();
+    void identifyCluster();
     void restore(ServiceRecords records);
     void apply(const RowsUpdatePtr &update);
     void updateStatus();
@@ -177,10 +180,13 @@ private:
     LiveCluster *m_live;     ///< in m_thread, as is m_keeper
     RowKeeper *m_keeper;
     Journal *m_journal;
+    HistoryStore *m_historyStore; ///< in m_journalThread, as is m_journal
+    std::unique_ptr<History> m_history;
     ServiceFile *m_serviceFile = nullptr; ///< in m_journalThread
     RegistryList m_registries;
     std::unique_ptr<SessionEdits> m_edits;
     Stored m_stored = Stored::Unused;
+    bool m_isIdentifying = false; ///< it stays set when that has succeeded
     QString m_storeError;
 
     RowsUpdatePtr m_update = std::make_shared<const RowsUpdate>();

@@ -4,12 +4,13 @@
 
 #include "layout/layouts.h"
 #include "live/livecluster.h"
-#include "model/journal/journal.h"
+#include "model/history/historystore.h"
 #include "model/session/clusteridentity.h"
 #include "model/session/servicefile.h"
 #include "model/session/settingsfile.h"
 
 #include <QCryptographicHash>
+#include <QStandardPaths>
 
 namespace EtcdRegistry {
 
@@ -42,6 +43,21 @@ ViewSettings::ViewSettings(SettingsStore &store, const QString &group, const Vie
     , mode(store, group + "mode"_L1, model ? model->mode.value() : 0)
 {}
 
+constexpr auto programName = "etcd-registry-browser"_L1;
+
+QString Settings::defaultJournalFolder()
+{
+    return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation)
+           + u"/%1/%1/journal"_s.arg(programName);
+}
+
+HistoryOptions Settings::historyOptions() const
+{
+    return {.folder = journalIsKept.value() ? journalFolder.value() : QString(),
+            .maxBytes = qint64(std::clamp(journalSize.value(), 1, 10'000)) << 20,
+            .maxDays = journalDays.value()};
+}
+
 Settings::Settings()
     : Settings(settingsFile())
 {
@@ -62,8 +78,8 @@ Settings::Settings(const QString &file)
     , utc(m_store, "view/utc"_L1, false)
     , masked(m_store, "view/masked"_L1, false)
     , journalIsKept(m_store, "journal/kept"_L1, true)
-    , journalFolder(m_store, "journal/folder"_L1, Journal::defaultFolder())
-    , journalSize(m_store, "journal/megabytes"_L1, int(Journal::defaultLimit >> 20))
+    , journalFolder(m_store, "journal/folder"_L1, defaultJournalFolder())
+    , journalSize(m_store, "journal/megabytes"_L1, int(HistoryOptions::defaultMaxBytes >> 20))
     , journalDays(m_store, "journal/days"_L1, 0)
     , leaseBudget(m_store, "leases/budget"_L1, LiveCluster::defaultLeaseBudget)
     , confirmLeaving(m_store, "confirm/leaving"_L1, true)

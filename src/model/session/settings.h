@@ -10,6 +10,7 @@
 namespace EtcdRegistry {
 
 struct ConnectionString;
+struct HistoryOptions;
 
 /// One value that the program remembers between two runs: its key, its type and its default.
 /// Belongs to Settings.
@@ -91,6 +92,9 @@ public:
     SettingsStore &store() { return m_store; }
     /// For ServiceFile: its default folder, or one beside a file that is not the user's own.
     const QString &servicesFolder() const { return m_servicesFolder; }
+
+    static QString defaultJournalFolder(); ///< the same for both programs
+    HistoryOptions historyOptions() const;
 
     /// These change `recent`, and keep the entries that other windows have added.
     void addRecent(const QString &connection);

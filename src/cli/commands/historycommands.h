@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cli/commands/survey.h"
+
+namespace EtcdRegistry {
+struct HistoryEvent;
+struct HistorySpan;
+struct PastState;
+} // namespace EtcdRegistry
+
+namespace EtcdRegistry::Cli {
+
+// These apply the window's history settings. Call one of them before Session::start().
+void recordHistory(Session &session); ///< says on stderr if the settings keep it off the disk
+void readHistory(Session &session);   ///< it writes nothing
+
+/// The command `history [NAME] [--since TIME]`.
+class HistoryCommand : public SurveyCommand
+{
+    Q_OBJECT
+public:
+    explicit HistoryCommand(const Options &options);
+
+private:
+    void surveyed() override;
+    void report(const HistorySpan &span);
+    QByteArray lineOf(const HistoryEvent &event) const;
+};
+
+/// The command `list [NAME] --at TIME`.
+class ListAtCommand : public SurveyCommand
+{
+    Q_OBJECT
+public:
+    explicit ListAtCommand(const Options &options);
+
+private:
+    void surveyed() override;
+    void report(PastState state);
+    QByteArray output(const QList<Instance> &instances) const;
+};
+
+} // namespace EtcdRegistry::Cli

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: MIT
+#include "cli/output/eventoutput.h"
+
+#include "cli/output/output.h"
+#include "model/base/documentdifference.h"
+#include "model/rows/registrytitles.h"
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry::Cli {
+
+static bool namesLayout(const Instance &instance, const Options &options)
+{
+    const bool isDetected =
+        options.detectsRegistries() && instance.registry.layout() != options.connection.layout;
+    return options.allLayouts || isDetected;
+}
+
+QString eventWord(Change::Kind kind)
+{
+    switch (kind) {
+    case Change::Kind::Joined:
+        return u"joined"_s;
+    case Change::Kind::Changed:
+        return u"changed"_s;
+    case Change::Kind::Left:
+        return u"left"_s;
+    case Change::Kind::Expired:
+        return u"expired"_s;
+    case Change::Kind::Gone:
+        return u"gone"_s;
+    case Change::Kind::Renewed:
+    case Change::Kind::DeadlineRead:
+    case Change::Kind::Forgotten:
+        break;
+    }
+    return {};
+}
+
+Json::Fields eventFields(const QString &event, const Instance &instance, const Instance *before,
+                         const Options &options)
+{
+    Json::Fields fields{{u"event"_s, Json::quoted(event)},
+                        {u"namespace"_s, Json::quoted(instance.nameSpace)},
+                        {u"name"_s, Json::quoted(instance.service)},
+                        {u"url"_s, Json::quoted(instance.url)},
+                        {u"key"_s, Json::quoted(instance.key)},
+                        {u"document"_s, documentJson(instance)}};
+    if (namesLayout(instance, options))
+        fields.insert(1, {u"layout"_s, Json::quoted(instance.registry.layout())});
+    if (before)
+        fields.append({u"before"_s, documentJson(*before)});
+    return fields;
+}
+
+QStringList eventColumns(const QString &event, const Instance &instance, const Instance *before,
+                         const Options &options)
+{
+    const QString path =
+        servicePath({namesLayout(instance, options) ? instance.registry : RegistryId(),
+                     instance.nameSpace, instance.service});
+    QStringList columns{event.leftJustified(7), path, instance.url};
+    if (before)
+        columns += differenceText(instanceDifference(*before, instance));
+    return columns;
+}
+
+} // namespace EtcdRegistry::Cli

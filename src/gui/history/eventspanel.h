@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/history/report.h"
+
+#include <QWidget>
+
+#include <memory>
+
+class QSplitter;
+
+namespace EtcdRegistry {
+
+class DiffView;
+class DocumentView;
+class EmptyState;
+class HistoryLinesModel;
+class PageLayout;
+class TableView;
+
+/// The summaries or the events of a span, the latest first, and the document of the selected event.
+class EventsPanel : public QWidget
+{
+    Q_OBJECT
+public:
+    enum class Content { Summaries, Events };
+
+    explicit EventsPanel(Content content, QWidget *parent = nullptr);
+
+    void setSpan(const std::shared_ptr<const HistorySpan> &span);
+    void setPlaceholder(const QString &title, const QString &hint); ///< shown without lines
+    int count() const;
+    const HistoryEvent *selectedEvent() const; ///< see HistoryLine::event()
+    void select(const HistoryEvent *event);
+
+Q_SIGNALS:
+    void selectionChanged();
+    void activated();
+
+private:
+    void showDetails();
+
+    const Content m_content;
+    HistoryLinesModel *m_model;
+    TableView *m_table;
+    EmptyState *m_empty;
+    DocumentView *m_document;
+    DiffView *m_diff;
+    PageLayout *m_lists = nullptr;
+    PageLayout *m_details = nullptr;
+    QSplitter *m_splitter = nullptr;
+};
+
+} // namespace EtcdRegistry

@@ -1,0 +1,369 @@
+// SPDX-License-Identifier: MIT
+#include "gui/history/historyview.h"
+
+#include "gui/history/eventspanel.h"
+#include "gui/history/momentpanel.h"
+#include "gui/history/timelineview.h"
+#include "gui/keys/parts.h"
+#include "gui/problems/titleline.h"
+#include "gui/style/measures.h"
+#include "gui/widgets/elidedlabel.h"
+#include "gui/widgets/exportdialog.h"
+#include "gui/widgets/noticebar.h"
+#include "gui/widgets/pagelayout.h"
+#include "gui/widgets/viewswitch.h"
+#include "model/base/savefile.h"
+#include "model/history/history.h"
+
+#include <QBoxLayout>
+#include <QComboBox>
+#include <QDir>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QSplitter>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+HistoryView::HistoryView(History &history, std::function<QString()> clusterName, QWidget *parent)
+    : QWidget(parent)
+    , m_history(history)
+    , m_clusterName(std::move(clusterName))
+    , m_title(new TitleLine(tr("History")))
+    , m_period(new QComboBox)
+    , m_search(makeSearchField(u"historySearch"_s, tr("Filter the history by service"),
+                               tr("Filter by service")))
+    , m_export(makeSmallButton(u"exportHistoryButton"_s, tr("Export...")))
+    , m_timeline(new TimelineView)
+    , m_switch(new ViewSwitch(Qt::Horizontal))
+    , m_selection(new ElidedLabel)
+    , m_clear(makeSmallButton(u"clearHistorySelectionButton"_s, tr("Clear selection")))
+    , m_summaries(new EventsPanel(EventsPanel::Content::Summaries))
+    , m_events(new EventsPanel(EventsPanel::Content::Events))
+    , m_instances(new MomentPanel)
+    , m_notice(new NoticeBar(this, InstanceState::Late))
+{
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+    setUpLayout();
+    setUpControls();
+    m_reloadTimer.setSingleShot(true);
+    connect(&m_reloadTimer, &QTimer::timeout, this, [this] {
+        if (isVisible() && !hasSelection())
+            m_timelineRequest || m_spanRequest ? reloadLater() : reload();
+    });
+    connect(&history, &History::eventsWritten, this, &HistoryView::reloadLater);
+    connect(&history, &History::statusChanged, this, &HistoryView::reloadLater);
+    connect(&history, &History::statusChanged, this, &HistoryView::showStatus);
+    showStatus();
+}
+
+void HistoryView::setUpLayout()
+{
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->setSpacing(0);
+    QBoxLayout *heading = makeControlRow();
+    heading->setContentsMargins(0, 0, Measures::cellPadding(), 0);
+    layout->addLayout(heading);
+    heading->addWidget(m_title, 2);
+    heading->addWidget(m_period);
+    heading->addWidget(m_search, 1);
+    heading->addWidget(m_export);
+
+    auto *lower = new QWidget;
+    auto *lowerLayout = new QVBoxLayout(lower);
+    lowerLayout->setContentsMargins(0, Measures::gap(), 0, 0);
+    lowerLayout->setSpacing(0);
+    QBoxLayout *controls = makeControlRow();
+    lowerLayout->addLayout(controls);
+    m_switch->add(u"historySummaryPage"_s, tr("Summary"));
+    m_switch->add(u"historyEventsPage"_s, tr("Events"));
+    m_switch->add(u"historyInstancesPage"_s, tr("Instances"));
+    controls->addWidget(m_switch);
+    controls->addWidget(m_selection, 1);
+    controls->addWidget(m_clear);
+    auto *pages = new QWidget;
+    m_pages = new PageLayout(pages);
+    m_pages->addWidget(m_summaries);
+    m_pages->addWidget(m_events);
+    m_pages->addWidget(m_instances);
+    lowerLayout->addWidget(pages, 1);
+
+    auto *splitter = new QSplitter(Qt::Vertical);
+    splitter->setHandleWidth(1);
+    splitter->setChildrenCollapsible(false);
+    splitter->addWidget(m_timeline);
+    splitter->addWidget(lower);
+    splitter->setSizes({Measures::units(900), Measures::units(1100)}); // as proportions
+    layout->addWidget(splitter, 1);
+    layout->addWidget(m_notice);
+    setFocusProxy(m_period);
+}
+
+void HistoryView::setUpControls()
+{
+    m_period->setObjectName(u"historyPeriod"_s);
+    m_period->setAccessibleName(tr("Period"));
+    const auto addPeriod = [this](const QString &text, std::chrono::seconds length) {
+        m_period->addItem(text, qint64(length.count()));
+    };
+    addPeriod(tr("Last 15 minutes"), 15min);
+    addPeriod(tr("Last hour"), 1h);
+    addPeriod(tr("Last 24 hours"), 24h);
+    m_period->setCurrentIndex(m_period->count() - 1);
+    addPeriod(tr("Last 7 days"), std::chrono::days(7));
+    addPeriod(tr("Everything"), 0s);
+    m_selection->setTextFormat(Qt::PlainText);
+    m_export->setToolTip(tr("Export the selected span as Markdown, for an incident report"));
+
+    connect(m_period, &QComboBox::currentIndexChanged, this, &HistoryView::reload);
+    connect(m_search, &QLineEdit::textChanged, this, [this] {
+        m_timeline->setTimeline(m_timeline->timeline());
+        m_summaries->select(nullptr);
+        m_events->select(nullptr);
+        m_reloadTimer.start(200ms);
+    });
+    connect(m_clear, &QPushButton::clicked, this, &HistoryView::reload);
+    connect(m_export, &QPushButton::clicked, this, [this] {
+        chooseExport(this, tr("Export history"), {tr("Markdown (*.md)")}, u"incident"_s,
+                     [this](const QString &path) { exportTo(path); });
+    });
+    connect(m_timeline, &TimelineView::selectionChanged, this, &HistoryView::applySelection);
+    connect(m_timeline, &TimelineView::serviceActivated, this,
+            [this](const ServiceId &service) { m_search->setText(servicePath(service)); });
+    connect(m_switch, &ViewSwitch::currentChanged, this, [this](int page) {
+        m_pages->setCurrentIndex(page);
+        loadMoment();
+    });
+    connect(m_summaries, &EventsPanel::activated, this, [this] {
+        m_events->select(m_summaries->selectedEvent());
+        setPage(Page::Events);
+        m_events->setFocus();
+    });
+    connect(m_events, &EventsPanel::activated, this, [this] {
+        setPage(Page::Instances);
+        m_instances->setFocus();
+    });
+    for (const EventsPanel *panel : {m_summaries, m_events})
+        connect(panel, &EventsPanel::selectionChanged, this, &HistoryView::showStatus);
+}
+
+void HistoryView::fill(QWidget &page)
+{
+    auto *layout = new QVBoxLayout(&page);
+    layout->setContentsMargins({});
+    layout->addWidget(this);
+    QWidgetList stops;
+    for (QWidget *next = nextInFocusChain(); next != this; next = next->nextInFocusChain()) {
+        if (isAncestorOf(next) && !next->focusProxy() && (next->focusPolicy() & Qt::TabFocus))
+            stops.append(next);
+    }
+    page.setFocusPolicy(Qt::ClickFocus); // setTabOrder() ignores a widget without a policy
+    QWidget *before = &page;
+    for (QWidget *stop : std::as_const(stops))
+        setTabOrder(std::exchange(before, stop), stop);
+    page.setFocusProxy(this);
+    show();
+}
+
+void HistoryView::setPage(Page page)
+{
+    m_switch->setCurrent(int(page));
+}
+
+void HistoryView::focusSearch()
+{
+    m_search->setFocus(Qt::ShortcutFocusReason);
+    m_search->selectAll();
+}
+
+void HistoryView::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    if (!hasSelection())
+        reload();
+}
+
+void HistoryView::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() != Qt::Key_Escape)
+        QWidget::keyPressEvent(event);
+    else if (hasSelection())
+        reload();
+    else
+        m_search->clear();
+}
+
+bool HistoryView::hasSelection() const
+{
+    return m_timeline->hasSelection() || m_events->selectedEvent() || m_summaries->selectedEvent();
+}
+
+void HistoryView::reloadLater()
+{
+    if (isVisible() && (!m_reloadTimer.isActive() || m_reloadTimer.remainingTimeAsDuration() > 2s))
+        m_reloadTimer.start(2s);
+}
+
+ServiceTest HistoryView::serviceTest() const
+{
+    const QString text = m_search->text().trimmed();
+    if (text.isEmpty())
+        return {};
+    return [text](const ServiceId &service) {
+        return servicePath(service).contains(text, Qt::CaseInsensitive);
+    };
+}
+
+void HistoryView::reload()
+{
+    if (!m_history.isOpen())
+        return;
+    const qint64 seconds = m_period->currentData().toLongLong();
+    m_timeline->setTimeline(m_timeline->timeline());
+    m_summaries->select(nullptr);
+    m_events->select(nullptr);
+    m_timelineRequest = std::make_unique<QObject>();
+    m_history.timeline(seconds > 0 ? QDateTime::currentDateTime().addSecs(-seconds) : QDateTime(),
+                       serviceTest())
+        | then(m_timelineRequest.get(), [this](const Result<Timeline> &timeline) {
+              m_timelineRequest.reset();
+              if (hasSelection()) // made meanwhile
+                  return;
+              m_timeline->setTimeline(timeline ? *timeline : Timeline());
+              loadSpan();
+              m_reloadTimer.start(30s); // time passes without events too
+          });
+}
+
+HistoryQuery HistoryView::query() const
+{
+    const Timeline &timeline = m_timeline->timeline();
+    HistoryQuery query{.isWanted = serviceTest()};
+    if (const qint64 seconds = m_period->currentData().toLongLong(); seconds > 0)
+        query.from.time = QDateTime::currentDateTime().addSecs(-seconds);
+    // A single column is a moment, up to which the events are shown.
+    if (const auto [first, last] = m_timeline->selection(); m_timeline->hasSelection()) {
+        query.to = timeline.columns[last].end;
+        if (first > 0 && first < last)
+            query.from = timeline.columns[first - 1].end;
+    }
+    return query;
+}
+
+Moment HistoryView::moment() const
+{
+    if (const HistoryEvent *event = m_events->selectedEvent())
+        return event->moment();
+    const QList<Timeline::Column> &columns = m_timeline->timeline().columns;
+    return columns.isEmpty() ? Moment()
+                             : columns[m_timeline->hasSelection() ? m_timeline->selection().second
+                                                                  : columns.size() - 1]
+                                   .end;
+}
+
+QString HistoryView::periodText() const
+{
+    if (!m_timeline->hasSelection())
+        return m_period->currentText();
+    const HistoryQuery span = query();
+    const auto [first, last] = m_timeline->selection();
+    return first > 0 && first < last
+               ? tr("From %1 to %2").arg(span.from.toString(), span.to.toString())
+               : tr("Up to %1").arg(span.to.toString());
+}
+
+void HistoryView::applySelection()
+{
+    m_events->select(nullptr);
+    const auto [first, last] = m_timeline->selection();
+    if (first == last)
+        setPage(Page::Instances);
+    else if (m_switch->current() == int(Page::Instances))
+        setPage(Page::Events);
+    loadSpan();
+}
+
+void HistoryView::loadSpan()
+{
+    loadMoment();
+    m_spanRequest = std::make_unique<QObject>();
+    m_history.span(query()) | then(m_spanRequest.get(), [this](const Result<HistorySpan> &read) {
+        m_spanRequest.reset();
+        if (m_events->selectedEvent())
+            return;
+        const auto span = std::make_shared<const HistorySpan>(read ? *read : HistorySpan());
+        m_readError = read ? QString() : read.error().message();
+        m_hasMore = span->hasMore;
+        m_summaries->setSpan(span);
+        m_events->setSpan(span);
+        const QString count = QLocale().toString(span->events.size());
+        m_switch->button(int(Page::Events))
+            ->setText(m_hasMore ? tr("Events (last %1)").arg(count) : tr("Events (%1)").arg(count));
+        showStatus();
+    });
+    showStatus();
+}
+
+void HistoryView::loadMoment()
+{
+    const Moment at = moment();
+    if (m_switch->current() != int(Page::Instances) || at.isNull())
+        return;
+    m_momentRequest = std::make_unique<QObject>();
+    m_history.stateAt(at)
+        | then(m_momentRequest.get(),
+               [this, at, isWanted = serviceTest()](const Result<PastState> &read) {
+                   PastState state = read ? *read : PastState{.unknown = {read.error().message()}};
+                   if (isWanted)
+                       state.instances.removeIf(
+                           [&](const Instance &each) { return !isWanted(ServiceId::of(each)); });
+                   m_instances->setState(std::move(state), at.toString());
+               });
+}
+
+void HistoryView::showStatus()
+{
+    const bool isLoading = !m_history.isSettled();
+    m_title->setSummary(!m_history.isOpen()     ? tr("Waiting for the cluster...")
+                        : isLoading             ? tr("Reading past events from etcd...")
+                        : !m_history.isOnDisk() ? tr("Not kept on disk")
+                                                : QString());
+    QStringList problems = m_history.problems();
+    if (!m_readError.isEmpty() && !problems.contains(m_readError))
+        problems.append(m_readError);
+    m_notice->setState(problems.join(u' '));
+    m_selection->setText(m_timeline->hasSelection()
+                             ? periodText()
+                             : tr("Click the timeline for a moment, or drag for a span."));
+    m_clear->setVisible(hasSelection());
+    m_export->setEnabled(m_events->count() > 0);
+    const bool isKnown = !isLoading && problems.isEmpty();
+    const QString unknown = isLoading ? tr("Loading...") : tr("Events may be missing");
+    m_summaries->setPlaceholder(isKnown ? tr("No rollout, loss or election") : unknown,
+                                isKnown ? tr("Single events are under Events.") : QString());
+    m_events->setPlaceholder(isKnown ? tr("No events") : unknown,
+                             isKnown ? tr("No instance joined, changed or left in this period.")
+                                     : QString());
+}
+
+void HistoryView::exportTo(const QString &path)
+{
+    m_history.span(query())
+        | then(this, [this, path, period = periodText()](const Result<HistorySpan> &span) {
+              const QString error =
+                  span ? saveFile(path, markdownReport(*span, m_clusterName(), period).toUtf8())
+                       : span.error().message();
+              if (error.isEmpty())
+                  Q_EMIT done(
+                      tr("Exported the history to %1.").arg(QDir::toNativeSeparators(path)));
+              else
+                  m_notice->show(error, tr("Export..."), [this] { m_export->click(); });
+          });
+}
+
+} // namespace EtcdRegistry

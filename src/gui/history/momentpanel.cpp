@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: MIT
+#include "gui/history/momentpanel.h"
+
+#include "base/plaintext.h"
+#include "gui/style/measures.h"
+#include "gui/widgets/documentview.h"
+#include "gui/widgets/noticebar.h"
+#include "gui/widgets/rowdelegate.h"
+#include "layout/semantics.h"
+#include "model/rows/registrytitles.h"
+
+#include <QSplitter>
+#include <QTreeView>
+#include <QVBoxLayout>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+/// Services, and their instances below them. An instance's internal ID is its service's row plus 1.
+class PastInstancesModel : public QAbstractItemModel
+{
+public:
+    enum Column { Name, Version, ColumnCount };
+
+    using QAbstractItemModel::QAbstractItemModel;
+    using QObject::parent;
+
+    void setInstances(QList<Instance> instances)
+    {
+        beginResetModel();
+        m_instances = std::move(instances);
+        m_firsts.clear();
+        QList<RegistryId> registries;
+        for (qsizetype i = 0; i < m_instances.size(); ++i) {
+            if (i > 0 && ServiceId::of(m_instances.at(i)) == ServiceId::of(m_instances.at(i - 1)))
+                continue;
+            m_firsts.append(i);
+            if (!registries.contains(m_instances.at(i).registry))
+                registries.append(m_instances.at(i).registry);
+        }
+        m_firsts.append(m_instances.size());
+        m_titles = RegistryTitles(registries);
+        endResetModel();
+    }
+
+    ServiceId serviceAt(int row) const { return ServiceId::of(m_instances.at(m_firsts.at(row))); }
+    const Instance *instanceAt(const QModelIndex &index) const
+    {
+        return index.internalId() == 0
+                   ? nullptr
+                   : &m_instances.at(m_firsts.at(qsizetype(index.internalId()) - 1) + index.row());
+    }
+
+    QModelIndex index(int row, int column, const QModelIndex &parent) const override
+    {
+        return hasIndex(row, column, parent) ? createIndex(row, column, quintptr(parent.row() + 1))
+                                             : QModelIndex();
+    }
+    QModelIndex parent(const QModelIndex &child) const override
+    {
+        return child.internalId() == 0 ? QModelIndex()
+                                       : createIndex(int(child.internalId()) - 1, 0);
+    }
+    int rowCount(const QModelIndex &parent) const override
+    {
+        if (!parent.isValid())
+            return int(m_firsts.size()) - 1;
+        return parent.internalId() != 0 || parent.column() != 0
+                   ? 0
+                   : int(m_firsts.at(parent.row() + 1) - m_firsts.at(parent.row()));
+    }
+    int columnCount(const QModelIndex &) const override { return ColumnCount; }
+
+    QVariant data(const QModelIndex &index, int role) const override
+    {
+        if (role != Qt::DisplayRole || !index.isValid())
+            return {};
+        if (const Instance *instance = instanceAt(index))
+            return index.column() == Name ? instanceLabel(*instance)
+                                          : plainLine(versionOf(*instance));
+        return index.column() == Name ? m_titles.service(serviceAt(index.row()))
+                                      : instancesText(rowCount(index.siblingAtColumn(0)));
+    }
+
+    QVariant headerData(int section, Qt::Orientation, int role) const override
+    {
+        if (role != Qt::DisplayRole)
+            return {};
+        return section == Name ? MomentPanel::tr("Service and instance")
+                               : MomentPanel::tr("Count and version");
+    }
+
+private:
+    QList<Instance> m_instances;
+    QList<qsizetype> m_firsts{0}; ///< the index of each service's first instance, then the end
+    RegistryTitles m_titles;
+};
+
+MomentPanel::MomentPanel(QWidget *parent)
+    : QWidget(parent)
+    , m_model(new PastInstancesModel(this))
+    , m_banner(new NoticeBar(this, InstanceState::Paused))
+    , m_tree(new QTreeView)
+    , m_document(new DocumentView)
+{
+    m_banner->setObjectName(u"pastBanner"_s);
+    m_banner->setProperty("paused", true);
+    m_tree->setObjectName(u"pastInstances"_s);
+    m_tree->setAccessibleName(tr("Instances at that time"));
+    m_tree->setFrameShape(QFrame::NoFrame);
+    m_tree->setUniformRowHeights(true);
+    m_tree->setAllColumnsShowFocus(true);
+    m_tree->setItemDelegate(new RowDelegate(m_tree));
+    m_tree->setModel(m_model);
+    m_tree->setColumnWidth(PastInstancesModel::Name, Measures::characters(34));
+    m_document->setObjectName(u"pastDocument"_s);
+    m_document->setAccessibleName(tr("Document at that time"));
+    m_document->setPlaceholderText(tr("Select an instance to see its document as it was."));
+    auto *splitter = new QSplitter;
+    splitter->setHandleWidth(1);
+    splitter->setChildrenCollapsible(false);
+    splitter->addWidget(m_tree);
+    splitter->addWidget(m_document);
+    splitter->setSizes({Measures::units(1000), Measures::units(1000)}); // as proportions
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->setSpacing(0);
+    layout->addWidget(m_banner);
+    layout->addWidget(splitter, 1);
+    setFocusProxy(m_tree);
+    connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            &MomentPanel::showDocument);
+}
+
+void MomentPanel::setState(PastState state, const QString &moment)
+{
+    QSet<ServiceId> expanded;
+    for (int row = 0; row < m_model->rowCount({}); ++row) {
+        if (m_tree->isExpanded(m_model->index(row, 0, {})))
+            expanded.insert(m_model->serviceAt(row));
+    }
+    const Instance *current = m_model->instanceAt(m_tree->currentIndex());
+    const InstanceId selected = current ? current->id() : InstanceId();
+    const QString count = instancesText(int(state.instances.size()));
+    m_banner->setState(
+        (QStringList{tr("Past state, read-only: %1 at %2.").arg(count, moment)} + state.unknown)
+            .join(u' '));
+    m_model->setInstances(std::move(state.instances));
+    for (int row = 0; row < m_model->rowCount({}); ++row) {
+        const QModelIndex service = m_model->index(row, 0, {});
+        if (m_model->rowCount({}) > 1 && !expanded.contains(m_model->serviceAt(row)))
+            continue;
+        m_tree->expand(service);
+        for (int i = 0; i < m_model->rowCount(service); ++i) {
+            if (const QModelIndex index = m_model->index(i, 0, service);
+                m_model->instanceAt(index)->id() == selected)
+                m_tree->setCurrentIndex(index);
+        }
+    }
+    showDocument();
+}
+
+void MomentPanel::showDocument()
+{
+    const Instance *instance = m_model->instanceAt(m_tree->currentIndex());
+    m_document->setDocument(instance ? instance->document : QByteArray());
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,338 @@
+// SPDX-License-Identifier: MIT
+#include "gui/history/timelineview.h"
+
+#include "base/plaintext.h"
+#include "gui/style/colors.h"
+#include "gui/style/fonts.h"
+#include "gui/style/measures.h"
+#include "gui/style/painting.h"
+
+#include <QHelpEvent>
+#include <QPainter>
+#include <QScrollBar>
+#include <QToolTip>
+
+namespace EtcdRegistry {
+
+using Theme::Role;
+
+static QColor translucent(QColor color, float alpha)
+{
+    color.setAlphaF(alpha);
+    return color;
+}
+
+/// The end of the run of columns that were observed, or lie in the same unobserved stretch.
+static qsizetype stretchEnd(const QList<Timeline::Column> &columns, qsizetype first)
+{
+    const TimeBounds &when = columns[first].when;
+    qsizetype end = first + 1;
+    while (end < columns.size()
+           && (when.isExact() ? columns[end].when.isExact() : columns[end].when == when))
+        ++end;
+    return end;
+}
+
+TimelineView::TimelineView(QWidget *parent)
+    : QAbstractScrollArea(parent)
+{
+    setFrameShape(QFrame::NoFrame);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setFocusPolicy(Qt::StrongFocus);
+    setAccessibleName(tr("Timeline"));
+    setAccessibleDescription(tr("Left and Right select a moment. With Shift they select a span."));
+}
+
+void TimelineView::setTimeline(Timeline timeline)
+{
+    m_timeline = std::move(timeline);
+    QSet<RegistryId> registries;
+    for (const Timeline::Series &series : std::as_const(m_timeline.series))
+        registries.insert(series.service.registry);
+    m_titles = RegistryTitles(registries.values());
+    m_anchor = m_cursor = -1;
+    m_isDragging = false;
+    updateScrollBar();
+    viewport()->update();
+}
+
+void TimelineView::select(qsizetype anchor, qsizetype cursor)
+{
+    m_anchor = anchor;
+    m_cursor = cursor;
+    viewport()->update();
+    Q_EMIT selectionChanged();
+}
+
+QSize TimelineView::minimumSizeHint() const
+{
+    return {Measures::characters(40), 4 * Measures::rowHeight()};
+}
+
+QRect TimelineView::chartRect() const
+{
+    const int names = std::min(Measures::characters(28), viewport()->width() / 3);
+    return viewport()->rect().adjusted(names, 2 * Measures::rowHeight(), -Measures::characters(7),
+                                       0);
+}
+
+double TimelineView::xOf(qsizetype column) const
+{
+    const QRect chart = chartRect();
+    return chart.left()
+           + double(chart.width() * column)
+                 / double(std::max<qsizetype>(m_timeline.columns.size(), 1));
+}
+
+qsizetype TimelineView::columnAt(int x) const
+{
+    const QRect chart = chartRect();
+    const qsizetype size = m_timeline.columns.size();
+    return std::min(std::max<qsizetype>((x - chart.left()) * size / std::max(chart.width(), 1), 0),
+                    size - 1);
+}
+
+const Timeline::Series *TimelineView::seriesAt(int y) const
+{
+    const int top = chartRect().top();
+    const qsizetype row = verticalScrollBar()->value() + (y - top) / Measures::rowHeight();
+    return y >= top && row < m_timeline.series.size() ? &m_timeline.series[row] : nullptr;
+}
+
+void TimelineView::updateScrollBar()
+{
+    const int visible = std::max(chartRect().height() / Measures::rowHeight(), 1);
+    verticalScrollBar()->setRange(0, std::max(int(m_timeline.series.size()) - visible, 0));
+    verticalScrollBar()->setPageStep(visible);
+}
+
+void TimelineView::resizeEvent(QResizeEvent *event)
+{
+    QAbstractScrollArea::resizeEvent(event);
+    updateScrollBar();
+}
+
+void TimelineView::paintEvent(QPaintEvent *)
+{
+    QPainter painter(viewport());
+    const QRect chart = chartRect();
+    if (m_timeline.columns.isEmpty()) {
+        painter.setPen(Theme::color(Role::Dim, palette()));
+        painter.drawText(viewport()->rect(), Qt::AlignCenter,
+                         tr("Nothing is recorded for this period."));
+        return;
+    }
+    paintStretches(painter);
+    paintAxis(painter);
+    paintMarkers(painter);
+    for (int top = chart.top(); top <= chart.bottom() && seriesAt(top);
+         top += Measures::rowHeight())
+        paintSeries(painter, *seriesAt(top), top);
+    const QColor accent = Theme::color(Role::Accent, palette());
+    if (hasSelection()) {
+        const auto [first, last] = selection();
+        const QRectF span(QPointF(xOf(first), Measures::rowHeight()),
+                          QPointF(xOf(last + 1), chart.bottom()));
+        painter.fillRect(span, translucent(accent, 0.2F));
+        painter.setPen(QPen(accent, Measures::hairGap()));
+        painter.drawLine(span.topRight(), span.bottomRight());
+    }
+    painter.setPen(hasFocus() ? accent : Theme::color(Role::Line, palette()));
+    painter.drawLine(0, chart.top(), viewport()->width(), chart.top());
+}
+
+void TimelineView::paintStretches(QPainter &painter) const
+{
+    const QColor dim = Theme::color(Role::Dim, palette());
+    const int top = Measures::rowHeight();
+    for (qsizetype i = 0; i < m_timeline.columns.size(); ++i) {
+        const Timeline::Column &column = m_timeline.columns[i];
+        const QRect area(QPoint(qRound(xOf(i)), top),
+                         QPoint(qRound(xOf(i + 1)) - 1, viewport()->height()));
+        if (!column.when.isExact())
+            painter.fillRect(area, translucent(dim, 0.12F));
+        if (column.hasGap)
+            painter.fillRect(area, QBrush(translucent(dim, 0.6F), Qt::BDiagPattern));
+    }
+}
+
+void TimelineView::paintAxis(QPainter &painter) const
+{
+    painter.setFont(Theme::smallFont(font()));
+    painter.setPen(Theme::color(Role::Dim, palette()));
+    const QFontMetrics metrics = painter.fontMetrics();
+    const QList<Timeline::Column> &columns = m_timeline.columns;
+    const int height = Measures::rowHeight();
+    for (qsizetype first = 0, end = 0; first < columns.size(); first = end) {
+        end = stretchEnd(columns, first);
+        const QRectF room(QPointF(xOf(first), 0), QPointF(xOf(end), height));
+        if (!columns[first].when.isExact()) {
+            const QString bounds = columns[first].when.text();
+            for (const QString &label :
+                 {tr("Not observed, in order: %1").arg(bounds), bounds, tr("Not observed")}) {
+                if (metrics.horizontalAdvance(label) + Measures::gap() < room.width()) {
+                    painter.drawText(room, Qt::AlignCenter, label);
+                    break;
+                }
+            }
+            continue;
+        }
+        double free = room.left();
+        for (qsizetype i = first; i < end; ++i) {
+            const QString label = recentTimeText(columns[i].when.latest);
+            const double right = xOf(i) + metrics.horizontalAdvance(label) + Measures::gap();
+            if (xOf(i) < free
+                || right > (end == columns.size() ? viewport()->width() : room.right()))
+                continue;
+            painter.drawLine(QPointF(xOf(i), height / 4.0), QPointF(xOf(i), height));
+            painter.drawText(QRectF(QPointF(xOf(i), 0), QPointF(right, height)), Qt::AlignCenter,
+                             label);
+            free = right + 3 * Measures::wideGap();
+        }
+    }
+}
+
+void TimelineView::paintMarkers(QPainter &painter) const
+{
+    const int height = Measures::rowHeight();
+    const QRect name(Measures::cellPadding(), height,
+                     chartRect().left() - 2 * Measures::cellPadding(), height);
+    painter.drawText(name, Qt::AlignVCenter,
+                     painter.fontMetrics().elidedText(tr("Elections, outages, gaps"),
+                                                      Qt::ElideRight, name.width()));
+    for (qsizetype i = 0; i < m_timeline.columns.size(); ++i) {
+        const Timeline::Column &column = m_timeline.columns[i];
+        const bool beginsGap = column.hasGap && (i == 0 || !m_timeline.columns[i - 1].hasGap);
+        if (!column.hasOutage && !column.hasElection && !beginsGap)
+            continue;
+        const InstanceState sign = column.hasOutage     ? InstanceState::Down
+                                   : column.hasElection ? InstanceState::Late
+                                                        : InstanceState::Unchecked;
+        Theme::paintState(painter, QRectF(xOf(i), height, xOf(i + 1) - xOf(i), height), sign,
+                          palette());
+    }
+    painter.setFont(font());
+}
+
+void TimelineView::paintSeries(QPainter &painter, const Timeline::Series &series, int top) const
+{
+    const QRect chart = chartRect();
+    const int height = Measures::rowHeight();
+    const QColor error = Theme::color(Role::Error, palette());
+    const QRect name(Measures::cellPadding(), top, chart.left() - 2 * Measures::cellPadding(),
+                     height);
+    painter.setPen(series.wentDown ? error : Theme::color(Role::Text, palette()));
+    painter.drawText(name, Qt::AlignVCenter,
+                     painter.fontMetrics().elidedText(m_titles.service(series.service),
+                                                      Qt::ElideMiddle, name.width()));
+    const int shown = series.counts[hasSelection() ? m_cursor : series.counts.size() - 1];
+    painter.setPen(shown == 0 ? error : Theme::color(Role::Text, palette()));
+    Theme::drawFigures(painter,
+                       QRectF(chart.right(), top,
+                              viewport()->width() - chart.right() - Measures::cellPadding(),
+                              height),
+                       Qt::AlignRight, shown < 0 ? QString(u'?') : QLocale().toString(shown));
+
+    const double peak = std::max(std::ranges::max(series.counts), 1);
+    const int room = height - 2 * Measures::narrowGap();
+    const int bottom = top + Measures::narrowGap() + room;
+    const QColor bar =
+        translucent(Theme::color(Role::Accent, palette()), series.hasChanged ? 0.55F : 0.25F);
+    bool hasExisted = false;
+    for (qsizetype i = 0; i < series.counts.size(); ++i) {
+        const int left = qRound(xOf(i));
+        const int width = qRound(xOf(i + 1)) - left;
+        const int count = series.counts[i];
+        hasExisted |= count > 0 || series.hasLosses[i];
+        if (const int barHeight = std::max(qRound(room * count / peak), 1); count > 0)
+            painter.fillRect(left, bottom - barHeight, width, barHeight, bar);
+        else if (count == 0 && hasExisted)
+            painter.fillRect(left, bottom - Measures::hairGap(), width, Measures::hairGap(), error);
+        if (series.hasLosses[i])
+            painter.fillRect(left, bottom - room, Measures::hairGap(), room,
+                             count == 0 ? error : Theme::color(Role::Dim, palette()));
+    }
+}
+
+void TimelineView::mousePressEvent(QMouseEvent *event)
+{
+    const QPoint position = event->position().toPoint();
+    if (event->button() != Qt::LeftButton || m_timeline.columns.isEmpty())
+        return;
+    if (position.x() < chartRect().left()) {
+        if (const Timeline::Series *series = seriesAt(position.y()))
+            Q_EMIT serviceActivated(ServiceId(series->service));
+        return;
+    }
+    m_isDragging = true;
+    m_cursor = columnAt(position.x());
+    if (!hasSelection() || !event->modifiers().testFlag(Qt::ShiftModifier))
+        m_anchor = m_cursor;
+    viewport()->update();
+}
+
+void TimelineView::mouseMoveEvent(QMouseEvent *event)
+{
+    if (!m_isDragging)
+        return;
+    m_cursor = columnAt(event->position().toPoint().x());
+    viewport()->update();
+}
+
+void TimelineView::mouseReleaseEvent(QMouseEvent *)
+{
+    if (std::exchange(m_isDragging, false))
+        Q_EMIT selectionChanged();
+}
+
+void TimelineView::keyPressEvent(QKeyEvent *event)
+{
+    const qsizetype last = m_timeline.columns.size() - 1;
+    const QHash<int, qsizetype> targets{{Qt::Key_Left, hasSelection() ? m_cursor - 1 : last},
+                                        {Qt::Key_Right, hasSelection() ? m_cursor + 1 : last},
+                                        {Qt::Key_Home, 0},
+                                        {Qt::Key_End, last}};
+    if (last < 0 || !targets.contains(event->key()))
+        return QAbstractScrollArea::keyPressEvent(event);
+    const qsizetype cursor = std::clamp<qsizetype>(targets[event->key()], 0, last);
+    const bool extends = event->modifiers().testFlag(Qt::ShiftModifier);
+    select(!extends ? cursor : hasSelection() ? m_anchor : last, cursor);
+}
+
+QString TimelineView::toolTipAt(QPoint position) const
+{
+    const Timeline::Series *series = seriesAt(position.y());
+    if (m_timeline.columns.isEmpty() || position.x() < chartRect().left())
+        return series ? m_titles.service(series->service) : QString();
+    const qsizetype index = columnAt(position.x());
+    const Timeline::Column &column = m_timeline.columns[index];
+    QStringList lines{column.end.revision > 0
+                          ? tr("%1, %2").arg(column.end.toString(), column.when.text())
+                          : column.when.text()};
+    if (series)
+        lines += tr("%1: %2").arg(m_titles.service(series->service),
+                                  series->counts[index] < 0 ? tr("not known")
+                                                            : instancesText(series->counts[index]));
+    if (column.hasElection)
+        lines += tr("A leader was elected.");
+    if (column.hasOutage)
+        lines += tr("The connection or quorum was lost.");
+    if (column.hasGap)
+        lines += tr("Events are missing here.");
+    return lines.join(u'\n');
+}
+
+bool TimelineView::viewportEvent(QEvent *event)
+{
+    if (event->type() != QEvent::ToolTip)
+        return QAbstractScrollArea::viewportEvent(event);
+    const auto *help = static_cast<QHelpEvent *>(event);
+    const QString text = toolTipAt(help->pos());
+    QToolTip::showText(
+        help->globalPos(),
+        text.isEmpty() ? text : Qt::convertFromPlainText(plainTip(text), Qt::WhiteSpaceNormal),
+        this);
+    return true;
+}
+
+} // namespace EtcdRegistry

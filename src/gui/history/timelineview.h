@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/history/timeline.h"
+#include "model/rows/registrytitles.h"
+
+#include <QAbstractScrollArea>
+
+namespace EtcdRegistry {
+
+/// Charts a Timeline, one row per service. A click or an arrow key selects a moment; dragging or
+/// Shift with an arrow key selects a span.
+class TimelineView : public QAbstractScrollArea
+{
+    Q_OBJECT
+public:
+    explicit TimelineView(QWidget *parent = nullptr);
+
+    void setTimeline(Timeline timeline); ///< clears the selection, without a signal
+    const Timeline &timeline() const { return m_timeline; }
+    bool hasSelection() const { return m_anchor >= 0; }
+    void select(qsizetype anchor, qsizetype cursor); ///< columns; -1: none
+    /// The first and the last selected column.
+    std::pair<qsizetype, qsizetype> selection() const
+    {
+        return {std::min(m_anchor, m_cursor), std::max(m_anchor, m_cursor)};
+    }
+
+    QSize minimumSizeHint() const override;
+
+Q_SIGNALS:
+    void selectionChanged();
+    void serviceActivated(const EtcdRegistry::ServiceId &service);
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+    void mousePressEvent(QMouseEvent *event) override;
+    void mouseMoveEvent(QMouseEvent *event) override;
+    void mouseReleaseEvent(QMouseEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+    bool viewportEvent(QEvent *event) override;
+
+private:
+    QRect chartRect() const; ///< of all rows, without the axis and the names
+    double xOf(qsizetype column) const;
+    qsizetype columnAt(int x) const;
+    const Timeline::Series *seriesAt(int y) const;
+    QString toolTipAt(QPoint position) const;
+    void updateScrollBar();
+    void paintStretches(QPainter &painter) const;
+    void paintAxis(QPainter &painter) const;
+    void paintMarkers(QPainter &painter) const;
+    void paintSeries(QPainter &painter, const Timeline::Series &series, int top) const;
+
+    Timeline m_timeline;
+    RegistryTitles m_titles;
+    qsizetype m_anchor = -1;
+    qsizetype m_cursor = -1;
+    bool m_isDragging = false;
+};
+
+} // namespace EtcdRegistry

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/database.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QSqlError>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+struct DatabaseText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Database)
+};
+
+Database::Cursor::~Cursor()
+{
+    if (m_query)
+        m_query->finish();
+}
+
+bool Database::Cursor::next()
+{
+    if (!m_query || m_query->next())
+        return m_query != nullptr;
+    if (m_query->lastError().isValid())
+        m_database.fail(m_query->lastError());
+    return false;
+}
+
+Database::Database(const QString &path, Mode mode)
+    : m_path(path)
+    , m_name(QString::number(quintptr(this), 16))
+{
+    if (!QSqlDatabase::isDriverAvailable(u"QSQLITE"_s)) {
+        m_openError = DatabaseText::tr("The history is not available, because Qt's SQLite driver "
+                                       "is missing. Install it (Debian: libqt6sql6-sqlite).");
+        return;
+    }
+    m_database = QSqlDatabase::addDatabase(u"QSQLITE"_s, m_name);
+    m_database.setDatabaseName(path.isEmpty() ? u":memory:"_s : path);
+    m_database.setConnectOptions(mode == Mode::ReadOnly
+                                     ? u"QSQLITE_BUSY_TIMEOUT=10000;QSQLITE_OPEN_READONLY"_s
+                                     : u"QSQLITE_BUSY_TIMEOUT=10000"_s);
+    if (!m_database.open())
+        fail(m_database.lastError());
+    m_openError = m_error;
+}
+
+Database::~Database()
+{
+    m_statements.clear();
+    m_database = {};
+    QSqlDatabase::removeDatabase(m_name);
+}
+
+void Database::fail(const QSqlError &error)
+{
+    enum { Busy = 5, Corrupt = 11, NotADatabase = 26, SqlError = 1 };
+    const QString file = QDir::toNativeSeparators(m_path);
+    switch (error.nativeErrorCode().toInt() & 0xff) {
+    case Corrupt:
+    case NotADatabase:
+    case SqlError: // a table or column is missing
+        return abort(DatabaseText::tr("The history in %1 is damaged (%2) and was left as it is. "
+                                      "Move the file away to start a new history.")
+                         .arg(file, error.databaseText()));
+    case Busy:
+        return abort(
+            DatabaseText::tr("The history in %1 is locked by another program. Close that program.")
+                .arg(file));
+    default:
+        return abort(DatabaseText::tr("The history in %1 can't be used: %2. Check the free disk "
+                                      "space and the permissions.")
+                         .arg(file, error.databaseText()));
+    }
+}
+
+void Database::abort(const QString &message)
+{
+    if (m_error.isEmpty())
+        m_error = message;
+}
+
+QSqlQuery *Database::execute(const char *sql, Values values)
+{
+    if (hasFailed())
+        return nullptr;
+    const auto [statement, isNew] = m_statements.try_emplace(sql, m_database);
+    QSqlQuery &query = statement->second;
+    if (isNew) {
+        query.setForwardOnly(true);
+        if (!query.prepare(QLatin1StringView(sql))) {
+            fail(query.lastError());
+            m_statements.erase(statement);
+            return nullptr;
+        }
+    }
+    int position = 0;
+    for (const QVariant &value : values)
+        query.bindValue(position++, value);
+    if (query.exec())
+        return &query;
+    fail(query.lastError());
+    return nullptr;
+}
+
+Database::Cursor Database::query(const char *sql, Values values)
+{
+    return {*this, execute(sql, values)};
+}
+
+qint64 Database::integer(const char *sql, Values values)
+{
+    Cursor row = query(sql, values);
+    return row.next() ? row.integer(0) : 0;
+}
+
+qint64 Database::insert(const char *sql, Values values)
+{
+    const QSqlQuery *query = execute(sql, values);
+    return query ? query->lastInsertId().toLongLong() : 0;
+}
+
+void Database::setPragma(const char *name, qint64 value)
+{
+    if (hasFailed())
+        return;
+    if (QSqlQuery query(m_database);
+        !query.exec(u"PRAGMA %1 = %2"_s.arg(QLatin1StringView(name)).arg(value)))
+        fail(query.lastError());
+}
+
+Result<void> Database::withoutTransaction(const std::function<void()> &work)
+{
+    m_error = m_openError;
+    if (!hasFailed())
+        work();
+    if (hasFailed())
+        return Error{.code = Error::Code::InvalidArgument, .detail = m_error};
+    return {};
+}
+
+Result<void> Database::transaction(const char *begin, const std::function<void()> &work)
+{
+    return withoutTransaction([&] {
+        run(begin);
+        if (!hasFailed())
+            work();
+        run("COMMIT");
+        if (hasFailed())
+            m_database.rollback();
+    });
+}
+
+Result<void> Database::write(const std::function<void()> &work)
+{
+    return transaction("BEGIN IMMEDIATE", work);
+}
+
+Result<void> Database::read(const std::function<void()> &work)
+{
+    return transaction("BEGIN", work);
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/feed.h"
+
+#include <algorithm>
+
+namespace EtcdRegistry {
+
+static Feed loadFeed(Database &database, const HistorySource &source, qint64 era)
+{
+    Feed feed{.era = era, .source = source};
+    if (auto row = database.query(
+            "SELECT id, floor FROM feeds WHERE era = ? AND registry = ? AND viewer = ?",
+            {era, source.registry.toString(), notNull(source.viewer)});
+        row.next()) {
+        feed.id = row.integer(0);
+        feed.floor = row.integer(1);
+    }
+    feed.restoredAfter = database.integer(
+        "SELECT max(ended) FROM spans JOIN feeds ON feed = feeds.id WHERE era < ? AND registry = ?",
+        {era, source.registry.toString()});
+    // What was recorded for a whole registry also covers its namespaces.
+    auto row = database.query("SELECT id, first, last, began, ended, gap, prefix FROM spans WHERE "
+                              "feed = ? ORDER BY first, id",
+                              {feed.id});
+    while (row.next()) {
+        if (source.prefix.startsWith(row.text(6)))
+            feed.spans.append({row.integer(0), row.integer(1), row.integer(2), row.integer(3),
+                               row.integer(4), GapReason(row.integer(5))});
+    }
+    return feed;
+}
+
+QDateTime storedTime(qint64 ms)
+{
+    return ms == 0 ? QDateTime() : QDateTime::fromMSecsSinceEpoch(ms, Qt::UTC);
+}
+
+Feed Feed::current(Database &database, const HistorySource &source)
+{
+    return loadFeed(
+        database, source,
+        database.integer("SELECT max(id) FROM eras WHERE api = ?", {int(source.registry.api())}));
+}
+
+QList<Feed> Feed::all(Database &database, const HistorySource &source)
+{
+    QList<Feed> feeds;
+    for (auto row = database.query("SELECT id FROM eras WHERE api = ? ORDER BY id",
+                                   {int(source.registry.api())});
+         row.next();) {
+        if (!feeds.isEmpty())
+            feeds.last().isCurrent = false;
+        if (const Feed feed = loadFeed(database, source, row.integer(0)); !feed.spans.isEmpty())
+            feeds.append(feed);
+    }
+    return feeds;
+}
+
+Feed::Bounds Feed::boundsAt(Database &database, const Moment &moment) const
+{
+    if (moment.revision > 0 && (moment.era == era || (moment.era == 0 && isCurrent)))
+        return {moment.revision, moment.revision};
+    if (!moment.time.isValid())
+        return moment.era == 0 || moment.era > era ? Bounds{lastRevision(), openEnd} : Bounds{0, 0};
+    const qint64 time = moment.time.toMSecsSinceEpoch();
+    Bounds bounds;
+    for (const CoveredSpan &span : spans) {
+        if (span.began == 0)
+            continue;
+        if (span.ended <= time)
+            bounds.low = std::max(bounds.low, span.last);
+        if (span.began >= time)
+            bounds.high = std::min(bounds.high, span.first);
+        if (span.began <= time && time <= span.ended) {
+            const qint64 marked = database.integer("SELECT revision FROM marks WHERE feed = ? AND "
+                                                   "time <= ? ORDER BY time DESC LIMIT 1",
+                                                   {id, time});
+            const qint64 revision =
+                time == span.ended ? span.last : std::clamp(marked, span.first, span.last);
+            return {revision, revision};
+        }
+    }
+    return bounds;
+}
+
+bool Feed::covers(qint64 from, qint64 to) const
+{
+    for (const CoveredSpan &span : spans) {
+        if (span.first > from || span.last < from)
+            continue;
+        if (span.last >= to)
+            return true;
+        from = span.last;
+    }
+    return false;
+}
+
+qint64 Feed::lastRevision() const
+{
+    return spans.isEmpty() ? 0 : std::ranges::max(spans, {}, &CoveredSpan::last).last;
+}
+
+qint64 Feed::lastTime() const
+{
+    return spans.isEmpty() ? 0 : std::ranges::max(spans, {}, &CoveredSpan::ended).ended;
+}
+
+QList<RevisionGap> Feed::gaps() const
+{
+    QList<RevisionGap> gaps;
+    if (restoredAfter != 0 && !spans.isEmpty())
+        gaps.append({0, spans.first().first, GapReason::Restored});
+    qint64 reached = 0;
+    for (const CoveredSpan &span : spans) {
+        // Revision 1 is the empty store.
+        if (span.first > std::max<qint64>(reached, 1))
+            gaps.append({reached, span.first, span.gap});
+        reached = std::max(reached, span.last);
+    }
+    return gaps;
+}
+
+TimeBounds Feed::timeOf(qint64 revision) const
+{
+    qint64 earliest = 0;
+    qint64 latest = 0;
+    for (const CoveredSpan &span : spans) {
+        if (span.began == 0)
+            continue;
+        if (span.first < revision)
+            earliest = std::max(earliest, span.last < revision ? span.ended : span.began);
+        if (const qint64 seen = span.first >= revision ? span.began : span.ended;
+            span.last >= revision)
+            latest = latest == 0 ? seen : std::min(latest, seen);
+    }
+    return {storedTime(earliest), storedTime(latest)};
+}
+
+} // namespace EtcdRegistry

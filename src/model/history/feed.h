@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "layout/registryid.h"
+#include "model/base/timetext.h"
+#include "model/history/database.h"
+#include "model/history/moment.h"
+
+#include <limits>
+
+namespace EtcdRegistry {
+
+/// The keys of one registry that a session follows.
+struct HistorySource
+{
+    RegistryId registry;
+    QString prefix{};
+    /// Empty if the user may read all keys. Else it names the user, whose history is kept apart.
+    QString viewer{};
+};
+
+// The values of these three are stored.
+/// Why the revisions before a span are missing, if they are.
+enum class GapReason { Pending, Compacted, Restored, NotReplayable, TooOld, Unreadable, Deleted };
+/// How a version began. Only a listing showed the last two, and Listed is no event.
+enum class Beginning { Listed, Joined, Changed, Renewed, JoinedUnseen, ChangedUnseen };
+/// How it ended. Unknown: its end is only an upper bound. Vanished: only a listing showed it.
+enum class Ending { Open, Unknown, Replaced, Left, Expired, Gone, Vanished };
+
+constexpr qint64 openEnd = std::numeric_limits<qint64>::max();
+
+/// Revisions at each of which the stored state equals etcd's. Times are in ms since the epoch.
+struct CoveredSpan
+{
+    qint64 id = 0;
+    qint64 first = 0;
+    qint64 last = 0;
+    qint64 began = 0; ///< 0: it was replayed, not observed
+    qint64 ended = 0;
+    GapReason gap = GapReason::Pending;
+};
+
+/// The revisions after `from`, up to `to`, whose events are missing. `from` 0: all earlier ones.
+struct RevisionGap
+{
+    qint64 from = 0;
+    qint64 to = 0;
+    GapReason reason = GapReason::Pending;
+};
+
+/// What is stored about one source in one era: which revisions are covered, and when.
+struct Feed
+{
+    struct Bounds
+    {
+        qint64 low = 0;        ///< 0: before all that is stored
+        qint64 high = openEnd; ///< openEnd: after it
+    };
+
+    qint64 id = 0; ///< 0: nothing is stored
+    qint64 era = 0;
+    bool isCurrent = true; ///< of the latest era
+    HistorySource source;
+    qint64 floor = 0;           ///< events up to this revision were deleted
+    qint64 restoredAfter = 0;   ///< the last time of the previous era; 0: there is none
+    QList<CoveredSpan> spans{}; ///< by their first revision; they may overlap
+
+    // Call these in a transaction.
+    static Feed current(Database &database, const HistorySource &source);
+    /// One for each era in which the source has spans, the oldest first.
+    static QList<Feed> all(Database &database, const HistorySource &source);
+    /// The revisions between which the source was at a moment.
+    Bounds boundsAt(Database &database, const Moment &moment) const;
+
+    bool covers(qint64 from, qint64 to) const;
+    qint64 lastRevision() const;
+    qint64 lastTime() const;
+    QList<RevisionGap> gaps() const;          ///< the oldest first
+    TimeBounds timeOf(qint64 revision) const; ///< of an event that has no time of its own
+};
+
+QDateTime storedTime(qint64 ms); ///< invalid for 0
+
+} // namespace EtcdRegistry

@@ -1,0 +1,327 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/feedwriter.h"
+
+#include "etcd/gatewayjson.h"
+#include "layout/layouts.h"
+
+#include <QSet>
+
+#include <algorithm>
+
+namespace EtcdRegistry {
+
+using GatewayJson::bytesOf;
+
+/// FNV-1a, which unlike qHash() is the same in every process. An index of whole keys would be ten
+/// times as large.
+static qint64 storedKeyHash(qint64 feed, const QByteArray &key)
+{
+    quint64 hash = 0xcbf29ce484222325 + quint64(feed) * 0x9e3779b97f4a7c15;
+    for (const char byte : key)
+        hash = (hash ^ uchar(byte)) * 0x100000001b3;
+    return qint64(hash >> 17);
+}
+
+static Ending endingOf(Change::Kind kind)
+{
+    return kind == Change::Kind::Left      ? Ending::Left
+           : kind == Change::Kind::Expired ? Ending::Expired
+                                           : Ending::Gone;
+}
+
+FeedWriter::FeedWriter(Database &database, const HistorySource &source)
+    : m_database(database)
+    , m_feed(Feed::current(database, source))
+{}
+
+void FeedWriter::create()
+{
+    const RegistryId registry = m_feed.source.registry;
+    if (m_feed.era == 0)
+        m_feed.era = m_database.insert("INSERT INTO eras (api) VALUES (?)", {int(registry.api())});
+    if (m_feed.id == 0)
+        m_feed.id =
+            m_database.insert("INSERT INTO feeds (era, registry, viewer) VALUES (?, ?, ?)",
+                              {m_feed.era, registry.toString(), notNull(m_feed.source.viewer)});
+}
+
+void FeedWriter::beginEra()
+{
+    m_feed = {.source = m_feed.source};
+    m_services.clear();
+    create();
+}
+
+qint64 FeedWriter::lastEvent(qint64 upTo)
+{
+    return std::max(
+        m_database.integer("SELECT max(revision) FROM versions WHERE feed = ? AND revision <= ?",
+                           {m_feed.id, upTo}),
+        m_database.integer("SELECT max(until) FROM versions WHERE feed = ? AND until <= ?",
+                           {m_feed.id, upTo}));
+}
+
+/// The key of the last event, which a restore is the most likely to undo.
+HistoryProbe FeedWriter::probe()
+{
+    HistoryProbe probe{
+        .revision = m_feed.lastRevision(), .era = m_feed.era, .key = m_feed.source.prefix + u'?'};
+    const qint64 last = lastEvent(probe.revision);
+    auto row = m_database.query("SELECT key FROM versions WHERE feed = ? AND revision = ? UNION "
+                                "ALL SELECT key FROM versions WHERE feed = ? AND until = ?",
+                                {m_feed.id, last, m_feed.id, last});
+    if (!row.next() || !row.bytes(0).startsWith(bytesOf(m_feed.source.prefix)))
+        return probe;
+    probe.key = GatewayJson::keyFrom(row.bytes(0));
+    if (const Version version = latest(row.bytes(0), probe.revision);
+        version.until > probe.revision) {
+        probe.modRevision = version.revision;
+        probe.value = version.value;
+    }
+    return probe;
+}
+
+bool FeedWriter::contradicts(const Baseline &baseline, qint64 time)
+{
+    // Another writer may be ahead of us, but not by long.
+    constexpr qint64 maxLagMs = 2000;
+    const auto wasFurther = [&](const CoveredSpan &span) {
+        return span.ended != 0 && span.ended + maxLagMs < time && span.last > baseline.revision;
+    };
+    if (isV2())
+        return std::ranges::any_of(m_feed.spans, wasFurther);
+    // What was written before a covered revision, and has not changed since, must be stored.
+    qint64 covered = 0;
+    for (const CoveredSpan &span : std::as_const(m_feed.spans))
+        covered = span.first <= baseline.revision
+                      ? std::max(covered, std::min(span.last, baseline.revision))
+                      : covered;
+    return m_feed.source.viewer.isEmpty()
+           && std::ranges::any_of(baseline.instances, [&](const InstancePtr &instance) {
+                  if (instance->modRevision > covered)
+                      return false;
+                  const Version version = latest(bytesOf(instance->key), covered);
+                  return version.revision != instance->modRevision || version.until <= covered
+                         || version.value != instance->document;
+              });
+}
+
+FeedWriter::Version FeedWriter::latest(const QByteArray &key, qint64 upTo)
+{
+    auto row = m_database.query(
+        "SELECT id, revision, until, created, beginning, began, ending, value FROM versions "
+        "INDEXED BY versions_by_key"
+        " WHERE hash = ? AND revision <= ? AND feed = ? AND key = ? ORDER BY revision DESC LIMIT 1",
+        {storedKeyHash(m_feed.id, key), upTo, m_feed.id, key});
+    if (!row.next())
+        return {};
+    return {row.integer(0),
+            row.integer(1),
+            row.integer(2),
+            row.integer(3),
+            Beginning(row.integer(4)),
+            row.integer(5),
+            Ending(row.integer(6)),
+            row.bytes(7)};
+}
+
+std::optional<Instance> FeedWriter::lastVersion(const QString &key)
+{
+    const Version version = latest(bytesOf(key), openEnd);
+    if (version.id == 0)
+        return std::nullopt;
+    const RegistryId registry = m_feed.source.registry;
+    return layoutOf(registry).decode({key, version.value, version.created, version.revision},
+                                     registry.api(), {});
+}
+
+qint64 FeedWriter::serviceOf(const Instance &instance, const QByteArray &key)
+{
+    qint64 &id = m_services[ServiceId::of(instance)];
+    if (id == 0)
+        id = m_database.integer(
+            "SELECT id FROM services WHERE feed = ? AND namespace = ? AND name = ?",
+            {m_feed.id, notNull(instance.nameSpace), notNull(instance.service)});
+    if (id == 0)
+        id = m_database.insert(
+            "INSERT INTO services (feed, namespace, name, key) VALUES (?, ?, ?, ?)",
+            {m_feed.id, notNull(instance.nameSpace), notNull(instance.service), key});
+    return id;
+}
+
+/// An end only moves to an earlier revision, and what is known about it only grows.
+void FeedWriter::end(const Version &version, qint64 revision, Ending ending, qint64 time)
+{
+    const bool isVague = version.ending == Ending::Unknown || version.ending == Ending::Vanished;
+    const bool saysMore = isVague || (version.ending == Ending::Gone && time != 0);
+    if (revision < version.until || (revision == version.until && saysMore))
+        m_database.run("UPDATE versions SET until = ?, ending = ?, ended = ? WHERE id = ?",
+                       {revision, int(ending), time, version.id});
+}
+
+void FeedWriter::remove(const QByteArray &key, qint64 revision, Ending ending, qint64 time)
+{
+    if (const Version version = latest(key, revision - 1); version.id != 0)
+        end(version, revision, ending, time);
+}
+
+/// `beginning` is Listed, Joined for any event, or JoinedUnseen for any difference between
+/// listings; the previous version decides the rest. The instance is known to exist at `aliveAt`.
+void FeedWriter::put(const Instance &instance, Beginning beginning, qint64 time, qint64 aliveAt)
+{
+    const QByteArray key = bytesOf(instance.key);
+    const qint64 revision = instance.modRevision;
+    const bool isEvent = beginning == Beginning::Joined;
+    Version before = latest(key, revision);
+    const Version same = before.revision == revision ? before : Version();
+    if (same.id != 0) {
+        const bool wasEvent =
+            same.beginning >= Beginning::Joined && same.beginning <= Beginning::Renewed;
+        // With other permissions a key can come into view again.
+        if (same.until <= aliveAt)
+            m_database.run("UPDATE versions SET until = ?, ending = 0, ended = 0 WHERE id = ?",
+                           {openEnd, same.id});
+        if (!isEvent || (wasEvent && (same.began != 0 || time == 0)))
+            return;
+        before = latest(key, revision - 1);
+    }
+    // In v2 each heartbeat creates the key again.
+    const bool continues =
+        before.until >= revision && (isV2() || before.created == instance.createRevision);
+    const bool isRenewal = continues && before.value == instance.document;
+    if (isRenewal && isV2() && same.id == 0)
+        return;
+    if (continues)
+        end(before, revision, Ending::Replaced, 0);
+    else if (before.until > revision)
+        end(before, std::max(before.revision + 1, instance.createRevision - 1), Ending::Vanished,
+            0);
+    if (beginning != Beginning::Listed
+        && (continues || (isEvent && !isV2() && instance.createRevision < revision)))
+        beginning = isRenewal ? Beginning::Renewed
+                    : isEvent ? Beginning::Changed
+                              : Beginning::ChangedUnseen;
+    if (same.id != 0)
+        return m_database.run("UPDATE versions SET beginning = ?, began = ? WHERE id = ?",
+                              {int(beginning), time, same.id});
+
+    // Had it lasted until a later span began, it would be stored already.
+    const auto later =
+        std::ranges::upper_bound(std::as_const(m_feed.spans), aliveAt, {}, &CoveredSpan::first);
+    const bool isOpen = later == m_feed.spans.cend();
+    m_database.run("INSERT INTO versions VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?, ?, ?)",
+                   {m_feed.id, serviceOf(instance, key), storedKeyHash(m_feed.id, key), revision,
+                    isOpen ? openEnd : later->first, int(beginning), time,
+                    int(isOpen ? Ending::Open : Ending::Unknown), instance.createRevision,
+                    instance.lease, key, instance.document});
+}
+
+void FeedWriter::write(const Baseline &baseline, qint64 time, GapReason gap)
+{
+    create();
+    const qint64 revision = baseline.revision;
+    const bool hasPast = !m_feed.spans.isEmpty() && m_feed.spans.first().first <= revision;
+    QHash<QByteArray, qint64> stored; // the revision of each key that would exist
+    const QByteArray prefix = bytesOf(m_feed.source.prefix);
+    for (auto row =
+             m_database.query("SELECT key, revision FROM versions INDEXED BY versions_by_end WHERE "
+                              "feed = ? AND until > ? AND revision <= ?",
+                              {m_feed.id, revision, revision});
+         row.next();) {
+        if (const QByteArray key = row.bytes(0); key.startsWith(prefix))
+            stored.insert(key, row.integer(1));
+    }
+    // In this order the indexes are appended to.
+    QList<InstancePtr> instances = baseline.instances;
+    std::ranges::sort(instances, {}, [](const InstancePtr &each) { return each->modRevision; });
+    for (const InstancePtr &instance : std::as_const(instances)) {
+        if (stored.take(bytesOf(instance->key)) != instance->modRevision)
+            put(*instance, hasPast ? Beginning::JoinedUnseen : Beginning::Listed, 0, revision);
+    }
+    for (auto each = stored.cbegin(); each != stored.cend(); ++each)
+        end(latest(each.key(), revision), revision, hasPast ? Ending::Vanished : Ending::Unknown,
+            0);
+    addSpan({.first = revision, .last = revision, .began = time, .ended = time, .gap = gap});
+}
+
+bool FeedWriter::write(const HistoryStep &step)
+{
+    if (!m_feed.covers(step.from, step.from))
+        return false;
+    qint64 marked = 0;
+    for (auto change = step.changes.crbegin(); change != step.changes.crend(); ++change) {
+        if (change->time != 0 && std::exchange(marked, change->time) != change->time)
+            m_database.run("INSERT INTO marks VALUES (?, ?, ?) ON CONFLICT DO UPDATE SET revision "
+                           "= max(revision, excluded.revision)",
+                           {m_feed.id, marked, change->revision});
+    }
+    for (const RecordedChange &change : step.changes) {
+        if (isGone(change.kind))
+            remove(bytesOf(change.instance->key), change.revision,
+                   step.isListing ? Ending::Vanished : endingOf(change.kind), change.time);
+        else
+            put(*change.instance, step.isListing ? Beginning::JoinedUnseen : Beginning::Joined,
+                change.time, step.isListing ? step.to : change.revision);
+    }
+    cover(step);
+    return true;
+}
+
+void FeedWriter::cover(const HistoryStep &step)
+{
+    const auto extend = [&](qint64 began, qint64 ended) {
+        const qint64 id = m_database.integer(
+            "SELECT id FROM spans WHERE feed = ? AND prefix = ? AND first <= ? AND last >= ? AND "
+            "began <= ? AND ended >= ? ORDER BY id DESC LIMIT 1",
+            {m_feed.id, notNull(m_feed.source.prefix), step.from, step.from, began, began});
+        if (id == 0)
+            return addSpan({.first = step.from, .last = step.to, .began = began, .ended = ended});
+        m_database.run("UPDATE spans SET last = max(last, ?), ended = max(ended, ?) WHERE id = ?",
+                       {step.to, ended, id});
+        CoveredSpan &span = *std::ranges::find(m_feed.spans, id, &CoveredSpan::id);
+        span.last = std::max(span.last, step.to);
+    };
+    if (step.began != 0)
+        return extend(step.began, step.ended);
+    if (!step.isListing && step.to > step.from)
+        extend(0, 0);
+    if (step.ended != 0)
+        addSpan({.first = step.to,
+                 .last = step.to,
+                 .began = step.ended,
+                 .ended = step.ended,
+                 .gap = isV2() ? GapReason::NotReplayable : GapReason::Pending});
+}
+
+void FeedWriter::addSpan(const CoveredSpan &span)
+{
+    const auto added = m_feed.spans.insert(
+        std::ranges::upper_bound(std::as_const(m_feed.spans), span.first, {}, &CoveredSpan::first),
+        span);
+    added->id = m_database.insert("INSERT INTO spans VALUES (NULL, ?, ?, ?, ?, ?, ?, ?)",
+                                  {m_feed.id, notNull(m_feed.source.prefix), span.first, span.last,
+                                   span.began, span.ended, int(span.gap)});
+}
+
+void FeedWriter::setGap(qint64 before, GapReason reason)
+{
+    m_database.run("UPDATE spans SET gap = ? WHERE feed = ? AND first = ? AND gap = 0",
+                   {int(reason), m_feed.id, before});
+}
+
+bool FeedWriter::isExplained(qint64 from, qint64 to)
+{
+    const QByteArray prefix = bytesOf(m_feed.source.prefix);
+    auto row = m_database.query("SELECT key FROM versions WHERE feed = ? AND revision > ? AND "
+                                "revision <= ? AND beginning IN (0, 4, 5)"
+                                " UNION ALL SELECT key FROM versions WHERE feed = ? AND until > ? "
+                                "AND until <= ? AND ending IN (1, 6)",
+                                {m_feed.id, from, to, m_feed.id, from, to});
+    while (row.next()) {
+        if (row.bytes(0).startsWith(prefix))
+            return false;
+    }
+    return true;
+}
+
+} // namespace EtcdRegistry

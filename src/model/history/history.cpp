@@ -1,0 +1,326 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/history.h"
+
+#include "layout/layouts.h"
+#include "live/livecluster.h"
+#include "model/rows/registrytitles.h"
+
+namespace EtcdRegistry {
+
+/// The part of a History that lives beside the LiveCluster, and is closed before it.
+class History::LiveSide : public QObject
+{
+public:
+    using Listed = Result<QList<Entry>>;
+
+    LiveSide(History &history, LiveCluster &live, HistoryStore &store, QString user)
+        : m_history(history)
+        , m_live(live)
+        , m_store(store)
+        , m_user(std::move(user))
+    {
+        connect(&live, &LiveCluster::observed, this,
+                [this](RegistryId registry, const Observation &observation) {
+                    if (const auto recorder = m_recorders.find(registry);
+                        recorder != m_recorders.end())
+                        recorder->second->observe(observation);
+                });
+    }
+
+    void record(const QList<RegistryId> &registries)
+    {
+        std::erase_if(m_recorders,
+                      [&](const auto &each) { return !registries.contains(each.first); });
+        for (const RegistryId registry : registries) {
+            if (std::unique_ptr<Recorder> &recorder = m_recorders[registry]; !recorder) {
+                recorder = makeRecorder(registry);
+                m_isStoreOpen ? recorder->useStore() : recorder->start();
+            }
+        }
+    }
+
+    void useStore()
+    {
+        m_isStoreOpen = true;
+        for (const auto &each : m_recorders)
+            each.second->useStore();
+    }
+
+    void close()
+    {
+        m_recorders.clear();
+        qDeleteAll(findChildren<Replay *>());
+        deleteLater();
+    }
+
+    void flush()
+    {
+        for (const auto &each : m_recorders)
+            each.second->flush();
+    }
+
+    void list(RegistryId registry, qint64 revision,
+              const std::shared_ptr<QPromise<Listed>> &promise)
+    {
+        const auto finish = [promise](const Listed &listed) {
+            promise->addResult(listed);
+            promise->finish();
+        };
+        Replay *replay = m_live.replay(registry).release();
+        if (!replay)
+            return finish(Error{.code = Error::Code::NotServed});
+        replay->setParent(this);
+        replay->list(revision) | then(replay, [replay, finish](const Listed &listed) {
+            replay->deleteLater();
+            finish(listed);
+        });
+    }
+
+private:
+    std::unique_ptr<Recorder> makeRecorder(RegistryId registry)
+    {
+        auto recorder = std::make_unique<Recorder>(m_live, m_store, registry, m_user);
+        History *history = &m_history;
+        connect(recorder.get(), &Recorder::written, history, &History::eventsWritten);
+        connect(recorder.get(), &Recorder::statusChanged, history,
+                [history, registry](const RecorderStatus &status) {
+                    history->m_statuses.insert(registry, status);
+                    Q_EMIT history->statusChanged();
+                });
+        connect(recorder.get(), &Recorder::outagesFound, history,
+                [history](const QList<PastOutage> &outages) {
+                    if (history->m_isOnDisk)
+                        Q_EMIT history->outagesFound(outages);
+                });
+        return recorder;
+    }
+
+    History &m_history;
+    LiveCluster &m_live;
+    HistoryStore &m_store;
+    const QString m_user;
+    bool m_isStoreOpen = false;
+    std::map<RegistryId, std::unique_ptr<Recorder>> m_recorders;
+};
+
+History::History(ConnectionString connection, LiveCluster &live, HistoryStore &store)
+    : m_connection(std::move(connection))
+    , m_store(store)
+    , m_liveSide(new LiveSide(*this, live, store, m_connection.user))
+{
+    m_liveSide->moveToThread(live.thread());
+    connect(&store, &HistoryStore::errorChanged, this, [this](const QString &error) {
+        m_error = error;
+        Q_EMIT statusChanged();
+    });
+    connect(&store, &HistoryStore::opened, this,
+            [this](const QList<RegistryId> &registries, bool isOnDisk) {
+                m_isOnDisk = isOnDisk;
+                Q_EMIT registriesFound(registries);
+                m_isOpen = true;
+                restartRecorders();
+                Q_EMIT statusChanged();
+            });
+}
+
+void History::close(const std::function<void()> &done)
+{
+    QMetaObject::invokeMethod(m_liveSide, [side = m_liveSide, done] {
+        side->close();
+        done();
+    });
+}
+
+void History::record()
+{
+    if (m_options && m_options->mode == Database::Mode::ReadWrite)
+        QMetaObject::invokeMethod(m_liveSide, [side = m_liveSide, registries = m_isPartial.keys()] {
+            side->record(registries);
+        });
+}
+
+void History::restartRecorders()
+{
+    if (m_isOpen)
+        QMetaObject::invokeMethod(m_liveSide, [side = m_liveSide] { side->useStore(); });
+}
+
+void History::setOptions(const HistoryOptions &options)
+{
+    const std::optional<HistoryOptions> before = std::exchange(m_options, options);
+    if (before == options)
+        return;
+    open();
+    record();
+    if (before && before->folder == options.folder && before->maxBytes < options.maxBytes)
+        restartRecorders(); // a baseline may fit now
+}
+
+void History::setOwner(const HistoryOwner &owner)
+{
+    m_owner = owner;
+    open();
+}
+
+void History::open()
+{
+    if (m_options && m_owner)
+        QMetaObject::invokeMethod(&m_store, [store = &m_store, options = *m_options,
+                                             owner = *m_owner] { store->open(options, owner); });
+}
+
+void History::setRegistries(const QMap<RegistryId, bool> &isPartial)
+{
+    if (std::exchange(m_isPartial, isPartial) == isPartial)
+        return;
+    m_statuses.removeIf([this](QMap<RegistryId, RecorderStatus>::iterator each) {
+        return !m_isPartial.contains(each.key());
+    });
+    record();
+    Q_EMIT statusChanged();
+}
+
+bool History::isSettled() const
+{
+    using State = RecorderStatus::State;
+    return m_isOpen
+           && (m_options->mode == Database::Mode::ReadOnly
+               || std::all_of(m_isPartial.keyBegin(), m_isPartial.keyEnd(),
+                              [this](RegistryId registry) {
+                                  const State state = m_statuses.value(registry).state;
+                                  return state != State::Starting && state != State::Backfilling;
+                              }));
+}
+
+QStringList History::problems() const
+{
+    QStringList problems;
+    if (!m_error.isEmpty())
+        problems.append(m_error);
+    const RegistryTitles titles(m_isPartial.keys());
+    for (auto status = m_statuses.cbegin(); status != m_statuses.cend(); ++status) {
+        const QString title = titles.registry(status.key());
+        if (status->state == RecorderStatus::State::TooLarge)
+            problems.append(m_isOnDisk ? tr("%1 is not recorded: its instances do not fit into the "
+                                            "history. Raise the maximum size in the settings.")
+                                             .arg(title)
+                                       : tr("%1 is not recorded: its instances are too many for a "
+                                            "history in memory. Keep it on disk in the settings.")
+                                             .arg(title));
+        else if (!status->error.isEmpty() && m_error.isEmpty())
+            problems.append(tr("%1: past events could not be read. %2").arg(title, status->error));
+    }
+    return problems;
+}
+
+QList<HistorySource> History::sources() const
+{
+    QList<HistorySource> sources;
+    for (auto each = m_isPartial.cbegin(); each != m_isPartial.cend(); ++each) {
+        sources.append(
+            {each.key(),
+             layoutOf(each.key()).prefix(connectionFor(each.key(), m_connection).nameSpace),
+             Recorder::viewerOf(m_connection.user, *each)});
+    }
+    return sources;
+}
+
+/// After the changes that the recorders are holding back, so that the latest moment is covered.
+template <typename Function>
+auto History::read(Function function)
+{
+    auto flushed = std::make_shared<QPromise<void>>();
+    flushed->start();
+    QMetaObject::invokeMethod(m_liveSide, [side = m_liveSide, flushed] {
+        side->flush();
+        flushed->finish();
+    });
+    return flushed->future() | then(this, [this, function] {
+               return m_store.run([function, sources = sources()](HistoryStore &store) {
+                   return store.read(
+                       [&](Database &database) { return function(database, sources); });
+               });
+           });
+}
+
+QFuture<Result<PastState>> History::stateAt(const Moment &moment)
+{
+    using Listed = LiveSide::Listed;
+    QList<RegistryId> asked;
+    QList<QFuture<Listed>> listings;
+    for (auto each = m_isPartial.keyBegin();
+         moment.revision > 0 && moment.era == 0 && each != m_isPartial.keyEnd(); ++each) {
+        if (each->api() != Api::V3)
+            continue;
+        auto promise = std::make_shared<QPromise<Listed>>();
+        promise->start();
+        asked += *each;
+        listings += promise->future();
+        QMetaObject::invokeMethod(m_liveSide,
+                                  [side = m_liveSide, registry = *each, moment, promise] {
+                                      side->list(registry, moment.revision, promise);
+                                  });
+    }
+    return whenAll(listings, this) | then(this, [this, moment, asked](const QList<Listed> &listed) {
+               return read([=](Database &database, QList<HistorySource> sources) {
+                   PastState state;
+                   for (qsizetype i = 0; i < listed.size(); ++i) {
+                       if (listed[i])
+                           state.instances += layoutOf(asked[i]).decodeAll(*listed[i], Api::V3, {});
+                       else if (Replay::isInFuture(listed[i].error()))
+                           state.unknown = QStringList{
+                               tr("The cluster has not reached %1 yet.").arg(moment.toString())};
+                       else
+                           continue;
+                       sources.removeIf([&](const HistorySource &source) {
+                           return source.registry == asked[i];
+                       });
+                   }
+                   // The stores count separately, and a bare revision means that of v3.
+                   for (qsizetype i = sources.size() - 1; i >= 0 && !asked.isEmpty(); --i) {
+                       if (sources[i].registry.api() == Api::V2)
+                           state.unknown +=
+                               tr("%1 is in the v2 store, which has other revisions. Add api=v2 or "
+                                  "api=v3 to the connection.")
+                                   .arg(RegistryTitles().registry(sources.takeAt(i).registry));
+                   }
+                   const PastState stored = HistoryReader(database, sources).stateAt(moment);
+                   state.instances += stored.instances;
+                   state.unknown += stored.unknown;
+                   if (!asked.isEmpty())
+                       std::ranges::stable_sort(state.instances, clusterLess);
+                   return state;
+               });
+           });
+}
+
+QFuture<Result<HistorySpan>> History::span(const HistoryQuery &query)
+{
+    return read([query](Database &database, const QList<HistorySource> &sources) {
+        return HistoryReader(database, sources).span(query);
+    });
+}
+
+QFuture<Result<Timeline>> History::timeline(const QDateTime &since, const ServiceTest &isWanted)
+{
+    return read([=](Database &database, const QList<HistorySource> &sources) {
+        return readTimeline(database, sources, since, isWanted);
+    });
+}
+
+QFuture<std::optional<Instance>> History::lastVersion(const InstanceId &id)
+{
+    return read([id](Database &database, const QList<HistorySource> &sources) {
+               std::optional<Instance> found;
+               for (const HistorySource &source : sources) {
+                   if (!found && (id.registry.isNull() || id.registry == source.registry))
+                       found = FeedWriter(database, source).lastVersion(id.key);
+               }
+               return found;
+           })
+           | then(this, [](const Result<std::optional<Instance>> &found) {
+                 return found ? *found : std::nullopt;
+             });
+}
+
+} // namespace EtcdRegistry

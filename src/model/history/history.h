@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "base/connectionstring.h"
+#include "model/history/recorder.h"
+#include "model/history/timeline.h"
+
+#include <QMap>
+
+namespace EtcdRegistry {
+
+/// A session's history: records the registries that it follows, and answers questions about their
+/// past. It does nothing before setOptions() and setOwner(). Lives in the session's thread, where
+/// its futures finish; their errors are whole sentences.
+class History : public QObject
+{
+    Q_OBJECT
+public:
+    /// `live` and `store` are in other threads, and must exist whenever a function is called.
+    History(ConnectionString connection, LiveCluster &live, HistoryStore &store);
+
+    /// Calls `done` in the live thread, after the waiting changes were handed to the store.
+    void close(const std::function<void()> &done);
+
+    void setOptions(const HistoryOptions &options);
+    void setOwner(const HistoryOwner &owner);
+    bool isEnabled() const { return m_options.has_value(); }
+    bool isOnDisk() const { return m_isOnDisk; }
+    /// The registries that queries cover, and whether the user may read only some of their keys.
+    void setRegistries(const QMap<RegistryId, bool> &isPartial);
+
+    bool isOpen() const { return m_isOpen; }
+    bool isSettled() const; ///< open, and no registry is waiting for a baseline or a backfill
+    const QString &error() const { return m_error; } ///< of the database; empty: none
+    QStringList problems() const; ///< a sentence for each thing that is not recorded, error() first
+
+    /// A revision of the current era is read from etcd if it is not compacted.
+    QFuture<Result<PastState>> stateAt(const Moment &moment);
+    QFuture<Result<HistorySpan>> span(const HistoryQuery &query);
+    QFuture<Result<Timeline>> timeline(const QDateTime &since, const ServiceTest &isWanted = {});
+    QFuture<std::optional<Instance>> lastVersion(const InstanceId &id);
+
+Q_SIGNALS:
+    void statusChanged();
+    void eventsWritten();
+    /// Those that had instances in an earlier session. They may have no keys now to be found by.
+    void registriesFound(const QList<EtcdRegistry::RegistryId> &registries);
+    /// Only with a history on disk, which reports each of them once.
+    void outagesFound(const QList<EtcdRegistry::PastOutage> &outages);
+
+private:
+    class LiveSide;
+
+    void open();
+    void record();
+    void restartRecorders();
+    QList<HistorySource> sources() const;
+    template <typename Function>
+    auto read(Function function);
+
+    const ConnectionString m_connection;
+    HistoryStore &m_store;
+    LiveSide *m_liveSide; ///< in the live thread
+    std::optional<HistoryOptions> m_options;
+    std::optional<HistoryOwner> m_owner;
+    QMap<RegistryId, bool> m_isPartial;
+    QMap<RegistryId, RecorderStatus> m_statuses;
+    bool m_isOpen = false;
+    bool m_isOnDisk = false;
+    QString m_error;
+};
+
+} // namespace EtcdRegistry

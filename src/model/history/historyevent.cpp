@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/historyevent.h"
+
+#include "base/plaintext.h"
+#include "layout/semantics.h"
+#include "model/rows/registrytitles.h"
+
+#include <QCoreApplication>
+
+namespace EtcdRegistry {
+
+struct HistoryEventText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::HistoryEvent)
+};
+
+static QString gapReasonText(GapReason reason)
+{
+    switch (reason) {
+    case GapReason::Pending:
+        return HistoryEventText::tr("they have not been read from etcd yet");
+    case GapReason::Compacted:
+        return HistoryEventText::tr("etcd has compacted them");
+    case GapReason::Restored:
+        return HistoryEventText::tr("the cluster was restored from a backup or rebuilt");
+    case GapReason::NotReplayable:
+        return HistoryEventText::tr("the v2 API keeps too few to replay them");
+    case GapReason::TooOld:
+        return HistoryEventText::tr("reading them would put too much load on etcd");
+    case GapReason::Deleted:
+        return HistoryEventText::tr("the size or age limit in the settings deleted them");
+    case GapReason::Unreadable:
+        break;
+    }
+    return HistoryEventText::tr("etcd did not deliver them");
+}
+
+QString HistoryGap::text() const
+{
+    const QString title = RegistryTitles().registry(registry);
+    const QString reason = gapReasonText(revisions.reason);
+    if (revisions.reason == GapReason::Restored)
+        return HistoryEventText::tr("%1: events may be missing: %2.").arg(title, reason);
+    if (revisions.from == 0)
+        return HistoryEventText::tr("%1: events up to revision %2 are missing: %3.")
+            .arg(title, QString::number(revisions.to), reason);
+    return HistoryEventText::tr("%1: events of revisions %2 to %3 may be missing: %4.")
+        .arg(title, QString::number(revisions.from + 1), QString::number(revisions.to), reason);
+}
+
+QString instanceLabel(const Instance &instance)
+{
+    return plainLine(!instance.host.isEmpty()  ? instance.host
+                     : !instance.url.isEmpty() ? instance.url
+                                               : instance.key.section(u'/', -1));
+}
+
+QString eventText(const HistoryEvent &event)
+{
+    const QString who = instanceLabel(*event.instance);
+    switch (event.kind) {
+    case Change::Kind::Joined: {
+        const QString version = plainLine(versionOf(*event.instance));
+        return version.isEmpty()
+                   ? HistoryEventText::tr("%1 joined").arg(who)
+                   : HistoryEventText::tr("%1 joined with version %2").arg(who, version);
+    }
+    case Change::Kind::Changed:
+        if (!event.before)
+            return HistoryEventText::tr("%1 changed").arg(who);
+        return HistoryEventText::tr("%1 changed: %2")
+            .arg(who,
+                 plainLine(differenceText(instanceDifference(*event.before, *event.instance))));
+    case Change::Kind::Left:
+        return HistoryEventText::tr("%1 left").arg(who);
+    case Change::Kind::Expired:
+        return HistoryEventText::tr("%1 expired").arg(who);
+    default:
+        return HistoryEventText::tr("%1 left or expired").arg(who);
+    }
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/historyfile.h"
+
+#include "model/base/clusterfile.h"
+#include "model/base/savefile.h"
+#include "model/history/journalfiles.h"
+#include "platform/files.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QRegularExpression>
+#include <QtEndian>
+
+#include <array>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct HistoryFileText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::HistoryFile)
+};
+
+constexpr qint32 historyApplicationId = 0x45524248; // "ERBH"
+constexpr auto privateFile = QFile::ReadOwner | QFile::WriteOwner;
+
+constexpr std::array historySchema{
+    "CREATE TABLE addresses (address TEXT PRIMARY KEY)",
+    "CREATE TABLE eras (id INTEGER PRIMARY KEY AUTOINCREMENT, api INTEGER NOT NULL)",
+    "CREATE TABLE feeds (id INTEGER PRIMARY KEY AUTOINCREMENT, era INTEGER NOT NULL, registry TEXT "
+    "NOT NULL,"
+    " viewer TEXT NOT NULL, floor INTEGER NOT NULL DEFAULT 0, UNIQUE (era, registry, viewer))",
+    "CREATE TABLE spans (id INTEGER PRIMARY KEY, feed INTEGER NOT NULL, prefix TEXT NOT NULL,"
+    " first INTEGER NOT NULL, last INTEGER NOT NULL, began INTEGER NOT NULL, ended INTEGER NOT "
+    "NULL, gap INTEGER NOT NULL)",
+    "CREATE TABLE marks (feed INTEGER, time INTEGER, revision INTEGER NOT NULL, PRIMARY KEY (feed, "
+    "time)) WITHOUT ROWID",
+    "CREATE TABLE services (id INTEGER PRIMARY KEY, feed INTEGER NOT NULL, namespace TEXT NOT "
+    "NULL, name TEXT NOT NULL,"
+    " key BLOB, UNIQUE (feed, namespace, name))",
+    "CREATE TABLE versions (id INTEGER PRIMARY KEY, feed INTEGER NOT NULL, service INTEGER NOT "
+    "NULL, hash INTEGER NOT NULL,"
+    " revision INTEGER NOT NULL, until INTEGER NOT NULL, beginning INTEGER NOT NULL, began INTEGER "
+    "NOT NULL,"
+    " ending INTEGER NOT NULL, ended INTEGER NOT NULL, created INTEGER NOT NULL, lease INTEGER NOT "
+    "NULL, key BLOB, value BLOB)",
+    "CREATE INDEX versions_by_key ON versions (hash, revision)",
+    "CREATE INDEX versions_by_beginning ON versions (feed, revision)",
+    "CREATE INDEX versions_by_end ON versions (feed, until, revision, service, ending)",
+    "CREATE INDEX versions_by_service ON versions (service, revision)",
+    "CREATE TABLE entries (id INTEGER PRIMARY KEY AUTOINCREMENT, time INTEGER NOT NULL, writer "
+    "INTEGER NOT NULL,"
+    " note INTEGER NOT NULL, json BLOB NOT NULL)",
+    "CREATE INDEX entries_by_time ON entries (time, note)",
+    "CREATE TABLE imports (name TEXT PRIMARY KEY, hash BLOB NOT NULL)",
+};
+
+Error historyError(const QString &message, const QString &path)
+{
+    return {.code = Error::Code::InvalidArgument,
+            .detail = message.arg(QDir::toNativeSeparators(path))};
+}
+
+/// Judged without SQLite, which would create files beside it.
+bool isHistoryFile(const QFileInfo &info)
+{
+    constexpr qint64 applicationIdOffset = 68;
+    static const QRegularExpression name(uR"(^[0-9a-f]{1,16}-[0-9a-f]{12}\.sqlite$)"_s);
+    if (!info.isFile() || info.isSymLink() || !name.match(info.fileName()).hasMatch())
+        return false;
+    QFile file(info.filePath());
+    const QByteArray id = file.open(QIODevice::ReadOnly) && file.seek(applicationIdOffset)
+                              ? file.read(4)
+                              : QByteArray();
+    return id.size() == 4 && qFromBigEndian<qint32>(id.constData()) == historyApplicationId;
+}
+
+/// The folder is made private too, unless it has files of other programs.
+Result<void> createPrivately(const QString &path)
+{
+    const QDir folder = QFileInfo(path).absoluteDir();
+    if (!folder.exists() && !QDir().mkpath(folder.path()))
+        return historyError(
+            HistoryFileText::tr(
+                "The history folder %1 can't be created. Select another folder in the settings."),
+            folder.path());
+    bool isShared = false;
+    const QFileInfoList entries = folder.entryInfoList(QDir::AllEntries | QDir::NoDotAndDotDot);
+    for (const QFileInfo &entry : entries) {
+        if (isJournalFile(entry))
+            Platform::restrictToOwner(entry.filePath());
+        else if (!entry.suffix().startsWith("sqlite"_L1) && entry.suffix() != "lock"_L1)
+            isShared = true;
+    }
+    if (!isShared && QFileInfo(folder.path()).permission(QFile::WriteOwner))
+        Platform::restrictToOwner(folder.path());
+    // SQLite gives its other files the permissions of this one.
+    if (QFile file(path); !file.exists()
+                          && !file.open(QIODevice::WriteOnly | QIODevice::NewOnly, privateFile)
+                          && !file.exists())
+        return historyError(
+            HistoryFileText::tr(
+                "The history %1 can't be created. Check the free disk space and the permissions."),
+            path);
+    return {};
+}
+
+/// Returns whether the database is empty. Fails the transaction if it is not ours to use.
+bool checkHistory(Database &database)
+{
+    const QString path = QDir::toNativeSeparators(database.path());
+    if (database.integer("SELECT count(*) FROM sqlite_master") == 0)
+        return true;
+    if (database.integer("PRAGMA application_id") != historyApplicationId)
+        database.abort(
+            HistoryFileText::tr(
+                "%1 is not a history of this program and was left as it is. Move the file away.")
+                .arg(path));
+    else if (database.integer("PRAGMA user_version") > historySchemaVersion)
+        database.abort(
+            HistoryFileText::tr("A newer release wrote the history in %1, which was left as it is. "
+                                "Upgrade this program, or move the file away.")
+                .arg(path));
+    return false;
+}
+
+Result<void> prepareForWriting(Database &database, const QSet<QString> &addresses)
+{
+    Result<void> created = database.withoutTransaction([&] {
+        if (checkHistory(database))
+            database.run("PRAGMA auto_vacuum = INCREMENTAL");
+    });
+    if (!created)
+        return created;
+    created = database.write([&] {
+        if (checkHistory(database)) {
+            for (const char *statement : historySchema)
+                database.run(statement);
+            database.setPragma("application_id", historyApplicationId);
+            database.setPragma("user_version", historySchemaVersion);
+        }
+        for (const QString &address : addresses)
+            database.run("INSERT OR IGNORE INTO addresses VALUES (?)", {address});
+    });
+    if (!created)
+        return created;
+    // A commit survives the process. A power cut may lose the last ones, but damages nothing.
+    return database.withoutTransaction([&] {
+        database.integer("PRAGMA journal_mode = WAL");
+        database.run("PRAGMA synchronous = NORMAL");
+    });
+}
+
+} // namespace
+
+QString findHistoryFile(const QString &folder, quint64 clusterId, const QSet<QString> &addresses)
+{
+    return findClusterFile(folder, clusterId, addresses, ".sqlite"_L1,
+                           [](const QString &path) -> std::optional<QSet<QString>> {
+                               QSet<QString> known;
+                               Database database(path, Database::Mode::ReadOnly);
+                               const Result<void> read = database.read([&] {
+                                   if (database.integer("SELECT count(*) FROM sqlite_master") == 0)
+                                       return;
+                                   for (auto row = database.query("SELECT address FROM addresses");
+                                        row.next();)
+                                       known.insert(row.text(0));
+                               });
+                               return read ? std::optional(known) : std::nullopt;
+                           });
+}
+
+Result<std::shared_ptr<Database>> openHistory(const QString &path, Database::Mode mode,
+                                              const QSet<QString> &addresses)
+{
+    std::shared_ptr<Database> database;
+    const auto open = [&]() -> Result<void> {
+        database = std::make_shared<Database>(path, mode);
+        return mode == Database::Mode::ReadWrite ? prepareForWriting(*database, addresses)
+                                                 : database->read([&] { checkHistory(*database); });
+    };
+    Result<void> opened;
+    if (path.isEmpty() || mode == Database::Mode::ReadOnly) {
+        opened = open();
+    } else if ((opened = createPrivately(path))) {
+        // SQLite does not wait for a lock when it switches the journal mode.
+        const QString error = withFileLock(path, [&] {
+            const Result<void> prepared = open();
+            return prepared ? QString() : prepared.error().detail;
+        });
+        if (!error.isEmpty())
+            opened = Error{.code = Error::Code::InvalidArgument, .detail = error};
+    }
+    if (!opened)
+        return opened.error();
+    return database;
+}
+
+void removeOldHistories(const QString &folder, const QDateTime &oldest)
+{
+    const QFileInfoList files = QDir(folder).entryInfoList(QDir::Files);
+    for (const QFileInfo &file : files) {
+        if (file.lastModified() >= oldest)
+            continue;
+        const QFileInfo log(file.filePath()
+                            + "-wal"_L1); // of an open one, it is written every few seconds
+        if (isJournalFile(file)) {
+            QFile::remove(file.filePath());
+        } else if ((!log.exists() || log.lastModified() < oldest) && isHistoryFile(file)) {
+            for (const auto suffix : {""_L1, "-wal"_L1, "-shm"_L1})
+                QFile::remove(file.filePath() + suffix);
+        }
+    }
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/history/database.h"
+
+#include <QDateTime>
+#include <QSet>
+
+#include <memory>
+
+namespace EtcdRegistry {
+
+// The database file of one cluster; docs/history.md describes its tables. These functions wait for
+// the disk; any thread.
+
+constexpr int historySchemaVersion = 1;
+
+/// The cluster's file in the folder, which may not exist yet. See findClusterFile().
+QString findHistoryFile(const QString &folder, quint64 clusterId, const QSet<QString> &addresses);
+
+/// Opens a history, and in Mode::ReadWrite creates it with private permissions and adds the
+/// addresses. An empty path gives one in memory. A damaged, foreign or newer file is not changed.
+Result<std::shared_ptr<Database>> openHistory(const QString &path, Database::Mode mode,
+                                              const QSet<QString> &addresses);
+
+/// Deletes the histories and former journals in the folder that were last written before `oldest`
+/// and are not open. Other programs' files stay.
+void removeOldHistories(const QString &folder, const QDateTime &oldest);
+
+} // namespace EtcdRegistry

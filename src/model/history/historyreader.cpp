@@ -1,0 +1,317 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/historyreader.h"
+
+#include "etcd/gatewayjson.h"
+#include "layout/layouts.h"
+#include "model/history/journaltable.h"
+#include "model/history/summaries.h"
+#include "model/rows/registrytitles.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace EtcdRegistry {
+
+namespace {
+
+struct HistoryReaderText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::HistoryReader)
+};
+
+// Queries select these columns first, for storedEntry().
+#define ENTRY_COLUMNS "SELECT key, value, created, revision, lease"
+#define BEGINNINGS                                                                                 \
+    ENTRY_COLUMNS ", beginning, began, CASE WHEN beginning IN (2, 5) THEN (SELECT p.value FROM "   \
+                  "versions p INDEXED BY versions_by_key"                                          \
+                  " WHERE p.hash = v.hash AND p.revision < v.revision AND p.key = v.key ORDER BY " \
+                  "p.revision DESC LIMIT 1) END, service FROM versions v"
+#define ENDINGS ENTRY_COLUMNS ", ending, ended, until, service FROM versions"
+#define BEGAN_BETWEEN                                                                              \
+    " AND revision > ? AND revision <= ? AND beginning IN (1, 2, 4, 5) ORDER BY revision DESC, "   \
+    "id DESC"
+#define ENDED_BETWEEN " AND until > ? AND until <= ? AND ending >= 3 ORDER BY until DESC"
+
+Entry storedEntry(const Database::Cursor &row)
+{
+    const qint64 lease = row.integer(4);
+    return {.key = GatewayJson::keyFrom(row.bytes(0)),
+            .value = row.bytes(1),
+            .createRevision = row.integer(2),
+            .modRevision = row.integer(3),
+            .lease = lease,
+            .hasTtl = lease != 0};
+}
+
+InstancePtr storedInstance(const Feed &feed, const Entry &entry)
+{
+    const RegistryId registry = feed.source.registry;
+    return std::make_shared<const Instance>(layoutOf(registry).decode(entry, registry.api(), {}));
+}
+
+TimeBounds storedBounds(const Feed &feed, qint64 revision, qint64 time)
+{
+    return time != 0 ? TimeBounds{storedTime(time), storedTime(time)} : feed.timeOf(revision);
+}
+
+HistoryEvent beginningEvent(const Feed &feed, const Database::Cursor &row)
+{
+    Entry entry = storedEntry(row);
+    const auto beginning = Beginning(row.integer(5));
+    const bool isChange = beginning == Beginning::Changed || beginning == Beginning::ChangedUnseen;
+    HistoryEvent event{.kind = isChange ? Change::Kind::Changed : Change::Kind::Joined,
+                       .instance = storedInstance(feed, entry),
+                       .era = feed.era,
+                       .revision = entry.modRevision,
+                       .when = storedBounds(feed, entry.modRevision, row.integer(6))};
+    if (entry.value = row.bytes(7); !entry.value.isNull())
+        event.before = storedInstance(feed, entry);
+    return event;
+}
+
+HistoryEvent endingEvent(const Feed &feed, const Database::Cursor &row)
+{
+    const auto ending = Ending(row.integer(5));
+    return {.kind = ending == Ending::Left      ? Change::Kind::Left
+                    : ending == Ending::Expired ? Change::Kind::Expired
+                                                : Change::Kind::Gone,
+            .instance = storedInstance(feed, storedEntry(row)),
+            .era = feed.era,
+            .revision = row.integer(7),
+            .isRevisionExact = ending != Ending::Vanished,
+            .when = storedBounds(feed, row.integer(7), row.integer(6))};
+}
+
+/// By revision within an era, and by time between eras, as those of v2 and v3 run side by side.
+QList<HistoryEvent> inHistoryOrder(QList<HistoryEvent> events)
+{
+    std::ranges::stable_sort(
+        events, {}, [](const HistoryEvent &each) { return std::pair(each.era, each.revision); });
+    if (events.isEmpty() || events.first().era == events.last().era)
+        return events;
+    QList<std::pair<qint64, qsizetype>> order(events.size());
+    qint64 time = openEnd;
+    for (qsizetype i = events.size() - 1; i >= 0; --i) {
+        if (i + 1 < events.size() && events[i].era != events[i + 1].era)
+            time = openEnd;
+        if (events[i].when.latest.isValid())
+            time = std::min(time, events[i].when.latest.toMSecsSinceEpoch());
+        order[i] = {time, i};
+    }
+    std::ranges::sort(order);
+    QList<HistoryEvent> sorted;
+    sorted.reserve(events.size());
+    for (const auto &each : std::as_const(order))
+        sorted.append(std::move(events[each.second]));
+    return sorted;
+}
+
+} // namespace
+
+HistoryReader::HistoryReader(Database &database, const QList<HistorySource> &sources)
+    : m_database(database)
+    , m_sources(sources)
+{
+    for (const HistorySource &source : sources)
+        m_feeds += Feed::all(database, source);
+}
+
+QHash<qint64, ServiceId> HistoryReader::services(const Feed &feed,
+                                                 const ServiceTest &isWanted) const
+{
+    QHash<qint64, ServiceId> services;
+    const QByteArray prefix = GatewayJson::bytesOf(feed.source.prefix);
+    for (auto row = m_database.query("SELECT id, namespace, name, key FROM services WHERE feed = ?",
+                                     {feed.id});
+         row.next();) {
+        const ServiceId id{feed.source.registry, row.text(1), row.text(2)};
+        if (row.bytes(3).startsWith(prefix) && (!isWanted || isWanted(id)))
+            services.insert(row.integer(0), id);
+    }
+    return services;
+}
+
+QList<HistoryEvent> HistoryReader::events(const Feed &feed, qint64 from, qint64 to,
+                                          const HistoryQuery &query) const
+{
+    constexpr qsizetype fewServices = 50;
+    const QHash<qint64, ServiceId> wanted = services(feed, query.isWanted);
+    QList<HistoryEvent> events;
+    const auto read = [&](const char *sql, qint64 owner, auto eventOf) {
+        qsizetype count = 0;
+        for (auto row = m_database.query(sql, {owner, from, to});
+             count <= query.maxEvents && row.next();) {
+            if (wanted.contains(row.integer(8))) {
+                events.prepend(eventOf(feed, row));
+                ++count;
+            }
+        }
+    };
+    if (!query.isWanted || wanted.size() > fewServices) {
+        read(BEGINNINGS " WHERE feed = ?" BEGAN_BETWEEN, feed.id, beginningEvent);
+        read(ENDINGS " WHERE feed = ?" ENDED_BETWEEN, feed.id, endingEvent);
+        return events;
+    }
+    for (auto service = wanted.keyBegin(); service != wanted.keyEnd(); ++service) {
+        read(BEGINNINGS " WHERE service = ?" BEGAN_BETWEEN, *service, beginningEvent);
+        read(ENDINGS " WHERE service = ?" ENDED_BETWEEN, *service, endingEvent);
+    }
+    return events;
+}
+
+HistorySpan HistoryReader::span(const HistoryQuery &query) const
+{
+    HistorySpan span;
+    for (const Feed &feed : m_feeds) {
+        const qint64 from = query.from.isNull() ? 0 : feed.boundsAt(m_database, query.from).low;
+        const qint64 last = feed.lastRevision();
+        const qint64 to =
+            query.to.isNull() ? last : std::min(last, feed.boundsAt(m_database, query.to).high);
+        // Below the first span there is only what a listing showed.
+        span.events +=
+            events(feed, std::max({from, feed.floor, feed.spans.first().first}), to, query);
+        for (const RevisionGap &gap : feed.gaps()) {
+            TimeBounds when = feed.timeOf(gap.to);
+            if (gap.reason == GapReason::Restored)
+                when.earliest = storedTime(feed.restoredAfter);
+            if (gap.to > from && gap.from < to)
+                span.gaps.append({feed.source.registry, feed.era, gap, when});
+        }
+    }
+    span.events = inHistoryOrder(std::move(span.events));
+    span.hasMore = span.events.size() > query.maxEvents;
+    if (span.hasMore)
+        span.events.remove(0, span.events.size() - query.maxEvents);
+    const auto msOf = [](const Moment &moment, qint64 otherwise) {
+        return moment.time.isValid() ? moment.time.toMSecsSinceEpoch() : otherwise;
+    };
+    span.notes = JournalTable::notes(m_database, msOf(query.from, 0), msOf(query.to, openEnd),
+                                     query.maxEvents);
+    span.notes.removeIf([&](const JournalEntry &note) {
+        return !note.key.isEmpty() && query.isWanted
+               && !query.isWanted({note.registry, note.nameSpace, note.service});
+    });
+    if (query.withSummaries)
+        span.summaries = summarize(
+            span.events, [this](const HistoryEvent &event) { return serviceAfter(event); });
+    return span;
+}
+
+std::optional<std::pair<const Feed *, qint64>>
+HistoryReader::locate(const HistorySource &source, const Moment &moment, QString &why) const
+{
+    const QString title = RegistryTitles().registry(source.registry);
+    why = HistoryReaderText::tr("%1: the history does not cover %2.").arg(title, moment.toString());
+    for (const Feed &feed : m_feeds) {
+        if (feed.source.registry != source.registry)
+            continue;
+        const auto [low, high] = feed.boundsAt(m_database, moment);
+        if (low == 0 || high == openEnd)
+            continue;
+        const bool hasChanged =
+            m_database.integer("SELECT EXISTS (SELECT 1 FROM versions WHERE feed = ? AND revision "
+                               "> ? AND revision <= ? AND beginning != 3)"
+                               " OR EXISTS (SELECT 1 FROM versions WHERE feed = ? AND until > ? "
+                               "AND until <= ? AND ending != 2)",
+                               {feed.id, low, high, feed.id, low, high})
+            != 0;
+        if (!hasChanged && feed.covers(low, high))
+            return std::pair(&feed, low);
+        if (low < high) {
+            why = HistoryReaderText::tr("%1: nothing was recording at %2, and etcd stores no "
+                                        "times. The registry went from revision %3 to %4 %5.")
+                      .arg(title, moment.toString(), QString::number(low), QString::number(high),
+                           feed.timeOf(high).text());
+        }
+    }
+    return std::nullopt;
+}
+
+PastState HistoryReader::stateAt(const Moment &moment) const
+{
+    PastState state;
+    for (const HistorySource &source : m_sources) {
+        QString why;
+        const auto place = locate(source, moment, why);
+        if (!place) {
+            state.unknown.append(why);
+            continue;
+        }
+        const auto [feed, revision] = *place;
+        QList<Entry> entries;
+        auto row = m_database.query(ENTRY_COLUMNS " FROM versions INDEXED BY versions_by_end WHERE "
+                                                  "feed = ? AND until > ? AND revision <= ?",
+                                    {feed->id, revision, revision});
+        while (row.next()) {
+            if (Entry entry = storedEntry(row); entry.key.startsWith(source.prefix))
+                entries.append(std::move(entry));
+        }
+        state.instances += layoutOf(source.registry).decodeAll(entries, source.registry.api(), {});
+    }
+    if (m_sources.size() > 1)
+        std::ranges::stable_sort(state.instances, clusterLess);
+    return state;
+}
+
+QList<Instance> HistoryReader::serviceAfter(const HistoryEvent &event) const
+{
+    const Instance &instance = *event.instance;
+    const auto feed = std::ranges::find_if(m_feeds, [&](const Feed &each) {
+        return each.era == event.era && each.source.registry == instance.registry;
+    });
+    QList<Instance> instances;
+    if (feed == m_feeds.end())
+        return instances;
+    auto row = m_database.query(
+        ENTRY_COLUMNS
+        " FROM versions INDEXED BY versions_by_service WHERE revision <= ? AND until > ?"
+        " AND service = (SELECT id FROM services WHERE feed = ? AND namespace = ? AND name = ?)",
+        {event.revision, event.revision, feed->id, notNull(instance.nameSpace),
+         notNull(instance.service)});
+    while (row.next())
+        instances.append(*storedInstance(*feed, storedEntry(row)));
+    return instances;
+}
+
+QList<PastOutage> HistoryReader::outages(qint64 from, qint64 to) const
+{
+    constexpr int maxOutages = 5000;
+    QList<PastOutage> outages;
+    for (const Feed &feed : m_feeds) {
+        if (!feed.isCurrent)
+            continue;
+        const QHash<qint64, ServiceId> ours = services(feed);
+        auto service =
+            m_database.query("SELECT service, max(until) AS last FROM versions INDEXED BY "
+                             "versions_by_end WHERE feed = ? AND until > ?"
+                             " GROUP BY service HAVING last <= ? ORDER BY last DESC LIMIT ?",
+                             {feed.id, from, to, maxOutages});
+        while (service.next()) {
+            if (!ours.contains(service.integer(0)))
+                continue;
+            // Those that it had when the last one joined
+            const qint64 joined = m_database.integer(
+                "SELECT max(created) FROM versions WHERE service = ?", {service.integer(0)});
+            PastOutage outage;
+            for (auto row = m_database.query(ENDINGS " WHERE service = ?" ENDED_BETWEEN,
+                                             {service.integer(0), std::max(from, joined), openEnd});
+                 row.next();) {
+                const HistoryEvent event = endingEvent(feed, row);
+                outage.when = outage.instances.isEmpty() ? event.when : outage.when;
+                outage.instances.append(event.instance);
+            }
+            if (!outage.instances.isEmpty())
+                outages.append(outage);
+        }
+    }
+    return outages;
+}
+
+#undef ENTRY_COLUMNS
+#undef BEGINNINGS
+#undef ENDINGS
+#undef BEGAN_BETWEEN
+#undef ENDED_BETWEEN
+
+} // namespace EtcdRegistry

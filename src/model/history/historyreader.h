@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/history/historyevent.h"
+#include "model/rows/serviceid.h"
+
+namespace EtcdRegistry {
+
+using ServiceTest = std::function<bool(const ServiceId &)>; ///< empty: all; called in any thread
+
+struct HistoryQuery
+{
+    Moment from{}; ///< exclusive; null: the beginning
+    Moment to{};   ///< null: the end
+    ServiceTest isWanted{};
+    qsizetype maxEvents = 20'000; ///< the latest ones are kept
+    bool withSummaries = true;
+};
+
+/// Reads the history of some sources, within one transaction.
+class HistoryReader
+{
+public:
+    HistoryReader(Database &database, const QList<HistorySource> &sources);
+
+    const QList<Feed> &feeds() const { return m_feeds; }
+    /// By their row IDs. Only those of the feed's source.
+    QHash<qint64, ServiceId> services(const Feed &feed, const ServiceTest &isWanted = {}) const;
+
+    /// Includes events of an unknown time that may have happened in the span.
+    HistorySpan span(const HistoryQuery &query) const;
+    PastState stateAt(const Moment &moment) const;
+    QList<Instance> serviceAfter(const HistoryEvent &event) const; ///< the instances of its service
+    /// The services that lost their last instance after revision `from` of the current era, up to
+    /// `to`.
+    QList<PastOutage> outages(qint64 from, qint64 to) const;
+
+private:
+    QList<HistoryEvent> events(const Feed &feed, qint64 from, qint64 to,
+                               const HistoryQuery &query) const;
+    /// No value: it is not known. Then `why` gets a sentence.
+    std::optional<std::pair<const Feed *, qint64>> locate(const HistorySource &source,
+                                                          const Moment &moment, QString &why) const;
+
+    Database &m_database;
+    const QList<HistorySource> m_sources;
+    QList<Feed> m_feeds;
+};
+
+} // namespace EtcdRegistry

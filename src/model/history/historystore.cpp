@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/historystore.h"
+
+#include "model/history/historyfile.h"
+#include "model/history/retention.h"
+
+#include <QDir>
+
+namespace EtcdRegistry {
+
+using namespace std::chrono_literals;
+
+constexpr qint64 maxBytesInMemory = 32 << 20;
+constexpr qint64 maxLogBytes = 64 << 20;
+constexpr qint64 pageBytes = 4096;
+
+static qint64 estimatedBytes(const Baseline &baseline)
+{
+    constexpr qint64 bytesPerRow = 160; // other columns, indexes and free space
+    qint64 bytes = 0;
+    for (const InstancePtr &instance : baseline.instances)
+        bytes += bytesPerRow + instance->key.size() + instance->document.size();
+    return bytes;
+}
+
+HistoryStore::HistoryStore()
+    : m_retryTimer(this)
+    , m_idleTimer(this)
+{
+    m_retryTimer.setSingleShot(true);
+    connect(&m_retryTimer, &QTimer::timeout, this, &HistoryStore::connectDatabase);
+    m_idleTimer.setSingleShot(true);
+    connect(&m_idleTimer, &QTimer::timeout, this, [this] {
+        std::ignore =
+            m_database->withoutTransaction([this] { m_database->run("PRAGMA shrink_memory"); });
+    });
+}
+
+void HistoryStore::open(const HistoryOptions &options, const HistoryOwner &owner)
+{
+    const bool isSame = m_database && options.folder == m_options.folder
+                        && options.mode == m_options.mode && owner.clusterId == m_owner.clusterId;
+    m_options = options;
+    m_owner = owner;
+    m_agedOn = {};
+    if (isSame) {
+        transact([] {});
+        return;
+    }
+    m_database.reset();
+    connectDatabase();
+}
+
+void HistoryStore::connectDatabase()
+{
+    using Mode = Database::Mode;
+    const QString path =
+        m_options.folder.isEmpty()
+            ? QString()
+            : findHistoryFile(m_options.folder, m_owner.clusterId, m_owner.addresses);
+    const bool isAbsent = m_options.mode == Mode::ReadOnly && QFileInfo(path).size() == 0;
+    auto database = isAbsent ? openHistory({}, Mode::ReadWrite, {})
+                             : openHistory(path, m_options.mode, m_owner.addresses);
+    m_openError = database ? QString() : database.error().detail;
+    if (!database) {
+        m_retryTimer.start(30s);
+        if (m_database)
+            return setError({});
+        database = openHistory({}, Mode::ReadWrite, {});
+    }
+    setError({});
+    m_database = database ? *database : std::make_shared<Database>(QString(), Mode::ReadOnly);
+    m_journal.rolledBack();
+    const bool isOnDisk = !m_database->path().isEmpty();
+    if (isOnDisk && m_options.mode == Mode::ReadWrite) {
+        for (const QString &name : std::as_const(m_owner.journalFiles)) {
+            if (!transact([&] {
+                    JournalTable::import(*m_database, QDir(m_options.folder).filePath(name));
+                }))
+                m_openError = m_error;
+        }
+    }
+    loadEntries();
+    append({});
+    QList<RegistryId> registries;
+    std::ignore = inSnapshot([&] {
+        auto row = m_database->query(
+            "SELECT registry FROM feeds WHERE era IN (SELECT max(id) FROM eras GROUP BY api)"
+            " AND EXISTS (SELECT 1 FROM versions WHERE feed = feeds.id AND until = ?)",
+            {openEnd});
+        while (row.next())
+            registries.append(RegistryId::fromString(row.text(0)));
+    });
+    registries.removeAll(RegistryId());
+    Q_EMIT opened(registries, isOnDisk);
+}
+
+void HistoryStore::loadEntries()
+{
+    constexpr int maxLoaded = 1000;
+    if (std::exchange(m_hasLoaded, true))
+        return;
+    const auto entries =
+        read([this](Database &database) { return m_journal.last(database, maxLoaded); });
+    if (entries && !entries->isEmpty())
+        Q_EMIT entriesLoaded(*entries);
+}
+
+qint64 HistoryStore::maxBytes() const
+{
+    if (m_database->path().isEmpty())
+        return std::min(m_options.maxBytes, maxBytesInMemory);
+    return m_options.maxBytes - std::min(m_options.maxBytes / 8, maxLogBytes);
+}
+
+Result<void> HistoryStore::inSnapshot(const std::function<void()> &work)
+{
+    if (!m_database)
+        return Error{
+            .code = Error::Code::InvalidArgument,
+            .detail = tr("The history is not open yet. Try again when the cluster is connected.")};
+    if (!m_idleTimer.isActive())
+        m_idleTimer.start(10s);
+    return m_database->read(work);
+}
+
+bool HistoryStore::transact(const std::function<void()> &work)
+{
+    if (!m_database || m_options.mode == Database::Mode::ReadOnly)
+        return false;
+    const Result<void> written = m_database->write([&] {
+        work();
+        applyLimits();
+        shrinkTo(*m_database, maxBytes());
+    });
+    if (!written)
+        m_journal.rolledBack();
+    if (!m_idleTimer.isActive())
+        m_idleTimer.start(10s);
+    setError(written ? QString() : written.error().detail);
+    return written.has_value();
+}
+
+void HistoryStore::applyLimits()
+{
+    if (std::exchange(m_agedOn, QDate::currentDate()) == QDate::currentDate())
+        return;
+    // The write-ahead log counts towards the size limit.
+    const qint64 logBytes = m_options.maxBytes - maxBytes();
+    m_database->setPragma("wal_autocheckpoint", std::max<qint64>(1, logBytes / 2 / pageBytes));
+    m_database->setPragma("journal_size_limit", logBytes / 2);
+    m_database->setPragma("cache_size",
+                          -16'000); // KiB, of which the idle timer frees what is unused
+    if (m_options.maxDays <= 0)
+        return;
+    const QDateTime oldest = QDateTime::currentDateTime().addDays(-m_options.maxDays);
+    forgetBefore(*m_database, oldest.toMSecsSinceEpoch());
+    if (!m_database->path().isEmpty())
+        removeOldHistories(m_options.folder, oldest);
+}
+
+void HistoryStore::append(const QList<JournalEntry> &entries)
+{
+    constexpr qsizetype maxUnwritten = 20'000;
+    m_unwritten += entries;
+    if (m_unwritten.isEmpty() || transact([this] { m_journal.append(*m_database, m_unwritten); }))
+        m_unwritten.clear();
+    else if (m_unwritten.size() > maxUnwritten)
+        m_unwritten.remove(0, m_unwritten.size() - maxUnwritten);
+}
+
+HistoryStore::Outcome HistoryStore::write(const HistorySource &source,
+                                          const std::function<Outcome(FeedWriter &)> &work)
+{
+    Outcome outcome = Outcome::Failed;
+    const bool isWritten = transact([&] {
+        FeedWriter writer(*m_database, source);
+        outcome = work(writer);
+    });
+    return isWritten ? outcome : Outcome::Failed;
+}
+
+HistoryStore::Outcome HistoryStore::write(const HistorySource &source, const Baseline &baseline,
+                                          qint64 time, GapReason gap, qint64 restoredEra)
+{
+    // The other half is for events, and for the baselines of other registries.
+    if (m_database && estimatedBytes(baseline) > maxBytes() / 2)
+        return Outcome::TooLarge;
+    return write(source, [&](FeedWriter &writer) {
+        const bool isRestored = restoredEra != 0 && restoredEra == writer.feed().era;
+        if (time != 0 && (isRestored || writer.contradicts(baseline, time)))
+            writer.beginEra();
+        writer.write(baseline, time, gap);
+        return Outcome::Written;
+    });
+}
+
+HistoryStore::Outcome HistoryStore::write(const HistorySource &source,
+                                          const QList<HistoryStep> &steps)
+{
+    return write(source, [&](FeedWriter &writer) {
+        const bool isWritten =
+            std::ranges::all_of(steps, [&](const HistoryStep &step) { return writer.write(step); });
+        return isWritten ? Outcome::Written : Outcome::NeedsBaseline;
+    });
+}
+
+void HistoryStore::setError(const QString &error)
+{
+    const QString shown = error.isEmpty() ? m_openError : error;
+    if (std::exchange(m_error, shown) != shown)
+        Q_EMIT errorChanged(shown);
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/history/feedwriter.h"
+#include "model/history/journaltable.h"
+
+#include <QFuture>
+#include <QObject>
+#include <QPromise>
+#include <QSet>
+#include <QTimer>
+
+#include <memory>
+
+namespace EtcdRegistry {
+
+struct HistoryOptions
+{
+    static constexpr qint64 defaultMaxBytes = 500 << 20;
+
+    QString folder{}; ///< empty: in memory, until the session ends
+    qint64 maxBytes = defaultMaxBytes;
+    int maxDays = 0; ///< 0: no limit
+    Database::Mode mode = Database::Mode::ReadWrite;
+
+    bool operator==(const HistoryOptions &) const = default;
+};
+
+/// Which cluster a history belongs to; see findHistoryFile().
+struct HistoryOwner
+{
+    quint64 clusterId = 0;
+    QSet<QString> addresses{};
+    QStringList journalFiles{}; ///< the names of those to import
+};
+
+/// One session's connection to a cluster's history database. It waits for the disk, so it lives in
+/// a thread of its own. If the file can't be opened, it reports that and keeps a history in memory.
+class HistoryStore : public QObject
+{
+    Q_OBJECT
+public:
+    enum class Outcome { Written, NeedsBaseline, TooLarge, Failed };
+
+    HistoryStore();
+
+    /// Calls the function in the store's thread. From any thread; the future is cancelled if the
+    /// store is deleted first.
+    template <typename Function>
+    auto run(Function function)
+    {
+        auto promise = std::make_shared<QPromise<std::invoke_result_t<Function, HistoryStore &>>>();
+        promise->start();
+        auto work = [this, promise, function = std::move(function)] {
+            promise->addResult(function(*this));
+            promise->finish();
+        };
+        QMetaObject::invokeMethod(this, std::move(work), Qt::QueuedConnection);
+        return promise->future();
+    }
+
+    /// Keeps the database if only the limits differ.
+    void open(const HistoryOptions &options, const HistoryOwner &owner);
+    void append(const QList<EtcdRegistry::JournalEntry> &entries); ///< they wait for open()
+
+    /// `time` is 0 for a past revision. `restoredEra`: the era whose probe etcd contradicted.
+    Outcome write(const HistorySource &source, const Baseline &baseline, qint64 time, GapReason gap,
+                  qint64 restoredEra = 0);
+    Outcome write(const HistorySource &source, const QList<HistoryStep> &steps);
+    Outcome write(const HistorySource &source, const std::function<Outcome(FeedWriter &)> &work);
+
+    /// Returns what the function returns for one snapshot of the database, or why it has failed.
+    template <typename Function>
+    auto read(Function function) -> Result<std::invoke_result_t<Function, Database &>>
+    {
+        std::invoke_result_t<Function, Database &> value;
+        if (const Result<void> done = inSnapshot([&] { value = function(*m_database); }); !done)
+            return done.error();
+        return value;
+    }
+
+Q_SIGNALS:
+    /// Another database is in use. `registries` had instances when they were last recorded.
+    void opened(const QList<EtcdRegistry::RegistryId> &registries, bool isOnDisk);
+    void entriesLoaded(const QList<EtcdRegistry::JournalEntry> &entries); ///< the last ones, once
+    void errorChanged(const QString &error); ///< in the user's language; empty: it works again
+
+private:
+    void connectDatabase();
+    Result<void> inSnapshot(const std::function<void()> &work);
+    bool transact(const std::function<void()> &work);
+    void applyLimits();
+    void loadEntries();
+    qint64 maxBytes() const;
+    void setError(const QString &error);
+
+    HistoryOptions m_options;
+    HistoryOwner m_owner;
+    std::shared_ptr<Database> m_database;
+    JournalTable m_journal;
+    QList<JournalEntry> m_unwritten;
+    bool m_hasLoaded = false;
+    QDate m_agedOn; ///< the age limit applies once a day
+    QString m_openError;
+    QString m_error;
+    QTimer m_retryTimer;
+    QTimer m_idleTimer;
+};
+
+} // namespace EtcdRegistry

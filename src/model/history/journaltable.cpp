@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/journaltable.h"
+
+#include <QCoreApplication>
+#include <QCryptographicHash>
+#include <QDir>
+#include <QRandomGenerator>
+
+#include <algorithm>
+#include <limits>
+
+namespace EtcdRegistry {
+
+namespace {
+
+struct JournalTableText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::JournalTable)
+};
+
+constexpr qint64 sameEntryMs = 5000;
+constexpr auto insertEntry = "INSERT INTO entries (time, writer, note, json) VALUES (?, ?, ?, ?)";
+
+size_t claimOf(const JournalEntry &entry)
+{
+    // Two sessions may differ in whether they can tell a departure from an expiry.
+    using Kind = JournalEntry::Kind;
+    const bool hasGone = entry.kind == Kind::Left || entry.kind == Kind::Expired;
+    return qHashMulti(0, int(hasGone ? Kind::Gone : entry.kind), hasGone ? 0 : int(entry.what),
+                      entry.registry, entry.key, entry.instance);
+}
+
+QList<JournalEntry> reversedEntries(Database::Cursor &rows)
+{
+    QList<JournalEntry> entries;
+    while (rows.next()) {
+        if (auto entry = JournalEntry::fromJson(rows.bytes(0)))
+            entries.prepend(std::move(*entry));
+    }
+    return entries;
+}
+
+} // namespace
+
+JournalTable::JournalTable()
+    : m_writer(QRandomGenerator::global()->bounded(qint64(1), std::numeric_limits<qint64>::max()))
+{}
+
+void JournalTable::readClaims(Database &database, qint64 since)
+{
+    if (m_lastRead < 0) {
+        m_claims.clear();
+        m_lastRead = database.integer("SELECT coalesce(min(id) - 1, (SELECT max(id) FROM entries)) "
+                                      "FROM entries INDEXED BY entries_by_time WHERE time >= ?",
+                                      {since});
+    }
+    for (auto row = database.query("SELECT time, json FROM entries NOT INDEXED WHERE id > ? AND "
+                                   "writer != ? AND time >= ?",
+                                   {m_lastRead, m_writer, since});
+         row.next();) {
+        if (const auto entry = JournalEntry::fromJson(row.bytes(1)))
+            m_claims.insert(claimOf(*entry), row.integer(0));
+    }
+    m_claims.removeIf([since](QMultiHash<size_t, qint64>::iterator each) { return *each < since; });
+}
+
+void JournalTable::append(Database &database, const QList<JournalEntry> &entries)
+{
+    if (entries.isEmpty())
+        return;
+    readClaims(database, entries.first().time.toMSecsSinceEpoch() - sameEntryMs);
+    for (const JournalEntry &entry : entries) {
+        const qint64 time = entry.time.toMSecsSinceEpoch();
+        if (!m_claims.isEmpty()) {
+            const auto [first, last] = m_claims.equal_range(claimOf(entry));
+            const auto claim = std::find_if(
+                first, last, [time](qint64 other) { return std::abs(other - time) < sameEntryMs; });
+            if (claim != last) {
+                m_claims.erase(claim);
+                continue;
+            }
+        }
+        database.run(insertEntry, {time, m_writer, entry.key.isEmpty(), entry.toJson()});
+    }
+    m_lastRead = database.integer("SELECT max(id) FROM entries");
+}
+
+void JournalTable::import(Database &database, const QString &path)
+{
+    QFile file(path);
+    if (!file.exists())
+        return;
+    QCryptographicHash hash(QCryptographicHash::Sha1);
+    if (!file.open(QIODevice::ReadOnly) || !hash.addData(&file) || !file.seek(0)) {
+        return database.abort(
+            JournalTableText::tr(
+                "The journal %1 can't be imported: %2. Fix its permissions, or move it away.")
+                .arg(QDir::toNativeSeparators(path), file.errorString()));
+    }
+    const QString name = QFileInfo(path).fileName();
+    if (database.integer("SELECT 1 FROM imports WHERE name = ? AND hash = ?", {name, hash.result()})
+        != 0)
+        return;
+    // An earlier release may have appended to the file, or rotated it, since the last import.
+    const qint64 lastKnown = database.integer("SELECT max(id) FROM entries");
+    const bool wasImported =
+        database.integer("SELECT 1 FROM imports WHERE name IN (?, ?)", {name, name.chopped(2)})
+        != 0;
+    while (!file.atEnd()) {
+        const QByteArray line = file.readLine().trimmed();
+        const std::optional<JournalEntry> entry = JournalEntry::fromJson(line);
+        if (!entry) // cut off by a crash
+            continue;
+        const qint64 time = entry->time.toMSecsSinceEpoch();
+        if (!wasImported
+            || database.integer("SELECT 1 FROM entries WHERE time = ? AND id <= ? AND json = ?",
+                                {time, lastKnown, line})
+                   == 0)
+            database.run(insertEntry, {time, 0, true, line});
+    }
+    database.run("INSERT OR REPLACE INTO imports VALUES (?, ?)", {name, hash.result()});
+}
+
+QList<JournalEntry> JournalTable::last(Database &database, int count) const
+{
+    auto rows = database.query(
+        "SELECT json FROM entries WHERE writer != ? ORDER BY time DESC, id DESC LIMIT ?",
+        {m_writer, count});
+    return reversedEntries(rows);
+}
+
+QList<JournalEntry> JournalTable::notes(Database &database, qint64 from, qint64 to, qint64 limit)
+{
+    auto rows = database.query("SELECT json FROM entries WHERE time > ? AND time <= ? AND note "
+                               "ORDER BY time DESC, id DESC LIMIT ?",
+                               {from, to, limit});
+    return reversedEntries(rows);
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/history/backfill.h"
+#include "model/history/historyevent.h"
+
+#include <QDeadlineTimer>
+
+namespace EtcdRegistry {
+
+class LiveCluster;
+
+/// How far the history of a registry is. A value; any thread.
+struct RecorderStatus
+{
+    enum class State { Starting, Backfilling, Recording, TooLarge, Failed };
+
+    State state = State::Starting;
+    QString error{}; ///< why the last backfill stopped, or the history can't start
+
+    bool operator==(const RecorderStatus &) const = default;
+};
+
+/// Records one registry of a LiveCluster in a store: a baseline, then every change, and in the
+/// background what happened before. Lives in the cluster's thread; both must outlive it.
+class Recorder : public QObject
+{
+    Q_OBJECT
+public:
+    Recorder(LiveCluster &live, HistoryStore &store, RegistryId registry, QString user);
+    ~Recorder() override; ///< hands the waiting changes to the store
+
+    static QString viewerOf(const QString &user, bool isPartial); ///< see HistorySource
+
+    void observe(const Observation &observation);
+    /// The store has opened a database, or another one. Changes wait for the first call.
+    void useStore();
+    void start(); ///< with a new baseline, as soon as the registry is up to date
+    void flush();
+
+Q_SIGNALS:
+    void statusChanged(const EtcdRegistry::RecorderStatus &status);
+    void written(); ///< events, not only the passing of time
+    /// Once: services that went down since the last session, and are still without instances.
+    void outagesFound(const QList<EtcdRegistry::PastOutage> &outages);
+
+private:
+    using Outcome = HistoryStore::Outcome;
+    enum class Phase { Idle, Probing, Writing };
+
+    void takeBaseline();
+    void probe();
+    QFuture<Result<qint64>> restoredEra(const HistoryProbe &probe);
+    void writeBaseline(const Baseline &baseline, qint64 time, qint64 restoredEra);
+    void stop(const RecorderStatus &status);
+    void backfill();
+    void endBackfill(const QString &error);
+    void setStatus(const RecorderStatus &status);
+
+    LiveCluster &m_live;
+    HistoryStore &m_store;
+    const QString m_user;
+    HistorySource m_source;
+    Phase m_phase = Phase::Idle;
+    RecorderStatus m_status;
+    std::unique_ptr<QObject> m_attempt; ///< the context of all that start() abandons
+    std::unique_ptr<Replay> m_prober;
+    std::unique_ptr<Backfill> m_backfill;
+    std::optional<Baseline> m_baseline; ///< until it is written
+    qint64 m_baselineTime = 0;
+    qint64 m_followedFrom = 0;
+    qsizetype m_instances = 0;
+    QList<HistoryStep> m_steps;
+    qsizetype m_waitingChanges = 0;
+    qint64 m_observedAt = 0; ///< when the registry was last known to be up to date; 0: it is not
+    bool m_isStoreOpen = false;
+    bool m_isFlushing = false;
+    bool m_hasGap = false;
+    bool m_hasReportedOutages = false;
+    std::optional<qint64> m_knownUntil; ///< the last revision of earlier sessions
+    QDeadlineTimer m_nextBaseline;
+    QDeadlineTimer m_nextBackfill;
+    QTimer m_flushTimer;
+};
+
+} // namespace EtcdRegistry
+
+Q_DECLARE_METATYPE(EtcdRegistry::RecorderStatus)

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/report.h"
+
+#include "base/plaintext.h"
+#include "model/rows/registrytitles.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct ReportText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Report)
+};
+
+bool isNoteworthy(const JournalEntry &note)
+{
+    using What = JournalEntry::What;
+    return note.kind != JournalEntry::Kind::Watch || note.isTrouble()
+           || note.what == What::Recovered || note.what == What::Led;
+}
+
+/// Each line with the number of events that precede it.
+using PlacedLines = QList<std::pair<qsizetype, HistoryLine>>;
+
+PlacedLines gapsAndNotes(const HistorySpan &span)
+{
+    const QList<HistoryEvent> &events = span.events;
+    PlacedLines lines;
+    for (qsizetype i = 0; i < span.gaps.size(); ++i) {
+        const HistoryGap &gap = span.gaps[i];
+        const auto next = std::ranges::find_if(events, [&gap](const HistoryEvent &event) {
+            return event.era == gap.era ? event.revision > gap.revisions.from
+                                        : event.when.latest >= gap.when.latest;
+        });
+        lines.append({next - events.begin(), {span, HistoryLine::Kind::Gap, i}});
+    }
+    qsizetype place = 0;
+    for (qsizetype i = 0; i < span.notes.size(); ++i) {
+        while (place < events.size() && events[place].when.latest <= span.notes[i].time)
+            ++place;
+        if (isNoteworthy(span.notes[i]))
+            lines.append({place, {span, HistoryLine::Kind::Note, i}});
+    }
+    return lines;
+}
+
+QList<HistoryLine> inPlaceOrder(PlacedLines placed)
+{
+    std::ranges::stable_sort(placed, {}, &PlacedLines::value_type::first);
+    QList<HistoryLine> lines;
+    lines.reserve(placed.size());
+    for (const auto &each : std::as_const(placed))
+        lines.append(each.second);
+    return lines;
+}
+
+QString markdownText(QString text)
+{
+    static const QRegularExpression special(uR"([\\`*_\[\]<>|~&#!@$]|:(?=//)|(?<=www)\.)"_s,
+                                            QRegularExpression::CaseInsensitiveOption);
+    qsizetype added = 0;
+    for (const QRegularExpressionMatch &match : special.globalMatch(QString(text)))
+        text.insert(match.capturedStart() + added++, u'\\');
+    return text;
+}
+
+QString markdownTable(const QList<HistoryLine> &lines)
+{
+    QString table = u"| %1 | %2 | %3 | %4 |\n|---|---|---|---|\n"_s.arg(
+        ReportText::tr("Time"), ReportText::tr("Revision"), ReportText::tr("Service"),
+        ReportText::tr("Event"));
+    for (const HistoryLine &line : lines)
+        table += u"| %1 | %2 | %3 | %4 |\n"_s.arg(line.when().text(dateTimeText), line.revision(),
+                                                  markdownText(line.subject()),
+                                                  markdownText(line.text()));
+    return table;
+}
+
+} // namespace
+
+QList<HistoryLine> HistoryLine::eventsOf(const HistorySpan &span)
+{
+    PlacedLines lines = gapsAndNotes(span);
+    for (qsizetype i = 0; i < span.events.size(); ++i)
+        lines.append({i, {span, Kind::Event, i}});
+    return inPlaceOrder(std::move(lines));
+}
+
+QList<HistoryLine> HistoryLine::summariesOf(const HistorySpan &span)
+{
+    PlacedLines lines = gapsAndNotes(span);
+    lines.removeIf([&span](const auto &each) {
+        return each.second.m_kind == Kind::Note && !span.notes[each.second.m_index].key.isEmpty();
+    });
+    for (qsizetype i = 0; i < span.summaries.size(); ++i)
+        lines.append({span.summaries[i].firstEvent, {span, Kind::Summary, i}});
+    return inPlaceOrder(std::move(lines));
+}
+
+const HistoryEvent *HistoryLine::event() const
+{
+    if (m_kind == Kind::Summary)
+        return &m_span->events[m_span->summaries[m_index].firstEvent];
+    return m_kind == Kind::Event ? &m_span->events[m_index] : nullptr;
+}
+
+TimeBounds HistoryLine::when() const
+{
+    switch (m_kind) {
+    case Kind::Summary:
+        return m_span->summaries[m_index].when;
+    case Kind::Event:
+        return event()->when;
+    case Kind::Gap:
+        return m_span->gaps[m_index].when;
+    case Kind::Note:
+        break;
+    }
+    return {m_span->notes[m_index].time, m_span->notes[m_index].time};
+}
+
+QString HistoryLine::revision() const
+{
+    if (!event())
+        return {};
+    return (event()->isRevisionExact ? QString() : u"≤ "_s) + QString::number(event()->revision);
+}
+
+QString HistoryLine::subject() const
+{
+    if (m_kind == Kind::Event)
+        return plainLine(servicePath(ServiceId::of(*event()->instance)));
+    if (m_kind == Kind::Note)
+        return plainLine(subjectText(m_span->notes[m_index]));
+    return m_kind == Kind::Gap ? ReportText::tr("gap") : QString();
+}
+
+QString HistoryLine::text() const
+{
+    switch (m_kind) {
+    case Kind::Summary:
+        return m_span->summaries[m_index].text;
+    case Kind::Event:
+        return eventText(*event());
+    case Kind::Gap:
+        return m_span->gaps[m_index].text();
+    case Kind::Note:
+        break;
+    }
+    return plainLine(m_span->notes[m_index].text());
+}
+
+bool HistoryLine::isTrouble() const
+{
+    return (m_kind == Kind::Summary && m_span->summaries[m_index].isTrouble)
+           || (m_kind == Kind::Note && m_span->notes[m_index].isTrouble())
+           || (m_kind == Kind::Event && event()->kind == Change::Kind::Expired);
+}
+
+QString markdownReport(const HistorySpan &span, const QString &cluster, const QString &period)
+{
+    const QDateTime now = shownTime(QDateTime::currentDateTime());
+    QString report = "# "_L1 + ReportText::tr("History of %1").arg(markdownText(plainLine(cluster)))
+                     + "\n\n"_L1
+                     + ReportText::tr("%1. Times are in %2. etcd stores no times, so an event that "
+                                      "was not observed has only bounds.")
+                           .arg(markdownText(period), now.timeZoneAbbreviation())
+                     + "\n\n"_L1;
+    if (const QList<HistoryLine> summaries = HistoryLine::summariesOf(span); !summaries.isEmpty()) {
+        report += "## "_L1 + ReportText::tr("Summary") + "\n\n"_L1;
+        for (const HistoryLine &line : summaries)
+            report +=
+                u"- **%1**: %2\n"_s.arg(line.when().text(dateTimeText), markdownText(line.text()));
+        report += u'\n';
+    }
+    report += "## "_L1 + ReportText::tr("Events") + "\n\n"_L1;
+    if (span.hasMore)
+        report += ReportText::tr("Only the last %1 events are included.").arg(span.events.size())
+                  + "\n\n"_L1;
+    const QList<HistoryLine> lines = HistoryLine::eventsOf(span);
+    return report + (lines.isEmpty() ? ReportText::tr("No events.") + u'\n' : markdownTable(lines));
+}
+
+} // namespace EtcdRegistry

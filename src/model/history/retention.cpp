@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/retention.h"
+
+#include "model/history/feed.h"
+
+namespace EtcdRegistry {
+
+static QList<qint64> storedFeeds(Database &database)
+{
+    QList<qint64> feeds;
+    for (auto row = database.query("SELECT id FROM feeds"); row.next();)
+        feeds.append(row.integer(0));
+    return feeds;
+}
+
+static void dropFeed(Database &database, qint64 feed)
+{
+    for (const char *statement :
+         {"DELETE FROM versions WHERE feed = ?", "DELETE FROM services WHERE feed = ?",
+          "DELETE FROM marks WHERE feed = ?", "DELETE FROM spans WHERE feed = ?",
+          "DELETE FROM feeds WHERE id = ?"})
+        database.run(statement, {feed});
+}
+
+/// Keeps the state at the revision, and all that follows it.
+static void forgetUpTo(Database &database, qint64 feed, qint64 revision)
+{
+    if (revision <= database.integer("SELECT floor FROM feeds WHERE id = ?", {feed}))
+        return;
+    database.run("UPDATE feeds SET floor = ? WHERE id = ?", {revision, feed});
+    database.run("DELETE FROM versions WHERE feed = ? AND until <= ?", {feed, revision});
+    database.run("DELETE FROM services WHERE feed = ? AND NOT EXISTS (SELECT 1 FROM versions WHERE "
+                 "service = services.id)",
+                 {feed});
+    const qint64 time = database.integer(
+        "SELECT time FROM marks WHERE feed = ? AND revision >= ? ORDER BY time LIMIT 1",
+        {feed, revision});
+    database.run("DELETE FROM marks WHERE feed = ? AND revision < ?", {feed, revision});
+    database.run("DELETE FROM spans WHERE feed = ? AND last < ?", {feed, revision});
+    database.run("UPDATE spans SET first = ?, began = iif(? BETWEEN began AND ended, ?, ended) "
+                 "WHERE feed = ? AND first < ?",
+                 {revision, time, time, feed, revision});
+    database.run("UPDATE spans SET gap = ? WHERE feed = ? AND first = (SELECT min(first) FROM "
+                 "spans WHERE feed = ?)",
+                 {int(GapReason::Deleted), feed, feed});
+}
+
+static void releaseFreePages(Database &database)
+{
+    // Each step of the statement frees one page, and Qt steps once for a result without columns.
+    for (qint64 pages = database.integer("PRAGMA freelist_count"); pages > 0; --pages)
+        database.integer("PRAGMA incremental_vacuum(1)");
+}
+
+qint64 usedBytes(Database &database)
+{
+    return (database.integer("PRAGMA page_count") - database.integer("PRAGMA freelist_count"))
+           * database.integer("PRAGMA page_size");
+}
+
+void forgetBefore(Database &database, qint64 time)
+{
+    database.run("PRAGMA secure_delete = FAST");
+    database.run("DELETE FROM entries WHERE time < ?", {time});
+    for (const qint64 feed : storedFeeds(database)) {
+        if (database.integer("SELECT max(ended) FROM spans WHERE feed = ?", {feed}) < time) {
+            dropFeed(database, feed);
+            continue;
+        }
+        forgetUpTo(database, feed,
+                   std::max(database.integer("SELECT revision FROM marks WHERE feed = ? AND time < "
+                                             "? ORDER BY time DESC LIMIT 1",
+                                             {feed, time}),
+                            database.integer("SELECT max(iif(ended < ?, last, first)) FROM spans "
+                                             "WHERE feed = ? AND began BETWEEN 1 AND ?",
+                                             {time, feed, time})));
+        database.run("DELETE FROM spans WHERE feed = ? AND ended BETWEEN 1 AND ?",
+                     {feed, time - 1});
+    }
+    releaseFreePages(database);
+}
+
+/// Deletes the oldest eighth of the entries and of each feed, which over time leaves all of them
+/// the same age. Returns false if nothing is left to delete.
+static bool thinOut(Database &database)
+{
+    constexpr qint64 share = 8;
+    constexpr qint64 abandonedMs = 3'600'000;
+    const qint64 entries = database.integer("SELECT count(*) FROM entries");
+    database.run(
+        "DELETE FROM entries WHERE id IN (SELECT id FROM entries ORDER BY time, id LIMIT ?)",
+        {entries / share + 1});
+    bool hasDeleted = entries > 0;
+    for (const qint64 feed : storedFeeds(database)) {
+        const qint64 last = database.integer("SELECT max(last) FROM spans WHERE feed = ?", {feed});
+        if (const qint64 ended = database.integer(
+                "SELECT count(*) FROM versions WHERE feed = ? AND until <= ?", {feed, last});
+            ended > 0) {
+            const qint64 until = database.integer(
+                "SELECT until FROM versions WHERE feed = ? ORDER BY until LIMIT 1 OFFSET ?",
+                {feed, ended / share});
+            forgetUpTo(database, feed, until);
+            database.run("DELETE FROM versions WHERE feed = ? AND until <= ?",
+                         {feed, until}); // written late, below the floor
+            hasDeleted = true;
+        } else if (database.integer("SELECT max(ended) FROM spans WHERE feed = ?", {feed})
+                       + abandonedMs
+                   < QDateTime::currentMSecsSinceEpoch()) {
+            dropFeed(database, feed);
+            hasDeleted = true;
+        }
+    }
+    return hasDeleted && !database.hasFailed();
+}
+
+void shrinkTo(Database &database, qint64 maxBytes)
+{
+    if (usedBytes(database) <= maxBytes)
+        return;
+    while (usedBytes(database) > maxBytes / 10 * 9 && thinOut(database)) {
+    }
+    // The instances alone are too many. Their recorders will find that no baseline fits.
+    for (const qint64 feed : storedFeeds(database)) {
+        if (usedBytes(database) > maxBytes)
+            dropFeed(database, feed);
+    }
+    releaseFreePages(database);
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/summaries.h"
+
+#include "base/plaintext.h"
+#include "layout/semantics.h"
+#include "model/base/durationtext.h"
+#include "model/rows/registrytitles.h"
+
+#include <QCoreApplication>
+#include <QSet>
+
+#include <algorithm>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace {
+
+struct SummariesText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Summaries)
+};
+
+constexpr qsizetype maxSummaries = 100;
+/// The instances of a dead host expire within one heartbeat interval of each other.
+constexpr auto lossPause = 10s;
+constexpr auto rolloutPause = 15min;
+
+using EventIndexes = QList<qsizetype>;
+
+class Summarizer
+{
+public:
+    Summarizer(const QList<HistoryEvent> &events, const ServiceAfter &serviceAfter)
+        : m_events(events)
+        , m_serviceAfter(serviceAfter)
+    {}
+
+    QList<HistorySummary> run()
+    {
+        findRollouts();
+        findLosses();
+        std::ranges::sort(m_summaries, {}, &HistorySummary::firstEvent);
+        return m_summaries.last(std::min(m_summaries.size(), maxSummaries));
+    }
+
+private:
+    struct Rollout
+    {
+        QString version;
+        EventIndexes events{};
+        QStringList former{};
+    };
+
+    static QString nameOf(const Instance &instance)
+    {
+        return plainLine(instance.nameSpace.isEmpty()
+                             ? instance.service
+                             : instance.nameSpace + u'/' + instance.service);
+    }
+
+    /// Events without a time count as close if nothing is known to separate them.
+    bool areClose(qsizetype a, qsizetype b, std::chrono::milliseconds pause) const
+    {
+        const TimeBounds &first = m_events[a].when;
+        const TimeBounds &second = m_events[b].when;
+        return m_events[a].era == m_events[b].era
+               && (!first.latest.isValid() || !second.earliest.isValid()
+                   || first.latest.msecsTo(second.earliest) <= pause.count());
+    }
+
+    std::optional<std::chrono::milliseconds> lengthOf(const EventIndexes &group) const
+    {
+        const TimeBounds &first = m_events[group.first()].when;
+        const TimeBounds &last = m_events[group.last()].when;
+        if (!first.isExact() || !last.isExact())
+            return std::nullopt;
+        return std::max<std::chrono::milliseconds>(
+            1s, std::chrono::ceil<std::chrono::seconds>(1ms * first.latest.msecsTo(last.latest)));
+    }
+
+    void add(HistorySummary::Kind kind, bool isTrouble, const QString &text,
+             const EventIndexes &group)
+    {
+        const TimeBounds &first = m_events[group.first()].when;
+        const TimeBounds when =
+            first.isExact() ? first
+                            : TimeBounds{first.earliest, m_events[group.last()].when.latest};
+        m_summaries.append({kind, isTrouble, text, when, group.first()});
+    }
+
+    void findRollouts()
+    {
+        QHash<ServiceId, EventIndexes> byService;
+        for (qsizetype i = 0; i < m_events.size(); ++i)
+            byService[ServiceId::of(*m_events[i].instance)].append(i);
+        for (const EventIndexes &indexes : std::as_const(byService))
+            findRollouts(indexes);
+    }
+
+    /// A rollout is a run in which one version arrives and others depart, in either order.
+    void findRollouts(const EventIndexes &indexes)
+    {
+        Rollout rollout;
+        for (const qsizetype i : indexes) {
+            const HistoryEvent &event = m_events[i];
+            const QString version = versionOf(*event.instance);
+            const QString departed = isGone(event.kind) ? version
+                                     : event.before     ? versionOf(*event.before)
+                                                        : QString();
+            const QString arrived = isGone(event.kind) ? QString() : version;
+            if (arrived == departed || (arrived.isEmpty() && departed == rollout.version))
+                continue;
+            const bool isOther =
+                !arrived.isEmpty() && !rollout.version.isEmpty() && arrived != rollout.version;
+            if (!rollout.events.isEmpty()
+                && (isOther || !areClose(rollout.events.last(), i, rolloutPause)))
+                addRollout(std::exchange(rollout, {}));
+            if (rollout.version.isEmpty() && rollout.former.contains(arrived)) { // only a restart
+                rollout = {};
+                continue;
+            }
+            if (!arrived.isEmpty())
+                rollout.version = arrived;
+            if (!departed.isEmpty() && !rollout.former.contains(departed))
+                rollout.former.append(departed);
+            rollout.events.append(i);
+        }
+        addRollout(rollout);
+    }
+
+    void addRollout(const Rollout &rollout)
+    {
+        if (rollout.version.isEmpty() || rollout.former.isEmpty())
+            return;
+        const HistoryEvent &last = m_events[rollout.events.last()];
+        const QList<Instance> after = m_serviceAfter(last);
+        const auto updated = std::ranges::count(after, rollout.version, versionOf);
+        const QString name = nameOf(*last.instance);
+        const QString from = plainLine(rollout.former.join(u", "_s));
+        const QString to = plainLine(rollout.version);
+        const auto length = lengthOf(rollout.events);
+        const QString text =
+            updated < after.size()
+                ? SummariesText::tr("%1 began to go from %2 to %3: %4 of %5 instances")
+                      .arg(name, from, to, QString::number(updated), QString::number(after.size()))
+            : length ? SummariesText::tr("%1 went from %2 to %3 in %4")
+                           .arg(name, from, to, wholeDurationText(*length))
+                     : SummariesText::tr("%1 went from %2 to %3").arg(name, from, to);
+        add(HistorySummary::Kind::Rollout, false, text, rollout.events);
+        m_replaced += QSet(rollout.events.cbegin(), rollout.events.cend());
+    }
+
+    void findLosses()
+    {
+        QList<EventIndexes> groups;
+        bool isInterrupted = true;
+        for (qsizetype i = 0; i < m_events.size(); ++i) {
+            const HistoryEvent &event = m_events[i];
+            // Without times, only the order tells that departures belong together.
+            if (!isGone(event.kind) || m_replaced.contains(i)) {
+                isInterrupted |= !event.when.isExact() && event.kind != Change::Kind::Changed;
+                continue;
+            }
+            if (std::exchange(isInterrupted, false) || !areClose(groups.last().last(), i, lossPause)
+                || m_events[groups.last().last()].when.isExact() != event.when.isExact())
+                groups.append(EventIndexes());
+            groups.last().append(i);
+        }
+        const qsizetype enough = m_summaries.size() + maxSummaries;
+        constexpr qsizetype maxExamined = 1000;
+        for (qsizetype i = groups.size() - 1;
+             i >= std::max<qsizetype>(groups.size() - maxExamined, 0)
+             && m_summaries.size() < enough;
+             --i)
+            addLoss(groups.at(i));
+    }
+
+    void addLoss(const EventIndexes &group)
+    {
+        constexpr qsizetype maxNames = 3;
+        constexpr qsizetype maxChecked = 100;
+        std::map<ServiceId, qsizetype> lastOfService;
+        QSet<QString> hosts;
+        QSet<Change::Kind> kinds;
+        for (const qsizetype i : group) {
+            lastOfService[ServiceId::of(*m_events[i].instance)] = i;
+            hosts.insert(m_events[i].instance->hostname);
+            kinds.insert(m_events[i].kind);
+        }
+        QStringList down;
+        for (const auto &[service, i] : lastOfService) {
+            if (std::ssize(lastOfService) <= maxChecked && m_serviceAfter(m_events[i]).isEmpty())
+                down.append(nameOf(*m_events[i].instance));
+        }
+        if (group.size() < 2 && down.isEmpty())
+            return;
+        const Instance &first = *m_events[group.first()].instance;
+        const QString subject =
+            group.size() == 1           ? SummariesText::tr("1 instance of %1").arg(nameOf(first))
+            : lastOfService.size() == 1 ? SummariesText::tr("%1 instances of %2")
+                                              .arg(QString::number(group.size()), nameOf(first))
+                                        : SummariesText::tr("%1 instances of %2 services")
+                                              .arg(group.size())
+                                              .arg(lastOfService.size());
+        const Change::Kind kind = kinds.size() == 1 ? *kinds.cbegin() : Change::Kind::Gone;
+        QString text = (kind == Change::Kind::Expired ? SummariesText::tr("%1 expired")
+                        : kind == Change::Kind::Left  ? SummariesText::tr("%1 left")
+                                                      : SummariesText::tr("%1 left or expired"))
+                           .arg(subject);
+        if (const auto length = lengthOf(group); length && group.size() > 1)
+            text = SummariesText::tr("%1 within %2").arg(text, wholeDurationText(*length));
+        if (hosts.size() == 1 && group.size() > 1 && !first.hostname.isEmpty())
+            text = SummariesText::tr("%1, all on %2").arg(text, plainLine(first.hostname));
+        if (down.size() > maxNames)
+            text = SummariesText::tr("%1; %2 services went down")
+                       .arg(text, QString::number(down.size()));
+        else if (!down.isEmpty())
+            text = SummariesText::tr("%1; %2 went down").arg(text, down.join(u", "_s));
+        add(HistorySummary::Kind::Loss, kind != Change::Kind::Left || !down.isEmpty(), text, group);
+    }
+
+    const QList<HistoryEvent> &m_events;
+    const ServiceAfter &m_serviceAfter;
+    QSet<qsizetype> m_replaced; ///< departures that a rollout explains
+    QList<HistorySummary> m_summaries;
+};
+
+} // namespace
+
+QList<HistorySummary> summarize(const QList<HistoryEvent> &events, const ServiceAfter &serviceAfter)
+{
+    return Summarizer(events, serviceAfter).run();
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/timeline.h"
+
+#include "model/history/journaltable.h"
+
+#include <algorithm>
+#include <map>
+#include <numeric>
+
+namespace EtcdRegistry {
+
+namespace {
+
+constexpr qint64 timelineColumns = 240;
+
+/// A time in which the cluster was observed, or the revisions between two such times.
+struct Stretch
+{
+    qint64 began = 0;
+    qint64 ended = 0;
+    bool isObserved = false;
+    qint64 era = 0;
+    qint64 from = 0;
+    qint64 to = 0;
+};
+
+QList<Stretch> observedStretches(const QList<Feed> &feeds, qint64 since)
+{
+    constexpr qint64 negligibleMs = 3000;
+    QList<Stretch> all;
+    for (const Feed &feed : feeds) {
+        for (const CoveredSpan &span : feed.spans) {
+            if (span.began != 0 && span.ended >= since)
+                all.append({std::max(span.began, since), span.ended, true});
+        }
+    }
+    std::ranges::sort(all, {}, &Stretch::began);
+    QList<Stretch> merged;
+    for (const Stretch &each : std::as_const(all)) {
+        if (!merged.isEmpty() && each.began <= merged.last().ended + negligibleMs)
+            merged.last().ended = std::max(merged.last().ended, each.ended);
+        else
+            merged.append(each);
+    }
+    return merged;
+}
+
+/// What happened in the latest era between two times; `began` may be before all that is stored.
+Stretch unobservedStretch(Database &database, const QList<Feed> &feeds, qint64 began, qint64 ended)
+{
+    Stretch stretch{.began = began, .ended = ended};
+    for (const Feed &feed : feeds) {
+        const qint64 low = feed.boundsAt(database, {storedTime(std::max<qint64>(began, 1))}).low;
+        const qint64 high = feed.boundsAt(database, {storedTime(ended)}).high;
+        const qint64 from = std::max(low, feed.spans.first().first);
+        // A registry that was first seen much later says nothing about this stretch.
+        constexpr qint64 sameVisitMs = 60'000;
+        if (high == openEnd || from >= high || feed.era < stretch.era
+            || feed.timeOf(high).latest > storedTime(ended + sameVisitMs))
+            continue;
+        const bool isFirst = std::exchange(stretch.era, feed.era) != feed.era;
+        stretch.from = isFirst ? from : std::min(stretch.from, from);
+        stretch.to = isFirst ? high : std::max(stretch.to, high);
+    }
+    return stretch;
+}
+
+QList<Stretch> stretchesSince(Database &database, const QList<Feed> &feeds, qint64 since)
+{
+    QList<Stretch> stretches;
+    qint64 previous = since;
+    for (const Stretch &observed : observedStretches(feeds, since)) {
+        if (observed.began > previous) {
+            const Stretch between = unobservedStretch(database, feeds, previous, observed.began);
+            if (between.to > between.from || !stretches.isEmpty())
+                stretches.append(between);
+        }
+        stretches.append(observed);
+        previous = observed.ended;
+    }
+    constexpr qsizetype maxStretches = 2 * timelineColumns;
+    return stretches.last(std::min(stretches.size(), maxStretches));
+}
+
+void addColumns(Timeline &timeline, const QList<Feed> &feeds, const QList<Stretch> &stretches)
+{
+    constexpr qint64 minColumnMs = 500;
+    qint64 observedMs = 1;
+    qint64 replayed = 0;
+    for (const Stretch &each : stretches) {
+        observedMs += each.isObserved ? each.ended - each.began : 0;
+        replayed += each.to > each.from;
+    }
+    for (const Stretch &each : stretches) {
+        if (each.isObserved) {
+            const qint64 length = each.ended - each.began;
+            const qint64 count = std::max<qint64>(
+                1, std::min(timelineColumns * length / observedMs, length / minColumnMs));
+            for (qint64 i = 1; i <= count; ++i) {
+                const QDateTime time = storedTime(each.began + length * i / count);
+                timeline.columns.append({.end = {time}, .when = {time, time}});
+            }
+            continue;
+        }
+        TimeBounds when{.latest = storedTime(each.ended)};
+        for (const Feed &feed : feeds) {
+            for (const CoveredSpan &span : feed.spans) {
+                if (span.ended <= each.began)
+                    when.earliest = std::max(when.earliest, storedTime(span.ended));
+            }
+        }
+        const qint64 revisions = each.to - each.from;
+        const qint64 count = std::clamp<qint64>(
+            revisions, 1, std::max<qint64>(1, timelineColumns / 2 / std::max<qint64>(replayed, 1)));
+        for (qint64 i = 1; i <= count; ++i)
+            timeline.columns.append(
+                {.end = {when.latest, each.from + revisions * i / count, each.era}, .when = when});
+    }
+    const Stretch &first = stretches.first();
+    timeline.start = {storedTime(first.began), first.from, first.era};
+}
+
+void addCounts(Timeline &timeline, Database &database, const Feed &feed,
+               const QHash<qint64, ServiceId> &services, std::map<ServiceId, Timeline::Series> &all)
+{
+    const qsizetype size = timeline.columns.size();
+    const qint64 start =
+        std::max(feed.boundsAt(database, timeline.start).low, feed.spans.first().first);
+    std::vector<qint64> revisions;
+    std::vector<bool> isKnown;
+    for (const Timeline::Column &column : std::as_const(timeline.columns)) {
+        const auto [low, high] = feed.boundsAt(database, column.end);
+        revisions.push_back(std::max(low, revisions.empty() ? 0 : revisions.back()));
+        isKnown.push_back(feed.covers(low, low) && (feed.isCurrent || high != openEnd));
+    }
+    const auto columnOf = [&](qint64 revision) {
+        return std::ranges::lower_bound(revisions, revision) - revisions.begin();
+    };
+    for (const RevisionGap &gap : feed.gaps()) {
+        if (gap.to < start
+            || (gap.from == 0 && gap.reason != GapReason::Restored
+                && gap.reason != GapReason::Compacted))
+            continue;
+        for (auto i = columnOf(gap.from == 0 ? gap.to : gap.from + 1);
+             i <= std::min<qsizetype>(columnOf(gap.to), size - 1)
+             && (gap.from == 0 || gap.to > start);
+             ++i)
+            timeline.columns[i].hasGap = true;
+    }
+
+    QHash<qint64, Timeline::Series> deltas;
+    auto row = database.query("SELECT service, revision, until, ending FROM versions INDEXED BY "
+                              "versions_by_end WHERE feed = ? AND until > ?",
+                              {feed.id, start});
+    while (row.next()) {
+        if (!services.contains(row.integer(0)))
+            continue;
+        Timeline::Series &delta = deltas[row.integer(0)];
+        delta.counts.resize(size + 1);
+        delta.hasLosses.resize(size + 1);
+        const qint64 revision = row.integer(1);
+        const qint64 until = row.integer(2);
+        ++delta.counts[columnOf(revision)];
+        --delta.counts[columnOf(until)];
+        delta.hasLosses[columnOf(until)] |= Ending(row.integer(3)) >= Ending::Left;
+        delta.hasChanged |= revision > start || until != openEnd;
+    }
+    for (auto service = services.cbegin(); service != services.cend(); ++service) {
+        const auto delta = deltas.constFind(service.key());
+        if (delta == deltas.cend())
+            continue;
+        Timeline::Series &series =
+            all.try_emplace(*service,
+                            Timeline::Series{*service, QList<int>(size, -1), QList<bool>(size)})
+                .first->second;
+        series.hasChanged |= delta->hasChanged;
+        int count = 0;
+        for (qsizetype i = 0; i < size; ++i) {
+            count += delta->counts[i];
+            series.counts[i] = isKnown[size_t(i)] ? count : series.counts[i];
+            series.hasLosses[i] |= delta->hasLosses[i];
+            series.wentDown |= delta->hasLosses[i] && count == 0;
+        }
+    }
+}
+
+void addNotes(Timeline &timeline, Database &database, qint64 since)
+{
+    using What = JournalEntry::What;
+    constexpr qint64 maxNotes = 10'000;
+    for (const JournalEntry &note : JournalTable::notes(database, since, openEnd, maxNotes)) {
+        const auto column =
+            std::ranges::lower_bound(timeline.columns, note.time, {},
+                                     [](const Timeline::Column &each) { return each.when.latest; });
+        Timeline::Column &nearest =
+            column == timeline.columns.end() ? timeline.columns.last() : *column;
+        nearest.hasElection |= note.what == What::Leads;
+        nearest.hasOutage |= note.what == What::CutOff || note.what == What::NoLeader;
+    }
+}
+
+} // namespace
+
+Timeline readTimeline(Database &database, const QList<HistorySource> &sources,
+                      const QDateTime &since, const ServiceTest &isWanted)
+{
+    const HistoryReader reader(database, sources);
+    const QList<Stretch> stretches =
+        stretchesSince(database, reader.feeds(), since.isValid() ? since.toMSecsSinceEpoch() : 0);
+    Timeline timeline;
+    if (stretches.isEmpty())
+        return timeline;
+    addColumns(timeline, reader.feeds(), stretches);
+    std::map<ServiceId, Timeline::Series> all;
+    for (const Feed &feed : reader.feeds())
+        addCounts(timeline, database, feed, reader.services(feed, isWanted), all);
+    for (auto &each : all)
+        timeline.series.append(std::move(each.second));
+    std::ranges::stable_sort(timeline.series, std::greater(), [](const Timeline::Series &each) {
+        return std::pair(each.wentDown, each.hasChanged);
+    });
+    addNotes(timeline, database,
+             stretches.first().isObserved ? stretches.first().began : stretches.first().ended);
+    return timeline;
+}
+
+} // namespace EtcdRegistry

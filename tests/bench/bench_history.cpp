@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: MIT
+// The benchmarks history-1m and history-backfill; see tests/bench.sh.
+#include "await.h"
+#include "etcdcluster.h"
+#include "fill.h"
+#include "historyrecords.h"
+#include "measure.h"
+#include "model/history/history.h"
+#include "model/session/session.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QElapsedTimer>
+#include <QTemporaryDir>
+
+using namespace EtcdRegistry;
+using namespace EtcdRegistry::HistoryRecords;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+static double millisecondsOf(const std::function<void()> &work)
+{
+    QElapsedTimer timer;
+    timer.start();
+    work();
+    return double(timer.nsecsElapsed()) / 1e6;
+}
+
+/// 10,000 instances of 500 services are replaced one by one, ten a second, under new keys.
+static int queries()
+{
+    constexpr int instances = 10'000;
+    constexpr int services = 500;
+    constexpr qint64 events = 1'000'000;
+    constexpr qint64 perStep = 10'000;
+    const auto recordOf = [](qint64 number) {
+        return record(u"service-%1"_s.arg(number % services), u"host-%1"_s.arg(number));
+    };
+    const auto timeOf = [start = QDateTime::currentMSecsSinceEpoch()
+                                 - 50 * events](qint64 revision) { return start + 50 * revision; };
+    const QTemporaryDir folder;
+    {
+        HistoryStore store;
+        store.open({folder.path()}, {});
+        Baseline baseline{1};
+        for (int i = 0; i < instances; ++i)
+            baseline.instances += instance(recordOf(i), 1);
+        store.write(source(), baseline, timeOf(1), GapReason::Pending);
+        for (qint64 from = 1; from < events; from += perStep) {
+            HistoryStep step{from, from + perStep, false, timeOf(from), timeOf(from + perStep)};
+            for (qint64 revision = from + 1; revision <= step.to; ++revision) {
+                step.changes += revision % 2 == 0 ? expired(recordOf(revision / 2 - 1), revision,
+                                                            timeOf(revision))
+                                                  : joined(recordOf(revision / 2 - 1 + instances),
+                                                           revision, timeOf(revision));
+            }
+            if (store.write(source(), {step}) != HistoryStore::Outcome::Written)
+                return fail(u"the events could not be written"_s);
+        }
+    }
+    HistoryStore store;
+    const double opening = millisecondsOf([&] { store.open({folder.path()}, {}); });
+    std::vector<double> histories;
+    std::vector<double> moments;
+    bool isRight = true;
+    for (int i = 0; i < 10; ++i) {
+        const ServiceTest isWanted = [name = u"service-%1"_s.arg(37 * i)](const ServiceId &id) {
+            return id.name == name;
+        };
+        histories.push_back(millisecondsOf([&] {
+            isRight &= spanOf(store, {.isWanted = isWanted}).events.size() == events / services;
+        }));
+        const Moment moment{storedTime(timeOf(1 + i * events / 10))};
+        moments.push_back(millisecondsOf(
+            [&] { isRight &= stateOf(store, moment).instances.size() == instances; }));
+    }
+    const double timeline = millisecondsOf([&] {
+        isRight &=
+            store
+                .read([](Database &database) { return readTimeline(database, {source()}, {}, {}); })
+                ->series.size()
+            == services;
+    });
+    if (!isRight)
+        return fail(u"a query returned a wrong result"_s);
+    const qint64 bytes = QDir(folder.path()).entryInfoList({u"*.sqlite"_s}).first().size();
+    Line(u"history-service"_s)
+        .value(quantile(histories, 1), "ms", u"target"_s, 100)
+        .add("median_ms", median(histories))
+        .print();
+    Line(u"history-moment"_s)
+        .value(quantile(moments, 1), "ms", u"target"_s, 300)
+        .add("median_ms", median(moments))
+        .add("open_ms", opening)
+        .add("timeline_ms", timeline)
+        .add("file_mib", double(bytes >> 20), 0)
+        .print();
+    return 0;
+}
+
+/// From the baseline until the last of the events is committed.
+static int backfill(qsizetype perRevision)
+{
+    constexpr int keys = 5000;
+    constexpr int rounds = 9;
+    EtcdCluster etcd({.v2 = false});
+    if (!etcd.start())
+        return fail(etcd.error());
+    const ConnectionString connection =
+        *ConnectionString::parse(etcd.connectionString(u"/load?api=v3"_s));
+    QList<Layout::Record> records = loadRecords(keys);
+    for (int round = 0; round < rounds; ++round) {
+        for (Layout::Record &each : records)
+            each.value.insert(1, R"("r)" + QByteArray::number(round) + R"(":1,)");
+        if (!fill(connection, Api::V3, records, 0, perRevision))
+            return fail(u"the events could not be written"_s);
+    }
+    std::vector<double> rates;
+    for (int run = 0; run < 3; ++run) {
+        const QTemporaryDir folder;
+        Session session(connection);
+        session.history().setOptions({folder.path()});
+        session.start();
+        QElapsedTimer timer;
+        QObject::connect(&session.history(), &History::eventsWritten, &session, [&timer] {
+            if (!timer.isValid())
+                timer.start();
+        });
+        if (!runUntil([&] { return timer.isValid() && session.history().isSettled(); }, 2min))
+            return fail(u"the backfill did not end"_s);
+        rates.push_back(1000.0 * keys * rounds / double(timer.elapsed()));
+        if (await(
+                session.history().span({.maxEvents = 2LL * keys * rounds, .withSummaries = false}))
+                ->events.size()
+            != qsizetype(keys) * rounds)
+            return fail(u"events are missing"_s);
+    }
+    Line(u"history-backfill"_s)
+        .value(median(rates), "events/s", u"target"_s, 20'000)
+        .add("events_per_revision", double(perRevision), 0)
+        .print();
+    return 0;
+}
+
+int main(int argc, char **argv)
+{
+    const QCoreApplication application(argc, argv);
+    return QCoreApplication::arguments().value(1) == "history-1m"_L1 ? queries()
+                                                                     : backfill(1) | backfill(100);
+}

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: MIT
+// clazy:excludeall=lambda-in-connect
+#include "files.h"
+#include "gui/browser/browser.h"
+#include "gui/history/historyview.h"
+#include "gui/history/timelineview.h"
+#include "historyrecords.h"
+#include "rawkeys.h"
+#include "testmain.h"
+#include "testwindow.h"
+
+#include <QLabel>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QTreeView>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace HistoryViewTests {
+
+using HistoryRecords::record;
+
+QStringList lastColumnOf(const QTreeView *view)
+{
+    const QAbstractItemModel &model = *view->model();
+    QStringList texts;
+    for (int row = 0; row < model.rowCount(); ++row)
+        texts += model.index(row, model.columnCount() - 1).data().toString();
+    return texts;
+}
+
+/// The History view, for an incident that nobody watched.
+class TestHistoryView : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void showsAnUnwatchedIncident()
+    {
+        EtcdCluster etcd({.v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const Layout::Record mail = record(u"<b>mail"_s, u"a"_s);
+        const Layout::Record former = record(u"checkout"_s, u"b"_s, "v1");
+        for (const Layout::Record &each : {mail, former, record(u"checkout"_s, u"c"_s, "v2")})
+            QVERIFY(etcd.put(Api::V3, each.key, each.value));
+        QVERIFY(etcd.remove(Api::V3, former.key) && etcd.remove(Api::V3, mail.key));
+
+        const TestWindow window;
+        QVERIFY(window.open(etcd.connectionString()));
+        QTRY_COMPARE(window->session()->counts().downServices, 1);
+        window.trigger("showHistory");
+        HistoryView &view = window.page().browser()->historyView();
+        const auto *events = child<QTreeView>(view, u"historyEvents"_s);
+        QTRY_COMPARE(lastColumnOf(child<QTreeView>(view, u"historySummaries"_s)),
+                     (QStringList{u"1 instance of <b>mail left or expired; <b>mail went down"_s,
+                                  u"checkout went from v1 to v2"_s}));
+        QCOMPARE(events->model()->rowCount(), 5);
+        QVERIFY(events->model()->index(0, 0).data().toString().startsWith(u"before "));
+
+        // One column for each of the revisions 2 to 6
+        auto *timeline = view.findChild<TimelineView *>();
+        QCOMPARE(timeline->timeline().series.first().counts.first(5), (QList{1, 1, 1, 1, 0}));
+        QTest::keyClick(timeline, Qt::Key_Home);
+        QTest::keyClick(timeline, Qt::Key_Right);
+        auto *past = child<QTreeView>(view, u"pastInstances"_s);
+        QTRY_COMPARE(past->model()->rowCount(), 2);
+        QVERIFY(past->isVisible());
+        past->setCurrentIndex(past->model()->index(0, 0, past->model()->index(0, 0)));
+        QVERIFY(child<QPlainTextEdit>(view, u"pastDocument"_s)->toPlainText().contains(u"<b>mail"));
+        QVERIFY(!window.page().offers().testFlag(SessionPage::Offer::Target));
+
+        QTest::keyClick(timeline, Qt::Key_Right, Qt::ShiftModifier);
+        QTRY_COMPARE(lastColumnOf(events), (QStringList{u"c:80 joined with version v2"_s,
+                                                        u"b:80 joined with version v1"_s}));
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"incident.md"_s);
+        view.exportTo(path);
+        QTRY_COMPARE(bytesInFile(path).count("joined with version"), 2);
+
+        QTest::keyClick(timeline, Qt::Key_Escape);
+        QVERIFY(etcd.put(Api::V3, mail.key, mail.value));
+        QTRY_COMPARE(events->model()->rowCount(), 6);
+        child(view, u"historySearch"_s)->setText(u"check"_s);
+        QTRY_COMPARE(events->model()->rowCount(), 3);
+    }
+};
+
+QTEST_MAIN(TestHistoryView)
+
+} // namespace HistoryViewTests
+
+#include "tst_historyview.moc"

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: MIT
+// clazy:excludeall=lambda-in-connect
+#include "cli.h"
+#include "files.h"
+#include "historyrecords.h"
+#include "model/base/savefile.h"
+#include "model/session/settings.h"
+#include "rawkeys.h"
+#include "testmain.h"
+#include "waiting.h"
+
+#include <QDir>
+#include <QJsonDocument>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace CliHistoryTests {
+
+using HistoryRecords::record;
+
+struct Outcome
+{
+    int status = 0;
+    QByteArray output;
+    QByteArray error;
+
+    QJsonObject line(qsizetype index) const
+    {
+        return QJsonDocument::fromJson(output.split('\n').value(index)).object();
+    }
+};
+
+/// `history`, `list --at` and `watch --record`.
+class TestCliHistory : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void init()
+    {
+        QDir(Settings::defaultJournalFolder()).removeRecursively();
+        m_etcd = std::make_unique<EtcdCluster>(EtcdCluster::Options{.v2 = false});
+        QVERIFY2(m_etcd->start(), qPrintable(m_etcd->error()));
+        for (const Layout::Record &each : {m_web, record(u"db"_s, u"b"_s)}) // revisions 2 and 3
+            QVERIFY(m_etcd->put(Api::V3, each.key, each.value));
+        QVERIFY(m_etcd->remove(Api::V3, m_web.key));
+    }
+
+    void printsWhatNobodyObserved()
+    {
+        const Outcome web = run({u"history"_s, u"web"_s, u"--json"_s});
+        QCOMPARE(web.status, 0);
+        QCOMPARE(web.output.count('\n'), 2);
+        const QJsonObject gone = web.line(1);
+        QCOMPARE(gone.keys().join(u' '),
+                 u"document earliest event key latest name namespace revision time url"_s);
+        QVERIFY(gone[u"time"].isNull() && gone[u"event"] == "gone"_L1 && gone[u"revision"] == 4);
+        QCOMPARE(gone[u"document"].toObject(), QJsonDocument::fromJson(m_web.value).object());
+        QCOMPARE(run({u"history"_s, u"--since"_s, u"rev:2"_s, u"--output"_s, u"names"_s}).output,
+                 "db\nweb\n");
+        QCOMPARE(run({u"history"_s, u"--since"_s, u"1h"_s}).output.count("before "), 3);
+        QCOMPARE(run({u"history"_s, u"nothing"_s}).status, 1);
+        QCOMPARE(run({u"history"_s, u"--since"_s, u"12"_s}).status, 2);
+        QVERIFY(run({u"status"_s, u"web"_s}).output.contains("Down before"));
+    }
+
+    void listsPastRevisionsWithoutWriting()
+    {
+        QCOMPARE(run({u"list"_s, u"--at"_s, u"rev:3"_s}).output, "db\nweb\n");
+        QCOMPARE(run({u"list"_s, u"--at"_s, u"rev:1"_s}).status, 1);
+        QVERIFY(run({u"list"_s, u"--at"_s, u"rev:99"_s}).error.contains("has not reached"));
+        QCOMPARE(run({u"list"_s, u"--at"_s, u"1s"_s}).status, 3);
+        QCOMPARE(run({u"watch"_s, u"--until"_s, u"joined"_s}).status, 0);
+        QVERIFY(!QDir(Settings::defaultJournalFolder()).exists());
+
+        QCOMPARE(run({u"history"_s}).status, 0);
+        QVERIFY(RawKeys::compact(*m_etcd));
+        const Outcome past =
+            run({u"list"_s, u"web"_s, u"--at"_s, u"rev:2"_s, u"--output"_s, u"jsonl"_s});
+        QCOMPARE(past.output, m_web.value + '\n');
+    }
+
+    void watchRecordsTimes()
+    {
+        Cli watch({u"-e"_s, m_etcd->connectionString(), u"watch"_s, u"--record"_s, u"--json"_s});
+        watch.start();
+        QTRY_COMPARE(run({u"status"_s, u"web"_s}).output.count("Down"), 1); // after its backfill
+        QVERIFY(m_etcd->put(Api::V3, m_web.key, m_web.value));
+        QTRY_VERIFY(watch.canReadLine());
+        watch.terminate();
+        QCOMPARE(watch.end().status(), 0);
+
+        const QJsonObject joined =
+            run({u"history"_s, u"--json"_s, u"--since"_s, u"rev:4"_s}).line(0);
+        QStringList fields = QJsonDocument::fromJson(watch.output).object().keys() << u"revision"_s;
+        fields.sort();
+        QCOMPARE(joined.keys(), fields);
+        const QDateTime time = QDateTime::fromString(joined[u"time"].toString(), Qt::ISODateWithMs);
+        QCOMPARE(run({u"list"_s, u"--at"_s, time.toString(Qt::ISODateWithMs)}).output, "db\nweb\n");
+        QCOMPARE(run({u"list"_s, u"--at"_s, time.addMSecs(-1).toString(Qt::ISODateWithMs)}).output,
+                 "db\n");
+    }
+
+    void leavesADamagedHistoryAlone()
+    {
+        QCOMPARE(run({u"history"_s}).status, 0);
+        const QString path = QDir(Settings::defaultJournalFolder())
+                                 .entryInfoList({u"*.sqlite"_s})
+                                 .value(0)
+                                 .filePath();
+        QCOMPARE(saveFile(path, "garbage"), QString());
+        const Outcome damaged = run({u"history"_s});
+        QVERIFY2(damaged.status == 3 && damaged.error.contains("is damaged"), damaged.error);
+        QCOMPARE(damaged.output.count('\n'), 3);
+        QCOMPARE(bytesInFile(path), "garbage");
+    }
+
+    void honoursOff()
+    {
+        Settings().journalIsKept.set(false);
+        const Outcome off = run({u"history"_s});
+        Settings().journalIsKept.set(true);
+        QVERIFY2(off.status == 0 && off.error.contains("switched off"), off.error);
+        QCOMPARE(off.output.count('\n'), 3);
+        QVERIFY(!QDir(Settings::defaultJournalFolder()).exists());
+    }
+
+private:
+    Outcome run(const QStringList &arguments) const
+    {
+        Cli cli(QStringList{u"-e"_s, m_etcd->connectionString()} + arguments);
+        cli.run();
+        return {cli.status(), cli.output, cli.error};
+    }
+
+    const Layout::Record m_web = record(u"web"_s, u"a"_s);
+    std::unique_ptr<EtcdCluster> m_etcd;
+};
+
+QTEST_GUILESS_MAIN(TestCliHistory)
+
+} // namespace CliHistoryTests
+
+#include "tst_clihistory.moc"

@@ -1,0 +1,412 @@
+// SPDX-License-Identifier: MIT
+// clazy:excludeall=lambda-in-connect
+#include "files.h"
+#include "historyrecords.h"
+#include "model/base/savefile.h"
+#include "model/history/historyfile.h"
+#include "model/history/journalfiles.h"
+#include "paths.h"
+#include "seededrandom.h"
+#include "testmain.h"
+
+#include <QDir>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+
+#include <sys/wait.h>
+#include <unistd.h>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace HistoryStoreTests {
+
+using namespace HistoryRecords;
+using Outcome = HistoryStore::Outcome;
+
+const HistoryOwner owner{0xabc, {u"node:2379"_s}};
+constexpr auto ownerOnly =
+    QFile::ReadOwner | QFile::WriteOwner | QFile::ReadUser | QFile::WriteUser;
+
+struct OpenStore : HistoryStore
+{
+    explicit OpenStore(const HistoryOptions &options, const HistoryOwner &of = owner)
+    {
+        connect(this, &HistoryStore::errorChanged, this,
+                [this](const QString &text) { error = text; });
+        connect(this, &HistoryStore::entriesLoaded, this,
+                [this](const QList<JournalEntry> &all) { loaded = all; });
+        open(options, of);
+    }
+
+    Outcome begin(qint64 time = QDateTime::currentMSecsSinceEpoch())
+    {
+        return write(source(), {.revision = 1}, time, GapReason::Pending);
+    }
+
+    qint64 lastRevision()
+    {
+        return read([](Database &database) {
+                   return Feed::current(database, source()).lastRevision();
+               })
+            .value();
+    }
+
+    /// In this stream an instance joins at each even revision, and expires at the next.
+    Outcome add(qint64 from, qint64 to, qint64 time = QDateTime::currentMSecsSinceEpoch())
+    {
+        HistoryStep step{.from = from, .to = to, .ended = time};
+        for (qint64 revision = from + 1; revision <= to; ++revision)
+            step.changes += (revision % 2 == 0 ? joined : expired)(
+                record(u"web"_s, u"h%1"_s.arg(revision / 2)), revision, time);
+        return write(source(), {step});
+    }
+
+    /// Whether it has exactly the events after `from`, up to lastRevision().
+    bool isWhole(qint64 from = 1)
+    {
+        const QList<HistoryEvent> events =
+            spanOf(*this, {.maxEvents = 1'000'000, .withSummaries = false}).events;
+        return std::ranges::all_of(
+                   events, [&from](const HistoryEvent &event) { return event.revision == ++from; })
+               && from == lastRevision();
+    }
+
+    QString error;
+    QList<JournalEntry> loaded;
+};
+
+JournalEntry entryAbout(const QString &instance,
+                        const QDateTime &time = QDateTime::currentDateTimeUtc())
+{
+    return {.time = time, .service = u"web"_s, .key = instance, .instance = instance};
+}
+
+QString fileIn(const QTemporaryDir &folder)
+{
+    return findHistoryFile(folder.path(), owner.clusterId, owner.addresses);
+}
+
+/// A process that records the stream until it is killed, and reports each commit.
+struct WriterProcess
+{
+    explicit WriterProcess(const QString &folder)
+    {
+        std::array<int, 2> ends{};
+        if (pipe(ends.data()) != 0 || (pid = fork()) < 0)
+            qFatal("Can't start a writer");
+        commits = ends[0];
+        if (pid > 0) {
+            close(ends[1]);
+            return;
+        }
+        OpenStore store({folder});
+        if (store.lastRevision() == 0)
+            store.begin();
+        for (qint64 revision = store.lastRevision();
+             store.error.isEmpty() && store.add(revision, revision + 3) == Outcome::Written;) {
+            revision += 3;
+            if (::write(ends[1], &revision, sizeof revision) < 0)
+                break;
+        }
+        qWarning() << store.error;
+        _exit(1);
+    }
+
+    bool readCommit() { return ::read(commits, &committed, sizeof committed) == sizeof committed; }
+
+    /// False: it had failed before.
+    bool kill()
+    {
+        ::kill(pid, SIGKILL);
+        int status = 0;
+        waitpid(pid, &status, 0);
+        while (readCommit()) {
+        }
+        close(commits);
+        return WIFSIGNALED(status);
+    }
+
+    pid_t pid = -1;
+    int commits = -1;
+    qint64 committed = 0;
+};
+
+/// The history database: its files, limits and faults.
+class TestHistoryStore : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void keepsEntriesForLaterSessions()
+    {
+        const QTemporaryDir folder;
+        const auto run = [&folder](const HistoryOwner &of) {
+            OpenStore store({folder.filePath(u"a/b"_s)}, of);
+            QList<JournalEntry> entries;
+            const QDateTime time =
+                store.loaded.value(store.loaded.size() - 1, entryAbout({})).time.addSecs(60);
+            for (int i = 0; i < 800; ++i)
+                entries += entryAbout(u"h%1"_s.arg(i), time);
+            store.append(entries);
+            return store.loaded;
+        };
+        QCOMPARE(run(owner).size(), 0);
+        QCOMPARE(run(owner).value(799).instance, u"h799"_s);
+        const QList<JournalEntry> loaded =
+            run({owner.clusterId, {u"other:2379"_s, u"node:2379"_s}});
+        QCOMPARE(loaded.size(), 1000);
+        QCOMPARE(loaded.first().instance, u"h600"_s);
+        QCOMPARE(run({owner.clusterId, {u"twin:2379"_s}}).size(), 0);
+        QCOMPARE(run({owner.clusterId + 1, owner.addresses}).size(), 0);
+    }
+
+    void twoSessionsStoreAnEntryOnce()
+    {
+        const QTemporaryDir folder;
+        OpenStore first({folder.path()});
+        OpenStore second({folder.path()});
+        first.append({entryAbout(u"a"_s), entryAbout(u"a"_s)});
+        second.append({entryAbout(u"a"_s), entryAbout(u"b"_s)});
+        second.append({entryAbout(u"a"_s), entryAbout(u"a"_s)});
+        first.append({entryAbout(u"b"_s)});
+        QCOMPARE(OpenStore({folder.path()}).loaded.size(), 4);
+    }
+
+    void importsJournalsOnce_data()
+    {
+        QTest::addColumn<QString>("connection");
+        QTest::addColumn<QString>("name");
+        QTest::newRow("user") << "root:secret@127.0.0.1:59059?api=v3"
+                              << "http_root_127.0.0.1_59059_api_v3-439cac5112.jsonl";
+        QTest::newRow("namespace")
+            << "127.0.0.1:1/a%2Cb?api=v3" << journalFileName(u"http://127.0.0.1:1/a,b?api=v3"_s);
+    }
+
+    void importsJournalsOnce()
+    {
+        QFETCH(QString, connection);
+        QFETCH(QString, name);
+        const QTemporaryDir folder;
+        HistoryOwner withFiles = owner;
+        withFiles.journalFiles = journalFileNames(*ConnectionString::parse(connection));
+        const QByteArray lines = bytesInFile(sourcePath("tests/compat/e0fda4f/journal.jsonl"));
+        const QString current = folder.filePath(withFiles.journalFiles.last());
+        for (const QString &file :
+             {folder.filePath(name), folder.filePath(name + u".1"_s), current})
+            QCOMPARE(saveFile(file, lines + lines.first(30)), QString());
+        for (int run = 0; run < 2; ++run)
+            QCOMPARE(OpenStore({folder.path()}, withFiles).loaded.size(), 3 * lines.count('\n'));
+        QCOMPARE(saveFile(current, lines + entryAbout(u"late"_s).toJson()), QString());
+        QCOMPARE(OpenStore({folder.path()}, withFiles).loaded.size(), 3 * lines.count('\n') + 1);
+    }
+
+    void isPrivate()
+    {
+        const QTemporaryDir parent;
+        const QDir folder(parent.filePath(u"a/journal"_s));
+        const QString former = folder.filePath(journalFileName(u"http://other:2379"_s));
+        QVERIFY(QDir().mkpath(folder.path()));
+        QCOMPARE(saveFile(former, entryAbout(u"a"_s).toJson()), QString());
+        QVERIFY(QFile::setPermissions(former, QFile::Permissions(0x7755)));
+        OpenStore store({folder.path()});
+        QCOMPARE(store.begin(), Outcome::Written);
+        const QFileInfoList files = folder.entryInfoList(QDir::Files);
+        QCOMPARE(files.size(), 4);
+        for (const QFileInfo &file : files)
+            QCOMPARE(file.permissions(), ownerOnly);
+        QCOMPARE(QFile::permissions(folder.path()), ownerOnly | QFile::ExeOwner | QFile::ExeUser);
+    }
+
+    void followsTheFolderSetting()
+    {
+        const QTemporaryDir before;
+        const QTemporaryDir after;
+        OpenStore store({before.path()});
+        for (const QString &next : {after.path(), QString(), QString()}) {
+            store.append({entryAbout(u"a"_s)});
+            store.open({next}, owner);
+        }
+        QCOMPARE(OpenStore({before.path()}).loaded.size(), 1);
+        QCOMPARE(OpenStore({after.path()}).loaded.size(), 1);
+        const QTemporaryDir unused;
+        QCOMPARE(OpenStore({.folder = unused.path(), .mode = Database::Mode::ReadOnly}).begin(),
+                 Outcome::Failed);
+        QVERIFY(QDir(unused.path()).isEmpty());
+    }
+
+    void leavesUnusableFilesAlone_data()
+    {
+        QTest::addColumn<QByteArray>("damage");
+        QTest::addColumn<QString>("message");
+        QTest::newRow("garbage") << QByteArray() << "is damaged";
+        QTest::newRow("newer") << "PRAGMA user_version = 2"_ba
+                               << "A newer release";
+        QTest::newRow("foreign") << "PRAGMA application_id = 7"_ba
+                                 << "is not a history";
+        QTest::newRow("table missing") << "DROP TABLE addresses"_ba
+                                       << "is damaged";
+    }
+
+    void leavesUnusableFilesAlone()
+    {
+        QFETCH(QByteArray, damage);
+        QFETCH(QString, message);
+        const QTemporaryDir folder;
+        QCOMPARE(OpenStore({folder.path()}).begin(), Outcome::Written);
+        const QString path = fileIn(folder);
+        if (damage.isEmpty()) {
+            QCOMPARE(saveFile(path, "garbage"_ba.repeated(1000)), QString());
+        } else {
+            Database database(path, Database::Mode::ReadWrite);
+            QVERIFY(database.write([&] { database.run(damage.constData()); }));
+        }
+        const QByteArray before = bytesInFile(path);
+        {
+            OpenStore store({folder.path()});
+            QVERIFY2(store.error.contains(message) && store.error.contains(path),
+                     qPrintable(store.error));
+            QCOMPARE(store.begin(), Outcome::Written); // in memory
+            QVERIFY(!store.error.isEmpty());
+        }
+        QCOMPARE(bytesInFile(path), before);
+    }
+
+    void reportsAnUnusableFolder()
+    {
+        const QTemporaryDir folder;
+        const QString blocked = folder.filePath(u"journal"_s);
+        QCOMPARE(saveFile(blocked, {}), QString());
+        QVERIFY(OpenStore({blocked}).error.contains(blocked));
+    }
+
+    void staysWithinItsSize()
+    {
+        constexpr qint64 limit = 1 << 20;
+        const QTemporaryDir folder;
+        OpenStore store({folder.path(), limit});
+        const Layout::Record lasting = record(u"db"_s, u"old"_s);
+        QCOMPARE(store.write(source(), {1, {instance(lasting, 1)}}, 1000, GapReason::Pending),
+                 Outcome::Written);
+        for (qint64 revision = 1; revision < 10'000; revision += 50) {
+            QCOMPARE(store.add(revision, revision + 50), Outcome::Written);
+            store.append(QList<JournalEntry>(20, entryAbout(u"a"_s)));
+        }
+        QVERIFY2(QFileInfo(fileIn(folder)).size() <= limit,
+                 QByteArray::number(QFileInfo(fileIn(folder)).size()));
+        const HistorySpan span = spanOf(store);
+        QVERIFY(span.events.size() > 1000 && span.events.size() < 10'000);
+        QVERIFY(store.isWhole(span.events.first().revision - 1));
+        QCOMPARE(span.gaps.value(0).revisions.reason, GapReason::Deleted);
+        QCOMPARE(stateOf(store, {.revision = 9001}).instances.value(0).key, lasting.key);
+        QCOMPARE(stateOf(store, {.revision = 2}).unknown.size(), 1);
+
+        const Baseline large{20'000, QList<InstancePtr>(5000, instance(lasting, 1))};
+        QCOMPARE(store.write(source(), large, 2000, GapReason::Pending), Outcome::TooLarge);
+    }
+
+    void forgetsWhatIsOld()
+    {
+        const QTemporaryDir folder;
+        const auto ago = [](int days) { return QDateTime::currentDateTimeUtc().addDays(-days); };
+        OpenStore store({folder.path()});
+        store.begin(ago(10).toMSecsSinceEpoch());
+        store.add(1, 5, ago(9).toMSecsSinceEpoch());
+        store.add(5, 9, ago(6).toMSecsSinceEpoch());
+        store.append({entryAbout(u"a"_s, ago(9)), entryAbout(u"b"_s, ago(6))});
+        const HistoryOwner other{7, {u"other:2379"_s}};
+        OpenStore({folder.path()}, other).begin();
+        const QStringList ours{findHistoryFile(folder.path(), other.clusterId, other.addresses),
+                               folder.filePath(journalFileName(u"https://other:2379"_s))};
+        const QStringList foreign{folder.filePath(u"backup.jsonl"_s),
+                                  folder.filePath(u"1-0123456789ab.sqlite"_s),
+                                  folder.filePath(u"backup-2026010112.jsonl.1"_s)};
+        for (const QString &path : ours + foreign) {
+            QFile file(path);
+            QVERIFY(file.exists() || saveFile(path, entryAbout(u"a"_s).toJson()).isEmpty());
+            QVERIFY(file.open(QFile::ReadOnly)
+                    && file.setFileTime(ago(8), QFile::FileModificationTime));
+        }
+        store.open({.folder = folder.path(), .maxDays = 7}, owner);
+        QVERIFY(store.isWhole(5));
+        QCOMPARE(OpenStore({folder.path()}).loaded.size(), 1);
+        for (const QString &path : ours + foreign)
+            QCOMPARE(QFile::exists(path), foreign.contains(path));
+    }
+
+    void twoWritersSurviveFiftyKills()
+    {
+        const QTemporaryDir folder;
+        QRandomGenerator random = seededRandom();
+        for (int round = 0; round < 25; ++round) {
+            std::array writers{WriterProcess(folder.path()), WriterProcess(folder.path())};
+            // In some rounds they are still opening, or recovering from the last kill.
+            bool hasCommitted = true;
+            for (int commits = random.bounded(-2, 10); commits > 0; --commits)
+                hasCommitted = hasCommitted && writers[0].readCommit();
+            usleep(random.bounded(3000));
+            const bool wasFirstRunning = writers[0].kill();
+            usleep(random.bounded(3000));
+            QVERIFY(writers[1].kill() && wasFirstRunning && hasCommitted);
+            OpenStore store({folder.path()});
+            QCOMPARE(store.error, QString());
+            QVERIFY(store.lastRevision() >= std::max(writers[0].committed, writers[1].committed));
+            QVERIFY(store.lastRevision() == 0 || store.isWhole());
+        }
+        OpenStore store({folder.path()});
+        QCOMPARE(store
+                     .read([](Database &database) {
+                         return database.integer(
+                             "SELECT integrity_check = 'ok' FROM pragma_integrity_check");
+                     })
+                     .value(),
+                 1);
+    }
+
+    void survivesAFullDisk()
+    {
+        const QTemporaryDir folder;
+        OpenStore store({folder.path()});
+        store.begin();
+        qint64 committed = 1;
+        {
+            const FullDisk full(400'000);
+            while (store.add(committed, committed + 10) == Outcome::Written)
+                committed += 10;
+            store.append(QList<JournalEntry>(1000, entryAbout(u"waiting"_s)));
+        }
+        QVERIFY2(store.error.contains(u"free disk space"), qPrintable(store.error));
+        QCOMPARE(store.lastRevision(), committed);
+        QCOMPARE(store.add(committed + 10, committed + 20), Outcome::NeedsBaseline);
+        QCOMPARE(store.add(committed, committed + 20), Outcome::Written);
+        QVERIFY(store.error.isEmpty() && store.isWhole());
+        store.append({});
+        QCOMPARE(OpenStore({folder.path()}).loaded.size(), 1000);
+    }
+
+    void answersForTimesOnlyIfObserved()
+    {
+        OpenStore store({});
+        store.begin(1000);
+        const Layout::Record web = record(u"web"_s, u"a"_s);
+        store.write(
+            source(),
+            {{.from = 1, .to = 2, .began = 1000, .ended = 3000, .changes = {joined(web, 2, 2000)}},
+             {.from = 2, .to = 5, .ended = 9000, .changes = {expired(web, 4)}}});
+        const auto at = [&store](qint64 time) { return stateOf(store, {storedTime(time)}); };
+        QVERIFY(at(1999).instances.isEmpty() && at(1999).unknown.isEmpty());
+        QCOMPARE(at(2000).instances.size(), 1);
+        QVERIFY2(at(5000).unknown.value(0).contains(u"from revision 2 to 5"),
+                 qPrintable(at(5000).unknown.value(0)));
+        QVERIFY(at(500).unknown.size() == 1 && at(9001).unknown.size() == 1);
+        const QList<HistoryEvent> events = spanOf(store, {.from = {storedTime(8000)}}).events;
+        QCOMPARE(events.size(), 1);
+        QVERIFY(events[0].when == (TimeBounds{storedTime(3000), storedTime(9000)}));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestHistoryStore)
+
+} // namespace HistoryStoreTests
+
+#include "tst_historystore.moc"

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: MIT
+// clazy:excludeall=lambda-in-connect
+#include "historyrecords.h"
+#include "model/history/report.h"
+#include "model/history/timeline.h"
+#include "testmain.h"
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace HistoryTextsTests {
+
+using namespace HistoryRecords;
+
+/// Records changes one revision and `pause` apart, after a baseline.
+struct Story
+{
+    explicit Story(const QList<Layout::Record> &present)
+    {
+        Baseline baseline{1};
+        for (const Layout::Record &each : present)
+            baseline.instances += instance(each, 1);
+        store.open({}, {});
+        store.write(source(), baseline, time, GapReason::Pending);
+    }
+
+    void happen(decltype(joined) change, const Layout::Record &record,
+                std::chrono::milliseconds pause, bool isObserved = true)
+    {
+        const qint64 began = std::exchange(time, time + pause.count());
+        ++revision;
+        const qint64 seen = isObserved ? time : 0;
+        store.write(source(), {{revision - 1,
+                                revision,
+                                false,
+                                isObserved ? began : 0,
+                                seen,
+                                {change(record, revision, seen)}}});
+    }
+
+    QStringList summaries()
+    {
+        QStringList texts;
+        for (const HistorySpan span = spanOf(store); const HistorySummary &each : span.summaries)
+            texts += each.text;
+        return texts;
+    }
+
+    HistoryStore store;
+    qint64 revision = 1;
+    qint64 time = 1'000'000;
+};
+
+Layout::Record checkout(int host, const QByteArray &version)
+{
+    return record(u"checkout"_s, u"10.0.0.%1"_s.arg(host), version);
+}
+
+/// Times that users type, and the summaries and reports that they read.
+class TestHistoryTexts : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void parsesMoments_data()
+    {
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("expected");
+        const std::map<const char *, const char *> cases{
+            {"now", "03-10T09:15:00"},
+            {"90m", "03-10T07:45:00"},
+            {"1h30m ago", "03-10T07:45:00"},
+            {"-2 h", "03-10T07:15:00"},
+            {"1d", "03-09T09:15:00"},
+            {"8:05", "03-10T08:05:00"},
+            {"18:02:30", "03-09T18:02:30"},
+            {"Yesterday 08:00", "03-09T08:00:00"},
+            {"today", "03-10T00:00:00"},
+            {"2026-03-01T10:00:00.000Z", "03-01T10:00:00"},
+            {"2026-03-01 18:00 +08:00", "03-01T10:00:00"},
+            {"2026-03-01 10:00 UTC", "03-01T10:00:00"},
+            {"1234", ""},
+            {"rev:0", ""},
+            {"rev:-3", ""},
+            {"rev:x", ""},
+            {"25:00", ""},
+            {"2026-13-01", ""},
+            {"2027-01-01", ""},
+            {"today 23:00", ""},
+            {"soon", ""}};
+        for (const auto &[text, expected] : cases)
+            QTest::newRow(text) << text << expected;
+    }
+
+    void parsesMoments()
+    {
+        QFETCH(QString, text);
+        const Result<Moment> moment =
+            Moment::parse(text, QDateTime({2026, 3, 10}, {9, 15}, Qt::UTC));
+        QTEST(moment ? moment->time.toUTC().toString(u"MM-ddTHH:mm:ss") : QString(), "expected");
+        QVERIFY(moment || moment.error().message().contains(text));
+        QCOMPARE(Moment::parse(u" REV:12 "_s)->revision, 12);
+    }
+
+    void summarizesAHostsLoss()
+    {
+        QList<Layout::Record> lost;
+        for (const QString &service : {u"cart"_s, u"mail"_s, u"pay"_s})
+            lost += record(service, u"10.4.2.7"_s);
+        Story story(lost + QList{record(u"cart"_s, u"b"_s), record(u"mail"_s, u"b"_s)});
+        for (const Layout::Record &each : std::as_const(lost))
+            story.happen(expired, each, 1400ms);
+        story.happen(expired, record(u"cart"_s, u"b"_s), 1min);
+        QCOMPARE(
+            story.summaries(),
+            (QStringList{
+                u"3 instances of 3 services expired within 3 s, all on 10.4.2.7; pay went down"_s,
+                u"1 instance of cart expired; cart went down"_s}));
+        const Timeline timeline =
+            story.store
+                .read([](Database &database) { return readTimeline(database, {source()}, {}, {}); })
+                .value();
+        QCOMPARE(timeline.series.size(), 3);
+        const Timeline::Series &cart = timeline.series[0];
+        QVERIFY(cart.wentDown && !timeline.series[2].wentDown);
+        QCOMPARE(
+            (QList{cart.counts.first(), cart.counts[cart.counts.size() / 2], cart.counts.last()}),
+            (QList{2, 1, 0}));
+    }
+
+    void summarizesRollouts_data()
+    {
+        QTest::addColumn<bool>("isObserved");
+        QTest::addColumn<bool>("joinsFirst");
+        QTest::addColumn<int>("replaced");
+        QTest::addColumn<QString>("text");
+        QTest::newRow("surge") << true << true << 3
+                               << "checkout went from v1.41.3 to v1.42.0 in 5 min";
+        QTest::newRow("stop first")
+            << true << false << 3 << "checkout went from v1.41.3 to v1.42.0 in 5 min";
+        QTest::newRow("unobserved")
+            << false << true << 3 << "checkout went from v1.41.3 to v1.42.0";
+        QTest::newRow("unfinished")
+            << true << true << 2
+            << "checkout began to go from v1.41.3 to v1.42.0: 2 of 3 instances";
+    }
+
+    void summarizesRollouts()
+    {
+        QFETCH(bool, isObserved);
+        QFETCH(bool, joinsFirst);
+        QFETCH(int, replaced);
+        Story story({checkout(0, "v1.41.3"), checkout(1, "v1.41.3"), checkout(2, "v1.41.3")});
+        for (int i = 0; i < 2 * replaced; ++i) {
+            const bool joins = (i % 2 == 0) == joinsFirst;
+            story.happen(joins ? joined : expired,
+                         joins ? checkout(10 + i, "v1.42.0") : checkout(i / 2, "v1.41.3"), 1min,
+                         isObserved);
+        }
+        QTEST(story.summaries().join(u'|'), "text");
+    }
+
+    void restartsAreNoRollout()
+    {
+        Story story({checkout(0, "v1"), checkout(1, "v1")});
+        story.happen(expired, checkout(0, "v1"), 1min);
+        story.happen(joined, checkout(2, "v1"), 1min);
+        story.happen(joined, checkout(3, "v1"), 1min);
+        story.happen(expired, checkout(1, "v1"), 1min);
+        QCOMPARE(story.summaries(), QStringList());
+    }
+
+    void reportKeepsRegistryTextPlain()
+    {
+        Story story({});
+        story.happen(joined, record(u"a|b"_s, u"h"_s, "[x](http://e) <img> `c` www.e.org"), 1s);
+        const QString report = markdownReport(spanOf(story.store), u"# *prod*"_s, u"Everything"_s);
+        QVERIFY2(report.startsWith(u"# History of \\# \\*prod\\*\n"), qPrintable(report));
+        QVERIFY2(report.contains(u"| a\\|b | h:80 joined with version \\[x\\](http\\://e) "
+                                 u"\\<img\\> \\`c\\` www\\.e.org |"),
+                 qPrintable(report));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestHistoryTexts)
+
+} // namespace HistoryTextsTests
+
+#include "tst_historytexts.moc"
