@@ -164,19 +164,34 @@ LeaseSchedule::Plan LeaseSchedule::plan(TimePoint now, int budget)
 
 QList<qint64> LeaseSchedule::beginRound(const Round &round, int budget)
 {
+    // Visiting the states in the list's order would miss the cache for each of them.
+    struct Candidate
+    {
+        std::optional<Duration> threshold;
+        bool isOverdue = false;
+    };
+    std::vector<Candidate> candidates;
+    candidates.reserve(m_leases.size());
+    for (const State &lease : m_leases) {
+        const auto threshold = lease.isLate ? std::nullopt : thresholdOf(lease);
+        candidates.push_back({threshold, threshold && lease.checkDue(*threshold) < round.sent});
+    }
     std::map<int, QList<qint64>> groups; // of similar thresholds
     QList<qint64> all;
     QList<qint64> overdue;
     std::vector<Duration> thresholds;
+    all.reserve(size());
+    thresholds.reserve(m_leases.size());
     for (const qint64 id : round.order) {
-        const State *lease = find(id);
-        const auto threshold = lease && !lease->isLate ? thresholdOf(*lease) : std::nullopt;
+        const auto index = m_indexes.constFind(id);
+        const auto [threshold, isOverdue] =
+            index == m_indexes.cend() ? Candidate() : candidates[*index];
         if (!threshold)
             continue;
         groups[int(std::bit_width(quint64(*threshold / 1s)))].append(id);
         all.append(id);
         thresholds.push_back(*threshold);
-        if (lease->checkDue(*threshold) < round.sent)
+        if (isOverdue)
             overdue.append(id);
     }
     Duration shortest = 1min;
@@ -220,6 +235,20 @@ void LeaseSchedule::defer(State &lease, TimePoint listed) const
         canWait ? m_nextBackgroundList + timeForARound : std::min(lease.deferredUntil, listed);
 }
 
+void LeaseSchedule::bound(State &lease, TimePoint listed, TimePoint floor, TimePoint ceiling) const
+{
+    // etcd sorts while renewals go on, so an earlier list may have misplaced the lease.
+    if (lease.minExpiry > ceiling)
+        lease.minExpiry = {};
+    // A new leader extends leases beyond their TTL, and the next renewal shortens them again.
+    lease.minExpiry =
+        std::max(lease.minExpiry, lease.ttl > 0s ? std::min(floor, listed + lease.ttl) : floor);
+    if (ceiling <= listed + thresholdOf(lease).value_or(0s) + 1s)
+        lease.suspectedExpiry = ceiling;
+    else if (lease.suspectedExpiry < lease.minExpiry)
+        lease.suspectedExpiry.reset();
+}
+
 bool LeaseSchedule::finishRound(const Round &round)
 {
     std::vector<std::pair<qsizetype, Reading>> marks; // by position
@@ -241,31 +270,28 @@ bool LeaseSchedule::finishRound(const Round &round)
     // About half the shortest TTL, which a healthy lease always has left.
     const auto backgroundPeriod = std::min<Duration>(m_period * 15 / 4, maxBackgroundPeriod);
     m_nextBackgroundList = m_isBackground ? round.sent + backgroundPeriod : TimePoint();
-    floor = {};
-    auto next = marks.cbegin();
+    // A lease between two marks expires between their readings.
+    std::vector<std::pair<TimePoint, TimePoint>> gaps{{TimePoint(), TimePoint::max()}};
+    for (const auto &[position, reading] : marks) {
+        gaps.back().second = reading.maxExpiry();
+        gaps.emplace_back(std::max(gaps.back().first, reading.minExpiry()), TimePoint::max());
+    }
+    std::vector<int> gapOf(m_leases.size(), -1); // so that the states are visited in their order
+    size_t gap = 0;
     for (qsizetype i = 0; i < round.order.size(); ++i) {
-        if (next != marks.cend() && next->first == i)
-            floor = std::max(floor, (next++)->second.minExpiry());
-        State *lease = find(round.order[i]);
-        if (!lease)
+        if (gap < marks.size() && marks[gap].first == i)
+            ++gap;
+        if (const auto index = m_indexes.constFind(round.order[i]); index != m_indexes.cend())
+            gapOf[*index] = int(gap);
+    }
+    for (size_t index = 0; index < m_leases.size(); ++index) {
+        if (gapOf[index] < 0)
             continue;
-        if (lease->lastRead >= round.sent) {
-            defer(*lease, round.sent);
-            continue;
-        }
-        const TimePoint ceiling =
-            next == marks.cend() ? TimePoint::max() : next->second.maxExpiry();
-        // etcd sorts while renewals go on, so an earlier list may have misplaced the lease.
-        if (lease->minExpiry > ceiling)
-            lease->minExpiry = {};
-        // A new leader extends leases beyond their TTL, and the next renewal shortens them again.
-        const TimePoint bound = lease->ttl > 0s ? std::min(floor, round.sent + lease->ttl) : floor;
-        lease->minExpiry = std::max(lease->minExpiry, bound);
-        if (ceiling <= round.sent + thresholdOf(*lease).value_or(0s) + 1s)
-            lease->suspectedExpiry = ceiling;
-        else if (lease->suspectedExpiry < lease->minExpiry)
-            lease->suspectedExpiry.reset();
-        defer(*lease, round.sent);
+        State &lease = m_leases[index];
+        const auto [earliest, latest] = gaps[size_t(gapOf[index])];
+        if (lease.lastRead < round.sent)
+            bound(lease, round.sent, earliest, latest);
+        defer(lease, round.sent);
     }
     return true;
 }

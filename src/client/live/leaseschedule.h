@@ -101,6 +101,7 @@ private:
     enum class Priority { Visible, Joined, Due, NewService, Unchecked, UnknownTtl };
 
     State *find(qint64 id);
+    void bound(State &lease, TimePoint listed, TimePoint floor, TimePoint ceiling) const;
     void defer(State &lease, TimePoint listed) const;
     std::optional<Duration> thresholdOf(const State &lease) const;
     bool isUnchecked(const State &lease, std::optional<Duration> threshold, TimePoint now) const;
