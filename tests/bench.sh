@@ -26,6 +26,7 @@
 #                  10,000 instances, against 300 ms
 #   history-backfill  45,000 missed events, 1 and 100 to a revision: against 20,000 a second
 #   filter-100k, expand-100k, select-100k, palette-100k    until the window has painted it
+#   compare-20k    two sets of 20,000 instances that all differ, without etcd, against 300 ms
 #   hold-10k-v3, hold-5k-v2    so many registrations held for half a minute: what that takes of one
 #                  core, against 1 %, and against the npm client
 #   failover-list  v2 and v3: lists of 100 instances, one after another, while the node of three that
@@ -51,6 +52,7 @@ cd "$(dirname "$0")/.."
 names=("$@")
 [ $# -gt 0 ] || names=(
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
+    compare-20k
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     ten-clusters overview-5k idle-guest keys-1m history-1m history-backfill
 )
@@ -80,6 +82,10 @@ for name in "${names[@]}"; do
     failover-list | failover-write)
         build bench_failover
         build/ci/bin/bench_failover "$name"
+        ;;
+    compare-20k)
+        build bench_compare
+        build/ci/bin/bench_compare
         ;;
     idle-guest)
         build bench_guest

@@ -6,6 +6,7 @@ etcd_registry_library(cli
         commands/applycommand.cpp commands/applycommand.h
         commands/clustercommands.cpp commands/clustercommands.h
         commands/command.cpp commands/command.h
+        commands/diffcommand.cpp commands/diffcommand.h
         commands/dispatch.cpp commands/dispatch.h
         commands/doctorcommand.cpp commands/doctorcommand.h
         commands/editcommand.cpp commands/editcommand.h
@@ -25,6 +26,7 @@ etcd_registry_library(cli
         commands/transfer.cpp commands/transfer.h
         commands/transfercommands.cpp commands/transfercommands.h
         commands/watchcommand.cpp commands/watchcommand.h
+        options/diffoptions.cpp options/diffoptions.h
         options/editoptions.cpp options/editoptions.h
         options/environment.cpp options/environment.h
         options/options.cpp options/options.h

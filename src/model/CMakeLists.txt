@@ -15,6 +15,14 @@ etcd_registry_library(model
         base/savefile.cpp base/savefile.h
         base/timetext.cpp base/timetext.h
         base/valuetext.cpp base/valuetext.h
+        compare/comparedfields.cpp compare/comparedfields.h
+        compare/comparison.cpp compare/comparison.h
+        compare/comparisontext.cpp compare/comparisontext.h
+        compare/filesource.cpp
+        compare/servicecomparer.cpp compare/servicecomparer.h
+        compare/sessionsource.cpp
+        compare/side.cpp compare/side.h
+        compare/sources.h
         connections/etcdctlvariables.cpp connections/etcdctlvariables.h
         connections/keychain.h
         connections/profile.h

@@ -6,6 +6,9 @@ target_link_libraries(measure PUBLIC Qt6::Core)
 add_executable(bench_list bench_list.cpp)
 target_link_libraries(bench_list PRIVATE measure testsupport)
 
+add_executable(bench_compare bench_compare.cpp)
+target_link_libraries(bench_compare PRIVATE EtcdRegistry::Model measure)
+
 add_executable(bench_hold bench_hold.cpp)
 target_link_libraries(bench_hold PRIVATE measure testsupport)
 

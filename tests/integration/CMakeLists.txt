@@ -17,6 +17,7 @@ etcd_registry_tests(integration
         change
         cli
         cliconnection
+        clidiff
         cliinput
         cliscripts
         demoeffects

@@ -7,6 +7,7 @@ etcd_registry_tests(unit
     SOURCES hostile.h hostileanswers.cpp hostileoperations.cpp hostiletexts.cpp hostiletexts.h
     CLASSES
         captures
+        compare
         connectionstring
         demo
         diagnosis

@@ -3,6 +3,7 @@
 
 #include "cli/commands/applycommand.h"
 #include "cli/commands/clustercommands.h"
+#include "cli/commands/diffcommand.h"
 #include "cli/commands/doctorcommand.h"
 #include "cli/commands/editcommand.h"
 #include "cli/commands/historycommands.h"
@@ -73,7 +74,7 @@ std::unique_ptr<Command> makeCommand(const Options &options)
         {u"status"_s, makeAs<StatusCommand>},   {u"edit"_s, makeAs<EditCommand>},
         {u"weight"_s, makeAs<EditCommand>},     {u"drain"_s, makeAs<EditCommand>},
         {u"undrain"_s, makeAs<EditCommand>},    {u"probe"_s, makeAs<ProbeCommand>},
-        {u"history"_s, makeAs<HistoryCommand>},
+        {u"history"_s, makeAs<HistoryCommand>}, {u"diff"_s, makeAs<DiffCommand>},
     };
     static decltype(makers) forAllLayouts{{u"export"_s, makeAs<ExportAllCommand>},
                                           {u"list"_s, makeAs<ListAllCommand>},

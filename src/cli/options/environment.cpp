@@ -60,7 +60,7 @@ Result<Source> chosen(const ConnectionOptions &options, EtcdctlVariables &variab
     if (options.profile)
         return savedConnection(*options.profile);
     if (options.etcd)
-        return Source{u"--etcd"_s, *options.etcd};
+        return Source{options.etcdName, *options.etcd};
     if (const QString text = qEnvironmentVariable("ETCD_REGISTRY"); !text.isEmpty())
         return Source{u"ETCD_REGISTRY"_s, text};
     if (const QString text = variables.takeHosts(); !text.isEmpty()) {
@@ -185,6 +185,21 @@ Result<void> checkGuardVariables(const ConnectionString &connection, const QStri
 
 } // namespace
 
+void removeSecretsFromEnvironment()
+{
+    for (const char *name :
+         {"ETCD_REGISTRY_PASSWORD", "ETCD_REGISTRY_PASSPHRASE", "ETCDCTL_PASSWORD", "ETCDCTL_USER"})
+        qunsetenv(name);
+    static const QRegularExpression secret(u":(?!//)[^/,@?\\s]*@"_s);
+    for (const char *name : {"ETCD_REGISTRY", "ETCDCTL_ENDPOINTS"}) {
+        if (const QString text = qEnvironmentVariable(name); text.contains(secret))
+            qputenv(name, QString(text).replace(secret, u"@"_s).toLocal8Bit());
+        if (const auto pasted = ConnectionString::parse(qEnvironmentVariable(name));
+            pasted && pasted->credentials)
+            qputenv(name, pasted->toString().toLocal8Bit());
+    }
+}
+
 Result<ConnectionString> connectionFrom(const ConnectionOptions &options)
 {
     // A saved connection says all by itself.
@@ -215,18 +230,8 @@ Result<ConnectionString> connectionFrom(const ConnectionOptions &options)
     const QString passphrase = findPassphrase(connection, options);
     if (!password->isNull() || !passphrase.isNull())
         connection.credentials = std::make_shared<KnownSecrets>(*password, passphrase);
-    // No program that this one starts is to have them.
-    for (const char *name :
-         {"ETCD_REGISTRY_PASSWORD", "ETCD_REGISTRY_PASSPHRASE", "ETCDCTL_PASSWORD", "ETCDCTL_USER"})
-        qunsetenv(name);
-    static const QRegularExpression secret(u":(?!//)[^/,@?\\s]*@"_s);
-    for (const char *name : {"ETCD_REGISTRY", "ETCDCTL_ENDPOINTS"}) {
-        if (const QString text = qEnvironmentVariable(name); text.contains(secret))
-            qputenv(name, QString(text).replace(secret, u"@"_s).toLocal8Bit());
-        if (const auto pasted = ConnectionString::parse(qEnvironmentVariable(name));
-            pasted && pasted->credentials)
-            qputenv(name, pasted->toString().toLocal8Bit());
-    }
+    if (!options.keepsSecrets)
+        removeSecretsFromEnvironment();
     for (const QString &name : variables.left())
         connection.warnings += CommandLineText::tr("%1 is set but ignored.").arg(name);
     return connection;

@@ -10,9 +10,11 @@ namespace EtcdRegistry::Cli {
 /// The options of the command line that say which connection to use; nothing: not given.
 struct ConnectionOptions
 {
-    std::optional<QString> etcd;
-    std::optional<QString> profile;
-    std::optional<QString> passwordFile;
+    std::optional<QString> etcd{};
+    std::optional<QString> profile{};
+    std::optional<QString> passwordFile{};
+    QString etcdName = QStringLiteral("--etcd"); ///< what errors call `etcd`
+    bool keepsSecrets = false; ///< in the environment, because another connection is to be read
 };
 
 /// Returns the connection to use. The cluster is named by --etcd or --profile, else by the variable
@@ -25,5 +27,9 @@ struct ConnectionOptions
 /// name the variables of etcdctl that are set and not used. An error names the option or variable
 /// that is wrong.
 Result<ConnectionString> connectionFrom(const ConnectionOptions &options);
+
+/// So that no program that this one starts has them. connectionFrom() does it unless
+/// `keepsSecrets`.
+void removeSecretsFromEnvironment();
 
 } // namespace EtcdRegistry::Cli

@@ -60,6 +60,8 @@ public:
         // An unknown command explains its unknown options.
         if (!understood && (words.isEmpty() || std::ranges::any_of(words, findCommand)))
             fail(parserError(words.value(0)));
+        else if (words.value(0) == "diff"_L1)
+            readDiff(words);
         else if (readCommand(words) && readOutput() && readNumbers() && readConnection())
             readServices();
         if (m_error.isEmpty())
@@ -115,7 +117,8 @@ private:
         if (m_result.arguments.contains(QString()))
             return fail(tr("An argument is empty: omit it or give a value."));
         const auto isAddress = [](const QString &word) { return word.contains("://"_L1); };
-        if (std::ranges::any_of(m_result.arguments, isAddress))
+        const qsizetype sides = command->name == "diff"_L1 ? command->most : 0;
+        if (std::ranges::any_of(m_result.arguments.mid(sides), isAddress))
             return fail(tr("Unexpected URL argument. Pass a connection string with --etcd."));
         if (m_result.arguments.size() > command->most) {
             return fail(tr("Unexpected argument %1. Quote a name that contains spaces.")
@@ -202,6 +205,18 @@ private:
         return m_result.yes || m_result.dryRun || isTerminal(stdin)
                || fail(tr("Can't ask for confirmation without a terminal. Add --yes to make the "
                           "change, or --dry-run to see it."));
+    }
+
+    bool readDiff(const QStringList &words)
+    {
+        if (!readCommand(words) || !readOutput() || !choice(u"addresses"_s))
+            return false;
+        const Result<DiffRequest> request = diffRequestOf(m_result.arguments, m_parser);
+        if (!request)
+            return fail(request.error().detail);
+        m_result.diff = *request;
+        m_result.warnings += request->warnings;
+        return true;
     }
 
     bool readLeave()

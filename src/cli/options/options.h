@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/connectionstring.h"
+#include "cli/options/diffoptions.h"
 #include "layout/service.h"
 #include "model/edit/editplan.h"
 #include "model/history/moment.h"
@@ -63,6 +64,7 @@ struct Options
     QList<Service> services; ///< join, import: what is to be registered
     QByteArray importText;   ///< import: the file, which prepareCommand() turns into services
     Service importPreset;
+    DiffRequest diff;
     Scenario scenario;    ///< apply: what is to be registered, and its behaviour
     QStringList warnings; ///< for standard error, in addition to those of the connection
 

@@ -220,6 +220,25 @@ const QList<CommandInfo> &CommandTable::commands()
          QStringList{u"write-only"_s, u"let-go"_s, u"no-take-over"_s},
          {},
          true},
+        {u"diff"_s,
+         u"A B"_s,
+         tr("compare two clusters, export files or moments by service"),
+         tr("A side is an export file (- for stdin), now for the current connection, profile:NAME "
+            "for a saved one, or a connection string. Begin that with http:// or https://, unless "
+            "it has an IP address and a port, or the port 2379.\n"
+            "A moment of the current connection is rev:N, an age (90m) or a time (18:02), as for "
+            "list --at. The history is only read.\n"
+            "Shows services that only one side has, and those whose instance counts, versions or "
+            "fields differ. A cluster is compared with all detected registries, unless a layout is "
+            "given or its connection has a namespace.\n"
+            "The exit status is 0 if the sides are equal, 1 if they differ, and 3 if a cluster "
+            "can't be read or a side is incomplete or out of date.\n"
+            "JSON fields: layout, namespace, name, differences, a, b, fields and instances."),
+         2,
+         2,
+         QStringList{u"addresses"_s, u"namespace"_s, u"ignore"_s} + output,
+         {},
+         true},
         {u"copy-as"_s, u"FORMAT NAME"_s, tr("print commands that recreate a service's instances"),
          tr("FORMAT is one of %1. Passwords are omitted: set PASSWORD before running the commands.")
              .arg(copyFormatNames().join(u", "_s)),
@@ -381,6 +400,17 @@ const QList<OptionInfo> &CommandTable::options()
          u"EVENT"_s,
          tr("Exit when EVENT occurs: joined, changed, left, expired, late or gone."),
          {u"joined"_s, u"changed"_s, u"left"_s, u"expired"_s, u"late"_s, u"gone"_s}},
+        {u"addresses"_s,
+         {},
+         u"MODE"_s,
+         tr("Whether addresses and IDs count: include or ignore (default: include only if both "
+            "sides are the same cluster and namespace)."),
+         {u"include"_s, u"ignore"_s}},
+        {u"namespace"_s,
+         {},
+         u"NAME"_s,
+         tr("Compare only this namespace. Give it twice for a namespace of A and one of B.")},
+        {u"ignore"_s, {}, u"FIELD"_s, tr("Ignore the field at this dotted path; may be repeated.")},
         {u"json"_s, {}, {}, tr("Same as --output json.")},
     };
     return table;
@@ -440,9 +470,10 @@ QList<Definition> exitStatusTable()
 {
     return {
         {u"0"_s, CommandTable::tr("Success.")},
-        {u"1"_s,
-         CommandTable::tr("Nothing was found, a confirmation was declined, the event of --until "
-                          "did not occur, or status, doctor or probe reported a problem.")},
+        {u"1"_s, CommandTable::tr(
+                     "Nothing was found, a confirmation was declined, the event of --until "
+                     "did not occur, status, doctor or probe reported a problem, or diff found "
+                     "a difference.")},
         {u"2"_s, CommandTable::tr("Invalid command line or input file.")},
         {u"3"_s, CommandTable::tr("The cluster was unreachable, the request was refused, or the "
                                   "output could not be written.")},

@@ -33,7 +33,7 @@ struct CommandInfo
     int least, most;   ///< number of arguments
     QStringList options;
     QStringList choices = {}; ///< all allowed values of the first argument; empty: any
-    bool file = false;        ///< the first argument is a file's name
+    bool file = false;        ///< the arguments may be names of files
     QString alias = {};       ///< a second name; empty: none
 
     QStringList names() const;   ///< the name, then the alias

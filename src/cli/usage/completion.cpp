@@ -202,7 +202,7 @@ QString zsh()
     };
     for (const CommandInfo &command : commandsAndAliases()) {
         const QString argument =
-            command.file                 ? u"1:file:_files"_s
+            command.file ? (command.most > 1 ? u"*:file:_files"_s : u"1:file:_files"_s)
             : command.name == "help"_L1  ? u"1:command:("_s + commandNames().join(u' ') + u')'
             : !command.choices.isEmpty() ? u"1:format:("_s + command.choices.join(u' ') + u')'
             : command.arguments.contains("NAME"_L1) ? u"1:name:_etcd_registry_names"_s

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: MIT
+#include "cli/commands/diffcommand.h"
+
+#include "base/continuation.h"
+#include "base/plaintext.h"
+#include "cli/commands/historycommands.h"
+#include "cli/output/output.h"
+#include "cli/output/table.h"
+#include "model/compare/comparisontext.h"
+#include "model/rows/registrytitles.h"
+#include "model/session/session.h"
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry::Cli {
+
+CompareSource DiffCommand::sourceOf(const DiffSide &side)
+{
+    if (!side.file.isEmpty())
+        return fileSource(side.file, side.connection);
+    Session &session = sessionOf(side.connection);
+    return side.moment.isNull() ? liveSource(session, side.title)
+                                : pastSource(session, side.title, side.moment);
+}
+
+/// Two sides of one connection share a session, and so cover the same registries.
+Session &DiffCommand::sessionOf(const ConnectionString &connection)
+{
+    const auto &[a, b] = m_options.diff.sides;
+    if (m_lastSession && a.connection == b.connection)
+        return *m_lastSession;
+    m_lastSession = new Session(connection, this);
+    if (!a.moment.isNull() || !b.moment.isNull())
+        readHistory(*m_lastSession);
+    m_lastSession->start();
+    return *m_lastSession;
+}
+
+void DiffCommand::start()
+{
+    QList<QFuture<Result<CompareSide>>> sides;
+    for (const DiffSide &side : m_options.diff.sides)
+        sides.append(sourceOf(side)(m_workers));
+    whenAll(sides, this)
+        | then(this, [this](const QList<Result<CompareSide>> &read) { compareSides(read); });
+}
+
+void DiffCommand::compareSides(const QList<Result<CompareSide>> &sides)
+{
+    ExitStatus status = Done;
+    for (const size_t side : {0U, 1U}) {
+        if (const Result<CompareSide> &each = sides[qsizetype(side)]; !each) {
+            complain(tr("%1: %2").arg(sideLetter(side), each.error().message()));
+            status = std::max(status, statusOf(each.error()));
+        }
+    }
+    if (status != Done)
+        return finish(status);
+    const DiffRequest &request = m_options.diff;
+    report(compare(narrowed(*sides[0], request.sides[0].scope),
+                   narrowed(*sides[1], request.sides[1].scope), request.options));
+}
+
+void DiffCommand::report(const Comparison &comparison)
+{
+    const bool isTable =
+        m_options.output == Options::Output::Default || m_options.output == Options::Output::Table;
+    Table table({tr("LAYOUT"), tr("SERVICE"), tr("DIFFERENCE"), sideLetter(0), sideLetter(1)});
+    QByteArrayList objects;
+    QString serviceNames;
+    for (const ServiceDifference &service : comparison.services) {
+        const auto &[registry, nameSpace, name] = service.id;
+        serviceNames += plainText(name) + u'\n';
+        if (!isTable) {
+            objects += jsonOf(service);
+            continue;
+        }
+        const QString layout = RegistryTitles().layout(registry);
+        const QString path = nameSpace.isEmpty() ? name : nameSpace + u'/' + name;
+        const bool isOnOneSide = service.count[0] == 0 || service.count[1] == 0;
+        QList<DifferenceLine> lines = linesOf(service);
+        if (isOnOneSide)
+            lines.first().subject = kindsText(service);
+        for (const DifferenceLine &line : std::as_const(lines))
+            table.add({layout, path, line.subject, line.values[0], line.values[1]});
+    }
+    QByteArray text;
+    // An empty array would tell a script that there are no differences.
+    if (!comparison.services.isEmpty() || (!isTable && comparison.isComplete()))
+        text = listed(table, objects, serviceNames, m_options);
+    if (isTable) {
+        const QString heading = u"A: %1\nB: %2\n\n"_s.arg(plainText(comparison.titles[0]),
+                                                          plainText(comparison.titles[1]));
+        const QString summary =
+            u"%1 %2\n"_s.arg(summaryText(comparison), addressRuleText(comparison));
+        text = heading.toUtf8() + text + (text.isEmpty() ? "" : "\n") + summary.toUtf8();
+    }
+    const bool isPrinted = print(text);
+    for (const auto remarks = comparison.notes + gapTexts(comparison);
+         const QString &each : remarks)
+        complain(each);
+    if (!isTable && !comparison.isComplete())
+        complain(summaryText(comparison));
+    finish(!isPrinted || !comparison.isComplete() ? Failed
+           : comparison.isEqual()                 ? Done
+                                                  : SomethingFound);
+}
+
+} // namespace EtcdRegistry::Cli

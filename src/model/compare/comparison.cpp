@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: MIT
+#include "model/compare/comparison.h"
+
+#include "base/parallel.h"
+#include "base/plaintext.h"
+#include "layout/layouts.h"
+#include "model/compare/servicecomparer.h"
+#include "model/rows/registrytitles.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <map>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+namespace {
+
+class SideComparer
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Comparison)
+public:
+    SideComparer(CompareSide a, CompareSide b)
+        : m_sides{std::move(a), std::move(b)}
+    {
+        alignScopes(m_sides[0], m_sides[1]);
+        for (const size_t side : {0U, 1U}) {
+            CompareSide &each = m_sides[side];
+            each.instances.removeIf(
+                [&each](const InstancePtr &instance) { return !each.scope.contains(*instance); });
+            RegistryId previous;
+            for (const InstancePtr &instance : std::as_const(each.instances)) {
+                if (std::exchange(previous, instance->registry) != instance->registry)
+                    m_roots[side][previous.layout()].insert(comparableRoot(previous.root()));
+            }
+            m_result.titles[side] = each.title;
+            m_result.gaps[side] = each.gaps;
+            m_result.notes += each.notes;
+        }
+    }
+
+    Comparison compare(const CompareOptions &options)
+    {
+        m_result.includesAddresses =
+            options.includesAddresses.value_or(isSamePlace(m_sides[0], m_sides[1]));
+        for (const size_t side : {0U, 1U}) {
+            if (!m_sides[1 - side].hasSiblings)
+                dropSiblings(side);
+            if (m_sides[1 - side].isFile && !m_sides[side].isFile)
+                explainFile(side);
+            group(side);
+        }
+        std::vector<const Service *> services;
+        for (const auto &[key, service] : m_services)
+            services.push_back(&service);
+        std::vector<ServiceDifference> results(services.size());
+        const auto count = qsizetype(services.size());
+        constexpr qsizetype batches = 64;
+        inParallel(
+            count,
+            [&](qsizetype index) {
+                const Service &service = *services[size_t(index)];
+                results[size_t(index)] =
+                    compareService(service.id, service.instances, m_result.includesAddresses,
+                                   options.ignoredFields);
+            },
+            count / batches + 1);
+        for (ServiceDifference &each : results) {
+            if (each.isEqual())
+                ++m_result.equalServices;
+            else
+                m_result.services.append(std::move(each));
+        }
+        if (services.empty())
+            doubtNameSpaces();
+        return m_result;
+    }
+
+private:
+    using Key = std::array<QString, 4>; ///< layout, root, namespace and name
+    struct Service
+    {
+        ServiceId id;
+        PerSide<QList<InstancePtr>> instances;
+    };
+
+    void dropSiblings(size_t side)
+    {
+        bool hasDropped = false;
+        for (InstancePtr &each : m_sides[side].instances) {
+            if (each->siblings.isEmpty())
+                continue;
+            hasDropped = true;
+            const Entry entry{.key = each->key, .value = each->document};
+            each = std::make_shared<const Instance>(
+                layoutOf(each->registry).decode(entry, each->api, {}));
+        }
+        if (hasDropped)
+            m_result.notes += tr("Fields in separate keys, such as Traefik's weights, are not "
+                                 "compared with a file or a past moment.");
+    }
+
+    /// Notes what the side has and an export may lack for other reasons than a change.
+    void explainFile(size_t side)
+    {
+        if (std::ranges::any_of(std::as_const(m_sides[side].instances), [](const auto &each) {
+                return each->problem == Instance::Problem::NotAnObject;
+            }))
+            m_result.notes +=
+                tr("%1 has invalid values, which an export leaves out.").arg(m_sides[side].title);
+        QStringList missing;
+        for (auto each = m_roots[side].keyBegin(); each != m_roots[side].keyEnd(); ++each) {
+            if (!m_roots[1 - side].contains(*each))
+                missing += RegistryTitles().registry({Api::V3, *each});
+        }
+        if (!missing.isEmpty())
+            m_result.notes += tr("The file has nothing of these registries: %1. Select one "
+                                 "registry, or export with --layout all.")
+                                  .arg(missing.join(u", "_s));
+    }
+
+    /// Roots tell registries apart only where a side has several, so /staging matches /prod.
+    bool needsRoot(const QString &layout) const
+    {
+        return isSamePlace(m_sides[0], m_sides[1]) || m_roots[0].value(layout).size() > 1
+               || m_roots[1].value(layout).size() > 1;
+    }
+
+    void group(size_t side)
+    {
+        const QString &scope = m_sides[side].scope.nameSpace;
+        QHash<ServiceId, Service *> known;
+        for (const InstancePtr &each : std::as_const(m_sides[side].instances)) {
+            Service *&service = known[ServiceId::of(*each)];
+            if (!service) {
+                const QString layout = each->registry.layout();
+                const QString nameSpace =
+                    scope.isEmpty() ? each->nameSpace : each->nameSpace.mid(scope.size() + 1);
+                const bool hasRoot = needsRoot(layout);
+                const QString root = hasRoot ? each->registry.root() : QString();
+                const ServiceId id{{Api::V3, layout, root}, nameSpace, each->service};
+                const Key key{layout, comparableRoot(root), nameSpace, each->service};
+                service = &m_services.try_emplace(key, Service{id, {}}).first->second;
+            }
+            service->instances[side].append(each);
+        }
+    }
+
+    /// A mistyped namespace must not pass as equal.
+    void doubtNameSpaces()
+    {
+        for (const size_t side : {0U, 1U}) {
+            if (const QString &nameSpace = m_sides[side].scope.nameSpace; !nameSpace.isEmpty())
+                m_result.gaps[side] += tr("Nothing is registered in the namespace %1. Check its "
+                                          "name.")
+                                           .arg(plainLine(nameSpace));
+        }
+    }
+
+    PerSide<CompareSide> m_sides;
+    PerSide<QMap<QString, QSet<QString>>> m_roots; ///< by layout
+    std::map<Key, Service> m_services;
+    Comparison m_result;
+};
+
+} // namespace
+
+Comparison compare(CompareSide a, CompareSide b, const CompareOptions &options)
+{
+    return SideComparer(std::move(a), std::move(b)).compare(options);
+}
+
+} // namespace EtcdRegistry
