@@ -4,6 +4,7 @@
 #include "base/plaintext.h"
 #include "cli/output/output.h"
 #include "cli/output/table.h"
+#include "model/rows/rowoverlay.h"
 
 #include <algorithm>
 
