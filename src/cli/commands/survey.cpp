@@ -55,12 +55,14 @@ SurveyCommand::SurveyCommand(const Options &options)
 {
     connect(&m_session, &Session::freshnessChanged, this, &SurveyCommand::awaitListing);
     connect(&m_session.history(), &History::statusChanged, this, &SurveyCommand::awaitListing);
+    connect(&m_session, &Session::ticked, this, &SurveyCommand::awaitListing);
     connect(&m_session, &Session::updated, this, &SurveyCommand::awaitLeases);
     connect(&m_session, &Session::ticked, this, &SurveyCommand::awaitLeases);
 }
 
 void SurveyCommand::start()
 {
+    m_historyLimit.setRemainingTime(2 * m_options.connection.deadline);
     m_session.start();
 }
 
@@ -74,13 +76,16 @@ void SurveyCommand::awaitListing()
     if (m_isListed)
         return;
     const LiveStatus &status = m_session.status();
-    const bool isHistoryReady = !m_session.history().isEnabled() || m_session.history().isSettled();
+    const History &history = m_session.history();
+    // During an outage nothing can be added to the history, but what is stored can be read.
+    const bool isHistoryReady =
+        !history.isEnabled() || history.isSettled()
+        || (status.error && (history.isOpen() || m_historyLimit.hasExpired()));
     if (status.freshness == Session::Freshness::Connecting && status.error) {
         m_isListed = true;
         surveyFailed(*status.error);
-    } else if (m_session.isComplete()
-               && ((status.freshness == Session::Freshness::Live && isHistoryReady)
-                   || status.error)) {
+    } else if (m_session.isComplete() && isHistoryReady
+               && (status.freshness == Session::Freshness::Live || status.error)) {
         m_isListed = true;
         surveyed();
     }

@@ -50,6 +50,7 @@ private:
     qsizetype m_fewestUnchecked = 0;
     QDeadlineTimer m_progressLimit;
     QDeadlineTimer m_totalLimit;
+    QDeadlineTimer m_historyLimit;
 };
 
 } // namespace EtcdRegistry::Cli

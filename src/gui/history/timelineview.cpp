@@ -246,7 +246,10 @@ void TimelineView::paintSeries(QPainter &painter, const Timeline::Series &series
         hasExisted |= count > 0 || series.hasLosses[i];
         if (const int barHeight = std::max(qRound(room * count / peak), 1); count > 0)
             painter.fillRect(left, bottom - barHeight, width, barHeight, bar);
-        else if (count == 0 && hasExisted)
+        else if (count < 0)
+            painter.fillRect(left, bottom - room, width, room,
+                             QBrush(Theme::color(Role::Dim, palette()), Qt::Dense7Pattern));
+        else if (hasExisted)
             painter.fillRect(left, bottom - Measures::hairGap(), width, Measures::hairGap(), error);
         if (series.hasLosses[i])
             painter.fillRect(left, bottom - room, Measures::hairGap(), room,

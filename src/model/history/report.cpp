@@ -44,7 +44,7 @@ PlacedLines gapsAndNotes(const HistorySpan &span)
     }
     qsizetype place = 0;
     for (qsizetype i = 0; i < span.notes.size(); ++i) {
-        while (place < events.size() && events[place].when.latest <= span.notes[i].time)
+        while (place < events.size() && events[place].when.earliest <= span.notes[i].time)
             ++place;
         if (isNoteworthy(span.notes[i]))
             lines.append({place, {span, HistoryLine::Kind::Note, i}});

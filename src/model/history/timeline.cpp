@@ -12,6 +12,7 @@ namespace EtcdRegistry {
 namespace {
 
 constexpr qint64 timelineColumns = 240;
+constexpr qint64 negligibleMs = 3000;
 
 /// A time in which the cluster was observed, or the revisions between two such times.
 struct Stretch
@@ -26,7 +27,6 @@ struct Stretch
 
 QList<Stretch> observedStretches(const QList<Feed> &feeds, qint64 since)
 {
-    constexpr qint64 negligibleMs = 3000;
     QList<Stretch> all;
     for (const Feed &feed : feeds) {
         for (const CoveredSpan &span : feed.spans) {
@@ -129,7 +129,11 @@ void addCounts(Timeline &timeline, Database &database, const Feed &feed,
     std::vector<qint64> revisions;
     std::vector<bool> isKnown;
     for (const Timeline::Column &column : std::as_const(timeline.columns)) {
-        const auto [low, high] = feed.boundsAt(database, column.end);
+        auto [low, high] = feed.boundsAt(database, column.end);
+        // The registries of one session are listed a moment apart.
+        if (low < high && high != openEnd && column.when.isExact()
+            && column.when.latest.msecsTo(feed.timeOf(high).latest) < negligibleMs)
+            low = high;
         revisions.push_back(std::max(low, revisions.empty() ? 0 : revisions.back()));
         isKnown.push_back(feed.covers(low, low) && (feed.isCurrent || high != openEnd));
     }
@@ -217,7 +221,7 @@ Timeline readTimeline(Database &database, const QList<HistorySource> &sources,
     for (auto &each : all)
         timeline.series.append(std::move(each.second));
     std::ranges::stable_sort(timeline.series, std::greater(), [](const Timeline::Series &each) {
-        return std::pair(each.wentDown, each.hasChanged);
+        return std::tuple(each.wentDown, each.hasLosses.contains(true), each.hasChanged);
     });
     addNotes(timeline, database,
              stretches.first().isObserved ? stretches.first().began : stretches.first().ended);

@@ -29,7 +29,7 @@ struct Timeline
 
     Moment start{};
     QList<Column> columns{};
-    QList<Series> series{}; ///< those that went down first, then those that changed
+    QList<Series> series{}; ///< those that went down first, then by losses and changes
 };
 
 /// `since`: invalid for all that is stored. Call it in a transaction.
