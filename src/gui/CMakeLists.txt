@@ -41,6 +41,9 @@ etcd_registry_library(gui
         widgets/tableview.cpp widgets/tableview.h
         widgets/viewswitch.cpp widgets/viewswitch.h
         widgets/writeguards.cpp widgets/writeguards.h
+        compare/comparewindow.cpp compare/comparewindow.h
+        compare/differencetables.cpp compare/differencetables.h
+        compare/sourcepicker.cpp compare/sourcepicker.h
         wall/captions.cpp wall/captions.h
         wall/clickrings.cpp wall/clickrings.h
         wall/wall.cpp wall/wall.h
@@ -146,6 +149,7 @@ etcd_registry_library(gui
         window/bookmark.cpp window/bookmark.h
         window/clustertab.cpp window/clustertab.h
         window/clustertabbar.cpp window/clustertabbar.h
+        window/comparetabs.cpp window/comparetabs.h
         window/mainwindow.cpp window/mainwindow.h
         window/notifier.cpp window/notifier.h
         window/pagetabs.cpp window/pagetabs.h

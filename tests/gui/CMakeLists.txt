@@ -10,6 +10,7 @@ etcd_registry_tests(gui
         everywindow.cpp everywindow.h
     CLASSES
         browser
+        comparewindow
         connections
         demobuttons
         demopanel

@@ -7,6 +7,7 @@
 #include "gui/browser/joindialog.h"
 #include "gui/browser/leavedialog.h"
 #include "gui/browser/servicetree.h"
+#include "gui/compare/comparewindow.h"
 #include "gui/connections/testdialog.h"
 #include "gui/demo/missingetcd.h"
 #include "gui/edit/editdialog.h"
@@ -189,6 +190,16 @@ void showKeyTree(MainWindow &window)
     tree->setCurrentIndex(tree->model()->index(0, 0));
 }
 
+void compareNameSpace(MainWindow &window)
+{
+    child<QAction>(window, u"compareAction"_s)->trigger();
+    auto *compare = window.findChild<CompareWindow *>();
+    const SourcePicker::Choice choice = child<SourcePicker>(*compare, u"sideA"_s)->choice();
+    compare->choose(choice, {choice.kind, choice.tab, {}, {.nameSpace = u"shop"_s}});
+    if (!eventually([&] { return compare->comparison().has_value(); }))
+        qFatal("nothing was compared");
+}
+
 /// What there is before a connection.
 const QList<Step> &firstSteps()
 {
@@ -216,6 +227,7 @@ const QList<Step> &firstSteps()
         action("settings", "settingsAction"),
         action("find", "findAction"),
         action("about", "aboutAction"),
+        action("compare-empty", "compareAction"),
         {"start-no-etcd",
          [](MainWindow &window) {
              window.findChild<MissingEtcd *>()->ask(
@@ -320,6 +332,7 @@ const QList<Step> &laterSteps()
          }},
         action("instances-again", "showInstancesAction"),
         action("registries", "registriesAction", true),
+        {"compare", compareNameSpace},
         action("scenario", "editScenarioAction"),
         {"password",
          [](MainWindow &window) {

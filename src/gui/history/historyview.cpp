@@ -15,6 +15,7 @@
 #include "model/base/savefile.h"
 #include "model/history/history.h"
 
+#include <QAction>
 #include <QBoxLayout>
 #include <QComboBox>
 #include <QDir>
@@ -40,6 +41,7 @@ HistoryView::HistoryView(History &history, std::function<QString()> clusterName,
     , m_timeline(new TimelineView)
     , m_switch(new ViewSwitch(Qt::Horizontal))
     , m_selection(new ElidedLabel)
+    , m_compare(makeSmallButton(u"compareHistoryButton"_s, tr("Compare with now")))
     , m_clear(makeSmallButton(u"clearHistorySelectionButton"_s, tr("Clear selection")))
     , m_summaries(new EventsPanel(EventsPanel::Content::Summaries))
     , m_events(new EventsPanel(EventsPanel::Content::Events))
@@ -85,6 +87,7 @@ void HistoryView::setUpLayout()
     m_switch->add(u"historyInstancesPage"_s, tr("Instances"));
     controls->addWidget(m_switch);
     controls->addWidget(m_selection, 1);
+    controls->addWidget(m_compare);
     controls->addWidget(m_clear);
     auto *pages = new QWidget;
     m_pages = new PageLayout(pages);
@@ -126,6 +129,10 @@ void HistoryView::setUpControls()
         m_summaries->select(nullptr);
         m_events->select(nullptr);
         m_reloadTimer.start(200ms);
+    });
+    connect(m_compare, &QPushButton::clicked, this, [this] {
+        if (auto *action = window()->findChild<QAction *>(u"compareAction"_s))
+            action->trigger(); // which takes moment()
     });
     connect(m_clear, &QPushButton::clicked, this, &HistoryView::reload);
     connect(m_export, &QPushButton::clicked, this, [this] {
@@ -340,6 +347,7 @@ void HistoryView::showStatus()
     m_selection->setText(m_timeline->hasSelection()
                              ? periodText()
                              : tr("Click the timeline for a moment, or drag for a span."));
+    m_compare->setVisible(hasSelection());
     m_clear->setVisible(hasSelection());
     m_export->setEnabled(m_events->count() > 0);
     const bool isKnown = !isLoading && problems.isEmpty();

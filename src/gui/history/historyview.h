@@ -39,6 +39,7 @@ public:
     void setPage(Page page);
     void focusSearch();
     void reload(); ///< and clears the selection
+    bool hasSelection() const;
     /// That of the selected event, else the end of the selection or of the timeline.
     Moment moment() const;
     void exportTo(const QString &path); ///< the selected span, as Markdown
@@ -54,7 +55,6 @@ private:
     void setUpControls();
     void setUpLayout();
     void reloadLater();
-    bool hasSelection() const;
     ServiceTest serviceTest() const;
     HistoryQuery query() const;
     QString periodText() const;
@@ -72,6 +72,7 @@ private:
     TimelineView *m_timeline;
     ViewSwitch *m_switch;
     ElidedLabel *m_selection;
+    QPushButton *m_compare;
     QPushButton *m_clear;
     EventsPanel *m_summaries;
     EventsPanel *m_events;

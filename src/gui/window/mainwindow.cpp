@@ -22,6 +22,7 @@
 #include "gui/widgets/tableview.h"
 #include "gui/window/aboutbox.h"
 #include "gui/window/clustertabbar.h"
+#include "gui/window/comparetabs.h"
 #include "gui/window/notifier.h"
 #include "gui/window/pagetabs.h"
 #include "gui/window/signsdialog.h"
@@ -210,6 +211,7 @@ void MainWindow::setUpActions()
     on(m_ui->saveConnectionAction,
        [this] { m_tabs->currentTab()->startPage()->save(m_tabs->currentPage()->identity()); });
     on(m_ui->registriesAction, &MainWindow::showRegistries);
+    on(m_ui->compareAction, [this] { showCompareWindow(*m_tabs); });
     on(m_ui->demoAction, qOverload<>(&MainWindow::startDemo));
     on(m_ui->quitAction, &QWidget::close);
     on(m_ui->settingsAction, &MainWindow::showSettings);

@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: MIT
+#include "files.h"
+#include "gui/compare/comparewindow.h"
+#include "gui/history/historyview.h"
+#include "gui/widgets/fieldmessage.h"
+#include "gui/widgets/tableview.h"
+#include "layout/nativelayout.h"
+#include "model/history/history.h"
+#include "paths.h"
+#include "rawkeys.h"
+#include "referencecluster.h"
+#include "testmain.h"
+#include "testwindow.h"
+
+#include <QCheckBox>
+#include <QClipboard>
+#include <QComboBox>
+#include <QFileDialog>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QTest>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace CompareWindowTests {
+
+class TestCompareWindow : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void comparesTwoTabs();
+    void comparesNameSpacesAndFiles();
+    void reportsAStaleTab();
+    void comparesAMomentWithNow();
+};
+
+static CompareWindow &openCompare(const TestWindow &window)
+{
+    window.trigger("compare");
+    return *window->findChild<CompareWindow *>();
+}
+
+static SourcePicker &side(const CompareWindow &compare, const QString &letter)
+{
+    return *child<SourcePicker>(compare, u"side"_s + letter);
+}
+
+/// Selects the first item of a list that ends with the text, as soon as there is one.
+[[nodiscard]] static bool pick(const SourcePicker &picker, const QString &list, const QString &text)
+{
+    auto *box = child<QComboBox>(picker, list);
+    if (!eventually([&] { return box->findText(text, Qt::MatchEndsWith) >= 0; }))
+        return false;
+    box->setCurrentIndex(box->findText(text, Qt::MatchEndsWith));
+    Q_EMIT box->activated(box->currentIndex());
+    return true;
+}
+
+static void enter(const SourcePicker &picker, const QString &text)
+{
+    QLineEdit *field = child(picker, u"sourceText"_s);
+    field->setText(text);
+    QTest::keyClick(field, Qt::Key_Return);
+}
+
+/// Empty while there is no comparison.
+static QString summary(const CompareWindow &compare)
+{
+    const auto *label = child<QLabel>(compare, u"summary"_s);
+    return label->isVisible() ? label->text().section(u" Compared at"_s, 0, 0) : QString();
+}
+
+static QString cells(const CompareWindow &compare, const QString &table, int row)
+{
+    const QAbstractItemModel &model = *child<TableView>(compare, table)->model();
+    QStringList texts;
+    for (int column = 0; column < model.columnCount(); ++column)
+        texts += model.index(row, column).data().toString();
+    return texts.join(u'|');
+}
+
+static bool join(EtcdCluster &etcd, const QString &nameSpace, int port, const QByteArray &fields)
+{
+    const auto record = nativeLayout().encode({.name = u"orders"_s,
+                                               .nameSpace = nameSpace,
+                                               .document = fields,
+                                               .hostname = u"192.0.2.1"_s,
+                                               .port = port});
+    return etcd.put(Api::V3, record->key, record->value);
+}
+
+void TestCompareWindow::comparesTwoTabs()
+{
+    ReferenceCluster reference;
+    QVERIFY2(reference.start(), qPrintable(reference.error()));
+    EtcdCluster staging({.v2 = false});
+    QVERIFY2(staging.start(), qPrintable(staging.error()));
+    for (const ReferenceCluster::Instance &each : reference.instances()) {
+        QByteArray value = each.value;
+        if (each.layout == "kratos"_L1)
+            value.replace("127.0.0.1", "192.0.2.7");
+        if (each.layout == "kratos"_L1 && each.service == "cart"_L1)
+            value.replace("v1.4.2", "v1.5.0").replace("eu-2", "us-1");
+        if (each.service != "mail.rpc"_L1)
+            QVERIFY(staging.put(Api::V3, each.key, value, 3600));
+    }
+    QVERIFY(reference.stopInstance(0));
+    const TestWindow window;
+    QVERIFY(window.open(staging.connectionString(), {.name = u"staging"_s}));
+    QVERIFY(window.open(reference.connectionString(), {.name = u"prod"_s}));
+    CompareWindow &compare = openCompare(window);
+    QVERIFY(!compare.isModal());
+    QTRY_COMPARE(summary(compare), u"Services that differ: 3 of 18."_s);
+    const QString services = u"differingServices"_s;
+    QCOMPARE(cells(compare, services, 0), u"go-zero/mail.rpc|only in A|10|0||"_s);
+    QCOMPARE(cells(compare, services, 1),
+             u"Kratos/cart|versions, fields|10|10|v1.4.2 (10)|v1.5.0 (10)"_s);
+    QCOMPARE(cells(compare, services, 2), u"account|count|9|10|v1.4.2 (9)|v1.4.2 (10)"_s);
+    QTest::keyClick(child<TableView>(compare, services), Qt::Key_Down);
+    QCOMPARE(cells(compare, u"differences"_s, 1),
+             uR"(metadata.zone|"eu-2" (5), "eu-1" (5)|"us-1" (5), "eu-1" (5))"_s);
+
+    child<QPushButton>(compare, u"swapButton"_s)->click();
+    QTRY_VERIFY(compare.comparison());
+    QCOMPARE(cells(compare, services, 0), u"go-zero/mail.rpc|only in B|0|10||"_s);
+    QVERIFY(cells(compare, u"differences"_s, 0).startsWith("version|\"v1.5.0\""_L1));
+    child<QPushButton>(compare, u"copyButton"_s)->click();
+    QVERIFY(QGuiApplication::clipboard()->text().startsWith("- A: staging\n- B: prod\n"_L1));
+
+    child<QCheckBox>(compare, u"ignoresAddresses"_s)->click();
+    QTRY_COMPARE(summary(compare), u"Services that differ: 8 of 18."_s);
+    const QTemporaryDir folder;
+    const QString path = folder.filePath(u"result.json"_s);
+    child<QPushButton>(compare, u"exportButton"_s)->click();
+    Q_EMIT compare.findChild<QFileDialog *>()->fileSelected(path);
+    compare.findChild<QFileDialog *>()->close();
+    QTRY_COMPARE(QJsonDocument::fromJson(bytesInFile(path))[u"services"].toArray().size(), 8);
+
+    window.trigger("disconnect");
+    QTRY_VERIFY(!compare.comparison());
+    QCOMPARE(side(compare, u"B"_s).choice().kind, SourcePicker::Kind::File);
+    window.trigger("compare");
+    QCOMPARE(window->findChildren<CompareWindow *>().size(), 1);
+}
+
+void TestCompareWindow::comparesNameSpacesAndFiles()
+{
+    EtcdCluster etcd({.v2 = false});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    QVERIFY(join(etcd, u"staging"_s, 1, R"({"version":"2"})"));
+    QVERIFY(join(etcd, u"prod"_s, 2, R"({"version":"2"})"));
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString()));
+    const CompareWindow &compare = openCompare(window);
+    const SourcePicker &a = side(compare, u"A"_s), &b = side(compare, u"B"_s);
+    QVERIFY(pick(a, u"scope"_s, u"staging"_s));
+    QVERIFY(pick(b, u"source"_s, u"now"_s));
+    QVERIFY(pick(b, u"scope"_s, u"prod"_s));
+    QTRY_COMPARE(summary(compare), u"No differences. Services compared: 1."_s);
+
+    QVERIFY(pick(b, u"source"_s, u"file"_s));
+    enter(b, sourcePath("tests/compat/056c473/export.jsonl"));
+    QTRY_COMPARE(summary(compare), u"Services that differ: 2 of 2."_s);
+    QCOMPARE(cells(compare, u"differingServices"_s, 1),
+             u"orders|count, versions, fields|1|2|2 (1)|2.14.1 (2)"_s);
+    enter(b, sourcePath("tests/compat/056c473/table.csv"));
+    QTRY_VERIFY(child<QLabel>(b, u"sourceMessage"_s)->text().contains("line 1"_L1));
+    QVERIFY(!compare.comparison());
+    QVERIFY(!child<QPushButton>(compare, u"copyButton"_s)->isEnabled());
+}
+
+void TestCompareWindow::reportsAStaleTab()
+{
+    EtcdCluster etcd({.v2 = false});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    QVERIFY(join(etcd, {}, 1, "{}"));
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString()));
+    const CompareWindow &compare = openCompare(window);
+    QVERIFY(pick(side(compare, u"B"_s), u"source"_s, u"now"_s));
+    QTRY_VERIFY(summary(compare).startsWith("No differences"_L1));
+    QVERIFY(!child<QCheckBox>(compare, u"ignoresAddresses"_s)->isChecked());
+    const auto *remarks = child<FieldMessage>(compare, u"remarks"_s);
+
+    window->session()->setPaused(true);
+    child<QPushButton>(compare, u"refreshButton"_s)->click();
+    QTRY_VERIFY(summary(compare).startsWith("The comparison is incomplete"_L1));
+    QVERIFY(remarks->text().contains("paused"_L1));
+
+    window->session()->setPaused(false);
+    QVERIFY(etcd.kill(0));
+    QTRY_VERIFY(window->session()->status().error);
+    child<QPushButton>(compare, u"refreshButton"_s)->click();
+    QTRY_VERIFY(summary(compare).startsWith("The comparison is incomplete"_L1));
+    QVERIFY(remarks->text().contains("out of date"_L1));
+}
+
+void TestCompareWindow::comparesAMomentWithNow()
+{
+    EtcdCluster etcd({.v2 = false});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString()));
+    QTRY_VERIFY(window->session()->history().isSettled());
+    QVERIFY(join(etcd, {}, 1, R"({"version":"1"})"));
+    const qint64 first = RawKeys::revision(etcd);
+    QVERIFY(join(etcd, {}, 2, R"({"version":"2"})"));
+    QTRY_COMPARE(window->session()->rows().size(), 2);
+
+    window.trigger("showHistory");
+    auto *history = window->findChild<HistoryView *>();
+    history->setPage(HistoryView::Page::Events);
+    const auto selectFirstEvent = [&] {
+        for (TableView *table : history->findChildren<TableView *>()) {
+            for (int row = 0; table->isVisible() && row < table->model()->rowCount(); ++row) {
+                table->setCurrentIndex(table->model()->index(row, 0));
+                if (history->hasSelection() && history->moment().revision == first)
+                    return true;
+            }
+        }
+        return false;
+    };
+    QTRY_VERIFY(selectFirstEvent());
+    auto *button = child<QPushButton>(*history, u"compareHistoryButton"_s);
+    QTRY_VERIFY(button->isVisible());
+    button->click();
+    const CompareWindow &compare = *window->findChild<CompareWindow *>();
+    QTRY_COMPARE(summary(compare), u"Services that differ: 1 of 1."_s);
+    QCOMPARE(cells(compare, u"differences"_s, 2), u"http://192.0.2.1:2|(absent)|registered"_s);
+
+    const SourcePicker &a = side(compare, u"A"_s);
+    enter(a, u"rev:%1"_s.arg(RawKeys::revision(etcd)));
+    QTRY_VERIFY(summary(compare).startsWith("No differences"_L1));
+    enter(a, u"2001-01-01"_s);
+    QTRY_VERIFY(summary(compare).startsWith("The comparison is incomplete"_L1));
+    enter(a, u"soon"_s);
+    QTRY_VERIFY(child<QLabel>(a, u"sourceMessage"_s)->text().contains("is not a time"_L1));
+}
+
+QTEST_MAIN(TestCompareWindow)
+
+} // namespace CompareWindowTests
+
+#include "tst_comparewindow.moc"
