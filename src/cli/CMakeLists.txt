@@ -32,6 +32,7 @@ etcd_registry_library(cli
         options/options.cpp options/options.h
         options/serviceinput.cpp options/serviceinput.h
         output/eventoutput.cpp output/eventoutput.h
+        output/listtext.cpp output/listtext.h
         output/output.cpp output/output.h
         output/registrationreporter.cpp output/registrationreporter.h
         output/table.cpp output/table.h

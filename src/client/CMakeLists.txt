@@ -71,6 +71,8 @@ etcd_registry_library(client
         etcd/leadersv2.cpp etcd/leadersv2.h
         etcd/listingv3.cpp etcd/listingv3.h
         etcd/message.cpp etcd/message.h
+        etcd/pagecursor.cpp etcd/pagecursor.h
+        etcd/pagereader.h
         etcd/protobuf.cpp etcd/protobuf.h
         etcd/readonlystore.cpp etcd/readonlystore.h
         etcd/resend.h
@@ -86,7 +88,9 @@ etcd_registry_library(client
         etcd/writesv2.cpp etcd/writesv2.h
         etcd/writesv3.cpp etcd/writesv3.h
         layout/instance.h
+        layout/instancepool.cpp layout/instancepool.h
         layout/claims.cpp layout/claims.h
+        layout/decodedpages.cpp layout/decodedpages.h
         layout/describedlayout.cpp layout/describedlayout.h
         layout/documentfields.cpp layout/documentfields.h
         layout/editrules.cpp layout/editrules.h
@@ -148,7 +152,9 @@ etcd_registry_library(client
         keys/leasesv3.cpp
         keys/pagerv3.cpp keys/pagerv3.h
         live/backofftimer.h
+        live/firstlisting.cpp live/firstlisting.h
         live/follower.cpp live/follower.h
+        live/instanceindex.cpp live/instanceindex.h
         live/leasechecker.cpp live/leasechecker.h
         live/leaseschedule.cpp live/leaseschedule.h
         live/leasesource.cpp live/leasesource.h
@@ -161,6 +167,7 @@ etcd_registry_library(client
         live/livestatus.cpp live/livestatus.h
         live/livesync.cpp live/livesync.h
         live/livetable.cpp live/livetable.h
+        live/loadprogress.h
         live/lostevents.cpp live/lostevents.h
         live/observation.h
         live/passwordguard.cpp live/passwordguard.h

@@ -10,6 +10,7 @@
 #include "cluster/keyscope.h"
 #include "cluster/nodes.h"
 #include "holding/holding.h"
+#include "layout/decodedpages.h"
 #include "layout/editrules.h"
 #include "layout/layouts.h"
 #include "layout/servicenames.h"
@@ -59,6 +60,7 @@ public:
     Registry *otherWith(qint64 id) const;
     QFuture<Result<void>> leave(const QList<qint64> &ids);
     Leaving::Ended shutDown(QTimer *limit); ///< deletes the timer
+    QFuture<Result<Snapshot>> list(const QString &name, const RegistryAccess::TakePage &take);
     QFuture<Result<Snapshot>> withTtls(const Snapshot &snapshot, qsizetype mostLeases);
 
     Registry *q;
@@ -364,35 +366,47 @@ QList<Registration> Registry::registrations() const
 
 QFuture<Result<Snapshot>> Registry::list(const QString &name)
 {
-    const auto scope = std::make_shared<KeyScope>(
-        d->connection, layoutOf(connection()).prefix(connection().nameSpace, name));
-    return d->connection.withStore<Listing>([scope] { return scope->list(); })
-           | then(this, [this, name, scope](const Result<Listing> &listing) {
-                 if (!listing)
-                     return ready(Result<Snapshot>(withDeniedKeys(listing.error(), connection(),
-                                                                  connection().nameSpace, name)));
-                 if (listing->noLeader)
-                     Q_EMIT noLeader(*listing->noLeader);
-                 if (scope->isPartial())
-                     Q_EMIT listedPartially();
-                 return d->decoders->run([listing, name, isPartial = scope->isPartial(),
-                                          api = d->connection.cluster().api,
-                                          &layout = layoutOf(connection())]() -> Result<Snapshot> {
-                     QList<Instance> instances =
-                         layout.decodeAll(listing->entries, api, listing->observed);
-                     // Not every layout can tell a service by the beginning of its keys.
-                     if (!name.isEmpty() && descriptionOf(layout.id(api)))
-                         instances.removeIf(
-                             [&](const Instance &each) { return !hasName(each, name); });
-                     return Snapshot{.instances = instances,
-                                     .api = api,
-                                     .revision = listing->revision,
-                                     .endpoint = listing->endpoint,
-                                     .observed = listing->observed,
-                                     .hasLeader = !listing->noLeader,
-                                     .isPartial = isPartial};
-                 });
-             });
+    return d->list(name, {});
+}
+
+QFuture<Result<Snapshot>> RegistryAccess::listByPages(Registry &client, const QString &name,
+                                                      const TakePage &take)
+{
+    return client.d->list(name, take);
+}
+
+QFuture<Result<Snapshot>> Registry::Private::list(const QString &name,
+                                                  const RegistryAccess::TakePage &take)
+{
+    const Layout &layout = layoutOf(connection.text());
+    const auto scope =
+        std::make_shared<KeyScope>(connection, layout.prefix(connection.text().nameSpace, name));
+    const auto pages = take ? std::make_shared<DecodedPages>(layout, name, take) : nullptr;
+    const auto decode = [this, name, scope, pages](const Result<Listing> &listing) {
+        const ConnectionString &text = connection.text();
+        if (!listing)
+            return ready(
+                Result<Snapshot>(withDeniedKeys(listing.error(), text, text.nameSpace, name)));
+        if (listing->noLeader)
+            Q_EMIT q->noLeader(*listing->noLeader);
+        if (scope->isPartial())
+            Q_EMIT q->listedPartially();
+        const Snapshot head{.api = connection.cluster().api,
+                            .revision = listing->revision,
+                            .endpoint = listing->endpoint,
+                            .observed = listing->observed,
+                            .hasLeader = !listing->noLeader,
+                            .isPartial = scope->isPartial()};
+        return decoders->run([listing, name, pages, head, &layout = layoutOf(text)] {
+            Snapshot snapshot = head;
+            snapshot.instances = instancesIn(*listing, layout, head.api, name);
+            if (pages) // the listing has entries if it did not come in pages
+                pages->add(std::exchange(snapshot.instances, {}));
+            return Result<Snapshot>(snapshot);
+        });
+    };
+    return connection.withStore<Listing>([scope, pages] { return scope->list(pages); })
+           | then(q, decode);
 }
 
 QFuture<Result<Snapshot>> Registry::listWithTtls(const QString &name, qsizetype mostLeases)

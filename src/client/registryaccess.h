@@ -3,6 +3,8 @@
 
 #include "registry.h"
 
+#include <functional>
+
 namespace EtcdRegistry {
 
 class Connection;
@@ -15,6 +17,14 @@ struct RegistryAccess
     static Connection &connectionTo(Registry &client, RegistryId registry);
     /// `text`, in which each host without a port has the one that the client found open.
     static ConnectionString withChosenPorts(Registry &client, ConnectionString text);
+
+    /// Gets the instances of one page, sorted by instanceLess(), in a worker thread. `isFirst`: the
+    /// listing begins, or begins again, and earlier pages are void.
+    using TakePage = std::function<void(const QList<Instance> &page, bool isFirst)>;
+    /// As Registry::list(), but `take` gets the instances instead of the snapshot, so that they are
+    /// never all in memory. Pages come one at a time, in etcd's order.
+    static QFuture<Result<Snapshot>> listByPages(Registry &client, const QString &name,
+                                                 const TakePage &take);
 };
 
 } // namespace EtcdRegistry

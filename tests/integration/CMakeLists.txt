@@ -67,6 +67,7 @@ etcd_registry_tests(integration
         replace
         history
         clihistory
+        longlisting
 )
 if(ETCD_REGISTRY_SANITIZE)
     target_compile_definitions(integration_tests PRIVATE ETCD_REGISTRY_SANITIZED)

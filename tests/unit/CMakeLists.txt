@@ -68,6 +68,7 @@ etcd_registry_tests(unit
         commandtable
         editplan
         platform
+        paging
     ${grpc}
 )
 

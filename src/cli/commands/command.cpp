@@ -68,16 +68,21 @@ void Command::finishEmpty(const QList<Instance> &others)
                          .arg(layoutOf(text).prefix(text.nameSpace, name), text.toString()));
         for (const QString &sentence : elsewhere)
             complain(sentence);
-        finishBeside(others, NothingFound);
+        finishBeside(keysOf(others), NothingFound);
     });
 }
 
-void Command::finishBeside(const QList<Instance> &shown, ExitStatus status)
+QSet<QString> Command::keysOf(const QList<Instance> &instances)
 {
     QSet<QString> keys;
-    for (const Instance &each : shown)
+    for (const Instance &each : instances)
         keys.insert(each.key);
-    m_registry.otherStore(keys, m_options.name())
+    return keys;
+}
+
+void Command::finishBeside(const QSet<QString> &shownKeys, ExitStatus status)
+{
+    m_registry.otherStore(shownKeys, m_options.name())
         | then(this, [this, status](const std::optional<Api> &store) {
               if (store)
                   complain(tr("Some instances are only in the %1 store. Use api=%1 to see them.")

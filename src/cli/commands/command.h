@@ -28,7 +28,7 @@ protected:
     /// Tells that nothing was found, and where else to look; or why these do not count.
     void finishEmpty(const QList<Instance> &others);
     /// Tells if the other store has more than these, unless it takes long, and finishes.
-    void finishBeside(const QList<Instance> &shown, ExitStatus status);
+    void finishBeside(const QSet<QString> &shownKeys, ExitStatus status);
     /// Tells how many values are no documents; false: none.
     bool tellBroken(const QList<Instance> &instances) const;
     /// Prints the layouts' warnings about services that are about to be registered.
@@ -38,6 +38,7 @@ protected:
     void finish(ExitStatus status);
     bool isEnding() const { return m_isEnding; }
 
+    static QSet<QString> keysOf(const QList<Instance> &instances);
     static ExitStatus statusOf(const Error &error);
 
     const Options m_options;

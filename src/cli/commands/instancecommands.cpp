@@ -4,6 +4,7 @@
 #include "base/continuation.h"
 #include "base/plaintext.h"
 #include "base/ready.h"
+#include "cli/output/listtext.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
@@ -11,6 +12,7 @@
 #include "model/session/servicefile.h"
 #include "model/session/sessionedits.h"
 #include "process/terminal.h"
+#include "registryaccess.h"
 
 #include <QLocale>
 #include <QTimer>
@@ -26,36 +28,62 @@ namespace EtcdRegistry::Cli {
 
 void ListCommand::start()
 {
+    using Output = Options::Output;
+    if (m_options.output == Output::Table)
+        return printTable();
+    // Nothing is printed before the listing is complete: it may fail or start again.
+    const auto output = std::make_shared<ListText>(m_options, mentionsOtherStore());
+    const auto take = [output](const QList<Instance> &page, bool isFirst) {
+        if (isFirst)
+            output->clear();
+        output->add(page);
+    };
+    RegistryAccess::listByPages(m_registry, m_options.name(), take)
+        | then(this, [this, output](const Result<Snapshot> &listed) {
+              if (!listed)
+                  return fail(listed.error());
+              if (!output->isEmpty() && m_options.output != Output::Json
+                  && m_options.output != Output::JsonLines)
+                  tellBroken(output->broken());
+              bool isPrinted = true;
+              output->writeTo([&](const QByteArray &part) {
+                  isPrinted = print(part);
+                  return isPrinted && hasReader();
+              });
+              if (!isPrinted)
+                  finish(Failed);
+              else if (output->isEmpty())
+                  finishEmpty(output->broken());
+              else
+                  mentionsOtherStore() ? finishBeside(output->keys(), Done) : finish(Done);
+          });
+}
+
+void ListCommand::printTable()
+{
     constexpr qsizetype mostLeases = 1000; // the user waits, and each is a request to the leader
-    const bool tellsTtls = m_options.output == Options::Output::Table;
-    auto listed =
-        tellsTtls
-            ? m_registry.listWithTtls(m_options.name(), mostLeases)
-                  | then(this,
-                         [this](const Result<Snapshot> &all) { return withDrainedAddresses(all); })
-            : m_registry.list(m_options.name());
-    listed | then(this, [this](const Result<Snapshot> &snapshot) {
-        if (!snapshot)
-            return fail(snapshot.error());
-        QList<Instance> instances = snapshot->instances;
-        instances.removeIf([](const Instance &instance) {
-            return instance.problem == Instance::Problem::NotAnObject;
-        });
-        const bool forPeople = m_options.output != Options::Output::Json
-                               && m_options.output != Options::Output::JsonLines;
-        if (!instances.isEmpty()) {
-            if (forPeople)
-                tellBroken(snapshot->instances);
-            const bool isPrinted = print(text(instances, m_options, Options::Output::Names));
-            // People are told of the other store; scripts need not wait for it.
-            if (isPrinted && !m_options.connection.api && isTerminal(stderr))
-                return finishBeside(snapshot->instances, Done);
-            return finish(isPrinted ? Done : Failed);
-        }
-        if (m_options.output == Options::Output::Json && !print(jsonArray({})))
-            return finish(Failed);
-        finishEmpty(snapshot->instances);
-    });
+    m_registry.listWithTtls(m_options.name(), mostLeases)
+        | then(this, [this](const Result<Snapshot> &all) { return withDrainedAddresses(all); })
+        | then(this, [this](const Result<Snapshot> &snapshot) {
+              if (!snapshot)
+                  return fail(snapshot.error());
+              QList<Instance> instances = snapshot->instances;
+              instances.removeIf([](const Instance &instance) {
+                  return instance.problem == Instance::Problem::NotAnObject;
+              });
+              if (instances.isEmpty())
+                  return finishEmpty(snapshot->instances);
+              tellBroken(snapshot->instances);
+              if (!print(text(instances, m_options, Options::Output::Table)))
+                  return finish(Failed);
+              mentionsOtherStore() ? finishBeside(keysOf(snapshot->instances), Done) : finish(Done);
+          });
+}
+
+/// People are told of the other store; scripts need not wait for it.
+bool ListCommand::mentionsOtherStore() const
+{
+    return !m_options.connection.api && isTerminal(stderr);
 }
 
 /// Some frameworks are drained by removing the address, which is then only in the stored drain.

@@ -16,6 +16,8 @@ public:
     void start() override;
 
 private:
+    void printTable();
+    bool mentionsOtherStore() const;
     QFuture<Result<Snapshot>> withDrainedAddresses(const Result<Snapshot> &snapshot);
 };
 

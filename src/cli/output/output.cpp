@@ -108,22 +108,26 @@ QByteArray documentJson(const Instance &instance)
                                : Json::quoted(QString::fromUtf8(instance.document));
 }
 
-QByteArray jsonArray(const QList<Instance> &instances)
+QByteArray jsonElements(const QList<Instance> &instances)
 {
     qsizetype size = 0;
     for (const auto &instance : instances)
         size += instance.document.size() + 2;
     QByteArray result;
-    result.reserve(size + 3);
-    result += '[';
+    result.reserve(size);
     for (const auto &instance : instances) {
         if (instance.problem == Instance::Problem::NotAnObject)
             continue;
-        if (result.size() > 1)
+        if (!result.isEmpty())
             result += ",\n";
         result += plainJson(instance.isObject() ? instance.document : documentJson(instance));
     }
-    return result += "]\n";
+    return result;
+}
+
+QByteArray jsonArray(const QList<Instance> &instances)
+{
+    return '[' + jsonElements(instances) + "]\n";
 }
 
 QByteArray names(QByteArray lines, const Options &options)

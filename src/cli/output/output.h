@@ -28,6 +28,7 @@ Json::Fields identityFields(const Instance &instance); ///< layout, namespace, n
 /// One array of the documents as their owners wrote them, each on a new line. Values that are no
 /// documents are left out.
 QByteArray jsonArray(const QList<Instance> &instances);
+QByteArray jsonElements(const QList<Instance> &instances); ///< the same without the brackets
 
 /// Lines of names, as the options want them: for shells each ends with a NUL.
 QByteArray names(QByteArray lines, const Options &options);

@@ -102,6 +102,8 @@ QByteArray object(const Fields &fields)
 
 QByteArray compact(QByteArrayView text)
 {
+    if (std::none_of(text.begin(), text.end(), isBlank)) // as most documents are written
+        return text.toByteArray();
     QByteArray result;
     result.reserve(text.size());
     for (auto rest = text; !rest.isEmpty();) {

@@ -181,28 +181,31 @@ QFuture<Result<void>> KeyScope::excludeUnrelated(const QList<KeyRange> &readable
     return firstEntries(m_connection, subtrees, this) | then(this, exclude);
 }
 
-QFuture<Result<Listing>> KeyScope::list()
+QFuture<Result<Listing>> KeyScope::list(std::shared_ptr<PageReader> reader)
 {
     if (!m_connection.storeV3())
         return m_connection.store().list(m_prefix);
-    const auto resolveAndList = [this] {
-        return resolve() | then(this, [this](const Result<void> &resolved) {
+    if (const LayoutDescription *about = descriptionOf(m_connection.text());
+        about && !about->siblings.isEmpty())
+        reader.reset();
+    const auto resolveAndList = [this, reader] {
+        return resolve() | then(this, [this, reader](const Result<void> &resolved) {
                    // Without a leader, one node can still list what it has.
                    return resolved || resolved.error().code == Error::Code::NoLeader
-                              ? listRanges()
+                              ? listRanges(reader)
                               : ready(Result<Listing>(resolved.error()));
                });
     };
     if ((m_needsResolving && !m_watch) || isPartial())
         return resolveAndList();
-    return listRanges() | then(this, [resolveAndList](const Result<Listing> &listing) {
+    return listRanges(reader) | then(this, [resolveAndList](const Result<Listing> &listing) {
                const bool isDenied =
                    !listing && listing.error().code == Error::Code::PermissionDenied;
                return isDenied ? resolveAndList() : ready(listing);
            });
 }
 
-QFuture<Result<Listing>> KeyScope::listRanges()
+QFuture<Result<Listing>> KeyScope::listRanges(const std::shared_ptr<PageReader> &reader)
 {
     // The listing covers all earlier events, and may be of a rebuilt store with lower revisions.
     const auto forget = [reached = m_reached, before = *m_reached](const Result<Listing> &listing) {
@@ -212,7 +215,7 @@ QFuture<Result<Listing>> KeyScope::listRanges()
         }
         return listing;
     };
-    return m_connection.storeV3()->list(m_ranges) | then(this, forget);
+    return m_connection.storeV3()->list(m_ranges, reader) | then(this, forget);
 }
 
 std::unique_ptr<Watch> KeyScope::watch(const QUrl &endpoint, qint64 revision)

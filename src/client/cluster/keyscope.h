@@ -10,6 +10,8 @@
 
 namespace EtcdRegistry {
 
+class PageReader;
+
 /// Lists, watches and fingerprints the keys below a prefix, as Store does. In v3 it leaves out the
 /// keys that the user may not read and, if the prefix is rootless, large subtrees of other
 /// programs. The connection must be open for all calls, and outlive the scope.
@@ -32,7 +34,9 @@ public:
     const QList<KeyRange> &ranges() const { return m_ranges; } ///< v3: those that are read
     bool covers(const QString &key) const;
 
-    QFuture<Result<Listing>> list();
+    /// The reader, if any, gets the entries instead of the result. It is not used in v2, which has
+    /// no pages, nor for a layout whose instances have sibling keys, which may be on another page.
+    QFuture<Result<Listing>> list(std::shared_ptr<PageReader> reader = {});
     /// With several ranges, events are in order within each range, and the reported revision is the
     /// lowest that all have reached. A later watch repeats no event.
     std::unique_ptr<Watch> watch(const QUrl &endpoint, qint64 revision);
@@ -44,7 +48,7 @@ Q_SIGNALS:
 
 private:
     void checkPermissions();
-    QFuture<Result<Listing>> listRanges();
+    QFuture<Result<Listing>> listRanges(const std::shared_ptr<PageReader> &reader);
     QFuture<Result<void>> excludeUnrelated(const QList<KeyRange> &readable);
     void setRanges(const QList<KeyRange> &ranges);
 

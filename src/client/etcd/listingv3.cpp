@@ -9,6 +9,8 @@
 #include "etcd/entriesv3.h"
 #include "etcd/etcderror.h"
 #include "etcd/gatewayjson.h"
+#include "etcd/pagecursor.h"
+#include "etcd/pagereader.h"
 #include "etcd/protobuf.h"
 #include "http/attempt.h"
 #include "http/transport.h"
@@ -27,33 +29,25 @@ namespace V3 = ApiV3;
 
 // As fast as one answer with everything, of which the gateway sends nothing until it has made all.
 constexpr int entriesPerPage = 10000;
-constexpr int entriesPerMessage = 50000; // by gRPC; a fifth of that takes 1.7 times as long
+constexpr int entriesPerMessage = 50000; // by gRPC
 
 ListingV3::ListingV3(CallsV3 &calls)
     : m_calls(calls)
 {}
 
-/// What a page is asked for by.
-struct ListingV3::Next
-{
-    QByteArray begin;    ///< empty: there is none, or it is not known
-    qint64 revision = 0; ///< of the first page; 0: this is the first
-};
-
 namespace {
 
 /// What a page says beside its entries.
-struct Page
+struct Page : PageCursor::Page
 {
     qint64 revision = 0; ///< of the store
-    qint64 count = 0;    ///< of all keys from the page's first one on
-    bool more = false;   ///< others follow
 };
 
-/// Appends the entries of a page that came by gRPC. Returns false if it is none.
-bool readMessage(const QByteArray &message, QList<Entry> &entries, Page &page)
+/// Reads a page that came by gRPC without decoding its entries, whose messages it appends to
+/// `texts`. No value: it is not a page.
+std::optional<Page> outlineOf(const QByteArray &message, QList<QByteArrayView> &texts)
 {
-    QList<QByteArrayView> texts;
+    Page page;
     ProtobufReader field(message);
     while (field.next()) {
         if (field.number() == V3::Range::kvs.number) {
@@ -67,11 +61,28 @@ bool readMessage(const QByteArray &message, QList<Entry> &entries, Page &page)
             page.count = field.integer();
         }
     }
+    Entry first, last;
+    if (field.isBroken()
+        || (!texts.isEmpty()
+            && !(readEntry(texts.first(), first) && readEntry(texts.last(), last))))
+        return {};
+    page.firstKey = bytesOf(first.key);
+    page.lastKey = bytesOf(last.key);
+    page.size = texts.size();
+    return page;
+}
+
+/// Appends the entries of a page that came by gRPC. Returns false if it is none.
+bool readMessage(const QByteArray &message, QList<Entry> &entries, Page &page)
+{
+    QList<QByteArrayView> texts;
+    const std::optional<Page> outline = outlineOf(message, texts);
+    if (!outline)
+        return false;
+    page = *outline;
     const qsizetype before = entries.size();
-    if (page.more) // room for all that follow: a list that grows is copied
-        entries.reserve(before + std::clamp<qint64>(page.count, 0, Listing::mostEntries));
     entries.resize(before + texts.size());
-    std::atomic<bool> isWhole = !field.isBroken();
+    std::atomic<bool> isWhole = true;
     inParallel(texts.size(), [&, to = entries.data() + before](qsizetype i) {
         if (!readEntry(texts[i], to[i]))
             isWhole = false;
@@ -82,7 +93,8 @@ bool readMessage(const QByteArray &message, QList<Entry> &entries, Page &page)
 /// The same from the gateway.
 Result<void> readJson(const QByteArray &json, QList<Entry> &entries, Page &page)
 {
-    return Json::forEachObject(json, [&](const Json::Views &fields) {
+    const qsizetype before = entries.size();
+    Result<void> read = Json::forEachObject(json, [&](const Json::Views &fields) {
         Entry entry = entryOf(fields);
         for (const auto &[name, value] : fields) {
             if (name == R"("revision")") // in the header
@@ -95,6 +107,12 @@ Result<void> readJson(const QByteArray &json, QList<Entry> &entries, Page &page)
         if (!entry.key.isEmpty() && entries.size() <= Listing::mostEntries)
             entries.append(std::move(entry));
     });
+    page.size = entries.size() - before;
+    if (page.size > 0) {
+        page.firstKey = bytesOf(entries.at(before).key);
+        page.lastKey = bytesOf(entries.constLast().key);
+    }
+    return read;
 }
 
 Result<Page> readPage(const HttpReply &reply, QList<Entry> &entries)
@@ -117,33 +135,7 @@ Result<Page> readPage(const HttpReply &reply, QList<Entry> &entries)
     return page;
 }
 
-QByteArray behind(const Entry &entry)
-{
-    return bytesOf(entry.key) + '\0';
-}
-
 } // namespace
-
-/// Finds the next page without decoding this one, which has to be one that came by gRPC.
-ListingV3::Next ListingV3::nextAfter(const HttpReply &reply)
-{
-    if (reply.grpcStatus != 0)
-        return {};
-    Next next;
-    QByteArrayView last;
-    bool more = false;
-    for (ProtobufReader field(reply.body); field.next();) {
-        if (field.number() == V3::Range::kvs.number)
-            last = field.bytes();
-        else if (field.number() == V3::Range::more.number)
-            more = field.integer() != 0;
-        else if (field.number() == V3::header.number)
-            next.revision = Answer(field.bytes().toByteArray()).integer(V3::Header::revision);
-    }
-    if (Entry entry; more && readEntry(last, entry))
-        next.begin = behind(entry);
-    return next;
-}
 
 Result<Listing> ListingV3::decodePage(const HttpReply &reply, bool *more)
 {
@@ -161,105 +153,115 @@ Result<Listing> ListingV3::decodePage(const HttpReply &reply, bool *more)
 /// answer.
 struct ListingV3::Pages
 {
-    static constexpr int most = Listing::mostEntries / entriesPerPage;
+    static constexpr int mostFull = Listing::mostEntries / entriesPerPage;
     static constexpr int beginsAtMost = 3;
 
-    explicit Pages(const QList<KeyRange> &ranges, const std::optional<Error> &noLeader = {})
-        : next{.begin = ranges.first().begin}
-        , end(ranges.first().end)
-        , further(ranges.sliced(1))
+    Pages(const QList<KeyRange> &ranges, std::shared_ptr<PageReader> pageReader,
+          const std::optional<Error> &noLeader = {})
+        : cursor(ranges)
+        , reader(std::move(pageReader))
     {
         listing.noLeader = noLeader;
+        if (reader)
+            reader->restart();
     }
 
-    Next next;
-    QByteArray end;
-    QList<KeyRange> further; ///< after the current range
+    PageCursor cursor;
+    const std::shared_ptr<PageReader> reader;
     Listing listing;
-    bool more = false;
-    int count = 0;
+    int full = 0; ///< pages that the limit has cut short
     qsizetype bytes = 0;
     QDeadlineTimer deadline{Attempt::longestTime};
 
-    Result<void> add(const HttpReply &reply);
+    qint64 total() const { return std::min<qint64>(cursor.total(), Listing::mostEntries); }
+    Result<void> advance(const Page &page, const HttpReply &reply);
+    Result<void> decode(const HttpReply &reply, bool hasAdvanced);
 };
 
-Result<void> ListingV3::Pages::add(const HttpReply &reply)
+/// Moves the cursor past a page, and checks the limits.
+Result<void> ListingV3::Pages::advance(const Page &page, const HttpReply &reply)
 {
-    const qsizetype before = listing.entries.size();
-    const Result<Page> page = readPage(reply, listing.entries);
-    if (!page)
-        return page.error();
     listing.endpoint = reply.endpoint.toString();
     listing.observed = reply.received;
     if (listing.revision == 0) {
-        listing.revision = next.revision = page->revision;
-        listing.count = page->count;
+        listing.revision = page.revision;
+        listing.count = page.count;
     }
-    bytes += reply.body.size();
-    if (++count > most || bytes > Attempt::longestLargeAnswer)
-        return listing.tooMuch();
-    more = page->more && listing.entries.size() > before;
-    if (!more && !further.isEmpty()) {
-        next.begin = further.constFirst().begin;
-        end = further.takeFirst().end;
-        more = true;
-        --count; // the limit is for full pages
-        return {};
-    }
-    if (!more)
-        return {};
-    if (deadline.hasExpired()) {
-        return Error{.code = Error::Code::Timeout,
-                     .endpoint = listing.endpoint,
-                     .detail = QCoreApplication::translate("Error", "the listing took too long")};
-    }
-    const QByteArray begin = behind(listing.entries.constLast());
-    if (begin <= next.begin) {
+    if (!cursor.advance(page)) {
         Error error = protocolError(reply);
         error.detail = QCoreApplication::translate("Error", "the listing repeated a page");
         return error;
     }
-    next.begin = begin;
+    bytes += reply.body.size();
+    full += page.more;
+    if (full > mostFull || cursor.received() > Listing::mostEntries
+        || bytes > Attempt::longestLargeAnswer)
+        return listing.tooMuch();
+    if (!cursor.atEnd() && deadline.hasExpired()) {
+        return Error{.code = Error::Code::Timeout,
+                     .endpoint = listing.endpoint,
+                     .detail = QCoreApplication::translate("Error", "the listing took too long")};
+    }
     return {};
 }
 
-QFuture<Result<Listing>> ListingV3::list(const QList<KeyRange> &ranges)
+/// Runs in a worker thread, while no other thread uses the pages.
+Result<void> ListingV3::Pages::decode(const HttpReply &reply, bool hasAdvanced)
 {
-    return pagesOf(ranges, Pages::beginsAtMost)
-           | then(this, [this, ranges](const Result<Listing> &listing) {
+    const Result<Page> page = readPage(reply, listing.entries);
+    if (!page)
+        return page.error();
+    if (Result<void> advanced = hasAdvanced ? Result<void>() : advance(*page, reply); !advanced)
+        return advanced;
+    if (reader) {
+        reader->read(listing, total());
+        listing.entries.clear();
+    } else if (!cursor.atEnd()) { // room for all that follow: a list that grows is copied
+        listing.entries.reserve(total());
+    }
+    return {};
+}
+
+QFuture<Result<Listing>> ListingV3::list(const QList<KeyRange> &ranges,
+                                         const std::shared_ptr<PageReader> &reader)
+{
+    return pagesOf(ranges, reader, Pages::beginsAtMost)
+           | then(this, [=, this](const Result<Listing> &listing) {
                  if (listing || listing.error().code != Error::Code::NoLeader)
                      return ready(listing);
-                 return allOf(std::make_shared<Pages>(ranges, listing.error()));
+                 return allOf(std::make_shared<Pages>(ranges, reader, listing.error()));
              });
 }
 
 /// Lists all pages at one revision. If etcd compacts that revision meanwhile, starts again with the
 /// first page; `begins` is how many starts are left.
-QFuture<Result<Listing>> ListingV3::pagesOf(const QList<KeyRange> &ranges, int begins)
+QFuture<Result<Listing>> ListingV3::pagesOf(const QList<KeyRange> &ranges,
+                                            const std::shared_ptr<PageReader> &reader, int begins)
 {
-    auto pages = std::make_shared<Pages>(ranges);
+    auto pages = std::make_shared<Pages>(ranges, reader);
     return allOf(pages) | then(this, [=, this](const Result<Listing> &listing) {
                const bool compacted = !listing && pages->listing.revision > 0
                                       && listing.error().detail.contains("compacted"_L1);
-               return compacted && begins > 1 ? pagesOf(ranges, begins - 1) : ready(listing);
+               return compacted && begins > 1 ? pagesOf(ranges, reader, begins - 1)
+                                              : ready(listing);
            });
 }
 
 QFuture<Result<Listing>> ListingV3::allOf(const std::shared_ptr<Pages> &pages)
 {
-    return take(pages, ask(*pages, pages->next));
+    return take(pages, ask(*pages));
 }
 
-QFuture<Result<HttpReply>> ListingV3::ask(const Pages &pages, const Next &next)
+QFuture<Result<HttpReply>> ListingV3::ask(const Pages &pages)
 {
+    const KeyRange range = pages.cursor.range();
     Message page{
-        {V3::Range::key, next.begin},
-        {V3::Range::end, pages.end},
+        {V3::Range::key, range.begin},
+        {V3::Range::end, range.end},
         {V3::Range::limit, m_calls.transport().isGrpcNext() ? entriesPerMessage : entriesPerPage}};
     // All pages show the revision of the first, whatever changes meanwhile.
-    if (next.revision > 0)
-        page.append({V3::Range::revision, next.revision});
+    if (pages.listing.revision > 0)
+        page.append({V3::Range::revision, pages.listing.revision});
     if (pages.listing.noLeader)
         page.append({V3::Range::serializable, true});
     HttpRequest request = m_calls.requestOf(V3::range, page);
@@ -277,21 +279,27 @@ QFuture<Result<Listing>> ListingV3::take(const std::shared_ptr<Pages> &pages,
     const auto decode = [this, pages](const Result<HttpReply> &reply) {
         if (!reply)
             return ready(Result<Listing>(reply.error()));
-        // etcd makes the next page while we decode this one.
+        // By gRPC the next page is known at once, so etcd makes it while we decode this one.
         std::optional<QFuture<Result<HttpReply>>> early;
-        Next next = nextAfter(*reply);
-        if (pages->next.revision > 0)
-            next.revision = pages->next.revision;
-        if (!next.begin.isEmpty())
-            early = ask(*pages, next);
+        QList<QByteArrayView> texts;
+        const auto outline = reply->grpcStatus == 0 ? outlineOf(reply->body, texts) : std::nullopt;
+        const bool isOutlined = outline && outline->revision > 0;
+        if (isOutlined) {
+            if (const Result<void> advanced = pages->advance(*outline, *reply); !advanced)
+                return ready(Result<Listing>(advanced.error()));
+            if (!pages->cursor.atEnd())
+                early = ask(*pages);
+        }
         const auto goOn = [this, pages, early](const Result<void> &decoded) {
             if (!decoded)
                 return ready(Result<Listing>(decoded.error()));
-            if (!pages->more)
+            if (pages->cursor.atEnd())
                 return ready(Result<Listing>(pages->listing));
-            return take(pages, early ? *early : ask(*pages, pages->next));
+            if (pages->reader && pages->full > 0)
+                pages->reader->progressed(pages->cursor.received(), pages->total());
+            return take(pages, early ? *early : ask(*pages));
         };
-        return m_decoders.run([reply, pages] { return pages->add(*reply); }) | then(this, goOn);
+        return m_decoders.run([=] { return pages->decode(*reply, isOutlined); }) | then(this, goOn);
     };
     return answer | then(this, decode);
 }

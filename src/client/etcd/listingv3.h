@@ -9,6 +9,8 @@
 
 namespace EtcdRegistry {
 
+class PageReader;
+
 /// Lists the keys of one or more ranges, page by page, all at one revision.
 class ListingV3 : public QObject
 {
@@ -17,20 +19,20 @@ public:
     explicit ListingV3(CallsV3 &calls);
 
     /// If there is no leader, the listing is what one node has, which may be outdated, and
-    /// Listing::noLeader is set.
-    QFuture<Result<Listing>> list(const QList<KeyRange> &ranges);
+    /// Listing::noLeader is set. With a reader, that gets the entries instead of the result.
+    QFuture<Result<Listing>> list(const QList<KeyRange> &ranges,
+                                  const std::shared_ptr<PageReader> &reader = {});
 
     /// Decodes one page of a listing; `*more` tells whether others follow. Any thread.
     static Result<Listing> decodePage(const HttpReply &reply, bool *more);
 
 private:
-    struct Next;
     struct Pages;
 
-    static Next nextAfter(const HttpReply &reply);
-    QFuture<Result<Listing>> pagesOf(const QList<KeyRange> &ranges, int begins);
+    QFuture<Result<Listing>> pagesOf(const QList<KeyRange> &ranges,
+                                     const std::shared_ptr<PageReader> &reader, int begins);
     QFuture<Result<Listing>> allOf(const std::shared_ptr<Pages> &pages);
-    QFuture<Result<HttpReply>> ask(const Pages &pages, const Next &next);
+    QFuture<Result<HttpReply>> ask(const Pages &pages);
     QFuture<Result<Listing>> take(const std::shared_ptr<Pages> &pages,
                                   QFuture<Result<HttpReply>> answer);
 

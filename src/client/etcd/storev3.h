@@ -55,7 +55,11 @@ public:
     QFuture<Result<void>> mayWrite(const QString &prefix) override;
 
     // For ranges instead of a prefix. list() needs at least one.
-    QFuture<Result<Listing>> list(const QList<KeyRange> &ranges) { return m_listing.list(ranges); }
+    QFuture<Result<Listing>> list(const QList<KeyRange> &ranges,
+                                  const std::shared_ptr<PageReader> &reader = {})
+    {
+        return m_listing.list(ranges, reader);
+    }
     std::unique_ptr<Watch> watch(const QUrl &endpoint, const KeyRange &range, qint64 revision);
     /// With `writtenSince` it finds Fingerprint::newest too, for which etcd reads every value.
     QFuture<Result<Fingerprint>> fingerprint(const KeyRange &range,

@@ -3,6 +3,9 @@
 
 #include "base/bootclock.h"
 #include "base/continuation.h"
+#include "layout/layouts.h"
+
+#include <QPointer>
 
 #include <algorithm>
 
@@ -38,14 +41,24 @@ void Lister::list()
     m_revisionBefore = m_table.revision();
     if (m_connection.cluster().api == Api::V3) // v3 listings never lag behind
         m_table.forgetRemoved();
-    m_scope.list() | then(this, [this, began = Clock::now()](const Result<Listing> &listing) {
-        m_isListing = false;
-        m_lateTimer.stop();
-        // A listing that had to wait for a hung node tells little about the next ones.
-        m_took = std::min(since(began), std::max<std::chrono::milliseconds>(2 * m_took, 100ms));
-        const auto sinceLast = since(std::exchange(m_ended, Clock::now()));
-        Q_EMIT listed(listing, sinceLast);
-    });
+    if (!m_table.hasBegun()) {
+        const auto report = [self = QPointer(this)](const LoadProgress &progress) {
+            if (self) // the store, and with it the listing, may outlive this object
+                Q_EMIT self->progressed(progress);
+        };
+        m_first = std::make_shared<FirstListing>(layoutOf(m_connection.text()),
+                                                 m_connection.cluster().api, report);
+    }
+    m_scope.list(m_first)
+        | then(this, [this, began = Clock::now()](const Result<Listing> &listing) {
+              m_isListing = false;
+              m_lateTimer.stop();
+              // A listing that had to wait for a hung node tells little about the next ones.
+              m_took =
+                  std::min(since(began), std::max<std::chrono::milliseconds>(2 * m_took, 100ms));
+              const auto sinceLast = since(std::exchange(m_ended, Clock::now()));
+              Q_EMIT listed(listing, sinceLast);
+          });
 }
 
 } // namespace EtcdRegistry

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cluster/keyscope.h"
+#include "live/firstlisting.h"
 #include "live/livetable.h"
 
 #include <QTimer>
@@ -29,7 +30,12 @@ public:
     Clock::time_point ended() const { return m_ended; } ///< when the last listing ended
     std::chrono::milliseconds took() const { return m_took; }
 
+    /// Until the table has begun, listings are decoded as they arrive, and lack those entries.
+    /// Returns them; call it from listed().
+    std::shared_ptr<FirstListing> takeFirst() { return std::exchange(m_first, {}); }
+
 Q_SIGNALS:
+    void progressed(const EtcdRegistry::LoadProgress &progress); ///< of the first listing
     void late(); ///< a listing takes much longer than the one before
     /// sinceLast: the time since the end of the listing before.
     void listed(const EtcdRegistry::Result<EtcdRegistry::Listing> &listing,
@@ -39,6 +45,7 @@ private:
     Connection &m_connection;
     KeyScope &m_scope;
     LiveTable &m_table;
+    std::shared_ptr<FirstListing> m_first;
     bool m_isListing = false;
     bool m_isWantedAgain = false;
     qint64 m_revisionBefore = 0;

@@ -117,6 +117,9 @@ void LiveCluster::follow(RegistryId registry)
     owner = std::make_unique<LiveSync>(connectionFor(registry, d->text), running->connection,
                                        running->pulses, d->checkInterval);
     LiveSync *sync = owner.get();
+    connect(sync, &LiveSync::loading, this,
+            [=, this](const LoadProgress &progress) { Q_EMIT loading(registry, progress); });
+    connect(sync, &LiveSync::loadingEnded, this, [=, this] { Q_EMIT loadingEnded(registry); });
     connect(sync, &LiveSync::began, this,
             [=, this](const QList<LiveInstance> &all) { Q_EMIT began(registry, all); });
     connect(sync, &LiveSync::changed, this, [=, this](const QList<Change> &changes) {

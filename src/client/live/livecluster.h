@@ -3,6 +3,7 @@
 
 #include "cluster/detection.h"
 #include "live/livestatus.h"
+#include "live/loadprogress.h"
 #include "live/observation.h"
 
 #include <QObject>
@@ -61,6 +62,11 @@ Q_SIGNALS:
     void detected(const EtcdRegistry::Detection::Found &found);
     void detectionFailed(const EtcdRegistry::Error &error); ///< it is tried again
 
+    /// Before began(), after each page of a long first listing. It starts again if the listing
+    /// does.
+    void loading(EtcdRegistry::RegistryId registry, const EtcdRegistry::LoadProgress &progress);
+    /// After began(), or when the first listing has failed; also if it was too short for loading().
+    void loadingEnded(EtcdRegistry::RegistryId registry);
     void began(EtcdRegistry::RegistryId registry,
                const QList<EtcdRegistry::LiveInstance> &instances);
     void changed(const QList<EtcdRegistry::Change> &changes);

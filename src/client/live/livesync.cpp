@@ -28,6 +28,7 @@ LiveSync::LiveSync(const ConnectionString &connection, Connection &first, PulseS
     m_storeCheck.setInterval(checkInterval);
     connect(&m_connection.transport(), &Transport::clusterReplaced, this, &LiveSync::rebuilt);
     connect(&m_lister, &Lister::listed, this, &LiveSync::listed);
+    connect(&m_lister, &Lister::progressed, this, &LiveSync::loading);
     connect(&m_lister, &Lister::late, this, &LiveSync::listingLate);
     connect(&m_follower, &Follower::opened, this, &LiveSync::watchOpened);
     connect(&m_follower, &Follower::events, this, &LiveSync::apply);
@@ -155,6 +156,9 @@ void LiveSync::resynchronise()
 
 void LiveSync::listed(const Result<Listing> &listing, milliseconds sinceLast)
 {
+    const std::shared_ptr<FirstListing> first = m_lister.takeFirst();
+    if (!listing && first)
+        Q_EMIT loadingEnded();
     if (!listing && m_follower.isOpen() && !m_isListingNecessary)
         return; // the listing was only a check of a watch that works
     if (!listing)
@@ -164,7 +168,7 @@ void LiveSync::listed(const Result<Listing> &listing, milliseconds sinceLast)
     if (!m_follower.isFollowing() || byListings())
         m_report.setEndpoint(listing->endpoint);
     if (!m_report.hasBegun())
-        begin(*listing);
+        begin(*listing, first.get());
     else if (!listing->noLeader) // without a leader the listing may be out of date
         reconcile(*listing, sinceLast);
     if (listing->noLeader)
@@ -182,12 +186,14 @@ void LiveSync::listed(const Result<Listing> &listing, milliseconds sinceLast)
         m_follower.follow();
 }
 
-void LiveSync::begin(const Listing &listing)
+void LiveSync::begin(const Listing &listing, FirstListing *decoded)
 {
     m_report.heard(listing.observed);
     m_firstRevision = listing.revision;
-    m_table.begin(listing, m_connection.cluster().api, layoutOf(m_connection.text()),
-                  [this](const QList<LiveInstance> &all) { Q_EMIT began(all); });
+    m_table.begin(
+        listing, m_connection.cluster().api, layoutOf(m_connection.text()),
+        [this](const QList<LiveInstance> &all) { Q_EMIT began(all); }, decoded);
+    Q_EMIT loadingEnded();
     m_report.happen(LiveEvent::Kind::Connected, int(m_table.size()));
     m_report.listed();
     if (isV2())

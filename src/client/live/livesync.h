@@ -45,6 +45,8 @@ public:
     bool isCurrent() const;                                  ///< see Observation
 
 Q_SIGNALS:
+    void loading(const EtcdRegistry::LoadProgress &progress); ///< see LiveCluster
+    void loadingEnded();
     void began(const QList<EtcdRegistry::LiveInstance> &instances);
     void changed(const QList<EtcdRegistry::Change> &changes);
     void deadlinesRead(EtcdRegistry::Instance::Clock::time_point at);
@@ -68,7 +70,7 @@ private:
 
     void resynchronise();
     void listed(const Result<Listing> &listing, std::chrono::milliseconds sinceLast);
-    void begin(const Listing &listing);
+    void begin(const Listing &listing, FirstListing *decoded);
     void reconcile(const Listing &listing, std::chrono::milliseconds sinceLast);
 
     void watchOpened(qint64 revision);

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "live/livetable.h"
 
-#include "base/parallel.h"
 #include "layout/nativelayout.h"
-#include "layout/snapshot.h"
+#include "live/firstlisting.h"
 
 #include <QSet>
 
@@ -41,32 +40,24 @@ bool cutsShort(const Entry &entry, const Instance &known, Instance::Clock::time_
 
 } // namespace
 
-void LiveTable::begin(const Listing &listing, Api api, const Layout &layout, const Tell &tell)
+void LiveTable::begin(const Listing &listing, Api api, const Layout &layout, const Tell &tell,
+                      FirstListing *decoded)
 {
+    m_hasBegun = true;
     m_api = api;
     m_layout = &layout;
     m_siblings = SiblingKeys(layout.id(api), listing.entries);
     m_revision = m_listed = listing.revision;
     m_looked = listing.observed;
     setDirectories(listing);
-    m_others.clear();
-    const QList<Entry> own = m_layout->ownOf(listing.entries, &m_others);
-    QList<LiveInstance> all(own.size());
-    inParallel(all.size(), [&, to = all.data()](qsizetype i) {
-        to[i] =
-            continued({}, m_siblings.attachedTo(m_layout->decode(own[i], api, listing.observed)),
-                      listing.observed, true);
-    });
-    const auto less = [](const LiveInstance &a, const LiveInstance &b) {
-        return instanceLess(*a.instance, *b.instance);
-    };
-    if (!std::ranges::is_sorted(all, less))
-        std::ranges::sort(all, less);
+    FirstListing whole(layout, api);
+    FirstListing &first = decoded ? *decoded : whole;
+    first.read(listing, listing.entries.size());
+    m_others = first.takeOtherKeys();
+    QList<LiveInstance> all = first.takeInstances();
     if (tell)
         tell(all);
-    m_instances.reserve(all.size());
-    for (const LiveInstance &live : std::as_const(all))
-        m_instances.insert(live.instance->key, live);
+    m_instances = InstanceIndex(std::move(all));
 }
 
 QList<Change> LiveTable::reconcile(const Listing &listing, bool anew)
@@ -92,10 +83,10 @@ QList<Change> LiveTable::reconcile(const Listing &listing, bool anew)
     }
     QStringList missing;
     if (listed.size() < m_instances.size() || !changes.isEmpty()) {
-        for (auto known = m_instances.cbegin(); known != m_instances.cend(); ++known) {
-            if ((anew || known->instance->modRevision <= listing.revision)
-                && !listed.contains(known.key()))
-                missing.append(known.key());
+        for (const LiveInstance &known : instances()) {
+            if ((anew || known.instance->modRevision <= listing.revision)
+                && !listed.contains(known.instance->key))
+                missing.append(known.instance->key);
         }
     }
     for (const QString &key : std::as_const(missing)) {
@@ -171,11 +162,11 @@ void LiveTable::updateSiblings(Clock::time_point now, QList<Change> &changes)
 
 std::optional<Change> LiveTable::put(const Entry &entry, Clock::time_point now, bool anew)
 {
-    const auto known = m_instances.find(entry.key);
-    if (known == m_instances.end()) {
+    LiveInstance *known = m_instances.find(entry.key);
+    if (!known) {
         m_removed.remove(entry.key); // from now on the instance's own revision tells what is older
         const LiveInstance live = next({}, entry, now);
-        m_instances.insert(entry.key, live);
+        m_instances.insert(live);
         return Change{.kind = Change::Kind::Joined,
                       .live = live,
                       .before = {},
@@ -237,11 +228,10 @@ std::optional<Change> LiveTable::remove(const QString &key, qint64 revision, Clo
 {
     qint64 &removed = m_removed[key];
     removed = std::max(removed, revision);
-    const auto known = m_instances.constFind(key);
-    if (known == m_instances.cend() || known->instance->modRevision > revision)
+    const LiveInstance *known = find(key);
+    if (!known || known->instance->modRevision > revision)
         return std::nullopt;
-    LiveInstance gone = *known;
-    m_instances.erase(known);
+    LiveInstance gone = m_instances.take(key);
     if (m_gone.size() >= mostAway)
         m_gone.removeIf([now](auto each) { return now - each.value() > longestAway; });
     if (m_gone.size() < mostAway)
@@ -258,9 +248,9 @@ void LiveTable::removeBelow(const Event &event, Clock::time_point now, QList<Cha
         return; // the directory was made, or its TTL changed
     const QString below = event.entry.key + u'/';
     QStringList keys;
-    for (auto known = m_instances.cbegin(); known != m_instances.cend(); ++known) {
-        if (known.key().startsWith(below))
-            keys.append(known.key());
+    for (const LiveInstance &known : instances()) {
+        if (known.instance->key.startsWith(below))
+            keys.append(known.instance->key);
     }
     for (const QString &key : std::as_const(keys)) {
         if (const auto change =
@@ -291,8 +281,8 @@ QList<Change> LiveTable::look(const QStringList &keys, qint64 lease, const Lease
     if (const qint64 term = std::exchange(m_term, time.term); term != 0 && term != time.term)
         disturb(now); // a new leader first gives all leases their whole TTL
     for (const QString &key : keys) {
-        const auto known = m_instances.find(key);
-        if (known == m_instances.end() || known->instance->lease != lease)
+        LiveInstance *known = m_instances.find(key);
+        if (!known || known->instance->lease != lease)
             continue;
         const InstancePtr before = known->instance;
         Instance instance = *before;
@@ -318,8 +308,8 @@ QList<Change> LiveTable::look(const QStringList &keys, qint64 lease, const Lease
 std::optional<Change> LiveTable::setUnchecked(const QString &key, bool isUnchecked,
                                               Clock::time_point now)
 {
-    const auto known = m_instances.find(key);
-    if (known == m_instances.end() || std::exchange(known->isUnchecked, isUnchecked) == isUnchecked)
+    LiveInstance *known = m_instances.find(key);
+    if (!known || std::exchange(known->isUnchecked, isUnchecked) == isUnchecked)
         return std::nullopt;
     return Change{
         .kind = Change::Kind::DeadlineRead, .live = *known, .before = known->instance, .at = now};
@@ -327,19 +317,18 @@ std::optional<Change> LiveTable::setUnchecked(const QString &key, bool isUncheck
 
 const LiveInstance *LiveTable::find(const QString &key) const
 {
-    const auto known = m_instances.constFind(key);
-    return known == m_instances.cend() ? nullptr : &*known;
+    return m_instances.find(key);
 }
 
 LiveTable::Overdue LiveTable::overdue(Clock::time_point now) const
 {
     Overdue overdue;
-    for (auto known = m_instances.cbegin(); known != m_instances.cend(); ++known) {
-        const auto due = beatDue(*known);
-        if (!due || lookedAt(*known->instance, m_looked) >= *due)
+    for (const LiveInstance &known : m_instances) {
+        const auto due = beatDue(known);
+        if (!due || lookedAt(*known.instance, m_looked) >= *due)
             continue;
         if (*due <= now)
-            overdue.keys.append(known.key());
+            overdue.keys.append(known.instance->key);
         else
             overdue.next = std::min(overdue.next, *due);
     }

@@ -4,7 +4,7 @@
 #include "etcd/watch.h"
 #include "layout/nativelayout.h"
 #include "layout/siblingkeys.h"
-#include "live/liveinstance.h"
+#include "live/instanceindex.h"
 
 #include <QHash>
 #include <QSet>
@@ -12,6 +12,8 @@
 #include <functional>
 
 namespace EtcdRegistry {
+
+class FirstListing;
 
 /// The instances that a live registry knows. Works out what listings and events change in them.
 /// Both may come late, twice or not at all: what is older than what is known is dropped. Pure logic
@@ -25,8 +27,10 @@ public:
 
     /// Takes the first listing. `tell` gets its instances, sorted by instanceLess(), before the
     /// table itself has them, as the user waits. The layout has to outlive the table.
+    /// `decoded`: the pages of the listing that are not among its entries.
     void begin(const Listing &listing, Api api, const Layout &layout = nativeLayout(),
-               const Tell &tell = {});
+               const Tell &tell = {}, FirstListing *decoded = nullptr);
+    bool hasBegun() const { return m_hasBegun; }
 
     /// Takes a later listing, and returns what it changes. It may be older than the events that
     /// came since it was asked for. `anew`: revisions begin again, as the store is another one.
@@ -52,7 +56,7 @@ public:
     /// Sets LiveInstance::isUnchecked, and returns the change if that is one.
     std::optional<Change> setUnchecked(const QString &key, bool isUnchecked, Clock::time_point now);
 
-    const QHash<QString, LiveInstance> &instances() const { return m_instances; }
+    const InstanceIndex &instances() const { return m_instances; }
     qsizetype size() const { return m_instances.size(); }
     /// How many keys there are, with those that the layout leaves to others.
     qsizetype keyCount() const { return m_instances.size() + m_others.size(); }
@@ -81,7 +85,8 @@ private:
     std::optional<std::chrono::milliseconds> awayFor(const QString &key, Clock::time_point now);
     void removeBelow(const Event &event, Clock::time_point now, QList<Change> &changes);
 
-    QHash<QString, LiveInstance> m_instances;
+    InstanceIndex m_instances;
+    bool m_hasBegun = false;
     /// The keys that were removed since the last listing, and at which revision.
     QHash<QString, qint64> m_removed;
     QHash<QString, Clock::time_point> m_gone;        ///< when keys went that may come back

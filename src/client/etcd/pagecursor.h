@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "etcd/values.h"
+
+namespace EtcdRegistry {
+
+/// Chooses the key range of each page of a v3 listing. Pure logic; any thread.
+///
+/// etcd visits every key of a requested range to count them, whatever the limit. If each page ended
+/// where the listing does, the server's work would grow with the square of the number of keys. So a
+/// page of a long listing ends at a key that is extrapolated from the previous page. A wrong guess
+/// only costs time: the pages always cover the ranges without gaps.
+class PageCursor
+{
+public:
+    /// What etcd returned for range().
+    struct Page
+    {
+        QByteArray firstKey;
+        QByteArray lastKey;
+        qint64 size = 0;   ///< keys in the page
+        qint64 count = 0;  ///< keys in the range
+        bool more = false; ///< the limit has cut the page short
+    };
+
+    explicit PageCursor(QList<KeyRange> ranges); ///< sorted and disjoint
+
+    bool atEnd() const { return m_ranges.isEmpty(); }
+    KeyRange range() const; ///< of the next page; not atEnd()
+    /// Returns false if the page has not moved past the beginning of its range.
+    bool advance(const Page &page);
+
+    qint64 received() const { return m_received; }
+    /// received(), and the keys that are left in the current one of the listing's ranges.
+    qint64 total() const { return m_received + m_remaining; }
+
+private:
+    void extrapolate(const Page &page);
+    void moveEnd(quint64 factor);
+
+    QList<KeyRange> m_ranges; ///< what is left to read
+    qint64 m_received = 0;
+    qint64 m_remaining = 0;
+    qint64 m_pageSize = 0; ///< of the last full page
+    int m_misses = 0;      ///< pages in a row that were at most half as large
+
+    // Keys are extrapolated as numbers: the eight bytes that follow a stem of m_lastKey.
+    int m_stemSize = 0;
+    QByteArray m_lastKey; ///< empty: the current range has had no key yet
+    quint64 m_position = 0;
+    quint64 m_step = 0;
+    QByteArray m_end; ///< of the next page; empty: that of the range
+};
+
+} // namespace EtcdRegistry

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: MIT
+#include "layout/decodedpages.h"
+
+#include "layout/layouts.h"
+#include "layout/servicenames.h"
+
+namespace EtcdRegistry {
+
+QList<Instance> instancesIn(const Listing &listing, const Layout &layout, Api api,
+                            const QString &name)
+{
+    QList<Instance> instances = layout.decodeAll(listing.entries, api, listing.observed);
+    // Not every layout can tell a service by the beginning of its keys.
+    if (!name.isEmpty() && descriptionOf(layout.id(api)))
+        instances.removeIf([&](const Instance &each) { return !hasName(each, name); });
+    return instances;
+}
+
+DecodedPages::DecodedPages(const Layout &layout, QString name, Take take)
+    : m_layout(layout)
+    , m_name(std::move(name))
+    , m_take(std::move(take))
+{}
+
+void DecodedPages::read(const Listing &page, qint64)
+{
+    add(instancesIn(page, m_layout, Api::V3, m_name));
+}
+
+} // namespace EtcdRegistry

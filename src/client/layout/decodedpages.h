@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "etcd/pagereader.h"
+#include "layout/layout.h"
+
+#include <functional>
+
+namespace EtcdRegistry {
+
+/// The instances in a listing, sorted by instanceLess(); with a name, only those of that service.
+QList<Instance> instancesIn(const Listing &listing, const Layout &layout, Api api,
+                            const QString &name);
+
+/// Passes on instancesIn() each page of a listing, and keeps none. The layout has to outlive it.
+class DecodedPages : public PageReader
+{
+public:
+    /// `isFirst`: earlier pages are void.
+    using Take = std::function<void(const QList<Instance> &page, bool isFirst)>;
+
+    DecodedPages(const Layout &layout, QString name, Take take);
+
+    void restart() override { m_isFirst = true; }
+    void read(const Listing &page, qint64 total) override;
+    void add(const QList<Instance> &page) { m_take(page, std::exchange(m_isFirst, false)); }
+
+private:
+    const Layout &m_layout;
+    const QString m_name;
+    const Take m_take;
+    bool m_isFirst = true;
+};
+
+} // namespace EtcdRegistry
