@@ -112,6 +112,7 @@ etcd_registry_library(gui
         demo/sightings.cpp demo/sightings.h
         page/closedialog.cpp page/closedialog.h
         page/clusternotices.cpp page/clusternotices.h
+        page/loadingview.cpp page/loadingview.h
         page/recordings.cpp page/recordings.h
         page/secretdialog.cpp page/secretdialog.h
         page/secretprompter.cpp page/secretprompter.h

@@ -47,6 +47,7 @@ etcd_registry_tests(gui
         tabs
         editwindow
         historyview
+        loading
 )
 target_include_directories(gui_tests PRIVATE ../unit)
 add_dependencies(gui_tests etcd-registry etcd-registry-browser)

@@ -186,6 +186,7 @@ void SessionPage::startSession(const ConnectionString &connection)
     nameIt();
     applySettings();
     connect(m_session.get(), &Session::freshnessChanged, this, &SessionPage::follow);
+    followLoading();
     if (m_demo) // it leaves nothing behind
         return m_session->start();
     m_session->storeServicesIn(m_settings.servicesFolder(), ServiceFile::Access::ReadWrite);
@@ -208,7 +209,7 @@ void SessionPage::applySettings()
 void SessionPage::follow()
 {
     if (m_state != State::Opening)
-        return;
+        return showLoading();
     const bool connecting = m_session->freshness() == Session::Freshness::Connecting;
     if (connecting && m_session->status().error
         && m_session->status().error->code == Error::Code::LoginRefused && m_secrets
@@ -226,8 +227,10 @@ void SessionPage::follow()
         makeAlerts();
         restoreFilter();
     }
-    if (!connecting) {
+    if (!connecting)
         m_state = State::Open;
+    showLoading();
+    if (!connecting) {
         if (m_secrets)
             m_secrets->accept();
         Q_EMIT listed();

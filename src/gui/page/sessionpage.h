@@ -22,6 +22,7 @@ class Commands;
 class DemoPanel;
 class DemoSession;
 class FilterField;
+class LoadingView;
 class NoticeBar;
 class Recordings;
 class Scenarios;
@@ -152,7 +153,9 @@ protected:
 
 Q_SIGNALS:
     void waiting(const QString &what); ///< for what, in the user's language; until listed()
-    void listed();                     ///< once: there is something to show
+    void loading();         ///< before listed(): the page shows the progress of a long listing
+    void cancelRequested(); ///< the user does not want to wait for that
+    void listed();          ///< once: there is something to show
     /// The cluster can't be connected to, or the demo not be started. `message` says why in the
     /// user's language.
     void failed(const QString &message);
@@ -178,6 +181,8 @@ private:
     void makeBrowser();
     void restoreFilter();
     void chooseState(std::optional<InstanceState> state);
+    void followLoading();
+    void showLoading();
     void tellPaused();
     void deleteBrowser(); ///< and what else acts on the session
     void setUpTools();
@@ -212,6 +217,7 @@ private:
     Scenarios *m_scenarios = nullptr;
     Alerts *m_alerts = nullptr;
     Recordings *m_recordings = nullptr;
+    LoadingView *m_loading = nullptr; ///< null unless a long listing is under way
 };
 
 Q_DECLARE_OPERATORS_FOR_FLAGS(SessionPage::Offers)

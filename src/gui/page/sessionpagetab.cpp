@@ -5,6 +5,7 @@
 #include "gui/browser/instancepanel.h"
 #include "gui/keys/keypages.h"
 #include "gui/page/closedialog.h"
+#include "gui/page/loadingview.h"
 #include "gui/page/recordings.h"
 #include "gui/page/sessionpage.h"
 #include "gui/scenario/scenarios.h"
@@ -13,6 +14,8 @@
 #include "model/rows/weburls.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
+
+#include <QBoxLayout>
 
 namespace EtcdRegistry {
 
@@ -33,6 +36,52 @@ void SessionPage::setCurrent(bool isCurrent)
         m_hiddenDialogs.clear();
         Q_EMIT becameCurrent();
     }
+}
+
+void SessionPage::followLoading()
+{
+    const RegistryList *registries = &m_session->registries();
+    connect(registries, &RegistryList::loading, this,
+            [this](RegistryId registry, const LoadProgress &progress) {
+                if (!m_browser) // the page has ended
+                    return;
+                if (!m_loading) {
+                    m_loading = new LoadingView(this);
+                    qobject_cast<QBoxLayout *>(layout())->insertWidget(layout()->indexOf(m_notice),
+                                                                       m_loading);
+                    connect(m_loading, &LoadingView::cancelRequested, this,
+                            &SessionPage::cancelRequested);
+                }
+                m_loading->setProgress(registry, progress);
+                showLoading();
+                if (m_state == State::Opening)
+                    Q_EMIT loading();
+            });
+    connect(registries, &RegistryList::loadingEnded, this, [this](RegistryId registry) {
+        if (m_loading)
+            m_loading->endProgress(registry);
+        showLoading();
+    });
+}
+
+/// Until the page is open, the progress replaces the browser, which would look like an empty
+/// registry.
+void SessionPage::showLoading()
+{
+    if (!m_browser || !m_loading)
+        return;
+    const bool isOpen = m_state == State::Open;
+    m_browser->setVisible(isOpen);
+    if (isOpen && !m_loading->isLoading()) {
+        delete std::exchange(m_loading, nullptr);
+        Q_EMIT offersChanged();
+        return;
+    }
+    const bool showsPreview = !isOpen || m_session->update()->rows.isEmpty();
+    qobject_cast<QBoxLayout *>(layout())->setStretchFactor(m_loading, showsPreview ? 1 : 0);
+    m_loading->setPreviewVisible(showsPreview);
+    m_loading->setCancellable(!isOpen);
+    m_loading->show();
 }
 
 StatusText SessionPage::health() const
@@ -168,6 +217,12 @@ SessionPage::Refusals SessionPage::refusals() const
     refusals.weight = edits.refusal(Edit::Action::Weight, targets);
     refusals.drain = edits.refusal(Edit::Action::Drain, targets);
     refusals.undrain = edits.refusal(Edit::Action::Undrain, targets);
+    // A host may have further instances in a registry that is not listed yet.
+    if (const InstancePanel *panel = m_browser->instances();
+        !panel->showsInstances() && panel->mode() == InstancePanel::Mode::Hosts
+        && (m_loading || !m_session->registries().isComplete()))
+        refusals.weight = refusals.drain = refusals.undrain =
+            tr("Registries are still loading, so this host may have more instances.");
     refusals.undo = m_session->accessRefusal();
     return refusals;
 }

@@ -108,6 +108,8 @@ void ClusterTab::makePage()
     m_page = new SessionPage(m_settings, this);
     m_page->setCurrent(m_isCurrent);
     connect(m_page, &SessionPage::waiting, m_start, &StartPage::tell);
+    connect(m_page, &SessionPage::loading, this, &ClusterTab::raisePage);
+    connect(m_page, &SessionPage::cancelRequested, m_start, &StartPage::cancelRequested);
     connect(m_page, &SessionPage::listed, this, &ClusterTab::showPage);
     connect(m_page, &SessionPage::failed, this, &ClusterTab::fail);
     connect(m_page, &SessionPage::statusChanged, this, &ClusterTab::changed);
@@ -120,13 +122,20 @@ void ClusterTab::makePage()
     Q_EMIT changed();
 }
 
+void ClusterTab::raisePage()
+{
+    if (indexOf(m_page) < 0)
+        addWidget(m_page);
+    setCurrentWidget(m_page);
+}
+
 void ClusterTab::showPage()
 {
     m_bookmark = m_opening;
     if (!m_page->isDemo() && m_page->profile().name.isEmpty())
         m_settings.addRecent(m_page->identity());
     m_start->setConnected();
-    setCurrentIndex(addWidget(m_page));
+    raisePage();
     Q_EMIT changed();
     Q_EMIT connected();
 }
@@ -134,6 +143,7 @@ void ClusterTab::showPage()
 void ClusterTab::fail(const QString &message)
 {
     const bool needsEtcd = m_page && m_page->demo() && m_page->demo()->etcdIsMissing();
+    setCurrentWidget(m_start); // the page may have shown its progress
     if (m_page)
         std::exchange(m_page, nullptr)->end();
     m_start->showError(message);

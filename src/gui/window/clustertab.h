@@ -59,6 +59,7 @@ Q_SIGNALS:
 
 private:
     void makePage();
+    void raisePage();
     void showPage();
     void fail(const QString &message);
 

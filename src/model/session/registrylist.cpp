@@ -63,6 +63,13 @@ RegistryList::RegistryList(const ConnectionString &connection, LiveCluster &live
                     search(); // only now, so that it does not delay the first rows
                 summarize();
             });
+    connect(&live, &LiveCluster::loading, this,
+            [this](RegistryId registry, const LoadProgress &progress) {
+                if (isShown(registry))
+                    Q_EMIT loading(registry, progress);
+            });
+    connect(&live, &LiveCluster::loadingEnded, this, &RegistryList::loadingEnded);
+    connect(this, &RegistryList::hidden, this, &RegistryList::loadingEnded);
     connect(&live, &LiveCluster::detected, this, [this](const Detection::Found &found) {
         m_searchError.reset();
         m_isSearchPartial = found.isPartial;

@@ -4,6 +4,7 @@
 #include "base/connectionstring.h"
 #include "cluster/foundregistry.h"
 #include "live/livestatus.h"
+#include "live/loadprogress.h"
 
 #include <QMap>
 #include <QObject>
@@ -55,6 +56,9 @@ Q_SIGNALS:
     void changed();
     void choicesChanged();
     void hidden(EtcdRegistry::RegistryId registry); ///< after LiveCluster::unfollow() was queued
+    /// See LiveCluster. Loading also ends when the registry is hidden.
+    void loading(EtcdRegistry::RegistryId registry, const EtcdRegistry::LoadProgress &progress);
+    void loadingEnded(EtcdRegistry::RegistryId registry);
 
 private:
     enum class Search { NotStarted, Running, Done };
