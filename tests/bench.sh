@@ -8,6 +8,9 @@
 #                  registry, against 1.5 times curl and 50 ms
 #   list-100k      100,000 instances, v2 and v3: until all are in the window's model, against a raw
 #                  read of the same bytes, by HTTP or gRPC
+#   list-1m        1,000,000 instances against `etcdctl get --prefix`, with the server's CPU time
+#                  for each: `list` in 0.9 of its time and no more memory; the window's first rows in
+#                  0.2 and all in 1.2 of its time, in 800 MiB
 #   list-kratos    100,000 instances of another layout, against as many of ours
 #   watch-burst    50,000 changes through v3: from the last one until the window equals the server
 #   watch-behind   until a watch that begins 50,000 changes ago has told them all
@@ -54,7 +57,7 @@ names=("$@")
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
     compare-20k
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
-    ten-clusters overview-5k idle-guest keys-1m history-1m history-backfill
+    ten-clusters overview-5k idle-guest keys-1m history-1m history-backfill list-1m
 )
 
 build() { cmake --build --preset ci --target "$@" >/dev/null; }
@@ -74,6 +77,10 @@ for name in "${names[@]}"; do
     list)
         build etcd-registry bench_list
         build/ci/bin/bench_list "$PWD/build/ci/bin/etcd-registry"
+        ;;
+    list-1m)
+        build bench_scale
+        build/ci/bin/bench_scale
         ;;
     hold-10k-v3 | hold-5k-v2)
         build bench_hold

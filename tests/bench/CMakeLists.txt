@@ -38,6 +38,10 @@ if(ETCD_REGISTRY_GUI)
     target_link_libraries(bench_window PRIVATE EtcdRegistry::Gui measure testsupport)
     add_dependencies(bench_live bench_window)
 
+    add_executable(bench_scale bench_scale.cpp)
+    target_link_libraries(bench_scale PRIVATE measure testsupport)
+    add_dependencies(bench_scale bench_window etcd-registry)
+
     add_executable(bench_keys bench_keys.cpp)
     target_link_libraries(bench_keys PRIVATE EtcdRegistry::Gui measure testsupport)
 

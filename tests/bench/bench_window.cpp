@@ -11,6 +11,7 @@ using namespace Qt::StringLiterals;
 
 /// The process with the window that bench_live measures:
 ///   bench_window list|idle CONNECTION INSTANCES
+///   bench_window load CONNECTION INSTANCES SERVER-PID
 ///   bench_window burst|overview CONNECTION INSTANCES LOADER ARGUMENTS...
 ///   bench_window beats CONNECTION INSTANCES RECORD
 ///   bench_window start|bare CONNECTION INSTANCES BEGAN
@@ -33,6 +34,8 @@ int main(int argc, char *argv[])
     WindowBench bench(arguments[2], arguments[3].toInt());
     if (arguments[1] == "list"_L1)
         return bench.list();
+    if (arguments[1] == "load"_L1)
+        return bench.load(arguments.value(4).toLongLong());
     if (arguments[1] == "burst"_L1)
         return bench.burst(arguments.mid(4));
     if (arguments[1] == "overview"_L1)

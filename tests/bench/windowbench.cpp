@@ -9,6 +9,7 @@
 #include "model/session/session.h"
 #include "serverlist.h"
 
+#include <QCoreApplication>
 #include <QElapsedTimer>
 #include <QEventLoop>
 #include <QJsonDocument>
@@ -43,6 +44,30 @@ QStringList keysIn(const QAbstractItemModel &model)
     keys.sort();
     return keys;
 }
+
+/// Calls a function with the number of rows whenever a table is painted.
+class PaintWatch : public QObject
+{
+public:
+    explicit PaintWatch(std::function<void(int)> painted)
+        : m_painted(std::move(painted))
+    {
+        QCoreApplication::instance()->installEventFilter(this);
+    }
+
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        if (event->type() != QEvent::Paint)
+            return false;
+        if (const auto *table = qobject_cast<TableView *>(watched->parent());
+            table && table->viewport() == watched)
+            m_painted(table->model()->rowCount());
+        return false;
+    }
+
+private:
+    std::function<void(int)> m_painted;
+};
 
 } // namespace
 
@@ -102,6 +127,38 @@ int WindowBench::list()
     std::printf("{\"seconds\":%.3f,\"stall\":%.1f,\"stall_cpu\":%.1f,\"baseline\":%.1f,"
                 "\"rss\":%.0f,\"peak\":%.0f}\n",
                 *seconds, m_stalls.longest(), m_stalls.cpu(), idleStall, memory.now, memory.peak);
+    return 0;
+}
+
+int WindowBench::load(qint64 serverPid)
+{
+    const auto began = Clock::now();
+    const auto serverBefore = cpuTimeOf(serverPid);
+    const auto elapsed = [&] {
+        return std::chrono::duration<double>(Clock::now() - began).count();
+    };
+    double first = 0, all = 0, server = 0;
+    const PaintWatch watch([&](int rows) {
+        if (rows > 0 && first == 0)
+            first = elapsed();
+        if (rows == m_instances && all == 0) {
+            all = elapsed();
+            server = std::chrono::duration<double>(cpuTimeOf(serverPid) - serverBefore).count();
+        }
+    });
+    m_stalls.start();
+    m_window.connectTo(m_connection);
+    if (!runUntil([&] { return all > 0; }, 5 * patience))
+        return fail(u"not all instances are shown"_s);
+    const InstanceModel &instances = m_window.findChild<InstancePanel *>()->model();
+    if (!runUntil([&] { return !instances.isWorking(); }, patience))
+        return fail(u"the instances are not sorted"_s);
+    const double sorted = elapsed();
+    run(10s); // the checks for problems need memory too
+    const Memory memory = residentMemory();
+    std::printf("{\"first\":%.3f,\"seconds\":%.3f,\"sorted\":%.3f,\"server\":%.3f,"
+                "\"stall\":%.1f,\"rss\":%.0f,\"peak\":%.0f}\n",
+                first, all, sorted, server, m_stalls.longest(), memory.now, memory.peak);
     return 0;
 }
 

@@ -22,6 +22,7 @@ public:
     WindowBench(const QString &connection, int instances);
 
     int list();
+    int load(qint64 serverPid); ///< until the first rows are painted, and until all are
     /// `load`: the program that changes things, and its arguments.
     int burst(const QStringList &load);
     int overview(const QStringList &load); ///< the same with the overview instead of the instances
