@@ -4,6 +4,7 @@
 #   --tests       tests/run.sh
 #   --sanitizers  the asan preset and the fuzzers
 #   --lint        tests/format.sh and tests/lint.sh
+#   --pictures    tests/chinese.sh: a Chinese font
 #   --valgrind    tests/stress.sh
 #   --packaging   installer/release.sh, tests/package.sh and tests/debian.sh
 #   --peers       --tests, and Go, dig, Patroni and PostgreSQL for tests/peers.sh (1 GB)
@@ -24,6 +25,7 @@ fi
 packages=(
     cmake dpkg-dev file fonts-dejavu-core g++ libjemalloc-dev libnghttp2-dev libsecret-1-0
     libqt6sql6-sqlite ninja-build qt6-base-dev qt6-qpa-plugins qt6-svg-dev qtkeychain-qt6-dev
+    qt6-l10n-tools qt6-translations-l10n
 )
 declare -A servers=([etcd]=etcd-server) # the package of each program
 for option in "$@"; do
@@ -40,6 +42,7 @@ for option in "$@"; do
         ;;
     --sanitizers) packages+=(clang libclang-rt-dev) ;;
     --lint) packages+=(clang clang-format clang-tidy clazy git) ;;
+    --pictures) packages+=(fonts-wqy-microhei) ;;
     --valgrind) packages+=(valgrind) ;;
     --packaging)
         packages+=(
@@ -48,7 +51,7 @@ for option in "$@"; do
         )
         ;;
     *)
-        echo "usage: installer/setup.sh [--tests] [--sanitizers] [--lint] [--valgrind] [--packaging] [--peers]" >&2
+        echo "usage: installer/setup.sh [--tests] [--sanitizers] [--lint] [--pictures] [--valgrind] [--packaging] [--peers]" >&2
         exit 2
         ;;
     esac
@@ -59,6 +62,7 @@ if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
 This system has no apt, so nothing was installed. Install the equivalents of these Debian packages:
     ${packages[*]} ${servers[*]}
 Qt must be 6.4 or later, with Core, DBus, Network, Svg, Widgets and, for the tests, Test.
+The translations need Qt Linguist's lrelease.
 END
     exit 0
 fi

@@ -31,6 +31,9 @@ ctest --preset ci -R 'tst_chaos$'
 phase "benchmarks and tools compile"
 cmake --build --preset dev --target tests/bench/all pictures soak
 
+phase "every window in Chinese"
+./tests/chinese.sh build/pictures
+
 phase "without the window, gRPC and the keychain"
 cmake --preset dev -B build/minimal \
     -DETCD_REGISTRY_GUI=OFF -DETCD_REGISTRY_GRPC=OFF -DETCD_REGISTRY_KEYCHAIN=OFF >/dev/null

@@ -3,6 +3,8 @@
 #include "cli/commands/dispatch.h"
 #include "cli/commands/storechoice.h"
 #include "cli/output/output.h"
+#include "model/base/translation.h"
+#include "model/session/storedlanguage.h"
 #include "process/terminal.h"
 #include "process/utf8locale.h"
 
@@ -24,6 +26,8 @@ int main(int argc, char *argv[])
     QNetworkProxyFactory::setUseSystemConfiguration(false); // unless the connection says so
     // Commands tell by themselves what matters; QT_LOGGING_RULES can switch the log on again.
     QLoggingCategory::setFilterRules(QStringLiteral("etcdregistry.*=false"));
+    EtcdRegistry::useLanguage(EtcdRegistry::isCLocale() ? QStringLiteral("en")
+                                                        : EtcdRegistry::storedLanguage());
     const auto parsed = prepareCommand(QCoreApplication::arguments());
     if (const auto *message = std::get_if<Message>(&parsed)) {
         for (const QString &warning : message->warnings)

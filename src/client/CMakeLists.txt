@@ -24,6 +24,7 @@ etcd_registry_library(client
         base/readonlyspelling.cpp base/readonlyspelling.h
     base/ready.h
         base/result.h
+        base/sentence.h
         base/userfile.cpp base/userfile.h
         base/version.cpp base/version.h
         base/waiters.h

@@ -31,6 +31,7 @@ etcd_registry_library(gui
         widgets/fieldmessage.cpp widgets/fieldmessage.h
         widgets/jsonhighlighter.cpp widgets/jsonhighlighter.h
         widgets/linklabel.cpp widgets/linklabel.h
+        widgets/mnemonic.h
         widgets/newbutton.cpp widgets/newbutton.h
         widgets/noticebar.cpp widgets/noticebar.h
         widgets/pagelayout.h

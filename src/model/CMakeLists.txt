@@ -14,6 +14,7 @@ etcd_registry_library(model
         base/naturalorder.cpp base/naturalorder.h
         base/savefile.cpp base/savefile.h
         base/timetext.cpp base/timetext.h
+        base/translation.cpp base/translation.h
         base/valuetext.cpp base/valuetext.h
         compare/comparedfields.cpp compare/comparedfields.h
         compare/comparison.cpp compare/comparison.h
@@ -112,11 +113,15 @@ etcd_registry_library(model
         session/settings.cpp session/settings.h
         session/settingsfile.h
         session/settingsstore.cpp session/settingsstore.h
+        session/storedlanguage.cpp session/storedlanguage.h
         session/storedname.h
         transfer/importrecords.cpp transfer/importrecords.h
         transfer/importtable.cpp transfer/importtable.h
         transfer/recordplace.cpp transfer/recordplace.h
 )
+
+include(EtcdRegistryTranslations)
+etcd_registry_translations(etcd-registry-model)
 
 # Secrets are kept in the system's keychain; without QtKeychain they are asked for in each session.
 if(ETCD_REGISTRY_KEYCHAIN AND WIN32)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "base/duration.h"
 #include "base/json.h"
+#include "base/sentence.h"
 #include "layout/layouts.h"
 #include "scenario/scenario.h"
 
@@ -105,11 +106,7 @@ private:
     }
 
     /// Its message is a sentence of its own, while a fault's reason is a part of one.
-    void fail(QByteArrayView at, const Error &error)
-    {
-        const QString message = error.message();
-        fail(at, message.endsWith(u'.') ? message.chopped(1) : message);
-    }
+    void fail(QByteArrayView at, const Error &error) { fail(at, withoutFullStop(error.message())); }
 
     void object(QByteArrayView text, const QList<Member> &members)
     {

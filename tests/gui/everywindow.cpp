@@ -29,6 +29,7 @@
 #include "layout/layoutdescription.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "model/base/translation.h"
 #include "model/connections/profiles.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
@@ -381,7 +382,9 @@ QString EveryWindow::Look::name() const
 {
     return u"%1-%2-%3-%4x%5"_s.arg(isDark ? u"dark"_s : u"light"_s)
         .arg(percent)
-        .arg(isPseudo ? u"pseudo"_s : u"en"_s)
+        .arg(isPseudo    ? u"pseudo"_s
+             : isChinese ? u"zh_CN"_s
+                         : u"en"_s)
         .arg(room.width())
         .arg(room.height());
 }
@@ -415,6 +418,7 @@ bool EveryWindow::start()
 void EveryWindow::apply(const Look &look)
 {
     QCoreApplication::removeTranslator(&m_pseudo);
+    useLanguage(look.isChinese ? u"zh_CN"_s : u"en"_s);
     if (look.isPseudo)
         QCoreApplication::installTranslator(&m_pseudo);
     QFont font = m_font;

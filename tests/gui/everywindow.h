@@ -22,7 +22,8 @@ public:
         bool isDark = false;
         int percent = 100; ///< the font's size
         bool isPseudo = false;
-        QSize room{1280, 800}; ///< of the screen, at 100 percent
+        QSize room{1280, 800};  ///< of the screen, at 100 percent
+        bool isChinese = false; ///< needs a Chinese font
 
         QString name() const; ///< "light-100-en-1280x800"
     };

@@ -64,6 +64,7 @@ etcd_registry_tests(integration
         clistatus
         docs
         cliedit
+        clilanguage
         replace
         history
         clihistory

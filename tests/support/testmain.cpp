@@ -39,6 +39,8 @@ int main(int argc, char *argv[])
     qputenv("XDG_CONFIG_HOME", QFile::encodeName(home.path()) + "/config");
     qputenv("XDG_DATA_HOME", QFile::encodeName(home.path()) + "/data");
     qputenv("LC_ALL", "C.UTF-8");
+    for (const char *name : {"LANGUAGE", "LC_MESSAGES", "LANG"}) // some tests unset LC_ALL
+        qunsetenv(name);
     qputenv("QT_QPA_PLATFORM", "offscreen");
     if (!qEnvironmentVariableIsSet("QTEST_FUNCTION_TIMEOUT"))
         qputenv("QTEST_FUNCTION_TIMEOUT", "850000"); // ms; prints a stack before ctest's timeout

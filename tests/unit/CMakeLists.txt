@@ -66,6 +66,7 @@ etcd_registry_tests(unit
         summary
         nestedfields
         commandtable
+        translations
         editplan
         platform
         paging

@@ -9,6 +9,7 @@
 #include "cli/output/table.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
+#include "model/base/translation.h"
 #include "model/rows/registrytitles.h"
 #include "model/session/sessionedits.h"
 
@@ -28,6 +29,7 @@ bool showsStates(const Options &options)
 /// Precondition: showsStates().
 QByteArray rowsWithStates(const Rows &rows, const RegistryTitles &titles, const Options &options)
 {
+    const InEnglish english;
     Table table({Command::tr("LAYOUT"), Command::tr("NAMESPACE"), Command::tr("NAME"),
                  Command::tr("URL"), Command::tr("STATE"), Command::tr("VERSION")},
                 3);

@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
+#include "base/sentence.h"
 #include "base/userfile.h"
 #include "cli/output/output.h"
 #include "cli/output/table.h"
@@ -296,7 +297,7 @@ void EditCommand::awaitOwners(const EditPlan &plan)
     const auto check = [this, awaited] {
         for (const Edit &edit : m_session.edits().editor().edits()) {
             if (edit.state == Edit::State::Overwritten && awaited->remove(edit.id))
-                complain(overwrittenText(addressText(edit.instance), edit.isDrain) + u'.');
+                complain(withFullStop(overwrittenText(addressText(edit.instance), edit.isDrain)));
         }
         if (awaited->isEmpty())
             finish(Done);

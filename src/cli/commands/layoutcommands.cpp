@@ -21,9 +21,7 @@ Message listLayouts(const Options &options)
     QString names;
     const auto add = [&](const QString &name, const QString &title, const QString &api,
                          const QString &root, bool isWritable) {
-        table.add(
-            {name, title, api, root,
-             isWritable ? DetectCommand::tr("read, join, leave") : DetectCommand::tr("read")});
+        table.add({name, title, api, root, isWritable ? u"read, join, leave"_s : u"read"_s});
         objects += Json::object({{u"layout"_s, Json::quoted(name)},
                                  {u"title"_s, Json::quoted(title)},
                                  {u"api"_s, Json::quoted(api)},

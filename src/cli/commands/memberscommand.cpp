@@ -6,6 +6,7 @@
 #include "base/plaintext.h"
 #include "cli/output/output.h"
 #include "cli/output/table.h"
+#include "model/base/translation.h"
 
 #include <algorithm>
 
@@ -92,6 +93,7 @@ void MembersCommand::start()
 
 QByteArray MembersCommand::text(const QList<Node> &nodes) const
 {
+    const InEnglish english;
     using Output = Options::Output;
     Table table({tr("NAME"), tr("ID"), tr("ENDPOINT"), tr("VERSION"), tr("WIRE"), tr("LEADER"),
                  tr("LATENCY"), tr("STATUS")});

@@ -4,6 +4,7 @@
 #include "base/plaintext.h"
 #include "cli/output/output.h"
 #include "cli/output/table.h"
+#include "model/base/translation.h"
 #include "model/rows/rowoverlay.h"
 
 #include <algorithm>
@@ -44,6 +45,7 @@ void ProbeCommand::report()
     QString serviceNames;
     for (const ProbeResult &result : std::as_const(m_results)) {
         const Instance &instance = *result.instance;
+        const InEnglish english;
         table.add(
             {instance.service, addressText(instance), reachText(result.reach), result.detail});
         const bool isKnown = result.reach != Reach::Unknown;

@@ -6,6 +6,7 @@
 #include "base/userfile.h"
 #include "cli/output/output.h"
 #include "cli/output/table.h"
+#include "model/base/translation.h"
 #include "model/connections/profiles.h"
 
 #include <QCoreApplication>
@@ -36,6 +37,7 @@ Message listProfiles(const Options &options)
         return {NothingFound,
                 ProfileListText::tr(
                     "No saved connections. Save one on the start page of etcd-registry-browser.")};
+    const InEnglish english;
     Table table({ProfileListText::tr("NAME"), ProfileListText::tr("FOLDER"),
                  ProfileListText::tr("ENVIRONMENT"), ProfileListText::tr("CONNECTION")});
     QByteArrayList objects;

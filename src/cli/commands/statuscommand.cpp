@@ -7,6 +7,7 @@
 #include "cli/output/table.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "model/base/translation.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
 
@@ -63,6 +64,7 @@ QString ServiceStatus::versionsText() const
 
 QString ServiceStatus::details() const
 {
+    const InEnglish english;
     return (shortageTexts(service).mid(0, 1) + stateCountTexts(service.counts)).join(u", "_s);
 }
 

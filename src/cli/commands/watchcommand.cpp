@@ -10,6 +10,7 @@
 #include "cli/output/table.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "model/base/translation.h"
 #include "model/history/history.h"
 #include "process/terminationsignals.h"
 
@@ -256,6 +257,7 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
     } else if (before && !ends(event) && isNoise(*before, instance)) {
         return;
     } else {
+        const InEnglish english;
         QStringList parts = QStringList{time} + eventColumns(event, instance, before, m_options);
         if (change && change->away)
             parts += tr("(back after %1 s)").arg(double(change->away->count()) / 1000, 0, 'f', 1);

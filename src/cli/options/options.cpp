@@ -11,6 +11,7 @@
 #include "cli/usage/unknowncommand.h"
 #include "layout/editrules.h"
 #include "layout/layouts.h"
+#include "model/base/translation.h"
 #include "model/connections/profiles.h"
 #include "model/edit/probe.h"
 #include "process/terminal.h"
@@ -44,6 +45,8 @@ public:
         QStringList words = m_parser.positionalArguments();
         if (isNameBehindDashes(words))
             words += std::exchange(m_result.program, {});
+        if (isForPrograms(words.value(0)))
+            useLanguage(u"en"_s);
         const bool asksForHelp = words.value(0) == "help"_L1;
         const CommandInfo *command = findCommand(words.value(asksForHelp ? 1 : 0));
         if (m_parser.isSet(u"version"_s))
@@ -74,6 +77,13 @@ private:
     {
         m_error = usageError(reason, m_result.command).text;
         return false;
+    }
+
+    /// Such output can quote any message, so nothing at all is translated.
+    bool isForPrograms(const QString &command) const
+    {
+        return m_parser.isSet(u"json"_s) || m_parser.isSet(u"output"_s) || command == "manual"_L1
+               || command == "completion"_L1;
     }
 
     /// Whether what follows -- is a name, which scripts write there as it may begin with a dash.

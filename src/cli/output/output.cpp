@@ -7,6 +7,7 @@
 #include "cli/output/table.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "model/base/translation.h"
 #include "model/rows/comparerows.h"
 #include "platform/files.h"
 #include "process/terminal.h"
@@ -239,6 +240,7 @@ static QString cellText(const QByteArray &fields, const QString &path)
 
 static QByteArray table(const QList<Instance> &instances, const Options &options)
 {
+    const InEnglish english;
     const QStringList fields = tableFields(options.connection);
     QStringList titles{CommandText::tr("NAMESPACE"), CommandText::tr("NAME"),
                        CommandText::tr("URL"), CommandText::tr("STATE"),

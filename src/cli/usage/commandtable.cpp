@@ -2,11 +2,14 @@
 #include "cli/usage/commandtable.h"
 
 #include "base/connectionoptions.h"
+#include "base/sentence.h"
+#include "model/base/translation.h"
 #include "model/join/copyas.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <map>
 
 using namespace Qt::StringLiterals;
 
@@ -17,9 +20,21 @@ struct CommandTable
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::CommandTable)
 public:
-    static const QList<CommandInfo> &commands();
-    static const QList<OptionInfo> &options();
+    static QList<CommandInfo> commands();
+    static QList<OptionInfo> options();
 };
+
+/// Makes a table once per language: the manual page is English, but the parser has used the tables
+/// before it finds that command.
+template <typename Table>
+const Table &inCurrentLanguage(Table (*make)())
+{
+    static std::map<QString, Table> tables;
+    Table &table = tables[currentLanguage()];
+    if (table.isEmpty())
+        table = make();
+    return table;
+}
 
 QStringList copyFormatNames()
 {
@@ -31,13 +46,13 @@ QStringList copyFormatNames()
 
 } // namespace
 
-const QList<CommandInfo> &CommandTable::commands()
+QList<CommandInfo> CommandTable::commands()
 {
     const QStringList service{u"port"_s, u"hostname"_s, u"count"_s,       u"field"_s,
                               u"doc"_s,  u"let-go"_s,   u"no-take-over"_s};
     const QStringList output{u"output"_s, u"json"_s};
     const QStringList edit = QStringList{u"url"_s, u"dry-run"_s, u"yes"_s} + output;
-    static const QList<CommandInfo> table{
+    QList<CommandInfo> table{
         {u"join"_s,
          u"NAME [SERVER.js | -- COMMAND [ARGUMENT...]]"_s,
          tr("register an instance and keep it alive"),
@@ -267,9 +282,9 @@ const QList<CommandInfo> &CommandTable::commands()
 
 // Options of the npm package's command have the same names and letters here: so -h is --hostname,
 // not --help.
-const QList<OptionInfo> &CommandTable::options()
+QList<OptionInfo> CommandTable::options()
 {
-    static const QList<OptionInfo> table{
+    QList<OptionInfo> table{
         {u"etcd"_s, u"e"_s, u"CONNECTION"_s,
          tr("Connection string (default: ETCD_REGISTRY, then ETCDCTL_ENDPOINTS, then "
             "127.0.0.1:4001).")},
@@ -418,12 +433,12 @@ const QList<OptionInfo> &CommandTable::options()
 
 const QList<CommandInfo> &commandTable()
 {
-    return CommandTable::commands();
+    return inCurrentLanguage(&CommandTable::commands);
 }
 
 const QList<OptionInfo> &optionTable()
 {
-    return CommandTable::options();
+    return inCurrentLanguage(&CommandTable::options);
 }
 
 QList<Definition> connectionOptionTable()
@@ -488,7 +503,7 @@ QStringList CommandInfo::names() const
 
 QString CommandInfo::description() const
 {
-    QString result = summary.at(0).toUpper() + summary.mid(1) + u'.';
+    QString result = withFullStop(summary.at(0).toUpper() + summary.mid(1));
     if (!alias.isEmpty())
         result += u' ' + CommandTable::tr("Alias: %1.").arg(alias);
     if (!text.isEmpty())

@@ -10,7 +10,7 @@ namespace EtcdRegistry::Cli {
 
 // The commands and options of the tool. These tables are the only place that defines them: the
 // parser of the command line, help, shell completion and the manual page are made from them. Texts
-// are translated at the first call.
+// are in the current language. Main thread only.
 
 struct OptionInfo
 {

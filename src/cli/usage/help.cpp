@@ -3,6 +3,8 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
+
 using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {
@@ -15,6 +17,26 @@ struct HelpText
 
 constexpr qsizetype width = 79;
 
+/// Chinese, Japanese and Korean characters take two columns of a terminal.
+bool isWide(QChar character)
+{
+    const char16_t code = character.unicode();
+    return (code >= 0x2e80 && code <= 0xd7a3) || (code >= 0xff01 && code <= 0xff60);
+}
+
+/// The length of what must stay on one line. Text in wide characters has no spaces, and may break
+/// anywhere except inside of a Latin word, before closing punctuation and after opening brackets.
+qsizetype unbreakableLength(QStringView word)
+{
+    for (qsizetype i = 1; i < word.size(); ++i) {
+        const QChar before = word[i - 1], after = word[i];
+        if ((isWide(before) || isWide(after)) && !u"，。、；：？！）”"_s.contains(after)
+            && !u"（“"_s.contains(before))
+            return i;
+    }
+    return word.size();
+}
+
 /// The text broken into lines, each with this margin but the first, which goes on at `column`.
 QString wrapped(const QString &text, qsizetype margin, qsizetype column)
 {
@@ -25,15 +47,19 @@ QString wrapped(const QString &text, qsizetype margin, qsizetype column)
             column = margin;
         }
         for (const QString &word : paragraph.split(u' ')) {
-            if (column > margin && column + 1 + word.size() > width) {
-                result += u'\n' + QString(margin, u' ');
-                column = margin;
-            } else if (column > margin) {
-                result += u' ';
-                ++column;
+            qsizetype spaces = column > margin ? 1 : 0;
+            for (QStringView rest = word; !rest.isEmpty(); spaces = 0) {
+                const QStringView piece = rest.first(unbreakableLength(rest));
+                const qsizetype columns = piece.size() + std::ranges::count_if(piece, isWide);
+                if (column > margin && column + spaces + columns > width) {
+                    result += u'\n' + QString(margin, u' ');
+                    column = margin;
+                    spaces = 0;
+                }
+                result += QString(spaces, u' ') + piece.toString();
+                column += spaces + columns;
+                rest = rest.sliced(piece.size());
             }
-            result += word;
-            column += word.size();
         }
     }
     return result;

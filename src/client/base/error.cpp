@@ -2,6 +2,7 @@
 #include "base/error.h"
 
 #include "base/plaintext.h"
+#include "base/sentence.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -63,9 +64,7 @@ bool Error::retryable() const
 
 QString Error::reason() const
 {
-    auto why = withoutSecrets(detail);
-    if (why.endsWith(u'.'))
-        why.chop(1);
+    auto why = withoutFullStop(withoutSecrets(detail));
     if (httpStatus != 0 && (why.isEmpty() || why.startsWith(u'<'))) // no text, or an HTML page
         why = ErrorText::tr("HTTP status %1").arg(httpStatus);
     return why;

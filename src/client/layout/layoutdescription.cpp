@@ -17,6 +17,11 @@ namespace {
 class DescriptionParser
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::LayoutDescription)
+    // lupdate would take a qualified return type for the context of the function's texts.
+    using Control = LayoutDescription::Control;
+    using Dns = LayoutDescription::Dns;
+    using Rule = LayoutDescription::Rule;
+
 public:
     explicit DescriptionParser(QByteArrayView text)
         : m_text(text)
@@ -216,7 +221,7 @@ private:
         });
     }
 
-    LayoutDescription::Dns dnsIn(QByteArrayView object)
+    Dns dnsIn(QByteArrayView object)
     {
         LayoutDescription::Dns dns{.instanceLabel = QRegularExpression(u"^$"_s)};
         forEach(object, [&](QByteArrayView at, const QString &name, QByteArrayView value) {
@@ -233,7 +238,7 @@ private:
         return dns;
     }
 
-    LayoutDescription::Control controlIn(QByteArrayView object, bool isDrain)
+    Control controlIn(QByteArrayView object, bool isDrain)
     {
         LayoutDescription::Control control;
         forEach(object, [&](QByteArrayView at, const QString &name, QByteArrayView value) {
@@ -258,7 +263,7 @@ private:
         return control;
     }
 
-    LayoutDescription::Rule ruleIn(QByteArrayView object)
+    Rule ruleIn(QByteArrayView object)
     {
         LayoutDescription::Rule rule;
         forEach(object, [&](QByteArrayView at, const QString &name, QByteArrayView value) {

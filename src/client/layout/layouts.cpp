@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "layout/layouts.h"
 
+#include "base/sentence.h"
 #include "base/userfile.h"
 #include "layout/claims.h"
 #include "layout/nativelayout.h"
@@ -80,8 +81,8 @@ struct Descriptions
             const QString fault = addFile(info);
             if (fault.isEmpty())
                 continue;
-            errors += LayoutsText::tr("%1. Fix or remove this layout file.")
-                          .arg(fault.chopped(fault.endsWith(u'.') ? 1 : 0));
+            errors +=
+                LayoutsText::tr("%1. Fix or remove this layout file.").arg(withoutFullStop(fault));
             const QStringList names = intendedNames(info);
             for (const QString &name : names)
                 faults.insert(name, errors.constLast());

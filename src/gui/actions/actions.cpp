@@ -2,6 +2,7 @@
 #include "gui/actions/actions.h"
 
 #include "gui/style/icons.h"
+#include "gui/widgets/mnemonic.h"
 #include "model/session/settings.h"
 
 #include <QAction>
@@ -194,7 +195,12 @@ Actions::Actions(QWidget *window, Settings &settings)
         if (!action->objectName().endsWith(suffix))
             continue;
         m_actions.append(action);
-        m_toolTips.insert(action, action->toolTip());
+        // Qt makes both from the text by removing "&", which leaves "(J)" of a Chinese mnemonic.
+        const QString derived = QAction(action->text()).iconText();
+        if (action->iconText() == derived)
+            action->setIconText(nameOf(*action));
+        m_toolTips.insert(action,
+                          action->toolTip() == derived ? nameOf(*action) : action->toolTip());
         const QString id = idOf(action);
         const QList<QKeySequence> byDefault = shortcutsOf(action, id);
         m_defaultShortcuts.insert(action, byDefault);
@@ -242,7 +248,7 @@ QStringList Actions::synonymsOf(const QAction &action)
 /// The text of a menu as it reads in a list: "Join" for "&Join...".
 static QString plainTextOf(QString text)
 {
-    text.remove(u'&');
+    text = withoutMnemonic(text);
     if (text.endsWith("..."_L1))
         text.chop(3);
     return text;

@@ -72,6 +72,7 @@ void PageActions::update()
         });
     m_actions["beat"_L1]->setText(isHeartbeatPaused ? tr("Resume heart&beat")
                                                     : tr("Pause heart&beat"));
+    m_actions["beat"_L1]->setIconText(Actions::nameOf(*m_actions["beat"_L1]));
     const bool isPaused = m_page && m_page->session()->isPaused();
     QAction *pause = m_actions["pause"_L1];
     pause->setChecked(isPaused);

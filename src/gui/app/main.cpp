@@ -12,6 +12,7 @@
 #include "gui/window/pagetabs.h"
 #include "model/connections/profiles.h"
 #include "model/session/settings.h"
+#include "model/session/storedlanguage.h"
 #include "process/terminal.h"
 #include "process/terminationsignals.h"
 #include "process/utf8locale.h"
@@ -65,6 +66,13 @@ public:
         }
     }
 
+    /// Call it while there is an application: a translator cannot outlive one.
+    static void translate()
+    {
+        s_noDisplay = MainText::tr(
+            "Cannot open a window: %1. The etcd-registry command works without a display.");
+    }
+
 private:
     static void hear(QtMsgType type, const QMessageLogContext &context, const QString &message)
     {
@@ -75,13 +83,12 @@ private:
             complain(s_fault);
             std::_Exit(usageError);
         }
-        complain(MainText::tr(
-                     "Cannot open a window: %1. The etcd-registry command works without a display.")
-                     .arg(s_heard.first().second));
+        complain(s_noDisplay.arg(s_heard.first().second));
         std::_Exit(EXIT_FAILURE);
     }
 
     inline static QString s_fault;
+    inline static QString s_noDisplay;
     inline static QList<std::pair<QString, QString>> s_heard;
 };
 
@@ -93,6 +100,8 @@ QString faultWithoutWindow(int argc, char *argv[])
         const Utf8Locale locale;
         return QCoreApplication(argc, argv);
     }();
+    speak(storedLanguage());
+    OpeningDisplay::translate();
     const bool hasOptionsOfQt =
         std::ranges::any_of(application.arguments(), [](const QString &word) {
             return word.size() > 2 && word.startsWith(u'-') && !word.startsWith("--"_L1);

@@ -40,10 +40,9 @@ void printTable(QTextStream &out, const Session &session)
         out << nameSpace.leftJustified(nameSpaceWidth) << "  "
             << service.leftJustified(serviceWidth) << "  " << count << '\n';
     };
-    line(Screenshot::tr("namespace"), Screenshot::tr("service"), Screenshot::tr("instances"));
+    line(u"namespace"_s, u"service"_s, u"instances"_s);
     for (const auto &[name, count] : counts)
-        line(name.first.isEmpty() ? Screenshot::tr("-") : name.first, name.second,
-             QString::number(count));
+        line(name.first.isEmpty() ? u"-"_s : name.first, name.second, QString::number(count));
 }
 
 } // namespace

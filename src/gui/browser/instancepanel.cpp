@@ -2,6 +2,7 @@
 #include "gui/browser/instancepanel.h"
 
 #include "base/plaintext.h"
+#include "base/sentence.h"
 #include "gui/browser/instancecolumns.h"
 #include "gui/browser/instancedelegate.h"
 #include "gui/browser/instancetimes.h"
@@ -342,7 +343,7 @@ void InstancePanel::showOutage()
     const ServiceCounts *service = serviceInScope(m_model);
     if (!service || stateOf(*service) != ServiceState::Down)
         return m_outage->setState({});
-    QString text = shortageText(*service) + u'.';
+    QString text = withFullStop(shortageText(*service));
     if (service->wentDown)
         text += u' '
                 + tr("The last instance went %1, while nothing was recording. See History.")

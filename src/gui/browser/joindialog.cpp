@@ -313,7 +313,8 @@ void JoinDialog::showPreview()
     const auto more = m_plan.services.size() - 1;
     const LayoutDescription *layout = descriptionOf(m_connection);
     if (more <= 0)
-        m_ui->others->say(Kind::Help, layout ? layout->hazard : QString());
+        m_ui->others->say(Kind::Help,
+                          layout ? LayoutDescription::translated(layout->hazard) : QString());
     else if (const int port = m_plan.services.first().port; more == 1)
         m_ui->others->say(Kind::Help, tr("and 1 more on port %1").arg(port + 1));
     else

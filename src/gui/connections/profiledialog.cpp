@@ -4,6 +4,7 @@
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
+#include "gui/widgets/mnemonic.h"
 #include "gui/widgets/scrollview.h"
 #include "model/connections/keychain.h"
 
@@ -128,7 +129,7 @@ void ProfileDialog::addFile(const QString &label, QString ConnectionString::*opt
     QLineEdit *line = addOption(label, option);
     auto *browse = new QPushButton(tr("Browse..."));
     browse->setProperty("small", true);
-    browse->setAccessibleName(tr("Browse for %1").arg(QString(label).remove(u'&')));
+    browse->setAccessibleName(tr("Browse for %1").arg(withoutMnemonic(label)));
     auto *row = new QHBoxLayout;
     row->setSpacing(Measures::narrowGap());
     const int place = m_form->rowCount() - 1;

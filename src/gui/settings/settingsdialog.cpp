@@ -8,6 +8,7 @@
 #include "gui/settings/windowplace.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
+#include "gui/widgets/mnemonic.h"
 #include "model/session/settings.h"
 
 #include <QAction>
@@ -274,9 +275,9 @@ void SettingsDialog::addRow(const QString &label, QWidget *field, const QString 
         for (const QAction *action : field->findChildren<QAction *>()) // of its menu
             words.append(action->text());
     }
-    const Row row{m_section, words.join(u' ').remove(u'&')};
+    const Row row{m_section, withoutMnemonic(words.join(u' '))};
     m_form->addRow(label, field);
-    m_rows.append({row.section, row.words, name.remove(u'&')});
+    m_rows.append({row.section, row.words, withoutMnemonic(name)});
     if (help.isEmpty())
         return;
     auto *message = new FieldMessage;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "gui/window/aboutbox.h"
 
+#include "model/base/translation.h"
+
 #include <QCoreApplication>
 #include <QPushButton>
 
@@ -14,6 +16,9 @@ AboutBox::AboutBox(QWidget *parent)
                       .arg(QCoreApplication::applicationVersion()),
                   Close, parent)
 {
+    if (currentLanguage() == QLatin1StringView("zh_CN"))
+        setInformativeText(
+            tr("This translation was made by a language model, and may have errors."));
     setTextFormat(Qt::RichText);
     button(Close)->setText(tr("&Close"));
     setAttribute(Qt::WA_DeleteOnClose);

@@ -4,6 +4,7 @@
 #include "base/connectionstring.h"
 #include "base/json.h"
 #include "base/plaintext.h"
+#include "base/sentence.h"
 #include "base/userfile.h"
 #include "model/base/savefile.h"
 #include "platform/files.h"
@@ -148,8 +149,7 @@ QString parse(const QByteArray &json, QList<Profile> &all)
         if (error.isEmpty())
             error = readProfile(element.toByteArray(), all.emplace_back());
     });
-    if (error.endsWith(u'.'))
-        error.chop(1);
+    error = withoutFullStop(error);
     return error.isEmpty()
                ? error
                : ProfilesText::tr("connection %1 is not valid: %2").arg(all.size()).arg(error);

@@ -4,6 +4,7 @@
 #include "base/plaintext.h"
 #include "model/base/savefile.h"
 #include "model/base/timetext.h"
+#include "model/base/translation.h"
 
 #include <QFileInfo>
 
@@ -31,6 +32,7 @@ QString csvOf(const JournalEntry &entry)
 
 QByteArray journalAs(const QString &suffix, const QList<JournalEntry> &entries)
 {
+    const InEnglish english;
     const bool csv = suffix.compare("csv"_L1, Qt::CaseInsensitive) == 0;
     const bool json = suffix.startsWith("json"_L1, Qt::CaseInsensitive);
     QByteArray text;

@@ -3,6 +3,7 @@
 
 #include "base/duration.h"
 #include "base/json.h"
+#include "base/sentence.h"
 #include "model/transfer/importtable.h"
 
 #include <QCoreApplication>
@@ -333,8 +334,7 @@ Error tooManyRecords()
 Error errorInLine(qsizetype line, const QString &reason)
 {
     return {.code = Error::Code::InvalidArgument,
-            .detail = ImportParser::tr("line %1: %2").arg(line).arg(reason)
-                      + (reason.endsWith(u'.') ? ""_L1 : "."_L1)};
+            .detail = withFullStop(ImportParser::tr("line %1: %2").arg(line).arg(reason))};
 }
 
 } // namespace EtcdRegistry

@@ -1,0 +1,11270 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="zh_CN" sourcelanguage="en">
+<context>
+    <name>Colors</name>
+    <message>
+        <source>Red</source>
+        <translation>红色</translation>
+    </message>
+    <message>
+        <source>Orange</source>
+        <translation>橙色</translation>
+    </message>
+    <message>
+        <source>Yellow</source>
+        <translation>黄色</translation>
+    </message>
+    <message>
+        <source>Green</source>
+        <translation>绿色</translation>
+    </message>
+    <message>
+        <source>Teal</source>
+        <translation>青色</translation>
+    </message>
+    <message>
+        <source>Blue</source>
+        <translation>蓝色</translation>
+    </message>
+    <message>
+        <source>Purple</source>
+        <translation>紫色</translation>
+    </message>
+    <message>
+        <source>Pink</source>
+        <translation>粉色</translation>
+    </message>
+</context>
+<context>
+    <name>Discovery</name>
+    <message>
+        <source>none of the discovered members responded</source>
+        <translation>发现的成员均未响应</translation>
+    </message>
+    <message>
+        <source>no DNS SRV records found</source>
+        <translation>未找到 DNS SRV 记录</translation>
+    </message>
+    <message>
+        <source>TLS options are set, but the cluster has no https address</source>
+        <translation>已设置 TLS 选项，但集群没有 https 地址</translation>
+    </message>
+</context>
+<context>
+    <name>Error</name>
+    <message>
+        <source>key prefix %1</source>
+        <translation>键前缀 %1</translation>
+    </message>
+    <message>
+        <source>no members in the response</source>
+        <translation>响应中没有成员</translation>
+    </message>
+    <message>
+        <source>no token in the authentication response</source>
+        <translation>认证响应中没有令牌</translation>
+    </message>
+    <message>
+        <source>; request size: %1</source>
+        <translation>；请求大小：%1</translation>
+    </message>
+    <message>
+        <source>invalid JSON gateway response</source>
+        <translation>JSON 网关的响应无效</translation>
+    </message>
+    <message>
+        <source>the listing took too long</source>
+        <translation>获取列表耗时过长</translation>
+    </message>
+    <message>
+        <source>the listing repeated a page</source>
+        <translation>获取列表时出现了重复的分页</translation>
+    </message>
+    <message>
+        <source>the listing response has no &quot;node&quot; field</source>
+        <translation>列表响应中没有“node”字段</translation>
+    </message>
+    <message>
+        <source>the lease has expired</source>
+        <translation>租约已过期</translation>
+    </message>
+    <message>
+        <source>invalid watch event</source>
+        <translation>监听事件无效</translation>
+    </message>
+    <message>
+        <source>invalid watch response</source>
+        <translation>监听响应无效</translation>
+    </message>
+    <message>
+        <source>invalid watch message</source>
+        <translation>监听消息无效</translation>
+    </message>
+    <message>
+        <source>invalid response to a write</source>
+        <translation>写入的响应无效</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::AboutBox</name>
+    <message>
+        <source>About</source>
+        <translation>关于</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;etcd registry browser %1&lt;/b&gt;&lt;p&gt;See every service registered in an etcd cluster. Supports the format of the npm package etcd-registry over the v2 and v3 APIs.&lt;p&gt;MIT licence</source>
+        <translation>&lt;b&gt;etcd 注册中心浏览器 %1&lt;/b&gt;&lt;p&gt;查看 etcd 集群中注册的所有服务。通过 v2 和 v3 API 支持 npm 包 etcd-registry 的格式。&lt;p&gt;MIT 许可证</translation>
+    </message>
+    <message>
+        <source>This translation was made by a language model, and may have errors.</source>
+        <translation>本中文翻译由语言模型生成，可能存在错误。</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭(&amp;C)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Actions</name>
+    <message>
+        <source>register</source>
+        <translation>注册 register</translation>
+    </message>
+    <message>
+        <source>deregister</source>
+        <translation>注销 deregister</translation>
+    </message>
+    <message>
+        <source>delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>remove</source>
+        <translation>移除</translation>
+    </message>
+    <message>
+        <source>probe</source>
+        <translation>探测 probe</translation>
+    </message>
+    <message>
+        <source>ping</source>
+        <translation>ping</translation>
+    </message>
+    <message>
+        <source>disconnect</source>
+        <translation>断开连接</translation>
+    </message>
+    <message>
+        <source>overview</source>
+        <translation>概览</translation>
+    </message>
+    <message>
+        <source>doctor</source>
+        <translation>诊断 doctor</translation>
+    </message>
+    <message>
+        <source>members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>notifications</source>
+        <translation>通知</translation>
+    </message>
+    <message>
+        <source>alerts</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>Alt with a letter or digit is reserved for menus and buttons.</source>
+        <translation>Alt 加字母或数字已保留给菜单和按钮。</translation>
+    </message>
+    <message>
+        <source>%1 is reserved for tables and text fields.</source>
+        <translation>%1 已保留给表格和文本框。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Browser</name>
+    <message>
+        <source>Journal and my registrations</source>
+        <translation>事件日志和我的注册</translation>
+    </message>
+    <message>
+        <source>Jo&amp;urnal</source>
+        <translation>事件日志(&amp;U)</translation>
+    </message>
+    <message>
+        <source>My registrati&amp;ons</source>
+        <translation>我的注册(&amp;O)</translation>
+    </message>
+    <message>
+        <source>My registrati&amp;ons  %1</source>
+        <translation>我的注册(&amp;O)  %1</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Leases</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Chip</name>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>Show only services that are down, with their last instances</source>
+        <translation>只显示不可用的服务及其最后的实例</translation>
+    </message>
+    <message>
+        <source>Show only instances in this state: %1. %2</source>
+        <translation>只显示处于此状态的实例：%1。%2</translation>
+    </message>
+    <message>
+        <source>Show instances in all states</source>
+        <translation>显示所有状态的实例</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::ApplyCommand</name>
+    <message>
+        <source>KEY</source>
+        <translation>KEY</translation>
+    </message>
+    <message>
+        <source>TTL</source>
+        <translation>TTL</translation>
+    </message>
+    <message>
+        <source>DOCUMENT</source>
+        <translation>DOCUMENT</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::Command</name>
+    <message>
+        <source>LAYOUT</source>
+        <translation>LAYOUT</translation>
+    </message>
+    <message>
+        <source>NAMESPACE</source>
+        <translation>NAMESPACE</translation>
+    </message>
+    <message>
+        <source>NAME</source>
+        <translation>NAME</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>STATE</source>
+        <translation>STATE</translation>
+    </message>
+    <message>
+        <source>VERSION</source>
+        <translation>VERSION</translation>
+    </message>
+    <message>
+        <source>The cluster ID has changed: the cluster was rebuilt. Any registrations of this process will be written again.</source>
+        <translation>集群 ID 已改变：集群已被重建。本进程的注册将重新写入。</translation>
+    </message>
+    <message>
+        <source>This data may be out of date, and no key expires until a leader is elected.</source>
+        <translation>数据可能已过时，且在选出 Leader 之前不会有键过期。</translation>
+    </message>
+    <message>
+        <source>No instance in this namespace has the URL %1.</source>
+        <translation>此命名空间中没有 URL 为 %1 的实例。</translation>
+    </message>
+    <message>
+        <source>No instance of %1 in this namespace has the URL %2.</source>
+        <translation>此命名空间中，%1 没有 URL 为 %2 的实例。</translation>
+    </message>
+    <message>
+        <source>Nothing found under %1 on %2. Check the name and namespace.</source>
+        <translation>在 %2 的 %1 下未找到任何内容。请检查名称和命名空间。</translation>
+    </message>
+    <message>
+        <source>Some instances are only in the %1 store. Use api=%1 to see them.</source>
+        <translation>部分实例只存在于 %1 存储中。使用 api=%1 可查看它们。</translation>
+    </message>
+    <message>
+        <source>1 value is invalid: run doctor for details.</source>
+        <translation>有 1 个值无效：运行 doctor 查看详情。</translation>
+    </message>
+    <message>
+        <source>%n values are invalid: run doctor for details.</source>
+        <translation>有 %n 个值无效：运行 doctor 查看详情。</translation>
+    </message>
+    <message>
+        <source>%1 contains no instances.</source>
+        <translation>%1 不包含任何实例。</translation>
+    </message>
+    <message>
+        <source>Using api=v2: only the v2 store has this registry.</source>
+        <translation>使用 api=v2：只有 v2 存储中有此注册中心。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::CopyAsCommand</name>
+    <message>
+        <source>Warning: %1</source>
+        <translation>警告：%1</translation>
+    </message>
+    <message>
+        <source>Skipped 1 instance that this format can&apos;t express: it is broken, needs the other etcd API, or has a key or name that can&apos;t be passed as an argument.</source>
+        <translation>已跳过 1 个此格式无法表示的实例：它已损坏、需要另一种 etcd API，或其键或名称无法作为参数传递。</translation>
+    </message>
+    <message>
+        <source>Skipped %n instances that this format can&apos;t express: they are broken, need the other etcd API, or have keys or names that can&apos;t be passed as arguments.</source>
+        <translation>已跳过 %n 个此格式无法表示的实例：它们已损坏、需要另一种 etcd API，或其键或名称无法作为参数传递。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::DetectCommand</name>
+    <message>
+        <source>LAYOUT</source>
+        <translation>LAYOUT</translation>
+    </message>
+    <message>
+        <source>OF</source>
+        <translation>OF</translation>
+    </message>
+    <message>
+        <source>API</source>
+        <translation>API</translation>
+    </message>
+    <message>
+        <source>ROOT</source>
+        <translation>ROOT</translation>
+    </message>
+    <message>
+        <source>CAN</source>
+        <translation>CAN</translation>
+    </message>
+    <message>
+        <source>Only keys that this user may read were searched.</source>
+        <translation>仅搜索了此用户有权读取的键。</translation>
+    </message>
+    <message>
+        <source>Not all keys were searched: the keyspace is too large.</source>
+        <translation>未搜索全部键：键空间过大。</translation>
+    </message>
+    <message>
+        <source>%1: 1 key, not a service registry</source>
+        <translation>%1：1 个键，不是服务注册中心</translation>
+    </message>
+    <message>
+        <source>%1: %2 keys, not a service registry</source>
+        <translation>%1：%2 个键，不是服务注册中心</translation>
+    </message>
+    <message>
+        <source>No registry was found on %1.</source>
+        <translation>在 %1 上未找到注册中心。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::DoctorCommand</name>
+    <message>
+        <source>Not examined: %1.</source>
+        <translation>未检查：%1。</translation>
+    </message>
+    <message>
+        <source>Use --layout all.</source>
+        <translation>请使用 --layout all。</translation>
+    </message>
+    <message>
+        <source>The search for other registries failed. %1</source>
+        <translation>查找其他注册中心失败。%1</translation>
+    </message>
+    <message>
+        <source>No heartbeat is late.</source>
+        <translation>没有延迟的心跳。</translation>
+    </message>
+    <message>
+        <source>No problems found. Use -v to list the checks.</source>
+        <translation>未发现问题。使用 -v 可列出各项检查。</translation>
+    </message>
+    <message>
+        <source>No problems found, but some checks could not run. Use -v to list them.</source>
+        <translation>未发现问题，但部分检查无法执行。使用 -v 可列出这些检查。</translation>
+    </message>
+    <message>
+        <source>CHECK</source>
+        <translation>CHECK</translation>
+    </message>
+    <message>
+        <source>SEVERITY</source>
+        <translation>SEVERITY</translation>
+    </message>
+    <message>
+        <source>WHAT</source>
+        <translation>WHAT</translation>
+    </message>
+    <message>
+        <source>WHERE</source>
+        <translation>WHERE</translation>
+    </message>
+    <message>
+        <source>ADVICE</source>
+        <translation>ADVICE</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::EditCommand</name>
+    <message>
+        <source> with the namespace %1</source>
+        <translation>，命名空间为 %1</translation>
+    </message>
+    <message>
+        <source>%1 is registered in several places. Select one with --url, or with: %2.</source>
+        <translation>%1 注册在多个位置。请用 --url 选择其一，或使用：%2。</translation>
+    </message>
+    <message>
+        <source>Select one of these instances with --url, or change all with --field.</source>
+        <translation>请用 --url 选择其中一个实例，或用 --field 修改全部实例。</translation>
+    </message>
+    <message>
+        <source>Set EDITOR to your editor, or use --field PATH=VALUE.</source>
+        <translation>请将 EDITOR 设为你的编辑器，或使用 --field PATH=VALUE。</translation>
+    </message>
+    <message>
+        <source>The editor failed or was aborted. Nothing was changed.</source>
+        <translation>编辑器出错或被中止。未做任何更改。</translation>
+    </message>
+    <message>
+        <source>The file must contain pairs of hexadecimal digits.</source>
+        <translation>文件内容必须是成对的十六进制数字。</translation>
+    </message>
+    <message>
+        <source>Line %1, column %2: %3</source>
+        <translation>第 %1 行第 %2 列：%3</translation>
+    </message>
+    <message>
+        <source>Your text is kept in %1.</source>
+        <translation>你的文本已保留在 %1 中。</translation>
+    </message>
+    <message>
+        <source>Nothing was changed.</source>
+        <translation>未做任何更改。</translation>
+    </message>
+    <message>
+        <source>Warning: %1</source>
+        <translation>警告：%1</translation>
+    </message>
+    <message>
+        <source>Cancelled. Nothing was changed.</source>
+        <translation>已取消。未做任何更改。</translation>
+    </message>
+    <message>
+        <source>%1 on %2?</source>
+        <translation>要在 %2 上 %1 吗？</translation>
+    </message>
+    <message>
+        <source>%1 in production, on %2?</source>
+        <translation>要在生产环境 %2 上 %1 吗？</translation>
+    </message>
+    <message>
+        <source>%1 in production, on %2? Type &quot;%3&quot; to confirm:</source>
+        <translation>要在生产环境 %2 上 %1 吗？请输入“%3”以确认：</translation>
+    </message>
+    <message>
+        <source>NAME</source>
+        <translation>NAME</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>RESULT</source>
+        <translation>RESULT</translation>
+    </message>
+    <message>
+        <source>CHANGE</source>
+        <translation>CHANGE</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::ExportCommand</name>
+    <message>
+        <source>Skipped 1 invalid value.</source>
+        <translation>已跳过 1 个无效值。</translation>
+    </message>
+    <message>
+        <source>Skipped %n invalid values.</source>
+        <translation>已跳过 %n 个无效值。</translation>
+    </message>
+    <message>
+        <source>Skipped 1 key that is not valid UTF-8.</source>
+        <translation>已跳过 1 个不是有效 UTF-8 的键。</translation>
+    </message>
+    <message>
+        <source>Skipped %n keys that are not valid UTF-8.</source>
+        <translation>已跳过 %n 个不是有效 UTF-8 的键。</translation>
+    </message>
+    <message>
+        <source>TTLs could not be read. Using the connection&apos;s TTL, %1 s, instead.</source>
+        <translation>无法读取 TTL，改用连接的 TTL（%1 秒）。</translation>
+    </message>
+    <message>
+        <source>Reading TTLs</source>
+        <translation>正在读取 TTL</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::JoinCommand</name>
+    <message>
+        <source>Permanent keys written: %1. They remain after this command exits.</source>
+        <translation>已写入永久键：%1 个。本命令退出后它们仍会保留。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::LeaveCommand</name>
+    <message>
+        <source>Deregister 1 instance on %1 by deleting its key?</source>
+        <translation>要删除键以注销 %1 上的 1 个实例吗？</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deregister %n instances on %1 by deleting their keys?</source>
+        <translation><numerusform>要删除键以注销 %1 上的 %n 个实例吗？</numerusform></translation>
+    </message>
+    <message>
+        <source>Cancelled. Nothing was deleted.</source>
+        <translation>已取消。未删除任何内容。</translation>
+    </message>
+    <message>
+        <source>Deregistered %1 of %2 instances.</source>
+        <translation>已注销 %2 个实例中的 %1 个。</translation>
+    </message>
+    <message>
+        <source>%1  %2 was re-registered by its owner after %3 s.</source>
+        <translation>%1  %2 在 %3 秒后被其注册方重新注册。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::LookupAllCommand</name>
+    <message>
+        <source>No instance of %1 is in traffic: see status.</source>
+        <translation>%1 没有正在接收流量的实例：请查看 status。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::LookupCommand</name>
+    <message>
+        <source>No instance of %1 is in traffic. %2: %3.</source>
+        <translation>%1 没有正在接收流量的实例。%2：%3。</translation>
+    </message>
+    <message>
+        <source>No instance of %1 has a usable address: see list and doctor.</source>
+        <translation>%1 没有地址可用的实例：请查看 list 和 doctor。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::MembersCommand</name>
+    <message>
+        <source>v2 API disabled</source>
+        <translation>v2 API disabled</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>yes</translation>
+    </message>
+    <message>
+        <source>learner</source>
+        <translation>learner</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>NAME</source>
+        <translation>NAME</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>ENDPOINT</source>
+        <translation>ENDPOINT</translation>
+    </message>
+    <message>
+        <source>VERSION</source>
+        <translation>VERSION</translation>
+    </message>
+    <message>
+        <source>WIRE</source>
+        <translation>WIRE</translation>
+    </message>
+    <message>
+        <source>LEADER</source>
+        <translation>LEADER</translation>
+    </message>
+    <message>
+        <source>LATENCY</source>
+        <translation>LATENCY</translation>
+    </message>
+    <message>
+        <source>STATUS</source>
+        <translation>STATUS</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::ProbeCommand</name>
+    <message>
+        <source>NAME</source>
+        <translation>NAME</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>RESULT</source>
+        <translation>RESULT</translation>
+    </message>
+    <message>
+        <source>DETAILS</source>
+        <translation>DETAILS</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::RegistrationReporter</name>
+    <message>
+        <source>%1 was already registered with a different document, which was overwritten: %2</source>
+        <translation>%1 此前已用不同的文档注册，该文档已被覆盖：%2</translation>
+    </message>
+    <message>
+        <source>%1 is alive again.</source>
+        <translation>%1 已恢复存活。</translation>
+    </message>
+    <message>
+        <source>%1 missed a heartbeat. %2</source>
+        <translation>%1 错过了一次心跳。%2</translation>
+    </message>
+    <message>
+        <source>%1 is presumed expired until a heartbeat succeeds. %2</source>
+        <translation>在心跳成功之前，%1 被视为已过期。%2</translation>
+    </message>
+    <message>
+        <source>%1 is being re-registered. %2</source>
+        <translation>正在重新注册 %1。%2</translation>
+    </message>
+    <message>
+        <source>%1 will not be re-registered. %2</source>
+        <translation>不会重新注册 %1。%2</translation>
+    </message>
+    <message>
+        <source>Write conflict on %1. Another client keeps writing a different document: %2</source>
+        <translation>%1 发生写冲突。另一个客户端在不断写入不同的文档：%2</translation>
+    </message>
+    <message>
+        <source>%1 could not be deregistered and will expire within %2 s. %3</source>
+        <translation>无法注销 %1，它将在 %2 秒内过期。%3</translation>
+    </message>
+    <message>
+        <source>The cluster is not responding.</source>
+        <translation>集群没有响应。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::RunCommand</name>
+    <message>
+        <source>Port %1 is in use by another program. Stop that program or choose another --port.</source>
+        <translation>端口 %1 已被其他程序占用。请停止该程序，或用 --port 另选端口。</translation>
+    </message>
+    <message>
+        <source>%1 is not registered yet: the command is not accepting connections on port %2 (PORT in its environment).</source>
+        <translation>%1 尚未注册：命令还未在端口 %2（其环境变量 PORT）上接受连接。</translation>
+    </message>
+    <message>
+        <source>%1 was not found. Install it or give its full path.</source>
+        <translation>找不到 %1。请安装它或给出完整路径。</translation>
+    </message>
+    <message>
+        <source>%1 can&apos;t be run. %2.</source>
+        <translation>无法运行 %1。%2。</translation>
+    </message>
+    <message>
+        <source>%1 is registered.</source>
+        <translation>%1 已注册。</translation>
+    </message>
+    <message>
+        <source>%1 could not be registered; retrying. %2</source>
+        <translation>无法注册 %1，正在重试。%2</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable from other hosts: the command refuses connections at %2. Make it listen on 0.0.0.0, or register it with --hostname 127.0.0.1.</source>
+        <translation>其他主机无法访问 %1：命令拒绝了 %2 上的连接。请让它监听 0.0.0.0，或用 --hostname 127.0.0.1 注册。</translation>
+    </message>
+    <message>
+        <source>Deregistering %1: the command no longer accepts connections.</source>
+        <translation>正在注销 %1：命令不再接受连接。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::StatusCommand</name>
+    <message>
+        <source>STATE</source>
+        <translation>STATE</translation>
+    </message>
+    <message>
+        <source>LAYOUT</source>
+        <translation>LAYOUT</translation>
+    </message>
+    <message>
+        <source>NAMESPACE</source>
+        <translation>NAMESPACE</translation>
+    </message>
+    <message>
+        <source>NAME</source>
+        <translation>NAME</translation>
+    </message>
+    <message>
+        <source>INSTANCES</source>
+        <translation>INSTANCES</translation>
+    </message>
+    <message>
+        <source>VERSIONS</source>
+        <translation>VERSIONS</translation>
+    </message>
+    <message>
+        <source>DETAILS</source>
+        <translation>DETAILS</translation>
+    </message>
+    <message>
+        <source>Services in undetected registries may be unhealthy. Use --layout NAME to check a single registry.</source>
+        <translation>未检测到的注册中心里可能有不健康的服务。使用 --layout NAME 可检查单个注册中心。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::SurveyCommand</name>
+    <message>
+        <source>The results may be out of date. %1</source>
+        <translation>结果可能已过时。%1</translation>
+    </message>
+    <message>
+        <source>No instance of %1 has the URL %2.</source>
+        <translation>%1 没有 URL 为 %2 的实例。</translation>
+    </message>
+    <message>
+        <source>No service is registered on %1.</source>
+        <translation>%1 上没有已注册的服务。</translation>
+    </message>
+    <message>
+        <source>No service named %1 is registered on %2.</source>
+        <translation>%2 上没有注册名为 %1 的服务。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::WatchCommand</name>
+    <message>
+        <source>%1 has not responded yet.</source>
+        <translation>%1 尚未响应。</translation>
+    </message>
+    <message>
+        <source>Watching %1 on %2.</source>
+        <translation>正在监听 %2 上的 %1。</translation>
+    </message>
+    <message>
+        <source>The leases of %1 of %2 instances are currently unchecked, so these instances may expire without being reported as late.</source>
+        <translation>%2 个实例中有 %1 个的租约当前未检查，这些实例可能未报告心跳延迟就过期。</translation>
+    </message>
+    <message>
+        <source>Reconnected to %1.</source>
+        <translation>已重新连接到 %1。</translation>
+    </message>
+    <message>
+        <source>Retrying.</source>
+        <translation>正在重试。</translation>
+    </message>
+    <message>
+        <source>Polling every 2 s: watch events are not arriving, possibly because a proxy buffers them.</source>
+        <translation>每 2 秒轮询一次：收不到监听事件，可能是代理缓冲了事件。</translation>
+    </message>
+    <message>
+        <source>Receiving watch events again from %1.</source>
+        <translation>已恢复接收来自 %1 的监听事件。</translation>
+    </message>
+    <message>
+        <source>A new cluster is running at the same addresses. All instances were reloaded.</source>
+        <translation>相同地址上运行着一个新集群。已重新加载所有实例。</translation>
+    </message>
+    <message>
+        <source>(back after %1 s)</source>
+        <translation>(back after %1 s)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::WriteCommand</name>
+    <message>
+        <source>Wrote %1 of %2 keys.</source>
+        <translation>已写入 %2 个键中的 %1 个。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::CloseDialog</name>
+    <message>
+        <source>Quit</source>
+        <translation>退出</translation>
+    </message>
+    <message>
+        <source>Disconnect</source>
+        <translation>断开连接</translation>
+    </message>
+    <message>
+        <source>Disconnect from %1?</source>
+        <translation>要断开与 %1 的连接吗？</translation>
+    </message>
+    <message>
+        <source>You have 1 registration on %1.</source>
+        <translation>你在 %1 上有 1 个注册。</translation>
+    </message>
+    <message numerus="yes">
+        <source>You have %n registrations on %1.</source>
+        <translation><numerusform>你在 %1 上有 %n 个注册。</numerusform></translation>
+    </message>
+    <message>
+        <source>The connection will be closed. Journal files are kept.</source>
+        <translation>连接将被关闭。事件日志文件会保留。</translation>
+    </message>
+    <message>
+        <source>Deregister it now, or let it expire? If you let it expire, clients see it until its TTL runs out, as after a crash.</source>
+        <translation>立即注销，还是等它过期？若等它过期，客户端在 TTL 结束前仍会看到它，如同崩溃之后。</translation>
+    </message>
+    <message>
+        <source>Deregister them now, or let them expire? If you let them expire, clients see them until their TTL runs out, as after a crash.</source>
+        <translation>立即注销，还是等它们过期？若等它们过期，客户端在 TTL 结束前仍会看到它们，如同崩溃之后。</translation>
+    </message>
+    <message>
+        <source>&amp;Disconnect</source>
+        <translation>断开连接(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Let it &amp;expire</source>
+        <translation>等它过期(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Let them &amp;expire</source>
+        <translation>等它们过期(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Deregister and quit</source>
+        <translation>注销实例并退出(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Deregister and disconnect</source>
+        <translation>注销实例并断开连接(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ClusterChoice</name>
+    <message>
+        <source>not a member of the cluster at %1, which is used instead</source>
+        <translation>不是 %1 所在集群的成员，已改用该集群</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ClusterFile</name>
+    <message>
+        <source>%1 at byte %2</source>
+        <translation>%1，位于第 %2 字节</translation>
+    </message>
+    <message>
+        <source>a newer release wrote it</source>
+        <translation>它由更新的版本写入</translation>
+    </message>
+    <message>
+        <source>it has no version or no list of %1</source>
+        <translation>它没有版本号或没有 %1 列表</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ClusterFindings</name>
+    <message>
+        <source>Not connected. Services and instances were not checked.</source>
+        <translation>未连接。未检查服务和实例。</translation>
+    </message>
+    <message>
+        <source>The view is paused. Resume it to check services and instances.</source>
+        <translation>视图已暂停。恢复后才会检查服务和实例。</translation>
+    </message>
+    <message>
+        <source>No updates since %1. Findings about services may be out of date.</source>
+        <translation>自 %1 起没有更新。有关服务的诊断结果可能已过时。</translation>
+    </message>
+    <message>
+        <source>Registries are still loading.</source>
+        <translation>注册中心仍在加载。</translation>
+    </message>
+    <message>
+        <source>Not all nodes have been checked yet.</source>
+        <translation>尚未检查完所有节点。</translation>
+    </message>
+    <message>
+        <source>Check the nodes and the connection settings.</source>
+        <translation>请检查节点和连接设置。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ClusterGuard</name>
+    <message>
+        <source>Changes are blocked, because this cluster may be saved as production or read-only. %1</source>
+        <translation>更改已被阻止，因为此集群可能已保存为生产环境或只读。%1</translation>
+    </message>
+    <message>
+        <source>Allow changes</source>
+        <translation>允许更改</translation>
+    </message>
+    <message>
+        <source>read-only</source>
+        <translation>只读</translation>
+    </message>
+    <message>
+        <source>production and read-only</source>
+        <translation>生产环境且只读</translation>
+    </message>
+    <message>
+        <source>production</source>
+        <translation>生产环境</translation>
+    </message>
+    <message>
+        <source>This cluster is treated as %1, as set in the saved connection &quot;%2&quot;.</source>
+        <translation>按照已保存的连接“%2”中的设置，此集群被视为%1。</translation>
+    </message>
+    <message>
+        <source>Ignore for this session</source>
+        <translation>本次会话中忽略</translation>
+    </message>
+    <message>
+        <source>This cluster is treated as %1: its ID or one of its members matches the saved connection &quot;%2&quot;.</source>
+        <translation>此集群被视为%1：其 ID 或某个成员与已保存的连接“%2”一致。</translation>
+    </message>
+    <message>
+        <source>This cluster is treated as %1: it could not be compared with the saved connection &quot;%2&quot;, and may be the same.</source>
+        <translation>此集群被视为%1：无法将它与已保存的连接“%2”比较，两者可能是同一集群。</translation>
+    </message>
+    <message>
+        <source>It is a different cluster</source>
+        <translation>这是另一个集群</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ClusterKeys</name>
+    <message>
+        <source>This cluster is in production, so the change must be confirmed. Try again.</source>
+        <translation>此集群属于生产环境，更改必须经过确认。请重试。</translation>
+    </message>
+    <message>
+        <source>Enter a key.</source>
+        <translation>请输入键。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ClusterNotices</name>
+    <message>
+        <source>The cluster was rebuilt: its nodes report a new cluster ID. Your instances are re-registered automatically.</source>
+        <translation>集群已被重建：其节点报告了新的集群 ID。你的实例会自动重新注册。</translation>
+    </message>
+    <message>
+        <source>Show the &amp;journal</source>
+        <translation>显示事件日志(&amp;J)</translation>
+    </message>
+    <message>
+        <source>Retry no&amp;w</source>
+        <translation>立即重试(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Sho&amp;w the nodes</source>
+        <translation>显示节点(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Write conflict on %1: another process writes a different document to its key. Deregister your instance, or use another port.</source>
+        <translation>%1 发生写冲突：另一个进程向其键写入不同的文档。请注销你的实例，或改用其他端口。</translation>
+    </message>
+    <message>
+        <source>Write conflict on %1 of your registrations: another process writes different documents to their keys. Deregister them, or use other ports.</source>
+        <translation>你的 %1 个注册发生写冲突：另一个进程向它们的键写入不同的文档。请注销它们，或改用其他端口。</translation>
+    </message>
+    <message>
+        <source>%1 belongs to another cluster, so it is not used. Remove it from the connection.</source>
+        <translation>%1 属于另一个集群，不会被使用。请将它从连接中删除。</translation>
+    </message>
+    <message>
+        <source>%1 belong to another cluster, so they are not used. Remove them from the connection.</source>
+        <translation>%1 属于另一个集群，不会被使用。请将它们从连接中删除。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ClusterTab</name>
+    <message>
+        <source>Connecting...</source>
+        <translation>正在连接...</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ClusterTabBar</name>
+    <message>
+        <source>Clusters</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>New connection</source>
+        <translation>新建连接</translation>
+    </message>
+    <message>
+        <source>%1 (sign in)</source>
+        <translation>%1（需登录）</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>生产环境</translation>
+    </message>
+    <message>
+        <source>Read-only</source>
+        <translation>只读</translation>
+    </message>
+    <message>
+        <source>Close this tab</source>
+        <translation>关闭此标签页</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ColumnFitter</name>
+    <message>
+        <source>Columns that do not fit: %1</source>
+        <translation>放不下的列：%1</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Command</name>
+    <message>
+        <source>never</source>
+        <translation>永不</translation>
+    </message>
+    <message>
+        <source>NAMESPACE</source>
+        <translation>NAMESPACE</translation>
+    </message>
+    <message>
+        <source>NAME</source>
+        <translation>NAME</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>STATE</source>
+        <translation>STATE</translation>
+    </message>
+    <message>
+        <source>EXPIRES IN</source>
+        <translation>EXPIRES IN</translation>
+    </message>
+    <message>
+        <source>TIMES</source>
+        <translation>TIMES</translation>
+    </message>
+    <message>
+        <source>SHARE</source>
+        <translation>SHARE</translation>
+    </message>
+    <message>
+        <source>Can&apos;t write the output: %1. Is the disk full?</source>
+        <translation>无法写入输出：%1。磁盘是否已满？</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::CommandLine</name>
+    <message>
+        <source>No saved connection is named %1.</source>
+        <translation>没有名为 %1 的已保存连接。</translation>
+    </message>
+    <message>
+        <source>No saved connection is named %1. Saved connections: %2.</source>
+        <translation>没有名为 %1 的已保存连接。已保存的连接：%2。</translation>
+    </message>
+    <message>
+        <source>Use either --etcd or --profile, not both.</source>
+        <translation>--etcd 和 --profile 只能使用其一。</translation>
+    </message>
+    <message>
+        <source>The first line of %1 is empty.</source>
+        <translation>%1 的第一行为空。</translation>
+    </message>
+    <message>
+        <source>The password in %1 begins or ends with a space, which counts as part of it.</source>
+        <translation>%1 中的密码以空格开头或结尾，空格也算作密码的一部分。</translation>
+    </message>
+    <message>
+        <source>Password for %1: </source>
+        <translation>%1 的密码：</translation>
+    </message>
+    <message>
+        <source>No password was given for %1: set ETCD_REGISTRY_PASSWORD or use --password-file.</source>
+        <translation>未提供 %1 的密码：请设置 ETCD_REGISTRY_PASSWORD 或使用 --password-file。</translation>
+    </message>
+    <message>
+        <source>Passphrase for %1: </source>
+        <translation>%1 的口令：</translation>
+    </message>
+    <message>
+        <source>%1 needs https: write https:// before the host, or unset the variable.</source>
+        <translation>%1 需要 https：请在主机前写上 https://，或取消设置该变量。</translation>
+    </message>
+    <message>
+        <source>%1 is not supported: add the option readonly=true to the connection string, or unset the variable.</source>
+        <translation>不支持 %1：请在连接字符串中添加选项 readonly=true，或取消设置该变量。</translation>
+    </message>
+    <message>
+        <source>The password is visible in the process list. Set ETCD_REGISTRY_PASSWORD instead, or use --password-file.</source>
+        <translation>密码在进程列表中可见。请改为设置 ETCD_REGISTRY_PASSWORD，或使用 --password-file。</translation>
+    </message>
+    <message>
+        <source>ETCDCTL_CERT and ETCDCTL_KEY must be set together.</source>
+        <translation>ETCDCTL_CERT 和 ETCDCTL_KEY 必须同时设置。</translation>
+    </message>
+    <message>
+        <source>%1 is set but ignored.</source>
+        <translation>%1 已设置，但被忽略。</translation>
+    </message>
+    <message>
+        <source>A command is missing after --.</source>
+        <translation>-- 之后缺少命令。</translation>
+    </message>
+    <message>
+        <source>A command is missing: %1.</source>
+        <translation>缺少命令：%1。</translation>
+    </message>
+    <message>
+        <source>%1 needs %2.</source>
+        <translation>%1 需要 %2。</translation>
+    </message>
+    <message>
+        <source>An argument is empty: omit it or give a value.</source>
+        <translation>有参数为空：请省略它或给出值。</translation>
+    </message>
+    <message>
+        <source>Unexpected URL argument. Pass a connection string with --etcd.</source>
+        <translation>不应出现 URL 参数。请用 --etcd 传入连接字符串。</translation>
+    </message>
+    <message>
+        <source>Unexpected argument %1. Quote a name that contains spaces.</source>
+        <translation>多余的参数 %1。含空格的名称请加引号。</translation>
+    </message>
+    <message>
+        <source>%1 has no option %2.</source>
+        <translation>%1 没有选项 %2。</translation>
+    </message>
+    <message>
+        <source>--%1 is empty: omit it or give a value.</source>
+        <translation>--%1 为空：请省略它或给出值。</translation>
+    </message>
+    <message>
+        <source>%1 must be one of %2, not %3.</source>
+        <translation>%1 必须是 %2 之一，而不是 %3。</translation>
+    </message>
+    <message>
+        <source>--write-only and --no-ttl can&apos;t be used with a command.</source>
+        <translation>--write-only 和 --no-ttl 不能与命令一起使用。</translation>
+    </message>
+    <message>
+        <source>%1 does not run a command: remove the arguments after --.</source>
+        <translation>%1 不运行命令：请删除 -- 之后的参数。</translation>
+    </message>
+    <message>
+        <source>Unexpected argument %1. Put a command after --, and quote a name that contains spaces.</source>
+        <translation>多余的参数 %1。请把命令放在 -- 之后，含空格的名称请加引号。</translation>
+    </message>
+    <message>
+        <source>--path must be a URL path that begins with /.</source>
+        <translation>--path 必须是以 / 开头的 URL 路径。</translation>
+    </message>
+    <message>
+        <source>Can&apos;t ask for confirmation without a terminal. Add --yes to make the change, or --dry-run to see it.</source>
+        <translation>没有终端，无法请求确认。添加 --yes 以执行更改，或添加 --dry-run 以预览。</translation>
+    </message>
+    <message>
+        <source>Select the instances to deregister with a service NAME or --url.</source>
+        <translation>请用服务名 NAME 或 --url 选择要注销的实例。</translation>
+    </message>
+    <message>
+        <source>Can&apos;t ask for confirmation without a terminal. Add --yes to deregister the instances.</source>
+        <translation>没有终端，无法请求确认。添加 --yes 以注销这些实例。</translation>
+    </message>
+    <message>
+        <source>--%1 must be one of %2, not %3.</source>
+        <translation>--%1 必须是 %2 之一，而不是 %3。</translation>
+    </message>
+    <message>
+        <source>--root needs a --layout other than native, whose key prefix is always services/.</source>
+        <translation>--root 需要 native 以外的 --layout；native 的键前缀固定为 services/。</translation>
+    </message>
+    <message>
+        <source>%1 needs one layout. --layout all is for %2.</source>
+        <translation>%1 需要单个布局。--layout all 仅适用于 %2。</translation>
+    </message>
+    <message>
+        <source>--root can&apos;t be used with --layout all, which detects the roots.</source>
+        <translation>--root 不能与 --layout all 一起使用，后者会自动检测根路径。</translation>
+    </message>
+    <message>
+        <source>--%1 must be a number from %2 to %3.</source>
+        <translation>--%1 必须是 %2 到 %3 之间的数字。</translation>
+    </message>
+    <message>
+        <source>%1 Pass etcdctl&apos;s flags as one argument: -e &apos;--endpoints=HOSTS --cacert=FILE&apos;.</source>
+        <translation>%1 请将 etcdctl 的标志作为一个参数传入：-e '--endpoints=HOSTS --cacert=FILE'。</translation>
+    </message>
+    <message>
+        <source>See %1.</source>
+        <translation>参见 %1。</translation>
+    </message>
+    <message>
+        <source>--count can&apos;t be used with a command, which gets a single port.</source>
+        <translation>--count 不能与命令一起使用，命令只会获得一个端口。</translation>
+    </message>
+    <message>
+        <source>--output and --json can&apos;t be used with a command, which writes to stdout itself.</source>
+        <translation>--output 和 --json 不能与命令一起使用，命令自己会写入 stdout。</translation>
+    </message>
+    <message>
+        <source>--count needs --port, because each instance gets its own port.</source>
+        <translation>--count 需要 --port，因为每个实例使用各自的端口。</translation>
+    </message>
+    <message>
+        <source>%1 consecutive ports starting at %2 would exceed port 65535.</source>
+        <translation>从 %2 开始的 %1 个连续端口会超过端口 65535。</translation>
+    </message>
+    <message>
+        <source>The documents of %1 instances exceed the limit of %2 MiB in total.</source>
+        <translation>%1 个实例的文档总计超过了 %2 MiB 的上限。</translation>
+    </message>
+    <message>
+        <source>an object</source>
+        <translation>对象</translation>
+    </message>
+    <message>
+        <source>an array</source>
+        <translation>数组</translation>
+    </message>
+    <message>
+        <source>null</source>
+        <translation>null</translation>
+    </message>
+    <message>
+        <source>a boolean</source>
+        <translation>布尔值</translation>
+    </message>
+    <message>
+        <source>a number</source>
+        <translation>数字</translation>
+    </message>
+    <message>
+        <source>--doc: %1</source>
+        <translation>--doc：%1</translation>
+    </message>
+    <message>
+        <source>--field %1: %2</source>
+        <translation>--field %1：%2</translation>
+    </message>
+    <message>
+        <source>--field %1=%2 is stored as text. Write %1:=%2 for %3.</source>
+        <translation>--field %1=%2 将按文本存储。若要存为 %3，请写成 %1:=%2。</translation>
+    </message>
+    <message>
+        <source>Expected a command. Pass a connection string with --etcd.</source>
+        <translation>此处应为命令。请用 --etcd 传入连接字符串。</translation>
+    </message>
+    <message>
+        <source>Unknown command &quot;%1&quot;.</source>
+        <translation>未知命令“%1”。</translation>
+    </message>
+    <message>
+        <source>Unknown command &quot;%1&quot;. Did you mean &quot;%2&quot;?</source>
+        <translation>未知命令“%1”。你是想用“%2”吗？</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::CommandTable</name>
+    <message>
+        <source>register an instance and keep it alive</source>
+        <translation>注册实例并保活</translation>
+    </message>
+    <message>
+        <source>Without COMMAND, registers the instance immediately and keeps it alive. On SIGINT or SIGTERM, deregisters it and exits within three seconds.
+With COMMAND, runs it with PORT, HOST and SERVICE_NAME in its environment. The instance is registered when COMMAND accepts connections on the port, and deregistered when COMMAND exits. The exit status is that of COMMAND. Registration problems are reported on stderr.
+On SIGTERM, the instance is deregistered first. COMMAND receives SIGTERM after --wait, so that clients have time to stop using it, and SIGKILL after a further --slack. SIGINT skips --wait, and another signal cuts any wait short.
+SERVER.js is short for -- node SERVER.js.</source>
+        <translation>不带 COMMAND 时，立即注册实例并保活。收到 SIGINT 或 SIGTERM 后注销实例，并在三秒内退出。
+带 COMMAND 时，运行该命令，并在其环境中设置 PORT、HOST 和 SERVICE_NAME。COMMAND 在端口上接受连接后注册实例，COMMAND 退出时注销实例。退出状态即 COMMAND 的退出状态。注册问题会输出到 stderr。
+收到 SIGTERM 时先注销实例。经过 --wait 后才向 COMMAND 发送 SIGTERM，让客户端有时间停止使用它；再经过 --slack 后发送 SIGKILL。SIGINT 会跳过 --wait，再次收到信号则提前结束任何等待。
+SERVER.js 是 -- node SERVER.js 的简写。</translation>
+    </message>
+    <message>
+        <source>apply a scenario file</source>
+        <translation>应用场景文件</translation>
+    </message>
+    <message>
+        <source>FILE (- for stdin) is JSON with optional comments. It lists services with their documents, instance counts and layouts, and when instances crash, pause, flap, change or leave. See scenario.schema.json and the example in share/etcd-registry-browser.
+Runs until SIGINT or SIGTERM, then deregisters the instances and prints a summary on stderr. Gives up if the cluster confirms nothing for three seconds.</source>
+        <translation>FILE（- 表示 stdin）是可带注释的 JSON，列出各服务及其文档、实例数和布局，以及实例何时崩溃、暂停、抖动、变更或注销。参见 share/etcd-registry-browser 中的 scenario.schema.json 和示例。
+持续运行到收到 SIGINT 或 SIGTERM，然后注销实例并在 stderr 上输出摘要。若集群三秒内没有任何确认，则放弃。</translation>
+    </message>
+    <message>
+        <source>deregister instances by deleting their keys</source>
+        <translation>删除键以注销实例</translation>
+    </message>
+    <message>
+        <source>Select the instances with NAME, --url or both. Asks for confirmation unless --yes is given.
+Whether a running instance re-registers depends on its framework. Keys with a TTL are watched for up to 5 s, and those that reappear are reported on stderr.</source>
+        <translation>用 NAME、--url 或两者一起选择实例。除非给出 --yes，否则会请求确认。
+运行中的实例是否重新注册取决于其框架。带 TTL 的键会被监听最多 5 秒，重新出现的键会在 stderr 上报告。</translation>
+    </message>
+    <message>
+        <source>change the document of a running instance</source>
+        <translation>修改运行中实例的文档</translation>
+    </message>
+    <message>
+        <source>With --field, changes every instance of NAME, or the one that --url selects. Otherwise opens the document of one instance in VISUAL or EDITOR. The key keeps its lease, and a value that has changed meanwhile is not overwritten.
+Like weight, drain and undrain, it finds the service in any detected registry, shows the change and asks for confirmation. The exit status is 1 if an instance has gone, 2 if its framework does not support the change, and 3 on a conflict.
+JSON fields: layout, namespace, name, url, key, action, result, message, writtenKey, before and after.</source>
+        <translation>带 --field 时，修改 NAME 的所有实例或 --url 选中的实例；否则在 VISUAL 或 EDITOR 中打开一个实例的文档。键保留其租约，期间已被改动的值不会被覆盖。
+与 weight、drain 和 undrain 一样，它会在所有检测到的注册中心里查找服务，显示更改并请求确认。实例已消失时退出状态为 1，框架不支持该更改时为 2，发生冲突时为 3。
+JSON 字段：layout、namespace、name、url、key、action、result、message、writtenKey、before 和 after。</translation>
+    </message>
+    <message>
+        <source>set the weight of a service&apos;s instances</source>
+        <translation>设置服务实例的权重</translation>
+    </message>
+    <message>
+        <source>Writes N as the framework expects it. Weight 0 is refused where it means the default weight. Output and exit statuses are those of edit.</source>
+        <translation>按框架要求的形式写入 N。若权重 0 表示默认权重，则拒绝设为 0。输出和退出状态与 edit 相同。</translation>
+    </message>
+    <message>
+        <source>take a service&apos;s instances out of traffic</source>
+        <translation>为服务的实例摘流</translation>
+    </message>
+    <message>
+        <source>Without --url, drains all instances of NAME. The previous value is stored on this machine first, for undrain and etcd-registry-browser. Output and exit statuses are those of edit.</source>
+        <translation>不带 --url 时，为 NAME 的所有实例摘流。原值会先保存在本机，供 undrain 和 etcd-registry-browser 使用。输出和退出状态与 edit 相同。</translation>
+    </message>
+    <message>
+        <source>put drained instances back into traffic</source>
+        <translation>为已摘流的实例恢复流量</translation>
+    </message>
+    <message>
+        <source>Restores what drain changed. Output and exit statuses are those of edit.</source>
+        <translation>还原 drain 所做的更改。输出和退出状态与 edit 相同。</translation>
+    </message>
+    <message>
+        <source>check whether a service&apos;s instances are reachable</source>
+        <translation>检查服务的实例是否可达</translation>
+    </message>
+    <message>
+        <source>Opens a TCP connection to each instance, or requests --path, through the connection&apos;s proxy or tunnel. Checks 20 at a time, for up to 3 s each, without following redirects or sending credentials. The exit status is 0 if all are reachable, else 1.
+JSON fields: layout, namespace, name, url, key, reachable, status, ms and message.</source>
+        <translation>通过连接的代理或隧道，向每个实例建立 TCP 连接或请求 --path。每次并发检查 20 个，每个最多 3 秒，不跟随重定向，也不发送凭据。全部可达时退出状态为 0，否则为 1。
+JSON 字段：layout、namespace、name、url、key、reachable、status、ms 和 message。</translation>
+    </message>
+    <message>
+        <source>show the state of each service, worst first</source>
+        <translation>显示各服务的状态，最严重的在前</translation>
+    </message>
+    <message>
+        <source>Covers all detected registries, unless a layout or a namespace is given. A service is down if no instance is in traffic. It is degraded if instances are late or broken, or fewer than the minimum set in etcd-registry-browser. It is unknown if some leases could not be checked.
+Down services that etcd-registry-browser has recorded for this cluster are included. This command cannot detect other services that have vanished: pass NAME to check for one.
+The exit status is 0 if all services are healthy. It is 1 if a service is not healthy, none is found or the search for registries was incomplete, and 3 if the cluster can&apos;t be read.
+JSON fields: layout, namespace, name, state, instances, late (including expiring), unchecked, broken, drained and versions (a count per version).</source>
+        <translation>除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。没有实例接收流量的服务为不可用（down）。有实例心跳延迟或损坏，或实例数低于 etcd-registry-browser 中设置的最小值时为降级（degraded）。部分租约无法检查时为未知（unknown）。
+结果包含 etcd-registry-browser 为此集群记录的不可用服务。本命令无法发现其他已消失的服务：传入 NAME 可检查指定服务。
+所有服务都健康时退出状态为 0。有服务不健康、未找到服务或注册中心查找不完整时为 1，无法读取集群时为 3。
+JSON 字段：layout、namespace、name、state、instances、late（含即将过期）、unchecked、broken、drained 和 versions（各版本的数量）。</translation>
+    </message>
+    <message>
+        <source>list registered instances</source>
+        <translation>列出已注册的实例</translation>
+    </message>
+    <message>
+        <source>Prints the service name of each instance in or under the connection&apos;s namespace. NAME selects one service. On a terminal, prints a table with URLs and, for up to 1,000 leases, states and remaining TTLs.
+JSON fields with --layout all: layout, namespace, name, url, key, state and document.</source>
+        <translation>输出连接的命名空间及其下级中每个实例的服务名。NAME 用于选择一个服务。在终端上输出带 URL 的表格；租约不超过 1,000 个时还包含状态和剩余 TTL。
+使用 --layout all 时的 JSON 字段：layout、namespace、name、url、key、state 和 document。</translation>
+    </message>
+    <message>
+        <source>print a random instance of a service</source>
+        <translation>随机输出服务的一个实例</translation>
+    </message>
+    <message>
+        <source>Instances that are out of traffic are skipped. In the native layout, names that differ only in punctuation share a key prefix; an exact match of NAME is preferred.
+With --layout all, the JSON object has the same fields as in list.</source>
+        <translation>跳过不接收流量的实例。在原生布局中，仅标点不同的名称共用一个键前缀；优先选择与 NAME 完全匹配的实例。
+使用 --layout all 时，JSON 对象的字段与 list 相同。</translation>
+    </message>
+    <message>
+        <source>print registry events as they happen</source>
+        <translation>实时输出注册中心的事件</translation>
+    </message>
+    <message>
+        <source>Prints one line per event until SIGINT or SIGTERM. The event &quot;gone&quot; means that an instance either left or expired; --until accepts it for both.
+With --until, the exit status is 0 if the event occurs, and 1 if --for or a signal ends the watch first. An instance that is already registered satisfies --until joined. Text output omits changes that the layout declares as noise.
+JSON fields: time, event, namespace, name, url, key and document. A change adds before (the previous document), a returning instance adds awayMs (its absence in milliseconds), and --layout all adds layout.</source>
+        <translation>每个事件输出一行，直到收到 SIGINT 或 SIGTERM。事件“gone”表示实例已注销或已过期；--until 将它视为两者皆可。
+使用 --until 时，事件发生则退出状态为 0，若 --for 或信号先结束了监听则为 1。已注册的实例即满足 --until joined。文本输出会省略布局声明为噪声的变更。
+JSON 字段：time、event、namespace、name、url、key 和 document。变更事件另有 before（之前的文档），重新出现的实例另有 awayMs（缺席的毫秒数），--layout all 另有 layout。</translation>
+    </message>
+    <message>
+        <source>list cluster members and their health</source>
+        <translation>列出集群成员及其健康状况</translation>
+    </message>
+    <message>
+        <source>Prints a row for each advertised client URL, and for any other host in the connection string. An unreachable member is reported under STATUS and does not fail the command.</source>
+        <translation>为每个公布的客户端 URL 以及连接字符串中的其他主机各输出一行。不可达的成员会在 STATUS 列中报告，不会导致命令失败。</translation>
+    </message>
+    <message>
+        <source>detect the service registries in a cluster</source>
+        <translation>检测集群中的服务注册中心</translation>
+    </message>
+    <message>
+        <source>Samples keys from across the cluster. With --json, prints the values to pass to --layout and --root.</source>
+        <translation>对整个集群的键进行采样。带 --json 时，输出可传给 --layout 和 --root 的值。</translation>
+    </message>
+    <message>
+        <source>list the supported registry layouts</source>
+        <translation>列出支持的注册中心布局</translation>
+    </message>
+    <message>
+        <source>Shows the names that --layout accepts, and which layouts are writable. Add your own as files in ~/.local/share/etcd-registry-browser/layouts.</source>
+        <translation>显示 --layout 接受的名称，以及哪些布局可写。自定义布局文件请放在 ~/.local/share/etcd-registry-browser/layouts 中。</translation>
+    </message>
+    <message>
+        <source>diagnose registry, cluster and connection problems</source>
+        <translation>诊断注册中心、集群和连接的问题</translation>
+    </message>
+    <message>
+        <source>Prints one line per finding. No data is changed: write access is tested with writes that cannot succeed.
+Examines one registry and names the others; --layout all examines them all.
+The exit status is 0 if no problem is found, 1 if there are warnings or errors, and 3 if no node is reachable.</source>
+        <translation>每条诊断结果输出一行。不会更改任何数据：写权限通过不可能成功的写入来测试。
+只检查一个注册中心，并列出其他注册中心的名称；--layout all 会检查全部。
+未发现问题时退出状态为 0，有警告或错误时为 1，没有可达节点时为 3。</translation>
+    </message>
+    <message>
+        <source>export instances as JSON lines</source>
+        <translation>将实例导出为 JSON 行</translation>
+    </message>
+    <message>
+        <source>Prints one JSON object per instance, with its key, TTL in seconds and document, and its layout unless that is native. The v2 API does not report the original TTL, so the remaining TTL or the connection&apos;s is used, whichever is longer. Invalid values, and keys that are not UTF-8, are skipped and counted on stderr.</source>
+        <translation>每个实例输出一个 JSON 对象，包含键、TTL（秒）和文档；非原生布局还包含布局。v2 API 不报告原始 TTL，因此取剩余 TTL 和连接的 TTL 中较长者。无效的值和非 UTF-8 的键会被跳过，其数量输出到 stderr。</translation>
+    </message>
+    <message>
+        <source>register exported instances and keep them alive</source>
+        <translation>注册导出的实例并保活</translation>
+    </message>
+    <message>
+        <source>Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the instances. A key without a TTL stays permanent in layouts where that is normal, such as CoreDNS; elsewhere it gets the connection&apos;s TTL.
+FILE is the output of export, list --json, watch --json or etcdctl get -w json, and may be indented.
+Each instance keeps its layout, unless --layout converts it to another.
+If the connection has a namespace, all instances must be in or under it.</source>
+        <translation>读取 FILE（- 表示 stdin）并持续运行，收到 SIGINT 或 SIGTERM 后注销实例。在 CoreDNS 等通常不设 TTL 的布局中，没有 TTL 的键保持永久；在其他布局中则使用连接的 TTL。
+FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出，可以带缩进。
+每个实例保留其布局，除非用 --layout 转换为其他布局。
+若连接带有命名空间，所有实例都必须位于该命名空间或其下级。</translation>
+    </message>
+    <message>
+        <source>print commands that recreate a service&apos;s instances</source>
+        <translation>输出可重建服务实例的命令</translation>
+    </message>
+    <message>
+        <source>FORMAT is one of %1. Passwords are omitted: set PASSWORD before running the commands.</source>
+        <translation>FORMAT 是 %1 之一。输出不含密码：运行这些命令前请设置 PASSWORD。</translation>
+    </message>
+    <message>
+        <source>list saved connections</source>
+        <translation>列出已保存的连接</translation>
+    </message>
+    <message>
+        <source>Shows the connections saved in etcd-registry-browser, for use with --profile. Saved passwords are in the system keychain.</source>
+        <translation>显示 etcd-registry-browser 中保存的连接，供 --profile 使用。已保存的密码位于系统钥匙串中。</translation>
+    </message>
+    <message>
+        <source>generate shell completion</source>
+        <translation>生成 shell 补全脚本</translation>
+    </message>
+    <message>
+        <source>SHELL is bash, zsh or fish. For bash: source &lt;(etcd-registry completion bash)</source>
+        <translation>SHELL 为 bash、zsh 或 fish。bash 的用法：source &lt;(etcd-registry completion bash)</translation>
+    </message>
+    <message>
+        <source>generate the manual page (view it with man -l -)</source>
+        <translation>生成英文手册页（用 man -l - 查看）</translation>
+    </message>
+    <message>
+        <source>show general help, or help for a command</source>
+        <translation>显示总体帮助或某个命令的帮助</translation>
+    </message>
+    <message>
+        <source>Connection string (default: ETCD_REGISTRY, then ETCDCTL_ENDPOINTS, then 127.0.0.1:4001).</source>
+        <translation>连接字符串（默认依次为 ETCD_REGISTRY、ETCDCTL_ENDPOINTS、127.0.0.1:4001）。</translation>
+    </message>
+    <message>
+        <source>Use a saved connection (see profiles).</source>
+        <translation>使用已保存的连接（参见 profiles）。</translation>
+    </message>
+    <message>
+        <source>Read the password from the first line of FILE.</source>
+        <translation>从 FILE 的第一行读取密码。</translation>
+    </message>
+    <message>
+        <source>Registry layout: native (default) or a framework&apos;s (see layouts). With all, the commands status, list, lookup, watch, export and doctor cover every detected registry.</source>
+        <translation>注册中心布局：native（默认）或某个框架的布局（参见 layouts）。设为 all 时，status、list、lookup、watch、export 和 doctor 命令涵盖所有检测到的注册中心。</translation>
+    </message>
+    <message>
+        <source>Key prefix of the registry (default: the layout&apos;s).</source>
+        <translation>注册中心的键前缀（默认：布局的键前缀）。</translation>
+    </message>
+    <message>
+        <source>Coloured output: auto (default; on a terminal, unless NO_COLOR is set), always or never.</source>
+        <translation>彩色输出：auto（默认；在终端上且未设置 NO_COLOR 时启用）、always 或 never。</translation>
+    </message>
+    <message>
+        <source>Show help.</source>
+        <translation>显示帮助。</translation>
+    </message>
+    <message>
+        <source>Print the version.</source>
+        <translation>输出版本。</translation>
+    </message>
+    <message>
+        <source>Port of the instance (default: none; with COMMAND, a free port).</source>
+        <translation>实例的端口（默认：无；带 COMMAND 时为一个空闲端口）。</translation>
+    </message>
+    <message>
+        <source>Host of the instance (default: this machine&apos;s address).</source>
+        <translation>实例的主机（默认：本机地址）。</translation>
+    </message>
+    <message>
+        <source>Register N instances on consecutive ports.</source>
+        <translation>在连续的端口上注册 N 个实例。</translation>
+    </message>
+    <message>
+        <source>Look up N times and show how often each instance was chosen.</source>
+        <translation>查找 N 次，并显示每个实例被选中的次数。</translation>
+    </message>
+    <message>
+        <source>Add a field to the document; may be repeated. Use KEY:=JSON for non-string values. metadata.zone=eu sets a nested field if the layout declares that object.</source>
+        <translation>向文档添加字段；可重复使用。非字符串值请用 KEY:=JSON。若布局声明了相应对象，metadata.zone=eu 可设置嵌套字段。</translation>
+    </message>
+    <message>
+        <source>Set the field at a dotted path; may be repeated. A number or boolean keeps its type. Use KEY:=JSON for any other type.</source>
+        <translation>设置点分路径所指的字段；可重复使用。数字或布尔值保持原类型。其他类型请用 KEY:=JSON。</translation>
+    </message>
+    <message>
+        <source>Read the document, a JSON object, from FILE (- for stdin).</source>
+        <translation>从 FILE（- 表示 stdin）读取文档，即一个 JSON 对象。</translation>
+    </message>
+    <message>
+        <source>Do not re-register if another client deletes or overwrites the key. In v3, an edit that keeps the lease is never reverted.</source>
+        <translation>键被其他客户端删除或覆盖时不重新注册。在 v3 中，保留租约的编辑永远不会被还原。</translation>
+    </message>
+    <message>
+        <source>Fail if the key exists with a different document (default: overwrite it and warn).</source>
+        <translation>键已存在且文档不同时失败（默认：覆盖并警告）。</translation>
+    </message>
+    <message>
+        <source>Delay between deregistering and sending SIGTERM to COMMAND, in milliseconds or with a unit (default: 2000).</source>
+        <translation>从注销到向 COMMAND 发送 SIGTERM 的延迟，以毫秒计或带单位（默认：2000）。</translation>
+    </message>
+    <message>
+        <source>Delay between SIGTERM and SIGKILL, in milliseconds or with a unit (default: 5000).</source>
+        <translation>从 SIGTERM 到 SIGKILL 的延迟，以毫秒计或带单位（默认：5000）。</translation>
+    </message>
+    <message>
+        <source>Deregister while COMMAND refuses connections, and re-register when it recovers.</source>
+        <translation>COMMAND 拒绝连接期间注销实例，恢复后重新注册。</translation>
+    </message>
+    <message>
+        <source>Write the keys once and exit. They expire after their TTL.</source>
+        <translation>写入键一次后退出。键在 TTL 结束后过期。</translation>
+    </message>
+    <message>
+        <source>Like --write-only, but the keys stay until they are deleted.</source>
+        <translation>与 --write-only 类似，但键会一直保留到被删除。</translation>
+    </message>
+    <message>
+        <source>Show the changes without writing them.</source>
+        <translation>只显示更改，不写入。</translation>
+    </message>
+    <message>
+        <source>Print the planned keys in export format without writing them.</source>
+        <translation>以导出格式输出计划写入的键，但不写入。</translation>
+    </message>
+    <message>
+        <source>Send an HTTP GET for PATH; a status below 400 counts as reachable.</source>
+        <translation>对 PATH 发送 HTTP GET 请求；状态码低于 400 即视为可达。</translation>
+    </message>
+    <message>
+        <source>Select only instances with this URL.</source>
+        <translation>只选择具有此 URL 的实例。</translation>
+    </message>
+    <message>
+        <source>Do not ask for confirmation.</source>
+        <translation>不请求确认。</translation>
+    </message>
+    <message>
+        <source>Print full documents as trees.</source>
+        <translation>以树形输出完整文档。</translation>
+    </message>
+    <message>
+        <source>Print the full document as a tree. With COMMAND, report registration on stderr instead.</source>
+        <translation>以树形输出完整文档。带 COMMAND 时，改为在 stderr 上报告注册情况。</translation>
+    </message>
+    <message>
+        <source>Report on stderr when the watch starts.</source>
+        <translation>监听开始时在 stderr 上报告。</translation>
+    </message>
+    <message>
+        <source>Also list the checks that passed or could not run.</source>
+        <translation>同时列出已通过或无法执行的检查。</translation>
+    </message>
+    <message>
+        <source>Output format: table, json, jsonl (one value per line), names, or names0 (NUL-terminated; omits unprintable names).</source>
+        <translation>输出格式：table、json、jsonl（每行一个值）、names 或 names0（以 NUL 结尾；省略不可打印的名称）。</translation>
+    </message>
+    <message>
+        <source>Exit after TIME, such as 500ms, 30s, 1h30m or 1d (default unit: seconds).</source>
+        <translation>经过 TIME 后退出，如 500ms、30s、1h30m 或 1d（默认单位：秒）。</translation>
+    </message>
+    <message>
+        <source>Exit when EVENT occurs: joined, changed, left, expired, late or gone.</source>
+        <translation>发生 EVENT 时退出：joined、changed、left、expired、late 或 gone。</translation>
+    </message>
+    <message>
+        <source>Same as --output json.</source>
+        <translation>等同于 --output json。</translation>
+    </message>
+    <message>
+        <source>A host without a port tries 4001, then 2379. To discover the hosts, use srv://DOMAIN or discovery+https://HOST/TOKEN.</source>
+        <translation>未写端口的主机先尝试 4001，再尝试 2379。要自动发现主机，请使用 srv://DOMAIN 或 discovery+https://HOST/TOKEN。</translation>
+    </message>
+    <message>
+        <source>Connection string, used when neither --etcd nor --profile is given.</source>
+        <translation>连接字符串，在未给出 --etcd 和 --profile 时使用。</translation>
+    </message>
+    <message>
+        <source>Password, unless --password-file or the connection string provides one.</source>
+        <translation>密码，在 --password-file 和连接字符串都未提供时使用。</translation>
+    </message>
+    <message>
+        <source>Passphrase of the client key.</source>
+        <translation>客户端私钥的口令。</translation>
+    </message>
+    <message>
+        <source>Fallback for ETCD_REGISTRY.</source>
+        <translation>ETCD_REGISTRY 的后备值。</translation>
+    </message>
+    <message>
+        <source>Fallback for ETCDCTL_ENDPOINTS.</source>
+        <translation>ETCDCTL_ENDPOINTS 的后备值。</translation>
+    </message>
+    <message>
+        <source>Ignored. Use the connection option api.</source>
+        <translation>被忽略。请使用连接选项 api。</translation>
+    </message>
+    <message>
+        <source>Defaults for ca, cert and key. With a certificate, hosts without a protocol use https. Ignored with --profile.</source>
+        <translation>ca、cert 和 key 的默认值。有证书时，未写协议的主机使用 https。使用 --profile 时被忽略。</translation>
+    </message>
+    <message>
+        <source>Default credentials. Ignored with --profile. On a terminal, you are prompted for a missing password. Unused ETCDCTL variables are reported on stderr.</source>
+        <translation>默认凭据。使用 --profile 时被忽略。在终端上，缺少密码时会提示输入。未使用的 ETCDCTL 变量会在 stderr 上报告。</translation>
+    </message>
+    <message>
+        <source>The editor that edit runs.</source>
+        <translation>edit 运行的编辑器。</translation>
+    </message>
+    <message>
+        <source>If not empty, disables colours unless --color always is given.</source>
+        <translation>非空时禁用颜色，除非给出 --color always。</translation>
+    </message>
+    <message>
+        <source>Success.</source>
+        <translation>成功。</translation>
+    </message>
+    <message>
+        <source>Nothing was found, a confirmation was declined, the event of --until did not occur, or status, doctor or probe reported a problem.</source>
+        <translation>未找到任何内容、确认被拒绝、--until 的事件未发生，或 status、doctor、probe 报告了问题。</translation>
+    </message>
+    <message>
+        <source>Invalid command line or input file.</source>
+        <translation>命令行或输入文件无效。</translation>
+    </message>
+    <message>
+        <source>The cluster was unreachable, the request was refused, or the output could not be written.</source>
+        <translation>集群不可达、请求被拒绝，或无法写入输出。</translation>
+    </message>
+    <message>
+        <source>join with COMMAND exits with the status of COMMAND.</source>
+        <translation>带 COMMAND 的 join 以 COMMAND 的状态退出。</translation>
+    </message>
+    <message>
+        <source>Alias: %1.</source>
+        <translation>别名：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Commands</name>
+    <message>
+        <source>The document or name is too long to edit here. Save the document to a file and register it with etcd-registry join --doc.</source>
+        <translation>文档或名称过长，无法在此编辑。请把文档保存为文件，并用 etcd-registry join --doc 注册。</translation>
+    </message>
+    <message>
+        <source>Copy document</source>
+        <translation>复制文档</translation>
+    </message>
+    <message>
+        <source>Join on %1</source>
+        <translation>在 %1 上注册</translation>
+    </message>
+    <message>
+        <source>This user has no write permission for %1. Request access, or select another registry.</source>
+        <translation>此用户没有 %1 的写权限。请申请权限，或选择其他注册中心。</translation>
+    </message>
+    <message>
+        <source>Inspect</source>
+        <translation>查看</translation>
+    </message>
+    <message>
+        <source>Open %1 windows, one for each row?</source>
+        <translation>要为每行打开一个窗口，共 %1 个吗？</translation>
+    </message>
+    <message>
+        <source>1 key will be deleted on %1 in 5 seconds.</source>
+        <translation>5 秒后将删除 %1 上的 1 个键。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys will be deleted on %1 in 5 seconds.</source>
+        <translation><numerusform>5 秒后将删除 %1 上的 %n 个键。</numerusform></translation>
+    </message>
+    <message>
+        <source>&amp;Undo</source>
+        <translation>撤销(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Deleted %1 of %2 keys on %3.</source>
+        <translation>已删除 %3 上 %2 个键中的 %1 个。</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>停止(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Some instances could not be deregistered. %1</source>
+        <translation>部分实例未能注销。%1</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Pending deletions</source>
+        <translation>待删除的键</translation>
+    </message>
+    <message>
+        <source>Some keys are still waiting to be deleted on %1.</source>
+        <translation>%1 上仍有键等待删除。</translation>
+    </message>
+    <message>
+        <source>&amp;Delete them</source>
+        <translation>删除这些键(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Keep them</source>
+        <translation>保留这些键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Cannot copy this instance as a command: its value is not a JSON object, or its name is not a valid argument.</source>
+        <translation>无法将此实例复制为命令：其值不是 JSON 对象，或其名称不是有效的参数。</translation>
+    </message>
+    <message>
+        <source>Copy documents</source>
+        <translation>复制文档</translation>
+    </message>
+    <message>
+        <source>Copied. %1</source>
+        <translation>已复制。%1</translation>
+    </message>
+    <message>
+        <source>Open URL</source>
+        <translation>打开 URL</translation>
+    </message>
+    <message>
+        <source>Open the first %1 of %2 pages?</source>
+        <translation>要打开 %2 个页面中的前 %1 个吗？</translation>
+    </message>
+    <message>
+        <source>Open these %1 pages?</source>
+        <translation>要打开这 %1 个页面吗？</translation>
+    </message>
+    <message>
+        <source>Export instances</source>
+        <translation>导出实例</translation>
+    </message>
+    <message>
+        <source>CSV (*.csv)</source>
+        <translation>CSV (*.csv)</translation>
+    </message>
+    <message>
+        <source>TSV (*.tsv)</source>
+        <translation>TSV (*.tsv)</translation>
+    </message>
+    <message>
+        <source>JSON (*.json)</source>
+        <translation>JSON (*.json)</translation>
+    </message>
+    <message>
+        <source>Exported %1 to %2.</source>
+        <translation>已将 %1 导出到 %2。</translation>
+    </message>
+    <message>
+        <source>Export &amp;again...</source>
+        <translation>再次导出(&amp;A)...</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ConnectionFacts</name>
+    <message>
+        <source>%1 / %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>v2 if available, otherwise v3</source>
+        <translation>可用时使用 v2，否则使用 v3</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>%1, without a password</source>
+        <translation>%1，无密码</translation>
+    </message>
+    <message>
+        <source>%1, with a password</source>
+        <translation>%1，有密码</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>discovered through %1</source>
+        <translation>通过 %1 发现</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>命名空间</translation>
+    </message>
+    <message>
+        <source>none, the whole registry</source>
+        <translation>无，整个注册中心</translation>
+    </message>
+    <message>
+        <source>API</source>
+        <translation>API</translation>
+    </message>
+    <message>
+        <source>Credentials</source>
+        <translation>凭据</translation>
+    </message>
+    <message>
+        <source>Registry</source>
+        <translation>注册中心</translation>
+    </message>
+    <message>
+        <source>%1, key prefix %2</source>
+        <translation>%1，键前缀 %2</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>端口</translation>
+    </message>
+    <message>
+        <source>4001 if omitted, then 2379</source>
+        <translation>省略时先尝试 4001，再尝试 2379</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ConnectionString</name>
+    <message>
+        <source>The option cache is ignored: it is not a number.</source>
+        <translation>选项 cache 已被忽略：它不是数字。</translation>
+    </message>
+    <message>
+        <source>The option root needs a layout other than native, whose key prefix is always services/.</source>
+        <translation>选项 root 需要 native 以外的布局；native 的键前缀固定为 services/。</translation>
+    </message>
+    <message>
+        <source>Unknown option %1: use ca, cert and key for TLS.</source>
+        <translation>未知选项 %1：TLS 请使用 ca、cert 和 key。</translation>
+    </message>
+    <message>
+        <source>The unknown option %1 is ignored.</source>
+        <translation>已忽略未知选项 %1。</translation>
+    </message>
+    <message>
+        <source>The option %1 must be true or false.</source>
+        <translation>选项 %1 必须是 true 或 false。</translation>
+    </message>
+    <message>
+        <source>Unknown API %1: use auto, v2 or v3.</source>
+        <translation>未知的 API %1：请使用 auto、v2 或 v3。</translation>
+    </message>
+    <message>
+        <source>This program was built without gRPC: remove wire=grpc.</source>
+        <translation>本程序构建时未包含 gRPC：请删除 wire=grpc。</translation>
+    </message>
+    <message>
+        <source>Unknown wire %1: use auto, grpc or gateway.</source>
+        <translation>未知的 wire 值 %1：请使用 auto、grpc 或 gateway。</translation>
+    </message>
+    <message>
+        <source>The deadline must not be shorter than the timeout.</source>
+        <translation>deadline 不能短于 timeout。</translation>
+    </message>
+    <message>
+        <source>The heartbeat interval is reduced to half the ttl, %1 s.</source>
+        <translation>心跳间隔已缩短为 ttl 的一半，即 %1 秒。</translation>
+    </message>
+    <message>
+        <source>The option %1</source>
+        <translation>选项 %1</translation>
+    </message>
+    <message>
+        <source>The option %1 needs https: write https:// before the host, or remove the option.</source>
+        <translation>选项 %1 需要 https：请在主机前写上 https://，或删除该选项。</translation>
+    </message>
+    <message>
+        <source>The pin must be a SHA-256 fingerprint: 64 hexadecimal digits.</source>
+        <translation>pin 必须是 SHA-256 指纹，即 64 位十六进制数字。</translation>
+    </message>
+    <message>
+        <source>The options cert and key must be set together.</source>
+        <translation>选项 cert 和 key 必须同时设置。</translation>
+    </message>
+    <message>
+        <source>The proxy must be system, http://host:port or socks5://host:port, without credentials.</source>
+        <translation>代理必须是 system、http://host:port 或 socks5://host:port，且不含凭据。</translation>
+    </message>
+    <message>
+        <source>Use either a proxy or a tunnel, not both.</source>
+        <translation>代理和隧道只能使用其一。</translation>
+    </message>
+    <message>
+        <source>The tunnel must be an ssh destination, such as %1.</source>
+        <translation>隧道必须是 ssh 目标，例如 %1。</translation>
+    </message>
+    <message>
+        <source>A segment of the option %1 can&apos;t be &quot;.&quot; or &quot;..&quot;.</source>
+        <translation>选项 %1 的路径段不能是“.”或“..”。</translation>
+    </message>
+    <message>
+        <source>The option path needs the host of a reverse proxy, not discovery.</source>
+        <translation>选项 path 需要反向代理的主机，不能用于自动发现。</translation>
+    </message>
+    <message>
+        <source>The option namespace is for Unix sockets. Write the namespace after the hosts: host:2379/shop.</source>
+        <translation>选项 namespace 仅用于 Unix 套接字。请把命名空间写在主机之后：host:2379/shop。</translation>
+    </message>
+    <message>
+        <source>A Unix socket can&apos;t be reached through a proxy or a tunnel.</source>
+        <translation>无法通过代理或隧道访问 Unix 套接字。</translation>
+    </message>
+    <message>
+        <source>etcd API. The default, auto, uses v2 where the cluster serves it, unless the layout prefers v3.</source>
+        <translation>etcd API。默认值 auto 在集群提供 v2 时使用 v2，除非布局优先使用 v3。</translation>
+    </message>
+    <message>
+        <source>Transport for v3. The default, auto, prefers gRPC.</source>
+        <translation>v3 的传输方式。默认值 auto 优先使用 gRPC。</translation>
+    </message>
+    <message>
+        <source>Follow changes in cluster membership (default: false).</source>
+        <translation>跟随集群成员的变化（默认：false）。</translation>
+    </message>
+    <message>
+        <source>Registry layout (default: native).</source>
+        <translation>注册中心布局（默认：native）。</translation>
+    </message>
+    <message>
+        <source>Key prefix of the registry (default: the layout&apos;s).</source>
+        <translation>注册中心的键前缀（默认：布局的键前缀）。</translation>
+    </message>
+    <message>
+        <source>Refuse all writes (default: false).</source>
+        <translation>拒绝所有写入（默认：false）。</translation>
+    </message>
+    <message>
+        <source>CA certificate, in PEM or DER format.</source>
+        <translation>CA 证书，PEM 或 DER 格式。</translation>
+    </message>
+    <message>
+        <source>Client certificate, in PEM, DER or PKCS#12 format.</source>
+        <translation>客户端证书，PEM、DER 或 PKCS#12 格式。</translation>
+    </message>
+    <message>
+        <source>Client key, unless it is in the file of cert.</source>
+        <translation>客户端私钥；若已包含在 cert 的文件中则不需要。</translation>
+    </message>
+    <message>
+        <source>TLS server name (default: the host).</source>
+        <translation>TLS 服务器名称（默认：主机名）。</translation>
+    </message>
+    <message>
+        <source>Fingerprint of a server certificate to trust without a CA.</source>
+        <translation>不经 CA 而直接信任的服务器证书的指纹。</translation>
+    </message>
+    <message>
+        <source>http://HOST:PORT, socks5://HOST:PORT, system or none (default).</source>
+        <translation>http://HOST:PORT、socks5://HOST:PORT、system 或 none（默认）。</translation>
+    </message>
+    <message>
+        <source>Connect through this ssh host.</source>
+        <translation>通过此 ssh 主机连接。</translation>
+    </message>
+    <message>
+        <source>URL path of etcd behind a reverse proxy.</source>
+        <translation>反向代理之后的 etcd 的 URL 路径。</translation>
+    </message>
+    <message>
+        <source>Namespace, after the path of a Unix socket.</source>
+        <translation>命名空间，用在 Unix 套接字路径之后。</translation>
+    </message>
+    <message>
+        <source>Time limit for one attempt on one node (default: 1000, adaptive).</source>
+        <translation>在一个节点上单次尝试的时限（默认：1000，自适应）。</translation>
+    </message>
+    <message>
+        <source>Time limit for an operation, including retries (default: 5000, adaptive).</source>
+        <translation>一次操作的时限，含重试（默认：5000，自适应）。</translation>
+    </message>
+    <message>
+        <source>TTL of new registrations (default: 10).</source>
+        <translation>新注册的 TTL（默认：10）。</translation>
+    </message>
+    <message>
+        <source>Heartbeat interval (default and maximum: half the TTL).</source>
+        <translation>心跳间隔（默认值和最大值：TTL 的一半）。</translation>
+    </message>
+    <message>
+        <source>No effect. Accepted for compatibility with the npm package.</source>
+        <translation>无作用。仅为兼容 npm 包而接受。</translation>
+    </message>
+    <message>
+        <source>The option readonly seems misspelt or misplaced, so the connection is read-only. Write ?readonly=true after the namespace, or &amp;readonly=true after another option.</source>
+        <translation>选项 readonly 似乎拼写有误或位置不对，因此连接为只读。请在命名空间之后写 ?readonly=true，或在其他选项之后写 &amp;readonly=true。</translation>
+    </message>
+    <message>
+        <source>Enter the address of a node, such as %1.</source>
+        <translation>请输入节点地址，例如 %1。</translation>
+    </message>
+    <message>
+        <source>The connection string contains a line break or another control character.</source>
+        <translation>连接字符串含有换行符或其他控制字符。</translation>
+    </message>
+    <message>
+        <source>Write %25 for a percent sign: % must be followed by two hexadecimal digits.</source>
+        <translation>百分号请写成 %25：% 后面必须跟两位十六进制数字。</translation>
+    </message>
+    <message>
+        <source>Unknown protocol %1: use http, https, unix or unixs.</source>
+        <translation>未知协议 %1：请使用 http、https、unix 或 unixs。</translation>
+    </message>
+    <message>
+        <source>In a user name or password, write / as %2F and ? as %3F. Write @ as %40, except directly before the host.</source>
+        <translation>在用户名或密码中，/ 请写成 %2F，? 请写成 %3F。除紧挨主机之前的那个外，@ 请写成 %40。</translation>
+    </message>
+    <message>
+        <source>Write the user only once, before the first host. In a password, write @ as %40 and a comma as %2C.</source>
+        <translation>用户只写一次，放在第一个主机之前。在密码中，@ 请写成 %40，逗号请写成 %2C。</translation>
+    </message>
+    <message>
+        <source>The user name is missing: write user:password@ before the host.</source>
+        <translation>缺少用户名：请在主机前写上 user:password@。</translation>
+    </message>
+    <message>
+        <source>%1 must be followed by one domain, without a port.</source>
+        <translation>%1 之后必须是一个不带端口的域名。</translation>
+    </message>
+    <message>
+        <source>A discovery address must be a single URL with a token, such as %1.</source>
+        <translation>发现地址必须是带令牌的单个 URL，例如 %1。</translation>
+    </message>
+    <message>
+        <source>%1:// must be followed by the path of a socket, such as %2.</source>
+        <translation>%1:// 之后必须是套接字的路径，例如 %2。</translation>
+    </message>
+    <message>
+        <source>All hosts must use the same protocol, http or https. Write it before the first host or before every host.</source>
+        <translation>所有主机必须使用同一协议，http 或 https。请把协议写在第一个主机或每个主机之前。</translation>
+    </message>
+    <message>
+        <source>Write the namespace only once, after the last host.</source>
+        <translation>命名空间只写一次，放在最后一个主机之后。</translation>
+    </message>
+    <message>
+        <source>Misplaced protocol: write it directly before a host, and separate hosts with commas.</source>
+        <translation>协议位置不对：请把它紧挨着写在主机之前，并用逗号分隔主机。</translation>
+    </message>
+    <message>
+        <source>Separate hosts with commas.</source>
+        <translation>请用英文逗号分隔主机。</translation>
+    </message>
+    <message>
+        <source>Write an IPv6 address in brackets, such as %1.</source>
+        <translation>IPv6 地址请写在方括号中，例如 %1。</translation>
+    </message>
+    <message>
+        <source>A host is missing: check the commas and slashes.</source>
+        <translation>缺少主机：请检查逗号和斜杠。</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid host name or IP address.</source>
+        <translation>%1 不是有效的主机名或 IP 地址。</translation>
+    </message>
+    <message>
+        <source>The port of %1 must be a number from 1 to 65535.</source>
+        <translation>%1 的端口必须是 1 到 65535 之间的数字。</translation>
+    </message>
+    <message>
+        <source>A namespace segment can&apos;t be &quot;.&quot; or &quot;..&quot;.</source>
+        <translation>命名空间的路径段不能是“.”或“..”。</translation>
+    </message>
+    <message>
+        <source>The namespace looks like a host or a list of hosts. Hosts go before the first slash, separated by commas. If the namespace is correct, write it as /%1.</source>
+        <translation>命名空间看起来像主机或主机列表。主机应写在第一个斜杠之前，以逗号分隔。若命名空间无误，请写成 /%1。</translation>
+    </message>
+    <message>
+        <source>The namespace seems to contain an option. Write ? before the first option.</source>
+        <translation>命名空间中似乎含有选项。请在第一个选项前写上问号 ?。</translation>
+    </message>
+    <message>
+        <source>The prefix services/ is added automatically, so the namespace %1 selects keys under services/%1/.</source>
+        <translation>前缀 services/ 会自动添加，因此命名空间 %1 选择的是 services/%1/ 下的键。</translation>
+    </message>
+    <message>
+        <source>If that is not intended, omit the namespace.</source>
+        <translation>若非本意，请省略命名空间。</translation>
+    </message>
+    <message>
+        <source>If that is not intended, write /%1 after the hosts.</source>
+        <translation>若非本意，请在主机之后写 /%1。</translation>
+    </message>
+    <message>
+        <source>The connection string exceeds the limit of %1 characters.</source>
+        <translation>连接字符串超过了 %1 个字符的上限。</translation>
+    </message>
+    <message>
+        <source>The value of %1 contains a variable. Replace it with its value, or put single quotes around a literal $.</source>
+        <translation>%1 的值含有变量。请替换为实际值，或用单引号括起字面的 $。</translation>
+    </message>
+    <message>
+        <source>%1 contradicts an earlier setting in the text. Keep only one.</source>
+        <translation>%1 与文本中前面的设置矛盾。请只保留一个。</translation>
+    </message>
+    <message>
+        <source>The section %1 is not about etcd. Paste only the etcd settings.</source>
+        <translation>%1 一节与 etcd 无关。请只粘贴 etcd 的设置。</translation>
+    </message>
+    <message>
+        <source>The text has both hosts and a discovery domain. Keep only one.</source>
+        <translation>文本中同时有主机和发现域名。请只保留一个。</translation>
+    </message>
+    <message>
+        <source>The text names no hosts. Include a setting such as --endpoints, ETCDCTL_ENDPOINTS or hosts.</source>
+        <translation>文本中没有主机。请包含 --endpoints、ETCDCTL_ENDPOINTS 或 hosts 之类的设置。</translation>
+    </message>
+    <message>
+        <source>%1 is not supported, and may be meant to turn on TLS. Write https:// or http:// before the host.</source>
+        <translation>不支持 %1，它可能是用来启用 TLS 的。请在主机前写上 https:// 或 http://。</translation>
+    </message>
+    <message>
+        <source>These settings are ignored: %1.</source>
+        <translation>以下设置已被忽略：%1。</translation>
+    </message>
+    <message>
+        <source>The path after the hosts is used as a namespace. Remove it if it is the name of a service.</source>
+        <translation>主机之后的路径被用作命名空间。若它是服务名，请将其删除。</translation>
+    </message>
+    <message>
+        <source>Unexpected text after the hosts. Separate hosts with commas.</source>
+        <translation>主机之后有多余的文本。请用逗号分隔主机。</translation>
+    </message>
+    <message>
+        <source>Unexpected text after the value of %1. Quote a value that contains spaces.</source>
+        <translation>%1 的值之后有多余的文本。含空格的值请加引号。</translation>
+    </message>
+    <message>
+        <source>A closing quote is missing.</source>
+        <translation>缺少右引号。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ConnectionTest</name>
+    <message>
+        <source>DNS lookup</source>
+        <translation>DNS 解析</translation>
+    </message>
+    <message>
+        <source>TCP connect</source>
+        <translation>TCP 连接</translation>
+    </message>
+    <message>
+        <source>TLS handshake</source>
+        <translation>TLS 握手</translation>
+    </message>
+    <message>
+        <source>etcd version and API</source>
+        <translation>etcd 版本和 API</translation>
+    </message>
+    <message>
+        <source>Cluster ID</source>
+        <translation>集群 ID</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Read access</source>
+        <translation>读权限</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>Write access</source>
+        <translation>写权限</translation>
+    </message>
+    <message>
+        <source>etcd %1, %2</source>
+        <translation>etcd %1，%2</translation>
+    </message>
+    <message>
+        <source>not reported</source>
+        <translation>未报告</translation>
+    </message>
+    <message>
+        <source>not checked: the connection is read-only</source>
+        <translation>未检查：连接为只读</translation>
+    </message>
+    <message>
+        <source>not needed for a Unix socket</source>
+        <translation>Unix 套接字不需要</translation>
+    </message>
+    <message>
+        <source>resolved by the proxy</source>
+        <translation>由代理解析</translation>
+    </message>
+    <message>
+        <source>1 instance</source>
+        <translation>1 个实例</translation>
+    </message>
+    <message>
+        <source>%1 instances</source>
+        <translation>%1 个实例</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1 under %2</source>
+        <translation>%2 下有 %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1; detected: %2</source>
+        <translation>%1；检测到：%2</translation>
+    </message>
+    <message>
+        <source>%1 of %2 available</source>
+        <translation>%2 个中有 %1 个可用</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::CopyFormat</name>
+    <message>
+        <source>curl, v2 API</source>
+        <translation>curl，v2 API</translation>
+    </message>
+    <message>
+        <source>curl, v3 API</source>
+        <translation>curl，v3 API</translation>
+    </message>
+    <message>
+        <source>etcdctl</source>
+        <translation>etcdctl</translation>
+    </message>
+    <message>
+        <source>JavaScript</source>
+        <translation>JavaScript</translation>
+    </message>
+    <message>
+        <source>etcd-registry</source>
+        <translation>etcd-registry</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::DemoCast</name>
+    <message>
+        <source>Cannot register the sample services.</source>
+        <translation>无法注册示例服务。</translation>
+    </message>
+    <message>
+        <source>No instance of %1 is available. Reset the demo first.</source>
+        <translation>%1 没有可用的实例。请先重置演示。</translation>
+    </message>
+    <message>
+        <source>This simulation is already running. Reset the demo to start it again.</source>
+        <translation>此模拟已在运行。重置演示后可再次启动。</translation>
+    </message>
+    <message>
+        <source>etcd rejected the write. Check the Nodes page.</source>
+        <translation>etcd 拒绝了写入。请查看“节点”页。</translation>
+    </message>
+    <message>
+        <source>Some services could not be restored. Try again.</source>
+        <translation>部分服务未能恢复。请重试。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::DemoChoice</name>
+    <message>
+        <source>Node count and API of the demo session</source>
+        <translation>演示会话的节点数和 API</translation>
+    </message>
+    <message>
+        <source>&amp;Three nodes</source>
+        <translation>三个节点(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;One node</source>
+        <translation>一个节点(&amp;O)</translation>
+    </message>
+    <message>
+        <source>v2 API if &amp;supported, otherwise v3</source>
+        <translation>支持时使用 v2 API，否则使用 v3(&amp;S)</translation>
+    </message>
+    <message>
+        <source>v&amp;2 API</source>
+        <translation>v&amp;2 API</translation>
+    </message>
+    <message>
+        <source>v&amp;3 API</source>
+        <translation>v&amp;3 API</translation>
+    </message>
+    <message>
+        <source>&amp;Another etcd...</source>
+        <translation>其他 etcd(&amp;A)...</translation>
+    </message>
+    <message>
+        <source>&amp;1 node</source>
+        <translation>&amp;1 个节点</translation>
+    </message>
+    <message>
+        <source>&amp;3 nodes</source>
+        <translation>&amp;3 个节点</translation>
+    </message>
+    <message>
+        <source>%1, v2 API</source>
+        <translation>%1，v2 API</translation>
+    </message>
+    <message>
+        <source>%1, v3 API</source>
+        <translation>%1，v3 API</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::DemoCluster</name>
+    <message>
+        <source>This etcd version has no v2 API. Select v3 for the demo session.</source>
+        <translation>此 etcd 版本没有 v2 API。请为演示会话选择 v3。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::DemoEffect</name>
+    <message>
+        <source>Crash a service</source>
+        <translation>让服务崩溃</translation>
+    </message>
+    <message>
+        <source>In the tree, an instance of payments becomes late, then expiring, and expires after 10 s.</source>
+        <translation>在服务树中，payments 的一个实例先心跳延迟，再变为即将过期，10 秒后过期。</translation>
+    </message>
+    <message>
+        <source>Graceful shutdown</source>
+        <translation>优雅下线</translation>
+    </message>
+    <message>
+        <source>An instance of cart deregisters immediately, without becoming late.</source>
+        <translation>cart 的一个实例立即注销，不会出现心跳延迟。</translation>
+    </message>
+    <message>
+        <source>Scale to 20</source>
+        <translation>扩容到 20 个</translation>
+    </message>
+    <message>
+        <source>In the tree, catalog grows to 20 instances.</source>
+        <translation>在服务树中，catalog 增加到 20 个实例。</translation>
+    </message>
+    <message>
+        <source>Roll out a version</source>
+        <translation>滚动发布新版本</translation>
+    </message>
+    <message>
+        <source>The journal shows the instances of orders updating to 2.15.0, one per second.</source>
+        <translation>事件日志显示 orders 的实例以每秒一个的速度更新到 2.15.0。</translation>
+    </message>
+    <message>
+        <source>Flapping service</source>
+        <translation>服务抖动</translation>
+    </message>
+    <message>
+        <source>An instance of recommendations leaves and joins repeatedly, until the journal reports it as flapping.</source>
+        <translation>recommendations 的一个实例反复注销和注册，直到事件日志将其报告为抖动。</translation>
+    </message>
+    <message>
+        <source>Delete a live key</source>
+        <translation>删除存活的键</translation>
+    </message>
+    <message>
+        <source>An instance of auth is deleted, and its owner re-registers it a few seconds later.</source>
+        <translation>auth 的一个实例被删除，几秒后其注册方将它重新注册。</translation>
+    </message>
+    <message>
+        <source>Write conflict</source>
+        <translation>写冲突</translation>
+    </message>
+    <message>
+        <source>The version of a gateway instance alternates, because two processes write the same key.</source>
+        <translation>gateway 的一个实例的版本来回变化，因为两个进程在写同一个键。</translation>
+    </message>
+    <message>
+        <source>Start a zombie</source>
+        <translation>启动僵尸实例</translation>
+    </message>
+    <message>
+        <source>In the tree, promotions has no TTL: it stays registered without heartbeats.</source>
+        <translation>在服务树中，promotions 没有 TTL：没有心跳也会保持注册。</translation>
+    </message>
+    <message>
+        <source>Write a broken document</source>
+        <translation>写入损坏的文档</translation>
+    </message>
+    <message>
+        <source>In the tree, search has a broken instance, which clients skip.</source>
+        <translation>在服务树中，search 有一个损坏的实例，客户端会跳过它。</translation>
+    </message>
+    <message>
+        <source>Join with a hostile name</source>
+        <translation>用恶意名称注册</translation>
+    </message>
+    <message>
+        <source>The tree shows the name as plain text. Nothing in it is executed.</source>
+        <translation>服务树以纯文本显示该名称，不会执行其中的任何内容。</translation>
+    </message>
+    <message>
+        <source>Crash all instances</source>
+        <translation>让所有实例崩溃</translation>
+    </message>
+    <message>
+        <source>The Kratos service inventory is late, then down. It stays in the tree, in red, with its last instances.</source>
+        <translation>Kratos 服务 inventory 先心跳延迟，然后不可用。它以红色留在服务树中，并保留最后的实例。</translation>
+    </message>
+    <message>
+        <source>Edit a document</source>
+        <translation>编辑文档</translation>
+    </message>
+    <message>
+        <source>An instance of checkout gets the weight 50, on its own lease. Select the journal entry to undo it, or press F2 to edit.</source>
+        <translation>checkout 的一个实例的权重变为 50，租约不变。选择对应的日志条目可撤销，按 F2 可编辑。</translation>
+    </message>
+    <message>
+        <source>Drain an instance</source>
+        <translation>为实例摘流</translation>
+    </message>
+    <message>
+        <source>An instance of checkout stays registered but gets no traffic. Select it to undrain it.</source>
+        <translation>checkout 的一个实例保持注册，但不再接收流量。选中它可恢复流量。</translation>
+    </message>
+    <message>
+        <source>Kill a node</source>
+        <translation>终止一个节点</translation>
+    </message>
+    <message>
+        <source>The Nodes page shows one node as unreachable. All services stay alive.</source>
+        <translation>“节点”页显示一个节点不可达。所有服务保持存活。</translation>
+    </message>
+    <message>
+        <source>Hang a node</source>
+        <translation>挂起一个节点</translation>
+    </message>
+    <message>
+        <source>On the Nodes page, one node accepts connections but never responds. All services stay alive.</source>
+        <translation>在“节点”页上，一个节点接受连接但从不响应。所有服务保持存活。</translation>
+    </message>
+    <message>
+        <source>Restart the nodes</source>
+        <translation>重启节点</translation>
+    </message>
+    <message>
+        <source>On the Nodes page, killed and hung nodes become healthy again.</source>
+        <translation>在“节点”页上，被终止和挂起的节点恢复健康。</translation>
+    </message>
+    <message>
+        <source>Kill the leader</source>
+        <translation>终止 Leader</translation>
+    </message>
+    <message>
+        <source>The Nodes page shows a new leader after about a second. All services stay alive.</source>
+        <translation>约一秒后，“节点”页显示新的 Leader。所有服务保持存活。</translation>
+    </message>
+    <message>
+        <source>Break quorum</source>
+        <translation>破坏法定人数</translation>
+    </message>
+    <message>
+        <source>A banner reports that quorum is lost: instances cannot join, leave or expire.</source>
+        <translation>横幅提示已失去法定人数：实例无法注册、注销或过期。</translation>
+    </message>
+    <message>
+        <source>Restore quorum</source>
+        <translation>恢复法定人数</translation>
+    </message>
+    <message>
+        <source>The banner disappears. After an outage of over 10 s, all instances expire and their owners re-register them.</source>
+        <translation>横幅消失。若中断超过 10 秒，所有实例都会过期，并由其注册方重新注册。</translation>
+    </message>
+    <message>
+        <source>The banner disappears, and all services are still registered.</source>
+        <translation>横幅消失，所有服务仍保持注册。</translation>
+    </message>
+    <message>
+        <source>Exceed storage quota</source>
+        <translation>超出存储配额</translation>
+    </message>
+    <message>
+        <source>The Nodes page shows a NOSPACE alarm on each node. The v2 API is not affected.</source>
+        <translation>“节点”页显示每个节点都有 NOSPACE 告警。v2 API 不受影响。</translation>
+    </message>
+    <message>
+        <source>A banner reports that the storage quota is exceeded: new instances cannot join, and existing ones stay alive.</source>
+        <translation>横幅提示已超出存储配额：新实例无法注册，现有实例保持存活。</translation>
+    </message>
+    <message>
+        <source>Compact while offline</source>
+        <translation>离线时压缩</translation>
+    </message>
+    <message>
+        <source>The journal reports a full reload, so the version of legacy-billing is correct although its event was missed.</source>
+        <translation>事件日志报告了一次全量重新加载，因此即使错过了事件，legacy-billing 的版本仍然正确。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::DemoFaults</name>
+    <message>
+        <source>Losing another node would break quorum. Restart the nodes first.</source>
+        <translation>再失去一个节点就会破坏法定人数。请先重启节点。</translation>
+    </message>
+    <message>
+        <source>The cluster currently has no leader. Try again.</source>
+        <translation>集群当前没有 Leader。请重试。</translation>
+    </message>
+    <message>
+        <source>All nodes are already running.</source>
+        <translation>所有节点都已在运行。</translation>
+    </message>
+    <message>
+        <source>etcd rejects writes: its storage quota is exceeded, or it has no leader.</source>
+        <translation>etcd 拒绝写入：已超出存储配额，或没有 Leader。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::DemoPanel</name>
+    <message>
+        <source>Services</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Documents</source>
+        <translation>文档</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Rese&amp;t demo</source>
+        <translation>重置演示(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Demo simulations</source>
+        <translation>演示模拟</translation>
+    </message>
+    <message>
+        <source>Simulate</source>
+        <translation>模拟</translation>
+    </message>
+    <message>
+        <source>Hide the demo panel</source>
+        <translation>隐藏演示面板</translation>
+    </message>
+    <message>
+        <source>Hide this panel. Reopen it from the View menu.</source>
+        <translation>隐藏此面板。可从“视图”菜单重新打开。</translation>
+    </message>
+    <message>
+        <source>Take the guided tour</source>
+        <translation>开始功能导览</translation>
+    </message>
+    <message>
+        <source>What to watch</source>
+        <translation>观察要点</translation>
+    </message>
+    <message>
+        <source>Hover over a button to see what it does. Its indicator lights up when the effect is observed.</source>
+        <translation>将指针悬停在按钮上可查看其作用。观察到效果后，指示灯会亮起。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 nodes reachable. %3 instances, initially %4.</source>
+        <translation>%2 个节点中有 %1 个可达。现有 %3 个实例，初始为 %4 个。</translation>
+    </message>
+    <message>
+        <source>The demo has been reset.</source>
+        <translation>演示已重置。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::DemoSession</name>
+    <message>
+        <source>Starting an etcd node on this computer...</source>
+        <translation>正在本机启动一个 etcd 节点...</translation>
+    </message>
+    <message numerus="yes">
+        <source>Starting %n etcd nodes on this computer...</source>
+        <translation><numerusform>正在本机启动 %n 个 etcd 节点...</numerusform></translation>
+    </message>
+    <message>
+        <source>Registering the sample services...</source>
+        <translation>正在注册示例服务...</translation>
+    </message>
+    <message>
+        <source>The demo&apos;s etcd has exited. Start the demo again.</source>
+        <translation>演示用的 etcd 已退出。请重新启动演示。</translation>
+    </message>
+    <message>
+        <source>A demo node exited unexpectedly. Restart the nodes to restore it.</source>
+        <translation>一个演示节点意外退出。重启节点即可恢复。</translation>
+    </message>
+    <message>
+        <source>The demo session is being prepared. Try again in a moment.</source>
+        <translation>正在准备演示会话。请稍后重试。</translation>
+    </message>
+    <message>
+        <source>No instance of checkout is available. Reset the demo first.</source>
+        <translation>checkout 没有可用的实例。请先重置演示。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::DescribedLayout</name>
+    <message>
+        <source>A service name is required.</source>
+        <translation>必须提供服务名。</translation>
+    </message>
+    <message>
+        <source>%1 has no namespaces.</source>
+        <translation>%1 没有命名空间。</translation>
+    </message>
+    <message>
+        <source>Invalid key for %1: %2. Use a valid DNS name.</source>
+        <translation>对 %1 无效的键：%2。请使用有效的 DNS 名称。</translation>
+    </message>
+    <message>
+        <source>Invalid key for %1: %2. Check the name, and set a port.</source>
+        <translation>对 %1 无效的键：%2。请检查名称并设置端口。</translation>
+    </message>
+    <message>
+        <source>Clients of %1 need a namespace with as many segments as %2.</source>
+        <translation>%1 的客户端要求命名空间的段数与 %2 相同。</translation>
+    </message>
+    <message>
+        <source>Clients of %1 need an address with a port.</source>
+        <translation>%1 的客户端需要带端口的地址。</translation>
+    </message>
+    <message>
+        <source>Clients of %1 need a host name or an IPv4 address, with a port. They cannot parse IPv6 addresses.</source>
+        <translation>%1 的客户端需要带端口的主机名或 IPv4 地址，无法解析 IPv6 地址。</translation>
+    </message>
+    <message>
+        <source>In %1, the field %2 is set automatically: remove it from the document.</source>
+        <translation>在 %1 中，字段 %2 是自动设置的：请将它从文档中删除。</translation>
+    </message>
+    <message>
+        <source>Clients of %1 would reject this document: %2 must be %3.</source>
+        <translation>%1 的客户端会拒绝此文档：%2 必须是 %3。</translation>
+    </message>
+    <message>
+        <source>a string</source>
+        <translation>字符串</translation>
+    </message>
+    <message>
+        <source>a number</source>
+        <translation>数字</translation>
+    </message>
+    <message>
+        <source>an integer</source>
+        <translation>整数</translation>
+    </message>
+    <message>
+        <source>an integer from 0 to 4294967295</source>
+        <translation>0 到 4294967295 之间的整数</translation>
+    </message>
+    <message>
+        <source>an IP address or a DNS name</source>
+        <translation>IP 地址或 DNS 名称</translation>
+    </message>
+    <message>
+        <source>true or false</source>
+        <translation>true 或 false</translation>
+    </message>
+    <message>
+        <source>an array</source>
+        <translation>数组</translation>
+    </message>
+    <message>
+        <source>an array of strings</source>
+        <translation>字符串数组</translation>
+    </message>
+    <message>
+        <source>an object with string values</source>
+        <translation>值为字符串的对象</translation>
+    </message>
+    <message>
+        <source>an object</source>
+        <translation>对象</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::DetailsPanel</name>
+    <message>
+        <source>Leave...</source>
+        <translation>注销实例...</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>最近一小时</translation>
+    </message>
+    <message>
+        <source>Close the details</source>
+        <translation>关闭详情</translation>
+    </message>
+    <message>
+        <source>Edit...</source>
+        <translation>编辑...</translation>
+    </message>
+    <message>
+        <source>Weight...</source>
+        <translation>权重...</translation>
+    </message>
+    <message>
+        <source>Drain...</source>
+        <translation>摘流...</translation>
+    </message>
+    <message>
+        <source>Undrain...</source>
+        <translation>恢复流量...</translation>
+    </message>
+    <message>
+        <source>Deregister this instance by deleting its key</source>
+        <translation>删除键以注销此实例</translation>
+    </message>
+    <message>
+        <source>Document</source>
+        <translation>文档</translation>
+    </message>
+    <message>
+        <source>Properties</source>
+        <translation>属性</translation>
+    </message>
+    <message>
+        <source>No document.</source>
+        <translation>没有文档。</translation>
+    </message>
+    <message>
+        <source>Last value not recorded.</source>
+        <translation>未记录最后的值。</translation>
+    </message>
+    <message>
+        <source>Showing last known value.</source>
+        <translation>显示的是最后已知的值。</translation>
+    </message>
+    <message>
+        <source>Resume heartbeat</source>
+        <translation>恢复心跳</translation>
+    </message>
+    <message>
+        <source>Pause heartbeat</source>
+        <translation>暂停心跳</translation>
+    </message>
+    <message>
+        <source>Resume sending heartbeats</source>
+        <translation>恢复发送心跳</translation>
+    </message>
+    <message>
+        <source>Let the instance expire, as if it had crashed</source>
+        <translation>让实例过期，如同已崩溃</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Detection</name>
+    <message>
+        <source>%1: %2 key, not shown</source>
+        <translation>%1：%2 个键，未显示</translation>
+    </message>
+    <message>
+        <source>%1: %2 keys, not shown</source>
+        <translation>%1：%2 个键，未显示</translation>
+    </message>
+    <message>
+        <source>Only keys you have permission to read were searched</source>
+        <translation>仅搜索了你有权读取的键</translation>
+    </message>
+    <message>
+        <source>Not all keys were searched</source>
+        <translation>未搜索全部键</translation>
+    </message>
+    <message>
+        <source>Only keys you have permission to read are shown</source>
+        <translation>仅显示你有权读取的键</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::DetectionV2</name>
+    <message>
+        <source>%1 in the v2 store</source>
+        <translation>v2 存储中的 %1</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Diagnosis</name>
+    <message>
+        <source>The TLS handshake succeeds.</source>
+        <translation>TLS 握手成功。</translation>
+    </message>
+    <message>
+        <source>TLS is not in use.</source>
+        <translation>未使用 TLS。</translation>
+    </message>
+    <message>
+        <source>The member list matches the endpoints.</source>
+        <translation>成员列表与端点一致。</translation>
+    </message>
+    <message>
+        <source>The member list could not be checked: %1.</source>
+        <translation>无法检查成员列表：%1。</translation>
+    </message>
+    <message>
+        <source>All nodes run the same etcd version.</source>
+        <translation>所有节点运行相同的 etcd 版本。</translation>
+    </message>
+    <message>
+        <source>The node clocks match the local clock.</source>
+        <translation>节点时钟与本地时钟一致。</translation>
+    </message>
+    <message>
+        <source>The cluster has a leader.</source>
+        <translation>集群有 Leader。</translation>
+    </message>
+    <message>
+        <source>No alarms are active.</source>
+        <translation>没有活动的告警。</translation>
+    </message>
+    <message>
+        <source>Read access is granted.</source>
+        <translation>具有读权限。</translation>
+    </message>
+    <message>
+        <source>Cannot read the registry: %1.</source>
+        <translation>无法读取注册中心：%1。</translation>
+    </message>
+    <message>
+        <source>Write access was not checked: the connection is read-only.</source>
+        <translation>未检查写权限：连接为只读。</translation>
+    </message>
+    <message>
+        <source>Write access is unknown: this layout has no key prefix, and the user cannot write to all keys.</source>
+        <translation>写权限未知：此布局没有键前缀，且该用户不能写入所有键。</translation>
+    </message>
+    <message>
+        <source>Write access is granted.</source>
+        <translation>具有写权限。</translation>
+    </message>
+    <message>
+        <source>Cannot write to the registry: %1.</source>
+        <translation>无法写入注册中心：%1。</translation>
+    </message>
+    <message>
+        <source>Watching the registry works.</source>
+        <translation>可以正常监听注册中心。</translation>
+    </message>
+    <message>
+        <source>Cannot watch the registry: %1.</source>
+        <translation>无法监听注册中心：%1。</translation>
+    </message>
+    <message>
+        <source>Add user:password@ before the host.</source>
+        <translation>请在主机前加上 user:password@。</translation>
+    </message>
+    <message>
+        <source>Request permission for all keys: this layout has no key prefix.</source>
+        <translation>请申请所有键的权限：此布局没有键前缀。</translation>
+    </message>
+    <message>
+        <source>Request permission for %1.</source>
+        <translation>请申请 %1 的权限。</translation>
+    </message>
+    <message>
+        <source>Check the user name, the password and the user&apos;s permission for %1.</source>
+        <translation>请检查用户名、密码以及该用户对 %1 的权限。</translation>
+    </message>
+    <message>
+        <source>v2 and v3 have separate keyspaces. Registrations in the one in use (%1): %2; in the other: %3.</source>
+        <translation>v2 和 v3 的键空间相互独立。正在使用的键空间（%1）中有 %2 个注册，另一个中有 %3 个。</translation>
+    </message>
+    <message>
+        <source>Configure all clients for the same API: api=v2 or api=v3.</source>
+        <translation>请为所有客户端配置相同的 API：api=v2 或 api=v3。</translation>
+    </message>
+    <message>
+        <source>%1 is in use.</source>
+        <translation>正在使用 %1。</translation>
+    </message>
+    <message>
+        <source>v2 is in use, as set in the connection string.</source>
+        <translation>正在使用 v2，由连接字符串指定。</translation>
+    </message>
+    <message>
+        <source>v3 is in use, as set in the connection string.</source>
+        <translation>正在使用 v3，由连接字符串指定。</translation>
+    </message>
+    <message>
+        <source>v2 is in use, because the cluster serves it.</source>
+        <translation>正在使用 v2，因为集群提供该 API。</translation>
+    </message>
+    <message>
+        <source>v3 is in use, because the cluster does not serve v2.</source>
+        <translation>正在使用 v3，因为集群不提供 v2。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>No sign of a mistyped namespace.</source>
+        <translation>没有命名空间写错的迹象。</translation>
+    </message>
+    <message>
+        <source>Other namespaces could not be checked: %1.</source>
+        <translation>无法检查其他命名空间：%1。</translation>
+    </message>
+    <message>
+        <source>Keys without a TTL are normal in this registry.</source>
+        <translation>在此注册中心里，键没有 TTL 是正常的。</translation>
+    </message>
+    <message>
+        <source>All instances have a TTL.</source>
+        <translation>所有实例都有 TTL。</translation>
+    </message>
+    <message>
+        <source>All documents are valid.</source>
+        <translation>所有文档均有效。</translation>
+    </message>
+    <message>
+        <source>No service names collide.</source>
+        <translation>服务名没有冲突。</translation>
+    </message>
+    <message>
+        <source>No write conflicts were observed.</source>
+        <translation>未观察到写冲突。</translation>
+    </message>
+    <message>
+        <source>No unusable instance addresses were found.</source>
+        <translation>未发现不可用的实例地址。</translation>
+    </message>
+    <message>
+        <source>This namespace is empty. Namespaces with instances: %1.</source>
+        <translation>此命名空间为空。有实例的命名空间：%1。</translation>
+    </message>
+    <message>
+        <source>Check the spelling of the namespace.</source>
+        <translation>请检查命名空间的拼写。</translation>
+    </message>
+    <message>
+        <source>v3 has 1 key under /services/. Clients of this registry ignore it because of the leading slash.</source>
+        <translation>v3 的 /services/ 下有 1 个键。由于以斜杠开头，此注册中心的客户端会忽略它。</translation>
+    </message>
+    <message numerus="yes">
+        <source>v3 has %n keys under /services/. Clients of this registry ignore them because of the leading slash.</source>
+        <translation><numerusform>v3 的 /services/ 下有 %n 个键。由于以斜杠开头，此注册中心的客户端会忽略它们。</numerusform></translation>
+    </message>
+    <message>
+        <source>Register under %1, without a leading slash.</source>
+        <translation>请注册到 %1 下，开头不要加斜杠。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::DiffView</name>
+    <message>
+        <source>Changes</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>The value is unchanged.</source>
+        <translation>值没有变化。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Difference</name>
+    <message>
+        <source>no longer a JSON object: %1</source>
+        <translation>不再是 JSON 对象：%1</translation>
+    </message>
+    <message>
+        <source>now a JSON object; was: %1</source>
+        <translation>现在是 JSON 对象；原为：%1</translation>
+    </message>
+    <message>
+        <source>not a JSON object: %1 → %2</source>
+        <translation>不是 JSON 对象：%1 → %2</translation>
+    </message>
+    <message>
+        <source>%1 added %2</source>
+        <translation>新增 %1 %2</translation>
+    </message>
+    <message>
+        <source>%1 removed</source>
+        <translation>移除 %1</translation>
+    </message>
+    <message>
+        <source>%1 %2 → %3</source>
+        <translation>%1 %2 → %3</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>另有 %1 项</translation>
+    </message>
+    <message>
+        <source>same fields, different formatting</source>
+        <translation>字段相同，格式不同</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Doctor</name>
+    <message>
+        <source>the watch did not start</source>
+        <translation>监听未能开始</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::DocumentView</name>
+    <message>
+        <source>Truncated. Copy the document to get all %1 characters.</source>
+        <translation>已截断。复制文档可获得全部 %1 个字符。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Duration</name>
+    <message>
+        <source>%1 is ambiguous: use no thousands separator, and a point for decimals.</source>
+        <translation>%1 有歧义：请勿使用千位分隔符，小数请用小数点。</translation>
+    </message>
+    <message>
+        <source>%1 is ambiguous: write units, such as 1h30m or 1m30s.</source>
+        <translation>%1 有歧义：请写上单位，例如 1h30m 或 1m30s。</translation>
+    </message>
+    <message>
+        <source>%1 must be at least %2.</source>
+        <translation>%1 不能小于 %2。</translation>
+    </message>
+    <message>
+        <source>%1 must be at most %2.</source>
+        <translation>%1 不能大于 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is ambiguous: write a unit after each number.</source>
+        <translation>%1 有歧义：请在每个数字后写上单位。</translation>
+    </message>
+    <message>
+        <source>%1 is ambiguous: write m for minutes, or d for days.</source>
+        <translation>%1 有歧义：分钟请写 m，天请写 d。</translation>
+    </message>
+    <message>
+        <source>%1 must be a number of milliseconds, or a duration such as 500ms or 2s.</source>
+        <translation>%1 必须是毫秒数，或 500ms、2s 这样的时长。</translation>
+    </message>
+    <message>
+        <source>%1 must be a number of seconds, or a duration such as 30s, 5m or 1h30m.</source>
+        <translation>%1 必须是秒数，或 30s、5m、1h30m 这样的时长。</translation>
+    </message>
+    <message>
+        <source>1 second</source>
+        <translation>1 秒</translation>
+    </message>
+    <message>
+        <source>%1 seconds</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 毫秒</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>%1 h %2 min</source>
+        <translation>%1 小时 %2 分钟</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1 小时</translation>
+    </message>
+    <message>
+        <source>%1 d %2 h</source>
+        <translation>%1 天 %2 小时</translation>
+    </message>
+    <message>
+        <source>%1 d</source>
+        <translation>%1 天</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Edit</name>
+    <message>
+        <source>Set the weight of %1</source>
+        <translation>设置 %1 的权重</translation>
+    </message>
+    <message>
+        <source>Drain %1</source>
+        <translation>为 %1 摘流</translation>
+    </message>
+    <message>
+        <source>Undrain %1</source>
+        <translation>为 %1 恢复流量</translation>
+    </message>
+    <message>
+        <source>Undo the change to %1</source>
+        <translation>撤销对 %1 的更改</translation>
+    </message>
+    <message>
+        <source>Edit %1</source>
+        <translation>编辑 %1</translation>
+    </message>
+    <message>
+        <source>Changed the weight of %1.</source>
+        <translation>已更改 %1 的权重。</translation>
+    </message>
+    <message>
+        <source>Drained %1.</source>
+        <translation>已为 %1 摘流。</translation>
+    </message>
+    <message>
+        <source>Undrained %1.</source>
+        <translation>已为 %1 恢复流量。</translation>
+    </message>
+    <message>
+        <source>Undid the change to %1.</source>
+        <translation>已撤销对 %1 的更改。</translation>
+    </message>
+    <message>
+        <source>Edited %1.</source>
+        <translation>已编辑 %1。</translation>
+    </message>
+    <message>
+        <source>Running this on the same cluster takes the live key off its owner&apos;s lease or TTL: the instance can then expire although it is healthy. To change a running instance, edit it instead.</source>
+        <translation>在同一集群上运行此命令，会使存活的键脱离其注册方的租约或 TTL：实例即使健康也可能过期。要更改运行中的实例，请改用编辑。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::EditCommands</name>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>This deletion can&apos;t be undone. %1</source>
+        <translation>此删除无法撤销。%1</translation>
+    </message>
+    <message>
+        <source>Edit on %1</source>
+        <translation>在 %1 上编辑</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::EditDialog</name>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Changes by another client</source>
+        <translation>其他客户端的更改</translation>
+    </message>
+    <message>
+        <source>Changed in etcd meanwhile</source>
+        <translation>期间在 etcd 中发生的更改</translation>
+    </message>
+    <message>
+        <source>&amp;Back</source>
+        <translation>返回(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Enter pairs of hexadecimal digits.</source>
+        <translation>请输入成对的十六进制数字。</translation>
+    </message>
+    <message>
+        <source>The value is no longer valid JSON: %1.</source>
+        <translation>该值已不再是有效的 JSON：%1。</translation>
+    </message>
+    <message>
+        <source>Line %1, column %2: %3</source>
+        <translation>第 %1 行第 %2 列：%3</translation>
+    </message>
+    <message>
+        <source>Changes to be saved</source>
+        <translation>将要保存的更改</translation>
+    </message>
+    <message>
+        <source>Value, in hexadecimal</source>
+        <translation>值（十六进制）</translation>
+    </message>
+    <message>
+        <source>&amp;Review changes</source>
+        <translation>检查更改(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Saving...</source>
+        <translation>正在保存...</translation>
+    </message>
+    <message>
+        <source>&amp;Save in production</source>
+        <translation>保存到生产环境(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>保存(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Nothing was saved, because another client wrote this key meanwhile. Saving again replaces its version with yours: copy over what you want to keep.</source>
+        <translation>未保存，因为其他客户端在此期间写入了此键。再次保存会用你的版本替换它的版本：请先把想保留的内容复制过来。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::EditLog</name>
+    <message>
+        <source>The stored edits and drains in %1 can&apos;t be read: %2. Repair the file if you can: without it, instances that are drained now may not be restorable. Otherwise move it away.</source>
+        <translation>无法读取 %1 中保存的编辑和摘流记录：%2。请尽量修复该文件：没有它，当前已摘流的实例可能无法恢复。无法修复时请将它移走。</translation>
+    </message>
+    <message>
+        <source>entry %1 is invalid</source>
+        <translation>第 %1 个条目无效</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::EditPlan</name>
+    <message>
+        <source>It is no longer registered, and is not recreated.</source>
+        <translation>它已不再注册，也不会被重新创建。</translation>
+    </message>
+    <message>
+        <source>It is already drained.</source>
+        <translation>它已被摘流。</translation>
+    </message>
+    <message>
+        <source>Its key is deleted while it is drained. Undrain it first.</source>
+        <translation>摘流期间其键处于删除状态。请先恢复流量。</translation>
+    </message>
+    <message>
+        <source>Another client has changed the document meanwhile.</source>
+        <translation>其他客户端在此期间更改了文档。</translation>
+    </message>
+    <message>
+        <source>Setting %1 would not take this instance out of traffic.</source>
+        <translation>设置 %1 并不能为此实例摘流。</translation>
+    </message>
+    <message>
+        <source>It is not drained: its owner has registered it again.</source>
+        <translation>它未被摘流：其注册方已重新注册了它。</translation>
+    </message>
+    <message>
+        <source>It is not drained.</source>
+        <translation>它未被摘流。</translation>
+    </message>
+    <message>
+        <source>Its previous value is not stored for this cluster address. Undrain it where it was drained, or edit the document.</source>
+        <translation>此集群地址下没有保存它的原值。请在当初摘流的地方恢复流量，或编辑文档。</translation>
+    </message>
+    <message>
+        <source>The previous value is no longer stored.</source>
+        <translation>原值已不再保存。</translation>
+    </message>
+    <message>
+        <source>It already has its previous value.</source>
+        <translation>它已经是原值。</translation>
+    </message>
+    <message>
+        <source>The key was written again since, so undoing would overwrite a newer value.</source>
+        <translation>该键之后又被写入过，撤销会覆盖更新的值。</translation>
+    </message>
+    <message>
+        <source>Its lease or TTL has ended, so it is not recreated.</source>
+        <translation>其租约或 TTL 已结束，因此不会重新创建。</translation>
+    </message>
+    <message>
+        <source>It already has this value.</source>
+        <translation>它已经是此值。</translation>
+    </message>
+    <message>
+        <source>delete the key</source>
+        <translation>删除键</translation>
+    </message>
+    <message>
+        <source>restore the key</source>
+        <translation>恢复键</translation>
+    </message>
+    <message>
+        <source>This takes the last instance of %1 out of traffic.</source>
+        <translation>这会摘除 %1 最后一个实例的流量。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::EditRules</name>
+    <message>
+        <source>Clients of %1 need an address with a port.</source>
+        <translation>%1 的客户端需要带端口的地址。</translation>
+    </message>
+    <message>
+        <source>%1 must match the key, which an edit can&apos;t change.</source>
+        <translation>%1 必须与键一致，而编辑无法改变键。</translation>
+    </message>
+    <message>
+        <source>Clients of %1 would reject this document: %2 must be %3.</source>
+        <translation>%1 的客户端会拒绝此文档：%2 必须是 %3。</translation>
+    </message>
+    <message>
+        <source>The %1 layout is read-only.</source>
+        <translation>%1 布局是只读的。</translation>
+    </message>
+    <message>
+        <source>Invalid JSON: %1.</source>
+        <translation>JSON 无效：%1。</translation>
+    </message>
+    <message>
+        <source>The document must be a JSON object.</source>
+        <translation>文档必须是 JSON 对象。</translation>
+    </message>
+    <message>
+        <source>The key is derived from name and url, so an edit can&apos;t change them. Register a new instance instead.</source>
+        <translation>键由 name 和 url 生成，因此编辑不能改变它们。请改为注册新实例。</translation>
+    </message>
+    <message>
+        <source>The value is not a JSON object, so it has no fields.</source>
+        <translation>该值不是 JSON 对象，因此没有字段。</translation>
+    </message>
+    <message>
+        <source>Clients of etcd-registry choose uniformly and ignore weights.</source>
+        <translation>etcd-registry 的客户端均匀地选择实例，不考虑权重。</translation>
+    </message>
+    <message>
+        <source>%1 has no weight per instance.</source>
+        <translation>%1 没有实例级的权重。</translation>
+    </message>
+    <message>
+        <source>Native instances can&apos;t be drained: clients use every registered instance, and a deleted key returns with the next heartbeat.</source>
+        <translation>原生实例无法摘流：客户端会使用每个已注册的实例，而被删除的键会随下一次心跳恢复。</translation>
+    </message>
+    <message>
+        <source>%1 has no known way to drain an instance.</source>
+        <translation>%1 没有已知的实例摘流方法。</translation>
+    </message>
+    <message>
+        <source>%1 treats weight 0 as its default weight, which can raise the traffic. Use 1 or more.</source>
+        <translation>%1 把权重 0 当作默认权重，可能反而增加流量。请使用 1 或更大的值。</translation>
+    </message>
+    <message>
+        <source>The weight must be an integer from %1 to %2.</source>
+        <translation>权重必须是 %1 到 %2 之间的整数。</translation>
+    </message>
+    <message>
+        <source>The key has no TTL: the change stays until it is written again.</source>
+        <translation>该键没有 TTL：更改会保留到它再次被写入。</translation>
+    </message>
+    <message>
+        <source>The owner may overwrite the change when it registers again.</source>
+        <translation>注册方重新注册时可能覆盖此更改。</translation>
+    </message>
+    <message>
+        <source>If its owner is running, the next heartbeat overwrites the change.</source>
+        <translation>若其注册方正在运行，下一次心跳会覆盖此更改。</translation>
+    </message>
+    <message>
+        <source>The change stays until the owner restarts or loses its lease.</source>
+        <translation>更改会保留到注册方重启或丢失租约。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Editor</name>
+    <message>
+        <source>The cluster has not been identified yet. Try again.</source>
+        <translation>尚未识别集群。请重试。</translation>
+    </message>
+    <message>
+        <source>Nothing was drained, because the previous value could not be stored. %1</source>
+        <translation>未摘流，因为无法保存原值。%1</translation>
+    </message>
+    <message>
+        <source>This change can&apos;t be undone. %1</source>
+        <translation>此更改无法撤销。%1</translation>
+    </message>
+    <message>
+        <source>%1 The change may have been applied.</source>
+        <translation>%1 更改可能已经生效。</translation>
+    </message>
+    <message>
+        <source>Not attempted, because an earlier write failed.</source>
+        <translation>未尝试，因为之前的写入失败了。</translation>
+    </message>
+    <message>
+        <source>It is no longer registered, and is not recreated.</source>
+        <translation>它已不再注册，也不会被重新创建。</translation>
+    </message>
+    <message>
+        <source>Another client wrote the key meanwhile. Check it and try again.</source>
+        <translation>其他客户端在此期间写入了该键。请检查后重试。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::EffectButton</name>
+    <message>
+        <source>waiting for the effect</source>
+        <translation>正在等待效果</translation>
+    </message>
+    <message>
+        <source>effect observed</source>
+        <translation>已观察到效果</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1。%2</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Elsewhere</name>
+    <message>
+        <source>(no namespace)</source>
+        <translation>（无命名空间）</translation>
+    </message>
+    <message>
+        <source>%1. To see them: %2.</source>
+        <translation>%1。查看方法：%2。</translation>
+    </message>
+    <message>
+        <source>%1 is a namespace. Write it after the hosts, as in HOST/%2, and use the service name %3.</source>
+        <translation>%1 是命名空间。请把它写在主机之后，如 HOST/%2，并使用服务名 %3。</translation>
+    </message>
+    <message>
+        <source> or </source>
+        <translation> 或 </translation>
+    </message>
+    <message>
+        <source>%1 is registered in other namespaces: %2%3.</source>
+        <translation>%1 注册在其他命名空间中：%2%3。</translation>
+    </message>
+    <message>
+        <source> (%1 store: api=%1)</source>
+        <translation>（%1 存储：api=%1）</translation>
+    </message>
+    <message>
+        <source>Keys under %2 in the v3 store: %1. Registry clients ignore them because of the leading slash.</source>
+        <translation>v3 存储中 %2 下的键：%1 个。由于以斜杠开头，注册中心客户端会忽略它们。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::EntryReader</name>
+    <message>
+        <source>%1 is empty</source>
+        <translation>%1 为空</translation>
+    </message>
+    <message>
+        <source>%1 is %2</source>
+        <translation>%1 为 %2</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Error</name>
+    <message>
+        <source>HTTP status %1</source>
+        <translation>HTTP 状态码 %1</translation>
+    </message>
+    <message>
+        <source>the cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>%1 rejected the request%2.</source>
+        <translation>%1 拒绝了请求%2。</translation>
+    </message>
+    <message>
+        <source>The requested item no longer exists on %1%2. Refresh and try again.</source>
+        <translation>请求的项目在 %1 上已不存在%2。请刷新后重试。</translation>
+    </message>
+    <message>
+        <source>The key has changed on %1 since it was read%2. Refresh and try again.</source>
+        <translation>%1 上的键在读取之后已被更改%2。请刷新后重试。</translation>
+    </message>
+    <message>
+        <source>An instance with this name and URL is already registered on %1%2. Choose another port, or overwrite the existing key.</source>
+        <translation>%1 上已注册了名称和 URL 相同的实例%2。请另选端口，或覆盖现有的键。</translation>
+    </message>
+    <message>
+        <source>Authentication is required by %1%2. Put user:password@ before the host.</source>
+        <translation>%1 要求认证%2。请在主机前写上 user:password@。</translation>
+    </message>
+    <message>
+        <source>Access denied by %1%2. Check the user name, password and permissions.</source>
+        <translation>%1 拒绝访问%2。请检查用户名、密码和权限。</translation>
+    </message>
+    <message>
+        <source>Authentication failed on %1%2. Check the user name and password.</source>
+        <translation>在 %1 上认证失败%2。请检查用户名和密码。</translation>
+    </message>
+    <message>
+        <source>Permission denied by %1%2. Ask an etcd administrator to grant this user access.</source>
+        <translation>%1 提示权限不足%2。请联系 etcd 管理员为此用户授权。</translation>
+    </message>
+    <message>
+        <source>This connection is read-only: nothing was changed.</source>
+        <translation>此连接为只读：未做任何更改。</translation>
+    </message>
+    <message>
+        <source>Can&apos;t open the SSH tunnel through %1%2. Check that ssh is installed and can log in to that host.</source>
+        <translation>无法通过 %1 建立 SSH 隧道%2。请确认已安装 ssh 且能登录该主机。</translation>
+    </message>
+    <message>
+        <source>Can&apos;t connect to %1%2. Check the address and port, and that etcd is running.</source>
+        <translation>无法连接到 %1%2。请检查地址和端口，并确认 etcd 正在运行。</translation>
+    </message>
+    <message>
+        <source>Timed out waiting for %1%2. Check the node and the network. If they are slow, raise timeout= and deadline= in the connection string.</source>
+        <translation>等待 %1 超时%2。请检查节点和网络。若它们较慢，请调大连接字符串中的 timeout= 和 deadline=。</translation>
+    </message>
+    <message>
+        <source>etcd is unavailable on %1%2. Check that the cluster has quorum, and try again.</source>
+        <translation>%1 上的 etcd 不可用%2。请确认集群满足法定人数后重试。</translation>
+    </message>
+    <message>
+        <source>The cluster has no leader, as reported by %1%2. Start or reconnect members to restore quorum.</source>
+        <translation>%1 报告集群没有 Leader%2。请启动或重新连接成员以恢复法定人数。</translation>
+    </message>
+    <message>
+        <source>With authentication enabled, the JSON gateway of %1 rejects client certificates that have a common name%2. Use a certificate without one.</source>
+        <translation>启用认证后，%1 的 JSON 网关会拒绝带通用名称（CN）的客户端证书%2。请使用不带通用名称的证书。</translation>
+    </message>
+    <message>
+        <source>TLS connection to %1 failed%2. Check that it serves https, and check the ca, cert and key files.</source>
+        <translation>与 %1 的 TLS 连接失败%2。请确认它提供 https，并检查 ca、cert 和 key 文件。</translation>
+    </message>
+    <message>
+        <source>Storage quota exceeded on %1%2. Compact and defragment etcd, then disarm the NOSPACE alarm.</source>
+        <translation>%1 已超出存储配额%2。请对 etcd 进行压缩和碎片整理，然后解除 NOSPACE 告警。</translation>
+    </message>
+    <message>
+        <source>The request is too large for %1%2. The limit is 1.5 MiB, unless etcd was started with --max-request-bytes.</source>
+        <translation>请求对 %1 来说过大%2。除非 etcd 启动时指定了 --max-request-bytes，否则上限为 1.5 MiB。</translation>
+    </message>
+    <message>
+        <source>%1 is a learner%2. Connect to a voting member.</source>
+        <translation>%1 是 Learner%2。请连接有投票权的成员。</translation>
+    </message>
+    <message>
+        <source>%1 does not serve this API%2. Use api=auto and wire=auto, or enable the API in etcd (v2 was removed in 3.6).</source>
+        <translation>%1 不提供此 API%2。请使用 api=auto 和 wire=auto，或在 etcd 中启用该 API（v2 已在 3.6 中移除）。</translation>
+    </message>
+    <message>
+        <source>%1 belongs to another cluster and is not used%2. Remove it from the list of hosts.</source>
+        <translation>%1 属于另一个集群，不会被使用%2。请将它从主机列表中删除。</translation>
+    </message>
+    <message>
+        <source>%1 does not report a cluster ID and is not used%2. Check that the address is a client URL of this cluster.</source>
+        <translation>%1 未报告集群 ID，不会被使用%2。请确认该地址是此集群的客户端 URL。</translation>
+    </message>
+    <message>
+        <source>%1 requires https%2. Write https:// before the host.</source>
+        <translation>%1 要求使用 https%2。请在主机前写上 https://。</translation>
+    </message>
+    <message>
+        <source>A proxy or web server at %1 requires authentication%2. Put its user:password@ before the host, or check them.</source>
+        <translation>%1 上的代理或 Web 服务器要求认证%2。请在主机前写上它的 user:password@，或检查凭据。</translation>
+    </message>
+    <message>
+        <source>%1 is a web server or a proxy, not etcd%2. Check that the address is a client URL, or set path= for a reverse proxy.</source>
+        <translation>%1 是 Web 服务器或代理，不是 etcd%2。请确认该地址是客户端 URL，或为反向代理设置 path=。</translation>
+    </message>
+    <message>
+        <source>Unexpected response from %1%2. Check that the address is an etcd client URL.</source>
+        <translation>%1 返回了意外的响应%2。请确认该地址是 etcd 的客户端 URL。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::EtcdctlVariables</name>
+    <message>
+        <source>ETCDCTL_ENDPOINTS is not set.</source>
+        <translation>未设置 ETCDCTL_ENDPOINTS。</translation>
+    </message>
+    <message>
+        <source>ETCDCTL_ENDPOINTS uses http://, but certificates are set. Use https://, or unset ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY.</source>
+        <translation>ETCDCTL_ENDPOINTS 使用 http://，但设置了证书。请使用 https://，或取消设置 ETCDCTL_CACERT、ETCDCTL_CERT 和 ETCDCTL_KEY。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::FilterField</name>
+    <message>
+        <source>Filter, e.g. metadata.zone:eu-1a</source>
+        <translation>筛选，如 metadata.zone:eu-1a</translation>
+    </message>
+    <message>
+        <source>Searches names, hosts, URLs and documents. All terms must match.
+/regex/   regular expression
+!word   exclude matches
+field:value   search one document field; also %1, ...
+%2   registered by this app
+field:&quot;value&quot;   exact match
+field:/regex/   regular expression on one field</source>
+        <translation>搜索名称、主机、URL 和文档。所有条件都必须匹配。
+/regex/   正则表达式
+!word   排除匹配项
+field:value   搜索文档的某个字段；也可用 %1 等
+%2   由本应用注册
+field:"value"   精确匹配
+field:/regex/   对某个字段使用正则表达式</translation>
+    </message>
+    <message>
+        <source>Filter the instances</source>
+        <translation>筛选实例</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Finding</name>
+    <message>
+        <source>Unreachable nodes</source>
+        <translation>不可达的节点</translation>
+    </message>
+    <message>
+        <source>TLS and certificates</source>
+        <translation>TLS 和证书</translation>
+    </message>
+    <message>
+        <source>Cluster membership</source>
+        <translation>集群成员</translation>
+    </message>
+    <message>
+        <source>etcd versions</source>
+        <translation>etcd 版本</translation>
+    </message>
+    <message>
+        <source>Clock skew</source>
+        <translation>时钟偏差</translation>
+    </message>
+    <message>
+        <source>Quorum lost</source>
+        <translation>失去法定人数</translation>
+    </message>
+    <message>
+        <source>Alarms and storage</source>
+        <translation>告警和存储</translation>
+    </message>
+    <message>
+        <source>API mismatch</source>
+        <translation>API 不一致</translation>
+    </message>
+    <message>
+        <source>Cannot read the registry</source>
+        <translation>无法读取注册中心</translation>
+    </message>
+    <message>
+        <source>Cannot write to the registry</source>
+        <translation>无法写入注册中心</translation>
+    </message>
+    <message>
+        <source>Cannot watch the registry</source>
+        <translation>无法监听注册中心</translation>
+    </message>
+    <message>
+        <source>Wrong namespace</source>
+        <translation>命名空间错误</translation>
+    </message>
+    <message>
+        <source>Missing or unsafe TTLs</source>
+        <translation>TTL 缺失或不安全</translation>
+    </message>
+    <message>
+        <source>Broken documents</source>
+        <translation>损坏的文档</translation>
+    </message>
+    <message>
+        <source>Name collisions</source>
+        <translation>名称冲突</translation>
+    </message>
+    <message>
+        <source>Write conflicts</source>
+        <translation>写冲突</translation>
+    </message>
+    <message>
+        <source>Unusable addresses</source>
+        <translation>不可用的地址</translation>
+    </message>
+    <message>
+        <source>Late heartbeats</source>
+        <translation>心跳延迟</translation>
+    </message>
+    <message>
+        <source>Incomplete data</source>
+        <translation>数据不完整</translation>
+    </message>
+    <message>
+        <source>Services down</source>
+        <translation>不可用的服务</translation>
+    </message>
+    <message>
+        <source>Services missing instances</source>
+        <translation>实例不足的服务</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Follower</name>
+    <message>
+        <source>the watch did not start in time</source>
+        <translation>监听未能及时开始</translation>
+    </message>
+    <message>
+        <source>no node is available</source>
+        <translation>没有可用的节点</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::FoundRegistry</name>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1: one instance</source>
+        <translation>%1：1 个实例</translation>
+    </message>
+    <message>
+        <source>%1: %2 instances of %3 services or more</source>
+        <translation>%1：至少 %3 个服务的 %2 个实例</translation>
+    </message>
+    <message>
+        <source>%1: %2 instances of one service</source>
+        <translation>%1：1 个服务的 %2 个实例</translation>
+    </message>
+    <message>
+        <source>%1: %2 instances of %3 services</source>
+        <translation>%1：%3 个服务的 %2 个实例</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::HeldPanel</name>
+    <message>
+        <source>Pause heart&amp;beat</source>
+        <translation>暂停心跳(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Le&amp;ave...</source>
+        <translation>注销实例(&amp;A)...</translation>
+    </message>
+    <message>
+        <source>My registrations</source>
+        <translation>我的注册</translation>
+    </message>
+    <message>
+        <source>Deregister the selected instances by deleting their keys</source>
+        <translation>删除键以注销所选实例</translation>
+    </message>
+    <message>
+        <source>Resume heart&amp;beat</source>
+        <translation>恢复心跳(&amp;B)</translation>
+    </message>
+    <message>
+        <source>You have no registrations</source>
+        <translation>你还没有注册实例</translation>
+    </message>
+    <message>
+        <source>Instances you register are kept alive while this cluster&apos;s tab is open. Pause a heartbeat to see how clients handle a crash.</source>
+        <translation>只要此集群的标签页保持打开，你注册的实例就会被保活。暂停心跳可观察客户端如何应对崩溃。</translation>
+    </message>
+    <message>
+        <source>A&amp;dd a registration...</source>
+        <translation>添加注册(&amp;D)...</translation>
+    </message>
+    <message>
+        <source>Resume heartbeats for the selected registrations</source>
+        <translation>恢复所选注册的心跳</translation>
+    </message>
+    <message>
+        <source>Let the selected registrations expire, as if they had crashed</source>
+        <translation>让所选注册过期，如同已崩溃</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Help</name>
+    <message>
+        <source>Usage: %1</source>
+        <translation>用法：%1</translation>
+    </message>
+    <message>
+        <source>Options:</source>
+        <translation>选项：</translation>
+    </message>
+    <message>
+        <source>Usage: etcd-registry [options] COMMAND ...</source>
+        <translation>用法：etcd-registry [options] COMMAND ...</translation>
+    </message>
+    <message>
+        <source>Register, discover and monitor services in etcd.</source>
+        <translation>在 etcd 中注册、发现和监控服务。</translation>
+    </message>
+    <message>
+        <source>Commands:</source>
+        <translation>命令：</translation>
+    </message>
+    <message>
+        <source>%1 (alias: %2)</source>
+        <translation>%1（别名：%2）</translation>
+    </message>
+    <message>
+        <source>Global options (for command options, see etcd-registry help COMMAND):</source>
+        <translation>全局选项（命令的选项见 etcd-registry help COMMAND）：</translation>
+    </message>
+    <message>
+        <source>Connection string:</source>
+        <translation>连接字符串：</translation>
+    </message>
+    <message>
+        <source>Connection options:</source>
+        <translation>连接选项：</translation>
+    </message>
+    <message>
+        <source>Exit status:</source>
+        <translation>退出状态：</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Holding</name>
+    <message>
+        <source>This client no longer keeps the registration alive.</source>
+        <translation>本客户端不再为此注册保活。</translation>
+    </message>
+    <message>
+        <source>This edit would change the URL of %1, and therefore its key. Deregister the instance and register a new one.</source>
+        <translation>此编辑会改变 %1 的 URL，进而改变它的键。请注销该实例并注册一个新实例。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Http2Connection</name>
+    <message>
+        <source>the node ended the call (%1)</source>
+        <translation>节点终止了调用（%1）</translation>
+    </message>
+    <message>
+        <source>the HTTP/2 handshake timed out</source>
+        <translation>HTTP/2 握手超时</translation>
+    </message>
+    <message>
+        <source>the server supports only HTTP/1.1</source>
+        <translation>服务器只支持 HTTP/1.1</translation>
+    </message>
+    <message>
+        <source>the connection has run out of stream IDs</source>
+        <translation>连接的流 ID 已耗尽</translation>
+    </message>
+    <message>
+        <source>the watch&apos;s connection has been silent for %1 s</source>
+        <translation>监听连接已有 %1 秒没有数据</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::InspectDialog</name>
+    <message>
+        <source>Copied</source>
+        <translation>已复制</translation>
+    </message>
+    <message>
+        <source>Document</source>
+        <translation>文档</translation>
+    </message>
+    <message>
+        <source>Properties</source>
+        <translation>属性</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Copy &amp;document</source>
+        <translation>复制文档(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Copy &amp;key</source>
+        <translation>复制键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Copy &amp;URL</source>
+        <translation>复制 URL(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Deregistered or expired at %1. Showing last known value.</source>
+        <translation>已于 %1 注销或过期。显示的是最后已知的值。</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%2 上的 %1</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::InstanceColumns</name>
+    <message>
+        <source>%1 (does not fit)</source>
+        <comment>a column</comment>
+        <translation>%1（放不下）</translation>
+    </message>
+    <message>
+        <source>Columns</source>
+        <translation>列</translation>
+    </message>
+    <message>
+        <source>Columns from the document</source>
+        <translation>来自文档的列</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::InstanceFacts</name>
+    <message>
+        <source>none (v2 sets a TTL per key)</source>
+        <translation>无（v2 为每个键单独设置 TTL）</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>%1 (%2 in etcdctl)</source>
+        <translation>%1（etcdctl 中为 %2）</translation>
+    </message>
+    <message>
+        <source>created %1, changed %2</source>
+        <translation>创建于 %1，修改于 %2</translation>
+    </message>
+    <message>
+        <source>not known yet</source>
+        <translation>尚未得知</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>永不</translation>
+    </message>
+    <message>
+        <source>today %1</source>
+        <translation>今天 %1</translation>
+    </message>
+    <message>
+        <source>none (no TTL)</source>
+        <translation>无（没有 TTL）</translation>
+    </message>
+    <message>
+        <source>not known yet; measured while the instance is visible</source>
+        <translation>尚未得知；实例可见时才会测量</translation>
+    </message>
+    <message>
+        <source>%1 per minute, every %2</source>
+        <translation>每分钟 %1 次，间隔 %2</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Expected key</source>
+        <translation>预期的键</translation>
+    </message>
+    <message>
+        <source>Registry</source>
+        <translation>注册中心</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>命名空间</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <translation>主机</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>端口</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>API</source>
+        <translation>API</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>Lease</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>TTL</source>
+        <translation>TTL</translation>
+    </message>
+    <message>
+        <source>Expires in</source>
+        <translation>剩余时间</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Loaded</source>
+        <translation>加载于</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation>%1 前</translation>
+    </message>
+    <message>
+        <source>%1, when this app connected</source>
+        <translation>%1，即本应用连接时</translation>
+    </message>
+    <message>
+        <source>not since this app connected</source>
+        <translation>本应用连接以来没有</translation>
+    </message>
+    <message>
+        <source>not since it joined</source>
+        <translation>注册以来没有</translation>
+    </message>
+    <message>
+        <source>Registered by</source>
+        <translation>注册方</translation>
+    </message>
+    <message>
+        <source>this app</source>
+        <translation>本应用</translation>
+    </message>
+    <message>
+        <source>external client</source>
+        <translation>外部客户端</translation>
+    </message>
+    <message>
+        <source>First seen</source>
+        <translation>首次发现</translation>
+    </message>
+    <message>
+        <source>Last changed</source>
+        <translation>上次变更</translation>
+    </message>
+    <message>
+        <source>Heartbeats</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
+        <source>Endpoints</source>
+        <translation>端点</translation>
+    </message>
+    <message>
+        <source>Time to live: etcd deletes the key after this long without a heartbeat.</source>
+        <translation>存活时间：超过这段时间没有心跳，etcd 就会删除该键。</translation>
+    </message>
+    <message>
+        <source>Periodic TTL renewals, sent by the client that registered the instance.</source>
+        <translation>定期的 TTL 续期，由注册该实例的客户端发送。</translation>
+    </message>
+    <message>
+        <source>With the v3 API, the TTL that one or more keys share.</source>
+        <translation>在 v3 API 中，由一个或多个键共用的 TTL。</translation>
+    </message>
+    <message>
+        <source>Deregistered.</source>
+        <translation>已注销。</translation>
+    </message>
+    <message>
+        <source>Expired.</source>
+        <translation>已过期。</translation>
+    </message>
+    <message>
+        <source>Deregistered or expired.</source>
+        <translation>已注销或已过期。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::InstanceFilter</name>
+    <message>
+        <source>Invalid regular expression %1: %2.</source>
+        <translation>无效的正则表达式 %1：%2。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::InstanceList</name>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>实例</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::InstanceModel</name>
+    <message>
+        <source>not reachable</source>
+        <translation>不可达</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <translation>已消失</translation>
+    </message>
+    <message>
+        <source>Deregistered or expired. The row is removed when the pointer leaves the table.</source>
+        <translation>已注销或已过期。指针离开表格后此行会被移除。</translation>
+    </message>
+    <message>
+        <source>%1 Registered by this app.</source>
+        <translation>%1 由本应用注册。</translation>
+    </message>
+    <message>
+        <source>%1, %2, gone</source>
+        <translation>%1，%2，已消失</translation>
+    </message>
+    <message>
+        <source>–</source>
+        <translation>–</translation>
+    </message>
+    <message>
+        <source>&gt; %1</source>
+        <translation>&gt; %1</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>永不</translation>
+    </message>
+    <message>
+        <source>Time since this app first saw the instance. &gt; means it was registered before this app connected.</source>
+        <translation>本应用首次发现该实例以来的时间。&gt; 表示它在本应用连接之前就已注册。</translation>
+    </message>
+    <message>
+        <source>Time until the instance expires, unless a heartbeat renews it.</source>
+        <translation>若没有心跳续期，实例距过期的时间。</translation>
+    </message>
+    <message>
+        <source>Time since the last heartbeat.</source>
+        <translation>距上次心跳的时间。</translation>
+    </message>
+    <message>
+        <source>The etcd API used for the key. v2 and v3 have separate keyspaces.</source>
+        <translation>该键使用的 etcd API。v2 和 v3 的键空间相互独立。</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <translation>主机</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>端口</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Seen for</source>
+        <translation>观察时长</translation>
+    </message>
+    <message>
+        <source>Expires in</source>
+        <translation>剩余时间</translation>
+    </message>
+    <message>
+        <source>Last heartbeat</source>
+        <translation>上次心跳</translation>
+    </message>
+    <message>
+        <source>API</source>
+        <translation>API</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::InstancePanel</name>
+    <message>
+        <source>Instances</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>Register the &amp;first service...</source>
+        <translation>注册第一个服务(&amp;F)...</translation>
+    </message>
+    <message>
+        <source>Other &amp;registries...</source>
+        <translation>其他注册中心(&amp;R)...</translation>
+    </message>
+    <message>
+        <source>Clear the &amp;filter</source>
+        <translation>清除筛选(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Hosts</source>
+        <translation>主机</translation>
+    </message>
+    <message>
+        <source>Filtering…</source>
+        <translation>正在筛选…</translation>
+    </message>
+    <message>
+        <source>Press Escape in the filter to cancel.</source>
+        <translation>在筛选框中按 Esc 可取消。</translation>
+    </message>
+    <message>
+        <source>Invalid filter</source>
+        <translation>筛选条件无效</translation>
+    </message>
+    <message>
+        <source>The filter hides %1.</source>
+        <translation>筛选隐藏了 %1。</translation>
+    </message>
+    <message>
+        <source>No instance has the field %1.</source>
+        <translation>没有实例具有字段 %1。</translation>
+    </message>
+    <message>
+        <source>Nothing matches the filter</source>
+        <translation>没有符合筛选条件的内容</translation>
+    </message>
+    <message>
+        <source>No instance of %1</source>
+        <translation>%1 没有实例</translation>
+    </message>
+    <message>
+        <source>All instances have left or expired. New instances appear here when they join.</source>
+        <translation>所有实例都已注销或过期。新实例注册后会显示在这里。</translation>
+    </message>
+    <message>
+        <source>The last instance stopped receiving traffic on %1 at %2.</source>
+        <translation>最后一个实例于 %1 %2 停止接收流量。</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>忽略</translation>
+    </message>
+    <message>
+        <source>Registry state unknown</source>
+        <translation>注册中心状态未知</translation>
+    </message>
+    <message>
+        <source>The registry was empty at the last update.</source>
+        <translation>上次更新时注册中心为空。</translation>
+    </message>
+    <message>
+        <source>Looking for registries...</source>
+        <translation>正在查找注册中心...</translation>
+    </message>
+    <message>
+        <source>No services are shown</source>
+        <translation>未显示任何服务</translation>
+    </message>
+    <message>
+        <source>You have hidden a registry of this cluster.</source>
+        <translation>你隐藏了此集群的一个注册中心。</translation>
+    </message>
+    <message>
+        <source>Services appear here automatically when they join.</source>
+        <translation>服务注册后会自动显示在这里。</translation>
+    </message>
+    <message>
+        <source>This registry is empty</source>
+        <translation>此注册中心为空</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::InstanceState</name>
+    <message>
+        <source>its value is not a JSON object, or is nested too deeply, so clients can&apos;t read it.</source>
+        <translation>其值不是 JSON 对象或嵌套过深，客户端无法读取。</translation>
+    </message>
+    <message>
+        <source>its key is not &lt;namespace&gt;/&lt;service&gt;/&lt;sha1&gt;.</source>
+        <translation>其键不符合 &lt;namespace&gt;/&lt;service&gt;/&lt;sha1&gt; 的格式。</translation>
+    </message>
+    <message>
+        <source>clients can&apos;t read it: a field is missing, has the wrong type, or does not match the key.</source>
+        <translation>客户端无法读取：有字段缺失、类型错误或与键不匹配。</translation>
+    </message>
+    <message>
+        <source>its key does not match its name and URL.</source>
+        <translation>其键与名称和 URL 不匹配。</translation>
+    </message>
+    <message>
+        <source>Alive</source>
+        <translation>存活</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>No TTL</source>
+        <translation>无 TTL</translation>
+    </message>
+    <message>
+        <source>Late</source>
+        <translation>心跳延迟</translation>
+    </message>
+    <message>
+        <source>Expiring</source>
+        <translation>即将过期</translation>
+    </message>
+    <message>
+        <source>Broken</source>
+        <translation>损坏</translation>
+    </message>
+    <message>
+        <source>Drained</source>
+        <translation>已摘流</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>未检查</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>不可用</translation>
+    </message>
+    <message>
+        <source>Heartbeats arrive on time.</source>
+        <translation>心跳按时到达。</translation>
+    </message>
+    <message>
+        <source>Registered by this app, with its heartbeat paused. It will expire.</source>
+        <translation>由本应用注册，心跳已暂停。它将会过期。</translation>
+    </message>
+    <message>
+        <source>The instance never expires, even if its owner has crashed.</source>
+        <translation>即使注册方已崩溃，该实例也永不过期。</translation>
+    </message>
+    <message>
+        <source>A heartbeat is overdue, based on the instance&apos;s usual interval.</source>
+        <translation>按该实例通常的间隔，心跳已经逾期。</translation>
+    </message>
+    <message>
+        <source>A heartbeat is overdue, and less than a fifth of the TTL remains.</source>
+        <translation>心跳已逾期，且剩余 TTL 不足五分之一。</translation>
+    </message>
+    <message>
+        <source>Clients can&apos;t read the value, or expect it under a different key.</source>
+        <translation>客户端无法读取该值，或预期它位于另一个键下。</translation>
+    </message>
+    <message>
+        <source>It is registered, but its framework sends it no traffic.</source>
+        <translation>它已注册，但其框架不向它发送流量。</translation>
+    </message>
+    <message>
+        <source>Its lease has not been checked recently, so it may be late.</source>
+        <translation>其租约最近未被检查，心跳可能已延迟。</translation>
+    </message>
+    <message>
+        <source>No instance of the service receives traffic.</source>
+        <translation>该服务没有任何实例接收流量。</translation>
+    </message>
+    <message>
+        <source>Unknown since %1. Last seen: %2.</source>
+        <translation>自 %1 起未知。最后的状态：%2。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>no longer registered. Showing its last known value.</source>
+        <translation>已不再注册。显示的是最后已知的值。</translation>
+    </message>
+    <message>
+        <source>it gets no traffic (%1).</source>
+        <translation>它不接收流量（%1）。</translation>
+    </message>
+    <message>
+        <source>it may be late.</source>
+        <translation>心跳可能已延迟。</translation>
+    </message>
+    <message>
+        <source>a parent directory expires in %1, which deletes this key regardless of heartbeats.</source>
+        <translation>上级目录将在 %1 后过期，届时无论有无心跳，此键都会被删除。</translation>
+    </message>
+    <message>
+        <source>it never expires and stays registered until it is deleted.</source>
+        <translation>它永不过期，会保持注册直到被删除。</translation>
+    </message>
+    <message>
+        <source>this app is not sending heartbeats; the instance will expire.</source>
+        <translation>本应用未发送心跳；实例将会过期。</translation>
+    </message>
+    <message>
+        <source>remaining TTL not known yet.</source>
+        <translation>剩余 TTL 尚未得知。</translation>
+    </message>
+    <message>
+        <source>this app is not sending heartbeats; TTL %1 / about %2.</source>
+        <translation>本应用未发送心跳；TTL %1 / 约 %2。</translation>
+    </message>
+    <message>
+        <source>this app is not sending heartbeats; TTL %1 / %2.</source>
+        <translation>本应用未发送心跳；TTL %1 / %2。</translation>
+    </message>
+    <message>
+        <source>heartbeat %1 overdue; expires in %2.</source>
+        <translation>心跳已逾期 %1；将在 %2 后过期。</translation>
+    </message>
+    <message>
+        <source>heartbeat %1 overdue; the TTL has run out.</source>
+        <translation>心跳已逾期 %1；TTL 已耗尽。</translation>
+    </message>
+    <message>
+        <source>TTL %1 / about %2.</source>
+        <translation>TTL %1 / 约 %2。</translation>
+    </message>
+    <message>
+        <source>TTL %1 / %2.</source>
+        <translation>TTL %1 / %2。</translation>
+    </message>
+    <message>
+        <source>%1 Reachable at the last check.</source>
+        <translation>%1 上次检查时可达。</translation>
+    </message>
+    <message>
+        <source>Registered but not reachable. %1</source>
+        <translation>已注册但不可达。%1</translation>
+    </message>
+    <message>
+        <source>unknown since %1, last seen: %2</source>
+        <translation>自 %1 起未知，最后的状态：%2</translation>
+    </message>
+    <message>
+        <source>not reachable</source>
+        <translation>不可达</translation>
+    </message>
+    <message>
+        <source>registered by this app</source>
+        <translation>由本应用注册</translation>
+    </message>
+    <message>
+        <source>expires in %1 seconds</source>
+        <translation>%1 秒后过期</translation>
+    </message>
+    <message>
+        <source>expires in %1</source>
+        <translation>%1 后过期</translation>
+    </message>
+    <message>
+        <source>1 instance</source>
+        <translation>1 个实例</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instances</source>
+        <translation><numerusform>%Ln 个实例</numerusform></translation>
+    </message>
+    <message>
+        <source>1 service down</source>
+        <translation>1 个服务不可用</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln services down</source>
+        <translation><numerusform>%Ln 个服务不可用</numerusform></translation>
+    </message>
+    <message>
+        <source>%1 late</source>
+        <translation>%1 个心跳延迟</translation>
+    </message>
+    <message>
+        <source>%1 expiring</source>
+        <translation>%1 个即将过期</translation>
+    </message>
+    <message>
+        <source>%1 without TTL</source>
+        <translation>%1 个无 TTL</translation>
+    </message>
+    <message>
+        <source>%1 broken</source>
+        <translation>%1 个损坏</translation>
+    </message>
+    <message>
+        <source>%1 paused</source>
+        <translation>%1 个已暂停</translation>
+    </message>
+    <message>
+        <source>%1 drained</source>
+        <translation>%1 个已摘流</translation>
+    </message>
+    <message>
+        <source>%1 not checked</source>
+        <translation>%1 个未检查</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::JoinDialog</name>
+    <message>
+        <source>Join</source>
+        <translation>注册</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>名称(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Name&amp;space</source>
+        <translation>命名空间(&amp;S)</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>&amp;Hostname</source>
+        <translation>主机名(&amp;H)</translation>
+    </message>
+    <message>
+        <source>&amp;Port</source>
+        <translation>端口(&amp;P)</translation>
+    </message>
+    <message>
+        <source>P&amp;rotocol</source>
+        <translation>协议(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;TTL</source>
+        <translation>&amp;TTL</translation>
+    </message>
+    <message>
+        <source>seconds</source>
+        <translation>秒</translation>
+    </message>
+    <message>
+        <source>Heart&amp;beat</source>
+        <translation>心跳(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Instances</source>
+        <translation>实例数(&amp;I)</translation>
+    </message>
+    <message>
+        <source>on consecutive ports</source>
+        <translation>使用连续端口</translation>
+    </message>
+    <message>
+        <source>If off, this app stops the heartbeat when an external client deletes or overwrites the key, and keeps that change.</source>
+        <translation>若关闭此项，外部客户端删除或覆盖该键时，本应用会停止心跳并保留该更改。</translation>
+    </message>
+    <message>
+        <source>Re-register if deleted or &amp;overwritten</source>
+        <translation>被删除或覆盖时重新注册(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Writes the key once, without heartbeats. It stays after you quit, until its TTL ends. Clear the TTL to keep it until it is deleted.</source>
+        <translation>只写入键一次，不发送心跳。退出后它仍会保留到 TTL 结束。清空 TTL 可使其一直保留到被删除。</translation>
+    </message>
+    <message>
+        <source>Write once and &amp;leave in place</source>
+        <translation>只写入一次并保留(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Fields</source>
+        <translation>字段(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Additional fields: key=text or key:=json on each line, or a JSON object.</source>
+        <translation>附加字段：每行一个 key=text 或 key:=json，或者一个 JSON 对象。</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Document</source>
+        <translation>文档</translation>
+    </message>
+    <message>
+        <source>Re&amp;gistry</source>
+        <translation>注册中心(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Ta&amp;ke over</source>
+        <translation>接管(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>default: %1</source>
+        <translation>默认：%1</translation>
+    </message>
+    <message>
+        <source>One per line, e.g. version=2.4.1</source>
+        <translation>每行一个，如 version=2.4.1</translation>
+    </message>
+    <message>
+        <source>A preview of the key appears here.</source>
+        <translation>这里会显示键的预览。</translation>
+    </message>
+    <message>
+        <source>Registered %1 of %2. %3</source>
+        <translation>已注册 %2 个中的 %1 个。%3</translation>
+    </message>
+    <message>
+        <source>Join &amp;on port %1</source>
+        <translation>在端口 %1 上注册(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Required in production.</source>
+        <translation>生产环境中必填。</translation>
+    </message>
+    <message>
+        <source>and 1 more on port %1</source>
+        <translation>另有 1 个，端口为 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more on ports %1-%2</source>
+        <translation><numerusform>另有 %n 个，端口为 %1-%2</numerusform></translation>
+    </message>
+    <message>
+        <source>Registering %1 of %2...</source>
+        <translation>正在注册第 %1 个，共 %2 个...</translation>
+    </message>
+    <message>
+        <source>Registering...</source>
+        <translation>正在注册...</translation>
+    </message>
+    <message>
+        <source>Regist&amp;er 1 instance</source>
+        <translation>注册 1 个实例(&amp;E)</translation>
+    </message>
+    <message numerus="yes">
+        <source>Regist&amp;er %n instances</source>
+        <translation><numerusform>注册 %n 个实例(&amp;E)</numerusform></translation>
+    </message>
+    <message>
+        <source>Register %1 at %2 in production?</source>
+        <translation>要在生产环境中注册 %1（地址 %2）吗？</translation>
+    </message>
+    <message>
+        <source>Register %1 at %2 and the following ports in production?</source>
+        <translation>要在生产环境中注册 %1（地址 %2 及后续端口）吗？</translation>
+    </message>
+    <message>
+        <source>&amp;Register 1 instance</source>
+        <translation>注册 1 个实例(&amp;R)</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Register %n instances</source>
+        <translation><numerusform>注册 %n 个实例(&amp;R)</numerusform></translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::JoinLike</name>
+    <message>
+        <source>%1 is already registered, and would get a double share of the traffic. To change that instance, edit it instead.</source>
+        <translation>%1 已注册，再次注册会使它获得双倍流量。要更改该实例，请改用编辑。</translation>
+    </message>
+    <message>
+        <source> (before this app connected at %1)</source>
+        <translation>（早于本应用在 %1 连接之时）</translation>
+    </message>
+    <message>
+        <source> (at %1)</source>
+        <translation>（于 %1）</translation>
+    </message>
+    <message>
+        <source> (%1)</source>
+        <translation>（%1）</translation>
+    </message>
+    <message>
+        <source>An external client already registered this name and URL%1 with a different document%2. Taking over replaces the document, but that client may write it again.</source>
+        <translation>外部客户端已注册了此名称和 URL%1，且文档不同%2。接管会替换该文档，但该客户端可能再次写入。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::JoinPlan</name>
+    <message>
+        <source>This</source>
+        <translation>此值</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>Line %1: duplicate field %2.</source>
+        <translation>第 %1 行：字段 %2 重复。</translation>
+    </message>
+    <message>
+        <source>Enter a service name.</source>
+        <translation>请输入服务名。</translation>
+    </message>
+    <message>
+        <source>A namespace cannot contain . or .. as a path segment.</source>
+        <translation>命名空间的路径段不能是“.”或“..”。</translation>
+    </message>
+    <message>
+        <source>The v2 API hides names that start with _, so clients would not find this instance.</source>
+        <translation>v2 API 会隐藏以 _ 开头的名称，客户端将找不到此实例。</translation>
+    </message>
+    <message>
+        <source>Outside %1, so the instance will not appear in this tab.</source>
+        <translation>不在 %1 之内，因此该实例不会显示在此标签页中。</translation>
+    </message>
+    <message>
+        <source>Enter a hostname or IP address, without protocol, path or spaces.</source>
+        <translation>请输入主机名或 IP 地址，不含协议、路径或空格。</translation>
+    </message>
+    <message>
+        <source>Enter the port in the Port field. Put an IPv6 address in [brackets].</source>
+        <translation>请在“端口”框中输入端口。IPv6 地址请放在 [方括号] 中。</translation>
+    </message>
+    <message>
+        <source>Enter a protocol name such as http, https or grpc.</source>
+        <translation>请输入协议名称，如 http、https 或 grpc。</translation>
+    </message>
+    <message>
+        <source>Enter a port number from 1 to %1.</source>
+        <translation>请输入 1 到 %1 之间的端口号。</translation>
+    </message>
+    <message>
+        <source>Only 1 port is available starting at %1.</source>
+        <translation>从 %1 开始只有 1 个端口可用。</translation>
+    </message>
+    <message>
+        <source>Only %2 ports are available starting at %1.</source>
+        <translation>从 %1 开始只有 %2 个端口可用。</translation>
+    </message>
+    <message>
+        <source>Without a port, all instances would have the same key. Enter the first port.</source>
+        <translation>没有端口时，所有实例的键都会相同。请输入起始端口。</translation>
+    </message>
+    <message>
+        <source>The additional fields set host or url, so all instances would have the same key.</source>
+        <translation>附加字段设置了 host 或 url，所有实例的键都会相同。</translation>
+    </message>
+    <message>
+        <source>Without a TTL, it stays until it is deleted.</source>
+        <translation>没有 TTL 时，它会一直保留到被删除。</translation>
+    </message>
+    <message>
+        <source>At least %1 s.</source>
+        <translation>至少 %1 秒。</translation>
+    </message>
+    <message>
+        <source>At most half the TTL (%1 s), so the instance survives one missed heartbeat.</source>
+        <translation>最多为 TTL 的一半（%1 秒），这样实例错过一次心跳也不会过期。</translation>
+    </message>
+    <message>
+        <source>Must be between %1 s and %2 s (one year).</source>
+        <translation>必须在 %1 秒到 %2 秒（一年）之间。</translation>
+    </message>
+    <message>
+        <source>The minimum TTL with the v3 API is %1 s.</source>
+        <translation>v3 API 的最小 TTL 为 %1 秒。</translation>
+    </message>
+    <message>
+        <source>etcd uses whole seconds: rounded up to %1 s.</source>
+        <translation>etcd 使用整秒：已向上取整为 %1 秒。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Joining</name>
+    <message>
+        <source>%1 needs a TTL of at least 1 second.</source>
+        <translation>%1 需要至少 1 秒的 TTL。</translation>
+    </message>
+    <message>
+        <source>This client has already registered %1 with this URL. Deregister it first, or choose another port.</source>
+        <translation>本客户端已用此 URL 注册了 %1。请先注销它，或另选端口。</translation>
+    </message>
+    <message>
+        <source>The instance was deregistered before its registration completed.</source>
+        <translation>实例在注册完成之前已被注销。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::JournalEntry</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>this app could not register %1</source>
+        <translation>本应用未能注册 %1</translation>
+    </message>
+    <message>
+        <source>this app paused the heartbeat of %1</source>
+        <translation>本应用暂停了 %1 的心跳</translation>
+    </message>
+    <message>
+        <source>this app resumed the heartbeat of %1</source>
+        <translation>本应用恢复了 %1 的心跳</translation>
+    </message>
+    <message>
+        <source>this app&apos;s heartbeat for %1 failed</source>
+        <translation>本应用为 %1 发送心跳失败</translation>
+    </message>
+    <message>
+        <source>this app&apos;s heartbeat for %1 recovered</source>
+        <translation>本应用为 %1 发送的心跳已恢复</translation>
+    </message>
+    <message>
+        <source>%1 expired because no heartbeat from this app reached etcd</source>
+        <translation>%1 已过期，因为本应用的心跳未能到达 etcd</translation>
+    </message>
+    <message>
+        <source>%1 was missing and was re-registered by this app</source>
+        <translation>%1 曾丢失，已由本应用重新注册</translation>
+    </message>
+    <message>
+        <source>the heartbeat for %1 was not sent in time: this machine was asleep or overloaded</source>
+        <translation>%1 的心跳未能及时发送：本机曾休眠或负载过高</translation>
+    </message>
+    <message>
+        <source>an external client deleted or overwrote the key of %1; re-registering</source>
+        <translation>外部客户端删除或覆盖了 %1 的键；正在重新注册</translation>
+    </message>
+    <message>
+        <source>an external client revoked the lease of %1; re-registering</source>
+        <translation>外部客户端撤销了 %1 的租约；正在重新注册</translation>
+    </message>
+    <message>
+        <source>an external client deleted or overwrote the key of %1; this app will not re-register it</source>
+        <translation>外部客户端删除或覆盖了 %1 的键；本应用不会重新注册</translation>
+    </message>
+    <message>
+        <source>this app could not deregister %1, which will expire after its TTL</source>
+        <translation>本应用未能注销 %1，它将在 TTL 结束后过期</translation>
+    </message>
+    <message>
+        <source>a delayed write restored %1; this app deregistered it again</source>
+        <translation>一次延迟的写入恢复了 %1；本应用已再次将其注销</translation>
+    </message>
+    <message>
+        <source>the directory of %1 expired or was deleted; re-registering</source>
+        <translation>%1 的目录已过期或被删除；正在重新注册</translation>
+    </message>
+    <message>
+        <source>write conflict on %1: this app and another process write different documents to its key</source>
+        <translation>%1 发生写冲突：本应用和另一个进程向其键写入不同的文档</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable</source>
+        <translation>%1 不可达</translation>
+    </message>
+    <message>
+        <source>%1 is reachable again</source>
+        <translation>%1 已恢复可达</translation>
+    </message>
+    <message>
+        <source>%1 elected leader</source>
+        <translation>%1 当选为 Leader</translation>
+    </message>
+    <message>
+        <source>1 change</source>
+        <translation>1 个变更</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln changes</source>
+        <translation><numerusform>%Ln 个变更</numerusform></translation>
+    </message>
+    <message>
+        <source>connected to %1</source>
+        <translation>已连接到 %1</translation>
+    </message>
+    <message>
+        <source>connected to %1; loaded 1 instance</source>
+        <translation>已连接到 %1；加载了 1 个实例</translation>
+    </message>
+    <message numerus="yes">
+        <source>connected to %1; loaded %Ln instances</source>
+        <translation><numerusform>已连接到 %1；加载了 %Ln 个实例</numerusform></translation>
+    </message>
+    <message>
+        <source>switched to %1</source>
+        <translation>已切换到 %1</translation>
+    </message>
+    <message>
+        <source>reloaded all instances from %1; found %2</source>
+        <translation>已从 %1 重新加载所有实例；发现 %2</translation>
+    </message>
+    <message>
+        <source>a reload from %1 found %2 that the watch had missed</source>
+        <translation>从 %1 重新加载时发现了监听遗漏的 %2</translation>
+    </message>
+    <message>
+        <source>connection lost</source>
+        <translation>连接已断开</translation>
+    </message>
+    <message>
+        <source>reconnected to %1; %2 while disconnected</source>
+        <translation>已重新连接到 %1；断开期间有 %2</translation>
+    </message>
+    <message>
+        <source>too many watch events; switched to polling %1</source>
+        <translation>监听事件过多；已改为轮询 %1</translation>
+    </message>
+    <message>
+        <source>resumed watching %1</source>
+        <translation>已恢复监听 %1</translation>
+    </message>
+    <message>
+        <source>polling every 2 s: watch events are delayed, possibly by a buffering proxy</source>
+        <translation>每 2 秒轮询一次：监听事件有延迟，可能是代理缓冲所致</translation>
+    </message>
+    <message>
+        <source>quorum lost: instances cannot join, leave or expire</source>
+        <translation>已失去法定人数：实例无法注册、注销或过期</translation>
+    </message>
+    <message>
+        <source>quorum restored; %1 during the outage</source>
+        <translation>法定人数已恢复；中断期间有 %1</translation>
+    </message>
+    <message>
+        <source>the cluster was rebuilt at the same addresses; reloaded 1 instance from %1</source>
+        <translation>集群已在相同地址上重建；从 %1 重新加载了 1 个实例</translation>
+    </message>
+    <message numerus="yes">
+        <source>the cluster was rebuilt at the same addresses; reloaded %Ln instances from %1</source>
+        <translation><numerusform>集群已在相同地址上重建；从 %1 重新加载了 %Ln 个实例</numerusform></translation>
+    </message>
+    <message>
+        <source>the journal can&apos;t be written to disk: %1 New entries are kept in memory.</source>
+        <translation>无法将事件日志写入磁盘：%1 新条目保留在内存中。</translation>
+    </message>
+    <message>
+        <source>%1 was re-registered by its owner after %2</source>
+        <translation>%1 在 %2 后被其注册方重新注册</translation>
+    </message>
+    <message>
+        <source>%1 joined</source>
+        <translation>%1 已注册</translation>
+    </message>
+    <message>
+        <source>%1 joined, TTL %2</source>
+        <translation>%1 已注册，TTL 为 %2</translation>
+    </message>
+    <message>
+        <source>%1 joined, without a TTL</source>
+        <translation>%1 已注册，无 TTL</translation>
+    </message>
+    <message>
+        <source>%1  %2</source>
+        <translation>%1  %2</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>%1 已注销</translation>
+    </message>
+    <message>
+        <source>%1 left after %2</source>
+        <translation>%1 在 %2 后注销</translation>
+    </message>
+    <message>
+        <source>%1 expired</source>
+        <translation>%1 已过期</translation>
+    </message>
+    <message>
+        <source>%1 expired after %2</source>
+        <translation>%1 在 %2 后过期</translation>
+    </message>
+    <message>
+        <source>%1 left or expired</source>
+        <translation>%1 已注销或过期</translation>
+    </message>
+    <message>
+        <source>%1 left or expired after %2</source>
+        <translation>%1 在 %2 后注销或过期</translation>
+    </message>
+    <message>
+        <source>%1 missed a heartbeat (expected every %2)</source>
+        <translation>%1 错过了一次心跳（预期间隔 %2）</translation>
+    </message>
+    <message>
+        <source>%1 missed a heartbeat</source>
+        <translation>%1 错过了一次心跳</translation>
+    </message>
+    <message>
+        <source>%1 rejoined %2 times within 10 minutes</source>
+        <translation>%1 在 10 分钟内重新注册了 %2 次</translation>
+    </message>
+    <message>
+        <source>%1: deregistered manually from this app</source>
+        <translation>%1：已从本应用手动注销</translation>
+    </message>
+    <message>
+        <source>%1 (this app)</source>
+        <translation>%1（本应用）</translation>
+    </message>
+    <message>
+        <source>%1 is in traffic again: its owner or another client ended the drain</source>
+        <translation>%1 已重新接收流量：其注册方或其他客户端结束了摘流</translation>
+    </message>
+    <message>
+        <source>%1 lost its edit: its owner or another client overwrote it</source>
+        <translation>对 %1 的编辑已失效：被其注册方或其他客户端覆盖</translation>
+    </message>
+    <message>
+        <source>joined</source>
+        <translation>注册</translation>
+    </message>
+    <message>
+        <source>changed</source>
+        <translation>变更</translation>
+    </message>
+    <message>
+        <source>left</source>
+        <translation>注销</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>过期</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <translation>已消失</translation>
+    </message>
+    <message>
+        <source>late</source>
+        <translation>心跳延迟</translation>
+    </message>
+    <message>
+        <source>flapping</source>
+        <translation>抖动</translation>
+    </message>
+    <message>
+        <source>ours</source>
+        <translation>本应用</translation>
+    </message>
+    <message>
+        <source>node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>watch</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>cluster</source>
+        <translation>集群</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::JournalFile</name>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>the folder can&apos;t be created</source>
+        <translation>无法创建文件夹</translation>
+    </message>
+    <message>
+        <source>another window is writing this cluster&apos;s journal.</source>
+        <translation>另一个窗口正在写入此集群的事件日志。</translation>
+    </message>
+    <message>
+        <source>the folder can&apos;t be written to, or the disk is full</source>
+        <translation>文件夹不可写，或磁盘已满</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::JournalModel</name>
+    <message>
+        <source>d MMM HH:mm</source>
+        <translation>M月d日 HH:mm</translation>
+    </message>
+    <message>
+        <source>%1  %2
+%3</source>
+        <translation>%1  %2
+%3</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::JournalPanel</name>
+    <message>
+        <source>E&amp;xport...</source>
+        <translation>导出(&amp;X)...</translation>
+    </message>
+    <message>
+        <source>No events yet</source>
+        <translation>暂无事件</translation>
+    </message>
+    <message>
+        <source>The journal records instances that join, change, leave or miss a heartbeat.</source>
+        <translation>事件日志记录实例的注册、变更、注销和错过的心跳。</translation>
+    </message>
+    <message>
+        <source>Nothing in the journal matches the filter</source>
+        <translation>事件日志中没有符合筛选条件的条目</translation>
+    </message>
+    <message>
+        <source>Sho&amp;w all</source>
+        <translation>全部显示(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Export the visible entries to a file</source>
+        <translation>将可见条目导出到文件</translation>
+    </message>
+    <message>
+        <source>All kinds</source>
+        <translation>所有类型</translation>
+    </message>
+    <message>
+        <source>Filter entries by kind</source>
+        <translation>按类型筛选条目</translation>
+    </message>
+    <message>
+        <source>Filter the journal</source>
+        <translation>筛选事件日志</translation>
+    </message>
+    <message>
+        <source>Searches services, instances and event text. All terms must match.
+!word   exclude matches
+%1:word   search service names
+%2:word   search namespaces</source>
+        <translation>搜索服务、实例和事件文本。所有条件都必须匹配。
+!word   排除匹配项
+%1:word   搜索服务名
+%2:word   搜索命名空间</translation>
+    </message>
+    <message>
+        <source>Kinds of entries</source>
+        <translation>条目类型</translation>
+    </message>
+    <message>
+        <source>Journal</source>
+        <translation>事件日志</translation>
+    </message>
+    <message>
+        <source>Event history, newest first</source>
+        <translation>事件历史，最新的在前</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>复制(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Go to the &amp;newest</source>
+        <translation>转到最新(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Go to the newest entry</source>
+        <translation>转到最新的条目</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>%1 kinds</source>
+        <translation>%1 种类型</translation>
+    </message>
+    <message>
+        <source>Go to 1 new entry</source>
+        <translation>转到 1 个新条目</translation>
+    </message>
+    <message numerus="yes">
+        <source>Go to %n new entries</source>
+        <translation><numerusform>转到 %n 个新条目</numerusform></translation>
+    </message>
+    <message>
+        <source>Export the journal</source>
+        <translation>导出事件日志</translation>
+    </message>
+    <message>
+        <source>JSON Lines (*.jsonl)</source>
+        <translation>JSON Lines (*.jsonl)</translation>
+    </message>
+    <message>
+        <source>CSV (*.csv)</source>
+        <translation>CSV (*.csv)</translation>
+    </message>
+    <message>
+        <source>Plain text (*.txt)</source>
+        <translation>纯文本 (*.txt)</translation>
+    </message>
+    <message>
+        <source>journal</source>
+        <translation>journal</translation>
+    </message>
+    <message>
+        <source>Exported 1 entry to %1.</source>
+        <translation>已将 1 个条目导出到 %1。</translation>
+    </message>
+    <message>
+        <source>Exported %1 entries to %2.</source>
+        <translation>已将 %1 个条目导出到 %2。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::JournalUndo</name>
+    <message>
+        <source>&amp;Undo this change...</source>
+        <translation>撤销此更改(&amp;U)...</translation>
+    </message>
+    <message>
+        <source>Undo...</source>
+        <translation>撤销...</translation>
+    </message>
+    <message>
+        <source>Only changes made on this machine can be undone.</source>
+        <translation>只能撤销在本机上所做的更改。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Json</name>
+    <message>
+        <source>The document must be a JSON object, such as %1.</source>
+        <translation>文档必须是 JSON 对象，例如 %1。</translation>
+    </message>
+    <message>
+        <source>The document is not valid JSON: %1, at line %2, column %3.</source>
+        <translation>文档不是有效的 JSON：%1，位于第 %2 行第 %3 列。</translation>
+    </message>
+    <message>
+        <source>Write key=text for a string, or key:=json for any other type.</source>
+        <translation>字符串请写成 key=text，其他类型请写成 key:=json。</translation>
+    </message>
+    <message>
+        <source>%1: %2 is not valid JSON: %3.</source>
+        <translation>%1：%2 不是有效的 JSON：%3。</translation>
+    </message>
+    <message>
+        <source>%1 can&apos;t be set: it is not inside an object or an array of this document.</source>
+        <translation>无法设置 %1：它不在此文档的对象或数组之内。</translation>
+    </message>
+    <message>
+        <source>not UTF-8</source>
+        <translation>不是 UTF-8</translation>
+    </message>
+    <message>
+        <source>JSON has no comments</source>
+        <translation>JSON 不支持注释</translation>
+    </message>
+    <message>
+        <source>remove the Markdown fence</source>
+        <translation>请删除 Markdown 代码块标记</translation>
+    </message>
+    <message>
+        <source>use straight double quotes</source>
+        <translation>请使用英文双引号</translation>
+    </message>
+    <message>
+        <source>JSON has no NaN or Infinity</source>
+        <translation>JSON 不支持 NaN 和 Infinity</translation>
+    </message>
+    <message>
+        <source>remove the trailing comma</source>
+        <translation>请删除末尾的逗号</translation>
+    </message>
+    <message>
+        <source>unexpected text after the value</source>
+        <translation>值之后有多余的文本</translation>
+    </message>
+    <message>
+        <source>a value is missing</source>
+        <translation>缺少值</translation>
+    </message>
+    <message>
+        <source>too many fields</source>
+        <translation>字段过多</translation>
+    </message>
+    <message>
+        <source>nested too deeply</source>
+        <translation>嵌套过深</translation>
+    </message>
+    <message>
+        <source>a name in double quotes is missing</source>
+        <translation>缺少用双引号括起的名称</translation>
+    </message>
+    <message>
+        <source>a colon is missing</source>
+        <translation>缺少冒号</translation>
+    </message>
+    <message>
+        <source>a comma or } is missing</source>
+        <translation>缺少逗号或 }</translation>
+    </message>
+    <message>
+        <source>a comma or ] is missing</source>
+        <translation>缺少逗号或 ]</translation>
+    </message>
+    <message>
+        <source>a control character in a string must be escaped</source>
+        <translation>字符串中的控制字符必须转义</translation>
+    </message>
+    <message>
+        <source>invalid escape sequence</source>
+        <translation>无效的转义序列</translation>
+    </message>
+    <message>
+        <source>unterminated string</source>
+        <translation>字符串未结束</translation>
+    </message>
+    <message>
+        <source>invalid value</source>
+        <translation>无效的值</translation>
+    </message>
+    <message>
+        <source>a number has a leading zero</source>
+        <translation>数字有前导零</translation>
+    </message>
+    <message>
+        <source>digits are missing</source>
+        <translation>缺少数字</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::KeyCommands</name>
+    <message>
+        <source>New key on %1</source>
+        <translation>在 %1 上新建键</translation>
+    </message>
+    <message>
+        <source>Edit key on %1</source>
+        <translation>在 %1 上编辑键</translation>
+    </message>
+    <message>
+        <source>The key keeps its remaining TTL.</source>
+        <translation>该键保留其剩余的 TTL。</translation>
+    </message>
+    <message>
+        <source>The key stays on its lease.</source>
+        <translation>该键仍绑定原租约。</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>已保存 %1。</translation>
+    </message>
+    <message>
+        <source>Nothing was saved, because the key has expired or was deleted. It is not created again.</source>
+        <translation>未保存，因为该键已过期或被删除。不会重新创建它。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::KeyDetails</name>
+    <message>
+        <source>Key details</source>
+        <translation>键详情</translation>
+    </message>
+    <message>
+        <source>Show instance</source>
+        <translation>显示实例</translation>
+    </message>
+    <message>
+        <source>Show lease</source>
+        <translation>显示租约</translation>
+    </message>
+    <message>
+        <source>Copy value</source>
+        <translation>复制值</translation>
+    </message>
+    <message>
+        <source>A binary value is copied as hexadecimal digits</source>
+        <translation>二进制值将以十六进制数字复制</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::KeyHistory</name>
+    <message>
+        <source>Loading...</source>
+        <translation>正在加载...</translation>
+    </message>
+    <message>
+        <source>This key no longer exists. It has expired or was deleted.</source>
+        <translation>此键已不存在。它已过期或被删除。</translation>
+    </message>
+    <message>
+        <source>v2 keeps no earlier revisions.</source>
+        <translation>v2 不保留早先的修订版本。</translation>
+    </message>
+    <message>
+        <source>The key was created with this value.</source>
+        <translation>该键创建时即为此值。</translation>
+    </message>
+    <message>
+        <source>Earlier revisions have been compacted.</source>
+        <translation>更早的修订版本已被压缩。</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>大小</translation>
+    </message>
+    <message>
+        <source>1 byte</source>
+        <translation>1 字节</translation>
+    </message>
+    <message>
+        <source>%L1 bytes</source>
+        <translation>%L1 字节</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>%1, created at %2</source>
+        <translation>%1，创建于 %2</translation>
+    </message>
+    <message>
+        <source>TTL</source>
+        <translation>TTL</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>剩余 %1</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>%1; version %2 of %3</source>
+        <translation>%1；第 %2 个版本，共 %3 个</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>%1, %2 of %3 left</source>
+        <translation>%1，剩余 %2 / %3</translation>
+    </message>
+    <message>
+        <source>Lease</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>使用方</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>访问权限</translation>
+    </message>
+    <message>
+        <source>Read at</source>
+        <translation>读取于</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::KeyListModel</name>
+    <message>
+        <source>Key, %1, %2</source>
+        <translation>键，%1，%2</translation>
+    </message>
+    <message>
+        <source>no known owner</source>
+        <translation>使用方未知</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>使用方</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::KeyOwners</name>
+    <message>
+        <source>The keys of %1 are read-only.</source>
+        <translation>%1 的键是只读的。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::KeyPattern</name>
+    <message>
+        <source>%1: the kind of a part must be number, hex, address, encoded or domain</source>
+        <translation>%1：片段的类型必须是 number、hex、address、encoded 或 domain</translation>
+    </message>
+    <message>
+        <source>%1: adjacent parts need a separator</source>
+        <translation>%1：相邻的片段之间需要分隔符</translation>
+    </message>
+    <message>
+        <source>%1: only one part may have several segments</source>
+        <translation>%1：只能有一个片段包含多个路径段</translation>
+    </message>
+    <message>
+        <source>%1: the part {service} is missing</source>
+        <translation>%1：缺少片段 {service}</translation>
+    </message>
+    <message>
+        <source>%1: a part must be {name}, {name*} or {name:kind}</source>
+        <translation>%1：片段必须是 {name}、{name*} 或 {name:kind}</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::KeySearch</name>
+    <message>
+        <source>1 match</source>
+        <translation>1 个匹配项</translation>
+    </message>
+    <message>
+        <source>%L1 matches</source>
+        <translation>%L1 个匹配项</translation>
+    </message>
+    <message>
+        <source>the first %L1 are listed</source>
+        <translation>仅列出前 %L1 个</translation>
+    </message>
+    <message>
+        <source>%1 searched</source>
+        <translation>已搜索 %1</translation>
+    </message>
+    <message>
+        <source>stopped after %1</source>
+        <translation>搜索 %1 后已停止</translation>
+    </message>
+    <message>
+        <source>%L1 of %2 searched</source>
+        <translation>已搜索 %L1 / %2</translation>
+    </message>
+    <message>
+        <source>Searching...</source>
+        <translation>正在搜索...</translation>
+    </message>
+    <message>
+        <source>only keys that this user may read</source>
+        <translation>仅限此用户有权读取的键</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::KeyTexts</name>
+    <message>
+        <source>1 key</source>
+        <translation>1 个键</translation>
+    </message>
+    <message>
+        <source>%L1 keys</source>
+        <translation>%L1 个键</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::KeyTree</name>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::KeyTreeModel</name>
+    <message>
+        <source>Read at %1</source>
+        <translation>读取于 %1</translation>
+    </message>
+    <message>
+        <source>no leader responded, so it may be out of date</source>
+        <translation>没有 Leader 响应，数据可能已过时</translation>
+    </message>
+    <message>
+        <source>only keys that this user may read</source>
+        <translation>仅限此用户有权读取的键</translation>
+    </message>
+    <message>
+        <source>%1, read-only</source>
+        <translation>%1，只读</translation>
+    </message>
+    <message>
+        <source>Key, %1</source>
+        <translation>键，%1</translation>
+    </message>
+    <message>
+        <source>Prefix, %1</source>
+        <translation>前缀，%1</translation>
+    </message>
+    <message>
+        <source>Prefix, %1, %2</source>
+        <translation>前缀，%1，%2</translation>
+    </message>
+    <message>
+        <source>Could not be read</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>No keys</source>
+        <translation>没有键</translation>
+    </message>
+    <message>
+        <source>Loading...</source>
+        <translation>正在加载...</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>使用方</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Keychain</name>
+    <message>
+        <source>this build has no keychain support</source>
+        <translation>此构建不支持钥匙串</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::KeysView</name>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>New key...</source>
+        <translation>新建键...</translation>
+    </message>
+    <message>
+        <source>Edit...</source>
+        <translation>编辑...</translation>
+    </message>
+    <message>
+        <source>Delete...</source>
+        <translation>删除...</translation>
+    </message>
+    <message>
+        <source>Key prefix</source>
+        <translation>键前缀</translation>
+    </message>
+    <message>
+        <source>Go to a prefix</source>
+        <translation>转到前缀</translation>
+    </message>
+    <message>
+        <source>Search keys</source>
+        <translation>搜索键</translation>
+    </message>
+    <message>
+        <source>Search all keys (Enter)</source>
+        <translation>搜索所有键（Enter）</translation>
+    </message>
+    <message>
+        <source>Values too</source>
+        <translation>包括值</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Search results</source>
+        <translation>搜索结果</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Write other bytes as \xNN, and a backslash as \\</source>
+        <translation>其他字节请写成 \xNN，反斜杠请写成 \\</translation>
+    </message>
+    <message>
+        <source>Search progress</source>
+        <translation>搜索进度</translation>
+    </message>
+    <message>
+        <source>Copy key</source>
+        <translation>复制键</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::KeyspaceV2</name>
+    <message>
+        <source>A v2 key can&apos;t begin or end with a slash, or have an empty, &quot;.&quot; or &quot;..&quot; segment.</source>
+        <translation>v2 的键不能以斜杠开头或结尾，也不能含有空的、“.”或“..”路径段。</translation>
+    </message>
+    <message>
+        <source>v2 stores only UTF-8 text. Use v3 for binary data.</source>
+        <translation>v2 只能存储 UTF-8 文本。二进制数据请使用 v3。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Layout</name>
+    <message>
+        <source>A service name is required.</source>
+        <translation>必须提供服务名。</translation>
+    </message>
+    <message>
+        <source>A namespace segment can&apos;t be &quot;.&quot; or &quot;..&quot;.</source>
+        <translation>命名空间的路径段不能是“.”或“..”。</translation>
+    </message>
+    <message>
+        <source>The key does not match the document: expected %1.</source>
+        <translation>键与文档不匹配：应为 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::LayoutDescription</name>
+    <message>
+        <source>name and key are required</source>
+        <translation>必须提供 name 和 key</translation>
+    </message>
+    <message>
+        <source>expected an object for JSON values, or a string for other values</source>
+        <translation>JSON 值应为对象，其他值应为字符串</translation>
+    </message>
+    <message>
+        <source>line %1, column %2: %3</source>
+        <translation>第 %1 行第 %2 列：%3</translation>
+    </message>
+    <message>
+        <source>unknown field %1</source>
+        <translation>未知字段 %1</translation>
+    </message>
+    <message>
+        <source>expected an array</source>
+        <translation>应为数组</translation>
+    </message>
+    <message>
+        <source>expected a JSON pointer, such as /metadata/weight</source>
+        <translation>应为 JSON 指针，例如 /metadata/weight</translation>
+    </message>
+    <message>
+        <source>expected a number of seconds above 0 and below the ttl</source>
+        <translation>应为大于 0 且小于 ttl 的秒数</translation>
+    </message>
+    <message>
+        <source>invalid regular expression: %1</source>
+        <translation>无效的正则表达式：%1</translation>
+    </message>
+    <message>
+        <source>a drain needs either &quot;field&quot; and &quot;value&quot;, or &quot;delete&quot;</source>
+        <translation>摘流需要“field”和“value”，或者“delete”</translation>
+    </message>
+    <message>
+        <source>a rule needs a condition in &quot;if&quot; or &quot;unless&quot;</source>
+        <translation>规则需要在“if”或“unless”中给出条件</translation>
+    </message>
+    <message>
+        <source>expected one of %1</source>
+        <translation>应为 %1 之一</translation>
+    </message>
+    <message>
+        <source>expected an object</source>
+        <translation>应为对象</translation>
+    </message>
+    <message>
+        <source>expected one of %1, followed by ? if the field is optional</source>
+        <translation>应为 %1 之一；可选字段在其后加 ?</translation>
+    </message>
+    <message>
+        <source>the key has no part {%1}</source>
+        <translation>键中没有片段 {%1}</translation>
+    </message>
+    <message>
+        <source>The layout %1 is read-only: nothing was changed. Use the tools of the program that owns these keys.</source>
+        <translation>布局 %1 是只读的：未做任何更改。请使用这些键所属程序的工具。</translation>
+    </message>
+    <message>
+        <source>Dubbo consumers skip an instance without metadata.dubbo.metadata.revision. Copy that field from a running provider.</source>
+        <translation>Dubbo 消费者会跳过没有 metadata.dubbo.metadata.revision 的实例。请从运行中的提供者复制该字段。</translation>
+    </message>
+    <message>
+        <source>Dubbo consumers cannot find the metadata service without metadata.dubbo.metadata-service.url-params. Copy that field from a running provider.</source>
+        <translation>没有 metadata.dubbo.metadata-service.url-params 时，Dubbo 消费者找不到元数据服务。请从运行中的提供者复制该字段。</translation>
+    </message>
+    <message>
+        <source>The instance will not re-register until its process restarts.</source>
+        <translation>在进程重启之前，实例不会重新注册。</translation>
+    </message>
+    <message>
+        <source>The change stays until the owner updates its instance.</source>
+        <translation>更改会保留到注册方更新其实例。</translation>
+    </message>
+    <message>
+        <source>The default is 100.</source>
+        <translation>默认值为 100。</translation>
+    </message>
+    <message>
+        <source>Dubbo can&apos;t be drained: consumers ignore a deleted key, and weight 0 means the default weight. Lower the weight instead.</source>
+        <translation>Dubbo 无法摘流：消费者会忽略键的删除，而权重 0 表示默认权重。请改为调低权重。</translation>
+    </message>
+    <message>
+        <source>The instance will not re-register until its process restarts or reconnects.</source>
+        <translation>在进程重启或重新连接之前，实例不会重新注册。</translation>
+    </message>
+    <message>
+        <source>The instance reappears only if its application registers it again.</source>
+        <translation>只有其应用重新注册，实例才会再次出现。</translation>
+    </message>
+    <message>
+        <source>Clients skip an invalid value.</source>
+        <translation>客户端会跳过无效的值。</translation>
+    </message>
+    <message>
+        <source>The change stays unless the application registers again.</source>
+        <translation>除非应用重新注册，否则更改会一直保留。</translation>
+    </message>
+    <message>
+        <source>The key is deleted and its lease is left alone. Undrain restores the key while that lease lives.</source>
+        <translation>键会被删除，租约不受影响。只要租约仍有效，恢复流量即可还原该键。</translation>
+    </message>
+    <message>
+        <source>Clients try to connect to any value, even if it is not an address.</source>
+        <translation>客户端会尝试连接任何值，即使它不是地址。</translation>
+    </message>
+    <message>
+        <source>The instance will not re-register until its process restarts or loses its lease.</source>
+        <translation>在进程重启或丢失租约之前，实例不会重新注册。</translation>
+    </message>
+    <message>
+        <source>The change stays until the owner restarts or loses its lease.</source>
+        <translation>更改会保留到注册方重启或丢失租约。</translation>
+    </message>
+    <message>
+        <source>With go-zero 1.9 or later, a running instance re-registers immediately. With earlier versions, it does so only when it restarts or loses its lease.</source>
+        <translation>在 go-zero 1.9 及以上版本中，运行中的实例会立即重新注册。在更早的版本中，只有重启或丢失租约后才会重新注册。</translation>
+    </message>
+    <message>
+        <source>The change stays until the owner restarts or loses its lease. Clients before go-zero 1.10.2 keep using the old address too.</source>
+        <translation>更改会保留到注册方重启或丢失租约。go-zero 1.10.2 之前的客户端还会继续使用旧地址。</translation>
+    </message>
+    <message>
+        <source>go-zero can&apos;t be drained: since 1.9, a running instance restores its deleted key immediately.</source>
+        <translation>go-zero 无法摘流：从 1.9 起，运行中的实例会立即恢复被删除的键。</translation>
+    </message>
+    <message>
+        <source>An invalid value breaks discovery of the service, and a malformed address in a key crashes its clients.</source>
+        <translation>无效的值会导致该服务的服务发现失败，键中格式错误的地址会导致其客户端崩溃。</translation>
+    </message>
+    <message>
+        <source>Clients ignore an empty list and keep calling the last instances.</source>
+        <translation>客户端会忽略空列表，继续调用最后的实例。</translation>
+    </message>
+    <message>
+        <source>GoFrame has no weight per instance: all instances of a version share the metadata of the first key.</source>
+        <translation>GoFrame 没有实例级的权重：同一版本的所有实例共用第一个键的元数据。</translation>
+    </message>
+    <message>
+        <source>A running instance re-registers within 30 seconds.</source>
+        <translation>运行中的实例会在 30 秒内重新注册。</translation>
+    </message>
+    <message>
+        <source>The default is 10. Clients read it every 5 seconds.</source>
+        <translation>默认值为 10。客户端每 5 秒读取一次。</translation>
+    </message>
+    <message>
+        <source>Hertz can&apos;t be drained: a deleted key returns within 30 seconds, and weight 0 means the default weight. Lower the weight instead.</source>
+        <translation>Hertz 无法摘流：被删除的键会在 30 秒内恢复，而权重 0 表示默认权重。请改为调低权重。</translation>
+    </message>
+    <message>
+        <source>The default is 10. Clients read it every 5 seconds. Versions before 0.10.2 ignore a changed weight.</source>
+        <translation>默认值为 10。客户端每 5 秒读取一次。0.10.2 之前的版本会忽略权重的变化。</translation>
+    </message>
+    <message>
+        <source>Kitex can&apos;t be drained: a deleted key returns within 30 seconds, and weight 0 means the default weight. Lower the weight instead.</source>
+        <translation>Kitex 无法摘流：被删除的键会在 30 秒内恢复，而权重 0 表示默认权重。请改为调低权重。</translation>
+    </message>
+    <message>
+        <source>it has no endpoints</source>
+        <translation>它没有端点</translation>
+    </message>
+    <message>
+        <source>A single invalid value breaks discovery of its service, and of any service whose name is a prefix of that name.</source>
+        <translation>只要有一个值无效，该服务的服务发现就会失败；名称是该服务名前缀的服务也一样。</translation>
+    </message>
+    <message>
+        <source>The default is 100. Weight 0 stops traffic only while another instance has a higher weight.</source>
+        <translation>默认值为 100。只有在其他实例的权重更高时，权重 0 才会停止流量。</translation>
+    </message>
+    <message>
+        <source>The list of endpoints is emptied, so clients stop selecting the instance.</source>
+        <translation>端点列表会被清空，客户端因此不再选择该实例。</translation>
+    </message>
+    <message>
+        <source>The node writes its key again only when its services change or it loses its lease.</source>
+        <translation>只有在服务变化或丢失租约时，节点才会重新写入它的键。</translation>
+    </message>
+    <message>
+        <source>Other nodes do not discover the services in an invalid value.</source>
+        <translation>其他节点无法发现无效值中的服务。</translation>
+    </message>
+    <message>
+        <source>A running member writes its key again in its next loop, by default within 10 seconds.</source>
+        <translation>运行中的成员会在下一轮循环中重新写入它的键，默认在 10 秒之内。</translation>
+    </message>
+    <message>
+        <source>Patroni can&apos;t be drained through etcd. Set tags.noloadbalance in the member&apos;s configuration.</source>
+        <translation>无法通过 etcd 为 Patroni 摘流。请在成员的配置中设置 tags.noloadbalance。</translation>
+    </message>
+    <message>
+        <source>A running instance re-registers at its next update, if it has an update interval.</source>
+        <translation>若设置了更新间隔，运行中的实例会在下一次更新时重新注册。</translation>
+    </message>
+    <message>
+        <source>The owner keeps the change, unless it is written just as the owner updates its metrics.</source>
+        <translation>注册方会保留此更改，除非写入时恰逢注册方更新其指标。</translation>
+    </message>
+    <message>
+        <source>Clients will have no server. With the weighted selector, they crash if all weights are 0.</source>
+        <translation>客户端将没有可用的服务器。使用加权选择器时，若所有权重都为 0，客户端会崩溃。</translation>
+    </message>
+    <message>
+        <source>The default is 1. Only clients with the weighted round-robin selector use it.</source>
+        <translation>默认值为 1。只有使用加权轮询选择器的客户端才会用到它。</translation>
+    </message>
+    <message>
+        <source>The state is set to inactive, which clients skip.</source>
+        <translation>state 会被设为 inactive，客户端会跳过这类实例。</translation>
+    </message>
+    <message>
+        <source>CoreDNS does not restore a deleted record. Resolvers may return it until their caches expire.</source>
+        <translation>CoreDNS 不会恢复被删除的记录。在缓存过期之前，解析器仍可能返回它。</translation>
+    </message>
+    <message>
+        <source>A single invalid value makes DNS queries fail for its name and for all parent names.</source>
+        <translation>只要有一个值无效，对其名称及所有上级名称的 DNS 查询都会失败。</translation>
+    </message>
+    <message>
+        <source>CoreDNS only reads the record. Whatever deploys it may overwrite the change.</source>
+        <translation>CoreDNS 只读取记录。部署该记录的程序可能覆盖此更改。</translation>
+    </message>
+    <message>
+        <source>DNS will have no address for this name.</source>
+        <translation>DNS 中将没有此名称的地址。</translation>
+    </message>
+    <message>
+        <source>The default is 100. Only SRV answers carry it.</source>
+        <translation>默认值为 100。只有 SRV 应答会携带它。</translation>
+    </message>
+    <message>
+        <source>The host is emptied, which removes it from DNS answers. Resolvers keep it until their caches expire.</source>
+        <translation>host 会被清空，从而使其不再出现在 DNS 应答中。解析器会保留它直到缓存过期。</translation>
+    </message>
+    <message>
+        <source>The server is removed until its key is written again.</source>
+        <translation>该服务器会被移除，直到它的键再次被写入。</translation>
+    </message>
+    <message>
+        <source>An invalid URL makes requests fail. An invalid weight stops Traefik from applying any further change.</source>
+        <translation>无效的 URL 会导致请求失败。无效的权重会使 Traefik 不再应用任何后续更改。</translation>
+    </message>
+    <message>
+        <source>Traefik only reads its keys. Whatever deploys them may overwrite the change.</source>
+        <translation>Traefik 只读取这些键。部署它们的程序可能覆盖此更改。</translation>
+    </message>
+    <message>
+        <source>Traefik will respond with &quot;no available server&quot;.</source>
+        <translation>Traefik 将返回“no available server”。</translation>
+    </message>
+    <message>
+        <source>The default is 1, and 0 drains the server. Traefik applies changes within about 2 seconds.</source>
+        <translation>默认值为 1，设为 0 即为该服务器摘流。Traefik 会在约 2 秒内应用更改。</translation>
+    </message>
+    <message>
+        <source>The weight is set to 0. Traefik applies changes within about 2 seconds.</source>
+        <translation>权重会被设为 0。Traefik 会在约 2 秒内应用更改。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Layouts</name>
+    <message>
+        <source>%1. Fix or remove this layout file.</source>
+        <translation>%1。请修复或删除此布局文件。</translation>
+    </message>
+    <message>
+        <source>%1: not a regular file</source>
+        <translation>%1：不是普通文件</translation>
+    </message>
+    <message>
+        <source>the native layout cannot be replaced</source>
+        <translation>原生布局不能被替换</translation>
+    </message>
+    <message>
+        <source>%1 has no namespaces: remove /%2 from the connection string.</source>
+        <translation>%1 没有命名空间：请从连接字符串中删除 /%2。</translation>
+    </message>
+    <message>
+        <source>Unknown layout %1. Available layouts: %2.</source>
+        <translation>未知布局 %1。可用的布局：%2。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::LeaseModel</name>
+    <message>
+        <source>%L1 more</source>
+        <translation>另有 %L1 个</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>keys that this user may not read</source>
+        <translation>此用户无权读取的键</translation>
+    </message>
+    <message>
+        <source>Loading...</source>
+        <translation>正在加载...</translation>
+    </message>
+    <message>
+        <source>1 lease</source>
+        <translation>1 个租约</translation>
+    </message>
+    <message>
+        <source>%L1 leases</source>
+        <translation>%L1 个租约</translation>
+    </message>
+    <message>
+        <source>%L1 of %2</source>
+        <translation>%L1 / %2</translation>
+    </message>
+    <message>
+        <source>%L1 not checked yet</source>
+        <translation>%L1 个尚未检查</translation>
+    </message>
+    <message>
+        <source>listed at %1</source>
+        <translation>列出于 %1</translation>
+    </message>
+    <message>
+        <source>only leases of keys that this user may read</source>
+        <translation>仅限此用户有权读取的键的租约</translation>
+    </message>
+    <message>
+        <source>not checked</source>
+        <translation>未检查</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <translation>已消失</translation>
+    </message>
+    <message>
+        <source>Lease %1, remaining: %2, %3</source>
+        <translation>租约 %1，剩余：%2，%3</translation>
+    </message>
+    <message>
+        <source>Lease</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>Remaining</source>
+        <translation>剩余</translation>
+    </message>
+    <message>
+        <source>TTL</source>
+        <translation>TTL</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>使用方</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::LeasesView</name>
+    <message>
+        <source>Leases</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>Search leases</source>
+        <translation>搜索租约</translation>
+    </message>
+    <message>
+        <source>Search by hexadecimal or decimal ID, key or service</source>
+        <translation>按十六进制或十进制 ID、键或服务搜索</translation>
+    </message>
+    <message>
+        <source>Revoke...</source>
+        <translation>撤销租约...</translation>
+    </message>
+    <message>
+        <source>Lease details</source>
+        <translation>租约详情</translation>
+    </message>
+    <message>
+        <source>Show key</source>
+        <translation>显示键</translation>
+    </message>
+    <message>
+        <source>Show instance</source>
+        <translation>显示实例</translation>
+    </message>
+    <message>
+        <source>Attached keys</source>
+        <translation>绑定的键</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Copy ID</source>
+        <translation>复制 ID</translation>
+    </message>
+    <message>
+        <source>v2 has no leases</source>
+        <translation>v2 没有租约</translation>
+    </message>
+    <message>
+        <source>Its keys have their own TTL. Connect without api=v2 to see v3.</source>
+        <translation>v2 的键各有自己的 TTL。连接时去掉 api=v2 即可查看 v3。</translation>
+    </message>
+    <message>
+        <source>The leases could not be listed</source>
+        <translation>无法列出租约</translation>
+    </message>
+    <message>
+        <source>Loading...</source>
+        <translation>正在加载...</translation>
+    </message>
+    <message>
+        <source>No leases</source>
+        <translation>没有租约</translation>
+    </message>
+    <message>
+        <source>A v3 client creates a lease to make its keys expire.</source>
+        <translation>v3 客户端通过创建租约来让键过期。</translation>
+    </message>
+    <message>
+        <source>No lease matches</source>
+        <translation>没有匹配的租约</translation>
+    </message>
+    <message>
+        <source>An expired lease is no longer listed.</source>
+        <translation>已过期的租约不再列出。</translation>
+    </message>
+    <message>
+        <source>Lease</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>Decimal</source>
+        <translation>十进制</translation>
+    </message>
+    <message>
+        <source>Remaining</source>
+        <translation>剩余</translation>
+    </message>
+    <message>
+        <source>%1 of %2, at %3</source>
+        <translation>%1 / %2（%3 时）</translation>
+    </message>
+    <message>
+        <source>Attached</source>
+        <translation>已绑定</translation>
+    </message>
+    <message>
+        <source>keys that this user may not read</source>
+        <translation>此用户无权读取的键</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::LeaveDialog</name>
+    <message>
+        <source>Leave</source>
+        <translation>注销实例</translation>
+    </message>
+    <message>
+        <source>This key will be deleted on %1:</source>
+        <translation>将删除 %1 上的这个键：</translation>
+    </message>
+    <message numerus="yes">
+        <source>These %n keys will be deleted on %1:</source>
+        <translation><numerusform>将删除 %1 上的这 %n 个键：</numerusform></translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <translation>主机</translation>
+    </message>
+    <message>
+        <source>Kept alive by</source>
+        <translation>保活方</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Keys to be deleted</source>
+        <translation>将被删除的键</translation>
+    </message>
+    <message>
+        <source>this app</source>
+        <translation>本应用</translation>
+    </message>
+    <message>
+        <source>external client</source>
+        <translation>外部客户端</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Consequences</source>
+        <translation>影响</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>An external client registered this instance. If that client is running, the instance reappears at the next heartbeat.</source>
+        <translation>此实例由外部客户端注册。若该客户端正在运行，实例会在下一次心跳时重新出现。</translation>
+    </message>
+    <message>
+        <source>An external client registered 1 of these instances. If that client is running, the instance reappears at the next heartbeat.</source>
+        <translation>其中 1 个实例由外部客户端注册。若该客户端正在运行，实例会在下一次心跳时重新出现。</translation>
+    </message>
+    <message numerus="yes">
+        <source>External clients registered %n of these instances. If those clients are running, the instances reappear at the next heartbeat.</source>
+        <translation><numerusform>其中 %n 个实例由外部客户端注册。若这些客户端正在运行，实例会在下一次心跳时重新出现。</numerusform></translation>
+    </message>
+    <message>
+        <source>This app will stop sending heartbeats for the instance.</source>
+        <translation>本应用将停止为该实例发送心跳。</translation>
+    </message>
+    <message>
+        <source>This app will stop sending heartbeats for the instances it registered.</source>
+        <translation>本应用将停止为其注册的实例发送心跳。</translation>
+    </message>
+    <message>
+        <source>This instance has no heartbeat, so it will not re-register automatically.</source>
+        <translation>此实例没有心跳，不会自动重新注册。</translation>
+    </message>
+    <message>
+        <source>Instances without a heartbeat will not re-register automatically.</source>
+        <translation>没有心跳的实例不会自动重新注册。</translation>
+    </message>
+    <message>
+        <source>&amp;Deregister 1 instance</source>
+        <translation>注销 1 个实例(&amp;D)</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Deregister %n instances</source>
+        <translation><numerusform>注销 %n 个实例(&amp;D)</numerusform></translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::LineDiff</name>
+    <message>
+        <source>(1 line not shown)</source>
+        <translation>（1 行未显示）</translation>
+    </message>
+    <message numerus="yes">
+        <source>(%Ln lines not shown)</source>
+        <translation><numerusform>（%Ln 行未显示）</numerusform></translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::LiveSync</name>
+    <message>
+        <source>the latest poll is overdue</source>
+        <translation>最近一次轮询已超时</translation>
+    </message>
+    <message>
+        <source>watches deliver no events</source>
+        <translation>监听收不到事件</translation>
+    </message>
+    <message>
+        <source>watch events were missing</source>
+        <translation>监听事件有缺失</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::LocalEtcd</name>
+    <message>
+        <source>Installation instructions: %1</source>
+        <translation>安装说明：%1</translation>
+    </message>
+    <message>
+        <source>Install it with: %1</source>
+        <translation>安装命令：%1</translation>
+    </message>
+    <message>
+        <source>etcd did not respond within %1 s on %2. %3</source>
+        <translation>%2 上的 etcd 在 %1 秒内没有响应。%3</translation>
+    </message>
+    <message>
+        <source>etcd is not installed, or can&apos;t be run. %1</source>
+        <translation>etcd 未安装或无法运行。%1</translation>
+    </message>
+    <message>
+        <source>The shell /bin/sh can&apos;t be run: %1</source>
+        <translation>无法运行 shell /bin/sh：%1</translation>
+    </message>
+    <message>
+        <source>Can&apos;t create the temporary folder %1</source>
+        <translation>无法创建临时文件夹 %1</translation>
+    </message>
+    <message>
+        <source>The local etcd exited during startup. %1</source>
+        <translation>本地 etcd 在启动期间退出。%1</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Main</name>
+    <message>
+        <source>See every service registered in an etcd cluster.</source>
+        <translation>查看 etcd 集群中注册的所有服务。</translation>
+    </message>
+    <message>
+        <source>Connection to open at startup, for example http://127.0.0.1:2379/shop.</source>
+        <translation>启动时打开的连接，例如 http://127.0.0.1:2379/shop。</translation>
+    </message>
+    <message>
+        <source>Start a private etcd with sample services.</source>
+        <translation>启动带示例服务的私有 etcd。</translation>
+    </message>
+    <message>
+        <source>Number of etcd nodes in the demo: 1 or 3.</source>
+        <translation>演示中的 etcd 节点数：1 或 3。</translation>
+    </message>
+    <message>
+        <source>etcd API for the demo: v3 (the default), v2, or auto (v2 if available).</source>
+        <translation>演示使用的 etcd API：v3（默认）、v2 或 auto（可用时使用 v2）。</translation>
+    </message>
+    <message>
+        <source>Save a screenshot once data is loaded, print a table of the services, and exit.</source>
+        <translation>数据加载后保存截图，输出服务表格并退出。</translation>
+    </message>
+    <message>
+        <source>Colour scheme: light, dark or system.</source>
+        <translation>配色方案：light、dark 或 system。</translation>
+    </message>
+    <message>
+        <source>Select this service once data is loaded.</source>
+        <translation>数据加载后选中此服务。</translation>
+    </message>
+    <message>
+        <source>Run the guided tour, save a screenshot of each step, and exit.</source>
+        <translation>运行功能导览，为每一步保存截图，然后退出。</translation>
+    </message>
+    <message>
+        <source>Open the saved connection with this name.</source>
+        <translation>打开具有此名称的已保存连接。</translation>
+    </message>
+    <message>
+        <source>Unexpected argument: %1. Specify only one connection.</source>
+        <translation>多余的参数：%1。只能指定一个连接。</translation>
+    </message>
+    <message>
+        <source>Use either --demo or a connection, not both.</source>
+        <translation>--demo 和连接只能使用其一。</translation>
+    </message>
+    <message>
+        <source>--profile needs the name of one saved connection.</source>
+        <translation>--profile 需要一个已保存连接的名称。</translation>
+    </message>
+    <message>
+        <source>Use only one of --profile, --demo and a connection.</source>
+        <translation>--profile、--demo 和连接只能使用其一。</translation>
+    </message>
+    <message>
+        <source>--screenshot needs a connection, --profile or --demo.</source>
+        <translation>--screenshot 需要连接、--profile 或 --demo。</translation>
+    </message>
+    <message>
+        <source>--tour needs --demo: it changes the cluster.</source>
+        <translation>--tour 需要 --demo：它会更改集群。</translation>
+    </message>
+    <message>
+        <source>--nodes and --api require --demo.</source>
+        <translation>--nodes 和 --api 需要 --demo。</translation>
+    </message>
+    <message>
+        <source>A demo session has 1 or 3 nodes.</source>
+        <translation>演示会话的节点数为 1 或 3。</translation>
+    </message>
+    <message>
+        <source>Unknown API: %1. Use auto, v2 or v3.</source>
+        <translation>未知的 API：%1。请使用 auto、v2 或 v3。</translation>
+    </message>
+    <message>
+        <source>Unknown colour scheme: %1. Use light, dark or system.</source>
+        <translation>未知的配色方案：%1。请使用 light、dark 或 system。</translation>
+    </message>
+    <message>
+        <source>Cannot open a window: %1. The etcd-registry command works without a display.</source>
+        <translation>无法打开窗口：%1。etcd-registry 命令无需显示器即可使用。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::MainWindow</name>
+    <message>
+        <source>&amp;Connection</source>
+        <translation>连接(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Instance</source>
+        <translation>实例(&amp;I)</translation>
+    </message>
+    <message>
+        <source>&amp;Scenario</source>
+        <translation>场景(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Copy &amp;as</source>
+        <translation>复制为(&amp;A)</translation>
+    </message>
+    <message>
+        <source>De&amp;mo</source>
+        <translation>演示(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;View</source>
+        <translation>视图(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Pan&amp;els</source>
+        <translation>面板(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Colour &amp;scheme</source>
+        <translation>配色方案(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Service</source>
+        <translation>服务(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Key</source>
+        <translation>键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Go</source>
+        <translation>转到(&amp;G)</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>帮助(&amp;H)</translation>
+    </message>
+    <message>
+        <source>&amp;New connection...</source>
+        <translation>新建连接(&amp;N)...</translation>
+    </message>
+    <message>
+        <source>Connect to another cluster in a new tab</source>
+        <translation>在新标签页中连接另一个集群</translation>
+    </message>
+    <message>
+        <source>Start a &amp;demo session</source>
+        <translation>启动演示会话(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Connect to a private cluster with sample services</source>
+        <translation>连接到带示例服务的私有集群</translation>
+    </message>
+    <message>
+        <source>&amp;Registries on this cluster...</source>
+        <translation>此集群上的注册中心(&amp;R)...</translation>
+    </message>
+    <message>
+        <source>Find and show services registered by other frameworks</source>
+        <translation>查找并显示其他框架注册的服务</translation>
+    </message>
+    <message>
+        <source>&amp;Close tab</source>
+        <translation>关闭标签页(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Disconnect from this cluster and close its tab</source>
+        <translation>断开与此集群的连接并关闭其标签页</translation>
+    </message>
+    <message>
+        <source>&amp;Settings...</source>
+        <translation>设置(&amp;S)...</translation>
+    </message>
+    <message>
+        <source>Colours, sizes, times and the journal</source>
+        <translation>颜色、大小、时间和事件日志</translation>
+    </message>
+    <message>
+        <source>S&amp;ave this connection...</source>
+        <translation>保存此连接(&amp;A)...</translation>
+    </message>
+    <message>
+        <source>Give this connection a name, and mark it as production or read-only</source>
+        <translation>为此连接命名，并标记为生产环境或只读</translation>
+    </message>
+    <message>
+        <source>N&amp;otify me about this cluster</source>
+        <translation>接收此集群的通知(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Show a desktop notification when a service goes down or recovers, your registration is lost, or quorum is lost</source>
+        <translation>当服务不可用或恢复、你的注册丢失或失去法定人数时显示桌面通知</translation>
+    </message>
+    <message>
+        <source>&amp;Services</source>
+        <translation>服务(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Show one row per service, worst first</source>
+        <translation>每个服务显示一行，最严重的在前</translation>
+    </message>
+    <message>
+        <source>&amp;Instances</source>
+        <translation>实例(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Show one row per instance</source>
+        <translation>每个实例显示一行</translation>
+    </message>
+    <message>
+        <source>&amp;Hosts</source>
+        <translation>主机(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Show what runs, or ran, on each host</source>
+        <translation>显示每台主机上正在或曾经运行的实例</translation>
+    </message>
+    <message>
+        <source>&amp;Problems</source>
+        <translation>问题(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Show what is wrong and what to do</source>
+        <translation>显示存在的问题及处理方法</translation>
+    </message>
+    <message>
+        <source>&amp;Nodes</source>
+        <translation>节点(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Show the health of the etcd nodes</source>
+        <translation>显示 etcd 节点的健康状况</translation>
+    </message>
+    <message>
+        <source>&amp;Keys</source>
+        <translation>键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Browse all keys of the cluster</source>
+        <translation>浏览集群的所有键</translation>
+    </message>
+    <message>
+        <source>&amp;Leases</source>
+        <translation>租约(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Show all leases by remaining time</source>
+        <translation>按剩余时间显示所有租约</translation>
+    </message>
+    <message>
+        <source>&amp;New key...</source>
+        <translation>新建键(&amp;N)...</translation>
+    </message>
+    <message>
+        <source>Create a key without a TTL</source>
+        <translation>创建没有 TTL 的键</translation>
+    </message>
+    <message>
+        <source>&amp;Edit key...</source>
+        <translation>编辑键(&amp;E)...</translation>
+    </message>
+    <message>
+        <source>Edit the value of the selected key</source>
+        <translation>编辑所选键的值</translation>
+    </message>
+    <message>
+        <source>&amp;Delete key or prefix...</source>
+        <translation>删除键或前缀(&amp;D)...</translation>
+    </message>
+    <message>
+        <source>Delete the selected key, or all keys with the selected prefix</source>
+        <translation>删除所选的键，或具有所选前缀的所有键</translation>
+    </message>
+    <message>
+        <source>&amp;Search all keys</source>
+        <translation>搜索所有键(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Search the names or values of all keys</source>
+        <translation>搜索所有键的名称或值</translation>
+    </message>
+    <message>
+        <source>Show the &amp;instance&apos;s key</source>
+        <translation>显示实例的键(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Show the key of the selected instance, with its revisions</source>
+        <translation>显示所选实例的键及其修订版本</translation>
+    </message>
+    <message>
+        <source>&amp;Revoke lease...</source>
+        <translation>撤销租约(&amp;R)...</translation>
+    </message>
+    <message>
+        <source>Revoke the selected lease and delete its keys</source>
+        <translation>撤销所选租约并删除其键</translation>
+    </message>
+    <message>
+        <source>Next &amp;tab</source>
+        <translation>下一个标签页(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Pre&amp;vious tab</source>
+        <translation>上一个标签页(&amp;V)</translation>
+    </message>
+    <message>
+        <source>&amp;Quit</source>
+        <translation>退出(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>&amp;Join...</source>
+        <translation>注册实例(&amp;J)...</translation>
+    </message>
+    <message>
+        <source>Register a service and keep it alive from this app</source>
+        <translation>注册服务并由本应用保活</translation>
+    </message>
+    <message>
+        <source>Dupli&amp;cate...</source>
+        <translation>创建副本(&amp;C)...</translation>
+    </message>
+    <message>
+        <source>Register another instance with the same document</source>
+        <translation>用相同的文档注册另一个实例</translation>
+    </message>
+    <message>
+        <source>&amp;Inspect</source>
+        <translation>查看(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Show the instance&apos;s document and key details</source>
+        <translation>显示实例的文档和键详情</translation>
+    </message>
+    <message>
+        <source>Pause heart&amp;beat</source>
+        <translation>暂停心跳(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Pause or resume heartbeats for your selected registrations</source>
+        <translation>暂停或恢复所选注册的心跳</translation>
+    </message>
+    <message>
+        <source>&amp;Leave...</source>
+        <translation>注销实例(&amp;L)...</translation>
+    </message>
+    <message>
+        <source>Deregister the selected instances by deleting their keys</source>
+        <translation>删除键以注销所选实例</translation>
+    </message>
+    <message>
+        <source>&amp;Edit document...</source>
+        <translation>编辑文档(&amp;E)...</translation>
+    </message>
+    <message>
+        <source>Change the document in place, on its lease</source>
+        <translation>就地更改文档，租约不变</translation>
+    </message>
+    <message>
+        <source>Set wei&amp;ght...</source>
+        <translation>设置权重(&amp;G)...</translation>
+    </message>
+    <message>
+        <source>Change the share of traffic of the selected instances, hosts or services</source>
+        <translation>更改所选实例、主机或服务的流量占比</translation>
+    </message>
+    <message>
+        <source>D&amp;rain...</source>
+        <translation>摘流(&amp;R)...</translation>
+    </message>
+    <message>
+        <source>Take the selected instances, hosts or services out of traffic</source>
+        <translation>让所选实例、主机或服务不再接收流量</translation>
+    </message>
+    <message>
+        <source>U&amp;ndrain...</source>
+        <translation>恢复流量(&amp;N)...</translation>
+    </message>
+    <message>
+        <source>Put drained instances back into traffic</source>
+        <translation>让已摘流的实例重新接收流量</translation>
+    </message>
+    <message>
+        <source>Und&amp;o last change...</source>
+        <translation>撤销上次更改(&amp;O)...</translation>
+    </message>
+    <message>
+        <source>Restore the value before the last edit, drain or deletion</source>
+        <translation>恢复上次编辑、摘流或删除之前的值</translation>
+    </message>
+    <message>
+        <source>C&amp;heck reachability...</source>
+        <translation>检查可达性(&amp;H)...</translation>
+    </message>
+    <message>
+        <source>Connect to the selected instances</source>
+        <translation>连接所选实例</translation>
+    </message>
+    <message>
+        <source>Copy &amp;URL</source>
+        <translation>复制 URL(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Copy &amp;key</source>
+        <translation>复制键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Copy &amp;document</source>
+        <translation>复制文档(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Copy ro&amp;ws</source>
+        <translation>复制行(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Copy the selected rows for a spreadsheet</source>
+        <translation>复制所选行，以便粘贴到电子表格</translation>
+    </message>
+    <message>
+        <source>E&amp;xport instances...</source>
+        <translation>导出实例(&amp;X)...</translation>
+    </message>
+    <message>
+        <source>Export the instances that match the selection in the tree and the filter</source>
+        <translation>导出符合服务树中的选择和筛选条件的实例</translation>
+    </message>
+    <message>
+        <source>O&amp;pen URL</source>
+        <translation>打开 URL(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Open and run...</source>
+        <translation>打开并运行(&amp;O)...</translation>
+    </message>
+    <message>
+        <source>Open and run a scenario file</source>
+        <translation>打开并运行场景文件</translation>
+    </message>
+    <message>
+        <source>&amp;Edit...</source>
+        <translation>编辑(&amp;E)...</translation>
+    </message>
+    <message>
+        <source>Edit a scenario and monitor its progress</source>
+        <translation>编辑场景并查看其进度</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>停止(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Stop the scenario and deregister its instances</source>
+        <translation>停止场景并注销其实例</translation>
+    </message>
+    <message>
+        <source>Save &amp;my registrations as a scenario...</source>
+        <translation>将我的注册保存为场景(&amp;M)...</translation>
+    </message>
+    <message>
+        <source>Save your registrations to a scenario file that can be run later</source>
+        <translation>把你的注册保存为场景文件，供以后运行</translation>
+    </message>
+    <message>
+        <source>&amp;Record a demo</source>
+        <translation>录制演示(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Start recording the events of this demo session</source>
+        <translation>开始录制此演示会话的事件</translation>
+    </message>
+    <message>
+        <source>S&amp;ave the recording...</source>
+        <translation>保存录制(&amp;A)...</translation>
+    </message>
+    <message>
+        <source>Stop recording and save to an editable scenario file</source>
+        <translation>停止录制并保存为可编辑的场景文件</translation>
+    </message>
+    <message>
+        <source>&amp;Play a recording...</source>
+        <translation>播放录制(&amp;P)...</translation>
+    </message>
+    <message>
+        <source>Reset the demo and replay a recording</source>
+        <translation>重置演示并回放录制</translation>
+    </message>
+    <message>
+        <source>Play a&amp;t 2x speed...</source>
+        <translation>以 2 倍速播放(&amp;T)...</translation>
+    </message>
+    <message>
+        <source>Reset the demo and replay a recording at 2x speed</source>
+        <translation>重置演示并以 2 倍速回放录制</translation>
+    </message>
+    <message>
+        <source>Play at 10x sp&amp;eed...</source>
+        <translation>以 10 倍速播放(&amp;E)...</translation>
+    </message>
+    <message>
+        <source>Reset the demo and replay a recording at 10x speed</source>
+        <translation>重置演示并以 10 倍速回放录制</translation>
+    </message>
+    <message>
+        <source>&amp;Stop playing</source>
+        <translation>停止播放(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Stop playback and deregister the recording&apos;s instances</source>
+        <translation>停止回放并注销录制中的实例</translation>
+    </message>
+    <message>
+        <source>Refres&amp;h</source>
+        <translation>刷新(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Reload all instances now</source>
+        <translation>立即重新加载所有实例</translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation>暂停(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Freeze the view; changes appear when you resume</source>
+        <translation>冻结视图；恢复后再显示变更</translation>
+    </message>
+    <message>
+        <source>&amp;Journal</source>
+        <translation>事件日志(&amp;J)</translation>
+    </message>
+    <message>
+        <source>Event history, newest first</source>
+        <translation>事件历史，最新的在前</translation>
+    </message>
+    <message>
+        <source>De&amp;mo panel</source>
+        <translation>演示面板(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Show the demo&apos;s simulation controls</source>
+        <translation>显示演示的模拟控件</translation>
+    </message>
+    <message>
+        <source>Presen&amp;t</source>
+        <translation>大屏模式(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Show a full-screen wall of services; press Escape to exit</source>
+        <translation>全屏显示服务墙；按 Esc 退出</translation>
+    </message>
+    <message>
+        <source>&amp;Back</source>
+        <translation>后退(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Go to the previous service or namespace</source>
+        <translation>转到上一个服务或命名空间</translation>
+    </message>
+    <message>
+        <source>F&amp;orward</source>
+        <translation>前进(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Up</source>
+        <translation>向上(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Go up to the namespace, or to all services</source>
+        <translation>转到上级命名空间或所有服务</translation>
+    </message>
+    <message>
+        <source>&amp;Next pane</source>
+        <translation>下一个窗格(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Pre&amp;vious pane</source>
+        <translation>上一个窗格(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Find &amp;anything...</source>
+        <translation>全局搜索(&amp;A)...</translation>
+    </message>
+    <message>
+        <source>Search actions, services, namespaces and connections by name</source>
+        <translation>按名称搜索操作、服务、命名空间和连接</translation>
+    </message>
+    <message>
+        <source>&amp;Filter</source>
+        <translation>筛选(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Show on&amp;ly my registrations</source>
+        <translation>只显示我的注册(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Show only instances registered by this app, across all services</source>
+        <translation>在所有服务中只显示由本应用注册的实例</translation>
+    </message>
+    <message>
+        <source>&amp;Clear the filter</source>
+        <translation>清除筛选(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Sort the tree &amp;worst first</source>
+        <translation>服务树按严重程度排序(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Sort namespaces and services by severity</source>
+        <translation>按严重程度对命名空间和服务排序</translation>
+    </message>
+    <message>
+        <source>Flash chan&amp;ges</source>
+        <translation>高亮变更(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Briefly highlight instances that join or change</source>
+        <translation>短暂高亮新注册或变更的实例</translation>
+    </message>
+    <message>
+        <source>&amp;System default</source>
+        <translation>跟随系统(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Light</source>
+        <translation>浅色(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Dark</source>
+        <translation>深色(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Guided tour</source>
+        <translation>功能导览(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Learn the main features step by step</source>
+        <translation>逐步了解主要功能</translation>
+    </message>
+    <message>
+        <source>&amp;Legend</source>
+        <translation>图例(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Keyboard shortcuts</source>
+        <translation>键盘快捷键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;About</source>
+        <translation>关于(&amp;A)</translation>
+    </message>
+    <message>
+        <source>etcd registry browser</source>
+        <translation>etcd 注册中心浏览器</translation>
+    </message>
+    <message>
+        <source>Save again</source>
+        <translation>再次保存</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 — etcd registry browser</source>
+        <translation>%1 — etcd 注册中心浏览器</translation>
+    </message>
+    <message>
+        <source>&amp;Quit anyway</source>
+        <translation>仍然退出(&amp;Q)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Manual</name>
+    <message>
+        <source>register, discover and monitor services in etcd</source>
+        <translation>在 etcd 中注册、发现和监控服务</translation>
+    </message>
+    <message>
+        <source>A registry is a set of etcd keys in which service instances publish their addresses. Each instance keeps its key alive with heartbeats; the key expires when they stop. The native layout is that of the npm package etcd-registry 2.1.1. Use --layout for the registries of other frameworks.</source>
+        <translation>注册中心是一组 etcd 键，服务实例在其中发布自己的地址。每个实例通过心跳为自己的键保活；心跳停止后键即过期。原生布局是 npm 包 etcd-registry 2.1.1 的布局。其他框架的注册中心请使用 --layout。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Members</name>
+    <message>
+        <source>not reachable from here</source>
+        <translation>从本机不可达</translation>
+    </message>
+    <message>
+        <source>has not started yet</source>
+        <translation>尚未启动</translation>
+    </message>
+    <message>
+        <source>not queried: the connection requires https</source>
+        <translation>未查询：连接要求使用 https</translation>
+    </message>
+    <message>
+        <source>this looks like the peer port (usually 2380); clients use 2379</source>
+        <translation>这似乎是节点间通信端口（通常为 2380）；客户端应使用 2379</translation>
+    </message>
+    <message>
+        <source>this port serves gRPC only; HTTP is served at --listen-client-http-urls</source>
+        <translation>此端口只提供 gRPC；HTTP 在 --listen-client-http-urls 上提供</translation>
+    </message>
+    <message>
+        <source>the server requires https</source>
+        <translation>服务器要求使用 https</translation>
+    </message>
+    <message>
+        <source>the server uses http, not https</source>
+        <translation>服务器使用 http，而不是 https</translation>
+    </message>
+    <message>
+        <source>a web server, not etcd (HTTP status %1)</source>
+        <translation>是 Web 服务器，不是 etcd（HTTP 状态码 %1）</translation>
+    </message>
+    <message>
+        <source>a web server, not etcd (%1, HTTP status %2)</source>
+        <translation>是 Web 服务器，不是 etcd（%1，HTTP 状态码 %2）</translation>
+    </message>
+    <message>
+        <source>the node is a learner: connect to a voting member</source>
+        <translation>该节点是 Learner：请连接有投票权的成员</translation>
+    </message>
+    <message>
+        <source>the JSON gateway is off (--enable-grpc-gateway=false)</source>
+        <translation>JSON 网关已关闭（--enable-grpc-gateway=false）</translation>
+    </message>
+    <message>
+        <source>belongs to another cluster</source>
+        <translation>属于另一个集群</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::MissingEtcd</name>
+    <message>
+        <source>Co&amp;py</source>
+        <translation>复制(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Copy the command</source>
+        <translation>复制命令</translation>
+    </message>
+    <message>
+        <source>Path to etcd (blank for the installed version)</source>
+        <translation>etcd 的路径（留空则使用已安装的版本）</translation>
+    </message>
+    <message>
+        <source>Path to the etcd executable</source>
+        <translation>etcd 可执行文件的路径</translation>
+    </message>
+    <message>
+        <source>Select fi&amp;le...</source>
+        <translation>选择文件(&amp;L)...</translation>
+    </message>
+    <message>
+        <source>Select the etcd executable</source>
+        <translation>选择 etcd 可执行文件</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::NewButton</name>
+    <message>
+        <source>↑ %1 new</source>
+        <translation>↑ %1 个新增</translation>
+    </message>
+    <message>
+        <source>%1 new</source>
+        <translation>%1 个新增</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::NewKeyDialog</name>
+    <message>
+        <source>New key</source>
+        <translation>新建键</translation>
+    </message>
+    <message>
+        <source>&amp;Key in v2</source>
+        <translation>v2 中的键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Key in v3</source>
+        <translation>v3 中的键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>The key gets no TTL. Write other bytes as \xNN, and a backslash as \\.</source>
+        <translation>该键不设 TTL。其他字节请写成 \xNN，反斜杠请写成 \\。</translation>
+    </message>
+    <message>
+        <source>&amp;Enter the value...</source>
+        <translation>输入值(&amp;E)...</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>A backslash must begin \\ or \xNN, with two hexadecimal digits.</source>
+        <translation>反斜杠只能用于 \\ 或 \xNN（NN 为两位十六进制数字）。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Node</name>
+    <message>
+        <source>alarms unknown: %1</source>
+        <translation>告警状态未知：%1</translation>
+    </message>
+    <message>
+        <source>v3 over gRPC</source>
+        <translation>v3（gRPC）</translation>
+    </message>
+    <message>
+        <source>v3 through the JSON gateway</source>
+        <translation>v3（JSON 网关）</translation>
+    </message>
+    <message>
+        <source>v3 through the JSON gateway (%1)</source>
+        <translation>v3（JSON 网关，%1）</translation>
+    </message>
+    <message>
+        <source>the node does not serve the v3 API</source>
+        <translation>该节点不提供 v3 API</translation>
+    </message>
+    <message>
+        <source>the node status requires authentication</source>
+        <translation>查询节点状态需要认证</translation>
+    </message>
+    <message>
+        <source>the node status requires the root role</source>
+        <translation>查询节点状态需要 root 角色</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::NodeChecks</name>
+    <message>
+        <source>Use the client port instead.</source>
+        <translation>请改用客户端端口。</translation>
+    </message>
+    <message>
+        <source>Use the address from --listen-client-http-urls instead.</source>
+        <translation>请改用 --listen-client-http-urls 中的地址。</translation>
+    </message>
+    <message>
+        <source>Use https://, and set the ca, cert and key options if etcd requires them.</source>
+        <translation>请使用 https://；若 etcd 有要求，还需设置 ca、cert 和 key 选项。</translation>
+    </message>
+    <message>
+        <source>Use http:// for this endpoint.</source>
+        <translation>请对此端点使用 http://。</translation>
+    </message>
+    <message>
+        <source>Check the host and port. A proxy must forward all paths to etcd.</source>
+        <translation>请检查主机和端口。代理必须把所有路径转发给 etcd。</translation>
+    </message>
+    <message>
+        <source>Renew the certificate. New connections fail once it has expired.</source>
+        <translation>请续期证书。证书过期后新连接将失败。</translation>
+    </message>
+    <message>
+        <source>The server certificate is only valid until %1.</source>
+        <translation>服务器证书的有效期仅到 %1。</translation>
+    </message>
+    <message>
+        <source>The client certificate is only valid until %1.</source>
+        <translation>客户端证书的有效期仅到 %1。</translation>
+    </message>
+    <message>
+        <source>The database uses %1 of its %2 quota.</source>
+        <translation>数据库已使用 %1，配额为 %2。</translation>
+    </message>
+    <message>
+        <source>Compact and defragment etcd, or raise --quota-backend-bytes.</source>
+        <translation>请对 etcd 进行压缩和碎片整理，或调大 --quota-backend-bytes。</translation>
+    </message>
+    <message>
+        <source>The endpoint is unusable: %1.</source>
+        <translation>端点不可用：%1。</translation>
+    </message>
+    <message>
+        <source>The node is unreachable: %1.</source>
+        <translation>节点不可达：%1。</translation>
+    </message>
+    <message>
+        <source>Check the node and the network. If they are slow, raise timeout= in the connection string.</source>
+        <translation>请检查节点和网络。若它们较慢，请调大连接字符串中的 timeout=。</translation>
+    </message>
+    <message>
+        <source>Check that etcd is running and that the network allows the connection.</source>
+        <translation>请确认 etcd 正在运行，且网络允许该连接。</translation>
+    </message>
+    <message>
+        <source>A member advertises this address. Check that it is running, and check its --advertise-client-urls.</source>
+        <translation>某个成员公布了此地址。请确认它正在运行，并检查其 --advertise-client-urls。</translation>
+    </message>
+    <message>
+        <source>All nodes are reachable.</source>
+        <translation>所有节点均可达。</translation>
+    </message>
+    <message>
+        <source>The cluster is reached through a forwarded port or a balancer. Members not reachable from here, and not checked: %1.</source>
+        <translation>当前通过端口转发或负载均衡器访问集群。从本机不可达、因而未检查的成员：%1。</translation>
+    </message>
+    <message>
+        <source>With authentication enabled, the JSON gateway rejects client certificates that have a common name.</source>
+        <translation>启用认证后，JSON 网关会拒绝带通用名称（CN）的客户端证书。</translation>
+    </message>
+    <message>
+        <source>Use a client certificate without a common name.</source>
+        <translation>请使用不带通用名称的客户端证书。</translation>
+    </message>
+    <message>
+        <source>The TLS connection failed: %1.</source>
+        <translation>TLS 连接失败：%1。</translation>
+    </message>
+    <message>
+        <source>Check the URL scheme and the ca, cert and key files.</source>
+        <translation>请检查 URL 的协议以及 ca、cert 和 key 文件。</translation>
+    </message>
+    <message>
+        <source>Member %1 has not started yet.</source>
+        <translation>成员 %1 尚未启动。</translation>
+    </message>
+    <message>
+        <source>Start the member, or remove it from the cluster.</source>
+        <translation>请启动该成员，或将其从集群中移除。</translation>
+    </message>
+    <message>
+        <source>Member %1 advertises a loopback address, which is unreachable from other hosts.</source>
+        <translation>成员 %1 公布的是回环地址，其他主机无法访问。</translation>
+    </message>
+    <message>
+        <source>Set --advertise-client-urls to an address that clients can reach.</source>
+        <translation>请将 --advertise-client-urls 设为客户端可以访问的地址。</translation>
+    </message>
+    <message>
+        <source>The node %1.</source>
+        <translation>该节点%1。</translation>
+    </message>
+    <message>
+        <source>Remove the endpoints of other clusters from the connection string.</source>
+        <translation>请从连接字符串中删除其他集群的端点。</translation>
+    </message>
+    <message>
+        <source>This is a member&apos;s address. If the member lost its data, remove it and add it again.</source>
+        <translation>这是某个成员的地址。若该成员丢失了数据，请将其移除后重新添加。</translation>
+    </message>
+    <message>
+        <source>Member %1 is a learner: it does not vote and rejects most requests.</source>
+        <translation>成员 %1 是 Learner：它不参与投票，并会拒绝大多数请求。</translation>
+    </message>
+    <message>
+        <source>Connect to a voting member.</source>
+        <translation>请连接有投票权的成员。</translation>
+    </message>
+    <message>
+        <source>The server responds, but is not etcd.</source>
+        <translation>服务器有响应，但不是 etcd。</translation>
+    </message>
+    <message>
+        <source>Check that this is an etcd client URL.</source>
+        <translation>请确认这是 etcd 的客户端 URL。</translation>
+    </message>
+    <message>
+        <source>The v3 API of etcd %1 is not supported.</source>
+        <translation>不支持 etcd %1 的 v3 API。</translation>
+    </message>
+    <message>
+        <source>Upgrade etcd to 3.4 or later, or use api=v2.</source>
+        <translation>请将 etcd 升级到 3.4 或更高版本，或使用 api=v2。</translation>
+    </message>
+    <message>
+        <source>etcd %1 no longer has the v2 API.</source>
+        <translation>etcd %1 已不再提供 v2 API。</translation>
+    </message>
+    <message>
+        <source>Use api=v3.</source>
+        <translation>请使用 api=v3。</translation>
+    </message>
+    <message>
+        <source>The nodes run different etcd versions: %1.</source>
+        <translation>各节点运行的 etcd 版本不同：%1。</translation>
+    </message>
+    <message>
+        <source>Finish upgrading the cluster.</source>
+        <translation>请完成集群升级。</translation>
+    </message>
+    <message>
+        <source>The node&apos;s clock is %1 s ahead of the local clock.</source>
+        <translation>节点时钟比本地时钟快 %1 秒。</translation>
+    </message>
+    <message>
+        <source>The node&apos;s clock is %1 s behind the local clock.</source>
+        <translation>节点时钟比本地时钟慢 %1 秒。</translation>
+    </message>
+    <message>
+        <source>Synchronize both clocks with NTP. v2 expiry times and certificate validation depend on them.</source>
+        <translation>请用 NTP 同步两边的时钟。v2 的过期时间和证书校验都依赖时钟。</translation>
+    </message>
+    <message>
+        <source>The node clocks could not be checked.</source>
+        <translation>无法检查节点时钟。</translation>
+    </message>
+    <message>
+        <source>This node does not serve the v2 API, but other nodes do.</source>
+        <translation>此节点不提供 v2 API，而其他节点提供。</translation>
+    </message>
+    <message>
+        <source>Use api=v3 in all clients: etcd 3.6 removed the v2 API.</source>
+        <translation>请在所有客户端中使用 api=v3：etcd 3.6 已移除 v2 API。</translation>
+    </message>
+    <message>
+        <source>Start the node with --enable-v2, or use api=v3 in all clients.</source>
+        <translation>请用 --enable-v2 启动该节点，或在所有客户端中使用 api=v3。</translation>
+    </message>
+    <message>
+        <source>This node does not serve the v3 API: the JSON gateway is off (--enable-grpc-gateway=false).</source>
+        <translation>此节点不提供 v3 API：JSON 网关已关闭（--enable-grpc-gateway=false）。</translation>
+    </message>
+    <message>
+        <source>Restart the node without that flag, or use api=v2 if it is enabled.</source>
+        <translation>请去掉该标志后重启节点；若已启用 v2，也可使用 api=v2。</translation>
+    </message>
+    <message>
+        <source>The leader could not be checked.</source>
+        <translation>无法检查 Leader。</translation>
+    </message>
+    <message>
+        <source>Alarms could not be checked.</source>
+        <translation>无法检查告警。</translation>
+    </message>
+    <message>
+        <source>Alarms could not be checked: %1.</source>
+        <translation>无法检查告警：%1。</translation>
+    </message>
+    <message>
+        <source>No leader or no quorum: writes fail and nothing expires. Reachable nodes: %1 of %2.</source>
+        <translation>没有 Leader 或不满足法定人数：写入会失败，键也不会过期。可达节点：%1 / %2。</translation>
+    </message>
+    <message>
+        <source>Restart or reconnect the unavailable members. Quorum requires more than half of all voting members.</source>
+        <translation>请重启或重新连接不可用的成员。法定人数要求超过半数的投票成员。</translation>
+    </message>
+    <message>
+        <source>The cluster has raised an alarm: %1.</source>
+        <translation>集群触发了告警：%1。</translation>
+    </message>
+    <message>
+        <source>The v3 storage quota is exceeded: %1. The v2 API, which is in use, still accepts registrations.</source>
+        <translation>已超出 v3 存储配额：%1。正在使用的 v2 API 仍可接受注册。</translation>
+    </message>
+    <message>
+        <source>The storage quota is exceeded, so etcd rejects registrations: %1.</source>
+        <translation>已超出存储配额，etcd 会拒绝注册：%1。</translation>
+    </message>
+    <message>
+        <source>Compact and defragment etcd, then run etcdctl alarm disarm.</source>
+        <translation>请对 etcd 进行压缩和碎片整理，然后运行 etcdctl alarm disarm。</translation>
+    </message>
+    <message>
+        <source>Run etcdctl alarm list for details.</source>
+        <translation>运行 etcdctl alarm list 查看详情。</translation>
+    </message>
+    <message>
+        <source>Reads succeed, but watch events do not arrive. A proxy is probably buffering the responses.</source>
+        <translation>读取成功，但收不到监听事件。很可能是代理缓冲了响应。</translation>
+    </message>
+    <message>
+        <source>Disable response buffering (nginx: proxy_buffering off), or connect to etcd directly. If there is no proxy, raise timeout= and deadline=.</source>
+        <translation>请关闭响应缓冲（nginx：proxy_buffering off），或直接连接 etcd。若没有代理，请调大 timeout= 和 deadline=。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::NodeModel</name>
+    <message>
+        <source>No leader</source>
+        <translation>无 Leader</translation>
+    </message>
+    <message>
+        <source>Alarm</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Low space</source>
+        <translation>空间不足</translation>
+    </message>
+    <message>
+        <source>Cert. expiring</source>
+        <translation>证书将到期</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>正在检查...</translation>
+    </message>
+    <message>
+        <source>Reachable</source>
+        <translation>可达</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>健康</translation>
+    </message>
+    <message>
+        <source>Other cluster</source>
+        <translation>其他集群</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>不可达</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>%1 (no quota)</source>
+        <translation>%1（无配额）</translation>
+    </message>
+    <message>
+        <source>%1 / %2 (assumed)</source>
+        <translation>%1 / %2（假定）</translation>
+    </message>
+    <message>
+        <source>%1 / %2 (%3%)</source>
+        <translation>%1 / %2（%3%）</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 毫秒</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Learner</source>
+        <translation>Learner</translation>
+    </message>
+    <message>
+        <source>Follower</source>
+        <translation>Follower</translation>
+    </message>
+    <message>
+        <source>No TLS</source>
+        <translation>无 TLS</translation>
+    </message>
+    <message>
+        <source>%1  %2</source>
+        <translation>%1  %2</translation>
+    </message>
+    <message>
+        <source>Result of the last status request from this app.</source>
+        <translation>本应用最近一次状态请求的结果。</translation>
+    </message>
+    <message>
+        <source>Round-trip time of the last request.</source>
+        <translation>最近一次请求的往返时间。</translation>
+    </message>
+    <message>
+        <source>Writes go through the leader. A learner replicates them but does not vote.</source>
+        <translation>写入都经由 Leader。Learner 复制数据但不参与投票。</translation>
+    </message>
+    <message>
+        <source>Size of the v3 database. etcd rejects writes above the quota. If the node does not report its quota, the etcd default is assumed.</source>
+        <translation>v3 数据库的大小。超出配额后 etcd 会拒绝写入。若节点未报告配额，则假定为 etcd 的默认值。</translation>
+    </message>
+    <message>
+        <source>Committed raft entries that the node has not applied yet (a lower bound).</source>
+        <translation>已提交但节点尚未应用的 raft 日志条目数（下限）。</translation>
+    </message>
+    <message>
+        <source>Expiry date of the server certificate.</source>
+        <translation>服务器证书的到期日期。</translation>
+    </message>
+    <message>
+        <source>Endpoint</source>
+        <translation>端点</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Database / quota</source>
+        <translation>数据库 / 配额</translation>
+    </message>
+    <message>
+        <source>Raft lag</source>
+        <translation>Raft 滞后</translation>
+    </message>
+    <message>
+        <source>Certificate expiry</source>
+        <translation>证书到期</translation>
+    </message>
+    <message>
+        <source>Last error</source>
+        <translation>最近的错误</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::NodesPanel</name>
+    <message>
+        <source>no node is reachable</source>
+        <translation>没有可达的节点</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Unknown: %1</source>
+        <translation>未知：%1</translation>
+    </message>
+    <message>
+        <source>Alarms</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>客户端证书</translation>
+    </message>
+    <message>
+        <source>Valid until %1</source>
+        <translation>有效期至 %1</translation>
+    </message>
+    <message>
+        <source>Last error</source>
+        <translation>最近的错误</translation>
+    </message>
+    <message>
+        <source>%1  %2</source>
+        <translation>%1  %2</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Recent failovers</source>
+        <translation>最近的故障转移</translation>
+    </message>
+    <message>
+        <source>Alarms, client certificate and errors</source>
+        <translation>告警、客户端证书和错误</translation>
+    </message>
+    <message>
+        <source>Copy &amp;endpoint</source>
+        <translation>复制端点(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Copy &amp;rows</source>
+        <translation>复制行(&amp;R)</translation>
+    </message>
+    <message>
+        <source>None seen by this app</source>
+        <translation>本应用未观察到</translation>
+    </message>
+    <message>
+        <source>Leader elections and endpoint switches seen by this app</source>
+        <translation>本应用观察到的 Leader 选举和端点切换</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>正在检查...</translation>
+    </message>
+    <message>
+        <source>%1 of %2 reachable</source>
+        <translation>%1 / %2 可达</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::NoticeBar</name>
+    <message>
+        <source>&amp;Got it</source>
+        <translation>知道了(&amp;G)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Notifier</name>
+    <message numerus="yes">
+        <source>%1 and %Ln more</source>
+        <translation><numerusform>%1 及另外 %Ln 个</numerusform></translation>
+    </message>
+    <message>
+        <source>Quorum lost on %1</source>
+        <translation>%1 已失去法定人数</translation>
+    </message>
+    <message>
+        <source>Connection to %1 lost</source>
+        <translation>与 %1 的连接已断开</translation>
+    </message>
+    <message>
+        <source>Down on %1: %2</source>
+        <translation>%1 上不可用：%2</translation>
+    </message>
+    <message>
+        <source>Your registration was lost on %1: %2</source>
+        <translation>你在 %1 上的注册已丢失：%2</translation>
+    </message>
+    <message>
+        <source>Recovered on %1: %2</source>
+        <translation>%1 上已恢复：%2</translation>
+    </message>
+    <message>
+        <source>%1 is available again</source>
+        <translation>%1 已恢复可用</translation>
+    </message>
+    <message>
+        <source>%1. No desktop notification was shown: check that a notification service is running.</source>
+        <translation>%1。未能显示桌面通知：请确认通知服务正在运行。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::OtherStoreNotice</name>
+    <message>
+        <source>Some instances exist only in the cluster&apos;s %1 keyspace.</source>
+        <translation>部分实例只存在于集群的 %1 键空间中。</translation>
+    </message>
+    <message>
+        <source>Show the&amp;m</source>
+        <translation>显示这些实例(&amp;M)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::PageActions</name>
+    <message>
+        <source>Resume heart&amp;beat</source>
+        <translation>恢复心跳(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Pause heart&amp;beat</source>
+        <translation>暂停心跳(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Resume the view</source>
+        <translation>恢复视图(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Pause the view</source>
+        <translation>暂停视图(&amp;P)</translation>
+    </message>
+    <message>
+        <source>I&amp;nspect</source>
+        <translation>查看(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Pause view</source>
+        <translation>暂停视图(&amp;P)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Palette</name>
+    <message>
+        <source>Find anything</source>
+        <translation>全局搜索</translation>
+    </message>
+    <message>
+        <source>An action, service, namespace, connection or setting</source>
+        <translation>操作、服务、命名空间、连接或设置</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Search results</source>
+        <translation>搜索结果</translation>
+    </message>
+    <message>
+        <source>open tab</source>
+        <translation>已打开的标签页</translation>
+    </message>
+    <message>
+        <source>registry</source>
+        <translation>注册中心</translation>
+    </message>
+    <message>
+        <source>namespace</source>
+        <translation>命名空间</translation>
+    </message>
+    <message>
+        <source>service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 / %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>select an instance first</source>
+        <translation>请先选择实例</translation>
+    </message>
+    <message>
+        <source>read-only</source>
+        <translation>只读</translation>
+    </message>
+    <message>
+        <source>saved connection</source>
+        <translation>已保存的连接</translation>
+    </message>
+    <message>
+        <source>connection</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>setting</source>
+        <translation>设置</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Panels</name>
+    <message>
+        <source>&amp;Service tree</source>
+        <translation>服务树(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Details</source>
+        <translation>详情(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Journal</source>
+        <translation>事件日志(&amp;J)</translation>
+    </message>
+    <message>
+        <source>Details &amp;below the table</source>
+        <translation>详情位于表格下方(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Journal on the &amp;right</source>
+        <translation>事件日志位于右侧(&amp;R)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::PlanDialog</name>
+    <message>
+        <source>Set weight on %1</source>
+        <translation>在 %1 上设置权重</translation>
+    </message>
+    <message>
+        <source>Drain on %1</source>
+        <translation>在 %1 上摘流</translation>
+    </message>
+    <message>
+        <source>Undrain on %1</source>
+        <translation>在 %1 上恢复流量</translation>
+    </message>
+    <message>
+        <source>Undo on %1</source>
+        <translation>在 %1 上撤销更改</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>&amp;Weight</source>
+        <translation>权重(&amp;W)</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Reading the current values...</source>
+        <translation>正在读取当前值...</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because the service has changed meanwhile. Check the list and confirm again.</source>
+        <translation>未写入，因为服务在此期间发生了变化。请检查列表后再次确认。</translation>
+    </message>
+    <message>
+        <source>Writing...</source>
+        <translation>正在写入...</translation>
+    </message>
+    <message>
+        <source>Try &amp;again</source>
+        <translation>重试(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Changed %1 of %2. %3</source>
+        <translation>已更改 %2 个中的 %1 个。%3</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::PresenceStrip</name>
+    <message>
+        <source>gone</source>
+        <translation>已消失</translation>
+    </message>
+    <message>
+        <source>late</source>
+        <translation>心跳延迟</translation>
+    </message>
+    <message>
+        <source>present</source>
+        <translation>在线</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>present for %1</source>
+        <translation>在线 %1</translation>
+    </message>
+    <message>
+        <source>late during %1</source>
+        <translation>心跳延迟 %1</translation>
+    </message>
+    <message>
+        <source>gone during %1</source>
+        <translation>消失 %1</translation>
+    </message>
+    <message>
+        <source>unknown for %1</source>
+        <translation>未知 %1</translation>
+    </message>
+    <message>
+        <source>The last hour: %1 minutes</source>
+        <translation>最近一小时（分钟）：%1</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>最近一小时</translation>
+    </message>
+    <message>
+        <source>%1 – %2: %3</source>
+        <translation>%1 – %2：%3</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Probe</name>
+    <message>
+        <source>it has no TCP address</source>
+        <translation>它没有 TCP 地址</translation>
+    </message>
+    <message>
+        <source>the path is invalid</source>
+        <translation>路径无效</translation>
+    </message>
+    <message>
+        <source>no response within %1 s</source>
+        <translation>%1 秒内无响应</translation>
+    </message>
+    <message>
+        <source>connected</source>
+        <translation>已连接</translation>
+    </message>
+    <message>
+        <source>Reachable</source>
+        <translation>可达</translation>
+    </message>
+    <message>
+        <source>Registered but not reachable</source>
+        <translation>已注册但不可达</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>未检查</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ProbeDialog</name>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Check reachability</source>
+        <translation>检查可达性</translation>
+    </message>
+    <message>
+        <source>The demo checks only loopback addresses.</source>
+        <translation>演示只检查回环地址。</translation>
+    </message>
+    <message>
+        <source>e.g. /healthz</source>
+        <translation>如 /healthz</translation>
+    </message>
+    <message>
+        <source>Leave blank to only open a TCP connection. The check runs from this machine, or through the connection&apos;s proxy or tunnel.</source>
+        <translation>留空则只建立 TCP 连接。检查从本机发起，或经由连接的代理或隧道。</translation>
+    </message>
+    <message>
+        <source>HTTP &amp;path</source>
+        <translation>HTTP 路径(&amp;P)</translation>
+    </message>
+    <message>
+        <source>C&amp;heck %1</source>
+        <translation>检查 %1(&amp;H)</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Enter a path that begins with /.</source>
+        <translation>请输入以 / 开头的路径。</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>正在检查...</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 reachable, %2 not reachable, %3 not checked.</source>
+        <translation>%1 个可达，%2 个不可达，%3 个未检查。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ProblemFinder</name>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>未检查</translation>
+    </message>
+    <message>
+        <source>Down since %1. It had %2.</source>
+        <translation>自 %1 起不可用。此前有 %2。</translation>
+    </message>
+    <message>
+        <source>No instance can receive traffic.</source>
+        <translation>没有实例能接收流量。</translation>
+    </message>
+    <message>
+        <source>Check the service&apos;s processes and hosts. If it was retired, dismiss it in Services.</source>
+        <translation>请检查该服务的进程和主机。若它已下线，请在“服务”页中忽略它。</translation>
+    </message>
+    <message>
+        <source>Check the journal for expired instances, and start replacements.</source>
+        <translation>请在事件日志中查找过期的实例，并启动替代实例。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ProblemModel</name>
+    <message>
+        <source>Error</source>
+        <translation>错误</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>collapsed</source>
+        <translation>已折叠</translation>
+    </message>
+    <message>
+        <source>expanded</source>
+        <translation>已展开</translation>
+    </message>
+    <message>
+        <source>%1 (first %2 of %3)</source>
+        <translation>%1（前 %2 个，共 %3 个）</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>Affected</source>
+        <translation>影响对象</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>问题</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ProblemsView</name>
+    <message>
+        <source>Problems</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Problem details</source>
+        <translation>问题详情</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>正在检查...</translation>
+    </message>
+    <message>
+        <source>1 error</source>
+        <translation>1 个错误</translation>
+    </message>
+    <message>
+        <source>%L1 errors</source>
+        <translation>%L1 个错误</translation>
+    </message>
+    <message>
+        <source>1 warning</source>
+        <translation>1 个警告</translation>
+    </message>
+    <message>
+        <source>%L1 warnings</source>
+        <translation>%L1 个警告</translation>
+    </message>
+    <message>
+        <source>Some checks are incomplete</source>
+        <translation>部分检查未完成</translation>
+    </message>
+    <message>
+        <source>No problems found</source>
+        <translation>未发现问题</translation>
+    </message>
+    <message>
+        <source>Nodes, services, heartbeats, documents and addresses are checked continuously.</source>
+        <translation>节点、服务、心跳、文档和地址会被持续检查。</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>Select a problem to see what to do about it.</source>
+        <translation>选择一个问题以查看处理方法。</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>What to do</source>
+        <translation>处理方法</translation>
+    </message>
+    <message>
+        <source>Location</source>
+        <translation>位置</translation>
+    </message>
+    <message>
+        <source>Show service</source>
+        <translation>显示服务</translation>
+    </message>
+    <message>
+        <source>Show instance</source>
+        <translation>显示实例</translation>
+    </message>
+    <message>
+        <source>Show %L1 instances</source>
+        <translation>显示 %L1 个实例</translation>
+    </message>
+    <message>
+        <source>Show nodes</source>
+        <translation>显示节点</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ProfileDialog</name>
+    <message>
+        <source>Saved connection</source>
+        <translation>已保存的连接</translation>
+    </message>
+    <message>
+        <source>&amp;Test connection</source>
+        <translation>测试连接(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>保存(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Na&amp;me</source>
+        <translation>名称(&amp;M)</translation>
+    </message>
+    <message>
+        <source>e.g. prod-eu</source>
+        <translation>如 prod-eu</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>文件夹</translation>
+    </message>
+    <message>
+        <source>&amp;Folder</source>
+        <translation>文件夹(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Environment</source>
+        <translation>环境(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>C&amp;olour</source>
+        <translation>颜色(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Co&amp;nnection</source>
+        <translation>连接(&amp;N)</translation>
+    </message>
+    <message>
+        <source>e.g. %1</source>
+        <translation>如 %1</translation>
+    </message>
+    <message>
+        <source>&amp;Read-only: block all changes from this app</source>
+        <translation>只读：禁止本应用做任何更改(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Browse...</source>
+        <translation>浏览...</translation>
+    </message>
+    <message>
+        <source>Browse for %1</source>
+        <translation>浏览以选择 %1</translation>
+    </message>
+    <message>
+        <source>Select a file</source>
+        <translation>选择文件</translation>
+    </message>
+    <message>
+        <source>Leave blank to use the keychain or be prompted</source>
+        <translation>留空则使用钥匙串或提示输入</translation>
+    </message>
+    <message>
+        <source>Prompted for in each session</source>
+        <translation>每次会话时提示输入</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>用户(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Pass&amp;word</source>
+        <translation>密码(&amp;W)</translation>
+    </message>
+    <message>
+        <source>C&amp;A certificate</source>
+        <translation>CA 证书(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Client cert&amp;ificate</source>
+        <translation>客户端证书(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Client &amp;key</source>
+        <translation>客户端私钥(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Key &amp;passphrase</source>
+        <translation>私钥口令(&amp;P)</translation>
+    </message>
+    <message>
+        <source>TLS ser&amp;ver name</source>
+        <translation>TLS 服务器名称(&amp;V)</translation>
+    </message>
+    <message>
+        <source>defaults to host</source>
+        <translation>默认为主机名</translation>
+    </message>
+    <message>
+        <source>Pro&amp;xy</source>
+        <translation>代理(&amp;X)</translation>
+    </message>
+    <message>
+        <source>SS&amp;H tunnel</source>
+        <translation>SSH 隧道(&amp;H)</translation>
+    </message>
+    <message>
+        <source>e.g. ops@bastion</source>
+        <translation>如 ops@bastion</translation>
+    </message>
+    <message>
+        <source>Enter a name for the connection.</source>
+        <translation>请输入连接的名称。</translation>
+    </message>
+    <message>
+        <source>Discard your changes?</source>
+        <translation>要放弃更改吗？</translation>
+    </message>
+    <message>
+        <source>&amp;Discard</source>
+        <translation>放弃(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Keep editing</source>
+        <translation>继续编辑(&amp;K)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ProfileList</name>
+    <message>
+        <source>No saved connections. Save one on the start page of etcd-registry-browser.</source>
+        <translation>没有已保存的连接。请在 etcd-registry-browser 的起始页保存一个连接。</translation>
+    </message>
+    <message>
+        <source>NAME</source>
+        <translation>NAME</translation>
+    </message>
+    <message>
+        <source>FOLDER</source>
+        <translation>FOLDER</translation>
+    </message>
+    <message>
+        <source>ENVIRONMENT</source>
+        <translation>ENVIRONMENT</translation>
+    </message>
+    <message>
+        <source>CONNECTION</source>
+        <translation>CONNECTION</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Profiles</name>
+    <message>
+        <source>the field &quot;%1&quot; appears twice</source>
+        <translation>字段“%1”出现了两次</translation>
+    </message>
+    <message>
+        <source>unknown field &quot;%1&quot; (use %2; for read-only, add ?readonly=true to the connection)</source>
+        <translation>未知字段“%1”（请使用 %2；如需只读，请在连接中添加 ?readonly=true）</translation>
+    </message>
+    <message>
+        <source>it is not a JSON object</source>
+        <translation>它不是 JSON 对象</translation>
+    </message>
+    <message>
+        <source>it has no name</source>
+        <translation>它没有名称</translation>
+    </message>
+    <message>
+        <source>&quot;environment&quot; must be &quot;development&quot;, &quot;staging&quot; or &quot;production&quot;</source>
+        <translation>“environment”必须是“development”、“staging”或“production”</translation>
+    </message>
+    <message>
+        <source>%1 at line %2, column %3</source>
+        <translation>%1，位于第 %2 行第 %3 列</translation>
+    </message>
+    <message>
+        <source>it has no saved connections</source>
+        <translation>其中没有已保存的连接</translation>
+    </message>
+    <message>
+        <source>it was written by a newer version of this program</source>
+        <translation>它由本程序的更新版本写入</translation>
+    </message>
+    <message>
+        <source>connection %1 is not valid: %2</source>
+        <translation>第 %1 个连接无效：%2</translation>
+    </message>
+    <message>
+        <source>Development</source>
+        <translation>开发环境</translation>
+    </message>
+    <message>
+        <source>Staging</source>
+        <translation>预发布环境</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>生产环境</translation>
+    </message>
+    <message>
+        <source>The saved connections can&apos;t be used. %1 The file was not changed.</source>
+        <translation>无法使用已保存的连接。%1 文件未被更改。</translation>
+    </message>
+    <message>
+        <source>The saved connections in %1 can&apos;t be used: %2. The file was not changed.</source>
+        <translation>无法使用 %1 中已保存的连接：%2。文件未被更改。</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>A connection named %1 already exists. Choose another name.</source>
+        <translation>已存在名为 %1 的连接。请另选名称。</translation>
+    </message>
+    <message>
+        <source>%1 was changed in another window. Cancel, and edit it again.</source>
+        <translation>%1 已在另一个窗口中被更改。请取消后重新编辑。</translation>
+    </message>
+    <message>
+        <source>Nothing was imported: %1.</source>
+        <translation>未导入任何内容：%1。</translation>
+    </message>
+    <message>
+        <source>No saved connection is named &quot;%1&quot;. It may have been renamed or removed.</source>
+        <translation>没有名为“%1”的已保存连接。它可能已被重命名或移除。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Pulse</name>
+    <message>
+        <source>this machine was suspended</source>
+        <translation>本机曾被挂起</translation>
+    </message>
+    <message>
+        <source>another connection to the node went silent</source>
+        <translation>与该节点的另一个连接已无响应</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Recordings</name>
+    <message>
+        <source>Recording started. Save the recording to stop.</source>
+        <translation>已开始录制。保存录制即可停止。</translation>
+    </message>
+    <message>
+        <source>demo.json</source>
+        <translation>demo.json</translation>
+    </message>
+    <message>
+        <source>Save as...</source>
+        <translation>另存为...</translation>
+    </message>
+    <message>
+        <source>&amp;Try again</source>
+        <translation>重试(&amp;T)</translation>
+    </message>
+    <message>
+        <source>%1 can&apos;t be played. %2</source>
+        <translation>无法播放 %1。%2</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Registration</name>
+    <message>
+        <source>Write permission for its key was revoked.</source>
+        <translation>其键的写权限已被撤销。</translation>
+    </message>
+    <message>
+        <source>No heartbeat was sent in time. This machine was suspended or is overloaded.</source>
+        <translation>未能及时发送心跳。本机曾被挂起或负载过高。</translation>
+    </message>
+    <message>
+        <source>No heartbeat succeeded within the TTL.</source>
+        <translation>TTL 内没有一次心跳成功。</translation>
+    </message>
+    <message>
+        <source>Its key was deleted or overwritten by another client.</source>
+        <translation>其键被其他客户端删除或覆盖。</translation>
+    </message>
+    <message>
+        <source>Its v2 directory expired or was deleted.</source>
+        <translation>其 v2 目录已过期或被删除。</translation>
+    </message>
+    <message>
+        <source>Its lease was revoked by another client.</source>
+        <translation>其租约被其他客户端撤销。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::RegistrationModel</name>
+    <message>
+        <source>%1, expired</source>
+        <translation>%1，已过期</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>命名空间</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>Last heartbeat</source>
+        <translation>上次心跳</translation>
+    </message>
+    <message>
+        <source>Heartbeats</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
+        <source>Missed</source>
+        <translation>错过次数</translation>
+    </message>
+    <message>
+        <source>TTL</source>
+        <translation>TTL</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Joining</source>
+        <translation>注册中</translation>
+    </message>
+    <message>
+        <source>Alive</source>
+        <translation>存活</translation>
+    </message>
+    <message>
+        <source>Late</source>
+        <translation>心跳延迟</translation>
+    </message>
+    <message>
+        <source>Lost</source>
+        <translation>已丢失</translation>
+    </message>
+    <message>
+        <source>Rejoining</source>
+        <translation>重新注册中</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>Leaving</source>
+        <translation>注销中</translation>
+    </message>
+    <message>
+        <source>Left</source>
+        <translation>已注销</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失败</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::RegistriesDialog</name>
+    <message>
+        <source>Registries on %1</source>
+        <translation>%1 上的注册中心</translation>
+    </message>
+    <message>
+        <source>Framework</source>
+        <translation>框架</translation>
+    </message>
+    <message>
+        <source>Key prefix</source>
+        <translation>键前缀</translation>
+    </message>
+    <message>
+        <source>API</source>
+        <translation>API</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>Registries</source>
+        <translation>注册中心</translation>
+    </message>
+    <message>
+        <source>Sampling keys...</source>
+        <translation>正在对键采样...</translation>
+    </message>
+    <message>
+        <source>&amp;Show only this one</source>
+        <translation>只显示这一个(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>%1 or more</source>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>No registry was found.</source>
+        <translation>未找到注册中心。</translation>
+    </message>
+    <message>
+        <source>Tick the registries to show. This connection remembers your choice.</source>
+        <translation>勾选要显示的注册中心。此连接会记住你的选择。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Registry</name>
+    <message>
+        <source>Only an instance from a listing can be replaced.</source>
+        <translation>只能替换来自列表的实例。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::RegistryChecks</name>
+    <message numerus="yes">
+        <source>(%n instances)</source>
+        <translation><numerusform>（%n 个实例）</numerusform></translation>
+    </message>
+    <message>
+        <source>Remove the directory&apos;s TTL (etcdctl updatedir in etcd 3.4), or register in a directory without a TTL.</source>
+        <translation>请去掉目录的 TTL（etcd 3.4 中用 etcdctl updatedir），或注册到没有 TTL 的目录中。</translation>
+    </message>
+    <message>
+        <source>The key has no TTL, so it stays registered if the service dies.</source>
+        <translation>该键没有 TTL，即使服务已停止也会保持注册。</translation>
+    </message>
+    <message>
+        <source>If the service is dead, delete the key. Otherwise register it with a TTL.</source>
+        <translation>若服务已停止，请删除该键；否则请带 TTL 注册。</translation>
+    </message>
+    <message>
+        <source>The key is not valid UTF-8. It is shown with � and cannot be deregistered or exported by that name.</source>
+        <translation>该键不是有效的 UTF-8。显示时会带有 �，且无法按此名称注销或导出。</translation>
+    </message>
+    <message>
+        <source>Delete the key with etcdctl.</source>
+        <translation>请用 etcdctl 删除该键。</translation>
+    </message>
+    <message>
+        <source>The value is not a JSON object.</source>
+        <translation>该值不是 JSON 对象。</translation>
+    </message>
+    <message>
+        <source>Delete the key, or replace its value with a valid document.</source>
+        <translation>请删除该键，或将其值替换为有效的文档。</translation>
+    </message>
+    <message>
+        <source>The value is invalid: a field is missing, has the wrong type or contradicts the key.</source>
+        <translation>该值无效：有字段缺失、类型错误或与键矛盾。</translation>
+    </message>
+    <message>
+        <source>Delete the key, or fix the service and register it again.</source>
+        <translation>请删除该键，或修复服务后重新注册。</translation>
+    </message>
+    <message>
+        <source>The key does not have the form namespace/service/SHA-1.</source>
+        <translation>该键不符合“命名空间 / 服务 /SHA-1”的格式。</translation>
+    </message>
+    <message>
+        <source>Move unrelated keys out of services/.</source>
+        <translation>请把无关的键移出 services/。</translation>
+    </message>
+    <message>
+        <source>The key does not match the document&apos;s name and URL, so clients cannot update or deregister it.</source>
+        <translation>键与文档的名称和 URL 不匹配，客户端无法更新或注销它。</translation>
+    </message>
+    <message>
+        <source>Delete the key and register the instance again. Do not edit its name or URL in place.</source>
+        <translation>请删除该键并重新注册实例。不要就地编辑其名称或 URL。</translation>
+    </message>
+    <message>
+        <source>These service names share a key prefix, so a lookup of one also returns the others: %1.</source>
+        <translation>这些服务名共用一个键前缀，查找其中一个时也会返回其他服务：%1。</translation>
+    </message>
+    <message>
+        <source>Use names that differ in letters or digits, not only in punctuation.</source>
+        <translation>请使用字母或数字不同的名称，而不是仅标点不同。</translation>
+    </message>
+    <message>
+        <source>The record is hidden: a DNS query for its name returns only the keys under it.</source>
+        <translation>该记录被遮蔽：对其名称的 DNS 查询只返回其下的键。</translation>
+    </message>
+    <message>
+        <source>Move the record to a key under its name, such as x1.</source>
+        <translation>请把记录移到其名称之下的键，例如 x1。</translation>
+    </message>
+    <message>
+        <source>The host is a loopback address, which is unreachable from other hosts.</source>
+        <translation>主机是回环地址，其他主机无法访问。</translation>
+    </message>
+    <message>
+        <source>Register with an address that other hosts can reach.</source>
+        <translation>请使用其他主机可以访问的地址注册。</translation>
+    </message>
+    <message>
+        <source>The host is a wildcard address, which clients cannot connect to.</source>
+        <translation>主机是通配地址，客户端无法连接。</translation>
+    </message>
+    <message>
+        <source>Register the host&apos;s own address, not the listen address.</source>
+        <translation>请注册主机自己的地址，而不是监听地址。</translation>
+    </message>
+    <message>
+        <source>The IPv6 address is not enclosed in brackets.</source>
+        <translation>IPv6 地址没有用方括号括起。</translation>
+    </message>
+    <message>
+        <source>Use [address]:port in the host and url fields.</source>
+        <translation>请在 host 和 url 字段中使用 [地址]:端口的形式。</translation>
+    </message>
+    <message>
+        <source>The URL is invalid.</source>
+        <translation>URL 无效。</translation>
+    </message>
+    <message>
+        <source>Register with a URL such as http://host:port.</source>
+        <translation>请使用 http://host:port 这样的 URL 注册。</translation>
+    </message>
+    <message>
+        <source>The URL contradicts the host, hostname or port field, so clients may use different addresses.</source>
+        <translation>URL 与 host、hostname 或 port 字段矛盾，各客户端可能使用不同的地址。</translation>
+    </message>
+    <message>
+        <source>Register with the same address in all fields.</source>
+        <translation>注册时请在所有字段中使用同一地址。</translation>
+    </message>
+    <message>
+        <source>The address has no port.</source>
+        <translation>地址没有端口。</translation>
+    </message>
+    <message>
+        <source>Register with the port that the service listens on.</source>
+        <translation>请使用服务监听的端口注册。</translation>
+    </message>
+    <message>
+        <source>The directory expires in %1 s, which deletes all instances in it, including healthy ones.</source>
+        <translation>目录将在 %1 秒后过期，届时其中所有实例都会被删除，包括健康的实例。</translation>
+    </message>
+    <message>
+        <source>Write conflict: two clients keep overwriting this key with different documents.</source>
+        <translation>写冲突：两个客户端不断用不同的文档覆盖此键。</translation>
+    </message>
+    <message>
+        <source>Register one of them with a different port or name.</source>
+        <translation>请为其中一个改用其他端口或名称注册。</translation>
+    </message>
+    <message>
+        <source>A parent directory is about to expire, which deletes the key.</source>
+        <translation>上级目录即将过期，届时该键会被删除。</translation>
+    </message>
+    <message>
+        <source>The heartbeat of %1 is late.</source>
+        <translation>%1 的心跳已延迟。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The heartbeats of %n instances are late, such as %1.</source>
+        <translation><numerusform>%n 个实例的心跳已延迟，例如 %1。</numerusform></translation>
+    </message>
+    <message>
+        <source>Check that the process is running and can reach etcd.</source>
+        <translation>请确认进程正在运行且能访问 etcd。</translation>
+    </message>
+    <message>
+        <source>The leases of %1 of %2 instances were not checked.</source>
+        <translation>%2 个实例中有 %1 个的租约未检查。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::RegistryList</name>
+    <message>
+        <source>The search for registries failed, so some may be missing. %1</source>
+        <translation>查找注册中心失败，可能有遗漏。%1</translation>
+    </message>
+    <message>
+        <source>%1 is not up to date. %2</source>
+        <translation>%1 不是最新的。%2</translation>
+    </message>
+    <message>
+        <source>%1 can&apos;t be shown. %2</source>
+        <translation>无法显示 %1。%2</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::RegistryTitles</name>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>(no namespace)</source>
+        <translation>（无命名空间）</translation>
+    </message>
+    <message>
+        <source>%1 / %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Removal</name>
+    <message>
+        <source>The whole store can&apos;t be deleted.</source>
+        <translation>不能删除整个存储。</translation>
+    </message>
+    <message>
+        <source>This user may not read all keys with this prefix, so they can&apos;t be checked. Delete a longer prefix.</source>
+        <translation>此用户无权读取具有此前缀的所有键，因此无法检查它们。请删除更长的前缀。</translation>
+    </message>
+    <message>
+        <source>The lease has expired or was revoked.</source>
+        <translation>租约已过期或被撤销。</translation>
+    </message>
+    <message>
+        <source>This user may not read all keys of the lease, so they can&apos;t be checked.</source>
+        <translation>此用户无权读取该租约的所有键，因此无法检查它们。</translation>
+    </message>
+    <message>
+        <source>This would delete %1. %2</source>
+        <translation>这会删除 %1。%2</translation>
+    </message>
+    <message>
+        <source>There is nothing left to delete.</source>
+        <translation>已没有可删除的内容。</translation>
+    </message>
+    <message>
+        <source>1 instance will be deregistered.</source>
+        <translation>将注销 1 个实例。</translation>
+    </message>
+    <message>
+        <source>%L1 instances will be deregistered.</source>
+        <translation>将注销 %L1 个实例。</translation>
+    </message>
+    <message>
+        <source>This deletes what looks like a lock or an election. Another client could take it while its holder is still running.</source>
+        <translation>要删除的内容看起来是锁或选举。在持有者仍在运行时，其他客户端就可能取得它。</translation>
+    </message>
+    <message>
+        <source>The lease can&apos;t be restored. Its owner&apos;s next heartbeat fails.</source>
+        <translation>租约无法恢复。其持有者的下一次心跳将失败。</translation>
+    </message>
+    <message>
+        <source>The registries have changed, so the keys were checked again.</source>
+        <translation>注册中心已发生变化，因此重新检查了这些键。</translation>
+    </message>
+    <message>
+        <source>Deleted %1.</source>
+        <translation>已删除 %1。</translation>
+    </message>
+    <message>
+        <source>Deleted 1 key.</source>
+        <translation>已删除 1 个键。</translation>
+    </message>
+    <message>
+        <source>The key no longer exists.</source>
+        <translation>该键已不存在。</translation>
+    </message>
+    <message>
+        <source>Stopped after deleting %1.</source>
+        <translation>删除 %1 后已停止。</translation>
+    </message>
+    <message>
+        <source>Deleted %1. The directory stays, because it has hidden or new keys.</source>
+        <translation>已删除 %1。目录中有隐藏的键或新键，因此予以保留。</translation>
+    </message>
+    <message>
+        <source>Revoked lease %1 and deleted %2.</source>
+        <translation>已撤销租约 %1 并删除了 %2。</translation>
+    </message>
+    <message>
+        <source>The key has changed since it was read. Confirm again to delete it.</source>
+        <translation>该键在读取之后已被更改。再次确认即可删除。</translation>
+    </message>
+    <message>
+        <source>The keys have changed since they were listed. Review them and confirm again.</source>
+        <translation>这些键在列出之后已发生变化。请检查后再次确认。</translation>
+    </message>
+    <message>
+        <source>Deleted %1. %2</source>
+        <translation>已删除 %1。%2</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::RemovalDialog</name>
+    <message>
+        <source>Revoke lease</source>
+        <translation>撤销租约</translation>
+    </message>
+    <message>
+        <source>Delete keys</source>
+        <translation>删除键</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
+    </message>
+    <message>
+        <source>Keys to be deleted</source>
+        <translation>将被删除的键</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Delete this key on %1?</source>
+        <translation>要删除 %1 上的这个键吗？</translation>
+    </message>
+    <message>
+        <source>Revoke lease %1 on %2?</source>
+        <translation>要撤销 %2 上的租约 %1 吗？</translation>
+    </message>
+    <message>
+        <source>Delete the prefix %1 on %2?</source>
+        <translation>要删除 %2 上的前缀 %1 吗？</translation>
+    </message>
+    <message>
+        <source>Revoke lease %1 on %2? It has %3.</source>
+        <translation>要撤销 %2 上的租约 %1 吗？它绑定了 %3。</translation>
+    </message>
+    <message>
+        <source>Delete the prefix %1 on %2? It has %3.</source>
+        <translation>要删除 %2 上的前缀 %1 吗？其下有 %3。</translation>
+    </message>
+    <message>
+        <source>The first %L1 are listed.</source>
+        <translation>仅列出前 %L1 个。</translation>
+    </message>
+    <message>
+        <source>&amp;Revoke lease</source>
+        <translation>撤销租约(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Revoke and delete %1</source>
+        <translation>撤销租约并删除 %1(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>删除(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Delete %1</source>
+        <translation>删除 %1(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Type &quot;%1&quot;, the number of keys, to confirm:</source>
+        <translation>请输入键的数量“%1”以确认(&amp;T)：</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SaveFile</name>
+    <message>
+        <source>%1 can&apos;t be written: %2. Nothing was overwritten. Check the folder, its permissions and the free space.</source>
+        <translation>无法写入 %1：%2。未覆盖任何内容。请检查文件夹、其权限和可用空间。</translation>
+    </message>
+    <message>
+        <source>%1 is locked by another process. Nothing was saved. Try again.</source>
+        <translation>%1 已被其他进程锁定。未保存任何内容。请重试。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SavePicture</name>
+    <message>
+        <source>The name %1 must end in .png or .jpg.</source>
+        <translation>名称 %1 必须以 .png 或 .jpg 结尾。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SavedConnections</name>
+    <message>
+        <source>Save&amp;d connections</source>
+        <translation>已保存的连接(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Edit...</source>
+        <translation>编辑(&amp;E)...</translation>
+    </message>
+    <message>
+        <source>M&amp;ore</source>
+        <translation>更多(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>搜索</translation>
+    </message>
+    <message>
+        <source>Search saved connections</source>
+        <translation>搜索已保存的连接</translation>
+    </message>
+    <message>
+        <source>Ne&amp;w...</source>
+        <translation>新建(&amp;W)...</translation>
+    </message>
+    <message>
+        <source>Saved connections</source>
+        <translation>已保存的连接</translation>
+    </message>
+    <message>
+        <source>&amp;Duplicate</source>
+        <translation>创建副本(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Remove</source>
+        <translation>移除(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Import from a file...</source>
+        <translation>从文件导入(&amp;I)...</translation>
+    </message>
+    <message>
+        <source>Import from &amp;etcdctl&apos;s environment</source>
+        <translation>从 etcdctl 的环境变量导入(&amp;E)</translation>
+    </message>
+    <message>
+        <source>E&amp;xport, without secrets...</source>
+        <translation>导出（不含密码）(&amp;X)...</translation>
+    </message>
+    <message>
+        <source>None yet. Save a connection to name it, or to mark it as production or read-only.</source>
+        <translation>暂无。保存连接后可为其命名，或标记为生产环境或只读。</translation>
+    </message>
+    <message>
+        <source>Cannot save the secret in the keychain: %1. You will be prompted when you connect.</source>
+        <translation>无法将密码保存到钥匙串：%1。连接时会提示你输入。</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>移除</translation>
+    </message>
+    <message>
+        <source>Remove %1 from the saved connections? Nothing on the cluster changes.</source>
+        <translation>要从已保存的连接中移除 %1 吗？集群不会有任何变化。</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Import connections</source>
+        <translation>导入连接</translation>
+    </message>
+    <message>
+        <source>JSON (*.json)</source>
+        <translation>JSON (*.json)</translation>
+    </message>
+    <message>
+        <source>Export connections</source>
+        <translation>导出连接</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Scenario</name>
+    <message>
+        <source>Line %1, column %2: %3.</source>
+        <translation>第 %1 行第 %2 列：%3。</translation>
+    </message>
+    <message>
+        <source>a scenario must be JSON, not YAML</source>
+        <translation>场景必须是 JSON，不能是 YAML</translation>
+    </message>
+    <message>
+        <source>the required field %1 is missing</source>
+        <translation>缺少必填字段 %1</translation>
+    </message>
+    <message>
+        <source>expected an object</source>
+        <translation>应为对象</translation>
+    </message>
+    <message>
+        <source>unknown field %1; expected one of %2</source>
+        <translation>未知字段 %1；应为 %2 之一</translation>
+    </message>
+    <message>
+        <source>duplicate field %1</source>
+        <translation>字段 %1 重复</translation>
+    </message>
+    <message>
+        <source>expected a non-empty array</source>
+        <translation>应为非空数组</translation>
+    </message>
+    <message>
+        <source>expected a non-empty string</source>
+        <translation>应为非空字符串</translation>
+    </message>
+    <message>
+        <source>expected an integer from %1 to %2, without quotes or a decimal point</source>
+        <translation>应为 %1 到 %2 之间的整数，不带引号或小数点</translation>
+    </message>
+    <message>
+        <source>expected an integer from %1 to %2</source>
+        <translation>应为 %1 到 %2 之间的整数</translation>
+    </message>
+    <message>
+        <source>expected a number of seconds from %1 to %2</source>
+        <translation>应为 %1 到 %2 之间的秒数</translation>
+    </message>
+    <message>
+        <source>the heartbeat must be at most half the ttl</source>
+        <translation>heartbeat 最多为 ttl 的一半</translation>
+    </message>
+    <message>
+        <source>%1 consecutive ports starting at %2 would exceed port 65535</source>
+        <translation>从 %2 开始的 %1 个连续端口会超过端口 65535</translation>
+    </message>
+    <message>
+        <source>unknown effect %1; expected one of %2</source>
+        <translation>未知效果 %1；应为 %2 之一</translation>
+    </message>
+    <message>
+        <source>the scenario has more than %1 marks</source>
+        <translation>场景的标记超过了 %1 个</translation>
+    </message>
+    <message>
+        <source>expected &quot;v2&quot; or &quot;v3&quot;</source>
+        <translation>应为“v2”或“v3”</translation>
+    </message>
+    <message>
+        <source>expected &quot;rejoin&quot; or &quot;let-go&quot;</source>
+        <translation>应为“rejoin”或“let-go”</translation>
+    </message>
+    <message>
+        <source>in a flap, &quot;for&quot; must be less than &quot;every&quot;</source>
+        <translation>在 flap 中，“for”必须小于“every”</translation>
+    </message>
+    <message>
+        <source>the scenario has more than %1 values</source>
+        <translation>场景的值超过了 %1 个</translation>
+    </message>
+    <message>
+        <source>the scenario has more than %1 instances</source>
+        <translation>场景的实例超过了 %1 个</translation>
+    </message>
+    <message>
+        <source>the documents of all instances exceed the limit of %1 MiB</source>
+        <translation>所有实例的文档超过了 %1 MiB 的上限</translation>
+    </message>
+    <message>
+        <source>the %1 layout is read-only</source>
+        <translation>%1 布局是只读的</translation>
+    </message>
+    <message>
+        <source>root needs a layout other than native</source>
+        <translation>root 需要 native 以外的布局</translation>
+    </message>
+    <message>
+        <source>%1 already has an instance with the URL %2 at line %3: use another port</source>
+        <translation>%1 在第 %3 行已有 URL 为 %2 的实例：请改用其他端口</translation>
+    </message>
+    <message>
+        <source>the field %1 can&apos;t change, because the key depends on it</source>
+        <translation>字段 %1 不能更改，因为键依赖于它</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ScenarioDialog</name>
+    <message>
+        <source>Scenario text</source>
+        <translation>场景文本</translation>
+    </message>
+    <message>
+        <source>All times are in seconds. Comments are allowed.</source>
+        <translation>所有时间均以秒为单位。允许使用注释。</translation>
+    </message>
+    <message>
+        <source>&amp;Go to error</source>
+        <translation>转到错误(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Move the cursor to the error</source>
+        <translation>将光标移到出错处</translation>
+    </message>
+    <message>
+        <source>&amp;Open...</source>
+        <translation>打开(&amp;O)...</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>保存(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Save &amp;as...</source>
+        <translation>另存为(&amp;A)...</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Run on %1</source>
+        <translation>在 %1 上运行(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>停止(&amp;S)</translation>
+    </message>
+    <message>
+        <source>%1[*] — scenario</source>
+        <translation>%1[*] — 场景</translation>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>新建</translation>
+    </message>
+    <message>
+        <source>%1 was changed by another window or program. Use Save as to replace it or to keep both versions.</source>
+        <translation>%1 已被其他窗口或程序更改。请用“另存为”替换它或同时保留两个版本。</translation>
+    </message>
+    <message>
+        <source>Scenario</source>
+        <translation>场景</translation>
+    </message>
+    <message>
+        <source>Save the new scenario?</source>
+        <translation>要保存新场景吗？</translation>
+    </message>
+    <message>
+        <source>Save the changes to %1?</source>
+        <translation>要保存对 %1 的更改吗？</translation>
+    </message>
+    <message>
+        <source>The scenario will be lost if you do not save it.</source>
+        <translation>若不保存，该场景将丢失。</translation>
+    </message>
+    <message>
+        <source>Your changes will be lost if you do not save them.</source>
+        <translation>若不保存，你的更改将丢失。</translation>
+    </message>
+    <message>
+        <source>&amp;Discard</source>
+        <translation>放弃(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ScenarioFile</name>
+    <message>
+        <source>Save the scenario</source>
+        <translation>保存场景</translation>
+    </message>
+    <message>
+        <source>Open a scenario</source>
+        <translation>打开场景</translation>
+    </message>
+    <message>
+        <source>Scenarios (*.json)</source>
+        <translation>场景 (*.json)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>scenario.json</source>
+        <translation>scenario.json</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ScenarioReport</name>
+    <message>
+        <source>crashes: %1</source>
+        <translation>崩溃：%1</translation>
+    </message>
+    <message>
+        <source>pauses: %1</source>
+        <translation>暂停：%1</translation>
+    </message>
+    <message>
+        <source>flaps: %1</source>
+        <translation>抖动：%1</translation>
+    </message>
+    <message>
+        <source>changes: %1</source>
+        <translation>变更：%1</translation>
+    </message>
+    <message>
+        <source>graceful shutdowns: %1</source>
+        <translation>优雅下线：%1</translation>
+    </message>
+    <message>
+        <source>failures: %1</source>
+        <translation>失败：%1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 joined</source>
+        <translation>已注册 %1 / %2</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Scenarios</name>
+    <message>
+        <source>Run this scenario in production?</source>
+        <translation>要在生产环境中运行此场景吗？</translation>
+    </message>
+    <message>
+        <source>&amp;Run scenario</source>
+        <translation>运行场景(&amp;R)</translation>
+    </message>
+    <message>
+        <source>%1 alive</source>
+        <translation>%1 个存活</translation>
+    </message>
+    <message>
+        <source>%1 offline</source>
+        <translation>%1 个离线</translation>
+    </message>
+    <message>
+        <source>%1 now. %2.</source>
+        <comment>3 alive, 1 offline</comment>
+        <translation>当前 %1。%2。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>Deregistering...</source>
+        <translation>正在注销...</translation>
+    </message>
+    <message>
+        <source>Stopped. %1.</source>
+        <translation>已停止。%1。</translation>
+    </message>
+    <message>
+        <source>Some instances could not be deregistered and will expire after their TTL. %1</source>
+        <translation>部分实例未能注销，将在 TTL 结束后过期。%1</translation>
+    </message>
+    <message>
+        <source>Save as...</source>
+        <translation>另存为...</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ScopeHeading</name>
+    <message>
+        <source>All services</source>
+        <translation>所有服务</translation>
+    </message>
+    <message>
+        <source>%1 / %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>1 service</source>
+        <translation>1 个服务</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln services</source>
+        <translation><numerusform>%Ln 个服务</numerusform></translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln down</source>
+        <translation><numerusform>%Ln 个不可用</numerusform></translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln degraded</source>
+        <translation><numerusform>%Ln 个降级</numerusform></translation>
+    </message>
+    <message>
+        <source>filtering…</source>
+        <translation>正在筛选…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln shown</source>
+        <translation><numerusform>显示 %Ln 个</numerusform></translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Screenshot</name>
+    <message>
+        <source>Cannot take the screenshot: authentication failed. Check the user name and password.</source>
+        <translation>无法截图：认证失败。请检查用户名和密码。</translation>
+    </message>
+    <message>
+        <source>Cannot take the screenshot: a password or key passphrase is required. Add the password to the connection string, or save the secret in the keychain.</source>
+        <translation>无法截图：需要密码或私钥口令。请把密码加入连接字符串，或将其保存到钥匙串。</translation>
+    </message>
+    <message>
+        <source>Cannot save the screenshot. %1</source>
+        <translation>无法保存截图。%1</translation>
+    </message>
+    <message>
+        <source>Screenshot saved to %1.</source>
+        <translation>截图已保存到 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SecretDialog</name>
+    <message>
+        <source>Save in the system &amp;keychain</source>
+        <translation>保存到系统钥匙串(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>Authentication failed. Try again.</source>
+        <translation>认证失败。请重试。</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Co&amp;nnect</source>
+        <translation>连接(&amp;N)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SecretPrompter</name>
+    <message>
+        <source>&amp;Password for %1 on %2</source>
+        <translation>%1 在 %2 上的密码(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Passphrase for %1</source>
+        <translation>%1 的口令(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Cannot save the password in the keychain: %1.</source>
+        <translation>无法将密码保存到钥匙串：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Semantics</name>
+    <message>
+        <source>If its owner is running, the instance reappears at the next heartbeat.</source>
+        <translation>若其注册方正在运行，实例会在下一次心跳时重新出现。</translation>
+    </message>
+    <message>
+        <source>The instance reappears only if its owner registers it again.</source>
+        <translation>只有注册方重新注册，实例才会再次出现。</translation>
+    </message>
+    <message>
+        <source>Clients skip an invalid value.</source>
+        <translation>客户端会跳过无效的值。</translation>
+    </message>
+    <message>
+        <source>Clients may skip an invalid value or fail on it.</source>
+        <translation>客户端可能跳过无效的值，也可能因此出错。</translation>
+    </message>
+    <message>
+        <source>its key is deleted until it is undrained</source>
+        <translation>在恢复流量之前，其键处于删除状态</translation>
+    </message>
+    <message>
+        <source>%1 is an address to listen on: no client can connect to it. Register an address of this machine instead.</source>
+        <translation>%1 是监听地址，客户端无法连接它。请改为注册本机的地址。</translation>
+    </message>
+    <message>
+        <source>The instance will receive no traffic: %1.</source>
+        <translation>该实例不会收到流量：%1。</translation>
+    </message>
+    <message>
+        <source>The protocol %1 is not stored: the address is %2.</source>
+        <translation>协议 %1 不会被存储：地址为 %2。</translation>
+    </message>
+    <message>
+        <source>Clients of %1 ignore the field %2. Set %3 instead.</source>
+        <translation>%1 的客户端会忽略字段 %2。请改为设置 %3。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ServiceDelegate</name>
+    <message>
+        <source>gone</source>
+        <translation>已消失</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ServiceFile</name>
+    <message>
+        <source>Down services and minimums are not loaded or saved, because %1 can&apos;t be read: %2. Fix or remove the file.</source>
+        <translation>不可用的服务和最小实例数不会被加载或保存，因为无法读取 %1：%2。请修复或删除该文件。</translation>
+    </message>
+    <message>
+        <source>a service has no valid registry</source>
+        <translation>某个服务没有有效的注册中心</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ServiceMenu</name>
+    <message>
+        <source>&amp;Join here...</source>
+        <translation>在此注册(&amp;J)...</translation>
+    </message>
+    <message>
+        <source>Deregister a&amp;ll shown...</source>
+        <translation>注销显示的所有实例(&amp;L)...</translation>
+    </message>
+    <message>
+        <source>&amp;Dismiss alerts</source>
+        <translation>忽略告警(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Set &amp;minimum instances...</source>
+        <translation>设置最小实例数(&amp;M)...</translation>
+    </message>
+    <message>
+        <source>&amp;Hide this registry</source>
+        <translation>隐藏此注册中心(&amp;H)</translation>
+    </message>
+    <message>
+        <source>&amp;Notify me about this service</source>
+        <translation>接收此服务的通知(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Minimum instances</source>
+        <translation>最小实例数</translation>
+    </message>
+    <message>
+        <source>&amp;Minimum for %1 (0 for none).
+If fewer instances receive traffic, the service is degraded.</source>
+        <translation>%1 的最小实例数(&amp;M)，0 表示不限。
+接收流量的实例少于此数时，服务即为降级。</translation>
+    </message>
+    <message>
+        <source>&amp;Set minimum</source>
+        <translation>设置最小值(&amp;S)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ServiceModel</name>
+    <message>
+        <source>All services</source>
+        <translation>所有服务</translation>
+    </message>
+    <message>
+        <source>%1: gone</source>
+        <translation>%1：已消失</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ServiceNames</name>
+    <message>
+        <source>This registration hides the record %1: DNS queries for %2 return only the keys under it.</source>
+        <translation>此注册会遮蔽记录 %1：对 %2 的 DNS 查询只返回其下的键。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ServiceState</name>
+    <message>
+        <source>Down, no traffic</source>
+        <translation>不可用，无流量</translation>
+    </message>
+    <message>
+        <source>Down for %1, was %2</source>
+        <translation>已不可用 %1，原有 %2 个</translation>
+    </message>
+    <message>
+        <source>Down %1</source>
+        <translation>不可用 %1</translation>
+    </message>
+    <message>
+        <source>%1 up, %2 lost</source>
+        <translation>%1 个在线，%2 个丢失</translation>
+    </message>
+    <message>
+        <source>%1 up, minimum %2</source>
+        <translation>%1 个在线，最少需 %2 个</translation>
+    </message>
+    <message>
+        <source>%1 up, min. %2</source>
+        <translation>%1 个在线，需 %2 个</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ServiceTree</name>
+    <message>
+        <source>Namespaces and services</source>
+        <translation>命名空间和服务</translation>
+    </message>
+    <message>
+        <source>Show 1 new service</source>
+        <translation>显示 1 个新服务</translation>
+    </message>
+    <message numerus="yes">
+        <source>Show %n new services</source>
+        <translation><numerusform>显示 %n 个新服务</numerusform></translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Session</name>
+    <message>
+        <source>1 registration could not be removed in time. It will expire after its TTL.</source>
+        <translation>有 1 个注册未能及时注销，它将在 TTL 结束后过期。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n registrations could not be removed in time. They will expire after their TTL.</source>
+        <translation><numerusform>有 %n 个注册未能及时注销，它们将在 TTL 结束后过期。</numerusform></translation>
+    </message>
+    <message>
+        <source>This connection is read-only.</source>
+        <translation>此连接为只读。</translation>
+    </message>
+    <message>
+        <source>Changes are blocked until it is known whether this cluster is saved as production or read-only.</source>
+        <translation>在确定此集群是否已保存为生产环境或只读之前，更改会被阻止。</translation>
+    </message>
+    <message>
+        <source>Could not deregister %1. %2 Remaining registrations will expire after their TTL.</source>
+        <translation>无法注销 %1。%2 其余注册将在 TTL 结束后过期。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>The request timed out.</source>
+        <translation>请求超时。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SessionEdits</name>
+    <message>
+        <source>This is a production cluster. Confirm the change again.</source>
+        <translation>这是生产集群。请再次确认更改。</translation>
+    </message>
+    <message>
+        <source>Already drained.</source>
+        <translation>已被摘流。</translation>
+    </message>
+    <message>
+        <source>Not drained.</source>
+        <translation>未被摘流。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SessionPage</name>
+    <message>
+        <source>&amp;Dismiss</source>
+        <translation>忽略(&amp;D)</translation>
+    </message>
+    <message>
+        <source>demo cluster</source>
+        <translation>演示集群</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1 (read-only)</source>
+        <translation>%1（只读）</translation>
+    </message>
+    <message>
+        <source>%1 (production)</source>
+        <translation>%1（生产环境）</translation>
+    </message>
+    <message>
+        <source>Start ove&amp;r</source>
+        <translation>重新开始(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Resume view</source>
+        <translation>恢复视图(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Quit an&amp;yway</source>
+        <translation>仍然退出(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Disconnect an&amp;yway</source>
+        <translation>仍然断开连接(&amp;Y)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SessionSecrets</name>
+    <message>
+        <source>A password is required to connect.</source>
+        <translation>连接需要密码。</translation>
+    </message>
+    <message>
+        <source>The key passphrase is required to use the client certificate.</source>
+        <translation>使用客户端证书需要私钥口令。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SettingsDialog</name>
+    <message>
+        <source>No matching settings.</source>
+        <translation>没有匹配的设置。</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>设置</translation>
+    </message>
+    <message>
+        <source>Find a setting</source>
+        <translation>查找设置</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Appearance</source>
+        <translation>外观</translation>
+    </message>
+    <message>
+        <source>System default</source>
+        <translation>跟随系统</translation>
+    </message>
+    <message>
+        <source>&amp;Language</source>
+        <translation>语言 / &amp;Language</translation>
+    </message>
+    <message>
+        <source>Takes effect at the next start.</source>
+        <translation>下次启动时生效。</translation>
+    </message>
+    <message>
+        <source>C&amp;olour scheme</source>
+        <translation>配色方案(&amp;O)</translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1%</translation>
+    </message>
+    <message>
+        <source>&amp;Zoom</source>
+        <translation>缩放(&amp;Z)</translation>
+    </message>
+    <message>
+        <source>Co&amp;mpact rows</source>
+        <translation>紧凑行距(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Mo&amp;tion</source>
+        <translation>动画(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Instance table</source>
+        <translation>实例表格</translation>
+    </message>
+    <message>
+        <source>Colum&amp;ns</source>
+        <translation>列(&amp;N)</translation>
+    </message>
+    <message>
+        <source>e.g. %1</source>
+        <translation>如 %1</translation>
+    </message>
+    <message>
+        <source>Col&amp;umns from the document</source>
+        <translation>来自文档的列(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Each connection keeps its own columns.</source>
+        <translation>每个连接保留各自的列。</translation>
+    </message>
+    <message>
+        <source>Default for new connections. Each connection then keeps its own columns.</source>
+        <translation>用作新连接的默认值。之后每个连接保留各自的列。</translation>
+    </message>
+    <message>
+        <source>Times</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>&amp;Show times in</source>
+        <translation>时间显示为(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Local time</source>
+        <translation>本地时间</translation>
+    </message>
+    <message>
+        <source>UTC</source>
+        <translation>UTC</translation>
+    </message>
+    <message>
+        <source>Lease checks</source>
+        <translation>租约检查</translation>
+    </message>
+    <message>
+        <source>&amp;Queries per second</source>
+        <translation>每秒查询数(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>Leases beyond this budget are shown as not checked.</source>
+        <translation>超出此预算的租约显示为未检查。</translation>
+    </message>
+    <message>
+        <source>Journal</source>
+        <translation>事件日志</translation>
+    </message>
+    <message>
+        <source>&amp;Keep the journal on disk</source>
+        <translation>将事件日志保存到磁盘(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Journal folder</source>
+        <translation>事件日志文件夹</translation>
+    </message>
+    <message>
+        <source>C&amp;hange...</source>
+        <translation>更改(&amp;H)...</translation>
+    </message>
+    <message>
+        <source>&amp;Folder</source>
+        <translation>文件夹(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Existing journal files are not moved.</source>
+        <translation>现有的日志文件不会被移动。</translation>
+    </message>
+    <message>
+        <source> MB</source>
+        <translation> MB</translation>
+    </message>
+    <message>
+        <source>M&amp;aximum size</source>
+        <translation>大小上限(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Per cluster. The oldest entries are deleted first.</source>
+        <translation>按集群计算。最旧的条目最先删除。</translation>
+    </message>
+    <message>
+        <source>&amp;Delete entries</source>
+        <translation>删除条目(&amp;D)</translation>
+    </message>
+    <message>
+        <source>When the size limit is reached</source>
+        <translation>达到大小上限时</translation>
+    </message>
+    <message>
+        <source>After a week</source>
+        <translation>一周后</translation>
+    </message>
+    <message>
+        <source>After a month</source>
+        <translation>一个月后</translation>
+    </message>
+    <message>
+        <source>After three months</source>
+        <translation>三个月后</translation>
+    </message>
+    <message>
+        <source>After a year</source>
+        <translation>一年后</translation>
+    </message>
+    <message>
+        <source>Confirmations</source>
+        <translation>确认</translation>
+    </message>
+    <message>
+        <source>Ask &amp;before deregistering instances</source>
+        <translation>注销实例前询问(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Ask b&amp;efore closing a connection</source>
+        <translation>关闭连接前询问(&amp;E)</translation>
+    </message>
+    <message>
+        <source>If off, your registrations are removed without asking.
+Production clusters always require confirmation.</source>
+        <translation>若关闭此项，将不经询问直接注销你的注册。
+生产集群始终需要确认。</translation>
+    </message>
+    <message>
+        <source>Keyboard</source>
+        <translation>键盘</translation>
+    </message>
+    <message>
+        <source>Keyboard sho&amp;rtcuts...</source>
+        <translation>键盘快捷键(&amp;R)...</translation>
+    </message>
+    <message>
+        <source>Select the journal folder</source>
+        <translation>选择事件日志文件夹</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SettingsStore</name>
+    <message>
+        <source>Can&apos;t convert %1 to UTF-8: %2.</source>
+        <translation>无法将 %1 转换为 UTF-8：%2。</translation>
+    </message>
+    <message>
+        <source>Default settings are used. %1</source>
+        <translation>正在使用默认设置。%1</translation>
+    </message>
+    <message>
+        <source>Settings were not saved. %1</source>
+        <translation>设置未保存。%1</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SharedConnection</name>
+    <message>
+        <source>the server is not etcd</source>
+        <translation>该服务器不是 etcd</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ShortcutsDialog</name>
+    <message>
+        <source>&amp;Default</source>
+        <translation>默认(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Keyboard shortcuts</source>
+        <translation>键盘快捷键</translation>
+    </message>
+    <message>
+        <source>Search actions and shortcuts</source>
+        <translation>搜索操作和快捷键</translation>
+    </message>
+    <message>
+        <source>Press the new shortcut in either field. Backspace clears it.</source>
+        <translation>在任一输入框中按下新的快捷键。按 Backspace 可清除。</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;All defaults</source>
+        <translation>全部恢复默认(&amp;A)</translation>
+    </message>
+    <message>
+        <source>All custom shortcuts will be reset to their defaults.</source>
+        <translation>所有自定义快捷键都将恢复为默认值。</translation>
+    </message>
+    <message>
+        <source>&amp;Reset all</source>
+        <translation>全部重置(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Menu</source>
+        <translation>菜单</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>按键</translation>
+    </message>
+    <message>
+        <source>&amp;Shortcut</source>
+        <translation>快捷键(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Shortcut</source>
+        <translation>快捷键</translation>
+    </message>
+    <message>
+        <source>Second shortcut</source>
+        <translation>第二快捷键</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>Already used by %1.</source>
+        <translation>已被“%1”使用。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>Reassign shor&amp;tcut</source>
+        <translation>重新分配快捷键(&amp;T)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SignsDialog</name>
+    <message>
+        <source>Legend</source>
+        <translation>图例</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>降级</translation>
+    </message>
+    <message>
+        <source>A service with late, broken or recently expired instances, or with fewer than its minimum.</source>
+        <translation>服务有心跳延迟、损坏或最近过期的实例，或实例数低于最小值。</translation>
+    </message>
+    <message>
+        <source>Blue edge</source>
+        <translation>蓝色边缘</translation>
+    </message>
+    <message>
+        <source>The instance is registered and kept alive by this app. The filter %1 shows only these instances.</source>
+        <translation>该实例由本应用注册并保活。筛选条件 %1 只显示这类实例。</translation>
+    </message>
+    <message>
+        <source>Pale row</source>
+        <translation>浅色行</translation>
+    </message>
+    <message>
+        <source>Last known value: the instance is no longer registered, or the cluster is not responding.</source>
+        <translation>最后已知的值：实例已不再注册，或集群没有响应。</translation>
+    </message>
+    <message>
+        <source>Instance</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>One running copy of a service: a key in etcd, with its address.</source>
+        <translation>服务的一个运行副本：etcd 中的一个键，包含其地址。</translation>
+    </message>
+    <message>
+        <source>Join, leave</source>
+        <translation>注册、注销</translation>
+    </message>
+    <message>
+        <source>An instance joins when its key is written (registered) and leaves when its key is deleted (deregistered).</source>
+        <translation>写入实例的键即为注册（join），删除它的键即为注销（leave）。</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭(&amp;C)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::StartPage</name>
+    <message>
+        <source>etcd registry browser</source>
+        <translation>etcd 注册中心浏览器</translation>
+    </message>
+    <message>
+        <source>See which services are registered in your etcd clusters, which are down, and why. Registries of Kratos, go-zero, Traefik, Patroni and other frameworks are detected automatically.</source>
+        <translation>查看 etcd 集群中注册了哪些服务、哪些不可用以及原因。Kratos、go-zero、Traefik、Patroni 等框架的注册中心会被自动检测。</translation>
+    </message>
+    <message>
+        <source>Connect to a cl&amp;uster</source>
+        <translation>连接到集群(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Address, e.g. 127.0.0.1:2379</source>
+        <translation>地址，如 127.0.0.1:2379</translation>
+    </message>
+    <message>
+        <source>Connection string</source>
+        <translation>连接字符串</translation>
+    </message>
+    <message>
+        <source>Co&amp;nnect</source>
+        <translation>连接(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Test...</source>
+        <translation>测试(&amp;T)...</translation>
+    </message>
+    <message>
+        <source>S&amp;ave...</source>
+        <translation>保存(&amp;A)...</translation>
+    </message>
+    <message>
+        <source>C&amp;ancel</source>
+        <translation>取消(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Tr&amp;y again</source>
+        <translation>重试(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>&amp;Recent connections</source>
+        <translation>最近的连接(&amp;R)</translation>
+    </message>
+    <message>
+        <source>No cluster yet?</source>
+        <translation>还没有集群？</translation>
+    </message>
+    <message>
+        <source>Start a de&amp;mo session</source>
+        <translation>启动演示会话(&amp;M)</translation>
+    </message>
+    <message>
+        <source>A private etcd with sample services. Everything is deleted when the session ends.</source>
+        <translation>带示例服务的私有 etcd。会话结束时所有内容都会被删除。</translation>
+    </message>
+    <message>
+        <source>one node</source>
+        <translation>单个节点</translation>
+    </message>
+    <message>
+        <source>several nodes, one namespace</source>
+        <translation>多个节点，一个命名空间</translation>
+    </message>
+    <message>
+        <source>TLS and authentication</source>
+        <translation>TLS 和认证</translation>
+    </message>
+    <message>
+        <source>Logo</source>
+        <translation>徽标</translation>
+    </message>
+    <message>
+        <source>Parsed connection</source>
+        <translation>解析后的连接</translation>
+    </message>
+    <message>
+        <source>Recent connections</source>
+        <translation>最近的连接</translation>
+    </message>
+    <message>
+        <source>Remove from this list (Delete)</source>
+        <translation>从此列表中移除（Delete）</translation>
+    </message>
+    <message>
+        <source>Connecting...</source>
+        <translation>正在连接...</translation>
+    </message>
+    <message>
+        <source>Starting...</source>
+        <translation>正在启动...</translation>
+    </message>
+    <message>
+        <source>%1...</source>
+        <translation>%1...</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>成功</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::StatusLine</name>
+    <message>
+        <source>Retr&amp;y</source>
+        <translation>重试(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Stop running sc&amp;enario</source>
+        <translation>停止运行场景(&amp;E)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::StatusText</name>
+    <message>
+        <source>Polling every 2 s: watch events are delayed, possibly by a buffering proxy</source>
+        <translation>每 2 秒轮询一次：监听事件有延迟，可能是代理缓冲所致</translation>
+    </message>
+    <message>
+        <source>Connected, updated just now</source>
+        <translation>已连接，刚刚更新</translation>
+    </message>
+    <message>
+        <source>Polling, updated %1 ago</source>
+        <translation>轮询中，%1 前更新</translation>
+    </message>
+    <message>
+        <source>Connected, updated %1 ago</source>
+        <translation>已连接，%1 前更新</translation>
+    </message>
+    <message>
+        <source>Connecting...</source>
+        <translation>正在连接...</translation>
+    </message>
+    <message>
+        <source>No response since %1</source>
+        <translation>自 %1 起无响应</translation>
+    </message>
+    <message>
+        <source>Stale since %1: %2</source>
+        <translation>自 %1 起数据已过时：%2</translation>
+    </message>
+    <message>
+        <source>Catching up...</source>
+        <translation>正在同步...</translation>
+    </message>
+    <message>
+        <source>Catching up: %1</source>
+        <translation>正在同步：%1</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>Paused: no pending changes.</source>
+        <translation>已暂停：没有待显示的变更。</translation>
+    </message>
+    <message>
+        <source>Paused: 1 pending change.</source>
+        <translation>已暂停：1 个变更待显示。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Paused: %Ln pending changes.</source>
+        <translation><numerusform>已暂停：%Ln 个变更待显示。</numerusform></translation>
+    </message>
+    <message>
+        <source>Last response from %1</source>
+        <translation>最近的响应来自 %1</translation>
+    </message>
+    <message>
+        <source>Endpoint %1</source>
+        <translation>端点 %1</translation>
+    </message>
+    <message>
+        <source>1 node</source>
+        <translation>1 个节点</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation><numerusform>%n 个节点</numerusform></translation>
+    </message>
+    <message>
+        <source>etcd %1</source>
+        <translation>etcd %1</translation>
+    </message>
+    <message>
+        <source>v2 API</source>
+        <translation>v2 API</translation>
+    </message>
+    <message>
+        <source>v3 API</source>
+        <translation>v3 API</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>No node is reachable. %1 Showing data from %2.</source>
+        <translation>没有可达的节点。%1 显示的是 %2 的数据。</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable%2. Other nodes are responding.</source>
+        <translation>%1 不可达%2。其他节点响应正常。</translation>
+    </message>
+    <message>
+        <source>%1 are unreachable. Other nodes are responding.</source>
+        <translation>%1 不可达。其他节点响应正常。</translation>
+    </message>
+    <message>
+        <source>Quorum lost: the cluster has no leader. Instances cannot join, leave or expire until quorum is restored. Showing data from %1.</source>
+        <translation>已失去法定人数：集群没有 Leader。恢复之前，实例无法注册、注销或过期。显示的是 %1 的数据。</translation>
+    </message>
+    <message>
+        <source>Storage quota exceeded on %1: new instances cannot join. Compact and defragment etcd, then disarm the alarm.</source>
+        <translation>%1 已超出存储配额：新实例无法注册。请对 etcd 进行压缩和碎片整理，然后解除告警。</translation>
+    </message>
+    <message>
+        <source>%1 has raised an alarm: %2. See etcdctl alarm list.</source>
+        <translation>%1 触发了告警：%2。参见 etcdctl alarm list。</translation>
+    </message>
+    <message>
+        <source>Quorum lost: instances cannot join, leave or expire</source>
+        <translation>已失去法定人数：实例无法注册、注销或过期</translation>
+    </message>
+    <message>
+        <source>Connection lost: showing data from %1</source>
+        <translation>连接已断开：显示的是 %1 的数据</translation>
+    </message>
+    <message>
+        <source>Storage quota exceeded: new instances cannot join</source>
+        <translation>已超出存储配额：新实例无法注册</translation>
+    </message>
+    <message>
+        <source>A node has raised an alarm</source>
+        <translation>有节点触发了告警</translation>
+    </message>
+    <message>
+        <source>%1/%2 members healthy</source>
+        <translation>%1/%2 个成员健康</translation>
+    </message>
+    <message>
+        <source>Connected, 1/1 members healthy</source>
+        <translation>已连接，1/1 个成员健康</translation>
+    </message>
+    <message numerus="yes">
+        <source>Connected, %n/%n members healthy</source>
+        <translation><numerusform>已连接，%n/%n 个成员健康</numerusform></translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SummaryModel</name>
+    <message numerus="yes">
+        <source>%Ln versions</source>
+        <translation><numerusform>%Ln 个版本</numerusform></translation>
+    </message>
+    <message>
+        <source>no version</source>
+        <translation>无版本</translation>
+    </message>
+    <message>
+        <source>Not observed</source>
+        <translation>未观察</translation>
+    </message>
+    <message>
+        <source>Lowest %L1, highest %L2 in %3 min observed</source>
+        <translation>在观察的 %3 分钟内，最低 %L1，最高 %L2</translation>
+    </message>
+    <message>
+        <source>No instances, was %L1</source>
+        <translation>没有实例，原有 %L1 个</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>健康</translation>
+    </message>
+    <message>
+        <source>No instances</source>
+        <translation>没有实例</translation>
+    </message>
+    <message>
+        <source>Degraded: %1</source>
+        <translation>降级：%1</translation>
+    </message>
+    <message>
+        <source>Unknown (was: %1)</source>
+        <translation>未知（此前：%1）</translation>
+    </message>
+    <message>
+        <source>(unknown)</source>
+        <translation>（未知）</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2</source>
+        <translation>%L1 / %L2</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation>%1 前</translation>
+    </message>
+    <message>
+        <source>none seen</source>
+        <translation>未观察到</translation>
+    </message>
+    <message>
+        <source>Down since %1 %2</source>
+        <translation>自 %1 %2 起不可用</translation>
+    </message>
+    <message>
+        <source>Instances receiving traffic. A dotted line marks time that was not observed.</source>
+        <translation>正在接收流量的实例。虚线表示未观察的时段。</translation>
+    </message>
+    <message>
+        <source>When an instance last joined, changed, left or expired while this app was connected.</source>
+        <translation>本应用连接期间，最近一次有实例注册、变更、注销或过期的时间。</translation>
+    </message>
+    <message>
+        <source>Instances that expired in the last hour and have not returned to this host, and the last instances of down services.</source>
+        <translation>最近一小时内过期且未回到此主机的实例，以及不可用服务最后的实例。</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <translation>主机</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Registry</source>
+        <translation>注册中心</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>命名空间</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Last %1 min</source>
+        <translation>最近 %1 分钟</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>最近一小时</translation>
+    </message>
+    <message>
+        <source>Lost</source>
+        <translation>已丢失</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>运行中</translation>
+    </message>
+    <message>
+        <source>Last change</source>
+        <translation>上次变更</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SummaryView</name>
+    <message>
+        <source>Hosts</source>
+        <translation>主机</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>服务</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::TestDialog</name>
+    <message>
+        <source>Connection test: %1</source>
+        <translation>连接测试：%1</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>步骤</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>耗时</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>步骤</translation>
+    </message>
+    <message>
+        <source>The test changes nothing on the cluster.</source>
+        <translation>测试不会更改集群中的任何内容。</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>The connection works. Nothing on the cluster was changed.</source>
+        <translation>连接正常。未更改集群中的任何内容。</translation>
+    </message>
+    <message>
+        <source>The connection works, but not through every node.
+%1</source>
+        <translation>连接正常，但并非每个节点都可用。
+%1</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>成功</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 毫秒</translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation>密码(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Key &amp;passphrase</source>
+        <translation>私钥口令(&amp;P)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::TitledLayout</name>
+    <message>
+        <source>The namespaces of this registry begin with %1.</source>
+        <translation>此注册中心的命名空间以 %1 开头。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::TlsFiles</name>
+    <message>
+        <source>%1 is encrypted, and no passphrase was given</source>
+        <translation>%1 已加密，但未提供口令</translation>
+    </message>
+    <message>
+        <source>wrong passphrase for %1</source>
+        <translation>%1 的口令错误</translation>
+    </message>
+    <message>
+        <source>%1 is a damaged PKCS#12 file</source>
+        <translation>%1 是已损坏的 PKCS#12 文件</translation>
+    </message>
+    <message>
+        <source>%1 uses a cipher that OpenSSL lacks here: export it again with AES</source>
+        <translation>%1 使用了本机 OpenSSL 不支持的加密算法：请用 AES 重新导出</translation>
+    </message>
+    <message>
+        <source>%1 is a PKCS#7 bundle: convert it with openssl pkcs7 -print_certs</source>
+        <translation>%1 是 PKCS#7 证书包：请用 openssl pkcs7 -print_certs 转换</translation>
+    </message>
+    <message>
+        <source>%1 contains a key but no certificate</source>
+        <translation>%1 含有私钥，但没有证书</translation>
+    </message>
+    <message>
+        <source>%1 contains no PEM or DER certificate</source>
+        <translation>%1 不含 PEM 或 DER 证书</translation>
+    </message>
+    <message>
+        <source>%1 contains a certificate but no key</source>
+        <translation>%1 含有证书，但没有私钥</translation>
+    </message>
+    <message>
+        <source>%1 contains no PEM or DER key</source>
+        <translation>%1 不含 PEM 或 DER 私钥</translation>
+    </message>
+    <message>
+        <source>%1 expired on %2</source>
+        <translation>%1 已于 %2 过期</translation>
+    </message>
+    <message>
+        <source>%1 is not valid before %2</source>
+        <translation>%1 在 %2 之前尚未生效</translation>
+    </message>
+    <message>
+        <source>%1 is not a client certificate: it lacks clientAuth</source>
+        <translation>%1 不是客户端证书：缺少 clientAuth</translation>
+    </message>
+    <message>
+        <source>the key %1 does not match the certificate %2</source>
+        <translation>私钥 %1 与证书 %2 不匹配</translation>
+    </message>
+    <message>
+        <source>%1 contains no key. Set both cert and key, or ETCDCTL_CERT and ETCDCTL_KEY.</source>
+        <translation>%1 不含私钥。请同时设置 cert 和 key，或 ETCDCTL_CERT 和 ETCDCTL_KEY。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Tour</name>
+    <message>
+        <source>Step %1 of %2: done</source>
+        <translation>第 %1 步，共 %2 步：已完成</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>第 %1 步，共 %2 步</translation>
+    </message>
+    <message>
+        <source>This is a real cluster, so steps that change data are skipped.</source>
+        <translation>这是真实的集群，因此会跳过更改数据的步骤。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::TourBubble</name>
+    <message>
+        <source>End the tour</source>
+        <translation>结束导览</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>上一步</translation>
+    </message>
+    <message>
+        <source>Finish</source>
+        <translation>完成</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一步</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::TourPictures</name>
+    <message>
+        <source>Cannot complete tour step %1.</source>
+        <translation>无法完成导览步骤 %1。</translation>
+    </message>
+    <message>
+        <source>Cannot save the screenshot. %1</source>
+        <translation>无法保存截图。%1</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Transfer</name>
+    <message>
+        <source>The file exceeds the limit of %1 instances. Split it.</source>
+        <translation>文件超过了 %1 个实例的上限。请将其拆分。</translation>
+    </message>
+    <message>
+        <source>import reads JSON as printed by export, or by etcdctl get -w json.</source>
+        <translation>import 读取的是 export 或 etcdctl get -w json 输出的 JSON。</translation>
+    </message>
+    <message>
+        <source>this is a scenario. Run it with apply.</source>
+        <translation>这是场景文件。请用 apply 运行。</translation>
+    </message>
+    <message>
+        <source>YAML is not supported: %1</source>
+        <translation>不支持 YAML：%1</translation>
+    </message>
+    <message>
+        <source>CSV and TSV are not supported: %1</source>
+        <translation>不支持 CSV 和 TSV：%1</translation>
+    </message>
+    <message>
+        <source>this is not a JSON object: %1</source>
+        <translation>这不是 JSON 对象：%1</translation>
+    </message>
+    <message>
+        <source>invalid JSON: %1, at line %2, column %3.</source>
+        <translation>JSON 无效：%1，位于第 %2 行第 %3 列。</translation>
+    </message>
+    <message>
+        <source>this value has no service name or key: %1</source>
+        <translation>此值没有服务名或键：%1</translation>
+    </message>
+    <message>
+        <source>unknown field %1; expected layout, root, key, ttl or document</source>
+        <translation>未知字段 %1；应为 layout、root、key、ttl 或 document</translation>
+    </message>
+    <message>
+        <source>key is not valid Unicode</source>
+        <translation>key 不是有效的 Unicode</translation>
+    </message>
+    <message>
+        <source>the field document is missing</source>
+        <translation>缺少 document 字段</translation>
+    </message>
+    <message>
+        <source>a key or value of etcdctl&apos;s output is not valid base64</source>
+        <translation>etcdctl 输出中的某个键或值不是有效的 base64</translation>
+    </message>
+    <message>
+        <source>line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>Checking</source>
+        <translation>正在检查</translation>
+    </message>
+    <message>
+        <source>The file is incomplete: etcdctl was run with --limit.</source>
+        <translation>文件不完整：运行 etcdctl 时使用了 --limit。</translation>
+    </message>
+    <message>
+        <source>Skipped keys that are not instances of a known layout: %1, from line %2.</source>
+        <translation>已跳过不属于已知布局实例的键：%1 个，从第 %2 行起。</translation>
+    </message>
+    <message>
+        <source>Skipped instances of read-only layouts: %1, from line %2.</source>
+        <translation>已跳过只读布局的实例：%1 个，从第 %2 行起。</translation>
+    </message>
+    <message>
+        <source>Skipped instances that their framework could not read: %1, from line %2.</source>
+        <translation>已跳过其框架无法读取的实例：%1 个，从第 %2 行起。</translation>
+    </message>
+    <message>
+        <source>Keys that do not match their document are written unchanged: %1, from line %2. Remove the field key to derive it from the document.</source>
+        <translation>与文档不匹配的键将原样写入：%1 个，从第 %2 行起。删除 key 字段即可根据文档生成键。</translation>
+    </message>
+    <message>
+        <source>Documents without a key get the connection&apos;s namespace and TTL: %1, from line %2.</source>
+        <translation>没有键的文档将使用连接的命名空间和 TTL：%1 个，从第 %2 行起。</translation>
+    </message>
+    <message>
+        <source>Keys whose TTL is not in the file get the connection&apos;s: %1, from line %2.</source>
+        <translation>文件中未给出 TTL 的键将使用连接的 TTL：%1 个，从第 %2 行起。</translation>
+    </message>
+    <message>
+        <source>this object has no key, and no name and address as in a native document. Use lines as export writes them, or name the document&apos;s layout with --layout.</source>
+        <translation>此对象没有键，也没有原生文档中的名称和地址。请使用 export 输出的行，或用 --layout 指定文档的布局。</translation>
+    </message>
+    <message>
+        <source>document must be a JSON object</source>
+        <translation>document 必须是 JSON 对象</translation>
+    </message>
+    <message>
+        <source>%1 is outside the connection&apos;s namespace, %2</source>
+        <translation>%1 不在连接的命名空间 %2 之内</translation>
+    </message>
+    <message>
+        <source>%1 has no address</source>
+        <translation>%1 没有地址</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::UserFile</name>
+    <message>
+        <source>it is a binary file, not text</source>
+        <translation>它是二进制文件，不是文本</translation>
+    </message>
+    <message>
+        <source>line %1, column %2 is not UTF-8. Save the file as UTF-8</source>
+        <translation>第 %1 行第 %2 列不是 UTF-8。请将文件保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>standard input</source>
+        <translation>标准输入</translation>
+    </message>
+    <message>
+        <source>Can&apos;t read %1: %2.</source>
+        <translation>无法读取 %1：%2。</translation>
+    </message>
+    <message>
+        <source>it exceeds the size limit of %1 KiB</source>
+        <translation>它超过了 %1 KiB 的大小上限</translation>
+    </message>
+    <message>
+        <source>it exceeds the size limit of %1 MiB</source>
+        <translation>它超过了 %1 MiB 的大小上限</translation>
+    </message>
+    <message>
+        <source>it is not valid %1. Save the file as UTF-8</source>
+        <translation>它不是有效的 %1。请将文件保存为 UTF-8</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ValueView</name>
+    <message>
+        <source>Earlier</source>
+        <translation>更早</translation>
+    </message>
+    <message>
+        <source>Later</source>
+        <translation>更晚</translation>
+    </message>
+    <message>
+        <source>JSON</source>
+        <translation>JSON</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>文本</translation>
+    </message>
+    <message>
+        <source>Hex</source>
+        <translation>十六进制</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>Show the next revision</source>
+        <translation>显示下一个修订版本</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Part of the value</source>
+        <translation>值的分段</translation>
+    </message>
+    <message>
+        <source>Show the previous revision</source>
+        <translation>显示上一个修订版本</translation>
+    </message>
+    <message>
+        <source>The value is empty.</source>
+        <translation>值为空。</translation>
+    </message>
+    <message>
+        <source>Loading...</source>
+        <translation>正在加载...</translation>
+    </message>
+    <message>
+        <source>Part %1 of %L2</source>
+        <translation>第 %1 段，共 %L2 段</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Wall</name>
+    <message>
+        <source>&amp;Mask addresses</source>
+        <translation>隐藏地址(&amp;M)</translation>
+    </message>
+    <message>
+        <source>E&amp;xit full screen</source>
+        <translation>退出全屏(&amp;X)</translation>
+    </message>
+    <message>
+        <source>Escape</source>
+        <translation>Esc</translation>
+    </message>
+    <message>
+        <source>cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>%1 of %2 broken</source>
+        <translation>%1 / %2 损坏</translation>
+    </message>
+    <message>
+        <source>%1 of %2 expiring</source>
+        <translation>%1 / %2 即将过期</translation>
+    </message>
+    <message>
+        <source>%1 of %2 late</source>
+        <translation>%1 / %2 心跳延迟</translation>
+    </message>
+    <message>
+        <source>%1 of %2 without TTL</source>
+        <translation>%1 / %2 无 TTL</translation>
+    </message>
+    <message>
+        <source>%1 of %2 paused</source>
+        <translation>%1 / %2 已暂停</translation>
+    </message>
+    <message>
+        <source>%1 of %2 not checked</source>
+        <translation>%1 / %2 未检查</translation>
+    </message>
+    <message>
+        <source>%1 of %2 drained</source>
+        <translation>%1 / %2 已摘流</translation>
+    </message>
+    <message>
+        <source>last: %1 just now</source>
+        <comment>last: late just now</comment>
+        <translation>最近：刚刚%1</translation>
+    </message>
+    <message>
+        <source>last: %1 %2 ago</source>
+        <comment>last: joined 3 min ago</comment>
+        <translation>最近：%2 前%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more, all healthy</source>
+        <translation><numerusform>另有 %Ln 个，均健康</numerusform></translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more, %1 with problems</source>
+        <translation><numerusform>另有 %Ln 个，其中 %1 个有问题</numerusform></translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>shop/orders: 10.0.0.5:8080 joined</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>a node</source>
+        <translation>某节点</translation>
+    </message>
+    <message>
+        <source>an instance</source>
+        <translation>某实例</translation>
+    </message>
+    <message>
+        <source>an instance&apos;s document changed</source>
+        <translation>某实例的文档已变更</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::WallTile</name>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::WatchV2</name>
+    <message>
+        <source>a watch event is too large</source>
+        <translation>监听事件过大</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::WatchV3</name>
+    <message>
+        <source>the missed events exceed %1 MiB</source>
+        <translation>错过的事件超过了 %1 MiB</translation>
+    </message>
+    <message>
+        <source>a watch response is too large or malformed</source>
+        <translation>监听响应过大或格式错误</translation>
+    </message>
+    <message>
+        <source>the history up to revision %1 was compacted</source>
+        <translation>修订版本 %1 之前的历史已被压缩</translation>
+    </message>
+    <message>
+        <source>the node cancelled the watch</source>
+        <translation>节点取消了监听</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::WriteGuards</name>
+    <message>
+        <source>Production cluster</source>
+        <translation>生产集群</translation>
+    </message>
+    <message>
+        <source>Real clients will be sent to every registered address, whether or not a service is listening there.</source>
+        <translation>真实的客户端会被导向每个已注册的地址，无论那里是否有服务在监听。</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Type &quot;%1&quot; to confirm:</source>
+        <translation>请输入“%1”以确认(&amp;T)：</translation>
+    </message>
+    <message>
+        <source>Discard your input?</source>
+        <translation>要放弃输入的内容吗？</translation>
+    </message>
+    <message>
+        <source>&amp;Discard</source>
+        <translation>放弃(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Keep editing</source>
+        <translation>继续编辑(&amp;K)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::WritesV2</name>
+    <message>
+        <source>The key is too long for etcd&apos;s v2 API. Use a shorter name or namespace.</source>
+        <translation>该键对 etcd 的 v2 API 来说过长。请使用更短的名称或命名空间。</translation>
+    </message>
+</context>
+<context>
+    <name>Route</name>
+    <message>
+        <source>TLS options need https: use https for every host, or remove the options.</source>
+        <translation>TLS 选项需要 https：请对每个主机使用 https，或删除这些选项。</translation>
+    </message>
+</context>
+<context>
+    <name>Sentence</name>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+</context>
+<context>
+    <name>Stream</name>
+    <message>
+        <source>the node closed the stream</source>
+        <translation>节点关闭了流</translation>
+    </message>
+    <message>
+        <source>no response in time</source>
+        <translation>未及时响应</translation>
+    </message>
+</context>
+<context>
+    <name>Tour</name>
+    <message>
+        <source>This instance is late: it missed a heartbeat. If no heartbeat arrives, etcd deletes its key and clients no longer find it. Select its row.</source>
+        <translation>此实例心跳延迟：它错过了一次心跳。若一直没有心跳，etcd 会删除它的键，客户端就再也找不到它。请选中这一行。</translation>
+    </message>
+    <message>
+        <source>Services register their addresses in etcd, and clients look them up. Each instance sends a heartbeat every few seconds. This one has just crashed. Wait until it is late.</source>
+        <translation>服务把自己的地址注册到 etcd 中，供客户端查找。每个实例每隔几秒发送一次心跳。这个实例刚刚崩溃了。请等待它变为心跳延迟。</translation>
+    </message>
+    <message>
+        <source>Services register their addresses in etcd, and clients look them up. Each instance sends a heartbeat every few seconds. Wait until one is late, or continue.</source>
+        <translation>服务把自己的地址注册到 etcd 中，供客户端查找。每个实例每隔几秒发送一次心跳。请等待某个实例心跳延迟，或直接继续。</translation>
+    </message>
+    <message>
+        <source>The details show when the instance expires, and the document that its clients read.</source>
+        <translation>详情中显示了实例何时过期，以及客户端读取的文档。</translation>
+    </message>
+    <message>
+        <source>Type “orders” to see only matching services. The filter searches names, addresses and documents.</source>
+        <translation>输入“orders”，只查看匹配的服务。筛选会搜索名称、地址和文档。</translation>
+    </message>
+    <message>
+        <source>The other services are only hidden. Press Escape to clear the filter.</source>
+        <translation>其他服务只是被隐藏了。按 Esc 可清除筛选。</translation>
+    </message>
+    <message>
+        <source>Press *Inspect* to see all details of the selected instance. In the table, Enter does the same.</source>
+        <translation>点击*查看*可看到所选实例的全部详情。在表格中按 Enter 效果相同。</translation>
+    </message>
+    <message>
+        <source>Select any instance.</source>
+        <translation>请选择任意一个实例。</translation>
+    </message>
+    <message>
+        <source>Clients read this document to find the service. Below it are the etcd key and the time until it expires.</source>
+        <translation>客户端通过读取此文档来找到服务。文档下方是 etcd 键和距过期的时间。</translation>
+    </message>
+    <message>
+        <source>Name your service “hello” and press Enter. The preview on the right shows what will be written to etcd.</source>
+        <translation>把你的服务命名为“hello”，然后按 Enter。右侧的预览显示了将写入 etcd 的内容。</translation>
+    </message>
+    <message>
+        <source>Now register a service of your own: press *Join*.</source>
+        <translation>现在注册一个你自己的服务：点击*注册实例*。</translation>
+    </message>
+    <message>
+        <source>“hello” is registered, and clients can find it. No real service is running: this app sends the heartbeats.</source>
+        <translation>“hello”已注册，客户端可以找到它了。并没有真实的服务在运行：心跳由本应用发送。</translation>
+    </message>
+    <message>
+        <source>The heartbeat of “hello” has stopped, as if its process had crashed. Watch the *Expires in* column: at zero, etcd deletes the key.</source>
+        <translation>“hello”的心跳已停止，如同其进程已崩溃。请观察*剩余时间*列：归零时 etcd 会删除该键。</translation>
+    </message>
+    <message>
+        <source>Now simulate a crash: press *Pause heartbeat*.</source>
+        <translation>现在模拟一次崩溃：点击*暂停心跳*。</translation>
+    </message>
+    <message>
+        <source>Select your service.</source>
+        <translation>请选择你的服务。</translation>
+    </message>
+    <message>
+        <source>The instance expired automatically, and clients no longer find it. The journal shows when.</source>
+        <translation>实例已自动过期，客户端再也找不到它。事件日志记录了过期的时间。</translation>
+    </message>
+    <message>
+        <source>Deregistering deletes the key. The process is still running, so the instance reappears within seconds.</source>
+        <translation>注销会删除键。由于进程仍在运行，实例会在几秒内重新出现。</translation>
+    </message>
+    <message>
+        <source>Press *Leave* to deregister the instance.</source>
+        <translation>点击*注销实例*以注销该实例。</translation>
+    </message>
+    <message>
+        <source>What happens if you deregister an instance that an external client keeps alive? Select one.</source>
+        <translation>如果注销一个由外部客户端保活的实例，会发生什么？请选择一个。</translation>
+    </message>
+    <message>
+        <source>The instance is back: its process registered it again. To remove an instance permanently, stop its process.</source>
+        <translation>实例又回来了：它的进程重新注册了它。要永久移除实例，请停止其进程。</translation>
+    </message>
+    <message>
+        <source>For fault tolerance, etcd runs on several nodes, one of which is the leader. Press *Kill the leader* and watch the node table.</source>
+        <translation>为了容错，etcd 运行在多个节点上，其中一个是 Leader。点击*终止 Leader*并观察节点表格。</translation>
+    </message>
+    <message>
+        <source>A new leader was elected, and the services are still registered. *Reset demo* restarts the killed node.</source>
+        <translation>已选出新的 Leader，服务仍保持注册。*重置演示*会重启被终止的节点。</translation>
+    </message>
+    <message>
+        <source>The journal lists all events, newest first. Select an entry to see its service.</source>
+        <translation>事件日志列出了所有事件，最新的在前。选择一个条目可查看对应的服务。</translation>
+    </message>
+    <message>
+        <source>Open the *Journal*.</source>
+        <translation>请打开*事件日志*。</translation>
+    </message>
+    <message>
+        <source>The journal is where you learn what happened to an instance, and when.</source>
+        <translation>通过事件日志，你可以了解实例在何时发生了什么。</translation>
+    </message>
+    <message>
+        <source>During an incident, start with the overview. Press *Services* to see one row per service.</source>
+        <translation>处理故障时，先看概览。点击*服务*，每个服务会显示为一行。</translation>
+    </message>
+    <message>
+        <source>Down and degraded services come first, then unfinished rollouts. *Problems* says what to do about them. The tour is complete: *Legend* in the *Help* menu explains every symbol.</source>
+        <translation>不可用和降级的服务排在最前，其次是未完成的滚动发布。*问题*页会给出处理方法。导览到此结束：*帮助*菜单中的*图例*解释了所有符号。</translation>
+    </message>
+</context>
+<context>
+    <name>Transport</name>
+    <message>
+        <source>Host %1 not found</source>
+        <translation>找不到主机 %1</translation>
+    </message>
+    <message>
+        <source>cluster %1 instead of %2</source>
+        <translation>集群为 %1，而不是 %2</translation>
+    </message>
+    <message>
+        <source>the response exceeds %1 MiB</source>
+        <translation>响应超过了 %1 MiB</translation>
+    </message>
+    <message>
+        <source>no response within %1 ms</source>
+        <translation>%1 毫秒内无响应</translation>
+    </message>
+    <message>
+        <source>No etcd endpoint is known.</source>
+        <translation>没有已知的 etcd 端点。</translation>
+    </message>
+    <message>
+        <source>no response within %1 s</source>
+        <translation>%1 秒内无响应</translation>
+    </message>
+    <message>
+        <source>%1; also failed: %2</source>
+        <translation>%1；同样失败的还有：%2</translation>
+    </message>
+    <message>
+        <source>this program was built without gRPC</source>
+        <translation>本程序构建时未包含 gRPC</translation>
+    </message>
+    <message>
+        <source>invalid HTTP response</source>
+        <translation>HTTP 响应无效</translation>
+    </message>
+    <message>
+        <source>the server may require https, or serve gRPC only</source>
+        <translation>服务器可能要求使用 https，或只提供 gRPC</translation>
+    </message>
+    <message>
+        <source>Connection closed</source>
+        <translation>连接已关闭</translation>
+    </message>
+    <message>
+        <source>the response was truncated</source>
+        <translation>响应被截断</translation>
+    </message>
+    <message>
+        <source>the proxy opened no connection: %1</source>
+        <translation>代理未建立连接：%1</translation>
+    </message>
+    <message>
+        <source>the server may require https, or serve gRPC only: %1</source>
+        <translation>服务器可能要求使用 https，或只提供 gRPC：%1</translation>
+    </message>
+    <message>
+        <source>the server may be using plain http: %1</source>
+        <translation>服务器可能使用的是明文 http：%1</translation>
+    </message>
+    <message>
+        <source>the node closed the connection; it may require a different client certificate: %1</source>
+        <translation>节点关闭了连接；它可能需要其他客户端证书：%1</translation>
+    </message>
+    <message>
+        <source>the server does not provide etcd&apos;s gRPC API</source>
+        <translation>服务器不提供 etcd 的 gRPC API</translation>
+    </message>
+    <message>
+        <source>timed out</source>
+        <translation>超时</translation>
+    </message>
+    <message>
+        <source>the program can&apos;t be started: %1</source>
+        <translation>无法启动程序：%1</translation>
+    </message>
+    <message>
+        <source>the login was not completed in time</source>
+        <translation>未能及时完成登录</translation>
+    </message>
+    <message>
+        <source>local port %1 is in use</source>
+        <translation>本地端口 %1 已被占用</translation>
+    </message>
+    <message>
+        <source>%1; deadline= sets the limit of %2 s</source>
+        <translation>%1；%2 秒的时限由 deadline= 设置</translation>
+    </message>
+    <message>
+        <source>no response in time</source>
+        <translation>未及时响应</translation>
+    </message>
+</context>
+</TS>

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QRegularExpression>
+
+namespace EtcdRegistry {
+
+/// A label as plain text: "Join" for "&Join". Chinese appends its mnemonic, as in "加入(&J)".
+inline QString withoutMnemonic(QString label)
+{
+    static const QRegularExpression mnemonic(QStringLiteral(R"(\(&\w\)|&)"));
+    return label.remove(mnemonic);
+}
+
+} // namespace EtcdRegistry
