@@ -489,15 +489,15 @@
     </message>
     <message>
         <source>%1 on %2?</source>
-        <translation>要在 %2 上 %1 吗？</translation>
+        <translation>要在 %2 上%1吗？</translation>
     </message>
     <message>
         <source>%1 in production, on %2?</source>
-        <translation>要在生产环境 %2 上 %1 吗？</translation>
+        <translation>要在生产环境 %2 上%1吗？</translation>
     </message>
     <message>
         <source>%1 in production, on %2? Type &quot;%3&quot; to confirm:</source>
-        <translation>要在生产环境 %2 上 %1 吗？请输入“%3”以确认：</translation>
+        <translation>要在生产环境 %2 上%1吗？请输入“%3”以确认：</translation>
     </message>
     <message>
         <source>NAME</source>
@@ -1316,7 +1316,7 @@
     </message>
     <message>
         <source>--field %1=%2 is stored as text. Write %1:=%2 for %3.</source>
-        <translation>--field %1=%2 将按文本存储。若要存为 %3，请写成 %1:=%2。</translation>
+        <translation>--field %1=%2 将按文本存储。若要存为%3，请写成 %1:=%2。</translation>
     </message>
     <message>
         <source>Expected a command. Pass a connection string with --etcd.</source>
@@ -1874,7 +1874,7 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
     </message>
     <message>
         <source>Exported %1 to %2.</source>
-        <translation>已将 %1 导出到 %2。</translation>
+        <translation>已将 %1导出到 %2。</translation>
     </message>
     <message>
         <source>Export &amp;again...</source>
@@ -2770,7 +2770,7 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
     </message>
     <message>
         <source>Clients of %1 would reject this document: %2 must be %3.</source>
-        <translation>%1 的客户端会拒绝此文档：%2 必须是 %3。</translation>
+        <translation>%1 的客户端会拒绝此文档：%2 必须是%3。</translation>
     </message>
     <message>
         <source>a string</source>
@@ -3220,19 +3220,19 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
     <name>EtcdRegistry::Edit</name>
     <message>
         <source>Set the weight of %1</source>
-        <translation>设置 %1 的权重</translation>
+        <translation>设置 %1的权重</translation>
     </message>
     <message>
         <source>Drain %1</source>
-        <translation>为 %1 摘流</translation>
+        <translation>为 %1摘流</translation>
     </message>
     <message>
         <source>Undrain %1</source>
-        <translation>为 %1 恢复流量</translation>
+        <translation>为 %1恢复流量</translation>
     </message>
     <message>
         <source>Undo the change to %1</source>
-        <translation>撤销对 %1 的更改</translation>
+        <translation>撤销对 %1的更改</translation>
     </message>
     <message>
         <source>Edit %1</source>
@@ -3240,19 +3240,19 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
     </message>
     <message>
         <source>Changed the weight of %1.</source>
-        <translation>已更改 %1 的权重。</translation>
+        <translation>已更改 %1的权重。</translation>
     </message>
     <message>
         <source>Drained %1.</source>
-        <translation>已为 %1 摘流。</translation>
+        <translation>已为 %1摘流。</translation>
     </message>
     <message>
         <source>Undrained %1.</source>
-        <translation>已为 %1 恢复流量。</translation>
+        <translation>已为 %1恢复流量。</translation>
     </message>
     <message>
         <source>Undid the change to %1.</source>
-        <translation>已撤销对 %1 的更改。</translation>
+        <translation>已撤销对 %1的更改。</translation>
     </message>
     <message>
         <source>Edited %1.</source>
@@ -3435,7 +3435,7 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
     </message>
     <message>
         <source>Clients of %1 would reject this document: %2 must be %3.</source>
-        <translation>%1 的客户端会拒绝此文档：%2 必须是 %3。</translation>
+        <translation>%1 的客户端会拒绝此文档：%2 必须是%3。</translation>
     </message>
     <message>
         <source>The %1 layout is read-only.</source>
@@ -4051,7 +4051,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>created %1, changed %2</source>
-        <translation>创建于 %1，修改于 %2</translation>
+        <translation>创建版本 %1，修改版本 %2</translation>
     </message>
     <message>
         <source>not known yet</source>
@@ -4139,7 +4139,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>%1 ago</source>
-        <translation>%1 前</translation>
+        <translation>%1前</translation>
     </message>
     <message>
         <source>%1, when this app connected</source>
@@ -4147,11 +4147,11 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>not since this app connected</source>
-        <translation>本应用连接以来没有</translation>
+        <translation>本应用连接以来未变更</translation>
     </message>
     <message>
         <source>not since it joined</source>
-        <translation>注册以来没有</translation>
+        <translation>注册以来未变更</translation>
     </message>
     <message>
         <source>Registered by</source>
@@ -4518,7 +4518,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>a parent directory expires in %1, which deletes this key regardless of heartbeats.</source>
-        <translation>上级目录将在 %1 后过期，届时无论有无心跳，此键都会被删除。</translation>
+        <translation>上级目录将在 %1后过期，届时无论有无心跳，此键都会被删除。</translation>
     </message>
     <message>
         <source>it never expires and stays registered until it is deleted.</source>
@@ -4542,7 +4542,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>heartbeat %1 overdue; expires in %2.</source>
-        <translation>心跳已逾期 %1；将在 %2 后过期。</translation>
+        <translation>心跳已逾期 %1；将在 %2后过期。</translation>
     </message>
     <message>
         <source>heartbeat %1 overdue; the TTL has run out.</source>
@@ -4582,7 +4582,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>expires in %1</source>
-        <translation>%1 后过期</translation>
+        <translation>%1后过期</translation>
     </message>
     <message>
         <source>1 instance</source>
@@ -5065,7 +5065,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>%1 was re-registered by its owner after %2</source>
-        <translation>%1 在 %2 后被其注册方重新注册</translation>
+        <translation>%1 在 %2后被其注册方重新注册</translation>
     </message>
     <message>
         <source>%1 joined</source>
@@ -5089,7 +5089,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>%1 left after %2</source>
-        <translation>%1 在 %2 后注销</translation>
+        <translation>%1 在 %2后注销</translation>
     </message>
     <message>
         <source>%1 expired</source>
@@ -5097,7 +5097,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>%1 expired after %2</source>
-        <translation>%1 在 %2 后过期</translation>
+        <translation>%1 在 %2后过期</translation>
     </message>
     <message>
         <source>%1 left or expired</source>
@@ -5105,7 +5105,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>%1 left or expired after %2</source>
-        <translation>%1 在 %2 后注销或过期</translation>
+        <translation>%1 在 %2后注销或过期</translation>
     </message>
     <message>
         <source>%1 missed a heartbeat (expected every %2)</source>
@@ -5561,7 +5561,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>%1, created at %2</source>
-        <translation>%1，创建于 %2</translation>
+        <translation>%1（创建时为 %2）</translation>
     </message>
     <message>
         <source>TTL</source>
@@ -5677,7 +5677,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>stopped after %1</source>
-        <translation>搜索 %1 后已停止</translation>
+        <translation>搜索 %1后已停止</translation>
     </message>
     <message>
         <source>%L1 of %2 searched</source>
@@ -8949,7 +8949,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>Stopped after deleting %1.</source>
-        <translation>删除 %1 后已停止。</translation>
+        <translation>删除 %1后已停止。</translation>
     </message>
     <message>
         <source>Deleted %1. The directory stays, because it has hidden or new keys.</source>
@@ -10261,11 +10261,11 @@ Production clusters always require confirmation.</source>
     </message>
     <message>
         <source>Polling, updated %1 ago</source>
-        <translation>轮询中，%1 前更新</translation>
+        <translation>轮询中，%1前更新</translation>
     </message>
     <message>
         <source>Connected, updated %1 ago</source>
-        <translation>已连接，%1 前更新</translation>
+        <translation>已连接，%1前更新</translation>
     </message>
     <message>
         <source>Connecting...</source>
@@ -10436,7 +10436,7 @@ Production clusters always require confirmation.</source>
     </message>
     <message>
         <source>%1 ago</source>
-        <translation>%1 前</translation>
+        <translation>%1前</translation>
     </message>
     <message>
         <source>none seen</source>
@@ -10933,7 +10933,7 @@ Production clusters always require confirmation.</source>
     <message>
         <source>last: %1 %2 ago</source>
         <comment>last: joined 3 min ago</comment>
-        <translation>最近：%2 前%1</translation>
+        <translation>最近：%2前%1</translation>
     </message>
     <message numerus="yes">
         <source>and %Ln more, all healthy</source>

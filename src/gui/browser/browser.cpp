@@ -167,7 +167,10 @@ void Browser::setUpTabs()
 void Browser::placeTools()
 {
     QWidget *tools = m_journal->tools();
-    const int needed = m_tabs->tabBar()->sizeHint().width() + tools->sizeHint().width();
+    const int tabsWidth = m_tabs->tabBar()->sizeHint().width();
+    // Qt counts the "&" of a mnemonic that follows Chinese text, and would elide tabs that fit.
+    m_tabs->setElideMode(tabsWidth > m_tabs->width() ? Qt::ElideRight : Qt::ElideNone);
+    const int needed = tabsWidth + tools->sizeHint().width();
     const bool isBeside = needed <= m_tabs->width();
     if (isBeside == (m_tabs->cornerWidget() == tools))
         return;

@@ -51,7 +51,6 @@ Panels::Panels(QWidget *parent)
     m_pages->addWidget(m_side);
     m_pages->installEventFilter(this);
     connect(m_pages, &QStackedWidget::currentChanged, this, &Panels::arrange);
-    m_tabs->setElideMode(Qt::ElideRight);
     connect(m_tabs, &QTabWidget::currentChanged, this, [this] { fold(false); });
     connect(m_tabs, &QTabWidget::tabBarClicked, this, [this](int index) {
         if (m_isLow && index == m_tabs->currentIndex())
