@@ -558,7 +558,9 @@
     </message>
     <message numerus="yes">
         <source>Deregister %n instances on %1 by deleting their keys?</source>
-        <translation><numerusform>要删除键以注销 %1 上的 %n 个实例吗？</numerusform></translation>
+        <translation>
+            <numerusform>要删除键以注销 %1 上的 %n 个实例吗？</numerusform>
+        </translation>
     </message>
     <message>
         <source>Cancelled. Nothing was deleted.</source>
@@ -855,7 +857,9 @@
     </message>
     <message numerus="yes">
         <source>You have %n registrations on %1.</source>
-        <translation><numerusform>你在 %1 上有 %n 个注册。</numerusform></translation>
+        <translation>
+            <numerusform>你在 %1 上有 %n 个注册。</numerusform>
+        </translation>
     </message>
     <message>
         <source>The connection will be closed. Journal files are kept.</source>
@@ -904,16 +908,20 @@
 <context>
     <name>EtcdRegistry::ClusterFile</name>
     <message>
-        <source>%1 at byte %2</source>
-        <translation>%1，位于第 %2 字节</translation>
-    </message>
-    <message>
         <source>a newer release wrote it</source>
         <translation>它由更新的版本写入</translation>
     </message>
     <message>
         <source>it has no version or no list of %1</source>
         <translation>它没有版本号或没有 %1 列表</translation>
+    </message>
+    <message>
+        <source>Can&apos;t read %1: %2.</source>
+        <translation>无法读取 %1：%2。</translation>
+    </message>
+    <message>
+        <source>invalid JSON at line %1, column %2 (%3)</source>
+        <translation>JSON 无效，位于第 %1 行第 %2 列（%3）</translation>
     </message>
 </context>
 <context>
@@ -1260,7 +1268,7 @@
     </message>
     <message>
         <source>%1 Pass etcdctl&apos;s flags as one argument: -e &apos;--endpoints=HOSTS --cacert=FILE&apos;.</source>
-        <translation>%1 请将 etcdctl 的标志作为一个参数传入：-e '--endpoints=HOSTS --cacert=FILE'。</translation>
+        <translation>%1 请将 etcdctl 的标志作为一个参数传入：-e &apos;--endpoints=HOSTS --cacert=FILE&apos;。</translation>
     </message>
     <message>
         <source>See %1.</source>
@@ -1790,7 +1798,9 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
     </message>
     <message numerus="yes">
         <source>%n keys will be deleted on %1 in 5 seconds.</source>
-        <translation><numerusform>5 秒后将删除 %1 上的 %n 个键。</numerusform></translation>
+        <translation>
+            <numerusform>5 秒后将删除 %1 上的 %n 个键。</numerusform>
+        </translation>
     </message>
     <message>
         <source>&amp;Undo</source>
@@ -2711,7 +2721,9 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
     </message>
     <message numerus="yes">
         <source>Starting %n etcd nodes on this computer...</source>
-        <translation><numerusform>正在本机启动 %n 个 etcd 节点...</numerusform></translation>
+        <translation>
+            <numerusform>正在本机启动 %n 个 etcd 节点...</numerusform>
+        </translation>
     </message>
     <message>
         <source>Registering the sample services...</source>
@@ -3074,7 +3086,9 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
     </message>
     <message numerus="yes">
         <source>v3 has %n keys under /services/. Clients of this registry ignore them because of the leading slash.</source>
-        <translation><numerusform>v3 的 /services/ 下有 %n 个键。由于以斜杠开头，此注册中心的客户端会忽略它们。</numerusform></translation>
+        <translation>
+            <numerusform>v3 的 /services/ 下有 %n 个键。由于以斜杠开头，此注册中心的客户端会忽略它们。</numerusform>
+        </translation>
     </message>
     <message>
         <source>Register under %1, without a leading slash.</source>
@@ -3262,6 +3276,10 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
         <source>Running this on the same cluster takes the live key off its owner&apos;s lease or TTL: the instance can then expire although it is healthy. To change a running instance, edit it instead.</source>
         <translation>在同一集群上运行此命令，会使存活的键脱离其注册方的租约或 TTL：实例即使健康也可能过期。要更改运行中的实例，请改用编辑。</translation>
     </message>
+    <message>
+        <source>This change can&apos;t be undone. %1</source>
+        <translation>此更改无法撤销。%1</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::EditCommands</name>
@@ -3348,12 +3366,12 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
 <context>
     <name>EtcdRegistry::EditLog</name>
     <message>
-        <source>The stored edits and drains in %1 can&apos;t be read: %2. Repair the file if you can: without it, instances that are drained now may not be restorable. Otherwise move it away.</source>
-        <translation>无法读取 %1 中保存的编辑和摘流记录：%2。请尽量修复该文件：没有它，当前已摘流的实例可能无法恢复。无法修复时请将它移走。</translation>
+        <source>%1 The file stores this cluster&apos;s edits and drains. Repair it if you can: without it, instances that are drained now may not be restorable. Otherwise move it away.</source>
+        <translation>%1 该文件保存着此集群的编辑和摘流记录。请尽量修复它：没有它，当前已摘流的实例可能无法恢复。无法修复时请将它移走。</translation>
     </message>
     <message>
-        <source>entry %1 is invalid</source>
-        <translation>第 %1 个条目无效</translation>
+        <source>the field &quot;%1&quot; of entry %2 is missing or invalid</source>
+        <translation>第 %2 个条目的字段“%1”缺失或无效</translation>
     </message>
 </context>
 <context>
@@ -3507,10 +3525,6 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
     <message>
         <source>Nothing was drained, because the previous value could not be stored. %1</source>
         <translation>未摘流，因为无法保存原值。%1</translation>
-    </message>
-    <message>
-        <source>This change can&apos;t be undone. %1</source>
-        <translation>此更改无法撤销。%1</translation>
     </message>
     <message>
         <source>%1 The change may have been applied.</source>
@@ -3731,7 +3745,7 @@ field:/regex/   regular expression on one field</source>
 !word   排除匹配项
 field:value   搜索文档的某个字段；也可用 %1 等
 %2   由本应用注册
-field:"value"   精确匹配
+field:&quot;value&quot;   精确匹配
 field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
@@ -4590,7 +4604,9 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message numerus="yes">
         <source>%Ln instances</source>
-        <translation><numerusform>%Ln 个实例</numerusform></translation>
+        <translation>
+            <numerusform>%Ln 个实例</numerusform>
+        </translation>
     </message>
     <message>
         <source>1 service down</source>
@@ -4598,7 +4614,9 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message numerus="yes">
         <source>%Ln services down</source>
-        <translation><numerusform>%Ln 个服务不可用</numerusform></translation>
+        <translation>
+            <numerusform>%Ln 个服务不可用</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1 late</source>
@@ -4753,7 +4771,9 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message numerus="yes">
         <source>and %n more on ports %1-%2</source>
-        <translation><numerusform>另有 %n 个，端口为 %1-%2</numerusform></translation>
+        <translation>
+            <numerusform>另有 %n 个，端口为 %1-%2</numerusform>
+        </translation>
     </message>
     <message>
         <source>Registering %1 of %2...</source>
@@ -4769,7 +4789,9 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message numerus="yes">
         <source>Regist&amp;er %n instances</source>
-        <translation><numerusform>注册 %n 个实例(&amp;E)</numerusform></translation>
+        <translation>
+            <numerusform>注册 %n 个实例(&amp;E)</numerusform>
+        </translation>
     </message>
     <message>
         <source>Register %1 at %2 in production?</source>
@@ -4785,7 +4807,9 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Register %n instances</source>
-        <translation><numerusform>注册 %n 个实例(&amp;R)</numerusform></translation>
+        <translation>
+            <numerusform>注册 %n 个实例(&amp;R)</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4997,7 +5021,9 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message numerus="yes">
         <source>%Ln changes</source>
-        <translation><numerusform>%Ln 个变更</numerusform></translation>
+        <translation>
+            <numerusform>%Ln 个变更</numerusform>
+        </translation>
     </message>
     <message>
         <source>connected to %1</source>
@@ -5009,7 +5035,9 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message numerus="yes">
         <source>connected to %1; loaded %Ln instances</source>
-        <translation><numerusform>已连接到 %1；加载了 %Ln 个实例</numerusform></translation>
+        <translation>
+            <numerusform>已连接到 %1；加载了 %Ln 个实例</numerusform>
+        </translation>
     </message>
     <message>
         <source>switched to %1</source>
@@ -5057,7 +5085,9 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message numerus="yes">
         <source>the cluster was rebuilt at the same addresses; reloaded %Ln instances from %1</source>
-        <translation><numerusform>集群已在相同地址上重建；从 %1 重新加载了 %Ln 个实例</numerusform></translation>
+        <translation>
+            <numerusform>集群已在相同地址上重建；从 %1 重新加载了 %Ln 个实例</numerusform>
+        </translation>
     </message>
     <message>
         <source>the journal can&apos;t be written to disk: %1 New entries are kept in memory.</source>
@@ -5314,7 +5344,9 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message numerus="yes">
         <source>Go to %n new entries</source>
-        <translation><numerusform>转到 %n 个新条目</numerusform></translation>
+        <translation>
+            <numerusform>转到 %n 个新条目</numerusform>
+        </translation>
     </message>
     <message>
         <source>Export the journal</source>
@@ -6333,7 +6365,9 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message numerus="yes">
         <source>These %n keys will be deleted on %1:</source>
-        <translation><numerusform>将删除 %1 上的这 %n 个键：</numerusform></translation>
+        <translation>
+            <numerusform>将删除 %1 上的这 %n 个键：</numerusform>
+        </translation>
     </message>
     <message>
         <source>Service</source>
@@ -6389,7 +6423,9 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message numerus="yes">
         <source>External clients registered %n of these instances. If those clients are running, the instances reappear at the next heartbeat.</source>
-        <translation><numerusform>其中 %n 个实例由外部客户端注册。若这些客户端正在运行，实例会在下一次心跳时重新出现。</numerusform></translation>
+        <translation>
+            <numerusform>其中 %n 个实例由外部客户端注册。若这些客户端正在运行，实例会在下一次心跳时重新出现。</numerusform>
+        </translation>
     </message>
     <message>
         <source>This app will stop sending heartbeats for the instance.</source>
@@ -6413,7 +6449,9 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Deregister %n instances</source>
-        <translation><numerusform>注销 %n 个实例(&amp;D)</numerusform></translation>
+        <translation>
+            <numerusform>注销 %n 个实例(&amp;D)</numerusform>
+        </translation>
     </message>
     <message>
         <source>&amp;Cancel</source>
@@ -6428,7 +6466,9 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message numerus="yes">
         <source>(%Ln lines not shown)</source>
-        <translation><numerusform>（%Ln 行未显示）</numerusform></translation>
+        <translation>
+            <numerusform>（%Ln 行未显示）</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7777,7 +7817,9 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <name>EtcdRegistry::Notifier</name>
     <message numerus="yes">
         <source>%1 and %Ln more</source>
-        <translation><numerusform>%1 及另外 %Ln 个</numerusform></translation>
+        <translation>
+            <numerusform>%1 及另外 %Ln 个</numerusform>
+        </translation>
     </message>
     <message>
         <source>Quorum lost on %1</source>
@@ -8708,7 +8750,9 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <name>EtcdRegistry::RegistryChecks</name>
     <message numerus="yes">
         <source>(%n instances)</source>
-        <translation><numerusform>（%n 个实例）</numerusform></translation>
+        <translation>
+            <numerusform>（%n 个实例）</numerusform>
+        </translation>
     </message>
     <message>
         <source>Remove the directory&apos;s TTL (etcdctl updatedir in etcd 3.4), or register in a directory without a TTL.</source>
@@ -8848,7 +8892,9 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message numerus="yes">
         <source>The heartbeats of %n instances are late, such as %1.</source>
-        <translation><numerusform>%n 个实例的心跳已延迟，例如 %1。</numerusform></translation>
+        <translation>
+            <numerusform>%n 个实例的心跳已延迟，例如 %1。</numerusform>
+        </translation>
     </message>
     <message>
         <source>Check that the process is running and can reach etcd.</source>
@@ -9440,15 +9486,21 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message numerus="yes">
         <source>%Ln services</source>
-        <translation><numerusform>%Ln 个服务</numerusform></translation>
+        <translation>
+            <numerusform>%Ln 个服务</numerusform>
+        </translation>
     </message>
     <message numerus="yes">
         <source>%Ln down</source>
-        <translation><numerusform>%Ln 个不可用</numerusform></translation>
+        <translation>
+            <numerusform>%Ln 个不可用</numerusform>
+        </translation>
     </message>
     <message numerus="yes">
         <source>%Ln degraded</source>
-        <translation><numerusform>%Ln 个降级</numerusform></translation>
+        <translation>
+            <numerusform>%Ln 个降级</numerusform>
+        </translation>
     </message>
     <message>
         <source>filtering…</source>
@@ -9456,7 +9508,9 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message numerus="yes">
         <source>%Ln shown</source>
-        <translation><numerusform>显示 %Ln 个</numerusform></translation>
+        <translation>
+            <numerusform>显示 %Ln 个</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9569,12 +9623,12 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::ServiceFile</name>
     <message>
-        <source>Down services and minimums are not loaded or saved, because %1 can&apos;t be read: %2. Fix or remove the file.</source>
-        <translation>不可用的服务和最小实例数不会被加载或保存，因为无法读取 %1：%2。请修复或删除该文件。</translation>
-    </message>
-    <message>
         <source>a service has no valid registry</source>
         <translation>某个服务没有有效的注册中心</translation>
+    </message>
+    <message>
+        <source>%1 Down services and minimums are not loaded or saved. Fix or remove the file.</source>
+        <translation>%1 不可用的服务和最小实例数不会被加载或保存。请修复或删除该文件。</translation>
     </message>
 </context>
 <context>
@@ -9679,7 +9733,9 @@ If fewer instances receive traffic, the service is degraded.</source>
     </message>
     <message numerus="yes">
         <source>Show %n new services</source>
-        <translation><numerusform>显示 %n 个新服务</numerusform></translation>
+        <translation>
+            <numerusform>显示 %n 个新服务</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9690,7 +9746,9 @@ If fewer instances receive traffic, the service is degraded.</source>
     </message>
     <message numerus="yes">
         <source>%n registrations could not be removed in time. They will expire after their TTL.</source>
-        <translation><numerusform>有 %n 个注册未能及时注销，它们将在 TTL 结束后过期。</numerusform></translation>
+        <translation>
+            <numerusform>有 %n 个注册未能及时注销，它们将在 TTL 结束后过期。</numerusform>
+        </translation>
     </message>
     <message>
         <source>This connection is read-only.</source>
@@ -10301,7 +10359,9 @@ Production clusters always require confirmation.</source>
     </message>
     <message numerus="yes">
         <source>Paused: %Ln pending changes.</source>
-        <translation><numerusform>已暂停：%Ln 个变更待显示。</numerusform></translation>
+        <translation>
+            <numerusform>已暂停：%Ln 个变更待显示。</numerusform>
+        </translation>
     </message>
     <message>
         <source>Last response from %1</source>
@@ -10317,7 +10377,9 @@ Production clusters always require confirmation.</source>
     </message>
     <message numerus="yes">
         <source>%n nodes</source>
-        <translation><numerusform>%n 个节点</numerusform></translation>
+        <translation>
+            <numerusform>%n 个节点</numerusform>
+        </translation>
     </message>
     <message>
         <source>etcd %1</source>
@@ -10385,14 +10447,18 @@ Production clusters always require confirmation.</source>
     </message>
     <message numerus="yes">
         <source>Connected, %n/%n members healthy</source>
-        <translation><numerusform>已连接，%n/%n 个成员健康</numerusform></translation>
+        <translation>
+            <numerusform>已连接，%n/%n 个成员健康</numerusform>
+        </translation>
     </message>
 </context>
 <context>
     <name>EtcdRegistry::SummaryModel</name>
     <message numerus="yes">
         <source>%Ln versions</source>
-        <translation><numerusform>%Ln 个版本</numerusform></translation>
+        <translation>
+            <numerusform>%Ln 个版本</numerusform>
+        </translation>
     </message>
     <message>
         <source>no version</source>
@@ -10937,11 +11003,15 @@ Production clusters always require confirmation.</source>
     </message>
     <message numerus="yes">
         <source>and %Ln more, all healthy</source>
-        <translation><numerusform>另有 %Ln 个，均健康</numerusform></translation>
+        <translation>
+            <numerusform>另有 %Ln 个，均健康</numerusform>
+        </translation>
     </message>
     <message numerus="yes">
         <source>and %Ln more, %1 with problems</source>
-        <translation><numerusform>另有 %Ln 个，其中 %1 个有问题</numerusform></translation>
+        <translation>
+            <numerusform>另有 %Ln 个，其中 %1 个有问题</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1: %2</source>
