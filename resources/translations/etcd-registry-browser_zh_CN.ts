@@ -189,6 +189,13 @@
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::Backfill</name>
+    <message>
+        <source>The history can&apos;t be written.</source>
+        <translation>无法写入历史记录。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::Browser</name>
     <message>
         <source>Journal and my registrations</source>
@@ -226,6 +233,10 @@
         <source>Nodes</source>
         <translation>节点</translation>
     </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Chip</name>
@@ -251,50 +262,7 @@
     </message>
 </context>
 <context>
-    <name>EtcdRegistry::Cli::ApplyCommand</name>
-    <message>
-        <source>KEY</source>
-        <translation>KEY</translation>
-    </message>
-    <message>
-        <source>TTL</source>
-        <translation>TTL</translation>
-    </message>
-    <message>
-        <source>DOCUMENT</source>
-        <translation>DOCUMENT</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-</context>
-<context>
     <name>EtcdRegistry::Cli::Command</name>
-    <message>
-        <source>LAYOUT</source>
-        <translation>LAYOUT</translation>
-    </message>
-    <message>
-        <source>NAMESPACE</source>
-        <translation>NAMESPACE</translation>
-    </message>
-    <message>
-        <source>NAME</source>
-        <translation>NAME</translation>
-    </message>
-    <message>
-        <source>URL</source>
-        <translation>URL</translation>
-    </message>
-    <message>
-        <source>STATE</source>
-        <translation>STATE</translation>
-    </message>
-    <message>
-        <source>VERSION</source>
-        <translation>VERSION</translation>
-    </message>
     <message>
         <source>The cluster ID has changed: the cluster was rebuilt. Any registrations of this process will be written again.</source>
         <translation>集群 ID 已改变：集群已被重建。本进程的注册将重新写入。</translation>
@@ -335,6 +303,10 @@
         <source>Using api=v2: only the v2 store has this registry.</source>
         <translation>使用 api=v2：只有 v2 存储中有此注册中心。</translation>
     </message>
+    <message>
+        <source>Nothing found in the keys that you may read. Name a namespace that your roles allow, or ask for read access to the whole registry.</source>
+        <translation>在你有权读取的键中未找到任何内容。请指定你的角色允许的命名空间，或申请整个注册中心的读权限。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::CopyAsCommand</name>
@@ -353,26 +325,6 @@
 </context>
 <context>
     <name>EtcdRegistry::Cli::DetectCommand</name>
-    <message>
-        <source>LAYOUT</source>
-        <translation>LAYOUT</translation>
-    </message>
-    <message>
-        <source>OF</source>
-        <translation>OF</translation>
-    </message>
-    <message>
-        <source>API</source>
-        <translation>API</translation>
-    </message>
-    <message>
-        <source>ROOT</source>
-        <translation>ROOT</translation>
-    </message>
-    <message>
-        <source>CAN</source>
-        <translation>CAN</translation>
-    </message>
     <message>
         <source>Only keys that this user may read were searched.</source>
         <translation>仅搜索了此用户有权读取的键。</translation>
@@ -419,26 +371,6 @@
     <message>
         <source>No problems found, but some checks could not run. Use -v to list them.</source>
         <translation>未发现问题，但部分检查无法执行。使用 -v 可列出这些检查。</translation>
-    </message>
-    <message>
-        <source>CHECK</source>
-        <translation>CHECK</translation>
-    </message>
-    <message>
-        <source>SEVERITY</source>
-        <translation>SEVERITY</translation>
-    </message>
-    <message>
-        <source>WHAT</source>
-        <translation>WHAT</translation>
-    </message>
-    <message>
-        <source>WHERE</source>
-        <translation>WHERE</translation>
-    </message>
-    <message>
-        <source>ADVICE</source>
-        <translation>ADVICE</translation>
     </message>
 </context>
 <context>
@@ -499,22 +431,6 @@
         <source>%1 in production, on %2? Type &quot;%3&quot; to confirm:</source>
         <translation>要在生产环境 %2 上%1吗？请输入“%3”以确认：</translation>
     </message>
-    <message>
-        <source>NAME</source>
-        <translation>NAME</translation>
-    </message>
-    <message>
-        <source>URL</source>
-        <translation>URL</translation>
-    </message>
-    <message>
-        <source>RESULT</source>
-        <translation>RESULT</translation>
-    </message>
-    <message>
-        <source>CHANGE</source>
-        <translation>CHANGE</translation>
-    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::ExportCommand</name>
@@ -541,6 +457,29 @@
     <message>
         <source>Reading TTLs</source>
         <translation>正在读取 TTL</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::HistoryCommand</name>
+    <message>
+        <source>Nothing is saved, because keeping the history on disk is switched off in the settings of etcd-registry-browser.</source>
+        <translation>不会保存任何内容，因为 etcd-registry-browser 的设置中关闭了将历史记录保存到磁盘。</translation>
+    </message>
+    <message>
+        <source>Only the last %1 events are printed. Select fewer with NAME or --since.</source>
+        <translation>只输出最近 %1 个事件。可用 NAME 或 --since 缩小范围。</translation>
+    </message>
+    <message>
+        <source>Gap %1. %2</source>
+        <translation>缺口：%1。%2</translation>
+    </message>
+    <message>
+        <source>The history has no events for this period.</source>
+        <translation>历史记录中没有此时段的事件。</translation>
+    </message>
+    <message>
+        <source>The history has no events of %1 for this period.</source>
+        <translation>历史记录中没有 %1 在此时段的事件。</translation>
     </message>
 </context>
 <context>
@@ -573,6 +512,17 @@
     <message>
         <source>%1  %2 was re-registered by its owner after %3 s.</source>
         <translation>%1  %2 在 %3 秒后被其注册方重新注册。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::ListAtCommand</name>
+    <message>
+        <source>Run history to see the recorded events and their revisions, then use --at rev:N.</source>
+        <translation>请运行 history 查看已记录的事件及其修订版本，然后使用 --at rev:N。</translation>
+    </message>
+    <message>
+        <source>No matching instance was registered at %1.</source>
+        <translation>在 %1 时没有匹配的已注册实例。</translation>
     </message>
 </context>
 <context>
@@ -610,57 +560,6 @@
     <message>
         <source>unknown</source>
         <translation>未知</translation>
-    </message>
-    <message>
-        <source>NAME</source>
-        <translation>NAME</translation>
-    </message>
-    <message>
-        <source>ID</source>
-        <translation>ID</translation>
-    </message>
-    <message>
-        <source>ENDPOINT</source>
-        <translation>ENDPOINT</translation>
-    </message>
-    <message>
-        <source>VERSION</source>
-        <translation>VERSION</translation>
-    </message>
-    <message>
-        <source>WIRE</source>
-        <translation>WIRE</translation>
-    </message>
-    <message>
-        <source>LEADER</source>
-        <translation>LEADER</translation>
-    </message>
-    <message>
-        <source>LATENCY</source>
-        <translation>LATENCY</translation>
-    </message>
-    <message>
-        <source>STATUS</source>
-        <translation>STATUS</translation>
-    </message>
-</context>
-<context>
-    <name>EtcdRegistry::Cli::ProbeCommand</name>
-    <message>
-        <source>NAME</source>
-        <translation>NAME</translation>
-    </message>
-    <message>
-        <source>URL</source>
-        <translation>URL</translation>
-    </message>
-    <message>
-        <source>RESULT</source>
-        <translation>RESULT</translation>
-    </message>
-    <message>
-        <source>DETAILS</source>
-        <translation>DETAILS</translation>
     </message>
 </context>
 <context>
@@ -739,34 +638,6 @@
 </context>
 <context>
     <name>EtcdRegistry::Cli::StatusCommand</name>
-    <message>
-        <source>STATE</source>
-        <translation>STATE</translation>
-    </message>
-    <message>
-        <source>LAYOUT</source>
-        <translation>LAYOUT</translation>
-    </message>
-    <message>
-        <source>NAMESPACE</source>
-        <translation>NAMESPACE</translation>
-    </message>
-    <message>
-        <source>NAME</source>
-        <translation>NAME</translation>
-    </message>
-    <message>
-        <source>INSTANCES</source>
-        <translation>INSTANCES</translation>
-    </message>
-    <message>
-        <source>VERSIONS</source>
-        <translation>VERSIONS</translation>
-    </message>
-    <message>
-        <source>DETAILS</source>
-        <translation>DETAILS</translation>
-    </message>
     <message>
         <source>Services in undetected registries may be unhealthy. Use --layout NAME to check a single registry.</source>
         <translation>未检测到的注册中心里可能有不健康的服务。使用 --layout NAME 可检查单个注册中心。</translation>
@@ -1092,34 +963,6 @@
         <translation>永不</translation>
     </message>
     <message>
-        <source>NAMESPACE</source>
-        <translation>NAMESPACE</translation>
-    </message>
-    <message>
-        <source>NAME</source>
-        <translation>NAME</translation>
-    </message>
-    <message>
-        <source>URL</source>
-        <translation>URL</translation>
-    </message>
-    <message>
-        <source>STATE</source>
-        <translation>STATE</translation>
-    </message>
-    <message>
-        <source>EXPIRES IN</source>
-        <translation>EXPIRES IN</translation>
-    </message>
-    <message>
-        <source>TIMES</source>
-        <translation>TIMES</translation>
-    </message>
-    <message>
-        <source>SHARE</source>
-        <translation>SHARE</translation>
-    </message>
-    <message>
         <source>Can&apos;t write the output: %1. Is the disk full?</source>
         <translation>无法写入输出：%1。磁盘是否已满？</translation>
     </message>
@@ -1440,12 +1283,6 @@ JSON 字段：layout、namespace、name、state、instances、late（含即将�
         <translation>列出已注册的实例</translation>
     </message>
     <message>
-        <source>Prints the service name of each instance in or under the connection&apos;s namespace. NAME selects one service. On a terminal, prints a table with URLs and, for up to 1,000 leases, states and remaining TTLs.
-JSON fields with --layout all: layout, namespace, name, url, key, state and document.</source>
-        <translation>输出连接的命名空间及其下级中每个实例的服务名。NAME 用于选择一个服务。在终端上输出带 URL 的表格；租约不超过 1,000 个时还包含状态和剩余 TTL。
-使用 --layout all 时的 JSON 字段：layout、namespace、name、url、key、state 和 document。</translation>
-    </message>
-    <message>
         <source>print a random instance of a service</source>
         <translation>随机输出服务的一个实例</translation>
     </message>
@@ -1514,16 +1351,6 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
     <message>
         <source>register exported instances and keep them alive</source>
         <translation>注册导出的实例并保活</translation>
-    </message>
-    <message>
-        <source>Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the instances. A key without a TTL stays permanent in layouts where that is normal, such as CoreDNS; elsewhere it gets the connection&apos;s TTL.
-FILE is the output of export, list --json, watch --json or etcdctl get -w json, and may be indented.
-Each instance keeps its layout, unless --layout converts it to another.
-If the connection has a namespace, all instances must be in or under it.</source>
-        <translation>读取 FILE（- 表示 stdin）并持续运行，收到 SIGINT 或 SIGTERM 后注销实例。在 CoreDNS 等通常不设 TTL 的布局中，没有 TTL 的键保持永久；在其他布局中则使用连接的 TTL。
-FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出，可以带缩进。
-每个实例保留其布局，除非用 --layout 转换为其他布局。
-若连接带有命名空间，所有实例都必须位于该命名空间或其下级。</translation>
     </message>
     <message>
         <source>print commands that recreate a service&apos;s instances</source>
@@ -1764,6 +1591,46 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
     <message>
         <source>Alias: %1.</source>
         <translation>别名：%1。</translation>
+    </message>
+    <message>
+        <source>Prints the service name of each instance in or under the connection&apos;s namespace. NAME selects one service. On a terminal, prints a table with URLs and, for up to 1,000 leases, states and remaining TTLs.
+JSON fields with --layout all: layout, namespace, name, url, key, state and document.
+With --at, prints the instances of a past moment, without states. A revision is read from etcd or, if it is compacted, from the history. A time must have been recorded. If a registry&apos;s instances are not known for that moment, the exit status is 3.</source>
+        <translation>输出连接的命名空间及其下级中每个实例的服务名。NAME 用于选择一个服务。在终端上输出带 URL 的表格；租约不超过 1,000 个时还包含状态和剩余 TTL。
+使用 --layout all 时的 JSON 字段：layout、namespace、name、url、key、state 和 document。
+使用 --at 时，输出过去某一时刻的实例，不含状态。修订版本从 etcd 读取；若已被压缩，则从历史记录读取。时间则必须曾被记录。若某个注册中心在该时刻的实例未知，退出状态为 3。</translation>
+    </message>
+    <message>
+        <source>print past registry events</source>
+        <translation>输出注册中心过去的事件</translation>
+    </message>
+    <message>
+        <source>First adds to the history what etcd still has since the last recording. Then prints one line per event, the oldest first, from all detected registries. Gaps are reported on stderr. The exit status is 1 if there is no event.
+JSON fields: those of watch, and revision. etcd stores no times, so time is null for an event that was not observed; earliest and latest then give its bounds, if known. Inside a gap, the revision of a departure is null too.</source>
+        <translation>先把 etcd 中自上次记录以来仍保留的事件补入历史记录，然后按从旧到新的顺序，为所有检测到的注册中心的每个事件输出一行。缺口在 stderr 上报告。没有事件时退出状态为 1。
+JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因此未被观察到的事件的 time 为 null；若已知其范围，则由 earliest 和 latest 给出。在缺口之内，实例消失事件的 revision 也为 null。</translation>
+    </message>
+    <message>
+        <source>Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the instances. A key without a TTL stays permanent in layouts where that is normal, such as CoreDNS; elsewhere it gets the connection&apos;s TTL.
+FILE is the output of export, list --json, watch --json or etcdctl get -w json, or a table exported from the window.
+Each instance keeps its layout, unless --layout converts it to another.
+If the connection has a namespace, all instances must be in or under it.</source>
+        <translation>读取 FILE（- 表示 stdin）并持续运行，收到 SIGINT 或 SIGTERM 后注销实例。在 CoreDNS 等通常不设 TTL 的布局中，没有 TTL 的键保持永久；在其他布局中则使用连接的 TTL。
+FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出，或从窗口导出的表格。
+每个实例保留其布局，除非用 --layout 转换为其他布局。
+若连接带有命名空间，所有实例都必须位于该命名空间或其下级。</translation>
+    </message>
+    <message>
+        <source>List a past moment: an age (90m), a time (18:02, 2026-01-31T18:02) or a revision (rev:1234).</source>
+        <translation>列出过去某一时刻的实例：距今时长（90m）、时间（18:02、2026-01-31T18:02）或修订版本（rev:1234）。</translation>
+    </message>
+    <message>
+        <source>Print only events that may have happened after an age (90m), a time (18:02, 2026-01-31T18:02) or a revision (rev:1234).</source>
+        <translation>只输出可能发生在此之后的事件：距今时长（90m）、时间（18:02、2026-01-31T18:02）或修订版本（rev:1234）。</translation>
+    </message>
+    <message>
+        <source>Watch all detected registries, and keep their history as the window does.</source>
+        <translation>监听所有检测到的注册中心，并像窗口一样保存其历史记录。</translation>
     </message>
 </context>
 <context>
@@ -2381,6 +2248,25 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
     <message>
         <source>etcd-registry</source>
         <translation>etcd-registry</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Database</name>
+    <message>
+        <source>The history is not available, because Qt&apos;s SQLite driver is missing. Install it (Debian: libqt6sql6-sqlite).</source>
+        <translation>缺少 Qt 的 SQLite 驱动，历史记录不可用。请安装该驱动（Debian：libqt6sql6-sqlite）。</translation>
+    </message>
+    <message>
+        <source>The history in %1 is damaged (%2) and was left as it is. Move the file away to start a new history.</source>
+        <translation>%1 中的历史记录已损坏（%2），文件保持原样。移走该文件即可开始新的历史记录。</translation>
+    </message>
+    <message>
+        <source>The history in %1 is locked by another program. Close that program.</source>
+        <translation>%1 中的历史记录被其他程序锁定。请关闭该程序。</translation>
+    </message>
+    <message>
+        <source>The history in %1 can&apos;t be used: %2. Check the free disk space and the permissions.</source>
+        <translation>无法使用 %1 中的历史记录：%2。请检查可用磁盘空间和权限。</translation>
     </message>
 </context>
 <context>
@@ -3727,6 +3613,45 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::EventsPanel</name>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>发生了什么</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Document at that time</source>
+        <translation>当时的文档</translation>
+    </message>
+    <message>
+        <source>Changes to the document</source>
+        <translation>文档的变更</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::FilterField</name>
     <message>
         <source>Filter, e.g. metadata.zone:eu-1a</source>
@@ -3958,6 +3883,268 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Exit status:</source>
         <translation>退出状态：</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::History</name>
+    <message>
+        <source>%1 is not recorded: its instances do not fit into the history. Raise the maximum size in the settings.</source>
+        <translation>未记录 %1：历史记录容纳不下其实例。请在设置中调高大小上限。</translation>
+    </message>
+    <message>
+        <source>%1 is not recorded: its instances are too many for a history in memory. Keep it on disk in the settings.</source>
+        <translation>未记录 %1：其实例过多，内存中的历史记录容纳不下。请在设置中改为保存到磁盘。</translation>
+    </message>
+    <message>
+        <source>%1: past events could not be read. %2</source>
+        <translation>%1：无法读取过去的事件。%2</translation>
+    </message>
+    <message>
+        <source>The cluster has not reached %1 yet.</source>
+        <translation>集群尚未到达 %1。</translation>
+    </message>
+    <message>
+        <source>%1 is in the v2 store, which has other revisions. Add api=v2 or api=v3 to the connection.</source>
+        <translation>%1 位于 v2 存储中，其修订版本与 v3 不同。请在连接中添加 api=v2 或 api=v3。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::HistoryEvent</name>
+    <message>
+        <source>they have not been read from etcd yet</source>
+        <translation>尚未从 etcd 读取</translation>
+    </message>
+    <message>
+        <source>etcd has compacted them</source>
+        <translation>etcd 已将其压缩</translation>
+    </message>
+    <message>
+        <source>the cluster was restored from a backup or rebuilt</source>
+        <translation>集群曾从备份恢复或被重建</translation>
+    </message>
+    <message>
+        <source>the v2 API keeps too few to replay them</source>
+        <translation>v2 API 保留的事件太少，无法回放</translation>
+    </message>
+    <message>
+        <source>reading them would put too much load on etcd</source>
+        <translation>读取它们会给 etcd 带来过大的负载</translation>
+    </message>
+    <message>
+        <source>the size or age limit in the settings deleted them</source>
+        <translation>已因设置中的大小或时间上限被删除</translation>
+    </message>
+    <message>
+        <source>etcd did not deliver them</source>
+        <translation>etcd 未发送这些事件</translation>
+    </message>
+    <message>
+        <source>%1: events may be missing: %2.</source>
+        <translation>%1：可能缺少事件：%2。</translation>
+    </message>
+    <message>
+        <source>%1: events up to revision %2 are missing: %3.</source>
+        <translation>%1：缺少修订版本 %2 及之前的事件：%3。</translation>
+    </message>
+    <message>
+        <source>%1: events of revisions %2 to %3 may be missing: %4.</source>
+        <translation>%1：可能缺少修订版本 %2 到 %3 的事件：%4。</translation>
+    </message>
+    <message>
+        <source>%1 joined</source>
+        <translation>%1 已注册</translation>
+    </message>
+    <message>
+        <source>%1 joined with version %2</source>
+        <translation>%1 已注册，版本为 %2</translation>
+    </message>
+    <message>
+        <source>%1 changed</source>
+        <translation>%1 已变更</translation>
+    </message>
+    <message>
+        <source>%1 changed: %2</source>
+        <translation>%1 已变更：%2</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>%1 已注销</translation>
+    </message>
+    <message>
+        <source>%1 expired</source>
+        <translation>%1 已过期</translation>
+    </message>
+    <message>
+        <source>%1 left or expired</source>
+        <translation>%1 已注销或过期</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::HistoryFile</name>
+    <message>
+        <source>The history folder %1 can&apos;t be created. Select another folder in the settings.</source>
+        <translation>无法创建历史记录文件夹 %1。请在设置中另选文件夹。</translation>
+    </message>
+    <message>
+        <source>The history %1 can&apos;t be created. Check the free disk space and the permissions.</source>
+        <translation>无法创建历史记录 %1。请检查可用磁盘空间和权限。</translation>
+    </message>
+    <message>
+        <source>%1 is not a history of this program and was left as it is. Move the file away.</source>
+        <translation>%1 不是本程序的历史记录，文件保持原样。请移走该文件。</translation>
+    </message>
+    <message>
+        <source>A newer release wrote the history in %1, which was left as it is. Upgrade this program, or move the file away.</source>
+        <translation>%1 中的历史记录由更新的版本写入，文件保持原样。请升级本程序，或移走该文件。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::HistoryReader</name>
+    <message>
+        <source>%1: the history does not cover %2.</source>
+        <translation>%1：历史记录未涵盖 %2。</translation>
+    </message>
+    <message>
+        <source>%1: nothing was recording at %2, and etcd stores no times. The registry went from revision %3 to %4 %5.</source>
+        <translation>%1：%2 时没有在记录，而 etcd 不存储时间。注册中心从修订版本 %3 变为 %4（%5）。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::HistoryStore</name>
+    <message>
+        <source>The history is not open yet. Try again when the cluster is connected.</source>
+        <translation>历史记录尚未打开。请在连接集群后重试。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::HistoryView</name>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Filter the history by service</source>
+        <translation>按服务筛选历史记录</translation>
+    </message>
+    <message>
+        <source>Filter by service</source>
+        <translation>按服务筛选</translation>
+    </message>
+    <message>
+        <source>Export...</source>
+        <translation>导出...</translation>
+    </message>
+    <message>
+        <source>Clear selection</source>
+        <translation>清除选择</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>时段</translation>
+    </message>
+    <message>
+        <source>Last 15 minutes</source>
+        <translation>最近 15 分钟</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>最近一小时</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>最近 24 小时</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>最近 7 天</translation>
+    </message>
+    <message>
+        <source>Everything</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>Export the selected span as Markdown, for an incident report</source>
+        <translation>将所选时段导出为 Markdown，用于故障报告</translation>
+    </message>
+    <message>
+        <source>Export history</source>
+        <translation>导出历史记录</translation>
+    </message>
+    <message>
+        <source>Markdown (*.md)</source>
+        <translation>Markdown (*.md)</translation>
+    </message>
+    <message>
+        <source>From %1 to %2</source>
+        <translation>从 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>Up to %1</source>
+        <translation>截至 %1</translation>
+    </message>
+    <message>
+        <source>Events (last %1)</source>
+        <translation>事件（最近 %1 个）</translation>
+    </message>
+    <message>
+        <source>Events (%1)</source>
+        <translation>事件（%1）</translation>
+    </message>
+    <message>
+        <source>Waiting for the cluster...</source>
+        <translation>正在等待集群...</translation>
+    </message>
+    <message>
+        <source>Reading past events from etcd...</source>
+        <translation>正在从 etcd 读取过去的事件...</translation>
+    </message>
+    <message>
+        <source>Not kept on disk</source>
+        <translation>未保存到磁盘</translation>
+    </message>
+    <message>
+        <source>Click the timeline for a moment, or drag for a span.</source>
+        <translation>点击时间线可选择时刻，拖动可选择时段。</translation>
+    </message>
+    <message>
+        <source>Loading...</source>
+        <translation>正在加载...</translation>
+    </message>
+    <message>
+        <source>Events may be missing</source>
+        <translation>可能缺少事件</translation>
+    </message>
+    <message>
+        <source>No rollout, loss or election</source>
+        <translation>没有滚动发布、实例丢失或选举</translation>
+    </message>
+    <message>
+        <source>Single events are under Events.</source>
+        <translation>单个事件见“事件”。</translation>
+    </message>
+    <message>
+        <source>No events</source>
+        <translation>没有事件</translation>
+    </message>
+    <message>
+        <source>No instance joined, changed or left in this period.</source>
+        <translation>此时段内没有实例注册、变更或注销。</translation>
+    </message>
+    <message>
+        <source>Exported the history to %1.</source>
+        <translation>已将历史记录导出到 %1。</translation>
     </message>
 </context>
 <context>
@@ -4226,6 +4413,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Invalid regular expression %1: %2.</source>
         <translation>无效的正则表达式 %1：%2。</translation>
     </message>
+    <message>
+        <source>The regular expression /%1/ takes too long. Avoid nested repetition, such as (.*)*.</source>
+        <translation>正则表达式 /%1/ 耗时过长。请避免 (.*)* 这样的嵌套重复。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::InstanceList</name>
@@ -4418,6 +4609,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>This registry is empty</source>
         <translation>此注册中心为空</translation>
+    </message>
+    <message>
+        <source>Filter stopped</source>
+        <translation>筛选已停止</translation>
+    </message>
+    <message>
+        <source>The last instance went %1, while nothing was recording. See History.</source>
+        <translation>最后一个实例消失的时间：%1，当时没有在记录。参见“历史”。</translation>
     </message>
 </context>
 <context>
@@ -5211,25 +5410,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
 </context>
 <context>
-    <name>EtcdRegistry::JournalFile</name>
-    <message>
-        <source>%1: %2.</source>
-        <translation>%1：%2。</translation>
-    </message>
-    <message>
-        <source>the folder can&apos;t be created</source>
-        <translation>无法创建文件夹</translation>
-    </message>
-    <message>
-        <source>another window is writing this cluster&apos;s journal.</source>
-        <translation>另一个窗口正在写入此集群的事件日志。</translation>
-    </message>
-    <message>
-        <source>the folder can&apos;t be written to, or the disk is full</source>
-        <translation>文件夹不可写，或磁盘已满</translation>
-    </message>
-</context>
-<context>
     <name>EtcdRegistry::JournalModel</name>
     <message>
         <source>d MMM HH:mm</source>
@@ -5375,6 +5555,13 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Exported %1 entries to %2.</source>
         <translation>已将 %1 个条目导出到 %2。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::JournalTable</name>
+    <message>
+        <source>The journal %1 can&apos;t be imported: %2. Fix its permissions, or move it away.</source>
+        <translation>无法导入事件日志 %1：%2。请修正其权限，或将它移走。</translation>
     </message>
 </context>
 <context>
@@ -6505,16 +6692,20 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>etcd 未安装或无法运行。%1</translation>
     </message>
     <message>
-        <source>The shell /bin/sh can&apos;t be run: %1</source>
-        <translation>无法运行 shell /bin/sh：%1</translation>
-    </message>
-    <message>
         <source>Can&apos;t create the temporary folder %1</source>
         <translation>无法创建临时文件夹 %1</translation>
     </message>
     <message>
         <source>The local etcd exited during startup. %1</source>
         <translation>本地 etcd 在启动期间退出。%1</translation>
+    </message>
+    <message>
+        <source>Download etcd.exe from %1 and add its folder to PATH.</source>
+        <translation>请从 %1 下载 etcd.exe，并把其所在文件夹加入 PATH。</translation>
+    </message>
+    <message>
+        <source>%1 can&apos;t be run: %2</source>
+        <translation>无法运行 %1：%2</translation>
     </message>
 </context>
 <context>
@@ -7186,6 +7377,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>&amp;Quit anyway</source>
         <translation>仍然退出(&amp;Q)</translation>
     </message>
+    <message>
+        <source>Histor&amp;y</source>
+        <translation>历史(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Show what happened, also while this app was closed</source>
+        <translation>显示发生过的事件，包括本应用关闭期间的</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Manual</name>
@@ -7274,6 +7473,48 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Select the etcd executable</source>
         <translation>选择 etcd 可执行文件</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Moment</name>
+    <message>
+        <source>revision %1</source>
+        <translation>修订版本 %1</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is in the future.</source>
+        <translation>“%1”是将来的时间。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a time or a revision. Use an age such as 90m, a time such as 18:02 or 2026-01-31T18:02, or rev:1234.</source>
+        <translation>“%1”不是时间或修订版本。请使用 90m 这样的时长、18:02 或 2026-01-31T18:02 这样的时间，或 rev:1234。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::MomentPanel</name>
+    <message>
+        <source>Service and instance</source>
+        <translation>服务和实例</translation>
+    </message>
+    <message>
+        <source>Count and version</source>
+        <translation>数量和版本</translation>
+    </message>
+    <message>
+        <source>Instances at that time</source>
+        <translation>当时的实例</translation>
+    </message>
+    <message>
+        <source>Document at that time</source>
+        <translation>当时的文档</translation>
+    </message>
+    <message>
+        <source>Select an instance to see its document as it was.</source>
+        <translation>选择一个实例以查看它当时的文档。</translation>
+    </message>
+    <message>
+        <source>Past state, read-only: %1 at %2.</source>
+        <translation>过去的状态（只读）：%2 时有 %1。</translation>
     </message>
 </context>
 <context>
@@ -7730,6 +7971,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Last error</source>
         <translation>最近的错误</translation>
     </message>
+    <message>
+        <source>Not reachable from here</source>
+        <translation>从本机不可达</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::NodesPanel</name>
@@ -7804,6 +8049,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>%1 of %2 reachable from here</source>
+        <translation>%1 / %2 从本机可达</translation>
+    </message>
+    <message>
+        <source>Other members</source>
+        <translation>其他成员</translation>
+    </message>
+    <message>
+        <source>State unknown. This connection goes through a forwarded port or a load balancer, and their advertised addresses are not reachable from here.</source>
+        <translation>状态未知。此连接经由端口转发或负载均衡器，从本机无法访问它们公布的地址。</translation>
     </message>
 </context>
 <context>
@@ -8184,6 +8441,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Check the journal for expired instances, and start replacements.</source>
         <translation>请在事件日志中查找过期的实例，并启动替代实例。</translation>
     </message>
+    <message>
+        <source>Went down %1. It had %2.</source>
+        <translation>变为不可用的时间：%1。此前有 %2。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ProblemModel</name>
@@ -8447,22 +8708,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>No saved connections. Save one on the start page of etcd-registry-browser.</source>
         <translation>没有已保存的连接。请在 etcd-registry-browser 的起始页保存一个连接。</translation>
-    </message>
-    <message>
-        <source>NAME</source>
-        <translation>NAME</translation>
-    </message>
-    <message>
-        <source>FOLDER</source>
-        <translation>FOLDER</translation>
-    </message>
-    <message>
-        <source>ENVIRONMENT</source>
-        <translation>ENVIRONMENT</translation>
-    </message>
-    <message>
-        <source>CONNECTION</source>
-        <translation>CONNECTION</translation>
     </message>
 </context>
 <context>
@@ -9083,6 +9328,60 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>&amp;Type &quot;%1&quot;, the number of keys, to confirm:</source>
         <translation>请输入键的数量“%1”以确认(&amp;T)：</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Replay</name>
+    <message>
+        <source>the watch did not start in time</source>
+        <translation>监听未能及时开始</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Report</name>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>gap</source>
+        <translation>缺口</translation>
+    </message>
+    <message>
+        <source>History of %1</source>
+        <translation>%1 的历史记录</translation>
+    </message>
+    <message>
+        <source>%1. Times are in %2. etcd stores no times, so an event that was not observed has only bounds.</source>
+        <translation>%1。时区为 %2。etcd 不存储时间，因此未被观察到的事件只有时间范围。</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Only the last %1 events are included.</source>
+        <translation>只包含最近 %1 个事件。</translation>
+    </message>
+    <message>
+        <source>No events.</source>
+        <translation>没有事件。</translation>
     </message>
 </context>
 <context>
@@ -9720,6 +10019,14 @@ If fewer instances receive traffic, the service is degraded.</source>
         <source>%1 up, min. %2</source>
         <translation>%1 个在线，需 %2 个</translation>
     </message>
+    <message>
+        <source>Down before %1, was %2</source>
+        <translation>在 %1 之前已不可用，原有 %2 个</translation>
+    </message>
+    <message>
+        <source>Down, was %1</source>
+        <translation>不可用，原有 %1 个</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ServiceTree</name>
@@ -9947,14 +10254,6 @@ If fewer instances receive traffic, the service is degraded.</source>
         <translation>超出此预算的租约显示为未检查。</translation>
     </message>
     <message>
-        <source>Journal</source>
-        <translation>事件日志</translation>
-    </message>
-    <message>
-        <source>&amp;Keep the journal on disk</source>
-        <translation>将事件日志保存到磁盘(&amp;K)</translation>
-    </message>
-    <message>
         <source>Journal folder</source>
         <translation>事件日志文件夹</translation>
     </message>
@@ -9965,14 +10264,6 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>&amp;Folder</source>
         <translation>文件夹(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Existing journal files are not moved.</source>
-        <translation>现有的日志文件不会被移动。</translation>
-    </message>
-    <message>
-        <source> MB</source>
-        <translation> MB</translation>
     </message>
     <message>
         <source>M&amp;aximum size</source>
@@ -10035,6 +10326,22 @@ Production clusters always require confirmation.</source>
     <message>
         <source>Select the journal folder</source>
         <translation>选择事件日志文件夹</translation>
+    </message>
+    <message>
+        <source>Journal and history</source>
+        <translation>事件日志和历史记录</translation>
+    </message>
+    <message>
+        <source>&amp;Keep the journal and history on disk</source>
+        <translation>将事件日志和历史记录保存到磁盘(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Existing files are not moved.</source>
+        <translation>现有文件不会被移动。</translation>
+    </message>
+    <message>
+        <source> MiB</source>
+        <translation> MiB</translation>
     </message>
 </context>
 <context>
@@ -10453,6 +10760,61 @@ Production clusters always require confirmation.</source>
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::Summaries</name>
+    <message>
+        <source>%1 began to go from %2 to %3: %4 of %5 instances</source>
+        <translation>%1 开始从 %2 变为 %3：%5 个实例中的 %4 个</translation>
+    </message>
+    <message>
+        <source>%1 went from %2 to %3 in %4</source>
+        <translation>%1 从 %2 变为 %3，用时 %4</translation>
+    </message>
+    <message>
+        <source>%1 went from %2 to %3</source>
+        <translation>%1 从 %2 变为 %3</translation>
+    </message>
+    <message>
+        <source>1 instance of %1</source>
+        <translation>%1 的 1 个实例</translation>
+    </message>
+    <message>
+        <source>%1 instances of %2</source>
+        <translation>%2 的 %1 个实例</translation>
+    </message>
+    <message>
+        <source>%1 instances of %2 services</source>
+        <translation>%2 个服务的 %1 个实例</translation>
+    </message>
+    <message>
+        <source>%1 expired</source>
+        <translation>%1 已过期</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>%1 已注销</translation>
+    </message>
+    <message>
+        <source>%1 left or expired</source>
+        <translation>%1 已注销或过期</translation>
+    </message>
+    <message>
+        <source>%1 within %2</source>
+        <translation>%1（%2内）</translation>
+    </message>
+    <message>
+        <source>%1, all on %2</source>
+        <translation>%1，均位于 %2</translation>
+    </message>
+    <message>
+        <source>%1; %2 services went down</source>
+        <translation>%1；%2 个服务变为不可用</translation>
+    </message>
+    <message>
+        <source>%1; %2 went down</source>
+        <translation>%1；%2 变为不可用</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::SummaryModel</name>
     <message numerus="yes">
         <source>%Ln versions</source>
@@ -10572,6 +10934,10 @@ Production clusters always require confirmation.</source>
         <source>Last change</source>
         <translation>上次变更</translation>
     </message>
+    <message>
+        <source>Went down %1</source>
+        <translation>变为不可用：%1</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::SummaryView</name>
@@ -10643,6 +11009,76 @@ Production clusters always require confirmation.</source>
     <message>
         <source>Key &amp;passphrase</source>
         <translation>私钥口令(&amp;P)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::TimeBounds</name>
+    <message>
+        <source>between %1 and %2</source>
+        <translation>%1 至 %2 之间</translation>
+    </message>
+    <message>
+        <source>before %1</source>
+        <translation>%1 之前</translation>
+    </message>
+    <message>
+        <source>after %1</source>
+        <translation>%1 之后</translation>
+    </message>
+    <message>
+        <source>at an unknown time</source>
+        <translation>时间未知</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::TimelineView</name>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Left and Right select a moment. With Shift they select a span.</source>
+        <translation>用左右方向键选择时刻，同时按住 Shift 可选择时段。</translation>
+    </message>
+    <message>
+        <source>Nothing is recorded for this period.</source>
+        <translation>此时段没有任何记录。</translation>
+    </message>
+    <message>
+        <source>Not observed, in order: %1</source>
+        <translation>未观察到（按先后顺序）：%1</translation>
+    </message>
+    <message>
+        <source>Not observed</source>
+        <translation>未观察</translation>
+    </message>
+    <message>
+        <source>Elections, outages, gaps</source>
+        <translation>选举、中断、缺口</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>A leader was elected.</source>
+        <translation>选出了 Leader。</translation>
+    </message>
+    <message>
+        <source>The connection or quorum was lost.</source>
+        <translation>连接断开或失去了法定人数。</translation>
+    </message>
+    <message>
+        <source>Events are missing here.</source>
+        <translation>此处缺少事件。</translation>
     </message>
 </context>
 <context>
@@ -10857,6 +11293,30 @@ Production clusters always require confirmation.</source>
     <message>
         <source>%1 has no address</source>
         <translation>%1 没有地址</translation>
+    </message>
+    <message>
+        <source>A table has no keys or documents. Instances made from its columns, with the connection&apos;s TTL: %1, from line %2.</source>
+        <translation>表格没有键和文档。根据其各列生成、使用连接的 TTL 的实例：%1 个，从第 %2 行起。</translation>
+    </message>
+    <message>
+        <source>Skipped rows that are down, broken or drained: %1, from line %2.</source>
+        <translation>已跳过不可用、损坏或已摘流的行：%1 行，从第 %2 行起。</translation>
+    </message>
+    <message>
+        <source>this text has no service name or key: for layouts such as go-zero, list --json prints only the addresses. Use export, or list --layout all --json.</source>
+        <translation>此文本没有服务名或键：对于 go-zero 等布局，list --json 只输出地址。请使用 export 或 list --layout all --json。</translation>
+    </message>
+    <message>
+        <source>this table is not an export of the instance table: its first line does not have the columns state, namespace and service.</source>
+        <translation>此表格不是从实例表格导出的：其第一行没有 state、namespace 和 service 列。</translation>
+    </message>
+    <message>
+        <source>expected %1 cells, with all quotes closed.</source>
+        <translation>应有 %1 个单元格，且所有引号都已闭合。</translation>
+    </message>
+    <message>
+        <source>this row has no service name or no address. Show the columns Service and Address before you export the table, or use the command export.</source>
+        <translation>此行没有服务名或地址。导出表格前请显示“服务”和“地址”列，或使用 export 命令。</translation>
     </message>
 </context>
 <context>

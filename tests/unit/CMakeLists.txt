@@ -82,6 +82,10 @@ set_tests_properties(layers_wrong PROPERTIES PASS_REGULAR_EXPRESSION
     "wrong.h:4: #include \"etcd/store.h\" is not for http.*wrong.h:6: #  include \"etcd/store.h\"")
 set_tests_properties(layers layers_wrong PROPERTIES LABELS unit)
 
+add_test(NAME translations COMMAND ${PROJECT_SOURCE_DIR}/tests/translations.sh)
+cmake_path(GET ETCD_REGISTRY_LRELEASE PARENT_PATH linguist)
+set_tests_properties(translations PROPERTIES LABELS unit ENVIRONMENT LINGUIST_TOOLS=${linguist})
+
 set(futures ${PROJECT_SOURCE_DIR}/tests/futures.cmake)
 add_test(NAME futures COMMAND ${CMAKE_COMMAND}
     "-DSOURCES=${PROJECT_SOURCE_DIR}/src;${PROJECT_SOURCE_DIR}/tests" -P ${futures})

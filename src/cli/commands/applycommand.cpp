@@ -28,7 +28,7 @@ QByteArray ApplyCommand::plan() const
 {
     using Output = Options::Output;
     using std::chrono::ceil, std::chrono::seconds;
-    Table table({tr("KEY"), tr("TTL"), tr("DOCUMENT")});
+    Table table({u"KEY"_s, u"TTL"_s, u"DOCUMENT"_s});
     QByteArray lines, allNames;
     for (const Scenario::Group &group : m_options.scenario.groups) {
         const ConnectionString connection = connectionFor(group.service, m_options.connection);
@@ -39,7 +39,7 @@ QByteArray ApplyCommand::plan() const
             Instance instance = RegistrationReporter::instanceOf(record, connection);
             instance.ttl = service.ttl;
             if (m_options.output == Output::Table)
-                table.add({record.key, tr("%1 s").arg(ceil<seconds>(service.ttl).count()),
+                table.add({record.key, u"%1 s"_s.arg(ceil<seconds>(service.ttl).count()),
                            QString::fromUtf8(record.value)});
             instances += instance;
         }

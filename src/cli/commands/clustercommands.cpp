@@ -30,9 +30,7 @@ bool showsStates(const Options &options)
 QByteArray rowsWithStates(const Rows &rows, const RegistryTitles &titles, const Options &options)
 {
     const InEnglish english;
-    Table table({Command::tr("LAYOUT"), Command::tr("NAMESPACE"), Command::tr("NAME"),
-                 Command::tr("URL"), Command::tr("STATE"), Command::tr("VERSION")},
-                3);
+    Table table({u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s, u"URL"_s, u"STATE"_s, u"VERSION"_s}, 3);
     QByteArrayList objects;
     for (const Row &row : rows) {
         const Instance &instance = *row.instance;

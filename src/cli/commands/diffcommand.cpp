@@ -6,6 +6,7 @@
 #include "cli/commands/historycommands.h"
 #include "cli/output/output.h"
 #include "cli/output/table.h"
+#include "model/base/translation.h"
 #include "model/compare/comparisontext.h"
 #include "model/rows/registrytitles.h"
 #include "model/session/session.h"
@@ -65,7 +66,7 @@ void DiffCommand::report(const Comparison &comparison)
 {
     const bool isTable =
         m_options.output == Options::Output::Default || m_options.output == Options::Output::Table;
-    Table table({tr("LAYOUT"), tr("SERVICE"), tr("DIFFERENCE"), sideLetter(0), sideLetter(1)});
+    Table table({u"LAYOUT"_s, u"SERVICE"_s, u"DIFFERENCE"_s, sideLetter(0), sideLetter(1)});
     QByteArrayList objects;
     QString serviceNames;
     for (const ServiceDifference &service : comparison.services) {
@@ -75,6 +76,7 @@ void DiffCommand::report(const Comparison &comparison)
             objects += jsonOf(service);
             continue;
         }
+        const InEnglish english;
         const QString layout = RegistryTitles().layout(registry);
         const QString path = nameSpace.isEmpty() ? name : nameSpace + u'/' + name;
         const bool isOnOneSide = service.count[0] == 0 || service.count[1] == 0;

@@ -219,7 +219,7 @@ QByteArray DoctorCommand::wellText(bool isSeen)
 QByteArray DoctorCommand::text(const Findings &findings) const
 {
     using Output = Options::Output;
-    Table table({tr("CHECK"), tr("SEVERITY"), tr("WHAT"), tr("WHERE"), tr("ADVICE")});
+    Table table({u"CHECK"_s, u"SEVERITY"_s, u"WHAT"_s, u"WHERE"_s, u"ADVICE"_s});
     QByteArrayList objects;
     QStringList names;
     for (const Finding &finding : findings) {

@@ -249,7 +249,7 @@ bool EditCommand::confirm(const EditPlan &plan) const
 void EditCommand::report(const EditPlan &plan)
 {
     using Status = EditStep::Status;
-    Table table({tr("NAME"), tr("URL"), tr("RESULT"), tr("CHANGE")}, 1);
+    Table table({u"NAME"_s, u"URL"_s, u"RESULT"_s, u"CHANGE"_s}, 1);
     QByteArrayList objects;
     QString serviceNames;
     QStringList reasons;

@@ -6,6 +6,7 @@
 #include "cli/output/output.h"
 #include "cli/output/table.h"
 #include "layout/semantics.h"
+#include "model/base/translation.h"
 #include "model/history/history.h"
 #include "model/session/settings.h"
 
@@ -105,6 +106,7 @@ QByteArray HistoryCommand::lineOf(const HistoryEvent &event) const
     }
     if (event.before && isNoise(*event.before, instance))
         return {};
+    const InEnglish english;
     const QStringList first{
         when.isExact() ? eventTimeText(when.latest) : when.text(dateTimeText),
         (event.isRevisionExact ? u"rev:%1"_s : u"rev<=%1"_s).arg(event.revision)};

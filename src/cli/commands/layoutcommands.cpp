@@ -15,8 +15,7 @@ namespace EtcdRegistry::Cli {
 
 Message listLayouts(const Options &options)
 {
-    Table table({DetectCommand::tr("LAYOUT"), DetectCommand::tr("OF"), DetectCommand::tr("API"),
-                 DetectCommand::tr("ROOT"), DetectCommand::tr("CAN")});
+    Table table({u"LAYOUT"_s, u"OF"_s, u"API"_s, u"ROOT"_s, u"CAN"_s});
     QByteArrayList objects;
     QString names;
     const auto add = [&](const QString &name, const QString &title, const QString &api,

@@ -95,8 +95,8 @@ QByteArray MembersCommand::text(const QList<Node> &nodes) const
 {
     const InEnglish english;
     using Output = Options::Output;
-    Table table({tr("NAME"), tr("ID"), tr("ENDPOINT"), tr("VERSION"), tr("WIRE"), tr("LEADER"),
-                 tr("LATENCY"), tr("STATUS")});
+    Table table({u"NAME"_s, u"ID"_s, u"ENDPOINT"_s, u"VERSION"_s, u"WIRE"_s, u"LEADER"_s,
+                 u"LATENCY"_s, u"STATUS"_s});
     QByteArrayList objects;
     QByteArray names;
     for (const Node &node : nodes) {

@@ -40,7 +40,7 @@ void ProbeCommand::surveyed()
 
 void ProbeCommand::report()
 {
-    Table table({tr("NAME"), tr("URL"), tr("RESULT"), tr("DETAILS")}, 1);
+    Table table({u"NAME"_s, u"URL"_s, u"RESULT"_s, u"DETAILS"_s}, 1);
     QByteArrayList objects;
     QString serviceNames;
     for (const ProbeResult &result : std::as_const(m_results)) {

@@ -38,8 +38,7 @@ Message listProfiles(const Options &options)
                 ProfileListText::tr(
                     "No saved connections. Save one on the start page of etcd-registry-browser.")};
     const InEnglish english;
-    Table table({ProfileListText::tr("NAME"), ProfileListText::tr("FOLDER"),
-                 ProfileListText::tr("ENVIRONMENT"), ProfileListText::tr("CONNECTION")});
+    Table table({u"NAME"_s, u"FOLDER"_s, u"ENVIRONMENT"_s, u"CONNECTION"_s});
     QByteArrayList objects;
     QString names;
     for (const Profile &profile : profiles.all()) {

@@ -101,8 +101,8 @@ void StatusCommand::report()
     std::ranges::stable_sort(all, std::greater(), &ServiceStatus::state);
 
     const RegistryTitles titles(m_session.services());
-    Table table({tr("STATE"), tr("LAYOUT"), tr("NAMESPACE"), tr("NAME"), tr("INSTANCES"),
-                 tr("VERSIONS"), tr("DETAILS")});
+    Table table({u"STATE"_s, u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s, u"INSTANCES"_s, u"VERSIONS"_s,
+                 u"DETAILS"_s});
     QByteArrayList objects;
     QString serviceNames;
     for (const ServiceStatus &each : all) {

@@ -242,9 +242,7 @@ static QByteArray table(const QList<Instance> &instances, const Options &options
 {
     const InEnglish english;
     const QStringList fields = tableFields(options.connection);
-    QStringList titles{CommandText::tr("NAMESPACE"), CommandText::tr("NAME"),
-                       CommandText::tr("URL"), CommandText::tr("STATE"),
-                       CommandText::tr("EXPIRES IN")};
+    QStringList titles{u"NAMESPACE"_s, u"NAME"_s, u"URL"_s, u"STATE"_s, u"EXPIRES IN"_s};
     for (const QString &field : fields)
         titles.append((titles.contains(field.toUpper()) ? u"DOCUMENT."_s : QString())
                       + field.toUpper());
@@ -287,9 +285,7 @@ QByteArray lookups(const QList<Instance> &instances, const QHash<QString, int> &
     using Output = Options::Output;
     if (options.output == Output::Names)
         return text(instances, options, Output::Names);
-    Table table({CommandText::tr("TIMES"), CommandText::tr("SHARE"), CommandText::tr("NAME"),
-                 CommandText::tr("URL")},
-                3);
+    Table table({u"TIMES"_s, u"SHARE"_s, u"NAME"_s, u"URL"_s}, 3);
     QByteArrayList objects;
     for (const Instance &instance : instances) {
         const int count = times[instance.key];

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "cli/usage/help.h"
 
+#include "process/terminal.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -17,11 +19,9 @@ struct HelpText
 
 constexpr qsizetype width = 79;
 
-/// Chinese, Japanese and Korean characters take two columns of a terminal.
 bool isWide(QChar character)
 {
-    const char16_t code = character.unicode();
-    return (code >= 0x2e80 && code <= 0xd7a3) || (code >= 0xff01 && code <= 0xff60);
+    return characterColumns(character.unicode()) == 2;
 }
 
 /// The length of what must stay on one line. Text in wide characters has no spaces, and may break

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/storedlanguage.h"
 
+#include "model/session/settingsfile.h"
 #include "model/session/settingsstore.h"
-
-#include <QSettings>
 
 namespace EtcdRegistry {
 
@@ -11,8 +10,7 @@ using namespace Qt::StringLiterals;
 
 QString storedLanguage()
 {
-    const QString program = u"etcd-registry-browser"_s;
-    const SettingsStore store(QSettings(program, program).fileName());
+    const SettingsStore store(settingsFile());
     return store.values().value(u"language"_s, u"system"_s).toString();
 }
 
