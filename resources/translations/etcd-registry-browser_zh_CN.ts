@@ -347,6 +347,13 @@
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::Cli::DiffCommand</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::Cli::DoctorCommand</name>
     <message>
         <source>Not examined: %1.</source>
@@ -1181,6 +1188,22 @@
         <source>Unknown command &quot;%1&quot;. Did you mean &quot;%2&quot;?</source>
         <translation>未知命令“%1”。你是想用“%2”吗？</translation>
     </message>
+    <message>
+        <source>Give --namespace once for both sides, or once for each.</source>
+        <translation>--namespace 可给出一次用于两侧，或为每侧各给出一次。</translation>
+    </message>
+    <message>
+        <source>Only one side can be standard input.</source>
+        <translation>只能有一侧是标准输入。</translation>
+    </message>
+    <message>
+        <source>Neither side uses --etcd or --profile. Write now for that connection.</source>
+        <translation>两侧都没有使用 --etcd 或 --profile。要使用该连接，请写 now。</translation>
+    </message>
+    <message>
+        <source>There is no file %1. For a cluster, write now, profile:NAME or http://HOST:PORT; for a moment, rev:N or a time such as 18:02.</source>
+        <translation>文件 %1 不存在。若指的是集群，请写 now、profile:NAME 或 http://HOST:PORT；若指的是时刻，请写 rev:N 或 18:02 这样的时间。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::CommandTable</name>
@@ -1573,10 +1596,6 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
         <translation>成功。</translation>
     </message>
     <message>
-        <source>Nothing was found, a confirmation was declined, the event of --until did not occur, or status, doctor or probe reported a problem.</source>
-        <translation>未找到任何内容、确认被拒绝、--until 的事件未发生，或 status、doctor、probe 报告了问题。</translation>
-    </message>
-    <message>
         <source>Invalid command line or input file.</source>
         <translation>命令行或输入文件无效。</translation>
     </message>
@@ -1631,6 +1650,38 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
     <message>
         <source>Watch all detected registries, and keep their history as the window does.</source>
         <translation>监听所有检测到的注册中心，并像窗口一样保存其历史记录。</translation>
+    </message>
+    <message>
+        <source>compare two clusters, export files or moments by service</source>
+        <translation>按服务比较两个集群、导出文件或时刻</translation>
+    </message>
+    <message>
+        <source>A side is an export file (- for stdin), now for the current connection, profile:NAME for a saved one, or a connection string. Begin that with http:// or https://, unless it has an IP address and a port, or the port 2379.
+A moment of the current connection is rev:N, an age (90m) or a time (18:02), as for list --at. The history is only read.
+Shows services that only one side has, and those whose instance counts, versions or fields differ. A cluster is compared with all detected registries, unless a layout is given or its connection has a namespace.
+The exit status is 0 if the sides are equal, 1 if they differ, and 3 if a cluster can&apos;t be read or a side is incomplete or out of date.
+JSON fields: layout, namespace, name, differences, a, b, fields and instances.</source>
+        <translation>每一侧可以是导出文件（- 表示 stdin）、表示当前连接的 now、表示已保存连接的 profile:NAME，或连接字符串。连接字符串须以 http:// 或 https:// 开头，除非它含有 IP 地址和端口，或端口为 2379。
+当前连接的某一时刻可写成 rev:N、距今时长（90m）或时间（18:02），与 list --at 相同。历史记录只会被读取。
+显示只存在于一侧的服务，以及实例数、版本或字段不同的服务。除非指定了布局或连接带有命名空间，否则比较集群中所有检测到的注册中心。
+两侧相同时退出状态为 0，不同时为 1，无法读取集群或某一侧不完整、已过时则为 3。
+JSON 字段：layout、namespace、name、differences、a、b、fields 和 instances。</translation>
+    </message>
+    <message>
+        <source>Whether addresses and IDs count: include or ignore (default: include only if both sides are the same cluster and namespace).</source>
+        <translation>是否比较地址和 ID：include 或 ignore（默认：仅当两侧是同一集群和命名空间时比较）。</translation>
+    </message>
+    <message>
+        <source>Compare only this namespace. Give it twice for a namespace of A and one of B.</source>
+        <translation>只比较此命名空间。给出两次则分别指定 A 和 B 的命名空间。</translation>
+    </message>
+    <message>
+        <source>Ignore the field at this dotted path; may be repeated.</source>
+        <translation>忽略此点分路径所指的字段；可重复使用。</translation>
+    </message>
+    <message>
+        <source>Nothing was found, a confirmation was declined, the event of --until did not occur, status, doctor or probe reported a problem, or diff found a difference.</source>
+        <translation>未找到任何内容、确认被拒绝、--until 的事件未发生、status、doctor 或 probe 报告了问题，或 diff 发现了差异。</translation>
     </message>
 </context>
 <context>
@@ -1756,6 +1807,161 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
     <message>
         <source>Export &amp;again...</source>
         <translation>再次导出(&amp;A)...</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Comparison</name>
+    <message>
+        <source>Fields in separate keys, such as Traefik&apos;s weights, are not compared with a file or a past moment.</source>
+        <translation>位于单独键中的字段（如 Traefik 的权重）不会与文件或过去的时刻比较。</translation>
+    </message>
+    <message>
+        <source>%1 has invalid values, which an export leaves out.</source>
+        <translation>%1 含有无效的值，导出时会被略去。</translation>
+    </message>
+    <message>
+        <source>The file has nothing of these registries: %1. Select one registry, or export with --layout all.</source>
+        <translation>文件中没有这些注册中心的内容：%1。请选择一个注册中心，或用 --layout all 导出。</translation>
+    </message>
+    <message>
+        <source>Nothing is registered in the namespace %1. Check its name.</source>
+        <translation>命名空间 %1 中没有任何注册。请检查其名称。</translation>
+    </message>
+    <message>
+        <source>only in A</source>
+        <translation>仅在 A 中</translation>
+    </message>
+    <message>
+        <source>only in B</source>
+        <translation>仅在 B 中</translation>
+    </message>
+    <message>
+        <source>count</source>
+        <translation>数量</translation>
+    </message>
+    <message>
+        <source>versions</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>fields</source>
+        <translation>字段</translation>
+    </message>
+    <message>
+        <source>instances</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>(absent)</source>
+        <translation>（不存在）</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>另有 %1 项</translation>
+    </message>
+    <message>
+        <source>The comparison is incomplete. Services that differ in what could be read: %1 of %2.</source>
+        <translation>比较不完整。在可读取的部分中有差异的服务：%1 / %2。</translation>
+    </message>
+    <message>
+        <source>Services that differ: %1 of %2.</source>
+        <translation>有差异的服务：%1 / %2。</translation>
+    </message>
+    <message>
+        <source>No differences: both sides are empty.</source>
+        <translation>没有差异：两侧都为空。</translation>
+    </message>
+    <message>
+        <source>No differences. Services compared: %1.</source>
+        <translation>没有差异。已比较的服务：%1 个。</translation>
+    </message>
+    <message>
+        <source>Addresses and IDs are included.</source>
+        <translation>已包含地址和 ID。</translation>
+    </message>
+    <message>
+        <source>Addresses and IDs are ignored.</source>
+        <translation>已忽略地址和 ID。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>standard input</source>
+        <translation>标准输入</translation>
+    </message>
+    <message>
+        <source>%1 contains no instances. Check that the export succeeded.</source>
+        <translation>%1 不包含任何实例。请确认导出已成功。</translation>
+    </message>
+    <message>
+        <source>The file is incomplete: etcdctl was run with --limit.</source>
+        <translation>文件不完整：运行 etcdctl 时使用了 --limit。</translation>
+    </message>
+    <message>
+        <source>Keys in %1 that are not instances of a known layout: %2.</source>
+        <translation>%1 中不属于已知布局实例的键：%2 个。</translation>
+    </message>
+    <message>
+        <source>Repeated keys in %1, of which the last counts: %2.</source>
+        <translation>%1 中重复的键（以最后一个为准）：%2 个。</translation>
+    </message>
+    <message>
+        <source>The registry %1 is hidden in this tab.</source>
+        <translation>注册中心 %1 在此标签页中已隐藏。</translation>
+    </message>
+    <message>
+        <source>The data may be out of date. %1</source>
+        <translation>数据可能已过时。%1</translation>
+    </message>
+    <message>
+        <source>No node has responded since %1.</source>
+        <translation>自 %1 起没有节点响应。</translation>
+    </message>
+    <message>
+        <source>The view is paused. Resume it to compare current data.</source>
+        <translation>视图已暂停。恢复后才能比较当前数据。</translation>
+    </message>
+    <message>
+        <source>The connection was closed.</source>
+        <translation>连接已关闭。</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>The connection covers only the namespace %1.</source>
+        <translation>该连接只涵盖命名空间 %1。</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>namespace %1</source>
+        <translation>命名空间 %1</translation>
+    </message>
+    <message>
+        <source>(instances)</source>
+        <translation>（实例）</translation>
+    </message>
+    <message>
+        <source>registered</source>
+        <translation>已注册</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>差异</translation>
     </message>
 </context>
 <context>

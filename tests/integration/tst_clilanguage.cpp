@@ -162,7 +162,8 @@ void TestCliLanguage::printsEnglishForScripts_data()
          {"list --output table", "list --layout all --output table", "lookup orders", "export",
           "copy-as etcdctl orders", "copy-as javascript orders", "detect --json",
           "doctor -v --json", "doctor -v --output table", "probe orders --json",
-          "probe orders --output table", "history --json", "diff now now --json", "profiles --json"})
+          "probe orders --output table", "history --json", "diff now now --json",
+          "profiles --json"})
         add(QString::fromLatin1(words));
 }
 

@@ -208,7 +208,7 @@ QList<DifferenceLine> linesOf(const ServiceDifference &service)
     using Text = ComparisonText;
     QList<DifferenceLine> lines;
     if (service.count[0] != service.count[1]) {
-        lines.append({Text::tr("(instances)"),
+        lines.append({ComparisonText::tr("(instances)"),
                       {QString::number(service.count[0]), QString::number(service.count[1])}});
     }
     for (const FieldDifference &field : service.fields) {
@@ -219,14 +219,14 @@ QList<DifferenceLine> linesOf(const ServiceDifference &service)
         const QString address = addressText(*instance[instance[0] ? 0 : 1]);
         if (!instance[0] || !instance[1]) {
             const auto presence = [](const InstancePtr &each) {
-                return each ? Text::tr("registered") : Text::absent();
+                return each ? ComparisonText::tr("registered") : Text::absent();
             };
             lines.append({address, {presence(instance[0]), presence(instance[1])}});
         }
         for (const FieldChange &change : fields) {
             const qsizetype from = Text::commonSize(change.before, change.after);
             lines.append(
-                {Text::tr("%1: %2").arg(address, plainLine(change.name)),
+                {ComparisonText::tr("%1: %2").arg(address, plainLine(change.name)),
                  {Text::valueText(change.before, from), Text::valueText(change.after, from)}});
         }
     }
@@ -300,7 +300,9 @@ QString markdownOf(const Comparison &comparison)
         text += u"\n%1\n"_s.arg(Text::escaped(each));
     if (comparison.services.isEmpty())
         return text;
-    text += u'\n' + row({Text::tr("Service"), Text::tr("Difference"), sideLetter(0), sideLetter(1)})
+    text += u'\n'
+            + row({ComparisonText::tr("Service"), ComparisonText::tr("Difference"), sideLetter(0),
+                   sideLetter(1)})
             + u"|---|---|---|---|\n"_s;
     for (const ServiceDifference &service : comparison.services) {
         for (const auto lines = linesOf(service); const DifferenceLine &line : lines)
