@@ -45,9 +45,13 @@ public:
 
     QVariant data(const QModelIndex &index, int role) const override
     {
-        if (role != Qt::DisplayRole || !index.isValid())
+        if (!index.isValid())
             return {};
         const HistoryLine &line = m_lines.at(index.row());
+        if (role == Qt::AccessibleDescriptionRole)
+            return QStringList{line.when().text(), line.subject(), line.text()}.join(u", "_s);
+        if (role != Qt::DisplayRole)
+            return {};
         switch (index.column()) {
         case Time:
             return line.when().text();

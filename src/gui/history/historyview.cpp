@@ -104,7 +104,6 @@ void HistoryView::setUpLayout()
     splitter->setSizes({Measures::units(900), Measures::units(1100)}); // as proportions
     layout->addWidget(splitter, 1);
     layout->addWidget(m_notice);
-    setFocusProxy(m_period);
 }
 
 void HistoryView::setUpControls()
@@ -164,15 +163,12 @@ void HistoryView::fill(QWidget &page)
     auto *layout = new QVBoxLayout(&page);
     layout->setContentsMargins({});
     layout->addWidget(this);
-    QWidgetList stops;
-    for (QWidget *next = nextInFocusChain(); next != this; next = next->nextInFocusChain()) {
-        if (isAncestorOf(next) && !next->focusProxy() && (next->focusPolicy() & Qt::TabFocus))
-            stops.append(next);
-    }
-    page.setFocusPolicy(Qt::ClickFocus); // setTabOrder() ignores a widget without a policy
-    QWidget *before = &page;
-    for (QWidget *stop : std::as_const(stops))
-        setTabOrder(std::exchange(before, stop), stop);
+    // setTabOrder() ignores a widget without a policy, and moves children only with their proxy.
+    page.setFocusPolicy(Qt::ClickFocus);
+    setFocusPolicy(Qt::ClickFocus);
+    setFocusProxy(m_period);
+    setTabOrder(&page, this);
+    setFocusProxy(nullptr);
     page.setFocusProxy(this);
     show();
 }
@@ -193,6 +189,11 @@ void HistoryView::showEvent(QShowEvent *event)
     QWidget::showEvent(event);
     if (!hasSelection())
         reload();
+}
+
+void HistoryView::focusInEvent(QFocusEvent *event)
+{
+    m_timeline->setFocus(event->reason());
 }
 
 void HistoryView::keyPressEvent(QKeyEvent *event)

@@ -87,8 +87,7 @@ public:
     {
         if (role != Qt::DisplayRole)
             return {};
-        return section == Name ? MomentPanel::tr("Service and instance")
-                               : MomentPanel::tr("Count and version");
+        return section == Name ? MomentPanel::tr("Name") : MomentPanel::tr("Details");
     }
 
 private:
