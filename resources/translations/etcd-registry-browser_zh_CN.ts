@@ -1810,6 +1810,105 @@ JSON 字段：layout、namespace、name、differences、a、b、fields 和 insta
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::CompareWindow</name>
+    <message>
+        <source>&amp;Ignore addresses and IDs</source>
+        <translation>忽略地址和 ID(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>比较</translation>
+    </message>
+    <message>
+        <source>&amp;Swap</source>
+        <translation>交换(&amp;S)</translation>
+    </message>
+    <message>
+        <source>e.g. startedAt, metadata.zone</source>
+        <translation>如 startedAt, metadata.zone</translation>
+    </message>
+    <message>
+        <source>Ignore &amp;fields</source>
+        <translation>忽略字段(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Refresh</source>
+        <translation>刷新(&amp;R)</translation>
+    </message>
+    <message>
+        <source>C&amp;opy as Markdown</source>
+        <translation>复制为 Markdown(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Copied the comparison.</source>
+        <translation>已复制比较结果。</translation>
+    </message>
+    <message>
+        <source>&amp;Export...</source>
+        <translation>导出(&amp;E)...</translation>
+    </message>
+    <message>
+        <source>Export the comparison</source>
+        <translation>导出比较结果</translation>
+    </message>
+    <message>
+        <source>Markdown (*.md)</source>
+        <translation>Markdown (*.md)</translation>
+    </message>
+    <message>
+        <source>JSON (*.json)</source>
+        <translation>JSON (*.json)</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Choose what to compare</source>
+        <translation>选择要比较的内容</translation>
+    </message>
+    <message>
+        <source>Each side is an open cluster, now or earlier, or an export file. Open another cluster in a tab to compare the two.</source>
+        <translation>每一侧可以是已打开的集群（当前或过去）或导出文件。在标签页中打开另一个集群即可比较两者。</translation>
+    </message>
+    <message>
+        <source>Comparing...</source>
+        <translation>正在比较...</translation>
+    </message>
+    <message>
+        <source>Nothing was compared</source>
+        <translation>未进行比较</translation>
+    </message>
+    <message>
+        <source>A side can&apos;t be read. The reason is shown under its source.</source>
+        <translation>有一侧无法读取。原因显示在其来源下方。</translation>
+    </message>
+    <message>
+        <source>%1 Compared at %2.</source>
+        <translation>%1 比较时间：%2。</translation>
+    </message>
+    <message>
+        <source>No differences</source>
+        <translation>没有差异</translation>
+    </message>
+    <message>
+        <source>Incomplete</source>
+        <translation>不完整</translation>
+    </message>
+    <message>
+        <source>What is missing or out of date may differ.</source>
+        <translation>缺失或过时的部分可能存在差异。</translation>
+    </message>
+    <message>
+        <source>There is no comparison to export.</source>
+        <translation>没有可导出的比较结果。</translation>
+    </message>
+    <message>
+        <source>Exported to %1.</source>
+        <translation>已导出到 %1。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::Comparison</name>
     <message>
         <source>Fields in separate keys, such as Traefik&apos;s weights, are not compared with a file or a past moment.</source>
@@ -3238,6 +3337,49 @@ JSON 字段：layout、namespace、name、differences、a、b、fields 和 insta
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::DifferenceTables</name>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>差异</translation>
+    </message>
+    <message>
+        <source>In A</source>
+        <translation>在 A 中</translation>
+    </message>
+    <message>
+        <source>In B</source>
+        <translation>在 B 中</translation>
+    </message>
+    <message>
+        <source>Versions in A</source>
+        <translation>A 中的版本</translation>
+    </message>
+    <message>
+        <source>Versions in B</source>
+        <translation>B 中的版本</translation>
+    </message>
+    <message>
+        <source>Field or instance</source>
+        <translation>字段或实例</translation>
+    </message>
+    <message>
+        <source>Services that differ</source>
+        <translation>有差异的服务</translation>
+    </message>
+    <message>
+        <source>Differences of the selected service</source>
+        <translation>所选服务的差异</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::Doctor</name>
     <message>
         <source>the watch did not start</source>
@@ -3654,7 +3796,7 @@ JSON 字段：layout、namespace、name、differences、a、b、fields 和 insta
     <name>EtcdRegistry::Elsewhere</name>
     <message>
         <source>(no namespace)</source>
-        <translation>（无命名空间）</translation>
+        <translation>（未指定）</translation>
     </message>
     <message>
         <source>%1. To see them: %2.</source>
@@ -4351,6 +4493,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Exported the history to %1.</source>
         <translation>已将历史记录导出到 %1。</translation>
+    </message>
+    <message>
+        <source>Compare with now</source>
+        <translation>与当前比较</translation>
     </message>
 </context>
 <context>
@@ -6880,6 +7026,41 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::LoadingView</name>
+    <message>
+        <source>Namespace</source>
+        <translation>命名空间</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>First instances</source>
+        <translation>最先加载的实例</translation>
+    </message>
+    <message>
+        <source>Loading progress</source>
+        <translation>加载进度</translation>
+    </message>
+    <message>
+        <source>Loading another registry: %L1 of %L2 keys. Its instances are not shown or counted yet.</source>
+        <translation>正在加载另一个注册中心：%L1 / %L2 个键。其实例尚未显示或计入。</translation>
+    </message>
+    <message>
+        <source>Loading: %L1 of %L2 keys. Only the first instances are shown, without states.</source>
+        <translation>正在加载：%L1 / %L2 个键。只显示最先加载的实例，不含状态。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::LocalEtcd</name>
     <message>
         <source>Installation instructions: %1</source>
@@ -7591,6 +7772,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Show what happened, also while this app was closed</source>
         <translation>显示发生过的事件，包括本应用关闭期间的</translation>
     </message>
+    <message>
+        <source>Co&amp;mpare...</source>
+        <translation>比较(&amp;M)...</translation>
+    </message>
+    <message>
+        <source>Compare two clusters, namespaces, export files or moments by service</source>
+        <translation>按服务比较两个集群、命名空间、导出文件或时刻</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Manual</name>
@@ -7699,14 +7888,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::MomentPanel</name>
     <message>
-        <source>Service and instance</source>
-        <translation>服务和实例</translation>
-    </message>
-    <message>
-        <source>Count and version</source>
-        <translation>数量和版本</translation>
-    </message>
-    <message>
         <source>Instances at that time</source>
         <translation>当时的实例</translation>
     </message>
@@ -7721,6 +7902,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Past state, read-only: %1 at %2.</source>
         <translation>过去的状态（只读）：%2 时有 %1。</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
     </message>
 </context>
 <context>
@@ -9379,7 +9568,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>(no namespace)</source>
-        <translation>（无命名空间）</translation>
+        <translation>（未指定）</translation>
     </message>
     <message>
         <source>%1 / %2</source>
@@ -10337,6 +10526,10 @@ If fewer instances receive traffic, the service is degraded.</source>
         <source>Disconnect an&amp;yway</source>
         <translation>仍然断开连接(&amp;Y)</translation>
     </message>
+    <message>
+        <source>Registries are still loading, so this host may have more instances.</source>
+        <translation>注册中心仍在加载，此主机可能还有更多实例。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::SessionSecrets</name>
@@ -10696,6 +10889,69 @@ Production clusters always require confirmation.</source>
     <message>
         <source>&amp;Close</source>
         <translation>关闭(&amp;C)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SourcePicker</name>
+    <message>
+        <source>Browse...</source>
+        <translation>浏览...</translation>
+    </message>
+    <message>
+        <source>Source of %1</source>
+        <translation>%1 的来源</translation>
+    </message>
+    <message>
+        <source>File or moment of %1</source>
+        <translation>%1 的文件或时刻</translation>
+    </message>
+    <message>
+        <source>Registry or namespace of %1</source>
+        <translation>%1 的注册中心或命名空间</translation>
+    </message>
+    <message>
+        <source>%1, now</source>
+        <translation>%1（当前）</translation>
+    </message>
+    <message>
+        <source>%1, earlier</source>
+        <translation>%1（过去）</translation>
+    </message>
+    <message>
+        <source>Export file</source>
+        <translation>导出文件</translation>
+    </message>
+    <message>
+        <source>e.g. 90m, 18:02 or rev:1234</source>
+        <translation>如 90m、18:02 或 rev:1234</translation>
+    </message>
+    <message>
+        <source>Path of the file</source>
+        <translation>文件路径</translation>
+    </message>
+    <message>
+        <source>All services</source>
+        <translation>所有服务</translation>
+    </message>
+    <message>
+        <source>Namespace %1</source>
+        <translation>命名空间 %1</translation>
+    </message>
+    <message>
+        <source>Select an export file</source>
+        <translation>选择导出文件</translation>
+    </message>
+    <message>
+        <source>Exports (*.jsonl *.json)</source>
+        <translation>导出文件 (*.jsonl *.json)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>%1 is not a regular file.</source>
+        <translation>%1 不是普通文件。</translation>
     </message>
 </context>
 <context>
