@@ -35,20 +35,24 @@ QList<Message> chineseMessages()
         return {};
     QList<Message> messages;
     Message next;
+    bool hasForms = false; // for numbers; Chinese has only one
     QXmlStreamReader xml(&file);
     while (!xml.atEnd()) {
         if (xml.readNext() != QXmlStreamReader::StartElement)
             continue;
         if (xml.name() == "name"_L1) {
             next.context = xml.readElementText();
+        } else if (xml.name() == "message"_L1) {
+            hasForms = xml.attributes().hasAttribute("numerus"_L1);
         } else if (xml.name() == "source"_L1) {
             next.source = xml.readElementText();
             next.comment.clear();
         } else if (xml.name() == "comment"_L1) {
             next.comment = xml.readElementText();
         } else if (xml.name() == "translation"_L1 && xml.attributes().isEmpty()) {
-            if (!next.source.contains(QRegularExpression(u"%L?n"_s)) || xml.readNextStartElement())
-                next.translation = xml.readElementText();
+            if (hasForms)
+                xml.readNextStartElement();
+            next.translation = xml.readElementText();
             messages += next;
         }
     }
