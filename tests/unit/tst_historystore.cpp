@@ -240,6 +240,8 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("damage");
         QTest::addColumn<QString>("message");
         QTest::newRow("garbage") << QByteArray() << "is damaged";
+        QTest::newRow("last page") << "."_ba
+                                   << "is damaged";
         QTest::newRow("newer") << "PRAGMA user_version = 2"_ba
                                << "A newer release";
         QTest::newRow("foreign") << "PRAGMA application_id = 7"_ba
@@ -257,6 +259,9 @@ private Q_SLOTS:
         const QString path = fileIn(folder);
         if (damage.isEmpty()) {
             QCOMPARE(saveFile(path, "garbage"_ba.repeated(1000)), QString());
+        } else if (damage == ".") {
+            QCOMPARE(saveFile(path, bytesInFile(path).chopped(4096) + damage.repeated(4096)),
+                     QString());
         } else {
             Database database(path, Database::Mode::ReadWrite);
             QVERIFY(database.write([&] { database.run(damage.constData()); }));

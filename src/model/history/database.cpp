@@ -63,9 +63,7 @@ void Database::fail(const QSqlError &error)
     case Corrupt:
     case NotADatabase:
     case SqlError: // a table or column is missing
-        return abort(DatabaseText::tr("The history in %1 is damaged (%2) and was left as it is. "
-                                      "Move the file away to start a new history.")
-                         .arg(file, error.databaseText()));
+        return failAsDamaged(error.databaseText());
     case Busy:
         return abort(
             DatabaseText::tr("The history in %1 is locked by another program. Close that program.")
@@ -75,6 +73,14 @@ void Database::fail(const QSqlError &error)
                                       "space and the permissions.")
                          .arg(file, error.databaseText()));
     }
+}
+
+void Database::failAsDamaged(const QString &reason)
+{
+    abort(DatabaseText::tr("The history in %1 is damaged (%2) and was left as it is. "
+                           "Move the file away to start a new history.")
+              .arg(QDir::toNativeSeparators(m_path), reason));
+    m_openError = m_error;
 }
 
 void Database::abort(const QString &message)

@@ -67,7 +67,8 @@ public:
     Result<void> write(const std::function<void()> &work);
     Result<void> read(const std::function<void()> &work); ///< on one snapshot
     Result<void> withoutTransaction(const std::function<void()> &work);
-    void abort(const QString &message); ///< fails the current transaction
+    void abort(const QString &message);        ///< fails the current transaction
+    void failAsDamaged(const QString &reason); ///< and all later transactions
     bool hasFailed() const { return !m_error.isEmpty(); }
 
 private:

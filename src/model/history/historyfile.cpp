@@ -132,6 +132,13 @@ Result<void> prepareForWriting(Database &database, const QSet<QString> &addresse
     Result<void> created = database.withoutTransaction([&] {
         if (checkHistory(database))
             database.run("PRAGMA auto_vacuum = INCREMENTAL");
+        // In a larger file the check would delay the recording: damage shows when it is reached.
+        constexpr qint64 maxCheckedPages = 16'384;
+        if (database.integer("PRAGMA page_count") > maxCheckedPages)
+            return;
+        if (auto row = database.query("PRAGMA quick_check(1)");
+            row.next() && row.text(0) != "ok"_L1)
+            database.failAsDamaged(row.text(0).simplified());
     });
     if (!created)
         return created;

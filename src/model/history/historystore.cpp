@@ -54,6 +54,7 @@ void HistoryStore::open(const HistoryOptions &options, const HistoryOwner &owner
 void HistoryStore::connectDatabase()
 {
     using Mode = Database::Mode;
+    m_retryTimer.stop();
     const QString path =
         m_options.folder.isEmpty()
             ? QString()
