@@ -46,7 +46,7 @@ for option in "$@"; do
     --valgrind) packages+=(valgrind) ;;
     --packaging)
         packages+=(
-            appstream debootstrap desktop-file-utils fonts-wqy-microhei git libqt6sql6-sqlite lintian
+            appstream debootstrap desktop-file-utils fonts-wqy-microhei git lintian
             patchelf qt6-translations-l10n qt6-wayland weston xvfb
         )
         ;;

@@ -488,6 +488,10 @@
         <source>The history has no events of %1 for this period.</source>
         <translation>历史记录中没有 %1 在此时段的事件。</translation>
     </message>
+    <message>
+        <source>Summary, %1: %2</source>
+        <translation>摘要，%1：%2</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::JoinCommand</name>
@@ -530,6 +534,10 @@
     <message>
         <source>No matching instance was registered at %1.</source>
         <translation>在 %1 时没有匹配的已注册实例。</translation>
+    </message>
+    <message>
+        <source>Add --layout all to include other frameworks.</source>
+        <translation>添加 --layout all 可包含其他框架。</translation>
     </message>
 </context>
 <context>
@@ -11503,10 +11511,6 @@ Production clusters always require confirmation.</source>
         <translation>用左右方向键选择时刻，同时按住 Shift 可选择时段。</translation>
     </message>
     <message>
-        <source>Nothing is recorded for this period.</source>
-        <translation>此时段没有任何记录。</translation>
-    </message>
-    <message>
         <source>Not observed, in order: %1</source>
         <translation>未观察到（按先后顺序）：%1</translation>
     </message>
@@ -11541,6 +11545,10 @@ Production clusters always require confirmation.</source>
     <message>
         <source>Events are missing here.</source>
         <translation>此处缺少事件。</translation>
+    </message>
+    <message>
+        <source>No matching service is recorded for this period.</source>
+        <translation>此时间段内没有匹配服务的记录。</translation>
     </message>
 </context>
 <context>

@@ -157,7 +157,7 @@ QString withoutData(QString text)
         "version, |node\\d|held:yes|(service|namespace):|state, store, key, port|"
         "etcd-registry|\\d (UTC|[KMG]iB)|" // the names of a format and of a time zone
         "metadata\\.(zone|weight)|^version$|eu-central-1\\w|-beta|-rc1|" // default columns
-        "/microservices/\\S*|\\b[0-9a-f]{12,40}\\b|"                     // keys and lease IDs
+        "^eu/|/microservices/\\S*|\\b[0-9a-f]{12,40}\\b|"                // keys and lease IDs
         "^endpoints(?= \\[)|" // the field that a drain changes
         // Journal entries that an earlier visit recorded in its language
         "no\\sresponse\\swithin\\s\\d+\\sm?s|the HTTP/2 handshake timed out"_s);

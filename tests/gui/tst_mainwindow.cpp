@@ -600,6 +600,7 @@ void TestMainWindow::goesStaleAndRecovers()
     QTRY_VERIFY(textIn(line).contains(u"Connected,"_s));
     QVERIFY(!state().contains(u"Unknown"_s));
     const auto placeOfTable = [this] { return table()->mapTo(m_window.get(), QPoint()).y(); };
+    drainEvents(); // the tool bars are laid out for the new page
     const int place = placeOfTable();
     QTest::mouseMove(table()->viewport());
     if (hangs)

@@ -212,6 +212,7 @@ void TestCliDiff::comparesRevisions()
                                    u"-e REFERENCE diff rev:99999999 now"_s}) {
         QVERIFY2(run(unknown) == 3, said());
         QVERIFY2(m_error.contains("A: ") && !said().contains("No differences"), said());
+        QVERIFY2(!m_output.contains("only in"), m_output);
     }
 }
 

@@ -60,6 +60,7 @@ private Q_SLOTS:
         QCOMPARE(run({u"history"_s, u"--since"_s, u"rev:2"_s, u"--output"_s, u"names"_s}).output,
                  "db\nweb\n");
         QCOMPARE(run({u"history"_s, u"--since"_s, u"1h"_s}).output.count("before "), 3);
+        QVERIFY(run({u"history"_s}).error.contains("web went down"));
         QCOMPARE(run({u"history"_s, u"nothing"_s}).status, 1);
         QCOMPARE(run({u"history"_s, u"--since"_s, u"12"_s}).status, 2);
         QVERIFY(run({u"status"_s, u"web"_s}).output.contains("Down before"));

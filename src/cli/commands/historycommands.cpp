@@ -8,6 +8,7 @@
 #include "layout/semantics.h"
 #include "model/base/translation.h"
 #include "model/history/history.h"
+#include "model/rows/registrytitles.h"
 #include "model/session/settings.h"
 
 using namespace Qt::StringLiterals;
@@ -51,10 +52,12 @@ HistoryCommand::HistoryCommand(const Options &options)
 void HistoryCommand::surveyed()
 {
     constexpr qsizetype maxPrinted = 200'000;
-    HistoryQuery query{.from = m_options.moment, .maxEvents = maxPrinted, .withSummaries = false};
+    HistoryQuery query{.from = m_options.moment,
+                       .maxEvents = maxPrinted,
+                       .withSummaries = m_options.output == Options::Output::Default};
     if (!m_options.name().isEmpty() || m_options.allLayouts)
         query.isWanted = [options = m_options](const ServiceId &service) {
-            return isSelected(service, options);
+            return isSelected(service, options) || servicePath(service) == options.name();
         };
     m_session.history().span(query) | then(this, [this](const Result<HistorySpan> &span) {
         if (span)
@@ -83,6 +86,8 @@ void HistoryCommand::report(const HistorySpan &span)
                 : tr("The history has no events of %1 for this period.").arg(m_options.name()));
     const bool isPrinted =
         print(m_options.output == Output::Names ? names(lines, m_options) : lines);
+    for (const HistorySummary &summary : span.summaries)
+        complain(tr("Summary, %1: %2").arg(summary.when.text(dateTimeText), summary.text));
     finish(!reportGaps() || !isPrinted ? Failed : span.events.isEmpty() ? NothingFound : Done);
 }
 
@@ -107,15 +112,12 @@ QByteArray HistoryCommand::lineOf(const HistoryEvent &event) const
     if (event.before && isNoise(*event.before, instance))
         return {};
     const InEnglish english;
-    const QStringList first{
-        when.isExact() ? eventTimeText(when.latest) : when.text(dateTimeText),
-        (event.isRevisionExact ? u"rev:%1"_s : u"rev<=%1"_s).arg(event.revision)};
-    return plainText(
-               (first
-                + eventColumns(eventWord(event.kind), instance, event.before.get(), m_options))
-                   .join(u"  "_s))
-               .toUtf8()
-           + '\n';
+    QStringList columns{when.isExact() ? eventTimeText(when.latest) : when.text(dateTimeText),
+                        (event.isRevisionExact ? u"rev:%1"_s : u"rev<=%1"_s).arg(event.revision)};
+    columns += eventColumns(eventWord(event.kind), instance, event.before.get(), m_options);
+    if (const QString version = versionOf(instance); !event.before && !version.isEmpty())
+        columns += version;
+    return plainText(columns.join(u"  "_s)).toUtf8() + '\n';
 }
 
 ListAtCommand::ListAtCommand(const Options &options)
@@ -150,6 +152,8 @@ void ListAtCommand::report(PastState state)
             tr("Run history to see the recorded events and their revisions, then use --at rev:N."));
     } else if (instances.isEmpty()) {
         complain(tr("No matching instance was registered at %1.").arg(m_options.moment.toString()));
+        if (!m_options.allLayouts)
+            complain(tr("Add --layout all to include other frameworks."));
     }
     const bool hasOutput =
         !instances.isEmpty()

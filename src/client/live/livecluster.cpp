@@ -58,6 +58,7 @@ struct LiveCluster::Private::Running
     std::map<RegistryId, std::unique_ptr<LiveSync>> syncs;
     std::vector<std::unique_ptr<LiveSync>> unfollowed; ///< until their signals have returned
     LeaseChecker leases{connection};
+    QList<Change> tracked; ///< the last changes, as the lease checks explain them
     std::unique_ptr<LiveDetection> detection;
     BackOffTimer retryTimer{250ms, 5s};
 };
@@ -123,10 +124,14 @@ void LiveCluster::follow(RegistryId registry)
     connect(sync, &LiveSync::began, this,
             [=, this](const QList<LiveInstance> &all) { Q_EMIT began(registry, all); });
     connect(sync, &LiveSync::changed, this, [=, this](const QList<Change> &changes) {
-        Q_EMIT changed(running->leases.track(changes));
+        const QList<Change> tracked = running->tracked = running->leases.track(changes);
+        Q_EMIT changed(tracked);
     });
-    connect(sync, &LiveSync::observed, this,
-            [=, this](const Observation &observation) { Q_EMIT observed(registry, observation); });
+    connect(sync, &LiveSync::observed, this, [=, this](Observation observation) {
+        // It directly follows the changed() that has its changes.
+        observation.changes = std::exchange(running->tracked, {});
+        Q_EMIT observed(registry, observation);
+    });
     connect(sync, &LiveSync::deadlinesRead, this,
             [=, this](Instance::Clock::time_point at) { Q_EMIT deadlinesRead(registry, at); });
     connect(&sync->report(), &LiveReport::statusChanged, this, [=, this](const LiveStatus &status) {

@@ -223,15 +223,15 @@ void LiveSync::reconcile(const Listing &listing, milliseconds sinceLast)
         isReset |= change.kind == Change::Kind::Forgotten
                    || (!isV2() && change.revision > 0 && change.revision <= from);
     }
+    if (isV2())
+        Q_EMIT deadlinesRead(listing.observed);
+    tell(changes);
     // In v2 listings are a regular way to follow, and no watch could show more.
     using Source = Observation::Source;
     const Source source = isReset                 ? Source::Reset
                           : isV2() && isCurrent() ? Source::Events
                                                   : Source::Listing;
     Q_EMIT observed({source, from, m_table.revision(), changes, true});
-    if (isV2())
-        Q_EMIT deadlinesRead(listing.observed);
-    tell(changes);
     if (isRebuilt)
         return m_report.happen(LiveEvent::Kind::Replaced, int(m_table.size()));
     const int news = newsIn(changes);

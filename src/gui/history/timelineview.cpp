@@ -116,10 +116,10 @@ void TimelineView::paintEvent(QPaintEvent *)
 {
     QPainter painter(viewport());
     const QRect chart = chartRect();
-    if (m_timeline.columns.isEmpty()) {
+    if (m_timeline.series.isEmpty()) {
         painter.setPen(Theme::color(Role::Dim, palette()));
         painter.drawText(viewport()->rect(), Qt::AlignCenter,
-                         tr("Nothing is recorded for this period."));
+                         tr("No matching service is recorded for this period."));
         return;
     }
     paintStretches(painter);
@@ -178,15 +178,17 @@ void TimelineView::paintAxis(QPainter &painter) const
             continue;
         }
         double free = room.left();
+        QString previous;
         for (qsizetype i = first; i < end; ++i) {
             const QString label = recentTimeText(columns[i].when.latest);
             const double right = xOf(i) + metrics.horizontalAdvance(label) + Measures::gap();
-            if (xOf(i) < free
+            if (xOf(i) < free || label == previous
                 || right > (end == columns.size() ? viewport()->width() : room.right()))
                 continue;
             painter.drawLine(QPointF(xOf(i), height / 4.0), QPointF(xOf(i), height));
             painter.drawText(QRectF(QPointF(xOf(i), 0), QPointF(right, height)), Qt::AlignCenter,
                              label);
+            previous = label;
             free = right + 3 * Measures::wideGap();
         }
     }
@@ -330,11 +332,7 @@ bool TimelineView::viewportEvent(QEvent *event)
     if (event->type() != QEvent::ToolTip)
         return QAbstractScrollArea::viewportEvent(event);
     const auto *help = static_cast<QHelpEvent *>(event);
-    const QString text = toolTipAt(help->pos());
-    QToolTip::showText(
-        help->globalPos(),
-        text.isEmpty() ? text : Qt::convertFromPlainText(plainTip(text), Qt::WhiteSpaceNormal),
-        this);
+    QToolTip::showText(help->globalPos(), plainTip(toolTipAt(help->pos())), this);
     return true;
 }
 

@@ -29,6 +29,13 @@ public:
             CompareSide &each = m_sides[side];
             each.instances.removeIf(
                 [&each](const InstancePtr &instance) { return !each.scope.contains(*instance); });
+            if (const auto &known = m_sides.at(1 - side).knownRegistries) {
+                each.instances.removeIf([&known](const InstancePtr &instance) {
+                    return std::ranges::find(*known, instance->registry.layout(),
+                                             &RegistryId::layout)
+                           == known->end();
+                });
+            }
             RegistryId previous;
             for (const InstancePtr &instance : std::as_const(each.instances)) {
                 if (std::exchange(previous, instance->registry) != instance->registry)

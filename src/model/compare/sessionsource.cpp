@@ -147,6 +147,8 @@ CompareSource pastSource(Session &session, const QString &title, const Moment &m
                 CompareSide past = side;
                 past.hasSiblings = false;
                 past.gaps += state->unknown;
+                if (!state->unknown.isEmpty())
+                    past.knownRegistries = state->known;
                 // One allocation, which the pointers share.
                 const auto all = std::make_shared<const QList<Instance>>(state->instances);
                 for (const Instance &each : *all)

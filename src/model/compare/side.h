@@ -31,6 +31,8 @@ struct CompareSide
     QStringList notes{};            ///< other sentences for the user
     bool isFile = false;            ///< it does not say what it covers
     bool hasSiblings = true;        ///< false: Instance::siblings are not known
+    /// Set if some registries could not be read: only these are compared.
+    std::optional<QList<RegistryId>> knownRegistries{};
 };
 
 /// A root without its leading slash, which only the v2 store always has.

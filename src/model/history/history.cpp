@@ -265,13 +265,15 @@ QFuture<Result<PastState>> History::stateAt(const Moment &moment)
                return read([=](Database &database, QList<HistorySource> sources) {
                    PastState state;
                    for (qsizetype i = 0; i < listed.size(); ++i) {
-                       if (listed[i])
+                       if (listed[i]) {
                            state.instances += layoutOf(asked[i]).decodeAll(*listed[i], Api::V3, {});
-                       else if (Replay::isInFuture(listed[i].error()))
+                           state.known += asked[i];
+                       } else if (Replay::isInFuture(listed[i].error())) {
                            state.unknown = QStringList{
                                tr("The cluster has not reached %1 yet.").arg(moment.toString())};
-                       else
+                       } else {
                            continue;
+                       }
                        sources.removeIf([&](const HistorySource &source) {
                            return source.registry == asked[i];
                        });
@@ -287,6 +289,7 @@ QFuture<Result<PastState>> History::stateAt(const Moment &moment)
                    const PastState stored = HistoryReader(database, sources).stateAt(moment);
                    state.instances += stored.instances;
                    state.unknown += stored.unknown;
+                   state.known += stored.known;
                    if (!asked.isEmpty())
                        std::ranges::stable_sort(state.instances, clusterLess);
                    return state;

@@ -62,6 +62,7 @@ struct PastState
     QList<Instance> instances{}; ///< sorted by clusterLess()
     /// A sentence for each registry whose instances are missing, as they are not known.
     QStringList unknown{};
+    QList<RegistryId> known{}; ///< the other registries
 };
 
 /// Instances that went while nobody was watching, and were the last of their service.

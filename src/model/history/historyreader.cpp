@@ -86,8 +86,9 @@ HistoryEvent endingEvent(const Feed &feed, const Database::Cursor &row)
 /// By revision within an era, and by time between eras, as those of v2 and v3 run side by side.
 QList<HistoryEvent> inHistoryOrder(QList<HistoryEvent> events)
 {
-    std::ranges::stable_sort(
-        events, {}, [](const HistoryEvent &each) { return std::pair(each.era, each.revision); });
+    std::ranges::stable_sort(events, {}, [](const HistoryEvent &each) {
+        return std::tie(each.era, each.revision, each.isRevisionExact, each.instance->key);
+    });
     if (events.isEmpty() || events.first().era == events.last().era)
         return events;
     QList<std::pair<qint64, qsizetype>> order(events.size());
@@ -239,6 +240,7 @@ PastState HistoryReader::stateAt(const Moment &moment) const
             continue;
         }
         const auto [feed, revision] = *place;
+        state.known += source.registry;
         QList<Entry> entries;
         auto row = m_database.query(ENTRY_COLUMNS " FROM versions INDEXED BY versions_by_end WHERE "
                                                   "feed = ? AND until > ? AND revision <= ?",

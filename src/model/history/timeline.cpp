@@ -110,11 +110,16 @@ void addColumns(Timeline &timeline, const QList<Feed> &feeds, const QList<Stretc
             }
         }
         const qint64 revisions = each.to - each.from;
-        const qint64 count = std::clamp<qint64>(
-            revisions, 1, std::max<qint64>(1, timelineColumns / 2 / std::max<qint64>(replayed, 1)));
+        // Beside a long observation, a few revisions would be too narrow to select.
+        const qint64 maxCount =
+            std::max<qint64>(1, timelineColumns / 2 / std::max<qint64>(replayed, 1));
+        const bool isWidened = revisions > 0 && observedMs > timelineColumns / 2 * minColumnMs;
+        const qint64 count =
+            isWidened ? (maxCount + 1) / 2 : std::clamp<qint64>(revisions, 1, maxCount);
         for (qint64 i = 1; i <= count; ++i)
             timeline.columns.append(
-                {.end = {when.latest, each.from + revisions * i / count, each.era}, .when = when});
+                {.end = {when.latest, each.from + (revisions * i + count - 1) / count, each.era},
+                 .when = when});
     }
     const Stretch &first = stretches.first();
     timeline.start = {storedTime(first.began), first.from, first.era};
