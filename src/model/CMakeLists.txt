@@ -116,7 +116,6 @@ etcd_registry_library(model
         session/storedlanguage.cpp session/storedlanguage.h
         session/storedname.h
         transfer/importrecords.cpp transfer/importrecords.h
-        transfer/importtable.cpp transfer/importtable.h
         transfer/recordplace.cpp transfer/recordplace.h
 )
 

@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "base/json.h"
-#include "base/jsonpath.h"
 #include "cli/commands/importservices.h"
 #include "cli/commands/transfer.h"
 #include "layout/layouts.h"
-#include "model/items/instanceexport.h"
-#include "model/rows/instancecolumn.h"
 #include "model/transfer/importrecords.h"
 #include "seededrandom.h"
 #include "testmain.h"
@@ -44,9 +41,6 @@ private Q_SLOTS:
     void namesTheCause();
     void replaysAWatch();
     void skipsWhatCannotBeWritten();
-    void readsTables_data();
-    void readsTables();
-    void convertsTableRows();
     void everyFormGivesTheSameKeys();
     void damagedFilesAreExplained();
 
@@ -65,13 +59,9 @@ void TestImport::namesTheCause_data()
     row("scenario", R"({"registrations": [{"name": "a"}]})", "a scenario. Run it with apply");
     row("commented scenario", "// mine\n{\n \"registrations\": []}", "Run it with apply");
     row("YAML", "registrations:\n  - name: web\n", "YAML is not supported");
-    row("CSV", "state,service\nalive,web\n", "not an export of the instance table");
-    row("no address", "state,namespace,service\nalive,,web\n", "line 2: this row has no service");
-    row("short row", "state,namespace,service\n\nalive,web\n", "line 3: expected 3 cells");
-    row("open quote", "state,namespace,service\nalive,,\"web\n", "all quotes closed");
+    row("CSV", "state,service\nalive,web\n", "CSV and TSV are not supported");
     row("etcdctl's text", "services/a/1\n{}\n", "etcdctl get -w json");
-    row("addresses", R"(["10.0.0.1:80"])", "prints only the addresses. Use export");
-    row("numbers", "[1]", "no service name or key");
+    row("addresses", R"(["10.0.0.1:80"])", "no service name or key");
     row("table", R"([{"service":"a","url":"http://a"}])", "lines as export writes them");
     row("another layout", R"({"id":"1","name":"a","endpoints":["grpc://a:1"]})", "--layout");
     row("cut", "{\"document\":{\"name\":\"a\"}}\n{\n\"key\":", "line 2: invalid JSON");
@@ -119,60 +109,6 @@ void TestImport::skipsWhatCannotBeWritten()
          {"read-only layouts: 1, from line 1"_L1, "could not read: 1, from line 2"_L1,
           "known layout: 1, from line 3"_L1, "--limit"_L1, "unchanged: 1, from line 4"_L1})
         QVERIFY2(warnings.contains(words), qPrintable(warnings));
-}
-
-void TestImport::readsTables_data()
-{
-    QTest::addColumn<QString>("suffix");
-    for (const char *suffix : {"json", "csv", "tsv"})
-        QTest::newRow(suffix) << QString::fromLatin1(suffix);
-}
-
-void TestImport::readsTables()
-{
-    QFETCH(QString, suffix);
-    const QByteArray fields = R"({"note":"=\"a\", b;-c","meta":{"zone":"eu"},"state":"ready")";
-    const Records records{recordOf({.name = u"web"_s,
-                                    .nameSpace = u"shop/eu"_s,
-                                    .document = fields + R"(,"url":"https://a:8/x"})",
-                                    .hostname = u"a"_s,
-                                    .port = 8}),
-                          recordOf({.name = u"mail"_s, .hostname = u"::1"_s, .port = 25}),
-                          recordOf({.name = u"gone"_s, .hostname = u"b"_s, .port = 1})};
-    InstanceTable table{.fields = {u"note"_s, u"meta.zone"_s, u"state"_s}};
-    for (int column = 0; column < InstanceColumn::FixedColumns + 3; ++column)
-        table.columns.push_back(column);
-    for (const Layout::Record &record : records) {
-        Row row;
-        row.instance = std::make_shared<const Instance>(
-            layoutOf(ConnectionString())
-                .decode({.key = record.key, .value = record.value}, Api::V3, {}));
-        row.state = record == records.last() ? InstanceState::Down : InstanceState::Alive;
-        table.rows.append(row);
-    }
-
-    const auto result = imported(instancesAs(suffix, table));
-    QVERIFY2(result, qPrintable(result ? QString() : result.error().detail));
-    QCOMPARE(result->size(), 2);
-    QCOMPARE(result->at(0).key, records[0].key);
-    QCOMPARE(result->at(1).key, records[1].key);
-    QVERIFY2(result->at(0).value.startsWith(fields), result->at(0).value);
-}
-
-void TestImport::convertsTableRows()
-{
-    const auto result = importedServices("state;namespace;service;url;layout;version\n"
-                                         "alive;;cart.rpc;10.0.0.1:80;go-zero;\n"
-                                         "alive;;pay;grpc://10.0.0.2:90;kratos;v2\n"
-                                         "drained;;pay;grpc://10.0.0.3:90;kratos;v2\n",
-                                         {}, {});
-    QVERIFY2(result, qPrintable(result ? QString() : result.error().detail));
-    QCOMPARE(result->services.size(), 2);
-    QCOMPARE(recordOf(result->services[0]).value, "10.0.0.1:80");
-    const QByteArray kratos = recordOf(result->services[1]).value;
-    QCOMPARE(Json::text(Json::valueAt(kratos, u"endpoints.0")), u"grpc://10.0.0.2:90"_s);
-    QCOMPARE(Json::text(Json::valueAt(kratos, u"version")), u"v2"_s);
-    QCOMPARE(result->warnings.size(), 2);
 }
 
 QByteArrayList TestImport::formsOf(Records &records, QRandomGenerator &random)

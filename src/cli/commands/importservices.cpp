@@ -6,7 +6,6 @@
 #include "cli/output/output.h"
 #include "layout/layouts.h"
 #include "layout/nativelayout.h"
-#include "model/transfer/importtable.h"
 #include "model/transfer/recordplace.h"
 
 #include <QCoreApplication>
@@ -47,7 +46,7 @@ public:
 
 private:
     using Form = ImportRecord::Form;
-    enum class Note { NoRegistry, ReadOnly, Broken, OddKey, NoKey, NoTtl, Row, IdleRow };
+    enum class Note { NoRegistry, ReadOnly, Broken, OddKey, NoKey, NoTtl };
     struct Occurrences
     {
         qsizetype count = 0;
@@ -71,11 +70,6 @@ private:
                       "line %2.");
         case Note::NoTtl:
             return tr("Keys whose TTL is not in the file get the connection's: %1, from line %2.");
-        case Note::Row:
-            return tr("A table has no keys or documents. Instances made from its columns, with the "
-                      "connection's TTL: %1, from line %2.");
-        case Note::IdleRow:
-            return tr("Skipped rows that are down, broken or drained: %1, from line %2.");
         }
         Q_UNREACHABLE();
     }
@@ -108,54 +102,8 @@ private:
         service.document = Json::object(further);
     }
 
-    static Result<void> checkNameSpace(const QString &what, const Service &service,
-                                       const ConnectionString &to)
-    {
-        if (to.nameSpace.isEmpty() || (service.nameSpace + u'/').startsWith(to.nameSpace + u'/'))
-            return {};
-        return refusal(tr("%1 is outside the connection's namespace, %2").arg(what, to.nameSpace));
-    }
-
-    Result<void> addRow(const ImportRecord &record)
-    {
-        const Result<TableRow> row = readTableRow(record.document);
-        if (!row)
-            return row.error();
-        if (!row->isInTraffic)
-            return note(Note::IdleRow, record);
-        Service service = m_preset;
-        if (service.layout.isEmpty())
-            service.layout = row->service.layout;
-        const ConnectionString to = connectionFor(service, m_connection);
-        if (const Result<void> known = checkLayout(to); !known)
-            return known;
-        const LayoutDescription *about = descriptionOf(to);
-        if (about && about->written.isEmpty() && m_preset.layout.isEmpty())
-            return note(Note::ReadOnly, record);
-        service.name = row->service.name;
-        service.nameSpace = row->service.nameSpace;
-        service.hostname = row->service.hostname;
-        service.port = row->service.port;
-        service.protocol = row->service.protocol;
-        service.ttl = to.ttl;
-        service.heartbeat = to.heartbeat;
-        Json::Fields fields = Json::fields(row->service.document).value();
-        fields.removeIf([&](const Json::Field &field) { return layoutOf(to).writes(field.name); });
-        if (!about && !row->url.isEmpty()) // the key is derived from it, path and all
-            fields.append({u"url"_s, Json::quoted(row->url)});
-        service.document = Json::object(fields);
-        if (const Result<void> inside = checkNameSpace(service.name, service, to); !inside)
-            return inside;
-        if (const Result<Layout::Record> encoded = layoutOf(to).encode(service); !encoded)
-            return encoded.error();
-        m_services.append(service);
-        return note(Note::Row, record);
-    }
-
     Result<void> add(ImportRecord record)
     {
-        if (record.form == Form::Row)
-            return addRow(record);
         if (record.form == Form::Document) {
             if (const Result<void> located = locateDocument(record, m_connection); !located)
                 return located;
@@ -200,8 +148,11 @@ private:
         if (service.name.isEmpty())
             service.name = instance.service;
         service.nameSpace = record.key.isEmpty() ? to.nameSpace : instance.nameSpace;
-        if (const Result<void> inside = checkNameSpace(record.key, service, to); !inside)
-            return inside;
+        if (!to.nameSpace.isEmpty()
+            && !(service.nameSpace + u'/').startsWith(to.nameSpace + u'/')) {
+            return refusal(
+                tr("%1 is outside the connection's namespace, %2").arg(record.key, to.nameSpace));
+        }
         if (from.layout == to.layout) {
             service.document = value;
             service.key = record.key;
@@ -238,7 +189,7 @@ private:
 Result<ImportedServices> importedServices(const QByteArray &text, const Service &preset,
                                           const ConnectionString &connection)
 {
-    const Result<ImportRecords> file = parseImport(text, ImportTables::Accepted);
+    const Result<ImportRecords> file = parseImport(text);
     if (!file)
         return file.error();
     return Importer(preset, connection).convert(*file);

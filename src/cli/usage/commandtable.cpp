@@ -226,8 +226,8 @@ QList<CommandInfo> CommandTable::commands()
          tr("Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the "
             "instances. A key without a TTL stays permanent in layouts where that is normal, such "
             "as CoreDNS; elsewhere it gets the connection's TTL.\n"
-            "FILE is the output of export, list --json, watch --json or etcdctl get -w json, or "
-            "a table exported from the window.\n"
+            "FILE is the output of export, list --json, watch --json or etcdctl get -w json, and "
+            "may be indented.\n"
             "Each instance keeps its layout, unless --layout converts it to another.\n"
             "If the connection has a namespace, all instances must be in or under it."),
          1,

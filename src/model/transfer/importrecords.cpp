@@ -4,7 +4,6 @@
 #include "base/duration.h"
 #include "base/json.h"
 #include "base/sentence.h"
-#include "model/transfer/importtable.h"
 
 #include <QCoreApplication>
 #include <QHash>
@@ -23,27 +22,23 @@ class ImportParser
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Transfer)
 public:
-    ImportParser(QByteArrayView text, ImportTables tables)
+    explicit ImportParser(QByteArrayView text)
         : m_text(text)
-        , m_readsTables(tables == ImportTables::Accepted)
     {}
 
     Result<ImportRecords> parse()
     {
-        static const QRegularExpression table(uR"(^"?\w+"?[,;\t])"_s);
-        if (headOf(m_text.trimmed()).contains(table)) {
-            if (m_readsTables)
-                return parseTable(m_text);
-            return errorInLine(1, tr("CSV and TSV are not supported: %1").arg(expectation()));
-        }
         // Counted first, which is fast, so that too large a file is refused at once.
         qsizetype count = 0;
         forEachValue([&](QByteArrayView value) {
             count += countObjects(value);
             return count <= maxImportRecords;
         });
-        if (count > maxImportRecords)
-            return tooManyRecords();
+        if (count > maxImportRecords) {
+            return Error{.code = Error::Code::InvalidArgument,
+                         .detail = tr("The file exceeds the limit of %1 instances. Split it.")
+                                       .arg(maxImportRecords)};
+        }
         forEachValue([this](QByteArrayView value) {
             readValue(value);
             return !m_error;
@@ -156,11 +151,6 @@ private:
             m_error = errorInLine(lineOf(at), reason);
     }
 
-    static QString headOf(QByteArrayView text)
-    {
-        return QString::fromUtf8(text.first(std::min<qsizetype>(text.size(), 4096)));
-    }
-
     static QString expectation()
     {
         return tr("import reads JSON as printed by export, or by etcdctl get -w json.");
@@ -173,11 +163,15 @@ private:
         static const QRegularExpression scenario(uR"(^\s*\{?\s*"registrations"\s*:)"_s,
                                                  QRegularExpression::MultilineOption);
         static const QRegularExpression yaml(uR"(^(#.*\s+)*(---|(- +)?[\w-]+:\s))"_s);
-        const QString head = headOf(value);
+        static const QRegularExpression table(uR"(^"?\w+"?[,;\t])"_s);
+        const QString head =
+            QString::fromUtf8(value.first(std::min<qsizetype>(value.size(), 4096)));
         if (head.contains(scenario))
             return fail(value, scenarioHint());
         if (head.contains(yaml))
             return fail(value, tr("YAML is not supported: %1").arg(expectation()));
+        if (head.contains(table))
+            return fail(value, tr("CSV and TSV are not supported: %1").arg(expectation()));
         if (std::isalnum(uchar(value.front())))
             return fail(value, tr("this is not a JSON object: %1").arg(expectation()));
         const qsizetype start = lineOf(value);
@@ -202,18 +196,11 @@ private:
     {
         if (m_error)
             return;
-        if (json.startsWith('"')) {
-            return fail(json, tr("this text has no service name or key: for layouts such as "
-                                 "go-zero, list --json prints only the addresses. Use export, or "
-                                 "list --layout all --json."));
-        }
         const Object object(json);
         if (!object.isValid)
             return fail(json, tr("this value has no service name or key: %1").arg(expectation()));
-        const bool isRow =
-            m_readsTables && isInstanceTable([&](const char *name) { return object.has(name); });
         const bool isNative = object.has("name") && (object.has("host") || object.has("hostname"));
-        if (!isNative && !isRow) { // whose own fields may have any name
+        if (!isNative) { // whose own fields may have any name
             if (object.has("document") || (object.has("key") && object.fields.size() <= 2))
                 return readExport(json, object);
             if (Object(object["header"]).has("revision"))
@@ -223,9 +210,8 @@ private:
             if (object.has("registrations") || object.has("marks"))
                 return fail(json, scenarioHint());
         }
-        m_result.records.append({.line = lineOf(json),
-                                 .form = isRow ? Form::Row : Form::Document,
-                                 .document = Json::compact(json)});
+        m_result.records.append(
+            {.line = lineOf(json), .form = Form::Document, .document = Json::compact(json)});
     }
 
     void readExport(QByteArrayView json, const Object &object)
@@ -309,7 +295,6 @@ private:
     }
 
     const QByteArrayView m_text;
-    const bool m_readsTables;
     ImportRecords m_result;
     QHash<QString, qsizetype> m_watched; ///< the index of each key's last event
     qsizetype m_line = 1;
@@ -319,16 +304,9 @@ private:
 
 } // namespace
 
-Result<ImportRecords> parseImport(const QByteArray &text, ImportTables tables)
+Result<ImportRecords> parseImport(const QByteArray &text)
 {
-    return ImportParser(text, tables).parse();
-}
-
-Error tooManyRecords()
-{
-    return {.code = Error::Code::InvalidArgument,
-            .detail = ImportParser::tr("The file exceeds the limit of %1 instances. Split it.")
-                          .arg(maxImportRecords)};
+    return ImportParser(text).parse();
 }
 
 Error errorInLine(qsizetype line, const QString &reason)

@@ -21,7 +21,6 @@ struct ImportRecord
         Document, ///< only a document, from `list --json`
         DumpV2,   ///< any key of etcd, with its raw value
         DumpV3,
-        Row, ///< of a table that the window exported; the document has its cells
     };
 
     qsizetype line = 0; ///< where it begins, from 1
@@ -42,18 +41,12 @@ struct ImportRecords
     bool isTruncated = false; ///< etcdctl was given a --limit
 };
 
-/// The tables that the window exports have no keys or documents.
-enum class ImportTables { Refused, Accepted };
-
-/// Parses any sequence of JSON objects and arrays of objects, on one line each or indented, or an
-/// exported table. Events of `watch` are replayed, so that only the instances remain that were
-/// registered at its end. An error names the line, and the kind of file if that can't be imported.
-/// A pure function.
-Result<ImportRecords> parseImport(const QByteArray &text,
-                                  ImportTables tables = ImportTables::Refused);
+/// Parses any sequence of JSON objects and arrays of objects, on one line each or indented. Events
+/// of `watch` are replayed, so that only the instances remain that were registered at its end. An
+/// error names the line, and the kind of file if that can't be imported. A pure function.
+Result<ImportRecords> parseImport(const QByteArray &text);
 
 /// The error, with the number of the line before it.
 Error errorInLine(qsizetype line, const QString &reason);
-Error tooManyRecords();
 
 } // namespace EtcdRegistry
