@@ -1638,16 +1638,6 @@ JSON fields: those of watch, and revision. etcd stores no times, so time is null
 JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因此未被观察到的事件的 time 为 null；若已知其范围，则由 earliest 和 latest 给出。在缺口之内，实例消失事件的 revision 也为 null。</translation>
     </message>
     <message>
-        <source>Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the instances. A key without a TTL stays permanent in layouts where that is normal, such as CoreDNS; elsewhere it gets the connection&apos;s TTL.
-FILE is the output of export, list --json, watch --json or etcdctl get -w json, or a table exported from the window.
-Each instance keeps its layout, unless --layout converts it to another.
-If the connection has a namespace, all instances must be in or under it.</source>
-        <translation>读取 FILE（- 表示 stdin）并持续运行，收到 SIGINT 或 SIGTERM 后注销实例。在 CoreDNS 等通常不设 TTL 的布局中，没有 TTL 的键保持永久；在其他布局中则使用连接的 TTL。
-FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出，或从窗口导出的表格。
-每个实例保留其布局，除非用 --layout 转换为其他布局。
-若连接带有命名空间，所有实例都必须位于该命名空间或其下级。</translation>
-    </message>
-    <message>
         <source>List a past moment: an age (90m), a time (18:02, 2026-01-31T18:02) or a revision (rev:1234).</source>
         <translation>列出过去某一时刻的实例：距今时长（90m）、时间（18:02、2026-01-31T18:02）或修订版本（rev:1234）。</translation>
     </message>
@@ -1690,6 +1680,16 @@ JSON 字段：layout、namespace、name、differences、a、b、fields 和 insta
     <message>
         <source>Nothing was found, a confirmation was declined, the event of --until did not occur, status, doctor or probe reported a problem, or diff found a difference.</source>
         <translation>未找到任何内容、确认被拒绝、--until 的事件未发生、status、doctor 或 probe 报告了问题，或 diff 发现了差异。</translation>
+    </message>
+    <message>
+        <source>Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the instances. A key without a TTL stays permanent in layouts where that is normal, such as CoreDNS; elsewhere it gets the connection&apos;s TTL.
+FILE is the output of export, list --json, watch --json or etcdctl get -w json, and may be indented.
+Each instance keeps its layout, unless --layout converts it to another.
+If the connection has a namespace, all instances must be in or under it.</source>
+        <translation>读取 FILE（- 表示 stdin）并持续运行，收到 SIGINT 或 SIGTERM 后注销实例。在 CoreDNS 等通常不设 TTL 的布局中，没有 TTL 的键保持永久；在其他布局中则使用连接的 TTL。
+FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出，可以带缩进。
+每个实例保留其布局，除非用 --layout 转换为其他布局。
+若连接带有命名空间，所有实例都必须位于该命名空间或其下级。</translation>
     </message>
 </context>
 <context>
@@ -11763,30 +11763,6 @@ Production clusters always require confirmation.</source>
     <message>
         <source>%1 has no address</source>
         <translation>%1 没有地址</translation>
-    </message>
-    <message>
-        <source>A table has no keys or documents. Instances made from its columns, with the connection&apos;s TTL: %1, from line %2.</source>
-        <translation>表格没有键和文档。根据其各列生成、使用连接的 TTL 的实例：%1 个，从第 %2 行起。</translation>
-    </message>
-    <message>
-        <source>Skipped rows that are down, broken or drained: %1, from line %2.</source>
-        <translation>已跳过不可用、损坏或已摘流的行：%1 行，从第 %2 行起。</translation>
-    </message>
-    <message>
-        <source>this text has no service name or key: for layouts such as go-zero, list --json prints only the addresses. Use export, or list --layout all --json.</source>
-        <translation>此文本没有服务名或键：对于 go-zero 等布局，list --json 只输出地址。请使用 export 或 list --layout all --json。</translation>
-    </message>
-    <message>
-        <source>this table is not an export of the instance table: its first line does not have the columns state, namespace and service.</source>
-        <translation>此表格不是从实例表格导出的：其第一行没有 state、namespace 和 service 列。</translation>
-    </message>
-    <message>
-        <source>expected %1 cells, with all quotes closed.</source>
-        <translation>应有 %1 个单元格，且所有引号都已闭合。</translation>
-    </message>
-    <message>
-        <source>this row has no service name or no address. Show the columns Service and Address before you export the table, or use the command export.</source>
-        <translation>此行没有服务名或地址。导出表格前请显示“服务”和“地址”列，或使用 export 命令。</translation>
     </message>
 </context>
 <context>

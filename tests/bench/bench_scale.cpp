@@ -171,7 +171,7 @@ int main(int argc, char *argv[])
     EtcdCluster etcd({.v2 = false});
     if (!etcd.start())
         return fail(etcd.error());
-    const QString endpoint = etcd.endpoints().first().toString();
+    const QString endpoint = etcd.endpoints().constFirst().toString();
     const qint64 server = etcd.member(0).pid();
     // In another process, as a child's peak memory is at least that of its parent.
     if (!measure({QCoreApplication::applicationFilePath(), u"fill"_s, endpoint}, server))

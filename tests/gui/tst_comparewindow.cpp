@@ -138,6 +138,7 @@ void TestCompareWindow::comparesTwoTabs()
     compare.findChild<QFileDialog *>()->close();
     QTRY_COMPARE(QJsonDocument::fromJson(bytesInFile(path))[u"services"].toArray().size(), 8);
 
+    window.settings().confirmClosing.set(false);
     window.trigger("disconnect");
     QTRY_VERIFY(!compare.comparison());
     QCOMPARE(side(compare, u"B"_s).choice().kind, SourcePicker::Kind::File);

@@ -250,10 +250,12 @@ void TestEditWindow::showsAddressAndWarningsInFull()
     QTRY_VERIFY(dialog->height() >= dialog->layout()->totalHeightForWidth(dialog->width()));
     QVERIFY(confirm());
     QTRY_COMPARE(row(key).state, InstanceState::Drained);
+    QTRY_VERIFY(child<QAction>(window(), u"undrainAction"_s)->isEnabled());
     m_window->trigger("undrain");
     QVERIFY(confirm());
     QTRY_VERIFY(!row(key).instance->isDrained);
 
+    QTRY_VERIFY(child<QAction>(window(), u"undoAction"_s)->isEnabled());
     m_window->trigger("undo");
     const QTreeWidgetItem *item =
         child<QTreeWidget>(*child<PlanDialog>(window(), {}), {})->topLevelItem(0);

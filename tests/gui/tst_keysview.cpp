@@ -239,9 +239,10 @@ void TestKeysView::tabsInReadingOrder()
         auto *view = part<QTreeView>(window, list);
         QCOMPARE(window->focusWidget(), view);
         QStringList names = (u"clusterTabs "_s + controls + u" qt_tabwidget_tabbar"_s).split(u' ');
+        const QString last = controls.section(u' ', -1);
         QVERIFY(eventually([&] {
             view->setCurrentIndex(view->model()->index(0, 0));
-            return part(window, qPrintable(controls.section(u' ', -1)))->isVisible();
+            return part(window, qPrintable(last))->isVisible();
         }));
         QCOMPARE(round(names, Qt::Key_Tab), names);
         std::reverse(names.begin() + 1, names.end());

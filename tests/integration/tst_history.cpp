@@ -213,15 +213,16 @@ private Q_SLOTS:
             for (const QByteArray &version : {"v1"_ba, "v1"_ba, "v2"_ba})
                 QVERIFY(put(etcd, record(u"db"_s, u"b"_s, version), api));
             QTRY_VERIFY(session.events().endsWith(u"b:80 changed: version \"v1\" → \"v2\""_s));
-            QVERIFY(session.span().events.last().when.isExact());
+            QVERIFY(session.span().events.constLast().when.isExact());
         }
         QVERIFY(etcd.remove(api, record(u"web"_s, u"a"_s).key)
                 && put(etcd, record(u"db"_s, u"b"_s, "v2"), api));
         Recording session(etcd.connectionString(), home);
         QVERIFY(session.settle());
-        QCOMPARE(session.events().last(3), (QStringList{u"b:80 joined with version v1"_s,
-                                                        u"b:80 changed: version \"v1\" → \"v2\""_s,
-                                                        u"a:80 left or expired"_s}));
+        const QStringList events = session.events();
+        QCOMPARE(events.last(3), (QStringList{u"b:80 joined with version v1"_s,
+                                              u"b:80 changed: version \"v1\" → \"v2\""_s,
+                                              u"a:80 left or expired"_s}));
         QCOMPARE(session.gaps().contains(GapReason::NotReplayable), api == Api::V2);
         QTRY_COMPARE(session.downServices(), 1);
     }

@@ -47,7 +47,8 @@ struct Walk
 QByteArrayList sortedSet(QByteArrayList keys)
 {
     std::ranges::sort(keys);
-    keys.erase(std::unique(keys.begin(), keys.end()), keys.end());
+    const auto end = std::unique(keys.begin(), keys.end());
+    keys.resize(end - keys.begin());
     return keys;
 }
 

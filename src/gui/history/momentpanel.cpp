@@ -54,8 +54,9 @@ public:
 
     QModelIndex index(int row, int column, const QModelIndex &parent) const override
     {
-        return hasIndex(row, column, parent) ? createIndex(row, column, quintptr(parent.row() + 1))
-                                             : QModelIndex();
+        return hasIndex(row, column, parent)
+                   ? createIndex(row, column, quintptr(qsizetype(parent.row()) + 1))
+                   : QModelIndex();
     }
     QModelIndex parent(const QModelIndex &child) const override
     {

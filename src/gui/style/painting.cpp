@@ -80,7 +80,8 @@ double textWidth(const QFont &font, const QString &text)
 {
     constexpr qsizetype maxCharacters = 100'000;
     static QCache<std::pair<size_t, QString>, double> widths(maxCharacters);
-    const std::pair key(qHash(font), text);
+    // The hash of a font leaves out a size in points.
+    const std::pair key(qHashMulti(0, font, font.pointSizeF()), text);
     if (const double *known = widths.object(key))
         return *known;
     const double width = QFontMetricsF(font).horizontalAdvance(text);

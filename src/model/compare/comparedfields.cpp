@@ -138,7 +138,7 @@ void ComparedFields::add(Values &values, const QByteArray &path, QByteArray json
     auto found = m_indexes.constFind(path);
     if (found == m_indexes.cend()) {
         const QString name = QString::fromUtf8(path);
-        found = m_indexes.insert(path, count());
+        found = decltype(found)(m_indexes.insert(path, count()));
         m_fields.push_back({name, roleOf(name)});
     }
     if (m_fields[size_t(*found)].role != Role::Ignored)

@@ -139,7 +139,7 @@ public:
     static QString escaped(const QString &text)
     {
         QString result;
-        for (const QChar each : plainText(text)) {
+        for (const QString plain = plainText(text); const QChar each : plain) {
             if (QStringView(u"\\`*_[]<>|&~$").contains(each))
                 result += u'\\';
             result += each;

@@ -148,10 +148,11 @@ private:
     void pairBy(Label labelOf, Paired paired)
     {
         QMultiHash<QStringView, Member *> unpaired;
-        for (auto each = m_members[1].rbegin(); each != m_members[1].rend(); ++each) {
+        for (size_t i = m_members[1].size(); i > 0; --i) {
+            Member *each = &m_members[1][i - 1];
             if (const QStringView label = labelOf(1, *each->instance);
                 !each->isPaired && !label.isEmpty())
-                unpaired.insert(label, &*each);
+                unpaired.insert(label, each);
         }
         for (Member &a : m_members[0]) {
             Member *b = a.isPaired ? nullptr : unpaired.take(labelOf(0, *a.instance));

@@ -249,7 +249,8 @@ bool FeedWriter::write(const HistoryStep &step)
     if (!m_feed.covers(step.from, step.from))
         return false;
     qint64 marked = 0;
-    for (auto change = step.changes.crbegin(); change != step.changes.crend(); ++change) {
+    for (qsizetype i = step.changes.size(); i > 0; --i) {
+        const RecordedChange *change = &step.changes[i - 1];
         if (change->time != 0 && std::exchange(marked, change->time) != change->time)
             m_database.run("INSERT INTO marks VALUES (?, ?, ?) ON CONFLICT DO UPDATE SET revision "
                            "= max(revision, excluded.revision)",

@@ -72,7 +72,7 @@ void JournalTable::append(Database &database, const QList<JournalEntry> &entries
     for (const JournalEntry &entry : entries) {
         const qint64 time = entry.time.toMSecsSinceEpoch();
         if (!m_claims.isEmpty()) {
-            const auto [first, last] = m_claims.equal_range(claimOf(entry));
+            const auto [first, last] = std::as_const(m_claims).equal_range(claimOf(entry));
             const auto claim = std::find_if(
                 first, last, [time](qint64 other) { return std::abs(other - time) < sameEntryMs; });
             if (claim != last) {
