@@ -77,6 +77,7 @@ WindowBench::WindowBench(const QString &connection, int instances)
     , m_settings(m_folder.filePath(u"settings.ini"_s))
     , m_window(m_settings)
 {
+    m_settings.journalFolder.set(m_folder.filePath(u"journal"_s));
     m_settings.lastView.mode.set(int(InstancePanel::Mode::Instances));
     m_window.resize(1280, 800);
     m_window.show();

@@ -153,8 +153,25 @@ private:
         m_replaced += QSet(rollout.events.cbegin(), rollout.events.cend());
     }
 
+    /// An instance that joined before an event and went after it saves a query for its service.
+    void findSurvived()
+    {
+        QHash<std::pair<qint64, ServiceId>, qint64> earliestJoins;
+        for (qsizetype i = m_events.size() - 1; i >= 0; --i) {
+            const HistoryEvent &event = m_events[i];
+            if (!isGone(event.kind))
+                continue;
+            qint64 &joined = earliestJoins[{event.era, ServiceId::of(*event.instance)}];
+            if (joined != 0 && joined < event.revision)
+                m_survived.insert(i);
+            if (joined == 0 || event.instance->createRevision < joined)
+                joined = event.instance->createRevision;
+        }
+    }
+
     void findLosses()
     {
+        findSurvived();
         QList<EventIndexes> groups;
         bool isInterrupted = true;
         for (qsizetype i = 0; i < m_events.size(); ++i) {
@@ -192,7 +209,8 @@ private:
         }
         QStringList down;
         for (const auto &[service, i] : lastOfService) {
-            if (std::ssize(lastOfService) <= maxChecked && m_serviceAfter(m_events[i]).isEmpty())
+            if (std::ssize(lastOfService) <= maxChecked && !m_survived.contains(i)
+                && m_serviceAfter(m_events[i]).isEmpty())
                 down.append(nameOf(*m_events[i].instance));
         }
         if (group.size() < 2 && down.isEmpty())
@@ -225,6 +243,7 @@ private:
     const QList<HistoryEvent> &m_events;
     const ServiceAfter &m_serviceAfter;
     QSet<qsizetype> m_replaced; ///< departures that a rollout explains
+    QSet<qsizetype> m_survived; ///< departures after which their service still had an instance
     QList<HistorySummary> m_summaries;
 };
 
