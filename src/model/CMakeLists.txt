@@ -10,6 +10,7 @@ etcd_registry_library(model
         base/durationtext.cpp base/durationtext.h
         base/fuzzymatch.cpp base/fuzzymatch.h
         base/linediff.cpp base/linediff.h
+        base/markdown.cpp base/markdown.h
         base/mergesorted.h
         base/naturalorder.cpp base/naturalorder.h
         base/savefile.cpp base/savefile.h

@@ -3,6 +3,7 @@
 
 #include "base/json.h"
 #include "base/plaintext.h"
+#include "model/base/markdown.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/rowoverlay.h"
 
@@ -133,18 +134,6 @@ public:
         return Json::object({{u"a"_s, identity(difference.instance[0])},
                              {u"b"_s, identity(difference.instance[1])},
                              {u"fields"_s, array(fields)}});
-    }
-
-    /// Text from a registry must not become markup, a link or another cell.
-    static QString escaped(const QString &text)
-    {
-        QString result;
-        for (const QString plain = plainText(text); const QChar each : plain) {
-            if (QStringView(u"\\`*_[]<>|&~$").contains(each))
-                result += u'\\';
-            result += each;
-        }
-        return result;
     }
 };
 
@@ -286,18 +275,17 @@ QByteArray jsonOf(const Comparison &comparison)
 
 QString markdownOf(const Comparison &comparison)
 {
-    using Text = ComparisonText;
     const auto row = [](QStringList cells) {
-        std::ranges::transform(cells, cells.begin(), &Text::escaped);
+        std::ranges::transform(cells, cells.begin(), &markdownText);
         return QString(u"| "_s + cells.join(u" | "_s) + u" |\n"_s);
     };
     QString text;
     for (const size_t side : {0U, 1U})
-        text += u"- %1: %2\n"_s.arg(sideLetter(side), Text::escaped(comparison.titles[side]));
+        text += u"- %1: %2\n"_s.arg(sideLetter(side), markdownText(comparison.titles[side]));
     text += u"\n%1 %2\n"_s.arg(summaryText(comparison), addressRuleText(comparison));
     for (const auto remarks = gapTexts(comparison) + comparison.notes;
          const QString &each : remarks)
-        text += u"\n%1\n"_s.arg(Text::escaped(each));
+        text += u"\n%1\n"_s.arg(markdownText(each));
     if (comparison.services.isEmpty())
         return text;
     text += u'\n'

@@ -2,10 +2,10 @@
 #include "model/history/report.h"
 
 #include "base/plaintext.h"
+#include "model/base/markdown.h"
 #include "model/rows/registrytitles.h"
 
 #include <QCoreApplication>
-#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -60,16 +60,6 @@ QList<HistoryLine> inPlaceOrder(PlacedLines placed)
     for (const auto &each : std::as_const(placed))
         lines.append(each.second);
     return lines;
-}
-
-QString markdownText(QString text)
-{
-    static const QRegularExpression special(uR"([\\`*_\[\]<>|~&#!@$]|:(?=//)|(?<=www)\.)"_s,
-                                            QRegularExpression::CaseInsensitiveOption);
-    qsizetype added = 0;
-    for (const QRegularExpressionMatch &match : special.globalMatch(QString(text)))
-        text.insert(match.capturedStart() + added++, u'\\');
-    return text;
 }
 
 QString markdownTable(const QList<HistoryLine> &lines)
