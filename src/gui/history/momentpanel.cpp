@@ -143,9 +143,10 @@ void MomentPanel::setState(PastState state, const QString &moment)
     const Instance *current = m_model->instanceAt(m_tree->currentIndex());
     const InstanceId selected = current ? current->id() : InstanceId();
     const QString count = instancesText(int(state.instances.size()));
-    m_banner->setState(
-        (QStringList{tr("Past state, read-only: %1 at %2.").arg(count, moment)} + state.unknown)
-            .join(u' '));
+    QStringList sentences = state.unknown;
+    if (!state.known.isEmpty() || sentences.isEmpty()) // else a count of 0 would be invented
+        sentences.prepend(tr("Past state, read-only: %1 at %2.").arg(count, moment));
+    m_banner->setState(sentences.join(u' '));
     m_model->setInstances(std::move(state.instances));
     for (int row = 0; row < m_model->rowCount({}); ++row) {
         const QModelIndex service = m_model->index(row, 0, {});
