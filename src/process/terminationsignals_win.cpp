@@ -60,7 +60,7 @@ LRESULT CALLBACK handleMessage(HWND window, UINT message, WPARAM first, LPARAM s
 }
 
 /// A program that loads user32.dll, as Qt does, gets no console event for a log-off or shutdown.
-/// Only its top-level windows are told, so this thread has a hidden one.
+/// Only its top-level windows are notified, so this thread has a hidden one.
 void watchSession()
 {
     const WNDCLASSW type{.lpfnWndProc = handleMessage,

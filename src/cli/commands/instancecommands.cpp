@@ -80,7 +80,7 @@ void ListCommand::printTable()
           });
 }
 
-/// People are told of the other store; scripts need not wait for it.
+/// Only a terminal gets the note about the other store, so that scripts need not wait for it.
 bool ListCommand::mentionsOtherStore() const
 {
     return !m_options.connection.api && isTerminal(stderr);

@@ -119,7 +119,7 @@ void shrinkTo(Database &database, qint64 maxBytes)
         return;
     while (usedBytes(database) > maxBytes / 10 * 9 && thinOut(database)) {
     }
-    // The instances alone are too many. Their recorders will find that no baseline fits.
+    // The current instances alone exceed the limit.
     for (const qint64 feed : storedFeeds(database)) {
         if (usedBytes(database) > maxBytes)
             dropFeed(database, feed);
