@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "gui/browser/commands.h"
 #include "gui/browser/filterfield.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/style/theme.h"
@@ -232,6 +233,8 @@ void TestKeyboard::walksTheWindow()
     press(Qt::Key_Return);
     QTRY_VERIFY(isBack());
     QTRY_COMPARE(rows(), QString());
+    // The watch may be ahead of the reply, and disconnecting would ask about the pending deletion.
+    QTRY_VERIFY(!m_window->findChild<Commands *>()->isLeaving());
     press(Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier);
     QTRY_COMPARE(rows(), u"cart mine orders search"_s);
 
