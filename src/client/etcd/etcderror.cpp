@@ -35,6 +35,18 @@ static Error::Code codeOfV2(int errorCode, bool anonymous)
     }
 }
 
+constexpr int outOfRangeCode = 11;
+
+bool isCompacted(const Error &error)
+{
+    return error.etcdCode == outOfRangeCode && !isFutureRevision(error);
+}
+
+bool isFutureRevision(const Error &error)
+{
+    return error.etcdCode == outOfRangeCode && error.detail.contains(QLatin1StringView("future"));
+}
+
 bool isOutdatedToken(const QString &message)
 {
     return message.contains("revision of auth store is old"_L1)

@@ -18,6 +18,10 @@ Error errorFromReply(const HttpReply &reply);
 /// Whether etcd's message says that users or roles have changed since the token was issued.
 bool isOutdatedToken(const QString &message);
 
+/// Whether a v3 read failed because etcd has compacted its revision, or has not reached it yet.
+bool isCompacted(const Error &error);
+bool isFutureRevision(const Error &error);
+
 /// Whether an answer to one of our requests comes from etcd, and to which cluster the node belongs.
 /// The form of the body decides, as a web server or proxy in etcd's place may answer with any
 /// status.

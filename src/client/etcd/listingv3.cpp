@@ -240,8 +240,8 @@ QFuture<Result<Listing>> ListingV3::pagesOf(const QList<KeyRange> &ranges,
 {
     auto pages = std::make_shared<Pages>(ranges, reader);
     return allOf(pages) | then(this, [=, this](const Result<Listing> &listing) {
-               const bool compacted = !listing && pages->listing.revision > 0
-                                      && listing.error().detail.contains("compacted"_L1);
+               const bool compacted =
+                   !listing && pages->listing.revision > 0 && isCompacted(listing.error());
                return compacted && begins > 1 ? pagesOf(ranges, reader, begins - 1)
                                               : ready(listing);
            });

@@ -119,7 +119,7 @@ QFuture<Result<std::optional<Entry>>> KeyspaceV3::get(const QString &key, qint64
     using Found = Result<std::optional<Entry>>;
     return range({bytesOf(key), {}}, {V3::Range::revision, revision})
            | then(this, [](const Result<Listing> &found) -> Found {
-                 if (!found && !PagerV3::isCompacted(found.error()))
+                 if (!found && !isCompacted(found.error()) && !isFutureRevision(found.error()))
                      return found.error();
                  return found && !found->entries.isEmpty() ? Found(found->entries.first())
                                                            : Found(std::nullopt);

@@ -2,6 +2,7 @@
 #include "keys/pagerv3.h"
 
 #include "etcd/apiv3.h"
+#include "etcd/etcderror.h"
 #include "etcd/gatewayjson.h"
 #include "etcd/keyranges.h"
 
@@ -23,12 +24,6 @@ PagerV3::PagerV3(KeyspaceV3 &keyspace, const QString &prefix, Mode mode)
               : mode == Mode::Keys   ? keysPerScanPage
                                      : minValuesPerPage)
 {}
-
-bool PagerV3::isCompacted(const Error &error)
-{
-    constexpr int outOfRange = 11;
-    return error.etcdCode == outOfRange;
-}
 
 QFuture<Result<KeyPage>> PagerV3::next()
 {
@@ -67,7 +62,7 @@ QFuture<Result<KeyPage>> PagerV3::recover(const Error &error)
     }
     if (error.code == Error::Code::PermissionDenied)
         m_unread.removeFirst();
-    else if (isCompacted(error) && m_revision != 0)
+    else if ((isCompacted(error) || isFutureRevision(error)) && m_revision != 0)
         m_revision = 0;
     else if (error.code == Error::Code::Protocol && m_mode == Mode::Values
              && m_limit > minValuesPerPage)

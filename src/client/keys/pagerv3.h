@@ -14,8 +14,6 @@ public:
 
     QFuture<Result<KeyPage>> next() override;
 
-    static bool isCompacted(const Error &error);
-
 private:
     QFuture<Result<KeyPage>> recover(const Error &error);
     KeyPage take(const Listing &listing);

@@ -21,7 +21,6 @@ constexpr int parallelReplays = 8;
 /// etcd does not report that a watch has missed nothing, so silence has to.
 constexpr auto replaySilence = 2s;
 constexpr qint64 revisionsScannedPerMs = 50; ///< by a slow server
-constexpr int outOfRangeCode = 11;
 
 static qint64 revisionCountOf(const QList<Event> &events)
 {
@@ -36,16 +35,6 @@ Replay::Replay(Connection &first, QList<KeyRange> ranges)
     : m_connection(Api::V3, first)
     , m_ranges(std::move(ranges))
 {}
-
-bool Replay::isCompacted(const Error &error)
-{
-    return error.etcdCode == outOfRangeCode && !isInFuture(error);
-}
-
-bool Replay::isInFuture(const Error &error)
-{
-    return error.etcdCode == outOfRangeCode && error.detail.contains("future"_L1);
-}
 
 QFuture<Result<QList<Entry>>> Replay::list(qint64 revision)
 {

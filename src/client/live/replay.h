@@ -24,10 +24,6 @@ public:
     /// Shares sockets and credentials with `first`, which must outlive it.
     Replay(Connection &first, QList<KeyRange> ranges);
 
-    /// Whether a read failed because its revision is compacted, or has not been reached yet.
-    static bool isCompacted(const Error &error);
-    static bool isInFuture(const Error &error);
-
     QFuture<Result<QList<Entry>>> list(qint64 revision);
     QFuture<Result<QList<Entry>>> get(const QString &key, qint64 revision); ///< at most one
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/backfill.h"
 
+#include "etcd/etcderror.h"
 #include "layout/layouts.h"
 
 namespace EtcdRegistry {
@@ -101,8 +102,8 @@ void Backfill::writeBaseline(const Replay::Page &page)
 {
     m_replay->list(m_from) | then(this, [this, page](const Result<QList<Entry>> &entries) {
         if (!entries)
-            return Replay::isCompacted(entries.error()) ? skipTo(m_from + 1, GapReason::Compacted)
-                                                        : fail(entries.error());
+            return isCompacted(entries.error()) ? skipTo(m_from + 1, GapReason::Compacted)
+                                                : fail(entries.error());
         m_writing = m_store.run([source = m_source, revision = m_from, reason = *m_skipped,
                                  entries](HistoryStore &store) {
             const Layout &layout = layoutOf(source.registry);

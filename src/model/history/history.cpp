@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/history.h"
 
+#include "etcd/etcderror.h"
 #include "layout/layouts.h"
 #include "live/livecluster.h"
 #include "model/rows/registrytitles.h"
@@ -268,7 +269,7 @@ QFuture<Result<PastState>> History::stateAt(const Moment &moment)
                        if (listed[i]) {
                            state.instances += layoutOf(asked[i]).decodeAll(*listed[i], Api::V3, {});
                            state.known += asked[i];
-                       } else if (Replay::isInFuture(listed[i].error())) {
+                       } else if (isFutureRevision(listed[i].error())) {
                            state.unknown = QStringList{
                                tr("The cluster has not reached %1 yet.").arg(moment.toString())};
                        } else {

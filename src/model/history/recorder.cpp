@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/recorder.h"
 
+#include "etcd/etcderror.h"
 #include "layout/layouts.h"
 #include "live/livecluster.h"
 #include "model/history/historyreader.h"
@@ -116,7 +117,7 @@ QFuture<Result<qint64>> Recorder::restoredEra(const HistoryProbe &probe)
                       if (!found && found.error().retryable())
                           return found.error();
                       if (!found)
-                          return Replay::isInFuture(found.error()) ? probe.era : 0;
+                          return isFutureRevision(found.error()) ? probe.era : 0;
                       const Entry entry = found->value(0);
                       const bool isSame = probe.modRevision == 0
                                               ? found->isEmpty() || !layoutOf(registry).owns(entry)
