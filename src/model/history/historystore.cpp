@@ -14,15 +14,6 @@ constexpr qint64 maxBytesInMemory = 32 << 20;
 constexpr qint64 maxLogBytes = 64 << 20;
 constexpr qint64 pageBytes = 4096;
 
-static qint64 estimatedBytes(const Baseline &baseline)
-{
-    constexpr qint64 bytesPerRow = 160; // other columns, indexes and free space
-    qint64 bytes = 0;
-    for (const InstancePtr &instance : baseline.instances)
-        bytes += bytesPerRow + instance->key.size() + instance->document.size();
-    return bytes;
-}
-
 HistoryStore::HistoryStore()
     : m_retryTimer(this)
     , m_idleTimer(this)
@@ -184,10 +175,10 @@ HistoryStore::Outcome HistoryStore::write(const HistorySource &source,
 HistoryStore::Outcome HistoryStore::write(const HistorySource &source, const Baseline &baseline,
                                           qint64 time, GapReason gap, qint64 restoredEra)
 {
-    // The other half is for events, and for the baselines of other registries.
-    if (m_database && estimatedBytes(baseline) > maxBytes() / 2)
-        return Outcome::TooLarge;
     return write(source, [&](FeedWriter &writer) {
+        // The other half is for events.
+        if (!baselineFits(*m_database, source, baseline, maxBytes() / 2))
+            return Outcome::TooLarge;
         const bool isRestored = restoredEra != 0 && restoredEra == writer.feed().era;
         if (time != 0 && (isRestored || writer.contradicts(baseline, time)))
             writer.beginEra();

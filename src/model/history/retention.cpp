@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/retention.h"
 
-#include "model/history/feed.h"
-
 namespace EtcdRegistry {
+
+/// A feed that has not been observed for this long is no longer being recorded.
+constexpr qint64 abandonedMs = 3'600'000;
 
 static QList<qint64> storedFeeds(Database &database)
 {
@@ -58,6 +59,25 @@ qint64 usedBytes(Database &database)
            * database.integer("PRAGMA page_size");
 }
 
+bool baselineFits(Database &database, const HistorySource &source, const Baseline &baseline,
+                  qint64 maxBytes)
+{
+    constexpr qint64 bytesPerRow = 160; // other columns, indexes and free space
+    qint64 room = maxBytes;
+    for (const InstancePtr &instance : baseline.instances)
+        room -= bytesPerRow + instance->key.size() + instance->document.size();
+    if (room < 0 || usedBytes(database) <= room)
+        return room >= 0;
+    return database.integer(
+               "SELECT sum(? + length(key) + length(value)) FROM versions WHERE until = ? AND feed "
+               "IN (SELECT id FROM feeds WHERE NOT (registry = ? AND viewer = ?)"
+               " AND era IN (SELECT max(id) FROM eras GROUP BY api)"
+               " AND EXISTS (SELECT 1 FROM spans WHERE feed = feeds.id AND ended >= ?))",
+               {bytesPerRow, openEnd, source.registry.toString(), notNull(source.viewer),
+                QDateTime::currentMSecsSinceEpoch() - abandonedMs})
+           <= room;
+}
+
 void forgetBefore(Database &database, qint64 time)
 {
     database.run("PRAGMA secure_delete = FAST");
@@ -85,7 +105,6 @@ void forgetBefore(Database &database, qint64 time)
 static bool thinOut(Database &database)
 {
     constexpr qint64 share = 8;
-    constexpr qint64 abandonedMs = 3'600'000;
     const qint64 entries = database.integer("SELECT count(*) FROM entries");
     database.run(
         "DELETE FROM entries WHERE id IN (SELECT id FROM entries ORDER BY time, id LIMIT ?)",
