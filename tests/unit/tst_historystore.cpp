@@ -5,6 +5,7 @@
 #include "model/base/savefile.h"
 #include "model/history/historyfile.h"
 #include "model/history/journalfiles.h"
+#include "model/history/timeline.h"
 #include "paths.h"
 #include "seededrandom.h"
 #include "testmain.h"
@@ -308,6 +309,50 @@ private Q_SLOTS:
 
         const Baseline large{20'000, QList<InstancePtr>(5000, instance(lasting, 1))};
         QCOMPARE(store.write(source(), large, 2000, GapReason::Pending), Outcome::TooLarge);
+    }
+
+    void refusesTheRegistryThatWouldDisplaceAnother()
+    {
+        const QTemporaryDir folder;
+        OpenStore store({folder.path(), 1 << 20});
+        Baseline baseline{.revision = 2};
+        for (int i = 0; i < 1200; ++i) // each alone fits
+            baseline.instances += instance(record(u"web"_s, u"h%1"_s.arg(i)), 2);
+        const auto write = [&](const QString &viewer, qint64 time) {
+            HistorySource viewed = source();
+            viewed.viewer = viewer;
+            return store.write(viewed, baseline, time, GapReason::Pending);
+        };
+        const qint64 now = QDateTime::currentMSecsSinceEpoch();
+        QCOMPARE(write(u"abandoned"_s, now - 7'200'000), Outcome::Written);
+        QCOMPARE(write({}, now), Outcome::Written);
+        QCOMPARE(write(u"second"_s, now), Outcome::TooLarge);
+        QCOMPARE(write(u"third"_s, now), Outcome::TooLarge);
+        QCOMPARE(write({}, now + 1), Outcome::Written); // it does not count against itself
+        QCOMPARE(stateOf(store, {.revision = 2}).instances.size(), baseline.instances.size());
+    }
+
+    void reportsACompactionBeforeTheFirstVisitOnceAndWithoutATime()
+    {
+        OpenStore store({});
+        const QList<HistorySource> sources{source(), {{Api::V3, u"kratos"_s, u"/apps"_s}}};
+        constexpr qint64 began = 1'000'000;
+        for (const HistorySource &each : sources) {
+            QCOMPARE(store.write(each, {.revision = 9}, began, GapReason::Compacted),
+                     Outcome::Written);
+            const HistoryStep idle{.from = 9, .to = 9, .began = began, .ended = began + 5000};
+            QCOMPARE(store.write(each, QList{idle}), Outcome::Written);
+        }
+        const auto span = store.read(
+            [&](Database &database) { return HistoryReader(database, sources).span({}); });
+        QCOMPARE(span->gaps.size(), 1);
+        QCOMPARE(span->gaps.first().text(),
+                 u"etcd-registry, Kratos (/apps): events up to revision 9 are "
+                 "missing: etcd has compacted them."_s);
+        const auto timeline =
+            store.read([&](Database &database) { return readTimeline(database, sources, {}, {}); });
+        QCOMPARE(std::ranges::count_if(timeline->columns, &Timeline::Column::hasGap), 1);
+        QVERIFY(timeline->columns.first().hasGap && !timeline->columns.first().when.isExact());
     }
 
     void forgetsWhatIsOld()

@@ -23,7 +23,7 @@ static Feed loadFeed(Database &database, const HistorySource &source, qint64 era
                               "feed = ? ORDER BY first, id",
                               {feed.id});
     while (row.next()) {
-        if (source.prefix.startsWith(row.text(6)))
+        if (notNull(source.prefix).startsWith(row.text(6)))
             feed.spans.append({row.integer(0), row.integer(1), row.integer(2), row.integer(3),
                                row.integer(4), GapReason(row.integer(5))});
     }

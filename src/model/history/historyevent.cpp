@@ -37,7 +37,10 @@ static QString gapReasonText(GapReason reason)
 
 QString HistoryGap::text() const
 {
-    const QString title = RegistryTitles().registry(registry);
+    QStringList titles;
+    for (const RegistryId registry : registries)
+        titles += RegistryTitles(registries).registry(registry);
+    const QString title = titles.join(HistoryEventText::tr(", "));
     const QString reason = gapReasonText(revisions.reason);
     if (revisions.reason == GapReason::Restored)
         return HistoryEventText::tr("%1: events may be missing: %2.").arg(title, reason);

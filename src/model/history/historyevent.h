@@ -26,7 +26,7 @@ struct HistoryEvent
 /// Events are missing here; only their net effect is known.
 struct HistoryGap
 {
-    RegistryId registry;
+    QList<RegistryId> registries;
     qint64 era = 0;
     RevisionGap revisions{};
     TimeBounds when{};

@@ -108,6 +108,26 @@ QList<HistoryEvent> inHistoryOrder(QList<HistoryEvent> events)
     return sorted;
 }
 
+/// One compaction or restore leaves a gap in every registry, but is reported once.
+void addGap(QList<HistoryGap> &gaps, const HistoryGap &gap)
+{
+    const RevisionGap &added = gap.revisions;
+    const auto same = std::ranges::find_if(gaps, [&](const HistoryGap &each) {
+        const RevisionGap &known = each.revisions;
+        return each.era == gap.era && known.reason == added.reason && known.from < added.to
+               && added.from < known.to && (known.from == 0) == (added.from == 0)
+               && !each.registries.contains(gap.registries.first());
+    });
+    if (same == gaps.end())
+        return gaps.append(gap);
+    same->registries += gap.registries;
+    if (added.from < same->revisions.from)
+        same->when.earliest = gap.when.earliest;
+    same->when.latest = std::max(same->when.latest, gap.when.latest);
+    same->revisions.from = std::min(same->revisions.from, added.from);
+    same->revisions.to = std::max(same->revisions.to, added.to);
+}
+
 } // namespace
 
 HistoryReader::HistoryReader(Database &database, const QList<HistorySource> &sources)
@@ -177,7 +197,7 @@ HistorySpan HistoryReader::span(const HistoryQuery &query) const
             if (gap.reason == GapReason::Restored)
                 when.earliest = storedTime(feed.restoredAfter);
             if (gap.to > from && gap.from < to)
-                span.gaps.append({feed.source.registry, feed.era, gap, when});
+                addGap(span.gaps, {{feed.source.registry}, feed.era, gap, when});
         }
     }
     span.events = inHistoryOrder(std::move(span.events));

@@ -65,6 +65,16 @@ Stretch unobservedStretch(Database &database, const QList<Feed> &feeds, qint64 b
     return stretch;
 }
 
+/// Whether the history begins at `time` or later only because etcd had compacted what was before.
+bool beginsWithGap(const QList<Feed> &feeds, qint64 time)
+{
+    return std::ranges::any_of(feeds, [time](const Feed &feed) {
+        const CoveredSpan &first = feed.spans.first();
+        return first.gap == GapReason::Compacted
+               && feed.timeOf(first.first).latest >= storedTime(time);
+    });
+}
+
 QList<Stretch> stretchesSince(Database &database, const QList<Feed> &feeds, qint64 since)
 {
     QList<Stretch> stretches;
@@ -72,7 +82,8 @@ QList<Stretch> stretchesSince(Database &database, const QList<Feed> &feeds, qint
     for (const Stretch &observed : observedStretches(feeds, since)) {
         if (observed.began > previous) {
             const Stretch between = unobservedStretch(database, feeds, previous, observed.began);
-            if (between.to > between.from || !stretches.isEmpty())
+            if (between.to > between.from || !stretches.isEmpty()
+                || beginsWithGap(feeds, observed.began))
                 stretches.append(between);
         }
         stretches.append(observed);
