@@ -2070,6 +2070,10 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
         <source>Difference</source>
         <translation>差异</translation>
     </message>
+    <message>
+        <source>No instance has the ignored field %1. Check its name.</source>
+        <translation>没有实例包含要忽略的字段 %1。请检查字段名。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ConnectionFacts</name>
@@ -4333,6 +4337,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1 left or expired</source>
         <translation>%1 已注销或过期</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
     </message>
 </context>
 <context>

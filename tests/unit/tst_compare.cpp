@@ -177,6 +177,8 @@ void TestCompare::includesAddressesInOnePlace()
              "http://10.0.0.3:8003]"_s);
     QCOMPARE(brief(compare(a, b, {.includesAddresses = false})), u"web: fields [x]"_s);
     QVERIFY(compare(a, b, {.includesAddresses = false, .ignoredFields = {u"x"_s}}).isEqual());
+    QCOMPARE(compare(a, b, {.ignoredFields = {u"x"_s, u"verison"_s}}).notes,
+             QStringList{u"No instance has the ignored field verison. Check its name."_s});
     QCOMPARE(brief(compare(a, cluster(u"b"_s, after), {.includesAddresses = true})),
              brief(comparison));
 }
@@ -287,6 +289,9 @@ void TestCompare::keepsMarkdownPlain()
     QVERIFY2(
         markdown.contains(u"| web | a\\|b | \"\\<img\\>\\[x\\]\ufffd\" (1) | (absent) (1) |"_s),
         qPrintable(markdown));
+    const QString link = markdownOf(
+        compare(file(native(u"web"_s, 1, R"({"a":"http://x.test"})")), file(native(u"web"_s, 1))));
+    QVERIFY2(link.contains(u"http\\://x.test"_s), qPrintable(link));
 }
 
 QTEST_GUILESS_MAIN(TestCompare)

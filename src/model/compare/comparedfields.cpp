@@ -114,6 +114,13 @@ bool ComparedFields::isVersion(int field) const
     return name(field).compare("version"_L1, m_sensitivity) == 0;
 }
 
+bool ComparedFields::hasSeen(const QString &path) const
+{
+    return std::ranges::any_of(m_fields, [&](const Field &field) {
+        return isPathAtOrBelow(field.name, path, m_sensitivity);
+    });
+}
+
 ComparedFields::Role ComparedFields::roleOf(const QString &name) const
 {
     static const QRegularExpression usualAddress(

@@ -4,6 +4,7 @@
 #include "base/parallel.h"
 #include "base/plaintext.h"
 #include "layout/layouts.h"
+#include "model/compare/comparedfields.h"
 #include "model/compare/servicecomparer.h"
 #include "model/rows/registrytitles.h"
 
@@ -81,6 +82,11 @@ public:
         }
         if (services.empty())
             doubtNameSpaces();
+        for (const QString &path : options.ignoredFields) {
+            if (!hasField(path))
+                m_result.notes += tr("No instance has the ignored field %1. Check its name.")
+                                      .arg(plainLine(path));
+        }
         return m_result;
     }
 
@@ -152,6 +158,19 @@ private:
             }
             service->instances[side].append(each);
         }
+    }
+
+    bool hasField(const QString &path) const
+    {
+        for (const auto &[key, service] : m_services) {
+            ComparedFields fields(service.id.registry, {});
+            for (const InstancePtr &each : service.instances[0] + service.instances[1]) {
+                fields.of(*each);
+                if (fields.hasSeen(path))
+                    return true;
+            }
+        }
+        return false;
     }
 
     /// A mistyped namespace must not pass as equal.
