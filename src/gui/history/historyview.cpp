@@ -362,17 +362,19 @@ void HistoryView::showStatus()
 
 void HistoryView::exportTo(const QString &path)
 {
-    m_history.span(query())
-        | then(this, [this, path, period = periodText()](const Result<HistorySpan> &span) {
-              const QString error =
-                  span ? saveFile(path, markdownReport(*span, m_clusterName(), period).toUtf8())
-                       : span.error().message();
-              if (error.isEmpty())
-                  Q_EMIT done(
-                      tr("Exported the history to %1.").arg(QDir::toNativeSeparators(path)));
-              else
-                  m_notice->show(error, tr("Export..."), [this] { m_export->click(); });
-          });
+    const auto save = [this, path, cluster = m_clusterName(),
+                       period = periodText()](const Result<HistorySpan> &span) {
+        return m_exporter.run([=] {
+            return span ? saveFile(path, markdownReport(*span, cluster, period).toUtf8())
+                        : span.error().message();
+        });
+    };
+    m_history.span(query()) | then(this, save) | then(this, [this, path](const QString &error) {
+        if (error.isEmpty())
+            Q_EMIT done(tr("Exported the history to %1.").arg(QDir::toNativeSeparators(path)));
+        else
+            m_notice->show(error, tr("Export..."), [this] { m_export->click(); });
+    });
 }
 
 } // namespace EtcdRegistry

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "base/workers.h"
 #include "model/history/historyreader.h"
 
 #include <QTimer>
@@ -85,6 +86,7 @@ private:
     std::unique_ptr<QObject> m_spanRequest;
     std::unique_ptr<QObject> m_momentRequest;
     QTimer m_reloadTimer;
+    Workers m_exporter{1};
     QString m_readError;
     bool m_hasMore = false;
 };
