@@ -4,8 +4,6 @@
 #include "base/continuation.h"
 #include "model/session/session.h"
 
-#include <QPointer>
-
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
@@ -25,15 +23,22 @@ void OtherStoreNotice::look()
     if (m_session.freshness() != Session::Freshness::Live)
         return; // the timer goes on
     m_timer.start(10min);
+    // Most clusters have nothing in the other store, and a set of all keys can take a second.
+    m_session.registry().otherStore({}) | then(this, [this](const std::optional<Api> &store) {
+        if (store)
+            compare();
+    });
+}
+
+void OtherStoreNotice::compare()
+{
     QSet<QString> shown;
     for (const Row &row : m_session.rows())
         shown.insert(row.instance->key);
-    // This notice may go before the answer comes.
-    m_session.registry().otherStore(shown)
-        | then(&m_session, [self = QPointer(this)](const std::optional<Api> &store) {
-              if (self && store)
-                  self->tell(*store);
-          });
+    m_session.registry().otherStore(shown) | then(this, [this](const std::optional<Api> &store) {
+        if (store)
+            tell(*store);
+    });
 }
 
 void OtherStoreNotice::tell(Api store)

@@ -24,6 +24,7 @@ Q_SIGNALS:
 
 private:
     void look();
+    void compare();
     void tell(Api store);
 
     Session &m_session;
