@@ -24,7 +24,15 @@ DecodedPages::DecodedPages(const Layout &layout, QString name, Take take)
 
 void DecodedPages::read(const Listing &page, qint64)
 {
-    add(instancesIn(page, m_layout, Api::V3, m_name));
+    // A whole page of instances would not stay in the processor's cache.
+    constexpr qsizetype entriesPerSlice = 2000;
+    qsizetype begin = 0;
+    do {
+        const Listing slice{.entries = page.entries.mid(begin, entriesPerSlice),
+                            .observed = page.observed};
+        add(instancesIn(slice, m_layout, Api::V3, m_name));
+        begin += entriesPerSlice;
+    } while (begin < page.entries.size());
 }
 
 } // namespace EtcdRegistry

@@ -53,7 +53,10 @@ bool isTrue(QByteArrayView value)
 {
     if (value.startsWith('"'))
         return value.size() > 2;
-    return isNumber(value) ? value.toDouble() != 0 : value != "null" && value != "false";
+    if (!isNumber(value))
+        return value != "null" && value != "false";
+    const auto isDigit = [](char c) { return c >= '0' && c <= '9'; };
+    return std::ranges::all_of(value, isDigit) ? value != "0" : value.toDouble() != 0;
 }
 
 /// The value as JavaScript puts it into a string, but integers keep every digit.
