@@ -37,6 +37,7 @@ if(ETCD_REGISTRY_GUI)
     )
     target_link_libraries(bench_window PRIVATE EtcdRegistry::Gui measure testsupport)
     add_dependencies(bench_live bench_window)
+    add_dependencies(bench_history bench_window)
 
     add_executable(bench_scale bench_scale.cpp)
     target_link_libraries(bench_scale PRIVATE measure testsupport)

@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: MIT
-// The benchmarks history-1m and history-backfill; see tests/bench.sh.
+// The benchmarks history-1m, history-start and history-backfill; see tests/bench.sh.
 #include "await.h"
 #include "etcdcluster.h"
 #include "fill.h"
 #include "historyrecords.h"
 #include "measure.h"
 #include "model/history/history.h"
+#include "model/session/clusteridentity.h"
 #include "model/session/session.h"
 
 #include <QCoreApplication>
 #include <QDir>
 #include <QElapsedTimer>
+#include <QJsonDocument>
+#include <QProcess>
 #include <QTemporaryDir>
 
 using namespace EtcdRegistry;
@@ -26,38 +29,48 @@ static double millisecondsOf(const std::function<void()> &work)
     return double(timer.nsecsElapsed()) / 1e6;
 }
 
-/// 10,000 instances of 500 services are replaced one by one, ten a second, under new keys.
-static int queries()
+constexpr int instances = 10'000;
+constexpr int services = 500;
+constexpr qint64 events = 1'000'000;
+
+static qint64 timeOf(qint64 revision)
 {
-    constexpr int instances = 10'000;
-    constexpr int services = 500;
-    constexpr qint64 events = 1'000'000;
+    static const qint64 start = QDateTime::currentMSecsSinceEpoch() - 50 * events;
+    return start + 50 * revision;
+}
+
+/// The instances are replaced one by one, ten a second, under new keys.
+static bool storeEvents(const QString &folder, const HistoryOwner &owner)
+{
     constexpr qint64 perStep = 10'000;
     const auto recordOf = [](qint64 number) {
         return record(u"service-%1"_s.arg(number % services), u"host-%1"_s.arg(number));
     };
-    const auto timeOf = [start = QDateTime::currentMSecsSinceEpoch()
-                                 - 50 * events](qint64 revision) { return start + 50 * revision; };
-    const QTemporaryDir folder;
-    {
-        HistoryStore store;
-        store.open({folder.path()}, {});
-        Baseline baseline{1};
-        for (int i = 0; i < instances; ++i)
-            baseline.instances += instance(recordOf(i), 1);
-        store.write(source(), baseline, timeOf(1), GapReason::Pending);
-        for (qint64 from = 1; from < events; from += perStep) {
-            HistoryStep step{from, from + perStep, false, timeOf(from), timeOf(from + perStep)};
-            for (qint64 revision = from + 1; revision <= step.to; ++revision) {
-                step.changes += revision % 2 == 0 ? expired(recordOf(revision / 2 - 1), revision,
-                                                            timeOf(revision))
-                                                  : joined(recordOf(revision / 2 - 1 + instances),
-                                                           revision, timeOf(revision));
-            }
-            if (store.write(source(), {step}) != HistoryStore::Outcome::Written)
-                return fail(u"the events could not be written"_s);
+    HistoryStore store;
+    store.open({folder}, owner);
+    Baseline baseline{1};
+    for (int i = 0; i < instances; ++i)
+        baseline.instances += instance(recordOf(i), 1);
+    store.write(source(), baseline, timeOf(1), GapReason::Pending);
+    for (qint64 from = 1; from < events; from += perStep) {
+        HistoryStep step{from, from + perStep, false, timeOf(from), timeOf(from + perStep)};
+        for (qint64 revision = from + 1; revision <= step.to; ++revision) {
+            step.changes +=
+                revision % 2 == 0
+                    ? expired(recordOf(revision / 2 - 1), revision, timeOf(revision))
+                    : joined(recordOf(revision / 2 - 1 + instances), revision, timeOf(revision));
         }
+        if (store.write(source(), {step}) != HistoryStore::Outcome::Written)
+            return false;
     }
+    return true;
+}
+
+static int queries()
+{
+    const QTemporaryDir folder;
+    if (!storeEvents(folder.path(), {}))
+        return fail(u"the events could not be written"_s);
     HistoryStore store;
     const double opening = millisecondsOf([&] { store.open({folder.path()}, {}); });
     std::vector<double> histories;
@@ -94,6 +107,48 @@ static int queries()
         .add("open_ms", opening)
         .add("timeline_ms", timeline)
         .add("file_mib", double(bytes >> 20), 0)
+        .print();
+    return 0;
+}
+
+/// The window's start with the events in its cluster's history, in turns with an empty history.
+static int start()
+{
+    constexpr int shown = 200;
+    constexpr int runs = 15;
+    EtcdCluster etcd({.v2 = false});
+    if (!etcd.start())
+        return fail(etcd.error());
+    const QString text = etcd.connectionString(u"/load?api=v3"_s);
+    const ConnectionString connection = *ConnectionString::parse(text);
+    Registry registry(connection);
+    const ClusterIdentity cluster = ClusterIdentity::of(await(registry.members()));
+    const QTemporaryDir full;
+    const QTemporaryDir empty;
+    if (!fill(connection, Api::V3, shown)
+        || !storeEvents(full.path(), {cluster.id, cluster.addressesVia(connection)}))
+        return fail(u"the events could not be written"_s);
+    const auto secondsWith = [&](const QTemporaryDir &folder) {
+        const std::chrono::nanoseconds now = std::chrono::steady_clock::now().time_since_epoch();
+        QProcess window;
+        window.start(QCoreApplication::applicationDirPath() + "/bench_window"_L1,
+                     {u"start"_s, text, QString::number(shown), QString::number(now.count()),
+                      folder.path()});
+        window.waitForFinished();
+        return QJsonDocument::fromJson(window.readAll())["seconds"_L1].toDouble();
+    };
+    std::vector<double> with;
+    std::vector<double> without;
+    for (int run = 0; run < runs; ++run) {
+        with.push_back(secondsWith(full));
+        without.push_back(secondsWith(empty));
+    }
+    if (quantile(with, 0) <= 0 || quantile(without, 0) <= 0)
+        return fail(u"the window did not start"_s);
+    if (QDir(full.path()).entryList({u"*.sqlite"_s}).size() != 1)
+        return fail(u"the window used another history"_s);
+    Line(u"history-start"_s)
+        .value(median(with), "s", u"an empty history"_s, median(without))
         .print();
     return 0;
 }
@@ -145,6 +200,8 @@ static int backfill(qsizetype perRevision)
 int main(int argc, char **argv)
 {
     const QCoreApplication application(argc, argv);
-    return QCoreApplication::arguments().value(1) == "history-1m"_L1 ? queries()
-                                                                     : backfill(1) | backfill(100);
+    const QString name = QCoreApplication::arguments().value(1);
+    if (name == "history-start"_L1)
+        return start();
+    return name == "history-1m"_L1 ? queries() : backfill(1) | backfill(100);
 }

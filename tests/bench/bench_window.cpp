@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 ///   bench_window load CONNECTION INSTANCES SERVER-PID
 ///   bench_window burst|overview CONNECTION INSTANCES LOADER ARGUMENTS...
 ///   bench_window beats CONNECTION INSTANCES RECORD
-///   bench_window start|bare CONNECTION INSTANCES BEGAN
+///   bench_window start|bare CONNECTION INSTANCES BEGAN [HISTORY-FOLDER]
 ///   bench_window tabs INSTANCES CONNECTIONS...
 int main(int argc, char *argv[])
 {
@@ -25,7 +25,7 @@ int main(int argc, char *argv[])
         return fail(u"usage: see bench_window.cpp"_s);
     const std::chrono::nanoseconds began(arguments.value(4).toLongLong());
     if (arguments[1] == "start"_L1)
-        return measureStart(arguments[2], arguments[3].toInt(), began);
+        return measureStart(arguments[2], arguments[3].toInt(), began, arguments.value(5));
     if (arguments[1] == "bare"_L1)
         return measureBareStart(began);
     Theme::apply(application, Theme::Scheme::Light);

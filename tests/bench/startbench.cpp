@@ -55,11 +55,13 @@ private:
 
 } // namespace
 
-int measureStart(const QString &connection, int instances, std::chrono::nanoseconds began)
+int measureStart(const QString &connection, int instances, std::chrono::nanoseconds began,
+                 const QString &historyFolder)
 {
     const QTemporaryDir folder;
     Settings settings(folder.filePath(u"settings.ini"_s));
-    settings.journalFolder.set(folder.filePath(u"journal"_s));
+    settings.journalFolder.set(historyFolder.isEmpty() ? folder.filePath(u"journal"_s)
+                                                       : historyFolder);
     applyAppearance(settings);
     Theme::apply(*qApp, Theme::Scheme::System);
     MainWindow window(settings);

@@ -11,7 +11,9 @@ namespace EtcdRegistry {
 // has to.
 
 /// Until a window that was opened for a connection has painted the overview of so many instances.
-int measureStart(const QString &connection, int instances, std::chrono::nanoseconds began);
+/// `historyFolder`: empty for a new one.
+int measureStart(const QString &connection, int instances, std::chrono::nanoseconds began,
+                 const QString &historyFolder);
 /// Until a window with nothing in it is painted.
 int measureBareStart(std::chrono::nanoseconds began);
 
