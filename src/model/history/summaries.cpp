@@ -56,9 +56,7 @@ private:
 
     static QString nameOf(const Instance &instance)
     {
-        return plainLine(instance.nameSpace.isEmpty()
-                             ? instance.service
-                             : instance.nameSpace + u'/' + instance.service);
+        return plainLine(servicePath(ServiceId::of(instance)));
     }
 
     /// Events without a time count as close if nothing is known to separate them.
