@@ -184,7 +184,9 @@ qt_add_resources(etcd-registry-gui icons PREFIX /icons BASE ${PROJECT_SOURCE_DIR
 qt_add_resources(etcd-registry-gui logo PREFIX /icons BASE ${PROJECT_SOURCE_DIR}/installer
     FILES ${PROJECT_SOURCE_DIR}/installer/etcd-registry-browser.svg)
 
-# For each program with the window. The sanitizers have an allocator of their own.
+# For each program with the window.
+target_sources(etcd-registry-gui INTERFACE ${CMAKE_CURRENT_SOURCE_DIR}/app/eventloops.cpp)
+# The sanitizers have an allocator of their own.
 if(ETCD_REGISTRY_JEMALLOC AND NOT ETCD_REGISTRY_SANITIZE AND CMAKE_SYSTEM_NAME STREQUAL Linux)
     find_library(JEMALLOC_LIBRARY jemalloc)
     if(NOT JEMALLOC_LIBRARY)

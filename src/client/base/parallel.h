@@ -23,7 +23,8 @@ void inParallel(qsizetype count, const Work &work, qsizetype atOnce = 1000)
                 work(i);
         }
     };
-    const auto threads = std::clamp<qsizetype>(count / atOnce, 1, QThread::idealThreadCount());
+    static const int cores = QThread::idealThreadCount(); // which is a system call
+    const auto threads = std::clamp<qsizetype>(count / atOnce, 1, cores);
     std::vector<std::jthread> others;
     for (qsizetype thread = 1; thread < threads; ++thread)
         others.emplace_back(takeAll);

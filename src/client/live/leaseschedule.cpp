@@ -27,8 +27,9 @@ void LeaseSchedule::add(qint64 id, size_t service, bool hasJoined)
         return;
     }
     m_indexes.insert(id, m_leases.size());
-    m_leases.push_back({.id = id, .service = service, .hasJoined = hasJoined});
-    ++m_services[service].leases;
+    ServiceState &usual = m_services[service];
+    ++usual.leases;
+    m_leases.push_back({.id = id, .service = service, .usual = &usual, .hasJoined = hasJoined});
 }
 
 void LeaseSchedule::remove(qint64 id)
@@ -36,7 +37,7 @@ void LeaseSchedule::remove(qint64 id)
     State *lease = find(id);
     if (!lease)
         return;
-    if (--m_services[lease->service].leases == 0)
+    if (--lease->usual->leases == 0)
         m_services.erase(lease->service);
     *lease = m_leases.back();
     m_indexes.insert(lease->id, m_indexes.value(id));
@@ -54,7 +55,7 @@ std::optional<LeaseSchedule::Duration> LeaseSchedule::thresholdOf(const State &l
 {
     if (lease.ttl > 0s)
         return lease.threshold;
-    return m_presumesTtls ? m_services.at(lease.service).threshold : std::nullopt;
+    return m_presumesTtls ? lease.usual->threshold : std::nullopt;
 }
 
 void LeaseSchedule::postpone(qint64 id, TimePoint until)
@@ -70,6 +71,7 @@ void LeaseSchedule::read(qint64 id, const Reading &reading, Duration threshold, 
         return;
     *lease = {.id = id,
               .service = lease->service,
+              .usual = lease->usual,
               .ttl = reading.time.granted,
               .threshold = threshold,
               .minExpiry = reading.minExpiry(),
@@ -77,7 +79,7 @@ void LeaseSchedule::read(qint64 id, const Reading &reading, Duration threshold, 
               .notBefore = reading.time.observed + minQueryInterval,
               .isLate = isLate,
               .isUnchecked = false};
-    std::optional<Duration> &usual = m_services[lease->service].threshold;
+    std::optional<Duration> &usual = lease->usual->threshold;
     usual = std::max(usual.value_or(threshold), threshold);
 }
 
@@ -212,14 +214,15 @@ QList<qint64> LeaseSchedule::beginRound(const Round &round, int budget)
             probes.append(ids[rank]);
     };
     // Wider gaps cost more single queries once leases are late, but less while none is.
-    const auto ranks = m_isBackground ? std::vector<qsizetype>{4, 32, 0, 256}
+    const auto ranks = m_isBackground ? std::vector<qsizetype>{4, 32, 0}
                                       : std::vector<qsizetype>{4, 16, 64, 0, 256, 1024};
     for (const qsizetype rank : ranks) {
         for (const auto &[group, ids] : groups)
             probe(ids, rank);
     }
     for (const int eighth : {4, 2, 6, 1, 7, 3, 5}) {
-        probe(all, all.size() * eighth / 8);
+        if (!m_isBackground || eighth % 2 == 0)
+            probe(all, all.size() * eighth / 8);
         probe(overdue, overdue.size() * eighth / 8);
     }
     return probes;

@@ -18,7 +18,10 @@ namespace EtcdRegistry {
 /// from its place in the leader's list. Pure logic without I/O or clock.
 class LeaseSchedule
 {
+    Q_DISABLE_COPY_MOVE(LeaseSchedule)
 public:
+    LeaseSchedule() = default;
+
     using TimePoint = BootClock::time_point;
     using Duration = BootClock::duration;
 
@@ -73,11 +76,17 @@ public:
     Change::Kind outcome(qint64 id, TimePoint deleted) const;
 
 private:
+    struct ServiceState
+    {
+        qsizetype leases = 0;
+        std::optional<Duration> threshold; ///< the largest of its leases that were read
+    };
     struct State
     {
         qint64 id = 0;
         size_t service = 0;
-        Duration ttl{0}; ///< 0: never read
+        ServiceState *usual = nullptr; ///< in m_services; a plan would look it up for each lease
+        Duration ttl{0};               ///< 0: never read
         Duration threshold{0};
         TimePoint minExpiry{};
         std::optional<TimePoint> suspectedExpiry{}; ///< at the latest, if the list shows it overdue
@@ -92,11 +101,6 @@ private:
         {
             return std::max(minExpiry - left, deferredUntil);
         }
-    };
-    struct ServiceState
-    {
-        qsizetype leases = 0;
-        std::optional<Duration> threshold; ///< the largest of its leases that were read
     };
     enum class Priority { Visible, Joined, Due, NewService, Unchecked, UnknownTtl };
 
