@@ -8,7 +8,7 @@ endif()
 etcd_registry_library(gui
     ALIAS Gui
     PRECOMPILED widgets
-    LIBRARIES EtcdRegistry::Model EtcdRegistry::Scenario EtcdRegistry::Demo EtcdRegistry::Doctor ${dbus} Qt6::Svg Qt6::Widgets
+    LIBRARIES EtcdRegistry::Model EtcdRegistry::Scenario EtcdRegistry::Demo EtcdRegistry::Doctor ${dbus} Qt6::Widgets
     SOURCES
         style/icons.cpp style/icons.h
         style/motion.cpp style/motion.h
@@ -179,10 +179,26 @@ endif()
 qt_add_resources(etcd-registry-gui tour PREFIX /tour BASE ${PROJECT_SOURCE_DIR}/resources/tour
     FILES ${PROJECT_SOURCE_DIR}/resources/tour/tour.json)
 file(GLOB icons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/*.svg)
-qt_add_resources(etcd-registry-gui icons PREFIX /icons BASE ${PROJECT_SOURCE_DIR}/resources/icons
-    FILES ${icons})
-qt_add_resources(etcd-registry-gui logo PREFIX /icons BASE ${PROJECT_SOURCE_DIR}/installer
-    FILES ${PROJECT_SOURCE_DIR}/installer/etcd-registry-browser.svg)
+set(logo ${PROJECT_SOURCE_DIR}/installer/etcd-registry-browser.svg)
+etcd_registry_platform_sources(etcd-registry-gui style/iconfile)
+if(WIN32) # It needs no Qt Svg: the icons are rendered during the build.
+    find_program(RSVG_CONVERT rsvg-convert REQUIRED)
+    foreach(icon IN LISTS icons logo)
+        cmake_path(GET icon STEM name)
+        set(image ${CMAKE_CURRENT_BINARY_DIR}/${name}.png)
+        add_custom_command(OUTPUT ${image} COMMAND ${RSVG_CONVERT} -w 192 -o ${image} ${icon}
+            DEPENDS ${icon} VERBATIM)
+        list(APPEND images ${image})
+    endforeach()
+    qt_add_resources(etcd-registry-gui icons PREFIX /icons BASE ${CMAKE_CURRENT_BINARY_DIR}
+        FILES ${images})
+else()
+    qt_add_resources(etcd-registry-gui icons PREFIX /icons BASE ${PROJECT_SOURCE_DIR}/resources/icons
+        FILES ${icons})
+    qt_add_resources(etcd-registry-gui logo PREFIX /icons BASE ${PROJECT_SOURCE_DIR}/installer
+        FILES ${logo})
+    target_link_libraries(etcd-registry-gui PUBLIC Qt6::Svg)
+endif()
 
 # For each program with the window. The sanitizers have an allocator of their own.
 if(ETCD_REGISTRY_JEMALLOC AND NOT ETCD_REGISTRY_SANITIZE AND CMAKE_SYSTEM_NAME STREQUAL Linux)

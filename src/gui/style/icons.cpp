@@ -2,6 +2,7 @@
 #include "gui/style/icons.h"
 
 #include "gui/style/colors.h"
+#include "gui/style/iconfile.h"
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
 
@@ -10,7 +11,6 @@
 #include <QIconEngine>
 #include <QPainter>
 #include <QPixmapCache>
-#include <QSvgRenderer>
 
 #include <functional>
 
@@ -67,13 +67,11 @@ private:
 
 QIcon icon(QLatin1StringView name)
 {
-    const QString path = u":/icons/%1.svg"_s.arg(name);
+    const QString path = iconFile(name);
     Q_ASSERT(QFile::exists(path));
     return QIcon(new ThemedIconEngine(
         path, [path](QPainter &painter, const QRectF &rect, const QColor &ink) {
-            if (QFile file(path); file.open(QFile::ReadOnly))
-                QSvgRenderer(file.readAll().replace("currentColor", ink.name().toLatin1()))
-                    .render(&painter, rect);
+            paintIconFile(painter, rect, path, ink);
         }));
 }
 
