@@ -20,6 +20,7 @@ endfunction()
 
 if(MINGW)
     target_compile_options(etcd-registry-options INTERFACE -Wa,-mbig-obj) # for unity builds
+    target_link_options(etcd-registry-options INTERFACE LINKER:--stack,8388608) # as on Linux
 endif()
 
 # etcd_registry_program(TARGET): the icon and manifest on Windows, and the window's bundle on macOS.

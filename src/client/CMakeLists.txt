@@ -189,6 +189,8 @@ etcd_registry_platform_sources(etcd-registry-client
 if(WIN32)
     etcd_registry_windows_sources(etcd-registry-client platform/job_win.cpp platform/job_win.h)
     target_link_libraries(etcd-registry-client PRIVATE ws2_32)
+    etcd_registry_windows_sources(etcd-registry-client platform/threadexit_win.cpp)
+    target_link_options(etcd-registry-client INTERFACE LINKER:--undefined=etcdRegistryOrderThreadExit)
 endif()
 
 qt_add_resources(layouts ${PROJECT_SOURCE_DIR}/resources/layouts/layouts.qrc)

@@ -14,6 +14,10 @@
 #include <QTcpServer>
 #include <QTcpSocket>
 #include <QTemporaryDir>
+#include <QThread>
+
+#include <array>
+#include <atomic>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -110,6 +114,24 @@ private Q_SLOTS:
         const quint16 port = freePort();
         QVERIFY(port != 0);
         QVERIFY(!reservePort(port));
+    }
+
+    void threadLocalsAreIntactWhenDestroyed()
+    {
+        static std::atomic<int> intact = 0;
+        struct Witness
+        {
+            std::array<qint64, 2> values{1, 2};
+            ~Witness() { intact += values[0] == 1 && values[1] == 2; }
+        };
+        constexpr int threads = 10;
+        for (int i = 0; i < threads; ++i) {
+            const std::unique_ptr<QThread> thread(
+                QThread::create([] { thread_local const Witness first, second; }));
+            thread->start();
+            QVERIFY(thread->wait());
+        }
+        QTRY_COMPARE(intact.load(), 2 * threads);
     }
 
 private:
