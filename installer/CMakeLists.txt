@@ -5,6 +5,21 @@
 #   dev       the library
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME programs)
 
+if(WIN32) # installer/windows/build.sh adds the libraries, and makes the packages
+    install(TARGETS etcd-registry DESTINATION .)
+    if(ETCD_REGISTRY_GUI)
+        install(TARGETS etcd-registry-browser DESTINATION .)
+    endif()
+    file(GLOB pages ${PROJECT_SOURCE_DIR}/README*.md)
+    install(FILES ${pages} ${PROJECT_SOURCE_DIR}/CHANGELOG.md ${PROJECT_SOURCE_DIR}/SECURITY.md
+        ${PROJECT_SOURCE_DIR}/resources/scenario.schema.json
+        ${PROJECT_SOURCE_DIR}/resources/demo/scenario.json DESTINATION .)
+    install(FILES copyright DESTINATION licences RENAME ${PROJECT_NAME}.txt)
+    install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION .)
+    add_subdirectory(library)
+    return()
+endif()
+
 # generate(FILE COMMAND... DEPENDS input): writes the command's output to FILE in the build folder.
 function(generate file)
     cmake_path(GET file PARENT_PATH folder)

@@ -1,18 +1,23 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
 # Builds every package of a release into an empty folder, with their checksums in SHA256SUMS:
-#   installer/release.sh [--preset NAME] OUTPUT_DIR
-#   --preset  the CMake preset; the default is release
+#   installer/release.sh [--linux] [--preset NAME] OUTPUT_DIR
+#   --linux   only the Debian packages and the Linux archive
+#   --preset  the CMake preset of the Linux programs; the default is release
 # Run it on the oldest supported Debian, whose glibc the archive then requires.
 set -euo pipefail
 
-preset=release
-if [ $# -eq 3 ] && [ "$1" = --preset ]; then
-    preset=$2
-    shift 2
-fi
+linux_only=false preset=release
+while [ $# -gt 1 ]; do
+    case $1 in
+    --linux) linux_only=true ;;
+    --preset) preset=$2 && shift ;;
+    *) break ;;
+    esac
+    shift
+done
 if [ $# -ne 1 ] || [[ $1 == -* ]]; then
-    echo "usage: installer/release.sh [--preset NAME] OUTPUT_DIR" >&2
+    echo "usage: installer/release.sh [--linux] [--preset NAME] OUTPUT_DIR" >&2
     exit 2
 fi
 mkdir -p "$1"
@@ -29,6 +34,7 @@ cmake --build --preset "$preset" --target etcd-registry-browser documentation
 cpack --config "build/$preset/CPackConfig.cmake" -B "$output" >/dev/null
 rm -r "$output/_CPack_Packages"
 installer/linux/archive.sh "build/$preset" "$output" >/dev/null
+$linux_only || installer/windows/build.sh "$output"
 
 cd "$output"
 sums=$(sha256sum -- *)

@@ -7,6 +7,8 @@
 #   --pictures    tests/chinese.sh: a Chinese font
 #   --valgrind    tests/stress.sh
 #   --packaging   installer/release.sh, tests/package.sh and tests/debian.sh
+#   --windows     installer/windows/build.sh
+#   --wine        --windows, and Wine for tests/windows.sh
 #   --peers       --tests, and Go, dig, Patroni and PostgreSQL for tests/peers.sh (1 GB)
 # It never enables or starts a service: servers are only unpacked, by installer/unpack.sh.
 set -euo pipefail
@@ -50,8 +52,13 @@ for option in "$@"; do
             patchelf qt6-translations-l10n qt6-wayland weston xvfb
         )
         ;;
+    --windows | --wine)
+        packages+=(g++-mingw-w64-x86-64-posix librsvg2-bin make nsis perl tcl zip)
+        [ "$option" = --wine ] || continue
+        packages+=(fonts-liberation fonts-wqy-microhei netpbm unzip wine wine64 x11-apps xdotool xvfb)
+        ;;
     *)
-        echo "usage: installer/setup.sh [--tests] [--sanitizers] [--lint] [--pictures] [--valgrind] [--packaging] [--peers]" >&2
+        echo "usage: installer/setup.sh [--tests] [--sanitizers] [--lint] [--pictures] [--valgrind] [--packaging] [--windows] [--wine] [--peers]" >&2
         exit 2
         ;;
     esac

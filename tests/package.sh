@@ -12,7 +12,7 @@ release=$(mktemp -d)
 trap 'rm -rf "$release"' EXIT
 
 installer/setup.sh --tests
-installer/release.sh --preset "$preset" "$release"
+installer/release.sh --linux --preset "$preset" "$release"
 cmake --build --preset "$preset" --target reference-cluster
 (cd "$release" && sha256sum --check --quiet SHA256SUMS)
 lintian --fail-on error "$release"/*.deb
