@@ -41,6 +41,10 @@ function(etcd_registry_label label)
 endfunction()
 
 add_subdirectory(support)
+if(WIN32) # the other tests need Linux; see tests/windows.sh
+    add_subdirectory(unit)
+    return()
+endif()
 if(NOT ETCD_REGISTRY_SANITIZE) # the sanitizers are too slow for what these measure
     add_subdirectory(bench EXCLUDE_FROM_ALL)
     add_subdirectory(chaos)

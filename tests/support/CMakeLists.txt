@@ -1,47 +1,62 @@
 add_library(testsupport STATIC
-    apitest.cpp apitest.h
     await.h
     certificates.cpp certificates.h
-    cli.h
-    conditions.cpp conditions.h
-    demoshow.cpp demoshow.h
-    etcdcluster.cpp etcdcluster.h
     fakeserver.cpp fakeserver.h
-    fill.cpp fill.h
     hanglimit.h
-    idlesession.cpp idlesession.h
-    leasefleet.cpp leasefleet.h
-    leasekeeper.cpp leasekeeper.h
-    nginx.cpp nginx.h
+    loadrecords.cpp
     paths.cpp paths.h
-    peer.cpp peer.h
-    plainhttp.cpp plainhttp.h
-    proxyserver.cpp proxyserver.h
-    referencecluster.cpp referencecluster.h
     seededrandom.h
-    seen.h
-    seencluster.cpp seencluster.h
-    serverlist.cpp serverlist.h
-    silencingrelay.cpp silencingrelay.h
-    testclock.cpp testclock.h
     timedout.h
     waiting.h
-    wirerows.h
 )
+etcd_registry_platform_sources(testsupport system testclock)
 target_include_directories(testsupport PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(testsupport PUBLIC
     EtcdRegistry::Demo EtcdRegistry::Model EtcdRegistry::Scenario Qt6::Test)
+if(WIN32)
+    set(clock _ZNSt6chrono3_V212steady_clock3nowEv)
+else()
+    set(clock clock_gettime)
+endif()
 # For advanceBootClock()
-target_link_options(testsupport INTERFACE
-    LINKER:--wrap=clock_gettime,--undefined=__wrap_clock_gettime)
+target_link_options(testsupport INTERFACE LINKER:--wrap=${clock},--undefined=__wrap_${clock})
 set_target_properties(testsupport PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 # The only source that names the checkout, and so the only one that ccache compiles in each clone
 set_source_files_properties(paths.cpp PROPERTIES COMPILE_DEFINITIONS
     "SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\";BUILD_DIR=\"${PROJECT_BINARY_DIR}\"")
 
 add_library(testmain STATIC testmain.cpp testmain.h)
-target_link_libraries(testmain PRIVATE testoptions)
+target_link_libraries(testmain PRIVATE testoptions $<LINK_ONLY:testsupport>)
 target_precompile_headers(testmain REUSE_FROM pch-tests)
+
+if(WIN32)
+    add_executable(console-driver consoledriver_win.cpp)
+    etcd_registry_program(console-driver) # its manifest makes the arguments UTF-8
+    return()
+endif()
+
+# What starts servers, or otherwise needs Linux
+target_sources(testsupport PRIVATE
+    apitest.cpp apitest.h
+    cli.h
+    conditions.cpp conditions.h
+    demoshow.cpp demoshow.h
+    etcdcluster.cpp etcdcluster.h
+    fill.cpp fill.h
+    idlesession.cpp idlesession.h
+    leasefleet.cpp leasefleet.h
+    leasekeeper.cpp leasekeeper.h
+    nginx.cpp nginx.h
+    peer.cpp peer.h
+    plainhttp.cpp plainhttp.h
+    proxyserver.cpp proxyserver.h
+    referencecluster.cpp referencecluster.h
+    seen.h
+    seencluster.cpp seencluster.h
+    serverlist.cpp serverlist.h
+    silencingrelay.cpp silencingrelay.h
+    wirerows.h
+)
 
 # To be killed by tst_localetcd
 add_executable(localetcdholder localetcdholder.cpp)

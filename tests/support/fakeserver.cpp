@@ -2,13 +2,13 @@
 #include "fakeserver.h"
 
 #include "process/freeport.h"
+#include "system.h"
 #include "waiting.h"
 
 #include <QTcpSocket>
 #include <QTimer>
 
 #include <optional>
-#include <sys/socket.h>
 
 namespace EtcdRegistry {
 
@@ -42,8 +42,7 @@ std::optional<FakeServer::Request> takeRequest(QByteArray &buffer)
 
 void sendReset(QTcpSocket *socket)
 {
-    const linger now{1, 0};
-    ::setsockopt(int(socket->socketDescriptor()), SOL_SOCKET, SO_LINGER, &now, sizeof now);
+    resetOnClose(socket->socketDescriptor());
     socket->abort();
 }
 

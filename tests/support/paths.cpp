@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "paths.h"
 
+#include <QDir>
 #include <QFile>
 
 namespace EtcdRegistry {
@@ -15,7 +16,8 @@ namespace EtcdRegistry {
     if (qEnvironmentVariableIsEmpty("ETCD_NEWEST_BINARY")
         && QFile::exists(QFile::decodeName(newest)))
         qputenv("ETCD_NEWEST_BINARY", newest);
-    return qputenv("PATH", qgetenv("PATH") + ":/usr/sbin:" + cache + "/bin");
+    const char separator = QDir::listSeparator().toLatin1();
+    return qputenv("PATH", qgetenv("PATH") + separator + "/usr/sbin" + separator + cache + "/bin");
 }();
 
 QString sourcePath(const char *relative)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "testmain.h"
 
+#include "system.h"
+
 #include <QTemporaryDir>
 
 #include <cstdio>
@@ -36,8 +38,7 @@ int main(int argc, char *argv[])
     const QTemporaryDir home;
     if (!home.isValid())
         qFatal("Cannot create a temporary folder: %s", qPrintable(home.errorString()));
-    qputenv("XDG_CONFIG_HOME", QFile::encodeName(home.path()) + "/config");
-    qputenv("XDG_DATA_HOME", QFile::encodeName(home.path()) + "/data");
+    isolateUserFiles(home.path());
     qputenv("LC_ALL", "C.UTF-8");
     for (const char *name : {"LANGUAGE", "LC_MESSAGES", "LANG"}) // some tests unset LC_ALL
         qunsetenv(name);

@@ -1,6 +1,9 @@
 if(ETCD_REGISTRY_GRPC)
     set(grpc CLASSES grpcnodes SOURCES http2server.cpp http2server.h LIBRARIES nghttp2)
 endif()
+if(NOT WIN32)
+    set(shells hostileshells) # runs bash, zsh and fish on a pseudo-terminal
+endif()
 etcd_registry_tests(unit
     PRECOMPILED tests
     LIBRARIES EtcdRegistry::CommandLine
@@ -16,7 +19,7 @@ etcd_registry_tests(unit
         error
         hostile
         hostilemodels
-        hostileshells
+        ${shells}
         hostiletexts
         import
         instancemodel

@@ -12,9 +12,7 @@
 #include <QDir>
 #include <QSignalSpy>
 #include <QTemporaryDir>
-
-#include <sys/wait.h>
-#include <unistd.h>
+#include <QThread>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -92,44 +90,41 @@ QString fileIn(const QTemporaryDir &folder)
 struct WriterProcess
 {
     explicit WriterProcess(const QString &folder)
+        : process([&folder](const Fork::Report &report) { return record(folder, report); })
+    {}
+
+    static bool record(const QString &folder, const Fork::Report &report)
     {
-        std::array<int, 2> ends{};
-        if (pipe(ends.data()) != 0 || (pid = fork()) < 0)
-            qFatal("Can't start a writer");
-        commits = ends[0];
-        if (pid > 0) {
-            close(ends[1]);
-            return;
-        }
         OpenStore store({folder});
         if (store.lastRevision() == 0)
             store.begin();
         for (qint64 revision = store.lastRevision();
              store.error.isEmpty() && store.add(revision, revision + 3) == Outcome::Written;) {
             revision += 3;
-            if (::write(ends[1], &revision, sizeof revision) < 0)
+            if (!report(revision))
                 break;
         }
         qWarning() << store.error;
-        _exit(1);
+        return false;
     }
 
-    bool readCommit() { return ::read(commits, &committed, sizeof committed) == sizeof committed; }
+    bool readCommit()
+    {
+        const std::optional<qint64> revision = process.nextReport();
+        committed = revision.value_or(committed);
+        return revision.has_value();
+    }
 
     /// False: it had failed before.
     bool kill()
     {
-        ::kill(pid, SIGKILL);
-        int status = 0;
-        waitpid(pid, &status, 0);
+        process.kill();
         while (readCommit()) {
         }
-        close(commits);
-        return WIFSIGNALED(status);
+        return process.wait() == Fork::End::Killed;
     }
 
-    pid_t pid = -1;
-    int commits = -1;
+    Fork process;
     qint64 committed = 0;
 };
 
@@ -341,6 +336,7 @@ private Q_SLOTS:
 
     void twoWritersSurviveFiftyKills()
     {
+        SKIP_ON_WINDOWS("fork()");
         const QTemporaryDir folder;
         QRandomGenerator random = seededRandom();
         for (int round = 0; round < 25; ++round) {
@@ -349,9 +345,9 @@ private Q_SLOTS:
             bool hasCommitted = true;
             for (int commits = random.bounded(-2, 10); commits > 0; --commits)
                 hasCommitted = hasCommitted && writers[0].readCommit();
-            usleep(random.bounded(3000));
+            QThread::usleep(random.bounded(3000));
             const bool wasFirstRunning = writers[0].kill();
-            usleep(random.bounded(3000));
+            QThread::usleep(random.bounded(3000));
             QVERIFY(writers[1].kill() && wasFirstRunning && hasCommitted);
             OpenStore store({folder.path()});
             QCOMPARE(store.error, QString());
@@ -370,6 +366,7 @@ private Q_SLOTS:
 
     void survivesAFullDisk()
     {
+        SKIP_ON_WINDOWS("file size limit");
         const QTemporaryDir folder;
         OpenStore store({folder.path()});
         store.begin();

@@ -11,8 +11,6 @@
 #include <QSettings>
 #include <QTemporaryDir>
 #include <QTest>
-#include <sys/wait.h>
-#include <unistd.h>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -45,9 +43,7 @@ private Q_SLOTS:
 private:
     QString path(const QString &name) const { return m_folder->filePath(name); }
     QString store(const QString &name, const QString &text) const;
-    static pid_t inChild(const std::function<bool()> &succeeds);
-    static int statusOf(pid_t child);
-    static void die(int) { std::raise(SIGKILL); }
+    static Fork inChild(const std::function<bool()> &succeeds);
 
     const QString m_cluster = u"http://127.0.0.1:2379"_s;
     std::optional<QTemporaryDir> m_folder;
@@ -75,21 +71,12 @@ QString TestStoredFiles::store(const QString &name, const QString &text) const
     return saveFile(file, text.toUtf8()); // scenarios, recordings, pictures, exported connections
 }
 
-pid_t TestStoredFiles::inChild(const std::function<bool()> &succeeds)
+Fork TestStoredFiles::inChild(const std::function<bool()> &succeeds)
 {
-    const pid_t child = fork();
-    if (child == 0) {
+    return Fork([&succeeds](const Fork::Report &) {
         qInstallMessageHandler([](QtMsgType, const QMessageLogContext &, const QString &) {});
-        _exit(succeeds() ? 0 : 1);
-    }
-    return child;
-}
-
-int TestStoredFiles::statusOf(pid_t child)
-{
-    int status = -1;
-    waitpid(child, &status, 0);
-    return status;
+        return succeeds();
+    });
 }
 
 void TestStoredFiles::init()
@@ -99,6 +86,7 @@ void TestStoredFiles::init()
 
 void TestStoredFiles::survivesAFullDisk_data()
 {
+    SKIP_ON_WINDOWS("file size limit");
     QTest::addColumn<QString>("name");
     QTest::addColumn<int>("room");
     for (const QString &name : {u"connections.json"_s, u"settings.conf"_s, u"scenario.json"_s,
@@ -116,11 +104,11 @@ void TestStoredFiles::survivesAFullDisk()
     QCOMPARE(store(name, u"first"_s), QString());
     const QByteArray before = bytesInFile(path(name));
     for (const int size : {1000, 100'000}) { // within Qt's write buffer, and beyond it
-        const pid_t child = inChild([&] {
-            const FullDisk full{rlim_t(room)};
+        Fork child = inChild([&] {
+            const FullDisk full(room);
             return store(name, QString(size, u'x')).contains(m_folder->path());
         });
-        QCOMPARE(statusOf(child), 0);
+        QCOMPARE(child.wait(), Fork::End::Succeeded);
         QCOMPARE(bytesInFile(path(name)), before);
         QCOMPARE(QDir(m_folder->path()).entryList(QDir::Files), QStringList{name});
     }
@@ -139,18 +127,19 @@ void TestStoredFiles::survivesAKill()
     QFETCH(int, room);
     QCOMPARE(store(name, u"first"_s), QString());
     const QByteArray before = bytesInFile(path(name));
-    const int status = statusOf(inChild([&] {
-        const FullDisk full(rlim_t(room), &die);
+    Fork child = inChild([&] {
+        const FullDisk full(room, FullDisk::AtLimit::ProcessIsKilled);
         return store(name, QString(1000, u'x')).isEmpty();
-    }));
-    QVERIFY(WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL);
+    });
+    QCOMPARE(child.wait(), Fork::End::Killed);
     QCOMPARE(bytesInFile(path(name)), before);
     QCOMPARE(store(name, u"second"_s), QString());
 }
 
 void TestStoredFiles::processesKeepEachOthersChanges()
 {
-    QList<pid_t> children;
+    SKIP_ON_WINDOWS("fork()");
+    QList<Fork> children;
     for (int process = 0; process < 3; ++process) {
         children += inChild([&] {
             QString errors;
@@ -161,8 +150,8 @@ void TestStoredFiles::processesKeepEachOthersChanges()
             return errors.isEmpty();
         });
     }
-    for (const pid_t child : std::as_const(children))
-        QCOMPARE(statusOf(child), 0);
+    for (Fork &child : children)
+        QCOMPARE(child.wait(), Fork::End::Succeeded);
     Profiles profiles(path(u"connections"_s));
     QCOMPARE(profiles.load(), QString());
     QCOMPARE(profiles.all().size(), 9);

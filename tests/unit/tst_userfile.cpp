@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "base/userfile.h"
+#include "system.h"
 #include "testmain.h"
 
 #include <QScopeGuard>
@@ -64,18 +65,25 @@ private Q_SLOTS:
         const auto text = readUserFile(path, FileKind::Document);
         QVERIFY(!text);
         const QString message = text.error().message();
-        QVERIFY2(message.contains(path) && message.contains(words), qPrintable(message));
+        QVERIFY2(message.contains(QDir::toNativeSeparators(path)) && message.contains(words),
+                 qPrintable(message));
     }
 
     void limitsTheSize()
     {
         const QByteArray full(maxFileSize(FileKind::Layout), ' ');
         QVERIFY(readUserFile(written(full), FileKind::Layout));
-        for (const QString &path : {written(full + ' '), u"/dev/zero"_s}) {
-            const auto text = readUserFile(path, FileKind::Layout);
-            QVERIFY(!text);
-            QVERIFY(text.error().detail.contains("limit of 1 MiB"_L1));
-        }
+        const auto text = readUserFile(written(full + ' '), FileKind::Layout);
+        QVERIFY(!text);
+        QVERIFY(text.error().detail.contains("limit of 1 MiB"_L1));
+    }
+
+    void limitsAnEndlessFile()
+    {
+        SKIP_ON_WINDOWS("/dev/zero");
+        const auto text = readUserFile(u"/dev/zero"_s, FileKind::Layout);
+        QVERIFY(!text);
+        QVERIFY(text.error().detail.contains("limit of 1 MiB"_L1));
     }
 
     void keepsBinaryCertificates()
@@ -86,8 +94,9 @@ private Q_SLOTS:
 
     void expandsTheHomeFolder()
     {
-        const auto restore = qScopeGuard([home = qgetenv("HOME")] { qputenv("HOME", home); });
-        qputenv("HOME", QFile::encodeName(m_folder.path()));
+        const auto restore =
+            qScopeGuard([home = qgetenv(homeVariable())] { qputenv(homeVariable(), home); });
+        qputenv(homeVariable(), QFile::encodeName(m_folder.path()));
         written("text");
         QCOMPARE(readUserFile(u"~/file"_s, FileKind::Password).value(), "text");
         QVERIFY(readUserFile(u"~/"_s, FileKind::Password).error().detail.contains("directory"_L1));

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: MIT
+// For tests/windows.sh. Runs a command in a console of its own, and returns its exit status:
+//   console-driver EVENT_FILE COMMAND...
+// When the file appears, it does what the file says: ctrl-c, ctrl-break, close or kill.
+#ifdef _WIN32
+#include <fstream>
+#include <string>
+
+#include <windows.h>
+
+/// Windows reports a closed console by calling CtrlRoutine in a new thread of each attached
+/// process. Wine does not, so this does.
+static bool reportClosedConsole(HANDLE process)
+{
+    const auto routine = reinterpret_cast<LPTHREAD_START_ROUTINE>(
+        reinterpret_cast<void *>(GetProcAddress(GetModuleHandleW(L"kernelbase"), "CtrlRoutine")));
+    return routine
+           && CreateRemoteThread(process, nullptr, 0, routine,
+                                 reinterpret_cast<void *>(CTRL_CLOSE_EVENT), 0, nullptr);
+}
+
+static bool send(const std::string &event, const PROCESS_INFORMATION &child)
+{
+    if (event == "kill")
+        return TerminateProcess(child.hProcess, 137);
+    if (event == "close")
+        return reportClosedConsole(child.hProcess);
+    FreeConsole();
+    return AttachConsole(child.dwProcessId)
+           && SetConsoleCtrlHandler([](DWORD) { return TRUE; }, TRUE)
+           && GenerateConsoleCtrlEvent(event == "ctrl-c" ? CTRL_C_EVENT : CTRL_BREAK_EVENT, 0);
+}
+
+int main(int argc, char *argv[])
+{
+    constexpr int failed = 125;
+    if (argc < 3)
+        return failed;
+    std::string line;
+    for (int i = 2; i < argc; ++i)
+        line += '"' + std::string(argv[i]) + "\" ";
+    STARTUPINFOA startup{.cb = sizeof startup,
+                         .dwFlags = STARTF_USESTDHANDLES,
+                         .hStdOutput = GetStdHandle(STD_OUTPUT_HANDLE),
+                         .hStdError = GetStdHandle(STD_ERROR_HANDLE)};
+    PROCESS_INFORMATION child{};
+    if (!CreateProcessA(nullptr, line.data(), nullptr, nullptr, TRUE, CREATE_NO_WINDOW, nullptr,
+                        nullptr, &startup, &child))
+        return failed;
+    std::string event;
+    while (WaitForSingleObject(child.hProcess, 100) == WAIT_TIMEOUT) {
+        if (event.empty() && std::ifstream(argv[1]) >> event && !send(event, child))
+            return failed;
+    }
+    DWORD status = failed;
+    GetExitCodeProcess(child.hProcess, &status);
+    return int(status);
+}
+
+#endif
