@@ -28,6 +28,9 @@ cmake --build --preset ci --target installer/all chaos
 ctest --preset ci -R 'tst_chaos$'
 ./tests/package.sh
 
+phase "Windows packages and unit tests, under Wine"
+./tests/windows.sh
+
 phase "benchmarks and tools compile"
 cmake --build --preset dev --target tests/bench/all pictures soak
 

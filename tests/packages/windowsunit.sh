@@ -1,0 +1,28 @@
+#!/bin/bash
+# SPDX-License-Identifier: MIT
+# Runs the unit tests of a Windows build under Wine, and lists those that skip themselves:
+#   tests/packages/windowsunit.sh BUILD_DIR [CLASS...]
+# The output of each class is kept in BUILD_DIR/unit-logs.
+set -euo pipefail
+. tests/packages/wine.sh
+build=$1 logs=$1/unit-logs
+shift
+rm -rf "$logs"
+mkdir "$logs"
+
+export WINEPATH=$(printf 'Z:%s;' "$WINDOWS_PREFIX/bin" "${compiler_libraries[@]}")
+export OPENSSL_CONF=Z:$windows_cache/sources/openssl/tree/apps/openssl.cnf
+# Without arguments, the program prints its classes and fails.
+classes=${*:-$(wine "$build/bin/unit_tests.exe" 2>&1 | grep -o 'tst_[a-z0-9]*' || true)}
+[ -n "$classes" ] || fail "unit_tests.exe does not start"
+
+failed=
+for class in $classes; do
+    timeout 900 wine "$build/bin/unit_tests.exe" "$class" -o -,txt &>"$logs/$class.log" </dev/null ||
+        failed+=" $class"
+    echo "$class: $(grep -a '^Totals' "$logs/$class.log" || echo 'no result')"
+done
+grep -ahE '^(SKIP|FAIL!)' "$logs"/*.log || true
+cat "$logs"/*.log | awk '/^Totals/ { passed += $2; failed += $4; skipped += $6 }
+    END { printf "Unit tests under Wine: %d passed, %d failed, %d skipped.\n", passed, failed, skipped }'
+[ -z "$failed" ] || fail "${failed# }; see $logs"

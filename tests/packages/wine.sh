@@ -1,0 +1,25 @@
+# SPDX-License-Identifier: MIT
+# A new Wine installation and a screen, which end with the script. The name of the Windows user, and
+# so of the profile folder, has a space and Chinese characters.
+
+. tests/packages/common.sh
+. installer/windows/environment.sh
+
+export LC_ALL=C.UTF-8 USER='张 三' WINEPREFIX=$work/wine WINEDEBUG=-all
+# Wine must neither download its add-ons nor add entries to the desktop's menu.
+export WINEDLLOVERRIDES=mscoree,mshtml,winemenubuilder.exe=
+unset LANGUAGE WAYLAND_DISPLAY
+profile=$WINEPREFIX/drive_c/users/$USER
+
+Xvfb -displayfd 3 -screen 0 1440x900x24 3>"$work/display" 2>/dev/null &
+servers+=($!)
+trap 'wineserver --kill || true; kill "${servers[@]}" 2>/dev/null || true; wait; rm -rf --one-file-system "$work"' EXIT
+await test -s "$work/display"
+export DISPLAY=:$(<"$work/display")
+
+# Otherwise Wine links Documents and other folders to those of the real user.
+export HOME=$work/home
+mkdir "$HOME" "$WINEPREFIX"
+wineserver --persistent
+wine wineboot --init &>"$work/wineboot.log" || fail "Wine does not start: $(<"$work/wineboot.log")"
+wine winecfg -v win10
