@@ -190,7 +190,9 @@ if(WIN32)
     etcd_registry_windows_sources(etcd-registry-client platform/job_win.cpp platform/job_win.h)
     target_link_libraries(etcd-registry-client PRIVATE ws2_32)
     etcd_registry_windows_sources(etcd-registry-client platform/threadexit_win.cpp)
-    target_link_options(etcd-registry-client INTERFACE LINKER:--undefined=etcdRegistryOrderThreadExit)
+    # It needs libstdc++'s __cxa_thread_atexit. Qt links a window with libmingw32, which has another.
+    target_link_options(etcd-registry-client INTERFACE
+        LINKER:--undefined=etcdRegistryOrderThreadExit,--undefined=__cxa_thread_atexit,-lstdc++)
 endif()
 
 qt_add_resources(layouts ${PROJECT_SOURCE_DIR}/resources/layouts/layouts.qrc)
