@@ -32,6 +32,7 @@ target_precompile_headers(testmain REUSE_FROM pch-tests)
 if(WIN32)
     add_executable(console-driver consoledriver_win.cpp)
     etcd_registry_program(console-driver) # its manifest makes the arguments UTF-8
+    target_link_options(console-driver PRIVATE -static) # so that it hides no missing DLL
     return()
 endif()
 

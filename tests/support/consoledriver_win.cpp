@@ -8,27 +8,26 @@
 
 #include <windows.h>
 
-/// Windows reports a closed console by calling CtrlRoutine in a new thread of each attached
-/// process. Wine does not, so this does.
-static bool reportClosedConsole(HANDLE process)
+/// Windows delivers a console event by calling CtrlRoutine in a new thread of each attached
+/// process. Wine 8 does that only for Ctrl+C, so this simulates the others.
+static bool simulate(DWORD_PTR event, HANDLE process)
 {
     const auto routine = reinterpret_cast<LPTHREAD_START_ROUTINE>(
         reinterpret_cast<void *>(GetProcAddress(GetModuleHandleW(L"kernelbase"), "CtrlRoutine")));
-    return routine
-           && CreateRemoteThread(process, nullptr, 0, routine,
-                                 reinterpret_cast<void *>(CTRL_CLOSE_EVENT), 0, nullptr);
+    void *const argument = reinterpret_cast<void *>(event);
+    return routine && CreateRemoteThread(process, nullptr, 0, routine, argument, 0, nullptr);
 }
 
 static bool send(const std::string &event, const PROCESS_INFORMATION &child)
 {
     if (event == "kill")
         return TerminateProcess(child.hProcess, 137);
-    if (event == "close")
-        return reportClosedConsole(child.hProcess);
+    if (event != "ctrl-c")
+        return simulate(event == "close" ? CTRL_CLOSE_EVENT : CTRL_BREAK_EVENT, child.hProcess);
     FreeConsole();
     return AttachConsole(child.dwProcessId)
            && SetConsoleCtrlHandler([](DWORD) { return TRUE; }, TRUE)
-           && GenerateConsoleCtrlEvent(event == "ctrl-c" ? CTRL_C_EVENT : CTRL_BREAK_EVENT, 0);
+           && GenerateConsoleCtrlEvent(CTRL_C_EVENT, 0);
 }
 
 int main(int argc, char *argv[])

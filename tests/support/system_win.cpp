@@ -7,8 +7,6 @@
 
 #include <winsock2.h>
 
-extern Q_CORE_EXPORT int qt_ntfs_permission_lookup;
-
 namespace EtcdRegistry {
 
 [[noreturn]] static void unsupported()
@@ -28,7 +26,6 @@ void isolateUserFiles(const QString &)
     QDir(QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation)
          + QLatin1StringView("/etcd-registry-browser"))
         .removeRecursively();
-    ++qt_ntfs_permission_lookup; // so that QFile::permissions() reads access lists
 }
 
 const char *homeVariable()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "demo/democluster.h"
 #include "process/etcdpackage.h"
+#include "system.h"
 #include "testmain.h"
 
 #include <QTemporaryFile>
@@ -32,6 +33,7 @@ private Q_SLOTS:
 
     void howToInstall_data()
     {
+        SKIP_ON_WINDOWS("os-release file");
         QTest::addColumn<QByteArray>("osRelease");
         QTest::addColumn<QString>("way");
         const auto row = [](const char *system, const QByteArray &osRelease, const QString &way) {

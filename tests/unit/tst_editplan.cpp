@@ -311,7 +311,7 @@ void TestEditPlan::neverOverwritesADamagedLog()
     QFile file(folder.filePath(u"1-0.json"_s));
     QCOMPARE(saveFile(file.fileName(), content), QString());
     EditLog log(folder.path(), 1, {u"a:1"_s});
-    QCOMPARE(log.read().error().message().count(file.fileName()), 1);
+    QCOMPARE(log.read().error().message().count(QDir::toNativeSeparators(file.fileName())), 1);
     QVERIFY(!log.change([](Edits &) {}));
     QVERIFY(file.open(QFile::ReadOnly));
     QCOMPARE(file.readAll(), content);

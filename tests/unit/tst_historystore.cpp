@@ -198,6 +198,7 @@ private Q_SLOTS:
 
     void isPrivate()
     {
+        SKIP_ON_WINDOWS("file modes");
         const QTemporaryDir parent;
         const QDir folder(parent.filePath(u"a/journal"_s));
         const QString former = folder.filePath(journalFileName(u"http://other:2379"_s));
@@ -264,7 +265,8 @@ private Q_SLOTS:
         const QByteArray before = bytesInFile(path);
         {
             OpenStore store({folder.path()});
-            QVERIFY2(store.error.contains(message) && store.error.contains(path),
+            QVERIFY2(store.error.contains(message)
+                         && store.error.contains(QDir::toNativeSeparators(path)),
                      qPrintable(store.error));
             QCOMPARE(store.begin(), Outcome::Written); // in memory
             QVERIFY(!store.error.isEmpty());
@@ -277,7 +279,7 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         const QString blocked = folder.filePath(u"journal"_s);
         QCOMPARE(saveFile(blocked, {}), QString());
-        QVERIFY(OpenStore({blocked}).error.contains(blocked));
+        QVERIFY(OpenStore({blocked}).error.contains(QDir::toNativeSeparators(blocked)));
     }
 
     void staysWithinItsSize()

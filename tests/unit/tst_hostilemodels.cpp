@@ -12,6 +12,7 @@
 #include "model/journal/journalexport.h"
 #include "model/journal/journalmodel.h"
 #include "model/rows/weburls.h"
+#include "system.h"
 #include "testmain.h"
 
 #include <QJsonDocument>
@@ -229,6 +230,7 @@ void TestHostileModels::opensEachOnce()
 
 void TestHostileModels::exportIsOurs()
 {
+    SKIP_ON_WINDOWS("file modes");
     QTemporaryDir folder;
     const QString path = folder.filePath(u"journal.jsonl"_s);
     QCOMPARE(exportJournal(path, {entryOf(u"a"_s)}), QString());

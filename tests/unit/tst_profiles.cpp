@@ -2,6 +2,7 @@
 #include "model/connections/etcdctlvariables.h"
 #include "model/connections/profiles.h"
 #include "model/connections/sessionsecrets.h"
+#include "system.h"
 #include "testmain.h"
 #include "waiting.h"
 
@@ -62,9 +63,9 @@ void TestProfiles::savesAndFinds()
     QCOMPARE(profiles.load(), QString());
     QVERIFY(profiles.all().isEmpty());
     QCOMPARE(profiles.save(shop()), QString());
-    QCOMPARE(QFile::permissions(file())
-                 & (QFile::ReadGroup | QFile::WriteGroup | QFile::ReadOther | QFile::WriteOther),
-             QFile::Permissions());
+    const auto others = QFile::ReadGroup | QFile::WriteGroup | QFile::ReadOther | QFile::WriteOther;
+    if (!isWindows()) // which has no file modes
+        QCOMPARE(QFile::permissions(file()) & others, QFile::Permissions());
 
     Profiles again(file());
     QCOMPARE(again.load(), QString());

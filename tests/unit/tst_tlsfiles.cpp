@@ -262,7 +262,8 @@ void TestTlsFiles::files()
     QVERIFY(!tls);
     QCOMPARE(tls.error().code, Error::Code::Tls);
     fault.replace(u"%1"_s, connection.certFile).replace(u"%2"_s, connection.keyFile);
-    QVERIFY2(tls.error().message().contains(fault), qPrintable(tls.error().message()));
+    const QString message = tls.error().message();
+    QVERIFY2(QDir::fromNativeSeparators(message).contains(fault), qPrintable(message));
 }
 
 QTEST_GUILESS_MAIN(TestTlsFiles)

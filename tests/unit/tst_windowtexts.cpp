@@ -8,6 +8,7 @@
 #include "model/journal/journalexport.h"
 #include "model/journal/journalmodel.h"
 #include "model/rows/arrangement.h"
+#include "system.h"
 #include "testmain.h"
 
 #include <QFile>
@@ -287,6 +288,7 @@ void TestWindowTexts::tellsWhereOneBelonged()
 
 void TestWindowTexts::savesForItsOwner()
 {
+    SKIP_ON_WINDOWS("file modes");
     const QTemporaryDir folder;
     const QString path = folder.filePath(u"scenario.json"_s);
     QCOMPARE(saveFile(path, "one"), QString());
