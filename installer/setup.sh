@@ -55,7 +55,7 @@ for option in "$@"; do
     --windows | --wine)
         packages+=(g++-mingw-w64-x86-64-posix librsvg2-bin make nsis perl tcl zip)
         [ "$option" = --wine ] || continue
-        packages+=(fonts-liberation fonts-wqy-microhei netpbm unzip wine wine64 x11-apps xdotool xvfb)
+        packages+=(fonts-liberation fonts-wine fonts-wqy-microhei netpbm unzip wine wine64 xdotool xvfb)
         ;;
     *)
         echo "usage: installer/setup.sh [--tests] [--sanitizers] [--lint] [--pictures] [--valgrind] [--packaging] [--windows] [--wine] [--peers]" >&2

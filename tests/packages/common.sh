@@ -14,7 +14,7 @@ fail() {
 
 # await COMMAND...: until it succeeds. The limit only ends a test that hangs.
 await() {
-    local limit=$((SECONDS + 300))
+    local limit=$((SECONDS + ${AWAIT_SECONDS:-300}))
     until "$@"; do
         [ $SECONDS -lt $limit ] || fail "timed out: $*"
         sleep 0.2

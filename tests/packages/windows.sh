@@ -46,11 +46,15 @@ send() {
     expect_exit "$2" "after $1"
 }
 has_exited() { ! kill -0 "$driven" 2>/dev/null; }
+has_joined() {
+    ! has_exited || fail "the program has exited"
+    is_listed "$1"
+}
 expect_exit() {
     local status=0
     await has_exited
     wait "$driven" || status=$?
-    [ $status -eq "$1" ] || fail "status $status $2: $(<driven.log)"
+    [ $status -eq "$1" ] || fail "status $status $2"
 }
 
 find_window() { window=$(xdotool search --onlyvisible --name "$1" 2>/dev/null | head -n 1) && [ -n "$window" ]; }
@@ -59,7 +63,13 @@ focus() {
     xdotool windowfocus --sync "$window"
     sleep 1
 }
-picture() { xwd -root -silent | xwdtopnm -quiet | pnmtopng >"$pictures/$1.png"; }
+picture() { xwdtopnm -quiet "$work/Xvfb_screen0" | pnmtopng >"$pictures/$1.png"; }
+fail() {
+    echo "FAILED: $1" >&2
+    [ ! -s driven.log ] || cat driven.log >&2
+    picture failure
+    exit 1
+}
 
 check_install() {
     wine "$build"/packages/*-setup.exe /S
@@ -102,7 +112,7 @@ check_termination() {
     local event
     for event in ctrl-c ctrl-break close log-off; do
         drive "$cli" -e "$ETCD_REGISTRY&ttl=600" join held --hostname 127.0.0.1 --port 8082
-        await is_listed held
+        await has_joined held
         if [ $event = log-off ]; then
             wine wineboot --end-session
             expect_exit 0 "after logging off"
@@ -122,7 +132,7 @@ check_children() {
         "$(winepath -w unpacked/*/openssl.exe)" >server.cmd
     for event in ctrl-c kill; do
         drive "$cli" -e "$ETCD_REGISTRY&ttl=5" join parent --hostname 127.0.0.1 --slack 1s -- cmd /c server.cmd
-        await is_listed parent
+        await has_joined parent
         port=$(observe lookup parent --json | sed -n 's/.*"port": *\([0-9]*\).*/\1/p')
         ! is_closed "$port" || fail "the child does not listen"
         echo $event >event.new && mv event.new event
@@ -143,14 +153,14 @@ check_window() {
     ! wine "$cli" --profile '生产 Shop' list &>/dev/null </dev/null || fail "no password is needed"
 
     drive "$gui" --profile '生产 Shop'
-    focus '^Connect$'
+    focus '^Connect - '
     xdotool type "$password"
     xdotool key alt+k
     sleep 1
     picture password
     xdotool key Return
     await wine "$cli" --profile '生产 Shop' list &>/dev/null </dev/null
-    focus 'etcd registry browser$'
+    focus '(Shop|127.0.0.1).*etcd registry browser'
     xdotool windowmove "$window" 0 0 windowsize "$window" 1440 900
     for view in 1-services 2-instances 4-problems 5-nodes 6-keys 8-history; do
         xdotool key "ctrl+${view%%-*}"
@@ -161,6 +171,8 @@ check_window() {
     expect_exit 0 "after quitting the window"
     [ -s "$data/etcd-registry-browser.conf" ] || fail "the settings are not in the profile folder"
     [ -n "$(find "$data" -name '*.sqlite*')" ] || fail "the history is not in the profile folder"
+    # Wine maps a file's access list to its mode.
+    [ -z "$(find "$data" -type f ! -name connections.json -perm /077)" ] || fail "a file is not private"
     ! grep -rqF "$password@" "$data" || fail "the password is in a file"
     expect etcd-registry-browser/password "$(wine reg query 'HKCU\Software\Wine\Credential Manager')"
 
@@ -175,15 +187,15 @@ check_window() {
 
 check_window_log_off() {
     drive "$gui" "$ETCD_REGISTRY&ttl=600"
-    focus 'etcd registry browser$'
+    focus '(Shop|127.0.0.1).*etcd registry browser'
     sleep 3
     xdotool key ctrl+j
-    focus '^Join$'
+    focus '^Join - '
     xdotool type from-window
     sleep 1
     picture join
     xdotool key Return
-    await is_listed from-window
+    await has_joined from-window
     wine wineboot --end-session
     await has_exited
     is_absent from-window || fail "the window does not deregister at log-off"
@@ -194,7 +206,7 @@ check_window_log_off() {
 check_failover() {
     local node watcher
     drive "$cli" -e "$ETCD_REGISTRY&ttl=8" join survivor --hostname 127.0.0.1 --port 8083
-    await is_listed survivor
+    await has_joined survivor
     "$linux/bin/etcd-registry" -e "$observed" watch survivor >events.log 2>/dev/null &
     watcher=$!
     servers+=($watcher)

@@ -12,13 +12,16 @@ mkdir "$logs"
 
 export WINEPATH=$(printf 'Z:%s;' "$WINDOWS_PREFIX/bin" "${compiler_libraries[@]}")
 export OPENSSL_CONF=Z:$windows_cache/sources/openssl/tree/apps/openssl.cnf
+# openssl.exe cannot use Chinese paths, and the temporary folder is in the profile.
+wine reg add 'HKCU\Environment' /v TMP /d 'C:\windows\temp' /f >/dev/null
 # Without arguments, the program prints its classes and fails.
 classes=${*:-$(wine "$build/bin/unit_tests.exe" 2>&1 | grep -o 'tst_[a-z0-9]*' || true)}
 [ -n "$classes" ] || fail "unit_tests.exe does not start"
 
 failed=
 for class in $classes; do
-    timeout 900 wine "$build/bin/unit_tests.exe" "$class" -o -,txt &>"$logs/$class.log" </dev/null ||
+    # Without a console, Qt Test would send its standard output to the debugger.
+    timeout 900 wine "$build/bin/unit_tests.exe" "$class" -o "$logs/$class.log,txt" </dev/null ||
         failed+=" $class"
     echo "$class: $(grep -a '^Totals' "$logs/$class.log" || echo 'no result')"
 done

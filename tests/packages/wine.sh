@@ -11,7 +11,7 @@ export WINEDLLOVERRIDES=mscoree,mshtml,winemenubuilder.exe=
 unset LANGUAGE WAYLAND_DISPLAY
 profile=$WINEPREFIX/drive_c/users/$USER
 
-Xvfb -displayfd 3 -screen 0 1440x900x24 3>"$work/display" 2>/dev/null &
+Xvfb -displayfd 3 -fbdir "$work" -screen 0 1440x900x24 3>"$work/display" 2>/dev/null &
 servers+=($!)
 trap 'wineserver --kill || true; kill "${servers[@]}" 2>/dev/null || true; wait; rm -rf --one-file-system "$work"' EXIT
 await test -s "$work/display"
@@ -23,3 +23,7 @@ mkdir "$HOME" "$WINEPREFIX"
 wineserver --persistent
 wine wineboot --init &>"$work/wineboot.log" || fail "Wine does not start: $(<"$work/wineboot.log")"
 wine winecfg -v win10
+# Wine lacks the font of Windows' user interface, and would use one with serifs.
+for font in 'MS Shell Dlg' 'MS Shell Dlg 2' 'Segoe UI' Tahoma; do
+    wine reg add 'HKCU\Software\Wine\Fonts\Replacements' /v "$font" /d 'Liberation Sans' /f >/dev/null
+done
