@@ -5,6 +5,7 @@
 #include "testmain.h"
 #include "waiting.h"
 
+#include <QDir>
 #include <QFile>
 #include <QProcess>
 #include <QSslKey>
