@@ -12,6 +12,7 @@ mkdir "$logs"
 
 export WINEPATH=$(printf 'Z:%s;' "$WINDOWS_PREFIX/bin" "${compiler_libraries[@]}")
 export OPENSSL_CONF=Z:$windows_cache/sources/openssl/tree/apps/openssl.cnf
+install -D -m 644 -t "$WINDOWS_PREFIX/translations" "$(qmake6 -query QT_INSTALL_TRANSLATIONS)/qtbase_zh_CN.qm"
 # openssl.exe cannot use Chinese paths, and the temporary folder is in the profile.
 wine reg add 'HKCU\Environment' /v TMP /d 'C:\windows\temp' /f >/dev/null
 # Without arguments, the program prints its classes and fails.

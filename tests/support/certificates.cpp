@@ -53,6 +53,7 @@ bool Certificates::date(const QString &name, const QDateTime &from, const QDateT
     settings.write("[this]\ndatabase = " + path(u"index.txt"_s).toUtf8()
                    + "\nnew_certs_dir = " + m_folder.path().toUtf8() + '\n');
     settings.close();
+    index.close(); // Windows cannot rename an open file
     const auto time = [](const QDateTime &at) {
         return at.toUTC().toString(u"yyyyMMddhhmmss'Z'"_s);
     };

@@ -21,9 +21,6 @@ bool isWindows();
 /// Keeps this process away from the user's settings and data. `home` is an empty folder.
 void isolateUserFiles(const QString &home);
 
-/// The environment variable that QDir::homePath() reads.
-const char *homeVariable();
-
 /// Closing the socket will reset its connection.
 void resetOnClose(qintptr socket);
 

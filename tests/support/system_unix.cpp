@@ -24,11 +24,6 @@ void isolateUserFiles(const QString &home)
     qputenv("XDG_DATA_HOME", QFile::encodeName(home) + "/data");
 }
 
-const char *homeVariable()
-{
-    return "HOME";
-}
-
 void resetOnClose(qintptr socket)
 {
     const linger now{1, 0};

@@ -28,11 +28,6 @@ void isolateUserFiles(const QString &)
         .removeRecursively();
 }
 
-const char *homeVariable()
-{
-    return "USERPROFILE";
-}
-
 void resetOnClose(qintptr socket)
 {
     const linger now{1, 0};

@@ -8,6 +8,7 @@
 #include "process/freeport.h"
 #include "process/portreservation.h"
 #include "process/terminal.h"
+#include "system.h"
 #include "testmain.h"
 
 #include <QProcess>
@@ -93,9 +94,19 @@ private Q_SLOTS:
         QVERIFY(!socket.reason.isEmpty());
     }
 
+    void shellPassesTheFileUnchanged_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::newRow("operators") << u"a b & $HOME 'c'.txt"_s;
+        QTest::newRow("variable of cmd") << u"%PATH%.txt"_s;
+    }
+
     void shellPassesTheFileUnchanged()
     {
-        const QString file = m_folder.filePath(u"a b & %PATH% $HOME 'c'.txt"_s);
+        QFETCH(QString, name);
+        if (isWindows() && name.contains(u'%'))
+            QSKIP("The cmd of Wine expands a variable twice");
+        const QString file = m_folder.filePath(name);
         QProcess process;
         Platform::startInShell(process, u"echo edited>"_s, file);
         QVERIFY(process.waitForFinished());

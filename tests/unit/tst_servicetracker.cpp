@@ -241,7 +241,8 @@ private Q_SLOTS:
         QSignalSpy errors(&file, &ServiceFile::errorChanged);
         file.store({.minimums = {{web(), 2}}});
         openFile(file, u"a:1"_s);
-        QVERIFY(errors.takeLast().constFirst().toString().contains(stored.fileName()));
+        QVERIFY(errors.takeLast().constFirst().toString().contains(
+            QDir::toNativeSeparators(stored.fileName())));
         QVERIFY(stored.open(QFile::ReadOnly));
         QCOMPARE(stored.readAll(), content);
         QVERIFY(stored.remove());

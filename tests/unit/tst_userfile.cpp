@@ -94,9 +94,9 @@ private Q_SLOTS:
 
     void expandsTheHomeFolder()
     {
-        const auto restore =
-            qScopeGuard([home = qgetenv(homeVariable())] { qputenv(homeVariable(), home); });
-        qputenv(homeVariable(), QFile::encodeName(m_folder.path()));
+        SKIP_ON_WINDOWS("home folder that a test can set");
+        const auto restore = qScopeGuard([home = qgetenv("HOME")] { qputenv("HOME", home); });
+        qputenv("HOME", QFile::encodeName(m_folder.path()));
         written("text");
         QCOMPARE(readUserFile(u"~/file"_s, FileKind::Password).value(), "text");
         QVERIFY(readUserFile(u"~/"_s, FileKind::Password).error().detail.contains("directory"_L1));

@@ -307,7 +307,8 @@ void TestWindowTexts::saysWhyItCannotSave()
     const QTemporaryDir folder;
     const QString path = folder.filePath(u"none/scenario.json"_s);
     const QString why = saveFile(path, "one");
-    QVERIFY2(why.startsWith(path + u" can't be written: "_s), qPrintable(why));
+    QVERIFY2(why.startsWith(QDir::toNativeSeparators(path) + u" can't be written: "_s),
+             qPrintable(why));
     QVERIFY(why.endsWith(u"the free space."));
 }
 
@@ -365,6 +366,7 @@ void TestWindowTexts::namesAnExport()
 /// All places that tell a time follow the one setting.
 void TestWindowTexts::tellsTimesInUtc()
 {
+    SKIP_ON_WINDOWS("time zone that a test can set");
     const QByteArray before = qgetenv("TZ");
     qputenv("TZ", "Asia/Tokyo"); // 9 hours ahead of UTC, all year
     const QDateTime time(QDate(2026, 1, 2), QTime(20, 30), Qt::UTC);
