@@ -4,6 +4,7 @@
 #include "base/log.h"
 #include "http/http1exchange.h"
 #include "http/route.h"
+#include "platform/network.h"
 
 #include <QPointer>
 #include <QSslSocket>
@@ -203,9 +204,11 @@ void Pipeline::open()
 {
     QTcpSocket *socket = m_route.newSocket(m_endpoint, this);
     // With a buffer of its own a socket without TLS would read whenever anything comes.
-    const bool isPlain = !qobject_cast<QSslSocket *>(socket);
+    const bool isUnbuffered =
+        !qobject_cast<QSslSocket *>(socket) && Platform::canDeferUnbufferedReads();
     m_route.connect(*socket, m_endpoint,
-                    isPlain ? QIODevice::ReadWrite | QIODevice::Unbuffered : QIODevice::ReadWrite);
+                    isUnbuffered ? QIODevice::ReadWrite | QIODevice::Unbuffered
+                                 : QIODevice::ReadWrite);
     Lane &lane = m_lanes.emplace_back(Lane{socket});
     connect(socket, &QTcpSocket::stateChanged, this, &Pipeline::workSoon);
     connect(socket, &QTcpSocket::readyRead, this, [this, lane = &lane] {

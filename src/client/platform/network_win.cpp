@@ -49,6 +49,11 @@ NewSocket duplicateSocket(qintptr descriptor)
             .reason = qt_error_string(WSAGetLastError())};
 }
 
+bool canDeferUnbufferedReads()
+{
+    return false;
+}
+
 QString connectionRefusedText()
 {
     return qt_error_string(WSAECONNREFUSED);
