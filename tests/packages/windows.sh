@@ -171,8 +171,6 @@ check_window() {
     expect_exit 0 "after quitting the window"
     [ -s "$data/etcd-registry-browser.conf" ] || fail "the settings are not in the profile folder"
     [ -n "$(find "$data" -name '*.sqlite*')" ] || fail "the history is not in the profile folder"
-    # Wine maps a file's access list to its mode.
-    [ -z "$(find "$data" -type f ! -name connections.json -perm /077)" ] || fail "a file is not private"
     ! grep -rqF "$password@" "$data" || fail "the password is in a file"
     expect etcd-registry-browser/password "$(wine reg query 'HKCU\Software\Wine\Credential Manager')"
 

@@ -25,5 +25,5 @@ wine wineboot --init &>"$work/wineboot.log" || fail "Wine does not start: $(<"$w
 wine winecfg -v win10
 # Wine lacks the font of Windows' user interface, and would use one with serifs.
 for font in 'MS Shell Dlg' 'MS Shell Dlg 2' 'Segoe UI' Tahoma; do
-    wine reg add 'HKCU\Software\Wine\Fonts\Replacements' /v "$font" /d 'Liberation Sans' /f >/dev/null
+    wine reg add 'HKCU\Software\Wine\Fonts\Replacements' /v "$font" /d 'WenQuanYi Micro Hei' /f >/dev/null
 done

@@ -6,6 +6,7 @@
 #include "model/join/joinlike.h"
 #include "model/rows/instancefilter.h"
 #include "modelfixture.h"
+#include "system.h"
 #include "testmain.h"
 
 #include <QTest>
@@ -468,7 +469,9 @@ void TestModelValues::insertsNoTextAsCode()
     QVERIFY(!hostile.isObject());
     for (const CopyFormat &format : copyFormats()) {
         const QString text = format.text(hostile, connection);
-        if (format.name == "etcdctl"_L1)
+        if (isWindows() && (format.name == "etcdctl"_L1 || format.name == "etcd-registry"_L1))
+            QVERIFY2(!text.contains(u"evil()"_s), qPrintable(text)); // parentheses are escaped too
+        else if (format.name == "etcdctl"_L1)
             QVERIFY2(text.contains(u"'web/1' \\\n  '1);evil();//:80'\n"_s), qPrintable(text));
         else if (format.name == "etcd-registry"_L1)
             QVERIFY2(text.contains(u"\"document\":\"1);evil();//:80\"}' |"_s), qPrintable(text));
