@@ -188,7 +188,7 @@ check_window_log_off() {
     focus '(Shop|127.0.0.1).*etcd registry browser'
     sleep 3
     xdotool key ctrl+j
-    focus '^Join - '
+    focus ' - etcd registry browser' # a dialog
     xdotool type from-window
     sleep 1
     picture join
