@@ -214,15 +214,14 @@ QList<qint64> LeaseSchedule::beginRound(const Round &round, int budget)
             probes.append(ids[rank]);
     };
     // Wider gaps cost more single queries once leases are late, but less while none is.
-    const auto ranks = m_isBackground ? std::vector<qsizetype>{4, 32, 0}
+    const auto ranks = m_isBackground ? std::vector<qsizetype>{4, 32, 0, 256}
                                       : std::vector<qsizetype>{4, 16, 64, 0, 256, 1024};
     for (const qsizetype rank : ranks) {
         for (const auto &[group, ids] : groups)
             probe(ids, rank);
     }
     for (const int eighth : {4, 2, 6, 1, 7, 3, 5}) {
-        if (!m_isBackground || eighth % 2 == 0)
-            probe(all, all.size() * eighth / 8);
+        probe(all, all.size() * eighth / 8);
         probe(overdue, overdue.size() * eighth / 8);
     }
     return probes;
