@@ -177,7 +177,13 @@ void Transport::failed(const Run &run, const std::shared_ptr<Operation> &operati
         operation->tried.clear();
         operation->reached = false;
         operation->rest = QDeadlineTimer(pause, Qt::PreciseTimer);
-        QTimer::singleShot(pause, Qt::PreciseTimer, this, &Transport::dispatch);
+        const auto wake = [this, weak = std::weak_ptr(operation), rest = operation->rest] {
+            // A timer can fire early on Windows, and nothing else may dispatch the operation.
+            if (const auto resting = weak.lock(); resting && resting->rest == rest)
+                resting->rest = QDeadlineTimer(0);
+            dispatch();
+        };
+        QTimer::singleShot(pause, Qt::PreciseTimer, this, wake);
     }
     m_waiting.push_front(operation);
     dispatch();
