@@ -8,4 +8,4 @@ phase() {
     phase_name=${1-} phase_start=$SECONDS
     [ -z "$phase_name" ] || echo "== $phase_name"
 }
-trap '[ $? -eq 0 ] || phase_name+=": FAILED"; phase; printf "%s\n%6d s  total\n" "$phase_times" $SECONDS' EXIT
+trap '[ $? -eq 0 ] || phase_name+=${phase_name:+: FAILED}; phase; printf "%s\n%6d s  total\n" "$phase_times" $SECONDS' EXIT
