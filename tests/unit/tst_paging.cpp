@@ -24,11 +24,16 @@ struct Walk
     QByteArrayList received;
     qint64 visited = 0;
     int requests = 0;
+    qint64 receivedAhead = 0; ///< keys in pages that were announced by rangeAhead()
 
     Walk(const QByteArrayList &keys, const QList<KeyRange> &ranges, qint64 limit)
     {
+        std::optional<KeyRange> ahead;
         for (PageCursor cursor(ranges); !cursor.atEnd(); ++requests) {
             const KeyRange range = cursor.range();
+            const bool wasAhead = ahead && ahead->begin == range.begin && ahead->end == range.end;
+            ahead = cursor.rangeAhead();
+            QVERIFY(!ahead || (range.end <= ahead->begin && ahead->begin < ahead->end));
             const bool isOpen = range.end == "\0"_ba;
             QVERIFY(isOpen || range.begin <= range.end);
             const auto first = std::lower_bound(keys.begin(), keys.end(), range.begin);
@@ -37,6 +42,7 @@ struct Walk
             const QByteArrayList page(first, first + std::min(count, limit));
             received += page;
             visited += count;
+            receivedAhead += wasAhead ? page.size() : 0;
             QVERIFY(cursor.advance(
                 {page.value(0), page.value(page.size() - 1), page.size(), count, count > limit}));
             QCOMPARE(cursor.received(), received.size());
@@ -113,6 +119,17 @@ private Q_SLOTS:
         QVERIFY(walk.received == keys);
         QVERIFY2(walk.visited <= 12 * keys.size(), QByteArray::number(walk.visited));
         QVERIFY2(walk.requests <= 250, QByteArray::number(walk.requests));
+    }
+
+    void knowsPagesInAdvance_data() { boundsTheServersWork_data(); }
+
+    /// The longest listing has twenty pages by gRPC.
+    void knowsPagesInAdvance()
+    {
+        QFETCH(QByteArrayList, keys);
+        const Walk walk(keys, {rangeOf({})}, keys.size() / 20);
+        QVERIFY(walk.received == keys);
+        QVERIFY2(walk.receivedAhead >= keys.size() / 5, QByteArray::number(walk.receivedAhead));
     }
 
     void asksOnceForAShortListing()

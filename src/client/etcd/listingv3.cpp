@@ -172,6 +172,8 @@ struct ListingV3::Pages
     int full = 0; ///< pages that the limit has cut short
     qsizetype bytes = 0;
     QDeadlineTimer deadline{Attempt::longestTime};
+    std::optional<KeyRange> rangeAhead;
+    QFuture<Result<HttpReply>> replyAhead;
 
     qint64 total() const { return std::min<qint64>(cursor.total(), Listing::mostEntries); }
     Result<void> advance(const Page &page, const HttpReply &reply);
@@ -249,12 +251,11 @@ QFuture<Result<Listing>> ListingV3::pagesOf(const QList<KeyRange> &ranges,
 
 QFuture<Result<Listing>> ListingV3::allOf(const std::shared_ptr<Pages> &pages)
 {
-    return take(pages, ask(*pages));
+    return take(pages, ask(*pages, pages->cursor.range()));
 }
 
-QFuture<Result<HttpReply>> ListingV3::ask(const Pages &pages)
+QFuture<Result<HttpReply>> ListingV3::ask(const Pages &pages, const KeyRange &range)
 {
-    const KeyRange range = pages.cursor.range();
     Message page{
         {V3::Range::key, range.begin},
         {V3::Range::end, range.end},
@@ -270,6 +271,23 @@ QFuture<Result<HttpReply>> ListingV3::ask(const Pages &pages)
     request.large = true;
     request.page = true;
     return m_calls.call(request);
+}
+
+/// Requests the next page, unless it is under way, and one that follows it: etcd prepares each page
+/// on a single core.
+QFuture<Result<HttpReply>> ListingV3::askWithNext(Pages &pages)
+{
+    const auto isUnderWay = [&](const KeyRange &range) {
+        return pages.rangeAhead && pages.rangeAhead->begin == range.begin
+               && pages.rangeAhead->end == range.end;
+    };
+    const KeyRange range = pages.cursor.range();
+    QFuture<Result<HttpReply>> reply = isUnderWay(range) ? pages.replyAhead : ask(pages, range);
+    const std::optional<KeyRange> ahead = pages.cursor.rangeAhead();
+    if (!ahead || !isUnderWay(*ahead))
+        pages.replyAhead = ahead ? ask(pages, *ahead) : QFuture<Result<HttpReply>>();
+    pages.rangeAhead = ahead;
+    return reply;
 }
 
 /// Takes the answer to ask(), and those that follow it.
@@ -288,7 +306,7 @@ QFuture<Result<Listing>> ListingV3::take(const std::shared_ptr<Pages> &pages,
             if (const Result<void> advanced = pages->advance(*outline, *reply); !advanced)
                 return ready(Result<Listing>(advanced.error()));
             if (!pages->cursor.atEnd())
-                early = ask(*pages);
+                early = askWithNext(*pages);
         }
         const auto goOn = [this, pages, early](const Result<void> &decoded) {
             if (!decoded)
@@ -297,7 +315,7 @@ QFuture<Result<Listing>> ListingV3::take(const std::shared_ptr<Pages> &pages,
                 return ready(Result<Listing>(pages->listing));
             if (pages->reader && pages->full > 0)
                 pages->reader->progressed(pages->cursor.received(), pages->total());
-            return take(pages, early ? *early : ask(*pages));
+            return take(pages, early ? *early : ask(*pages, pages->cursor.range()));
         };
         return m_decoders.run([=] { return pages->decode(*reply, isOutlined); }) | then(this, goOn);
     };

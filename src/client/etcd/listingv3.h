@@ -32,7 +32,8 @@ private:
     QFuture<Result<Listing>> pagesOf(const QList<KeyRange> &ranges,
                                      const std::shared_ptr<PageReader> &reader, int begins);
     QFuture<Result<Listing>> allOf(const std::shared_ptr<Pages> &pages);
-    QFuture<Result<HttpReply>> ask(const Pages &pages);
+    QFuture<Result<HttpReply>> ask(const Pages &pages, const KeyRange &range);
+    QFuture<Result<HttpReply>> askWithNext(Pages &pages);
     QFuture<Result<Listing>> take(const std::shared_ptr<Pages> &pages,
                                   QFuture<Result<HttpReply>> answer);
 

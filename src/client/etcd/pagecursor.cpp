@@ -12,13 +12,20 @@ namespace EtcdRegistry {
 
 constexpr qsizetype positionSize = sizeof(quint64);
 constexpr qsizetype carryBytes = 3; ///< of a position, before the byte in which two keys differ
-constexpr int maxMisses = 3;        ///< each costs a round trip
+constexpr int maxMisses = 4;        ///< each costs a round trip; the page ahead is not widened
 constexpr qint64 maxWidening = 16;
 
 static quint64 positionOf(const QByteArray &key, qsizetype stemSize)
 {
     const QByteArray bytes = key.mid(stemSize, positionSize).leftJustified(positionSize, '\0');
     return qFromBigEndian<quint64>(bytes.constData());
+}
+
+QByteArray PageCursor::Guess::key() const
+{
+    QByteArray bytes(positionSize, '\0');
+    qToBigEndian(position, bytes.data());
+    return stem + bytes;
 }
 
 PageCursor::PageCursor(QList<KeyRange> ranges)
@@ -31,9 +38,15 @@ KeyRange PageCursor::range() const
     return {rest.begin, m_end.isEmpty() ? rest.end : m_end};
 }
 
+std::optional<KeyRange> PageCursor::rangeAhead() const
+{
+    return m_ahead ? std::optional(KeyRange{m_ahead->begin, m_ahead->end.key()}) : std::nullopt;
+}
+
 bool PageCursor::advance(const Page &page)
 {
     const QByteArray end = std::exchange(m_end, {});
+    const bool wasRest = std::exchange(m_isRest, false);
     m_received += page.size;
     m_remaining = std::max<qint64>((end.isEmpty() ? page.count : m_remaining) - page.size, 0);
     QByteArray &begin = m_ranges.first().begin;
@@ -41,21 +54,28 @@ bool PageCursor::advance(const Page &page)
         if (page.lastKey < begin)
             return false;
         begin = page.lastKey + '\0';
+        if (m_ahead && (page.count > 2 * page.size || begin >= m_ahead->begin))
+            m_ahead.reset();
         extrapolate(page);
     } else if (!end.isEmpty()) {
         begin = end;
         if (page.size > 0)
             m_lastKey = page.lastKey;
-        m_misses = 2 * page.size > m_pageSize ? 0 : m_misses + 1;
-        if (m_misses == 0)
-            moveEnd(1);
-        else if (m_misses <= maxMisses)
-            moveEnd(std::clamp<qint64>(m_pageSize / (page.size + 1), 2, maxWidening));
+        m_misses = wasRest || 2 * page.size > m_pageSize ? 0 : m_misses + 1;
+        if (m_ahead && m_ahead->begin == end) {
+            moveEnd(m_ahead->end);
+            m_ahead.reset();
+        } else if (m_misses == 0) {
+            moveEnd(nextGuess(1));
+        } else if (m_misses <= maxMisses) {
+            moveEnd(nextGuess(std::clamp<qint64>(m_pageSize / (page.size + 1), 2, maxWidening)));
+        }
     } else {
         m_ranges.removeFirst();
         m_remaining = 0;
         m_lastKey.clear();
     }
+    lookAhead();
     return true;
 }
 
@@ -64,27 +84,46 @@ void PageCursor::extrapolate(const Page &page)
 {
     const QByteArray from = m_lastKey.isEmpty() ? page.firstKey : m_lastKey;
     const qsizetype common = std::ranges::mismatch(from, page.lastKey).in1 - from.begin();
+    const qsizetype stemSize = std::max<qsizetype>(common - carryBytes, 0);
+    const quint64 position = positionOf(page.lastKey, stemSize);
     m_lastKey = page.lastKey;
-    m_stemSize = int(std::max<qsizetype>(common - carryBytes, 0));
-    m_position = positionOf(m_lastKey, m_stemSize);
-    m_step = m_position - positionOf(from, m_stemSize);
+    m_guess = {m_lastKey.left(stemSize), position, position - positionOf(from, stemSize)};
     m_pageSize = page.size;
     m_misses = 0;
-    moveEnd(1);
+    moveEnd(nextGuess(1));
 }
 
-void PageCursor::moveEnd(quint64 factor)
+std::optional<PageCursor::Guess> PageCursor::nextGuess(quint64 factor) const
 {
-    const quint64 room = std::numeric_limits<quint64>::max() - m_position;
-    if (m_remaining <= 2 * m_pageSize || m_step == 0 || m_step > room / factor)
+    const quint64 room = std::numeric_limits<quint64>::max() - m_guess.position;
+    if (m_remaining <= 2 * m_pageSize || m_guess.step == 0 || m_guess.step > room / factor)
+        return {};
+    const quint64 step = m_guess.step * factor;
+    const Guess guess{m_guess.stem, m_guess.position + step, step};
+    const QByteArray end = guess.key();
+    if (intersected({m_ranges.constFirst()}, {end, end + '\0'}).isEmpty())
+        return {};
+    return guess;
+}
+
+void PageCursor::moveEnd(const std::optional<Guess> &guess)
+{
+    if (!guess)
         return;
-    m_step *= factor;
-    m_position += m_step;
-    QByteArray bytes(positionSize, '\0');
-    qToBigEndian(m_position, bytes.data());
-    if (const QByteArray end = m_lastKey.left(m_stemSize) + bytes;
-        !intersected({m_ranges.constFirst()}, {end, end + '\0'}).isEmpty())
-        m_end = end;
+    m_guess = *guess;
+    m_end = guess->key();
+}
+
+void PageCursor::lookAhead()
+{
+    if (m_ahead) {
+        m_isRest = m_end.isEmpty() || m_end >= m_ahead->begin;
+        if (m_isRest)
+            m_end = m_ahead->begin;
+    } else if (!m_end.isEmpty() && m_misses == 0) {
+        if (const std::optional<Guess> guess = nextGuess(1))
+            m_ahead = {m_end, *guess};
+    }
 }
 
 } // namespace EtcdRegistry

@@ -3,6 +3,8 @@
 
 #include "etcd/values.h"
 
+#include <optional>
+
 namespace EtcdRegistry {
 
 /// Chooses the key range of each page of a v3 listing. Pure logic; any thread.
@@ -28,6 +30,9 @@ public:
 
     bool atEnd() const { return m_ranges.isEmpty(); }
     KeyRange range() const; ///< of the next page; not atEnd()
+    /// A later range() that is known already, so that etcd can prepare two pages at once. The
+    /// cursor gives it up if many pages turn out to lie before it.
+    std::optional<KeyRange> rangeAhead() const;
     /// Returns false if the page has not moved past the beginning of its range.
     bool advance(const Page &page);
 
@@ -36,21 +41,37 @@ public:
     qint64 total() const { return m_received + m_remaining; }
 
 private:
+    /// Keys are extrapolated as numbers: the eight bytes that follow a stem.
+    struct Guess
+    {
+        QByteArray stem;
+        quint64 position = 0;
+        quint64 step = 0;
+
+        QByteArray key() const;
+    };
+    struct Ahead
+    {
+        QByteArray begin;
+        Guess end;
+    };
+
     void extrapolate(const Page &page);
-    void moveEnd(quint64 factor);
+    std::optional<Guess> nextGuess(quint64 factor) const;
+    void moveEnd(const std::optional<Guess> &guess);
+    void lookAhead();
 
     QList<KeyRange> m_ranges; ///< what is left to read
     qint64 m_received = 0;
     qint64 m_remaining = 0;
     qint64 m_pageSize = 0; ///< of the last full page
     int m_misses = 0;      ///< pages in a row that were at most half as large
+    bool m_isRest = false; ///< the next page only fills the gap before m_ahead
 
-    // Keys are extrapolated as numbers: the eight bytes that follow a stem of m_lastKey.
-    int m_stemSize = 0;
     QByteArray m_lastKey; ///< empty: the current range has had no key yet
-    quint64 m_position = 0;
-    quint64 m_step = 0;
+    Guess m_guess;
     QByteArray m_end; ///< of the next page; empty: that of the range
+    std::optional<Ahead> m_ahead;
 };
 
 } // namespace EtcdRegistry
