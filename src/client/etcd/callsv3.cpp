@@ -16,6 +16,8 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
 
+constexpr int lastLoginRound = 3; ///< a request of this round is not repeated with a new token
+
 CallsV3::CallsV3(Transport &transport, const QByteArray &path, const ConnectionString &connection)
     : m_transport(transport)
     , m_path(path)
@@ -82,40 +84,45 @@ QFuture<Result<HttpReply>> CallsV3::ask(const QUrl &endpoint, const HttpRequest 
     const bool mayLogIn = !m_transport.hasAuthorization(Api::V3)
                           || m_transport.pool().hasBelonged(endpoint)
                           || !m_rejectingTokens.contains(endpoint);
-    const auto note = [this, endpoint](const Result<HttpReply> &reply) {
-        if (reply && reply->status < 400)
-            m_rejectingTokens.remove(endpoint);
-        else if (reply && errorFromReply(*reply).code == Error::Code::LoginRefused)
-            m_rejectingTokens.insert(endpoint);
-        return reply;
-    };
-    return (mayLogIn ? sendRenewing(endpoint, request) : m_transport.ask(endpoint, request))
-           | then(this, note);
+    return sendRenewing(endpoint, request, mayLogIn ? 0 : lastLoginRound);
 }
 
 QFuture<Result<HttpReply>> CallsV3::sendRenewing(const QUrl &endpoint, const HttpRequest &request,
                                                  int round, bool hasLoggedIn)
 {
-    constexpr int lastRound = 3;
+    QFuture<Result<HttpReply>> sent =
+        endpoint.isEmpty() ? m_transport.send(request) : m_transport.ask(endpoint, request);
+    if (m_user.isEmpty())
+        return sent;
     const auto renew = [=, this, changes = m_tokenChanges,
                         hadToken =
                             m_transport.hasAuthorization(Api::V3)](const Result<HttpReply> &reply) {
-        if (m_user.isEmpty() || !reply || reply->status < 400 || round == lastRound)
+        if (!reply)
             return ready(reply);
-        // Roles often change in bursts, each of which outdates the token that was just issued.
+        if (reply->status < 400) {
+            m_rejectingTokens.remove(endpoint);
+            return ready(reply);
+        }
         const Error error = errorFromReply(*reply);
-        if (hasLoggedIn ? !isOutdatedToken(error.detail) : !needsOtherToken(error, hadToken))
+        const auto giveUp = [=, this] {
+            if (!endpoint.isEmpty() && error.code == Error::Code::LoginRefused)
+                m_rejectingTokens.insert(endpoint);
             return ready(reply);
+        };
+        // Roles often change in bursts, each of which outdates the token that was just issued.
+        if (round == lastLoginRound
+            || (hasLoggedIn ? !isOutdatedToken(error.detail) : !needsOtherToken(error, hadToken)))
+            return giveUp();
         if (changes != m_tokenChanges) // another request has renewed it meanwhile
             return sendRenewing(endpoint, request, round + 1, hasLoggedIn);
         return logIn() | then(this, [=, this](const Result<void> &loggedIn) {
                    if (loggedIn)
                        return sendRenewing(endpoint, request, round + 1, true);
-                   return ready(endpoint.isEmpty() ? Result<HttpReply>(loggedIn.error()) : reply);
+                   return endpoint.isEmpty() ? ready(Result<HttpReply>(loggedIn.error()))
+                                             : giveUp();
                });
     };
-    return (endpoint.isEmpty() ? m_transport.send(request) : m_transport.ask(endpoint, request))
-           | then(this, renew);
+    return sent | then(this, renew);
 }
 
 Result<QByteArray> CallsV3::tokenIn(const Result<HttpReply> &reply)

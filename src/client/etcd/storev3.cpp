@@ -223,28 +223,30 @@ QFuture<Result<LeaseTime>> StoreV3::timeToLive(qint64 lease)
            | then(this, &leaseTimeIn);
 }
 
+/// Fails if the response is not from this cluster.
+template <typename T>
+QFuture<Result<T>> StoreV3::askMember(const QUrl &endpoint, const HttpRequest &request,
+                                      Result<T> (*decode)(const Result<HttpReply> &))
+{
+    const auto check = [this, request, decode](const Result<HttpReply> &reply) {
+        const auto objection =
+            reply ? m_calls.transport().judge().objection(request, *reply) : std::nullopt;
+        return objection && !objection->isDoubt ? Result<T>(objection->error) : decode(reply);
+    };
+    return m_calls.ask(endpoint, request) | then(this, check);
+}
+
 QFuture<Result<LeaseTime>> StoreV3::timeToLive(const QUrl &endpoint, qint64 lease)
 {
-    return askMember(endpoint, m_calls.requestOf(V3::leaseTimeToLive, {{V3::Lease::id, lease}}))
-           | then(this, &leaseTimeIn);
+    return askMember(endpoint, m_calls.requestOf(V3::leaseTimeToLive, {{V3::Lease::id, lease}}),
+                     leaseTimeIn);
 }
 
 QFuture<Result<LeaseList>> StoreV3::leases(const QUrl &endpoint)
 {
     HttpRequest request = m_calls.requestOf(V3::leaseLeases);
     request.large = true;
-    return askMember(endpoint, request) | then(this, &leaseListIn);
-}
-
-/// Fails if the response is not from this cluster.
-QFuture<Result<HttpReply>> StoreV3::askMember(const QUrl &endpoint, const HttpRequest &request)
-{
-    const auto check = [this, request](const Result<HttpReply> &reply) {
-        const auto objection =
-            reply ? m_calls.transport().judge().objection(request, *reply) : std::nullopt;
-        return objection && !objection->isDoubt ? Result<HttpReply>(objection->error) : reply;
-    };
-    return m_calls.ask(endpoint, request) | then(this, check);
+    return askMember(endpoint, request, leaseListIn);
 }
 
 std::unique_ptr<Watch> StoreV3::watch(const QUrl &endpoint, const QString &prefix, qint64 revision)

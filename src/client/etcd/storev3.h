@@ -70,7 +70,9 @@ public:
     QFuture<Result<LeaseList>> leases(const QUrl &endpoint);
 
 private:
-    QFuture<Result<HttpReply>> askMember(const QUrl &endpoint, const HttpRequest &request);
+    template <typename T>
+    QFuture<Result<T>> askMember(const QUrl &endpoint, const HttpRequest &request,
+                                 Result<T> (*decode)(const Result<HttpReply> &));
 
     const QString m_user;
     CallsV3 m_calls;
