@@ -206,6 +206,9 @@ void Pipeline::open()
     // With a buffer of its own a socket without TLS would read whenever anything comes.
     const bool isUnbuffered =
         !qobject_cast<QSslSocket *>(socket) && Platform::canDeferUnbufferedReads();
+    // On Windows, timers do not fire while a socket keeps reading.
+    if (!isUnbuffered)
+        socket->setReadBufferSize(longestHead + longestBody);
     m_route.connect(*socket, m_endpoint,
                     isUnbuffered ? QIODevice::ReadWrite | QIODevice::Unbuffered
                                  : QIODevice::ReadWrite);
