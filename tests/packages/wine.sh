@@ -17,6 +17,9 @@ trap 'wineserver --kill || true; kill "${servers[@]}" 2>/dev/null || true; wait;
 await test -s "$work/display"
 export DISPLAY=:$(<"$work/display")
 
+ETCD_NEWEST_BINARY=${ETCD_NEWEST_BINARY:-$(tests/etcds.sh sid)} # found through HOME
+export ETCD_NEWEST_BINARY
+
 # Otherwise Wine links Documents and other folders to those of the real user.
 export HOME=$work/home
 mkdir "$HOME" "$WINEPREFIX"

@@ -11,6 +11,7 @@
 #include "timedout.h"
 #include "waiting.h"
 
+#include <QDir>
 #include <QElapsedTimer>
 #include <QRegularExpression>
 #include <QSignalSpy>
@@ -580,7 +581,7 @@ void TestTransport::saysWhichFileIsUnreadable()
         const auto reply = await(future);
         QVERIFY(!reply);
         QCOMPARE(reply.error().code, Error::Code::Tls);
-        QVERIFY(reply.error().message().contains(u"/no/such/file.pem"_s));
+        QVERIFY(reply.error().message().contains(QDir::toNativeSeparators(u"/no/such/file.pem"_s)));
     }
 }
 
