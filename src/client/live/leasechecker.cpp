@@ -228,7 +228,7 @@ void LeaseChecker::query(qint64 lease, bool isProbe)
 {
     const auto sent = BootClock::now();
     m_schedule.postpone(lease, BootClock::time_point::max());
-    m_source.timeToLive(lease) | then(this, [=, this](const Result<LeaseTime> &time) {
+    m_source.timeToLive(lease, [=, this](const Result<LeaseTime> &time) {
         const auto reading =
             time ? std::optional(LeaseSchedule::Reading{sent, *time}) : std::nullopt;
         m_schedule.postpone(lease, sent + 1s);

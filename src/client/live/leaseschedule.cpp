@@ -27,6 +27,7 @@ void LeaseSchedule::add(qint64 id, size_t service, bool hasJoined)
         return;
     }
     m_indexes.insert(id, m_leases.size());
+    m_listedIndexes.clear();
     ServiceState &usual = m_services[service];
     ++usual.leases;
     m_leases.push_back({.id = id, .service = service, .usual = &usual, .hasJoined = hasJoined});
@@ -43,12 +44,24 @@ void LeaseSchedule::remove(qint64 id)
     m_indexes.insert(lease->id, m_indexes.value(id));
     m_indexes.remove(id);
     m_leases.pop_back();
+    m_listedIndexes.clear();
 }
 
 LeaseSchedule::State *LeaseSchedule::find(qint64 id)
 {
     const auto index = m_indexes.constFind(id);
     return index == m_indexes.cend() ? nullptr : &m_leases[*index];
+}
+
+std::vector<int> LeaseSchedule::indexesOf(const QList<qint64> &ids) const
+{
+    std::vector<int> indexes;
+    indexes.reserve(size_t(ids.size()));
+    for (const qint64 id : ids) {
+        const auto index = m_indexes.constFind(id);
+        indexes.push_back(index == m_indexes.cend() ? -1 : int(*index));
+    }
+    return indexes;
 }
 
 std::optional<LeaseSchedule::Duration> LeaseSchedule::thresholdOf(const State &lease) const
@@ -184,10 +197,11 @@ QList<qint64> LeaseSchedule::beginRound(const Round &round, int budget)
     std::vector<Duration> thresholds;
     all.reserve(size());
     thresholds.reserve(m_leases.size());
-    for (const qint64 id : round.order) {
-        const auto index = m_indexes.constFind(id);
-        const auto [threshold, isOverdue] =
-            index == m_indexes.cend() ? Candidate() : candidates[*index];
+    m_listedIndexes = indexesOf(round.order);
+    for (qsizetype i = 0; i < round.order.size(); ++i) {
+        const qint64 id = round.order[i];
+        const int index = m_listedIndexes[size_t(i)];
+        const auto [threshold, isOverdue] = index < 0 ? Candidate() : candidates[size_t(index)];
         if (!threshold)
             continue;
         groups[int(std::bit_width(quint64(*threshold / 1s)))].append(id);
@@ -279,12 +293,14 @@ bool LeaseSchedule::finishRound(const Round &round)
         gaps.emplace_back(std::max(gaps.back().first, reading.minExpiry()), TimePoint::max());
     }
     std::vector<int> gapOf(m_leases.size(), -1); // so that the states are visited in their order
+    if (m_listedIndexes.empty())
+        m_listedIndexes = indexesOf(round.order);
     size_t gap = 0;
     for (qsizetype i = 0; i < round.order.size(); ++i) {
         if (gap < marks.size() && marks[gap].first == i)
             ++gap;
-        if (const auto index = m_indexes.constFind(round.order[i]); index != m_indexes.cend())
-            gapOf[*index] = int(gap);
+        if (const int index = m_listedIndexes[size_t(i)]; index >= 0)
+            gapOf[size_t(index)] = int(gap);
     }
     for (size_t index = 0; index < m_leases.size(); ++index) {
         if (gapOf[index] < 0)

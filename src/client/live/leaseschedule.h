@@ -69,7 +69,8 @@ public:
 
     /// The leases of the round's list to query before finishRound().
     QList<qint64> beginRound(const Round &round, int budget);
-    /// Returns false, and learns nothing, if the readings contradict the order.
+    /// For the last round begun. Returns false, and learns nothing, if the readings contradict the
+    /// order.
     bool finishRound(const Round &round);
 
     /// Left, Expired or, without evidence, Gone, for a key of this lease that was deleted.
@@ -105,6 +106,7 @@ private:
     enum class Priority { Visible, Joined, Due, NewService, Unchecked, UnknownTtl };
 
     State *find(qint64 id);
+    std::vector<int> indexesOf(const QList<qint64> &ids) const; ///< -1: not one of ours
     void bound(State &lease, TimePoint listed, TimePoint floor, TimePoint ceiling) const;
     void defer(State &lease, TimePoint listed) const;
     std::optional<Duration> thresholdOf(const State &lease) const;
@@ -114,7 +116,8 @@ private:
 
     /// Contiguous, because a plan or a round spends most of its time on cache misses otherwise.
     std::vector<State> m_leases;
-    QHash<qint64, size_t> m_indexes; ///< into m_leases
+    QHash<qint64, size_t> m_indexes;  ///< into m_leases
+    std::vector<int> m_listedIndexes; ///< of the last round's list; empty: outdated
     std::unordered_map<size_t, ServiceState> m_services;
     QSet<qint64> m_onScreen;
     TimePoint m_listed{};

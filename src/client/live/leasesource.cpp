@@ -20,7 +20,7 @@ bool LeaseSource::isReady()
            && m_inFlight < m_connection.transport().readsAtOnce();
 }
 
-QFuture<Result<LeaseTime>> LeaseSource::timeToLive(qint64 lease)
+void LeaseSource::timeToLive(qint64 lease, std::function<void(const Result<LeaseTime> &)> done)
 {
     const EndpointPool &pool = m_connection.transport().pool();
     QList<QUrl> nodes = m_leader.isEmpty() ? pool.order() : QList{m_leader};
@@ -30,7 +30,7 @@ QFuture<Result<LeaseTime>> LeaseSource::timeToLive(qint64 lease)
         m_failed.clear();
     const QUrl node = nodes.value(0, pool.first());
     ++m_inFlight;
-    const auto take = [this, node](Result<LeaseTime> time) {
+    const auto take = [this, node, done = std::move(done)](Result<LeaseTime> time) {
         --m_inFlight;
         // A leader that is stepping down, or not yet in office, reports that no lease ever expires.
         if (time && (time->left > time->granted + 24h || time->granted <= 0s))
@@ -43,9 +43,9 @@ QFuture<Result<LeaseTime>> LeaseSource::timeToLive(qint64 lease)
             if (node == m_leader)
                 forgetLeader();
         }
-        return time;
+        done(time);
     };
-    return m_connection.storeV3()->timeToLive(node, lease) | then(this, take);
+    m_connection.storeV3()->timeToLive(node, lease) | then(this, take);
 }
 
 void LeaseSource::noteTerm(qint64 term)

@@ -5,6 +5,8 @@
 #include "cluster/members.h"
 #include "etcd/storev3.h"
 
+#include <functional>
+
 namespace EtcdRegistry {
 
 /// Sends lease queries, each once, and to the leader if that is one of the connection's nodes. It
@@ -17,7 +19,9 @@ public:
     QFuture<Result<Cluster>> open() { return m_connection.open(); }
     /// Whether it is open, has room for another query, and is not pausing after a failure.
     bool isReady();
-    QFuture<Result<LeaseTime>> timeToLive(qint64 lease);
+    /// Calls `done` from the event loop, unless this is destroyed first. A further future would be
+    /// a large part of a query's cost.
+    void timeToLive(qint64 lease, std::function<void(const Result<LeaseTime> &)> done);
 
     /// Whether list() may be called. If the leader is unknown, starts a search when one is due.
     bool prepareList();
