@@ -2,6 +2,7 @@
 #include "cli/commands/runcommand.h"
 
 #include "base/continuation.h"
+#include "base/sentence.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
 #include "process/freeport.h"
@@ -86,7 +87,8 @@ void RunCommand::startServer(const QString &hostname, quint16 port)
         complain(
             status == ChildProcess::notFound
                 ? tr("%1 was not found. Install it or give its full path.").arg(m_server.program())
-                : tr("%1 can't be run. %2.").arg(m_server.program(), m_server.errorString()));
+                : tr("%1 can't be run. %2.")
+                      .arg(m_server.program(), withoutFullStop(m_server.errorString())));
         finish(ExitStatus(status));
     });
     m_silenceTimer.start(silence);

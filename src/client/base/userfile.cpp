@@ -2,6 +2,7 @@
 #include "base/userfile.h"
 
 #include "base/json.h"
+#include "base/sentence.h"
 #include "platform/files.h"
 
 #include <QCoreApplication>
@@ -74,7 +75,7 @@ private:
         const QString name =
             isStandardInput() ? tr("standard input") : QDir::toNativeSeparators(m_path);
         return {.code = Error::Code::InvalidArgument,
-                .detail = tr("Can't read %1: %2.").arg(name, reason)};
+                .detail = tr("Can't read %1: %2.").arg(name, withoutFullStop(reason))};
     }
 
     Error tooLarge() const

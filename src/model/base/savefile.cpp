@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/base/savefile.h"
 
+#include "base/sentence.h"
 #include "platform/files.h"
 
 #include <QCoreApplication>
@@ -24,7 +25,7 @@ QString saveFile(const QString &path, const QByteArray &content)
     const auto failure = [&path](const QString &reason) {
         return SaveFileText::tr("%1 can't be written: %2. Nothing was overwritten. Check the "
                                 "folder, its permissions and the free space.")
-            .arg(QDir::toNativeSeparators(path), reason);
+            .arg(QDir::toNativeSeparators(path), withoutFullStop(reason));
     };
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly))

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/journaltable.h"
 
+#include "base/sentence.h"
+
 #include <QCoreApplication>
 #include <QCryptographicHash>
 #include <QDir>
@@ -95,7 +97,7 @@ void JournalTable::import(Database &database, const QString &path)
         return database.abort(
             JournalTableText::tr(
                 "The journal %1 can't be imported: %2. Fix its permissions, or move it away.")
-                .arg(QDir::toNativeSeparators(path), file.errorString()));
+                .arg(QDir::toNativeSeparators(path), withoutFullStop(file.errorString())));
     }
     const QString name = QFileInfo(path).fileName();
     if (database.integer("SELECT 1 FROM imports WHERE name = ? AND hash = ?", {name, hash.result()})

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/settingsstore.h"
 
+#include "base/sentence.h"
 #include "base/userfile.h"
 #include "model/base/savefile.h"
 
@@ -30,7 +31,8 @@ Result<QVariantMap> readIni(const QString &file)
         && !(converted.open() && converted.write(*text) == text->size() && converted.flush())) {
         return Error{.code = Error::Code::InvalidArgument,
                      .detail = SettingsStore::tr("Can't convert %1 to UTF-8: %2.")
-                                   .arg(QDir::toNativeSeparators(file), converted.errorString())};
+                                   .arg(QDir::toNativeSeparators(file),
+                                        withoutFullStop(converted.errorString()))};
     }
     const QSettings ini(isConverted ? converted.fileName() : file, QSettings::IniFormat);
     QVariantMap values;
