@@ -109,25 +109,26 @@ void DemoFaults::write(int number)
     static const QString megabyte = base64(QByteArray(1 << 20, ' '));
     const QJsonObject request{{u"key"_s, base64("demo/fill/" + QByteArray::number(number))},
                               {u"value"_s, megabyte}};
-    m_cluster.ask(nodes.first(), u"kv/put"_s, request,
-                  [this, node = nodes.first(), number, resets = m_resets](const Answer &written) {
-                      if (resets != m_resets) // a write can wait for a leader until a reset is over
-                          return;
-                      if (written)
-                          return write(number + 1);
-                      // On a busy machine a write can time out before the quota is reached.
-                      m_cluster.ask(
-                          node, u"maintenance/alarm"_s, {{u"action"_s, u"GET"_s}},
-                          [=, this](const Answer &alarms) {
-                              if (resets != m_resets)
-                                  return;
-                              if (alarms && alarms->value("alarms"_L1).toArray().isEmpty())
-                                  write(number);
-                              else if (number == 1)
-                                  Q_EMIT noted(tr("etcd rejects writes: its storage quota is "
-                                                  "exceeded, or it has no leader."));
-                          });
-                  });
+    const auto goOn = [this, resets = m_resets](int next) {
+        if (resets == m_resets) // a write can wait for a leader until a reset is over
+            write(next);
+    };
+    // On a busy machine a write can time out before the quota is reached, and so can the check.
+    const auto check = [=, this, resets = m_resets](const Answer &alarms) {
+        if (alarms ? alarms->value("alarms"_L1).toArray().isEmpty() : number > 1)
+            QTimer::singleShot(200ms, this, [=] { goOn(number); });
+        else if (number == 1 && resets == m_resets)
+            Q_EMIT noted(tr("etcd rejects writes: its storage quota is exceeded, or it has no "
+                            "leader."));
+    };
+    m_cluster.ask(
+        nodes.first(), u"kv/put"_s, request,
+        [=, this, node = nodes.first()](const Answer &written) {
+            if (written)
+                goOn(number + 1);
+            else
+                m_cluster.ask(node, u"maintenance/alarm"_s, {{u"action"_s, u"GET"_s}}, check);
+        });
 }
 
 void DemoFaults::cutOffWatches(const std::function<void()> &done)

@@ -25,12 +25,15 @@ class TestDemoButtons : public QObject
 
     bool showsAll(QMap<DemoWindow::Place, QString> expected) const
     {
-        return eventually([&] { // each at its time
+        const bool hasShown = eventually([&] { // each at its time
             expected.removeIf([this](const auto &each) {
                 return m_demo->text(each.key()).contains(QRegularExpression(each.value()));
             });
             return expected.isEmpty();
         });
+        for (auto each = expected.cbegin(); each != expected.cend(); ++each)
+            qWarning() << "No" << *each << "in" << m_demo->text(each.key());
+        return hasShown;
     }
 
 private Q_SLOTS:
