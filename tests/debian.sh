@@ -22,6 +22,6 @@ in_tree "$cache/$suite" bash -euc '
     . /etc/os-release
     echo "On $PRETTY_NAME: $(g++ --version | head -n 1), Qt $(qmake6 -query QT_VERSION)"
     cmake -S . -B /build -G Ninja -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG= -DETCD_REGISTRY_WARNINGS_AS_ERRORS=ON >/dev/null
-    cmake --build /build
+    cmake --build /build -- -k 0
     ctest --test-dir /build --output-on-failure -j6 "$@"
 ' test "${options[@]}"

@@ -96,7 +96,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, text);
         const Result<Moment> moment =
-            Moment::parse(text, QDateTime({2026, 3, 10}, {9, 15}, Qt::UTC));
+            Moment::parse(text, QDateTime::fromString(u"2026-03-10T09:15:00Z"_s, Qt::ISODate));
         QTEST(moment ? moment->time.toUTC().toString(u"MM-ddTHH:mm:ss") : QString(), "expected");
         QVERIFY(moment || moment.error().message().contains(text));
         QCOMPARE(Moment::parse(u" REV:12 "_s)->revision, 12);

@@ -369,7 +369,7 @@ void TestWindowTexts::tellsTimesInUtc()
     SKIP_ON_WINDOWS("time zone that a test can set");
     const QByteArray before = qgetenv("TZ");
     qputenv("TZ", "Asia/Tokyo"); // 9 hours ahead of UTC, all year
-    const QDateTime time(QDate(2026, 1, 2), QTime(20, 30), Qt::UTC);
+    const QDateTime time = QDateTime::fromString(u"2026-01-02T20:30:00Z"_s, Qt::ISODate);
     LiveStatus status{.freshness = LiveStatus::Freshness::Stale};
     status.heardAt = time;
     status.error = Error{.code = Error::Code::NoLeader};
