@@ -4,6 +4,7 @@
 #include "etcd/etcderror.h"
 #include "fakeserver.h"
 #include "http/attempt.h"
+#include "http/idlesockets.h"
 #include "http/stream.h"
 #include "http/transport.h"
 #include "testclock.h"
@@ -61,6 +62,7 @@ private Q_SLOTS:
     void mayBeEndedByAnAnswer_data();
     void mayBeEndedByAnAnswer();
     void saysWhichFileIsUnreadable();
+    void closesSurplusConnections();
     void saysHowLongItWaited();
     void passesByWhatIsNotEtcd_data();
     void passesByWhatIsNotEtcd();
@@ -570,6 +572,21 @@ void TestTransport::mayBeEndedByAnAnswer()
             | then(&context, [&](const Result<HttpReply> &) { transport.reset(); });
     }
     QTRY_VERIFY(!transport);
+}
+
+void TestTransport::closesSurplusConnections()
+{
+    constexpr int burst = 20;
+    FakeServer server;
+    server.on(path, FakeServer::reply(200, "fine"));
+    Transport transport(*ConnectionString::parse(server.url().toString()));
+    QList<QFuture<Result<HttpReply>>> replies;
+    for (int i = 0; i < burst; ++i)
+        replies += transport.send({.path = path});
+    for (const auto &reply : std::as_const(replies))
+        QVERIFY(await(reply));
+    QVERIFY(server.connectionsAccepted() > int(IdleSockets::maxKept));
+    QTRY_COMPARE(server.streams(path), int(IdleSockets::maxKept));
 }
 
 void TestTransport::saysWhichFileIsUnreadable()

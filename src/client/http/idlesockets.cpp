@@ -8,6 +8,8 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
 
+constexpr auto maxSurplusTime = 3s;
+
 void SocketCloser::operator()(QTcpSocket *socket) const
 {
     socket->blockSignals(true);
@@ -20,6 +22,19 @@ void SocketCloser::operator()(QTcpSocket *socket) const
     socket->deleteLater();
 }
 
+IdleSockets::IdleSockets()
+{
+    connect(&m_surplusTimer, &QTimer::timeout, this, &IdleSockets::closeSurplus);
+}
+
+void IdleSockets::closeSurplus()
+{
+    while (m_idle.size() > maxKept && since(m_idle.front().since) >= maxSurplusTime)
+        m_idle.pop_front();
+    if (m_idle.size() <= maxKept)
+        m_surplusTimer.stop();
+}
+
 void IdleSockets::add(OwnedSocket socket)
 {
     const auto remove = [this, unusable = socket.get()] {
@@ -28,6 +43,8 @@ void IdleSockets::add(OwnedSocket socket)
     connect(socket.get(), &QTcpSocket::readyRead, this, remove);
     connect(socket.get(), &QTcpSocket::disconnected, this, remove, Qt::QueuedConnection);
     m_idle.push_back({std::move(socket), BootClock::now()});
+    if (m_idle.size() > maxKept && !m_surplusTimer.isActive())
+        m_surplusTimer.start(maxSurplusTime);
 }
 
 OwnedSocket IdleSockets::take()

@@ -4,6 +4,7 @@
 #include "base/bootclock.h"
 
 #include <QObject>
+#include <QTimer>
 
 #include <deque>
 #include <memory>
@@ -24,6 +25,11 @@ using OwnedSocket = std::unique_ptr<QTcpSocket, SocketCloser>;
 class IdleSockets : public QObject
 {
 public:
+    /// Further sockets are closed after a few seconds: the event loop polls each one in every turn.
+    static constexpr size_t maxKept = 5;
+
+    IdleSockets();
+
     void add(OwnedSocket socket);
     OwnedSocket take(); ///< the one that was used last; null: none
     void clear() { m_idle.clear(); }
@@ -34,7 +40,10 @@ private:
         OwnedSocket socket;
         BootClock::time_point since;
     };
-    std::deque<Idle> m_idle;
+    void closeSurplus();
+
+    std::deque<Idle> m_idle; ///< oldest first
+    QTimer m_surplusTimer{this};
 };
 
 } // namespace EtcdRegistry
