@@ -66,6 +66,7 @@ void TestPastedConnection::accepts_data()
           "$ sudo etcdctl --endpoints='a:1,b:2' get / ",
           "docker exec -u root etcd /usr/bin/etcdctl \\\n  --endpoints a:1,b:2 member list",
           "ETCDCTL_ENDPOINTS=a:1,b:2",
+          R"(Environment="ETCDCTL_ENDPOINTS=a:1,b:2")",
           "# prod\r\nexport ETCDCTL_ENDPOINTS=\"a:1,b:2\"\r\n",
           "$env:ETCDCTL_ENDPOINTS = 'a:1,b:2'",
           R"(ETCD_HOSTS='["a:1","b:2"]')",

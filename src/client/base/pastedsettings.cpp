@@ -61,6 +61,8 @@ public:
     {
         static const QRegularExpression section(uR"((?m)^\h*\[([A-Za-z][\w.-]*)\]\h*(?=\r?\n))"_s);
         m_rest.replace(section, uR"(\1:)"_s); // as in YAML
+        static const QRegularExpression systemd(uR"re((?m)^\h*Environment="(\w+=[^"\s]*)")re"_s);
+        m_rest.replace(systemd, uR"(\1)"_s);
     }
 
     Result<QList<PastedSetting>> scan()
