@@ -11757,6 +11757,10 @@ Production clusters always require confirmation.</source>
         <translation>文件中未给出 TTL 的键将使用连接的 TTL：%1 个，从第 %2 行起。</translation>
     </message>
     <message>
+        <source>Keys that were permanent get the connection&apos;s TTL and will expire, even if they exist already: %1, from line %2.</source>
+        <translation>原本永久的键将使用连接的 TTL 并会过期，已存在的键也是如此：%1 个，从第 %2 行起。</translation>
+    </message>
+    <message>
         <source>this object has no key, and no name and address as in a native document. Use lines as export writes them, or name the document&apos;s layout with --layout.</source>
         <translation>此对象没有键，也没有原生文档中的名称和地址。请使用 export 输出的行，或用 --layout 指定文档的布局。</translation>
     </message>

@@ -41,6 +41,7 @@ private Q_SLOTS:
     void namesTheCause();
     void replaysAWatch();
     void skipsWhatCannotBeWritten();
+    void warnsThatAPermanentKeyWillExpire();
     void everyFormGivesTheSameKeys();
     void damagedFilesAreExplained();
 
@@ -109,6 +110,15 @@ void TestImport::skipsWhatCannotBeWritten()
          {"read-only layouts: 1, from line 1"_L1, "could not read: 1, from line 2"_L1,
           "known layout: 1, from line 3"_L1, "--limit"_L1, "unchanged: 1, from line 4"_L1})
         QVERIFY2(warnings.contains(words), qPrintable(warnings));
+}
+
+void TestImport::warnsThatAPermanentKeyWillExpire()
+{
+    const auto result =
+        importedServices(R"({"key":"services/a/1","ttl":null,"document":{"port":1}})", {}, {});
+    QVERIFY(result);
+    QVERIFY(!result->services.first().isPermanent);
+    QVERIFY(result->warnings.join(u' ').contains("will expire"_L1));
 }
 
 QByteArrayList TestImport::formsOf(Records &records, QRandomGenerator &random)

@@ -46,7 +46,7 @@ public:
 
 private:
     using Form = ImportRecord::Form;
-    enum class Note { NoRegistry, ReadOnly, Broken, OddKey, NoKey, NoTtl };
+    enum class Note { NoRegistry, ReadOnly, Broken, OddKey, NoKey, NoTtl, GetsTtl };
     struct Occurrences
     {
         qsizetype count = 0;
@@ -70,6 +70,9 @@ private:
                       "line %2.");
         case Note::NoTtl:
             return tr("Keys whose TTL is not in the file get the connection's: %1, from line %2.");
+        case Note::GetsTtl:
+            return tr("Keys that were permanent get the connection's TTL and will expire, even if "
+                      "they exist already: %1, from line %2.");
         }
         Q_UNREACHABLE();
     }
@@ -174,6 +177,8 @@ private:
         if (!record.ttl && !record.neverExpires && !record.key.isEmpty()
             && record.form != Form::Document)
             std::ignore = note(Note::NoTtl, record);
+        if (record.neverExpires && !service.isPermanent)
+            std::ignore = note(Note::GetsTtl, record);
         m_services.append(service);
         return {};
     }
