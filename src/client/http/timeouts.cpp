@@ -27,7 +27,8 @@ Timeouts::Duration Timeouts::Path::roundTrip() const
 
 Timeouts::Path Timeouts::pathTo(const QUrl &endpoint) const
 {
-    return m_paths.value(m_paths.contains(endpoint) ? endpoint : m_latest);
+    const auto path = m_paths.constFind(endpoint);
+    return path != m_paths.cend() ? *path : m_paths.value(m_latest);
 }
 
 void Timeouts::handshakeTook(const QUrl &endpoint, Duration took, Time now)
