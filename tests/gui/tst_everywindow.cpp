@@ -193,6 +193,7 @@ private Q_SLOTS:
     void changesWithTheLanguage();
     void hasRoom_data();
     void hasRoom();
+    void comesToRest();
     void canBeHeard();
     void tabReachesEveryControl();
     void sharesNoMnemonic();
@@ -327,6 +328,37 @@ void TestEveryWindow::hasRoom()
         const QSize room(Measures::units(look.room.width()), Measures::units(look.room.height()));
         if (window.width() > room.width() || window.height() > room.height())
             found.append(u"%1 needs %2x%3"_s.arg(name).arg(window.width()).arg(window.height()));
+    });
+    QVERIFY(isNothing(found));
+}
+
+/// A widget whose painting asks for another repaint keeps a core busy for as long as it is shown.
+void TestEveryWindow::comesToRest()
+{
+    struct PaintCounter : QObject
+    {
+        QHash<QString, QHash<const QObject *, int>> paints; // by name
+
+        bool eventFilter(QObject *watched, QEvent *event) override
+        {
+            if (event->type() == QEvent::Paint)
+                ++paints[nameOf(*qobject_cast<QWidget *>(watched))][watched];
+            return false;
+        }
+    };
+    constexpr int turns = 60;
+    QStringList found;
+    m_windows.visit({}, [&](const QString &name, QWidget &window) {
+        PaintCounter counter;
+        for (QWidget *each : widgetsIn(window))
+            each->installEventFilter(&counter);
+        window.update();
+        for (int turn = 0; turn < turns; ++turn)
+            QCoreApplication::sendPostedEvents(); // no timers, so no animations
+        for (const auto &[widget, counts] : counter.paints.asKeyValueRange()) {
+            if (std::ranges::max(counts) >= turns / 3) // such a repaint takes two turns
+                found.append(u"%1: %2"_s.arg(name, widget));
+        }
     });
     QVERIFY(isNothing(found));
 }

@@ -45,7 +45,13 @@ void SignLabel::paintEvent(QPaintEvent *event)
     if (!m_sign)
         return;
     QPainter painter(this);
-    const int needed = hasHeightForWidth() ? heightForWidth(width()) : sizeHint().height();
+    // Not heightForWidth(), which lays out the label's document and so asks for another repaint.
+    const int needed =
+        text().isEmpty()
+            ? fontMetrics().height()
+            : fontMetrics()
+                  .boundingRect(contentsRect(), wordWrap() ? Qt::TextWordWrap : 0, text())
+                  .height();
     const int spare = alignment() & Qt::AlignVCenter ? height() - needed : 0;
     const QRectF firstLine(0, std::max(spare, 0) / 2.0,
                            Measures::signColumn() - Measures::narrowGap(), fontMetrics().height());
