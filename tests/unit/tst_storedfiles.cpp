@@ -22,6 +22,15 @@ class TestStoredFiles : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    /// A process was killed while it removed the lock of another that had been killed.
+    void takesOverAbandonedLocks()
+    {
+        const QString path = m_folder->filePath(u"settings.conf"_s);
+        for (const auto suffix : {".lock"_L1, ".lock.rmlock"_L1})
+            QCOMPARE(saveFile(path + suffix, {}), QString());
+        QCOMPARE(withFileLock(path, [] { return u"changed"_s; }), u"changed"_s);
+    }
+
     void keepsTheNamesOfStoredViews()
     {
         const auto connection = ConnectionString::parse(u"localhost?timeout=1000&deadline=5000"_s);

@@ -43,6 +43,8 @@ QString withFileLock(const QString &path, const std::function<QString()> &change
 {
     constexpr std::chrono::seconds maxWait{5};
     QDir().mkpath(QFileInfo(path).path());
+    // Qt takes a second lock to remove a stale one, and would honour that for 30 s after a kill.
+    QLockFile(path + QLatin1StringView(".lock.rmlock")).removeStaleLockFile();
     QLockFile lock(path + QLatin1StringView(".lock"));
     lock.setStaleLockTime(staleLockAge);
     // If the lock can't be created, neither can the file, and saveFile() reports the cause.

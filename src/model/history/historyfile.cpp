@@ -92,7 +92,7 @@ Result<void> createPrivately(const QString &path)
     for (const QFileInfo &entry : entries) {
         if (isJournalFile(entry))
             Platform::restrictToOwner(entry.filePath());
-        else if (!entry.suffix().startsWith("sqlite"_L1) && entry.suffix() != "lock"_L1)
+        else if (!entry.suffix().startsWith("sqlite"_L1) && !entry.suffix().endsWith("lock"_L1))
             isShared = true;
     }
     if (!isShared && QFileInfo(folder.path()).permission(QFile::WriteOwner))
