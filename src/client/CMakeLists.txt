@@ -67,7 +67,7 @@ etcd_registry_library(client
         etcd/entriesv3.cpp etcd/entriesv3.h
         etcd/etcderror.cpp etcd/etcderror.h
         etcd/gatewayjson.cpp etcd/gatewayjson.h
-        etcd/keyranges.cpp etcd/keyranges.h
+        etcd/keyranges.cpp etcd/keyranges.h etcd/keyscale.cpp etcd/keyscale.h
         etcd/keysapi.cpp etcd/keysapi.h
         etcd/leadersv2.cpp etcd/leadersv2.h
         etcd/listingv3.cpp etcd/listingv3.h

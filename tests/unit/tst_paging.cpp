@@ -132,6 +132,20 @@ private Q_SLOTS:
         QVERIFY2(walk.receivedAhead >= keys.size() / 5, QByteArray::number(walk.receivedAhead));
     }
 
+    /// Counters and hashes are extrapolated in their own bases, so only the first page counts all.
+    void followsNumbersAndHashes()
+    {
+        for (const int services : {1, 20, 100}) {
+            QByteArrayList keys;
+            for (const Layout::Record &record : loadRecords(20'000, services))
+                keys += record.key.toUtf8();
+            const Walk walk(sortedSet(keys), {rangeOf({})}, keys.size() / 20);
+            QVERIFY2(walk.visited <= keys.size() * 5 / 2, QByteArray::number(walk.visited));
+            QVERIFY2(walk.receivedAhead >= keys.size() * 2 / 3,
+                     QByteArray::number(walk.receivedAhead));
+        }
+    }
+
     void asksOnceForAShortListing()
     {
         const QByteArrayList keys{"a", "b", "c", "d", "e", "f"};

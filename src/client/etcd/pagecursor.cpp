@@ -3,30 +3,12 @@
 
 #include "etcd/keyranges.h"
 
-#include <QtEndian>
-
 #include <algorithm>
-#include <limits>
 
 namespace EtcdRegistry {
 
-constexpr qsizetype positionSize = sizeof(quint64);
-constexpr qsizetype carryBytes = 3; ///< of a position, before the byte in which two keys differ
-constexpr int maxMisses = 4;        ///< each costs a round trip; the page ahead is not widened
+constexpr int maxMisses = 4; ///< each costs a round trip; the page ahead is not widened
 constexpr qint64 maxWidening = 16;
-
-static quint64 positionOf(const QByteArray &key, qsizetype stemSize)
-{
-    const QByteArray bytes = key.mid(stemSize, positionSize).leftJustified(positionSize, '\0');
-    return qFromBigEndian<quint64>(bytes.constData());
-}
-
-QByteArray PageCursor::Guess::key() const
-{
-    QByteArray bytes(positionSize, '\0');
-    qToBigEndian(position, bytes.data());
-    return stem + bytes;
-}
 
 PageCursor::PageCursor(QList<KeyRange> ranges)
     : m_ranges(std::move(ranges))
@@ -83,11 +65,11 @@ bool PageCursor::advance(const Page &page)
 void PageCursor::extrapolate(const Page &page)
 {
     const QByteArray from = m_lastKey.isEmpty() ? page.firstKey : m_lastKey;
-    const qsizetype common = std::ranges::mismatch(from, page.lastKey).in1 - from.begin();
-    const qsizetype stemSize = std::max<qsizetype>(common - carryBytes, 0);
-    const quint64 position = positionOf(page.lastKey, stemSize);
+    const KeyScale scale(from, page.lastKey);
+    const quint64 position = scale.positionOf(page.lastKey);
+    const quint64 step = position - scale.positionOf(from);
     m_lastKey = page.lastKey;
-    m_guess = {m_lastKey.left(stemSize), position, position - positionOf(from, stemSize)};
+    m_guess = {scale, position, step - step / 16}; // an overfull page needs another request
     m_pageSize = page.size;
     m_misses = 0;
     moveEnd(nextGuess(1));
@@ -95,11 +77,11 @@ void PageCursor::extrapolate(const Page &page)
 
 std::optional<PageCursor::Guess> PageCursor::nextGuess(quint64 factor) const
 {
-    const quint64 room = std::numeric_limits<quint64>::max() - m_guess.position;
+    const quint64 room = m_guess.scale.maxPosition() - m_guess.position;
     if (m_remaining <= 2 * m_pageSize || m_guess.step == 0 || m_guess.step > room / factor)
         return {};
     const quint64 step = m_guess.step * factor;
-    const Guess guess{m_guess.stem, m_guess.position + step, step};
+    const Guess guess{m_guess.scale, m_guess.position + step, step};
     const QByteArray end = guess.key();
     if (intersected({m_ranges.constFirst()}, {end, end + '\0'}).isEmpty())
         return {};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "etcd/keyscale.h"
 #include "etcd/values.h"
 
 #include <optional>
@@ -41,14 +42,13 @@ public:
     qint64 total() const { return m_received + m_remaining; }
 
 private:
-    /// Keys are extrapolated as numbers: the eight bytes that follow a stem.
     struct Guess
     {
-        QByteArray stem;
+        KeyScale scale;
         quint64 position = 0;
         quint64 step = 0;
 
-        QByteArray key() const;
+        QByteArray key() const { return scale.keyAt(position); }
     };
     struct Ahead
     {
