@@ -8,6 +8,11 @@
 
 namespace EtcdRegistry::Cli {
 
+static bool isBroken(const Instance &instance)
+{
+    return instance.problem == Instance::Problem::NotAnObject;
+}
+
 static bool hasAsciiKey(const Instance &instance)
 {
     return std::ranges::all_of(instance.key, [](QChar c) { return c.unicode() < 0x80; });
@@ -32,13 +37,17 @@ void ListText::add(const QList<Instance> &page)
         const auto end = std::partition_point(next, page.end(), [&](const Instance &each) {
             return each.nameSpace == first.nameSpace && each.service == first.service;
         });
-        QList<Instance> instances;
-        instances.reserve(end - next);
+        QList<Instance> instances =
+            page.mid(next - page.begin(), end - next); // shares a whole page
+        const qsizetype brokenBefore = m_broken.size();
         for (; next != end; ++next) {
-            (next->problem == Instance::Problem::NotAnObject ? m_broken : instances).append(*next);
+            if (isBroken(*next))
+                m_broken.append(*next);
             if (m_keepsKeys)
                 m_keys.insert(next->key);
         }
+        if (m_broken.size() > brokenBefore)
+            instances.removeIf(isBroken);
         if (!instances.isEmpty())
             addTo(m_services[{first.nameSpace, first.service}], std::move(instances));
     }
@@ -50,7 +59,8 @@ void ListText::addTo(ServiceText &service, QList<Instance> instances) const
         instances.crend() - std::find_if(instances.crbegin(), instances.crend(), hasAsciiKey);
     const QList<Instance> later = instances.sliced(placed);
     if (placed > 0) {
-        instances.resize(placed);
+        if (!later.isEmpty())
+            instances.resize(placed);
         service.waiting = service.waiting.isEmpty() ? std::move(instances)
                                                     : std::move(service.waiting) + instances;
         format(service);

@@ -52,9 +52,14 @@ static QByteArray arguments(const QList<Instance> &instances)
 
 QByteArray names(const QList<Instance> &instances, bool color)
 {
-    QByteArray result;
-    for (const auto &instance : instances)
-        result += colored(instance.service, color).toUtf8() + '\n';
+    QByteArray result, line;
+    const QString *service = nullptr;
+    for (const auto &instance : instances) {
+        if (!service || *service != instance.service)
+            line = colored(instance.service, color).toUtf8() + '\n';
+        service = &instance.service;
+        result += line;
+    }
     return result;
 }
 

@@ -181,6 +181,8 @@ QString text(QByteArrayView value)
 {
     if (!value.startsWith('"'))
         return QString::fromUtf8(value);
+    if (value.size() > 1 && uchar(value[1]) < 0x80 && !value.contains('\\'))
+        return QString::fromUtf8(value.sliced(1).chopped(1));
     // Decoded with its opening quote, as fromUtf8() drops a byte order mark at the beginning.
     auto characters = QString::fromUtf8(value.chopped(1));
     characters.remove(0, 1); // copies nothing

@@ -227,14 +227,15 @@ private:
 
     bool string()
     {
-        for (++m_at; m_at != m_text.end(); ++m_at) {
+        const auto isSpecial = [](char c) { return uchar(c) < ' ' || c == '"' || c == '\\'; };
+        while ((m_at = std::find_if(m_at + 1, m_text.end(), isSpecial)) != m_text.end()) {
             if (*m_at == '"') {
                 ++m_at;
                 return true;
             }
             if (uchar(*m_at) < ' ')
                 return fail(JsonText::tr("a control character in a string must be escaped"));
-            if (*m_at == '\\' && !escape())
+            if (!escape())
                 return fail(JsonText::tr("invalid escape sequence"));
         }
         return fail(JsonText::tr("unterminated string"));

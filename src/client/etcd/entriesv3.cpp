@@ -16,7 +16,8 @@ bool readEntry(QByteArrayView message, Entry &entry)
     while (field.next()) {
         switch (field.number()) {
         case V3::KeyValue::key.number:
-            entry.key = GatewayJson::keyFrom(field.bytes().toByteArray());
+            entry.key = GatewayJson::keyFrom(
+                QByteArray::fromRawData(field.bytes().data(), field.bytes().size()));
             break;
         case V3::KeyValue::createRevision.number:
             entry.createRevision = field.integer();

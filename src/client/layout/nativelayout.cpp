@@ -10,6 +10,7 @@
 #include <QStringBuilder>
 
 #include <algorithm>
+#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -95,23 +96,32 @@ QString givenOr(Json::Fields &fields, QLatin1StringView name, MakeDefault makeDe
     return value;
 }
 
-QByteArray hash(const QString &name, const QString &url)
+constexpr qsizetype hashLength = 40;
+using Hash = std::array<char16_t, hashLength>;
+
+Hash hash(const QString &name, const QString &url)
 {
-    const QByteArray data = name.toUtf8() % '-' % url.toUtf8();
-    return QCryptographicHash::hash(data, QCryptographicHash::Sha1).toHex();
+    thread_local QCryptographicHash sha1(QCryptographicHash::Sha1);
+    sha1.reset();
+    sha1.addData(name.toUtf8());
+    sha1.addData("-");
+    sha1.addData(url.toUtf8());
+    Hash hex;
+    auto *to = hex.data();
+    for (const uchar byte : sha1.resultView()) {
+        *to++ = u"0123456789abcdef"[byte >> 4];
+        *to++ = u"0123456789abcdef"[byte & 15];
+    }
+    return hex;
 }
 
 bool isHash(QStringView segment)
 {
-    return segment.size() == 40 && std::all_of(segment.begin(), segment.end(), [](QChar c) {
-               return (c >= u'0' && c <= u'9') || (c >= u'a' && c <= u'f');
-           });
-}
-
-bool hasEmptySegment(QStringView path)
-{
-    const auto empty = [](QChar a, QChar b) { return a == u'/' && b == u'/'; };
-    return std::adjacent_find(path.begin(), path.end(), empty) != path.end();
+    // Counted without branches, which the processor could not predict.
+    qsizetype digits = 0;
+    for (const QChar c : segment)
+        digits += int(uint(c.unicode() - u'0') < 10) + int(uint(c.unicode() - u'a') < 6);
+    return segment.size() == hashLength && digits == hashLength;
 }
 
 /// Takes the service and the namespace before it from a key; false if the key has not the layout's
@@ -119,21 +129,22 @@ bool hasEmptySegment(QStringView path)
 bool splitKey(QStringView path, QStringView &service, QStringView &nameSpace)
 {
     const auto takeLast = [](QStringView &path) {
-        const auto slash = path.lastIndexOf(u'/');
-        const auto last = path.sliced(slash + 1);
-        path = path.first(qMax(slash, 0));
+        // QStringView::lastIndexOf() takes several times as long.
+        const auto last =
+            QStringView(std::find(path.rbegin(), path.rend(), u'/').base(), path.end());
+        path.chop(qMin(last.size() + 1, path.size()));
         return last;
     };
-    const bool rooted = path.startsWith(root + u'/');
+    const bool rooted = path.startsWith(u"services/");
     if (rooted)
         path = path.sliced(root.size() + 1);
-    bool good = rooted && path.contains(u'/') && !path.startsWith(u'/') && !hasEmptySegment(path)
-                && isHash(path.sliced(path.lastIndexOf(u'/') + 1));
-    if (path.contains(u'/'))
-        takeLast(path);
+    const bool hasId = path.contains(u'/');
+    const bool good = rooted && hasId && !path.startsWith(u'/');
+    const bool hasHash = hasId && isHash(takeLast(path));
+    const bool hasEmptySegment = path.endsWith(u'/') || path.contains(u"//");
     service = takeLast(path);
     nameSpace = path;
-    return good;
+    return good && hasHash && !hasEmptySegment;
 }
 
 } // namespace
@@ -164,7 +175,6 @@ QString NativeLayout::prefix(const QString &nameSpace, const QString &serviceNam
 
 bool NativeLayout::isInstanceKey(const QString &key)
 {
-    constexpr qsizetype hashLength = 40;
     return key.size() - key.lastIndexOf(u'/') - 1 == hashLength && key.startsWith("services/"_L1);
 }
 
@@ -202,8 +212,8 @@ Result<Layout::Record> NativeLayout::encode(const Service &service) const
     const auto url = givenOr(fields, "url"_L1, [&] {
         return (protocol.isEmpty() ? u"http"_s : protocol) + "://"_L1 + host;
     });
-    const auto key =
-        prefix(service.nameSpace, service.name) + QLatin1StringView(hash(service.name, url));
+    const Hash id = hash(service.name, url);
+    const QString key = prefix(service.nameSpace, service.name).append(QStringView(id));
     if (service.key.isEmpty() || service.key == key)
         return Record{key, Json::object(fields)};
     // Somebody wrote this key by hand; a restore must not move it.
@@ -248,7 +258,7 @@ Instance NativeLayout::decode(const Entry &entry, Api api,
         instance.hostname = instance.host = instance.port = instance.url = QString();
     } else if (!goodKey) {
         instance.problem = Instance::Problem::KeyShape;
-    } else if (!instance.key.endsWith(QLatin1StringView(hash(name, instance.url)))) {
+    } else if (QStringView(instance.key).last(hashLength) != hash(name, instance.url)) {
         instance.problem = Instance::Problem::KeyMismatch;
     }
     if (document && name != instance.service && slug(name) == instance.service)
