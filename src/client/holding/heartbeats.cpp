@@ -10,7 +10,7 @@ namespace EtcdRegistry {
 constexpr qsizetype beatsAtOnce = 64; // etcd writes many of them to the disk together
 constexpr qsizetype beatsAtOnceInTrouble = 4;
 /// Beats that are due within this time start together: a wake-up takes as long as a beat.
-constexpr auto together = 25ms;
+constexpr auto together = 32ms;
 
 Heartbeats::Heartbeats(QObject *parent)
     : QObject(parent)
