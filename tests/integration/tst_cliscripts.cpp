@@ -52,6 +52,7 @@ private Q_SLOTS:
     void watchSaysWhyNot();
     void watchBeginsAnew_data() { stores(); }
     void watchBeginsAnew();
+    void watchReportsSilentNode();
     void printsWithoutALeader_data() { stores(); }
     void printsWithoutALeader();
     void exportsAndImports_data() { stores(); }
@@ -431,6 +432,22 @@ void TestCliScripts::watchBeginsAnew()
     std::ranges::sort(events);
     QCOMPARE(events, QByteArrayList(20, "gone") << "joined");
     QVERIFY2(watch.error.count("A new cluster") == 1, watch.error);
+}
+
+/// It says so when the watch is given up, and not only after further attempts have timed out too.
+void TestCliScripts::watchReportsSilentNode()
+{
+    EtcdCluster etcd;
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    Cli watch({u"-e"_s, etcd.connectionString(u"?api=v3&timeout=2s&deadline=1h"_s), u"watch"_s,
+               u"--verbose"_s});
+    QVERIFY(watch.startAndReadError());
+    QVERIFY(etcd.put(Api::V3, u"services/web/1"_s, "{}"));
+    QTRY_VERIFY_WITH_TIMEOUT(watch.bytesAvailable() > 0, hangLimit);
+    etcd.suspend(0);
+    QTRY_VERIFY_WITH_TIMEOUT(watch.errorSoFar().contains("Retrying."), hangLimit);
+    etcd.resume(0);
+    QTRY_VERIFY_WITH_TIMEOUT(watch.errorSoFar().contains("Reconnected to"), hangLimit);
 }
 
 // ---- without a majority

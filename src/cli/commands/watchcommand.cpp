@@ -22,6 +22,7 @@ using namespace std::chrono_literals;
 namespace EtcdRegistry::Cli {
 
 constexpr auto uncheckedPatience = 10s;
+constexpr auto reconnectPatience = 1s; ///< a move to another node takes less, and is not reported
 
 WatchCommand::WatchCommand(const Options &options)
     : Command(options)
@@ -51,6 +52,9 @@ WatchCommand::WatchCommand(const Options &options)
                     tellVanished();
             });
     connect(&m_lateTimer, &QTimer::timeout, this, &WatchCommand::tellLate);
+    m_reconnectTimer.setSingleShot(true);
+    connect(&m_reconnectTimer, &QTimer::timeout, this,
+            [this] { reportOutage(m_registries.status()); });
 }
 
 void WatchCommand::start()
@@ -200,18 +204,27 @@ void WatchCommand::tellStatus(const LiveStatus &status)
 {
     using Freshness = LiveStatus::Freshness;
     const Freshness before = std::exchange(m_freshness, status.freshness);
-    if (status.freshness == Freshness::Live && before == Freshness::Stale)
-        complain(tr("Reconnected to %1.").arg(status.endpoint));
-    if (!status.error)
-        return;
-    if (status.freshness == Freshness::Connecting && !status.error->retryable())
-        return fail(*status.error);
-    const bool isTold = before == Freshness::Connecting && m_complained;
-    if (status.freshness == before && (before != Freshness::Connecting || isTold))
-        return;
-    if (status.freshness == Freshness::Stale || status.freshness == Freshness::Connecting)
+    if (before == Freshness::Connecting && status.freshness != before)
+        m_complained = false;
+    if (status.freshness == Freshness::Live) {
+        m_reconnectTimer.stop();
+        if (std::exchange(m_complained, false))
+            complain(tr("Reconnected to %1.").arg(status.endpoint));
+    } else if (status.freshness == Freshness::CatchingUp) {
+        if (status.error && !m_reconnectTimer.isActive())
+            m_reconnectTimer.start(reconnectPatience);
+    } else if (status.freshness == Freshness::Connecting && status.error
+               && !status.error->retryable()) {
+        fail(*status.error);
+    } else {
+        reportOutage(status, status.freshness != before);
+    }
+}
+
+void WatchCommand::reportOutage(const LiveStatus &status, bool isNewState)
+{
+    if (status.error && (!std::exchange(m_complained, true) || isNewState))
         complain(status.error->message() + u' ' + tr("Retrying."));
-    m_complained = true;
 }
 
 void WatchCommand::tellEvent(const LiveEvent &event)

@@ -26,6 +26,7 @@ private:
     void tellLate();
     void tellVanished();
     void tellStatus(const LiveStatus &status);
+    void reportOutage(const LiveStatus &status, bool isNewState = false);
     void reportGaps();
     void tellEvent(const LiveEvent &event);
     void endAfter(std::chrono::milliseconds time);
@@ -42,6 +43,7 @@ private:
     std::unique_ptr<RegistryList> m_ownRegistries;
     RegistryList &m_registries;
     QTimer m_lateTimer;
+    QTimer m_reconnectTimer;                     ///< runs while the watch is being replaced
     QHash<InstanceId, LiveInstance> m_instances; ///< those that the user asked for
     QSet<InstanceId> m_late;                     ///< instances that were told to be late
     QHash<RegistryId, Instance::Clock::time_point> m_looked;
