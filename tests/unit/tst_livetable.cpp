@@ -460,6 +460,11 @@ void TestLiveTable::knowsWhoComesBack()
     QCOMPARE(table.removed(), 0); // it is there
     const auto other = table.apply({put(entry(13, "{}", {}, u"services/web/b"_s))}, 13, t0);
     QCOMPARE(other.first().away, std::nullopt);
+
+    QList<Change> missed = table.apply({gone(14), put(entry(15)), gone(16)}, 16, t0 + 60s);
+    table.forgetAbsences(missed);
+    QCOMPARE(missed.at(1).away, std::nullopt);
+    QCOMPARE(table.apply({put(entry(17))}, 17, t0 + 61s).first().away, std::nullopt);
 }
 
 void TestLiveTable::beginsAnew()

@@ -91,7 +91,7 @@ struct Change
     LiveInstance live;  ///< the instance now, or as it was before it went
     InstancePtr before; ///< the instance before the change; null if it joined or has gone
     Instance::Clock::time_point at;
-    /// Joined: for how long the instance had been away, if it was there before.
+    /// Joined: for how long the instance had been away, if it was seen to go and to return.
     std::optional<std::chrono::milliseconds> away{};
     /// Of the write or the deletion; for a deletion that only a listing showed, the listing's.
     /// 0: the instance's key did not change.

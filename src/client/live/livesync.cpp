@@ -215,6 +215,8 @@ void LiveSync::reconcile(const Listing &listing, milliseconds sinceLast)
     const bool isRebuilt = std::exchange(m_isRebuilt, false);
     const qint64 from = m_table.revision();
     QList<Change> changes = m_table.reconcile(listing, isRebuilt);
+    if (!isCurrent())
+        m_table.forgetAbsences(changes);
     bool isReset = isRebuilt;
     for (Change &change : changes) {
         if (isGone(change.kind) && !m_scope.covers(change.live.instance->key))
@@ -279,7 +281,9 @@ void LiveSync::apply(const QList<Event> &events, qint64 revision)
     const bool wasCurrent = isCurrent();
     const qint64 from = m_table.revision();
     m_report.heard(now);
-    const QList<Change> changes = m_table.apply(events, revision, now);
+    QList<Change> changes = m_table.apply(events, revision, now);
+    if (!wasCurrent)
+        m_table.forgetAbsences(changes);
     m_report.countNews(changes);
     tell(changes);
     Q_EMIT observed({Observation::Source::Events, from, m_table.revision(), changes, wasCurrent});

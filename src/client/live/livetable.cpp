@@ -223,6 +223,15 @@ std::optional<std::chrono::milliseconds> LiveTable::awayFor(const QString &key,
     return away < longestAway ? std::optional(away) : std::nullopt;
 }
 
+void LiveTable::forgetAbsences(QList<Change> &missed)
+{
+    for (Change &change : missed) {
+        change.away.reset();
+        if (isGone(change.kind))
+            m_gone.remove(change.live.instance->key);
+    }
+}
+
 std::optional<Change> LiveTable::remove(const QString &key, qint64 revision, Clock::time_point now,
                                         std::optional<Change::Kind> how)
 {

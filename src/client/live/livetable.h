@@ -39,6 +39,10 @@ public:
     /// Takes events in their order, and returns what they change. `revision`: see Watch::events().
     QList<Change> apply(const QList<Event> &events, qint64 revision, Clock::time_point now);
 
+    /// Takes changes that were missed. They carry the time of their arrival, so they tell no
+    /// absence: Change::away is removed, and not set when these instances return.
+    void forgetAbsences(QList<Change> &missed);
+
     /// The cluster is, or was until now, in trouble: beats from that time, and from the seconds in
     /// which owners make up for it, tell no cadence.
     void disturb(Clock::time_point now) { m_wellSince = now + std::chrono::seconds(5); }
