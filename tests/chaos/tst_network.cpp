@@ -319,6 +319,12 @@ private Q_SLOTS:
         Cli doctor({u"-e"_s, text, u"doctor"_s});
         doctor.run();
         QVERIFY2(doctor.status() == 0, doctor.output + doctor.error);
+
+        Cli atHome({u"-e"_s, u"unix://~/%1?%2"_s.arg(name, options), u"members"_s});
+        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        environment.insert(u"HOME"_s, folder.path());
+        atHome.setProcessEnvironment(environment);
+        QVERIFY2(atHome.run().status() == 0, atHome.error);
     }
 
     void usesReverseProxy_data()

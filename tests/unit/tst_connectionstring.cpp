@@ -145,6 +145,10 @@ void TestConnectionString::good_data()
     row("a:1?path=/", "http://a:1");
     row("unix:///run/etcd.sock", "unix:///run/etcd.sock");
     row("unix://localhost:2379", "unix://localhost:2379");
+    row("unix:etcd.sock", "unix://etcd.sock");
+    row("unixs:/run/etcd.sock", "unixs:///run/etcd.sock");
+    row("unix:2379/shop", "http://unix:2379/shop");
+    row("unix:secret@a:1", "http://unix@a:1");
     row("unix://ops:s@/a%2Cb, unix://c?namespace=/shop/eu",
         "unix://ops@/a%2Cb,c?namespace=shop/eu");
     row("unixs:///a?ca=ca.pem", "unixs:///a?ca=ca.pem");

@@ -57,6 +57,7 @@ void TestPastedConnection::accepts_data()
           "[a:1,b:2]",
           R"(["http://a:1","http://b:2"])",
           R"(Endpoints: []string{"a:1", "b:2"},)",
+          R"(clientv3.Config{Endpoints: []string{"a:1", "b:2"}})",
           "- a:1\n- b:2",
           "--endpoints=a:1,b:2",
           "--endpoints a:1,b:2",
@@ -94,6 +95,8 @@ void TestPastedConnection::accepts_data()
           "a:1 --user u --password 'p@/ #' --ca-file=\"~/c a\" --cert-file c --key-file k",
           "ETCDCTL_ENDPOINTS=a:1\nETCDCTL_CACERT=\"~/c a\"\nETCDCTL_CERT=c\nETCDCTL_KEY=k\n"
           "ETCDCTL_USER=u\nETCDCTL_PASSWORD='p@/ #'",
+          "Environment=ETCDCTL_ENDPOINTS=a:1 \"ETCDCTL_CACERT=~/c a\" ETCDCTL_CERT=c\n"
+          "Environment=\"ETCDCTL_KEY=k\" \"ETCDCTL_USER=u\" 'ETCDCTL_PASSWORD=p@/ #'",
           "etcd3:\n hosts: a:1\n cacert: '~/c a'\n cert: c\n key: k\n username: u\n"
           " password: \"p@/ #\""});
     rows("a:1?readonly", {"a:1 --read-only", "ETCD_ENDPOINTS=a:1\nETCD_READONLY=true",
@@ -104,6 +107,10 @@ void TestPastedConnection::accepts_data()
          "DB_HOST, USER, PASSWORD");
     rows("a:1", {"ETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:1\nETCD_ADVERTISE_CLIENT_URLS=http://a:1"},
          "LISTEN");
+    rows("a:1",
+         {"cli, err := clientv3.New(clientv3.Config{\n\tEndpoints:   []string{\"a:1\"},\n"
+          "\tDialTimeout: 5 * time.Second,\n})"},
+         "ignored: DialTimeout.");
     rows("a:1/user.rpc", {"etcd://a:1/user.rpc"}, "used as a namespace");
 }
 

@@ -87,7 +87,9 @@ private:
             return fail(
                 tr("Write %25 for a percent sign: % must be followed by two hexadecimal digits."));
 
-        static const QRegularExpression scheme(u"^([^:/?@,]*)://"_s);
+        // etcd also takes unix:PATH. With a port or a password, "unix" is a host or a user.
+        static const QRegularExpression scheme(
+            uR"(^(?|([^:/?@,]*)://|(unixs?):(?![\d\s]*(?:[/?,]|$)(?<!:/)|[^?]*@)))"_s);
         const auto schemeMatch = scheme.match(text);
         const QString rest = text.sliced(schemeMatch.capturedLength());
         m_scheme = schemeMatch.hasMatch() ? schemeMatch.captured(1).toLower() : u"http"_s;

@@ -18,6 +18,13 @@ QString endpointPattern()
     return uR"((?>\w+://[\w.\[\]:-]+|[\w.\[\]:-]+:\d+)/?)"_s;
 }
 
+/// What precedes the fields in `cli, err := clientv3.New(clientv3.Config{...})`.
+const QRegularExpression &goConfig()
+{
+    static const QRegularExpression pattern(uR"(^[\w\h,.:=(&]*\.Config\{)"_s);
+    return pattern;
+}
+
 PastedSetting::Role roleOfSetting(const QString &name)
 {
     using enum PastedSetting::Role;
@@ -61,8 +68,12 @@ public:
     {
         static const QRegularExpression section(uR"((?m)^\h*\[([A-Za-z][\w.-]*)\]\h*(?=\r?\n))"_s);
         m_rest.replace(section, uR"(\1:)"_s); // as in YAML
-        static const QRegularExpression systemd(uR"re((?m)^\h*Environment="(\w+=[^"\s]*)")re"_s);
-        m_rest.replace(systemd, uR"(\1)"_s);
+        // systemd quotes whole assignments, where a shell quotes their values.
+        static const QRegularExpression systemd(
+            uR"re((?m)(?:^\h*Environment=|\G(?!\A)\h+)(?|(")(\w+=)([^"\n]*")|(')(\w+=)([^'\n]*'))re"
+            uR"re(|()(\w+=)(\S*)))re"_s);
+        m_rest.replace(systemd, uR"( \2\1\3)"_s);
+        m_rest.remove(goConfig());
     }
 
     Result<QList<PastedSetting>> scan()
@@ -236,7 +247,8 @@ bool isPasted(const QString &text)
             || match.captured(1).contains("etcd"_L1, Qt::CaseInsensitive))
             return true;
     }
-    return text.contains(start) || text.contains(list) || text.contains(laterLine);
+    return text.contains(start) || text.contains(list) || text.contains(laterLine)
+           || text.contains(goConfig());
 }
 
 Result<QList<PastedSetting>> pastedSettings(const QString &text)

@@ -3,6 +3,7 @@
 
 #include "base/connectionstring.h"
 #include "base/continuation.h"
+#include "base/userfile.h"
 #include "platform/network.h"
 
 #include <QNetworkProxy>
@@ -35,7 +36,8 @@ Dialer::Dialer(const QUrl &endpoint, std::shared_ptr<Addresses> addresses, Conne
 
 void Dialer::dialPath()
 {
-    const Platform::NewSocket socket = Platform::connectToUnixSocket(m_endpoint.path());
+    const Platform::NewSocket socket =
+        Platform::connectToUnixSocket(expandedPath(m_endpoint.path()));
     if (socket.isValid())
         succeed(socket.descriptor);
     else
