@@ -62,6 +62,7 @@ void TestImport::namesTheCause_data()
     row("YAML", "registrations:\n  - name: web\n", "YAML is not supported");
     row("CSV", "state,service\nalive,web\n", "CSV and TSV are not supported");
     row("etcdctl's text", "services/a/1\n{}\n", "etcdctl get -w json");
+    row("etcdctl's text, rooted", "/microservices/a/1\n{}\n", "etcdctl get -w json");
     row("addresses", R"(["10.0.0.1:80"])", "no service name or key");
     row("table", R"([{"service":"a","url":"http://a"}])", "lines as export writes them");
     row("another layout", R"({"id":"1","name":"a","endpoints":["grpc://a:1"]})", "--layout");

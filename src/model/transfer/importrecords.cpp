@@ -10,7 +10,6 @@
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <cctype>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -164,6 +163,7 @@ private:
                                                  QRegularExpression::MultilineOption);
         static const QRegularExpression yaml(uR"(^(#.*\s+)*(---|(- +)?[\w-]+:\s))"_s);
         static const QRegularExpression table(uR"(^"?\w+"?[,;\t])"_s);
+        static const QRegularExpression key(uR"(^/?\w)"_s); // etcdctl's default output
         const QString head =
             QString::fromUtf8(value.first(std::min<qsizetype>(value.size(), 4096)));
         if (head.contains(scenario))
@@ -172,7 +172,7 @@ private:
             return fail(value, tr("YAML is not supported: %1").arg(expectation()));
         if (head.contains(table))
             return fail(value, tr("CSV and TSV are not supported: %1").arg(expectation()));
-        if (std::isalnum(uchar(value.front())))
+        if (head.contains(key))
             return fail(value, tr("this is not a JSON object: %1").arg(expectation()));
         const qsizetype start = lineOf(value);
         const auto [line, column] =
