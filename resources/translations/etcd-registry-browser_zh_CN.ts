@@ -4496,7 +4496,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>Single events are under Events.</source>
-        <translation>单个事件见“事件”。</translation>
+        <translation>各事件的详情见“事件”页。</translation>
     </message>
     <message>
         <source>No events</source>
@@ -6345,7 +6345,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>Keys</source>
-        <translation>键</translation>
+        <translation>键数</translation>
     </message>
     <message>
         <source>Used by</source>
@@ -6802,7 +6802,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>Keys</source>
-        <translation>键</translation>
+        <translation>键数</translation>
     </message>
     <message>
         <source>Used by</source>
@@ -9467,8 +9467,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>这些服务名共用一个键前缀，查找其中一个时也会返回其他服务：%1。</translation>
     </message>
     <message>
-        <source>Use names that differ in letters or digits, not only in punctuation.</source>
-        <translation>请使用字母或数字不同的名称，而不是仅标点不同。</translation>
+        <source>Use names that differ in ASCII letters or digits.</source>
+        <translation>请使用 ASCII 字母或数字不同的名称。</translation>
     </message>
     <message>
         <source>The record is hidden: a DNS query for its name returns only the keys under it.</source>

@@ -155,8 +155,8 @@ static Findings sharedPlaces(const InstanceRefs &registry)
                                                  "lookup of one also returns the others: %1.")
                               .arg(names.join(u", "_s)),
                   .where = it.key(),
-                  .advice = RegistryChecksText::tr(
-                      "Use names that differ in letters or digits, not only in punctuation.")});
+                  .advice =
+                      RegistryChecksText::tr("Use names that differ in ASCII letters or digits.")});
     }
     return findings;
 }

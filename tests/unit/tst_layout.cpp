@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "base/localaddress.h"
+#include "layout/decodedpages.h"
 #include "layout/nativelayout.h"
 #include "paths.h"
 #include "testmain.h"
@@ -69,6 +70,24 @@ class TestLayout : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void tellsChineseNamesApart()
+    {
+        Listing listing;
+        for (const QString &name : {u"订单"_s, u"支付"_s}) {
+            const Layout::Record record = *nativeLayout().encode({.name = name, .port = 1});
+            listing.entries.append({.key = record.key, .value = record.value});
+        }
+        const auto namesFor = [&](const QString &name) {
+            QStringList names;
+            for (const Instance &each : instancesIn(listing, nativeLayout(), Api::V3, name))
+                names += each.service;
+            return names;
+        };
+        QCOMPARE(namesFor(u"订单"_s), QStringList{u"订单"_s});
+        QCOMPARE(namesFor(u"库存"_s), QStringList());
+        QCOMPARE(namesFor(u"--"_s).size(), 2); // the key's segment
+    }
+
     void slug_data();
     void slug();
     void prefix_data();
