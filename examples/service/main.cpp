@@ -27,6 +27,8 @@ int main(int argc, char **argv)
     QTcpServer server;
     if (!connection || !server.listen())
         qFatal("%s", qPrintable(connection ? server.errorString() : connection.error().message()));
+    for (const QString &warning : connection->warnings)
+        qWarning("%s", qPrintable(warning));
 
     EtcdRegistry::Registry registry(*connection);
     EtcdRegistry::Service service = registry.makeService("example");
