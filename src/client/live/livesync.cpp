@@ -14,6 +14,12 @@ constexpr auto longestWait = 1000ms; ///< until the next try, while nodes answer
 constexpr auto calmBeforeStream = 10s;
 constexpr int changesFewAgain = 10; ///< a second; with more of them no stream is tried
 
+/// Whether changes that arrive now may have happened long ago.
+static bool isInterrupted(const LiveStatus &status)
+{
+    return status.error || status.isSilent(Instance::Clock::now());
+}
+
 LiveSync::LiveSync(const ConnectionString &connection, Connection &first, PulseSource &pulses,
                    milliseconds checkInterval)
     : m_connection(connection, first)
@@ -215,7 +221,7 @@ void LiveSync::reconcile(const Listing &listing, milliseconds sinceLast)
     const bool isRebuilt = std::exchange(m_isRebuilt, false);
     const qint64 from = m_table.revision();
     QList<Change> changes = m_table.reconcile(listing, isRebuilt);
-    if (!isCurrent())
+    if (isInterrupted(m_report.status()))
         m_table.forgetAbsences(changes);
     bool isReset = isRebuilt;
     for (Change &change : changes) {
@@ -279,10 +285,11 @@ void LiveSync::apply(const QList<Event> &events, qint64 revision)
         return m_early.append({events, revision});
     const auto now = Clock::now();
     const bool wasCurrent = isCurrent();
+    const bool wasInterrupted = isInterrupted(m_report.status());
     const qint64 from = m_table.revision();
     m_report.heard(now);
     QList<Change> changes = m_table.apply(events, revision, now);
-    if (!wasCurrent)
+    if (wasInterrupted)
         m_table.forgetAbsences(changes);
     m_report.countNews(changes);
     tell(changes);
