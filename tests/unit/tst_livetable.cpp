@@ -464,7 +464,7 @@ void TestLiveTable::knowsWhoComesBack()
     QList<Change> missed = table.apply({gone(14), put(entry(15)), gone(16)}, 16, t0 + 60s);
     table.forgetAbsences(missed);
     QCOMPARE(missed.at(1).away, std::nullopt);
-    QCOMPARE(table.apply({put(entry(17))}, 17, t0 + 61s).first().away, std::nullopt);
+    QCOMPARE(table.apply({put(entry(17))}, 17, t0 + 61s).constFirst().away, std::nullopt);
 }
 
 void TestLiveTable::beginsAnew()
