@@ -698,8 +698,11 @@ void TestMainWindow::followsTheJournal()
     QVERIFY(waitForRows(2));
     auto *journal = the<JournalPanel>();
     auto *entries = journal->findChild<TableView *>();
-    QTRY_VERIFY(entries->model()->rowCount() >= 4);
-    QVERIFY(entries->model()->index(0, JournalModel::Text).data().toString().contains(u"weight"_s));
+    const auto latest = [entries] {
+        return entries->model()->index(0, JournalModel::Text).data().toString();
+    };
+    QTRY_VERIFY2(latest().contains(u"weight"_s), qPrintable(latest()));
+    QVERIFY(entries->model()->rowCount() >= 4);
     entries->setCurrentIndex(entries->model()->index(0, 0));
     QTRY_COMPARE(the<InstancePanel>()->selectedRows().size(), 1);
     QCOMPARE(the<InstancePanel>()->selectedRows().first().instance->key, u"services/told/web/2"_s);
