@@ -8,6 +8,8 @@
 #include "waiting.h"
 
 #include <QElapsedTimer>
+#include <QPointer>
+#include <QTcpSocket>
 #include <QTest>
 
 using namespace EtcdRegistry;
@@ -223,10 +225,12 @@ void TestPipeline::rests()
     QTRY_COMPARE(line.replies.size(), 3);
     QCOMPARE(line.replies[2]->body, "again");
 
+    const QPointer socket = line.pipeline.findChildren<QTcpSocket *>().constLast();
     server.end(path); // while nobody waits: that is no fault
     const int accepted = server.connectionsAccepted();
+    QTRY_VERIFY(socket.isNull());
     // The first call that finds no connection opens one; during a rest it would not.
-    QVERIFY(eventually([&] { return !line.pipeline.makeRoom(); }));
+    QVERIFY(!line.pipeline.makeRoom());
     QTRY_COMPARE(server.connectionsAccepted(), accepted + 1);
     QTRY_VERIFY(line.pipeline.makeRoom());
 }
