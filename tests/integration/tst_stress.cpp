@@ -162,7 +162,8 @@ void TestStress::command()
         {m_found, u"edit cart --layout kratos --field version=# --yes"_s, {0, 3}},
         {m_found, u"weight mail # --layout kratos --yes"_s, {0, 3}},
         {m_found, u"drain catalog --layout kratos --yes"_s, {0, 3}},
-        {m_found, u"undrain catalog --layout kratos --yes"_s, {0, 3}},
+        // It refuses with 2 if a drain is stored after it has read the log.
+        {m_found, u"undrain catalog --layout kratos --yes"_s, {0, 2, 3}},
         {m_found, u"detect"_s, {0}},
         {m_found, u"doctor"_s, {0, 1}},
         {m_found, u"leave victim# --yes"_s, {0}, {}, false, true},
@@ -186,6 +187,9 @@ void TestStress::command()
         cases.append({{}, arguments, {0}});
     cases.append({{}, u"profiles"_s, {1}});
     runAll("etcd-registry", cases, qEnvironmentVariableIntValue("STRESS_RUNS"));
+    // No such race may have lost a previous value.
+    runAll("etcd-registry",
+           {{m_found, u"-e CONNECTION undrain catalog --layout kratos --yes"_s, {0}}}, 1);
 }
 
 void TestStress::window()
