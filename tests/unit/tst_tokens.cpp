@@ -45,6 +45,8 @@ private Q_SLOTS:
     void renewsAnOutdatedToken_data();
     void renewsAnOutdatedToken();
     void authenticatesOnceForARejectedToken();
+    void waitsForAMemberToLearnTheToken_data();
+    void waitsForAMemberToLearnTheToken();
 };
 
 void TestTokens::renewsAnOutdatedToken_data()
@@ -83,6 +85,30 @@ void TestTokens::authenticatesOnceForARejectedToken()
     const auto reply = await(client.calls.call(client.calls.requestOf(ApiV3::range)));
     QVERIFY(reply);
     QCOMPARE(errorFromReply(*reply).code, Error::Code::LoginRequired);
+    QCOMPARE(client.logins(), 1);
+}
+
+void TestTokens::waitsForAMemberToLearnTheToken_data()
+{
+    QTest::addColumn<int>("rejections"); // of the new token
+    QTest::addColumn<int>("status");
+    QTest::newRow("once") << 1 << 200;
+    QTest::newRow("twice") << 2 << 200;
+    QTest::newRow("too often") << 3 << 401;
+}
+
+void TestTokens::waitsForAMemberToLearnTheToken()
+{
+    QFETCH(int, rejections);
+    Client client;
+    const auto rejection =
+        FakeServer::reply(401, R"({"code":16,"message":"etcdserver: invalid auth token"})");
+    for (int i = 0; i <= rejections; ++i)
+        client.node.on(rangePath, rejection);
+    client.node.on(rangePath, FakeServer::reply(200, R"({"header":{}})"));
+    const auto reply = await(client.calls.call(client.calls.requestOf(ApiV3::range)));
+    QVERIFY(reply);
+    QTEST(reply->status, "status");
     QCOMPARE(client.logins(), 1);
 }
 

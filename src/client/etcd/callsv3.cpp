@@ -9,6 +9,7 @@
 #include "http/transport.h"
 
 #include <QCoreApplication>
+#include <QTimer>
 
 #include <algorithm>
 
@@ -16,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
 
-constexpr int lastLoginRound = 3; ///< a request of this round is not repeated with a new token
+constexpr int lastLoginRound = 3; ///< a request of this round is not repeated
 
 CallsV3::CallsV3(Transport &transport, const QByteArray &path, const ConnectionString &connection)
     : m_transport(transport)
@@ -28,6 +29,19 @@ CallsV3::CallsV3(Transport &transport, const QByteArray &path, const ConnectionS
 static bool saysAuthIsDisabled(const Error &error)
 {
     return error.detail.contains("authentication is not enabled"_L1);
+}
+
+static bool saysTokenIsUnknown(const Error &error)
+{
+    return error.detail.contains("invalid auth token"_L1);
+}
+
+static QFuture<void> finishAfter(std::chrono::milliseconds delay, QObject *context)
+{
+    const auto promise = std::make_shared<QPromise<void>>();
+    promise->start();
+    QTimer::singleShot(delay, context, [promise] { promise->finish(); });
+    return promise->future();
 }
 
 static bool needsOtherToken(const Error &error, bool hadToken)
@@ -109,9 +123,17 @@ QFuture<Result<HttpReply>> CallsV3::sendRenewing(const QUrl &endpoint, const Htt
                 m_rejectingTokens.insert(endpoint);
             return ready(reply);
         };
+        if (round == lastLoginRound)
+            return giveUp();
+        // A member rejects a simple token until it has applied the login that another one served.
+        // A new login would start the same race.
+        if (hasLoggedIn && saysTokenIsUnknown(error)) {
+            return finishAfter(round * round * std::chrono::milliseconds(100), this)
+                   | then(this,
+                          [=, this] { return sendRenewing(endpoint, request, round + 1, true); });
+        }
         // Roles often change in bursts, each of which outdates the token that was just issued.
-        if (round == lastLoginRound
-            || (hasLoggedIn ? !isOutdatedToken(error.detail) : !needsOtherToken(error, hadToken)))
+        if (hasLoggedIn ? !isOutdatedToken(error.detail) : !needsOtherToken(error, hadToken))
             return giveUp();
         if (changes != m_tokenChanges) // another request has renewed it meanwhile
             return sendRenewing(endpoint, request, round + 1, hasLoggedIn);
