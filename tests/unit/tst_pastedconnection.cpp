@@ -111,6 +111,8 @@ void TestPastedConnection::accepts_data()
          {"cli, err := clientv3.New(clientv3.Config{\n\tEndpoints:   []string{\"a:1\"},\n"
           "\tDialTimeout: 5 * time.Second,\n})"},
          "ignored: DialTimeout.");
+    rows("u:p@a:1",
+         {R"(clientv3.Config{Endpoints: []string{"a:1"}, Username: "u", Password: `p`})"});
     rows("a:1/user.rpc", {"etcd://a:1/user.rpc"}, "used as a namespace");
 }
 
@@ -142,6 +144,9 @@ void TestPastedConnection::refuses_data()
     row("--endpoints=$ENDPOINTS", "--endpoints contains a variable");
     row("--endpoints a:1 --user \"u:$hunter\"", "--user contains a variable");
     row("hosts: ${ETCD}", "hosts contains a variable");
+    row("clientv3.Config{Endpoints: endpoints}", "Endpoints contains a variable");
+    row(R"(clientv3.Config{Endpoints: []string{"a:1"}, Username: "u", Password: hunter})",
+        "Password contains a variable");
     row("ETCDCTL_ENDPOINTS=a:1\nETCD_HOSTS=b:2", "ETCD_HOSTS contradicts");
     row("--endpoints a:1 --discovery-srv b", "both hosts and a discovery domain");
     row("hosts: a:1\nuser: u\npassword: my hunter", "after the value of password");

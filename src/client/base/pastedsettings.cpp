@@ -65,6 +65,7 @@ public:
     explicit SettingsScanner(QString text)
         : m_rest(std::move(text))
         , m_isCommand(m_rest.contains("etcdctl "_L1))
+        , m_isGo(m_rest.contains(goConfig()))
     {
         static const QRegularExpression section(uR"((?m)^\h*\[([A-Za-z][\w.-]*)\]\h*(?=\r?\n))"_s);
         m_rest.replace(section, uR"(\1:)"_s); // as in YAML
@@ -211,6 +212,7 @@ private:
                 m_rest = m_rest.sliced(end + 1);
             } else if (part = take(bare).captured(); !part.isEmpty()) {
                 word.text += part;
+                word.hasVariable |= m_isGo;
             } else {
                 break;
             }
@@ -222,6 +224,7 @@ private:
     QString m_rest;
     QList<PastedSetting> m_settings{PastedSetting()};
     bool m_isCommand;
+    bool m_isGo;                  ///< only a quoted word is a value
     bool m_continuesList = false; ///< a comma, semicolon or dash followed the last word
     QString m_error;
 };

@@ -35,7 +35,7 @@ struct PastedSetting
     Role role = Role::Hosts;
     Syntax syntax = Syntax::Field;
     QStringList values{};     ///< without quotes
-    bool hasVariable = false; ///< a value has a `$NAME` that a shell would have replaced
+    bool hasVariable = false; ///< a value has a shell's `$NAME`, or is a Go expression
 };
 
 /// Whether the text is quoted, a list, a command line or a configuration, rather than a connection
