@@ -73,7 +73,7 @@ private Q_SLOTS:
     void tellsChineseNamesApart()
     {
         Listing listing;
-        for (const QString &name : {u"订单"_s, u"支付"_s}) {
+        for (const QString &name : {u"订单"_s, u"支付"_s, u"::"_s}) {
             const Layout::Record record = *nativeLayout().encode({.name = name, .port = 1});
             listing.entries.append({.key = record.key, .value = record.value});
         }
@@ -85,7 +85,7 @@ private Q_SLOTS:
         };
         QCOMPARE(namesFor(u"订单"_s), QStringList{u"订单"_s});
         QCOMPARE(namesFor(u"库存"_s), QStringList());
-        QCOMPARE(namesFor(u"--"_s).size(), 2); // the key's segment
+        QCOMPARE(namesFor(u"--"_s).size(), 3); // the key's segment
     }
 
     void slug_data();

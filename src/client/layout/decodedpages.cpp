@@ -4,29 +4,17 @@
 #include "layout/layouts.h"
 #include "layout/servicenames.h"
 
-#include <algorithm>
-
 namespace EtcdRegistry {
-
-/// Native keys have a dash for each character outside ASCII, so all Chinese names of one length
-/// share a prefix. Unlike "a.b" and "a b", they are not spellings of one name.
-static bool spellsAnother(const QString &service, const QString &name)
-{
-    const auto isAlike = [](QChar a, QChar b) {
-        return a == b || a.unicode() < 128 || b.unicode() < 128;
-    };
-    return service.size() == name.size() && !std::ranges::equal(service, name, isAlike);
-}
 
 QList<Instance> instancesIn(const Listing &listing, const Layout &layout, Api api,
                             const QString &name)
 {
     QList<Instance> instances = layout.decodeAll(listing.entries, api, listing.observed);
     // Not every layout can tell a service by the beginning of its keys.
-    if (!name.isEmpty() && descriptionOf(layout.id(api)))
-        instances.removeIf([&](const Instance &each) { return !hasName(each, name); });
-    else if (!name.isEmpty())
-        instances.removeIf([&](const Instance &each) { return spellsAnother(each.service, name); });
+    if (!name.isEmpty()) {
+        const auto isSelected = descriptionOf(layout.id(api)) ? hasName : mayHaveNativeName;
+        instances.removeIf([&](const Instance &each) { return !isSelected(each, name); });
+    }
     return instances;
 }
 

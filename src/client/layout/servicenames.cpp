@@ -71,6 +71,16 @@ bool hasName(const Instance &instance, const QString &name)
            && instance.service.split(serviceSeparator).contains(name);
 }
 
+bool mayHaveNativeName(const Instance &instance, const QString &name)
+{
+    // Keys have a dash for each character outside ASCII, and a document may have no other name.
+    const auto mayBe = [](QChar stored, QChar wanted) {
+        return stored == wanted || stored == u'-' || wanted.unicode() < 128;
+    };
+    return instance.service.size() != name.size()
+           || std::ranges::equal(instance.service, name, mayBe);
+}
+
 QList<Instance> lookupCandidates(QList<Instance> listed, const QString &name)
 {
     const auto prefer = [&listed](const auto &isPreferred) {

@@ -17,6 +17,10 @@ constexpr QChar serviceSeparator = u',';
 /// letter case, with or without a final dot, and also selects the records below it.
 bool hasName(const Instance &instance, const QString &name);
 
+/// The test for an instance under the native key prefix of `name`. "a.b" and "a b" are spellings of
+/// one name, but Chinese names of one length only share the prefix.
+bool mayHaveNativeName(const Instance &instance, const QString &name);
+
 /// The stricter test for deleting: never true for a record that is listed under a longer DNS name.
 bool hasExactName(const Instance &instance, const QString &name);
 
