@@ -85,7 +85,7 @@ void WatchCommand::end()
 {
     if (m_begun)
         return finish(m_options.until.isEmpty() ? Done : NothingFound);
-    if (!m_complained)
+    if (m_outage.isEmpty())
         complain(tr("%1 has not responded yet.").arg(m_options.connection.toString()));
     finish(Failed);
 }
@@ -205,10 +205,10 @@ void WatchCommand::tellStatus(const LiveStatus &status)
     using Freshness = LiveStatus::Freshness;
     const Freshness before = std::exchange(m_freshness, status.freshness);
     if (before == Freshness::Connecting && status.freshness != before)
-        m_complained = false;
+        m_outage.clear();
     if (status.freshness == Freshness::Live) {
         m_reconnectTimer.stop();
-        if (std::exchange(m_complained, false))
+        if (!std::exchange(m_outage, {}).isEmpty())
             complain(tr("Reconnected to %1.").arg(status.endpoint));
     } else if (status.freshness == Freshness::CatchingUp) {
         if (status.error && !m_reconnectTimer.isActive())
@@ -223,8 +223,11 @@ void WatchCommand::tellStatus(const LiveStatus &status)
 
 void WatchCommand::reportOutage(const LiveStatus &status, bool isNewState)
 {
-    if (status.error && (!std::exchange(m_complained, true) || isNewState))
-        complain(status.error->message() + u' ' + tr("Retrying."));
+    if (!status.error || !(m_outage.isEmpty() || isNewState))
+        return;
+    const QString message = status.error->message();
+    if (std::exchange(m_outage, message) != message)
+        complain(message + u' ' + tr("Retrying."));
 }
 
 void WatchCommand::tellEvent(const LiveEvent &event)

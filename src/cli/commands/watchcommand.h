@@ -53,7 +53,7 @@ private:
     LiveStatus::Freshness m_freshness = LiveStatus::Freshness::Connecting;
     bool m_begun = false;
     bool m_hasListedAll = false;
-    bool m_complained = false; ///< the user was told why nobody answers
+    QString m_outage; ///< what the user was told about why nobody answers
 };
 
 } // namespace EtcdRegistry::Cli
