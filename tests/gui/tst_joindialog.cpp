@@ -144,6 +144,20 @@ private Q_SLOTS:
         QCOMPARE(child(other, u"protocol"_s)->placeholderText(), u"grpc"_s);
     }
 
+    void showsTheWholeFormWithoutScrolling()
+    {
+        JoinDialog dialog(connectionTo(u"localhost"_s));
+        dialog.setAttribute(Qt::WA_DeleteOnClose, false);
+        dialog.addRegistry(u"native"_s, connectionTo(u"localhost"_s));
+        dialog.addRegistry(u"Kratos"_s, connectionTo(u"localhost?layout=kratos"_s));
+        child(dialog, u"name"_s)->setText(u"web"_s);
+        dialog.setProduction(true); // adds a message to the port
+        dialog.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&dialog));
+        const auto *hint = child<QWidget>(dialog, u"documentMessage"_s);
+        QTRY_COMPARE(hint->visibleRegion().boundingRect(), hint->rect());
+    }
+
     void joinSaysNothingBeforeTyping()
     {
         JoinDialog dialog(connectionTo(u"localhost/shop"_s));

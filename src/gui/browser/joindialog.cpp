@@ -66,6 +66,8 @@ JoinDialog::JoinDialog(const ConnectionString &connection, QWidget *parent)
         new QCompleter(QStringList{u"http"_s, u"https"_s, u"grpc"_s, u"tcp"_s}, this));
     m_ui->document->setPlaceholderText(tr("One per line, e.g. version=2.4.1"));
     m_ui->document->setFont(Theme::documentFont());
+    // It then asks for four lines. The default of 192 pixels would make the form scroll.
+    m_ui->document->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContentsOnFirstShow);
     m_ui->keyView->setPlaceholderText(tr("A preview of the key appears here."));
     m_ui->keyView->setFont(Theme::documentFont());
     m_ui->keyView->setWordWrapMode(QTextOption::WrapAnywhere);
