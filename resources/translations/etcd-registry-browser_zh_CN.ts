@@ -6623,8 +6623,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>默认值为 100。只有在其他实例的权重更高时，权重 0 才会停止流量。</translation>
     </message>
     <message>
-        <source>The list of endpoints is emptied, so clients stop selecting the instance.</source>
-        <translation>端点列表会被清空，客户端因此不再选择该实例。</translation>
+        <source>The list of endpoints is emptied, so clients select other instances.</source>
+        <translation>端点列表会被清空，客户端因此会选择其他实例。</translation>
     </message>
     <message>
         <source>The node writes its key again only when its services change or it loses its lease.</source>
