@@ -237,8 +237,13 @@ static void addPlain(QStringList &found, const QString &name, QWidget &window)
 void TestEveryWindow::changesWithTheLanguage()
 {
     QStringList found;
-    m_windows.visit({.isPseudo = true},
-                    [&](const QString &name, QWidget &window) { addPlain(found, name, window); });
+    m_windows.visit({.isPseudo = true}, [&](const QString &name, QWidget &window) {
+        addPlain(found, name, window);
+        for (const auto *button : window.findChildren<QAbstractButton *>()) {
+            if (QKeySequence::mnemonic(button->text())[0].key() > Qt::Key_AsciiTilde)
+                found.append(u"%1: no keyboard has the mnemonic of %2"_s.arg(name, button->text()));
+        }
+    });
     QVERIFY(isNothing(found));
 }
 

@@ -160,6 +160,12 @@ void PlanDialog::showPlan()
     showButton();
 }
 
+/// Chinese labels append their mnemonic, as no key types their first character.
+static QString withMnemonic(const QString &label)
+{
+    return label.front().unicode() < 128 ? QString(u'&' + label) : QString(label + u"(&A)"_s);
+}
+
 void PlanDialog::showButton()
 {
     const int count =
@@ -168,7 +174,7 @@ void PlanDialog::showButton()
     m_apply->setText(m_stage == Stage::Writing ? tr("Writing...")
                      : m_stage == Stage::Ready && !m_survey
                          ? tr("Try &again")
-                         : u'&' + actionText(m_request.action, count));
+                         : withMnemonic(actionText(m_request.action, count)));
     m_apply->setEnabled(m_stage == Stage::Ready && count > 0 && isNamed);
 }
 
