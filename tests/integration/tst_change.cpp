@@ -4,6 +4,7 @@
 #include "conditions.h"
 #include "etcdcluster.h"
 #include "registry.h"
+#include "silencingrelay.h"
 #include "testmain.h"
 #include "waiting.h"
 
@@ -34,6 +35,8 @@ private Q_SLOTS:
     void waitsWhilePaused();
     void doesNotTakeItselfForOthers_data() { stores(); }
     void doesNotTakeItselfForOthers();
+    void leavesDuringChanges_data();
+    void leavesDuringChanges();
 
 private:
     static Service service(std::chrono::milliseconds ttl, std::chrono::milliseconds heartbeat)
@@ -173,6 +176,42 @@ void TestChange::doesNotTakeItselfForOthers()
     QVERIFY(m_registry->registrations().first().beatsSent > 10);
     QVERIFY(!m_states.contains(State::Rejoining));
     QVERIFY(await(m_registry->leaveAll()));
+}
+
+void TestChange::leavesDuringChanges_data()
+{
+    QTest::addColumn<Api>("api");
+    QTest::addColumn<int>("changes");
+    for (const Api api : {Api::V2, Api::V3}) {
+        for (const int changes : {1, 3})
+            QTest::addRow("%s, %d", api == Api::V2 ? "v2" : "v3", changes) << api << changes;
+    }
+}
+
+/// The deletion must not overtake a write, which would create the key again.
+void TestChange::leavesDuringChanges()
+{
+    QFETCH(int, changes);
+    SilencingRelay relay(m_etcd.endpoints().constFirst());
+    Registry registry(
+        *ConnectionString::parse(u"%1/?api=%2&refresh=false&timeout=600000&deadline=600000"_s.arg(
+            relay.host(), m_api == Api::V2 ? u"v2"_s : u"v3"_s)));
+    Service held = service(1h, 30min);
+    const auto joined = await(registry.join(held));
+    QVERIFY(joined);
+    m_joined = *joined;
+    held.port = 81; // keeps the shared lease from being revoked
+    QVERIFY(await(registry.join(held)));
+
+    relay.delayNextRequest(500ms);
+    const auto change = registry.change(joined->id, document(1));
+    QTRY_VERIFY(!relay.isDelayPending());
+    for (int weight = 2; weight <= changes; ++weight)
+        registry.change(joined->id, document(weight));
+    QVERIFY(await(registry.leave(joined->id)));
+    QVERIFY(await(change));
+    QCOMPARE(value(), QByteArray());
+    QVERIFY(await(registry.leaveAll()));
 }
 
 QTEST_GUILESS_MAIN(TestChange)

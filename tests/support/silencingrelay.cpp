@@ -3,6 +3,9 @@
 
 #include <QNetworkProxy>
 #include <QTcpSocket>
+#include <QTimer>
+
+#include <utility>
 
 namespace EtcdRegistry {
 
@@ -34,7 +37,16 @@ void SilencingRelay::serve(QTcpSocket *client)
     connect(client, &QTcpSocket::disconnected, client, &QObject::deleteLater);
     if (m_isBlocked)
         return client->abort();
-    connect(client, &QTcpSocket::readyRead, node, [=] { node->write(client->readAll()); });
+    const auto forward = [=] { node->write(client->readAll()); };
+    auto *delay = new QTimer(node);
+    delay->setSingleShot(true);
+    connect(delay, &QTimer::timeout, node, forward);
+    connect(client, &QTcpSocket::readyRead, node, [=, this] {
+        if (isDelayPending())
+            delay->start(std::exchange(m_delay, {}));
+        else if (!delay->isActive())
+            forward();
+    });
     connect(node, &QTcpSocket::errorOccurred, client, &QTcpSocket::disconnectFromHost);
     connect(node, &QTcpSocket::readyRead, client, [=, this] {
         const QByteArray bytes = node->readAll();

@@ -4,6 +4,8 @@
 #include <QTcpServer>
 #include <QUrl>
 
+#include <chrono>
+
 namespace EtcdRegistry {
 
 /// A TCP relay on loopback whose connections can stay open and carry nothing, as after a NAT has
@@ -18,6 +20,9 @@ public:
     void silenceAll();
     /// Silences the next connection on which the node sends this value, as it is or in base64.
     void silenceAfter(const QByteArray &value) { m_lastValue = value; }
+    /// Delays the next connection on which a client sends, so that other connections overtake it.
+    void delayNextRequest(std::chrono::milliseconds delay) { m_delay = delay; }
+    bool isDelayPending() const { return m_delay.count() > 0; }
     /// While blocked, all connections are closed, new ones at once.
     void setBlocked(bool isBlocked);
 
@@ -26,6 +31,7 @@ private:
 
     QUrl m_node;
     QByteArray m_lastValue;
+    std::chrono::milliseconds m_delay{0};
     bool m_isBlocked = false;
 };
 

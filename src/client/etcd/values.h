@@ -100,7 +100,8 @@ struct Lease
 struct Kept
 {
     QByteArray value;
-    QByteArray former{}; ///< our value before, which may still be there
+    QByteArray confirmed{}; ///< of our last successful write, which may still be there
+    QByteArray sent{};      ///< of our last write, which may be there even if it failed
     /// The revision of our last write. The next write has it as a condition, so that one that is
     /// carried out late, as by a node that hung, changes nothing. 0: not known, or the key has
     /// gone.
@@ -108,7 +109,7 @@ struct Kept
 
     bool isOurs(const QByteArray &found) const
     {
-        return found == value || (!former.isEmpty() && found == former);
+        return found == value || (!found.isEmpty() && (found == confirmed || found == sent));
     }
 };
 

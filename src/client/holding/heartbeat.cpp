@@ -33,8 +33,7 @@ QFuture<Result<void>> Heartbeat::hold(const QString &key, const Kept &own, WhenT
 
 bool Heartbeat::change(const QString &key, const QByteArray &value)
 {
-    Kept &kept = m_keys[key];
-    kept.former = std::exchange(kept.value, value);
+    m_keys[key].value = value;
     m_changed.insert(key);
     m_changedInBeat.insert(key);
     return !m_paused && !m_writes.isUnderWay(key);
@@ -47,27 +46,30 @@ QFuture<Result<void>> Heartbeat::write(const QString &key, WhenThere whenThere, 
         // Nothing is sent for a key that was released meanwhile.
         if (!granted || !self || !m_keys.contains(key))
             return ready(granted);
-        m_writes.began(key);
         const Kept sent = m_keys.value(key);
-        return m_store.put(key, sent, lease(), whenThere)
-               | then(&m_store,
-                      [=, this, since = Clock::now(), lease = lease()](const Result<Written> &put) {
-                          if (!self) {
-                              return ready(put ? Result<void>() : put.error());
-                          }
-                          const Result<void> result = wrote(key, sent, lease, put, since);
-                          const bool leaseGone = !put && put.error().code == Error::Code::NotFound;
-                          if (!self || !leaseGone || !again)
-                              return ready(result);
-                          if (m_lease.isGranted() && m_lease.current() == lease) {
-                              m_lease.lost();
-                              // The next beat will find the new lease alive, and has to put
-                              // the other keys there.
-                              const QStringList all = keys();
-                              m_changed.unite(QSet(all.begin(), all.end()));
-                          }
-                          return write(key, whenThere, false);
-                      });
+        m_keys[key].sent = sent.value;
+        const QFuture<Result<void>> written =
+            m_store.put(key, sent, lease(), whenThere)
+            | then(&m_store,
+                   [=, this, since = Clock::now(), lease = lease()](const Result<Written> &put) {
+                       if (!self) {
+                           return ready(put ? Result<void>() : put.error());
+                       }
+                       const Result<void> result = wrote(key, sent, lease, put, since);
+                       const bool leaseGone = !put && put.error().code == Error::Code::NotFound;
+                       if (!self || !leaseGone || !again)
+                           return ready(result);
+                       if (m_lease.isGranted() && m_lease.current() == lease) {
+                           m_lease.lost();
+                           // The next beat will find the new lease alive, and has to put
+                           // the other keys there.
+                           const QStringList all = keys();
+                           m_changed.unite(QSet(all.begin(), all.end()));
+                       }
+                       return write(key, whenThere, false);
+                   });
+        m_writes.began(key, QFuture<void>(written));
+        return written;
     };
     // At once where possible: callers rely on m_writes knowing of the write when this returns.
     return m_lease.isGranted() ? send({}) : m_lease.ensure() | then(&m_store, send);
@@ -91,9 +93,9 @@ Result<void> Heartbeat::wrote(const QString &key, const Kept &sent, const Lease 
     const auto kept = m_keys.find(key);
     if (result && kept != m_keys.end()) {
         kept->revision = put->revision;
+        kept->confirmed = sent.value;
         m_missing.remove(key);
         if (kept->value == sent.value && m_lease.isGranted() && m_lease.current() == lease) {
-            kept->former.clear();
             m_changed.remove(key);
             if (m_changed.isEmpty())
                 m_changed.clear(); // frees its memory: 5,000 heartbeats have such a set each

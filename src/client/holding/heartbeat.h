@@ -56,6 +56,7 @@ public:
 
     /// Whether a write of this key may still be carried out, even if it failed or was given up.
     bool isUncertain(const QString &key) const { return m_writes.isUncertain(key); }
+    QList<QFuture<void>> writesUnderWay(const QString &key) const { return m_writes.underWay(key); }
 
     /// The lease before the current one, as long as some keys may still be on it.
     std::optional<Lease> formerLease() const { return m_lease.former(); }

@@ -94,8 +94,11 @@ Result<Registration> Joining::joined(qint64 id, const Result<void> &put)
         registration.lastError = error;
         held->happen(RegistrationEvent::Refused, Registration::Cause::Refused);
         if (held->heartbeat) {
-            if (held->heartbeat->hasLease() && held->heartbeat->isUncertain(registration.key))
-                m_lateWrites.expect(m_connection.store(), registration, held->heartbeat->lease());
+            const Heartbeat &heartbeat = *held->heartbeat;
+            if (heartbeat.hasLease() && heartbeat.isUncertain(registration.key)) {
+                m_lateWrites.expect(m_connection.store(), registration,
+                                    heartbeat.kept(registration.key), heartbeat.lease());
+            }
             m_keepAlive.release(*held);
         }
         Q_EMIT m_table.changed({registration});

@@ -3,6 +3,7 @@
 
 #include "layout/instance.h"
 
+#include <QFuture>
 #include <QString>
 
 #include <map>
@@ -16,24 +17,32 @@ class KeyWrites
 public:
     using Clock = Instance::Clock;
 
-    void began(const QString &key) { ++m_writes[key].underWay; }
+    void began(const QString &key, const QFuture<void> &done)
+    {
+        Write &write = m_writes[key];
+        ++write.underWay;
+        write.futures.append(done);
+    }
     /// mayComeLate: whether etcd may still carry out the write, as its outcome is unknown.
     void ended(const QString &key, bool mayComeLate)
     {
         const auto write = m_writes.find(key);
         if (write == m_writes.end()) // the key was forgotten meanwhile
             return;
-        --write->second.underWay;
+        if (--write->second.underWay == 0)
+            write->second.futures = {};
         if (mayComeLate)
             write->second.uncertainUntil = Clock::now() + uncertainFor;
     }
     void forget(const QString &key) { m_writes.erase(key); }
 
-    bool isUnderWay(const QString &key) const
+    /// Futures that finish when the writes do, even if the key is forgotten meanwhile.
+    QList<QFuture<void>> underWay(const QString &key) const
     {
         const auto write = m_writes.find(key);
-        return write != m_writes.end() && write->second.underWay > 0;
+        return write == m_writes.end() ? QList<QFuture<void>>() : write->second.futures;
     }
+    bool isUnderWay(const QString &key) const { return !underWay(key).isEmpty(); }
     bool isUncertain(const QString &key) const
     {
         const auto write = m_writes.find(key);
@@ -47,6 +56,7 @@ private:
     struct Write
     {
         int underWay = 0;
+        QList<QFuture<void>> futures;
         Clock::time_point uncertainUntil;
     };
 

@@ -20,9 +20,10 @@ LateWrites::LateWrites(QObject *parent)
     });
 }
 
-void LateWrites::expect(Store &store, const Registration &left, const Lease &lease)
+void LateWrites::expect(Store &store, const Registration &left, Kept own, const Lease &lease)
 {
-    m_keys[left.key] = {&store, left, lease, Instance::Clock::now() + expectedFor};
+    own.revision = 0; // that of the late write is unknown
+    m_keys[left.key] = {&store, left, std::move(own), lease, Instance::Clock::now() + expectedFor};
     if (!m_timer.isActive())
         m_timer.start(lateWriteInterval);
 }
@@ -36,7 +37,7 @@ QFuture<void> LateWrites::undo()
     QList<QFuture<void>> removals;
     for (const auto &[name, key] : m_keys) {
         removals.append(
-            key.store->removeOwn(name, {.value = key.left.document}, key.lease, WhenThere::Refuse)
+            key.store->removeOwn(name, key.own, key.lease, WhenThere::Refuse)
             | then(this, [this, left = key.left, lease = key.lease](const Result<bool> &removed) {
                   if (!removed && removed.error().code == Error::Code::PermissionDenied)
                       Q_EMIT unseen(lease);

@@ -20,7 +20,7 @@ public:
     explicit LateWrites(QObject *parent = nullptr);
 
     /// From now on a late write of this registration's key, on this lease, is undone.
-    void expect(Store &store, const Registration &left, const Lease &lease);
+    void expect(Store &store, const Registration &left, Kept own, const Lease &lease);
     /// Stops undoing writes of this key, as it is held again.
     void forget(const QString &key) { m_keys.erase(key); }
     /// Deletes, once and now, all those keys that a late write has brought back.
@@ -36,6 +36,7 @@ private:
     {
         Store *store;
         Registration left;
+        Kept own;
         Lease lease;
         Instance::Clock::time_point until;
     };

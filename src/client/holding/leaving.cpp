@@ -15,9 +15,11 @@ using Cause = Registration::Cause;
 struct Leaving::Leave
 {
     qint64 id;
+    QString key;
     Kept kept{};
-    QList<Lease> leases{};          ///< the key is on one of them; none: it was never written
-    Applied writes = Applied::Once; ///< whether an earlier write may still come late
+    QList<QFuture<void>> underWay{}; ///< writes of the key
+    QList<Lease> leases{};           ///< the key is on one of them; none: it was never written
+    Applied writes = Applied::Once;  ///< whether an earlier write may still come late
 };
 
 Leaving::Leaving(Connection &connection, HeldTable &table, KeepAlive &keepAlive,
@@ -70,12 +72,13 @@ Leaving::Ended Leaving::leave(const QList<qint64> &ids)
 /// Takes the registration from its heartbeat.
 Leaving::Leave Leaving::begin(HeldRegistration &held)
 {
-    Leave leave{.id = held.registration.id};
+    const QString &key = held.registration.key;
+    Leave leave{.id = held.registration.id, .key = key};
     if (!held.heartbeat)
         return leave;
     const Heartbeat &heartbeat = *held.heartbeat;
-    const QString &key = held.registration.key;
     leave.kept = heartbeat.kept(key);
+    leave.underWay = heartbeat.writesUnderWay(key);
     if (heartbeat.isUncertain(key))
         leave.writes = Applied::MaybeAgain;
     if (heartbeat.hasLease())
@@ -105,8 +108,13 @@ Leaving::Ended Leaving::revoke(const QList<Leave> &leaves)
 Leaving::Ended Leaving::remove(const QList<Leave> &leaves)
 {
     QList<Ended> ends;
-    for (const Leave &leave : leaves)
-        ends.append(remove(leave));
+    for (const Leave &leave : leaves) {
+        // A write that the deletion overtook would create the key again.
+        ends.append(leave.underWay.isEmpty()
+                        ? remove(leave)
+                        : whenAll(leave.underWay, this)
+                              | then(this, [this, leave] { return remove(leave); }));
+    }
     return together(ends, this);
 }
 
@@ -116,10 +124,8 @@ Leaving::Ended Leaving::remove(const Leave &leave)
     if (leave.leases.isEmpty())
         return m_connection.transport().later(ended({leave}, {}));
     QList<QFuture<Result<bool>>> removals;
-    for (const Lease &lease : leave.leases) {
-        removals.append(m_connection.store().removeOwn(m_table.find(leave.id)->registration.key,
-                                                       leave.kept, lease));
-    }
+    for (const Lease &lease : leave.leases)
+        removals.append(m_connection.store().removeOwn(leave.key, leave.kept, lease));
     return whenAll(removals, this) | then(this, [this, leave](const QList<Result<bool>> &done) {
                Result<void> result;
                for (const Result<bool> &one : done) {
@@ -147,7 +153,8 @@ QList<Registration> Leaving::ended(const QList<Leave> &leaves, const Result<void
         held->happen(result ? RegistrationEvent::Removed : RegistrationEvent::NotRemoved,
                      result ? Cause::Asked : Cause::Refused);
         if (!leave.leases.isEmpty() && (!result || leave.writes == Applied::MaybeAgain))
-            m_lateWrites.expect(m_connection.store(), registration, leave.leases.first());
+            m_lateWrites.expect(m_connection.store(), registration, leave.kept,
+                                leave.leases.first());
         ended.append(registration);
         ids.append(leave.id);
         if (!result && m_isShuttingDown)
@@ -176,7 +183,7 @@ Leaving::Ended Leaving::shutDown(const QTimer &limit)
     const auto look = [this, end] {
         if (!m_table.isEmpty())
             return;
-        // A deletion may have overtaken a write that was under way.
+        // A write that was given up may have been applied after the deletion.
         m_lateWrites.undo() | then(this, [end] { end(); });
     };
     connect(&m_table, &HeldTable::removed, waiting, look);
