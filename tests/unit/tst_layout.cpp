@@ -85,6 +85,7 @@ private Q_SLOTS:
         };
         QCOMPARE(namesFor(u"订单"_s), QStringList{u"订单"_s});
         QCOMPARE(namesFor(u"库存"_s), QStringList());
+        QCOMPARE(namesFor(u"::"_s), QStringList{u"::"_s});
         QCOMPARE(namesFor(u"--"_s).size(), 3); // the key's segment
     }
 

@@ -75,7 +75,8 @@ bool mayHaveNativeName(const Instance &instance, const QString &name)
 {
     // Keys have a dash for each character outside ASCII, and a document may have no other name.
     const auto mayBe = [](QChar stored, QChar wanted) {
-        return stored == wanted || stored == u'-' || wanted.unicode() < 128;
+        return stored == wanted || stored == u'-' || wanted == u'-'
+               || (stored.unicode() < 128 && wanted.unicode() < 128);
     };
     return instance.service.size() != name.size()
            || std::ranges::equal(instance.service, name, mayBe);
