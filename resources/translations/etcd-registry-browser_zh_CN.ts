@@ -2413,8 +2413,8 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
         <translation>连接字符串超过了 %1 个字符的上限。</translation>
     </message>
     <message>
-        <source>The value of %1 contains a variable. Replace it with its value, or put single quotes around a literal $.</source>
-        <translation>%1 的值含有变量。请替换为实际值，或用单引号括起字面的 $。</translation>
+        <source>The value of %1 contains a variable. Replace it with its value. In a shell command, put single quotes around a literal $.</source>
+        <translation>%1 的值含有变量。请替换为实际值。在 shell 命令中，请用单引号括起字面的 $。</translation>
     </message>
     <message>
         <source>%1 contradicts an earlier setting in the text. Keep only one.</source>

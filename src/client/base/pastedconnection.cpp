@@ -80,9 +80,10 @@ private:
         if (setting.values.join(QString()).isEmpty())
             return {};
         if (setting.hasVariable && !setting.name.isEmpty()) {
-            return refusal(tr("The value of %1 contains a variable. Replace it with its value, or "
-                              "put single quotes around a literal $.")
-                               .arg(setting.name));
+            return refusal(
+                tr("The value of %1 contains a variable. Replace it with its value. In a "
+                   "shell command, put single quotes around a literal $.")
+                    .arg(setting.name));
         }
         if (const auto known = m_known.constFind(setting.role);
             known != m_known.cend() && known->values != setting.values) {
