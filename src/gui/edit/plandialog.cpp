@@ -5,6 +5,7 @@
 #include "gui/edit/instancelist.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
+#include "gui/widgets/mnemonic.h"
 #include "gui/widgets/writeguards.h"
 #include "layout/editrules.h"
 #include "model/edit/edittexts.h"
@@ -158,12 +159,6 @@ void PlanDialog::showPlan()
                                                             : std::nullopt);
     }
     showButton();
-}
-
-/// Chinese labels append their mnemonic, as no key types their first character.
-static QString withMnemonic(const QString &label)
-{
-    return label.front().unicode() < 128 ? QString(u'&' + label) : QString(label + u"(&A)"_s);
 }
 
 void PlanDialog::showButton()

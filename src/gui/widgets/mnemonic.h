@@ -12,4 +12,12 @@ inline QString withoutMnemonic(QString label)
     return label.remove(mnemonic);
 }
 
+/// The reverse. Chinese labels get "(&A)", as no key types their first character.
+inline QString withMnemonic(const QString &label)
+{
+    return !label.isEmpty() && label.front().unicode() >= 128
+               ? QString(label + QStringLiteral("(&A)"))
+               : QString(u'&' + label);
+}
+
 } // namespace EtcdRegistry
