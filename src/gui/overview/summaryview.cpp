@@ -51,7 +51,7 @@ void SummaryView::setUpColumns()
     using enum Summary::Column;
     setSortingEnabled(true);
     header()->setSortIndicator(Status, Qt::AscendingOrder);
-    setColumnWidths({5, 25, 24, 13, 38, 34, 22, 40, 50, 15});
+    setColumnWidths({5, 25, 24, 13, 38, 34, 22, 40, 50, 19});
     header()->setSectionResizeMode(State, QHeaderView::Fixed);
     const bool showsHosts = m_model.kind() == Summary::Kind::Host;
     setColumnHidden(LastHour, showsHosts);
@@ -64,7 +64,8 @@ void SummaryView::setUpColumns()
                                  {Name, 18},
                                  {Registry, 16},
                                  {Versions, 28},
-                                 {Status, 27}},
+                                 {Status, 27},
+                                 {LastChange, 19}},
                                 {LastChange, LastHour, Registry, Instances});
     hideEmptyColumns();
 }
