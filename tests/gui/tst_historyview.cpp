@@ -58,6 +58,11 @@ private Q_SLOTS:
         QCOMPARE(events->model()->rowCount(), 5);
         QVERIFY(events->model()->index(0, 0).data().toString().startsWith(u"before "));
 
+        // The loss of mail is revision 6, so a comparison from revision 5 shows it.
+        auto *summaries = child<QTreeView>(view, u"historySummaries"_s);
+        summaries->setCurrentIndex(summaries->model()->index(0, 0));
+        QCOMPARE(view.momentToCompare().revision, 5);
+
         // One column for each of the revisions 2 to 6
         auto *timeline = view.findChild<TimelineView *>();
         QCOMPARE(timeline->timeline().series.first().counts.first(5), (QList{1, 1, 1, 1, 0}));

@@ -131,7 +131,7 @@ void HistoryView::setUpControls()
     });
     connect(m_compare, &QPushButton::clicked, this, [this] {
         if (auto *action = window()->findChild<QAction *>(u"compareAction"_s))
-            action->trigger(); // which takes moment()
+            action->trigger(); // which takes momentToCompare()
     });
     connect(m_clear, &QPushButton::clicked, this, &HistoryView::reload);
     connect(m_export, &QPushButton::clicked, this, [this] {
@@ -272,6 +272,18 @@ Moment HistoryView::moment() const
                              : columns[m_timeline->hasSelection() ? m_timeline->selection().second
                                                                   : columns.size() - 1]
                                    .end;
+}
+
+Moment HistoryView::momentToCompare() const
+{
+    const bool isSummary = m_switch->current() == int(Page::Summary);
+    const HistoryEvent *event = (isSummary ? m_summaries : m_events)->selectedEvent();
+    if (!event || !(isSummary || isGone(event->kind)))
+        return moment();
+    Moment before = event->moment();
+    if (event->isRevisionExact)
+        --before.revision;
+    return before;
 }
 
 QString HistoryView::periodText() const

@@ -43,6 +43,7 @@ public:
     bool hasSelection() const;
     /// That of the selected event, else the end of the selection or of the timeline.
     Moment moment() const;
+    Moment momentToCompare() const; ///< the same, but just before a selected departure or summary
     void exportTo(const QString &path); ///< the selected span, as Markdown
 
 Q_SIGNALS:

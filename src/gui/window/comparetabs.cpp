@@ -42,7 +42,7 @@ static void chooseHistorySelection(CompareWindow &window, const SessionPage &pag
     const auto *history = page.findChild<HistoryView *>();
     if (!history || !history->isVisible() || !history->hasSelection())
         return;
-    const Moment moment = history->moment();
+    const Moment moment = history->momentToCompare();
     const CompareTab tab{page.name(), page.session()};
     const QString text =
         moment.revision > 0
