@@ -82,6 +82,15 @@ private Q_SLOTS:
         QCOMPARE(past.output, m_web.value + '\n');
     }
 
+    void acceptsTheNamesThatItPrints()
+    {
+        const Layout::Record cart = record(u"cart"_s, u"c"_s, "v1", u"shop"_s); // revision 5
+        QVERIFY(m_etcd->put(Api::V3, cart.key, cart.value) && m_etcd->remove(Api::V3, cart.key));
+        QVERIFY(run({u"history"_s, u"shop/cart"_s}).error.contains("shop/cart went down"));
+        QVERIFY(run({u"status"_s, u"shop/cart"_s}).output.contains("Down before"));
+        QCOMPARE(run({u"list"_s, u"shop/cart"_s, u"--at"_s, u"rev:5"_s}).output, "cart\n");
+    }
+
     void watchRecordsTimes()
     {
         Cli watch({u"-e"_s, m_etcd->connectionString(), u"watch"_s, u"--record"_s, u"--json"_s});

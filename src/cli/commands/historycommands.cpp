@@ -8,7 +8,6 @@
 #include "layout/semantics.h"
 #include "model/base/translation.h"
 #include "model/history/history.h"
-#include "model/rows/registrytitles.h"
 #include "model/session/settings.h"
 
 using namespace Qt::StringLiterals;
@@ -57,7 +56,7 @@ void HistoryCommand::surveyed()
                        .withSummaries = m_options.output == Options::Output::Default};
     if (!m_options.name().isEmpty() || m_options.allLayouts)
         query.isWanted = [options = m_options](const ServiceId &service) {
-            return isSelected(service, options) || servicePath(service) == options.name();
+            return isSelected(service, options);
         };
     m_session.history().span(query) | then(this, [this](const Result<HistorySpan> &span) {
         if (span)

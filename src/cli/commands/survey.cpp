@@ -7,6 +7,7 @@
 #include "layout/servicenames.h"
 #include "layout/titledlayout.h"
 #include "model/history/history.h"
+#include "model/rows/registrytitles.h"
 
 #include <algorithm>
 
@@ -30,7 +31,9 @@ bool isSelected(const Instance &instance, const Options &options)
     const QString &nameSpace = options.connection.nameSpace;
     if (options.allLayouts && !nameSpace.isEmpty() && !isBelow(instance.nameSpace, nameSpace))
         return false;
-    return options.arguments.isEmpty() || hasName(instance, options.name());
+    const QString name = options.name();
+    return options.arguments.isEmpty() || hasName(instance, name)
+           || (name.contains(u'/') && servicePath(ServiceId::of(instance)) == name);
 }
 
 bool isSelected(const ServiceId &service, const Options &options)
