@@ -1300,16 +1300,6 @@ JSON 字段：layout、namespace、name、url、key、reachable、status、ms �
         <translation>显示各服务的状态，最严重的在前</translation>
     </message>
     <message>
-        <source>Covers all detected registries, unless a layout or a namespace is given. A service is down if no instance is in traffic. It is degraded if instances are late or broken, or fewer than the minimum set in etcd-registry-browser. It is unknown if some leases could not be checked.
-Down services that etcd-registry-browser has recorded for this cluster are included. This command cannot detect other services that have vanished: pass NAME to check for one.
-The exit status is 0 if all services are healthy. It is 1 if a service is not healthy, none is found or the search for registries was incomplete, and 3 if the cluster can&apos;t be read.
-JSON fields: layout, namespace, name, state, instances, late (including expiring), unchecked, broken, drained and versions (a count per version).</source>
-        <translation>除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。没有实例接收流量的服务为不可用（down）。有实例心跳延迟或损坏，或实例数低于 etcd-registry-browser 中设置的最小值时为降级（degraded）。部分租约无法检查时为未知（unknown）。
-结果包含 etcd-registry-browser 为此集群记录的不可用服务。本命令无法发现其他已消失的服务：传入 NAME 可检查指定服务。
-所有服务都健康时退出状态为 0。有服务不健康、未找到服务或注册中心查找不完整时为 1，无法读取集群时为 3。
-JSON 字段：layout、namespace、name、state、instances、late（含即将过期）、unchecked、broken、drained 和 versions（各版本的数量）。</translation>
-    </message>
-    <message>
         <source>list registered instances</source>
         <translation>列出已注册的实例</translation>
     </message>
@@ -1690,6 +1680,16 @@ If the connection has a namespace, all instances must be in or under it.</source
 FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出，可以带缩进。
 每个实例保留其布局，除非用 --layout 转换为其他布局。
 若连接带有命名空间，所有实例都必须位于该命名空间或其下级。</translation>
+    </message>
+    <message>
+        <source>Covers all detected registries, unless a layout or a namespace is given. A service is down if no instance is in traffic. It is degraded if instances are late or broken, or fewer than the minimum set in etcd-registry-browser. It is unknown if some leases could not be checked.
+A service without instances is included only if etcd-registry-browser, history or watch --record has recorded it as down. Run history first to find such services, or pass NAME to check for one.
+The exit status is 0 if all services are healthy. It is 1 if a service is not healthy, none is found or the search for registries was incomplete, and 3 if the cluster can&apos;t be read.
+JSON fields: layout, namespace, name, state, instances, late (including expiring), unchecked, broken, drained and versions (a count per version).</source>
+        <translation>除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。没有实例接收流量的服务为不可用（down）。有实例心跳延迟或损坏，或实例数低于 etcd-registry-browser 中设置的最小值时为降级（degraded）。部分租约无法检查时为未知（unknown）。
+没有实例的服务只有在 etcd-registry-browser、history 或 watch --record 已将其记录为不可用时才会列出。请先运行 history 以发现这类服务，或传入 NAME 检查指定服务。
+所有服务都健康时退出状态为 0。有服务不健康、未找到服务或注册中心查找不完整时为 1，无法读取集群时为 3。
+JSON 字段：layout、namespace、name、state、instances、late（含即将过期）、unchecked、broken、drained 和 versions（各版本的数量）。</translation>
     </message>
 </context>
 <context>
@@ -4371,6 +4371,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1: nothing was recording at %2, and etcd stores no times. The registry went from revision %3 to %4 %5.</source>
         <translation>%1：%2 时没有在记录，而 etcd 不存储时间。注册中心从修订版本 %3 变为 %4（%5）。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>%1: the history does not cover %2. Nearest recorded revisions: %3.</source>
+        <translation>%1：历史记录未涵盖 %2。最接近的已记录修订版本：%3。</translation>
     </message>
 </context>
 <context>
@@ -11284,12 +11292,28 @@ Production clusters always require confirmation.</source>
         <translation>%1，均位于 %2</translation>
     </message>
     <message>
-        <source>%1; %2 services went down</source>
-        <translation>%1；%2 个服务变为不可用</translation>
-    </message>
-    <message>
         <source>%1; %2 went down</source>
         <translation>%1；%2 变为不可用</translation>
+    </message>
+    <message>
+        <source>version %1</source>
+        <translation>版本 %1</translation>
+    </message>
+    <message>
+        <source>%1; %2</source>
+        <translation>%1；%2</translation>
+    </message>
+    <message>
+        <source>%1 services</source>
+        <translation>%1 个服务</translation>
+    </message>
+    <message>
+        <source>%1 went down and came back after %2</source>
+        <translation>%1 变为不可用，%2 后恢复</translation>
+    </message>
+    <message>
+        <source>%1 went down and came back</source>
+        <translation>%1 变为不可用，随后恢复</translation>
     </message>
 </context>
 <context>

@@ -160,6 +160,85 @@ private Q_SLOTS:
         QTEST(story.summaries().join(u'|'), "text");
     }
 
+    void namesAnOutageInARollout()
+    {
+        Story story({});
+        story.happen(joined, checkout(0, "1"), 1s);
+        story.happen(joined, checkout(1, "1"), 1s);
+        story.happen(expired, checkout(0, "1"), 1s);
+        story.happen(expired, checkout(1, "1"), 1s);
+        story.happen(joined, checkout(2, "2"), 2min);
+        QCOMPARE(
+            story.summaries(),
+            QStringList{
+                u"checkout went from version 1 to 2 in 2 min; checkout went down and came back after 2 min"_s});
+        QVERIFY(spanOf(story.store).summaries.first().isTrouble);
+    }
+
+    void tellsWhichServicesCameBack()
+    {
+        const Layout::Record cart = record(u"cart"_s, u"a"_s);
+        const Layout::Record mail = record(u"mail"_s, u"b"_s);
+        Story story({cart, mail});
+        story.happen(expired, cart, 1s, false);
+        story.happen(expired, mail, 1s, false);
+        story.happen(joined, cart, 1s, false);
+        QCOMPARE(
+            story.summaries(),
+            QStringList{
+                u"2 instances of 2 services expired; mail went down; cart went down and came back"_s});
+    }
+
+    void namesTheNearestRecordedRevisions()
+    {
+        Story story({checkout(0, "v1")});
+        story.happen(joined, checkout(1, "v1"), 1s);
+        story.store.write(source(), Baseline{9}, story.time + 60'000, GapReason::Compacted);
+        const auto reason = [&](const Moment &moment) {
+            return stateOf(story.store, moment).unknown.join(u'|').section(u". "_s, 1);
+        };
+        QCOMPARE(reason({.revision = 5}), u"Nearest recorded revisions: 2, 9."_s);
+        QCOMPARE(reason({.revision = 12}), u"Nearest recorded revisions: 9."_s);
+        QCOMPARE(reason({storedTime(1000)}), u"Nearest recorded revisions: 1."_s);
+    }
+
+    /// The recorders of one session stop a few milliseconds apart.
+    void lastObservedColumnCoversAllRegistries()
+    {
+        const HistorySource other{RegistryId(Api::V3, u"kratos"_s), u"/microservices/"_s};
+        Story story({checkout(0, "v1")});
+        story.store.write(other, Baseline{1}, story.time, GapReason::Pending);
+        story.store.write(other, {{1, 2, false, story.time, story.time + 1020, {}}});
+        story.happen(joined, checkout(1, "v1"), 1s);
+        story.happen(expired, checkout(0, "v1"), 1min, false);
+        story.happen(expired, checkout(1, "v1"), 1s);
+        const auto lastObservedState = [&](Database &database) {
+            const Timeline timeline = readTimeline(database, {source(), other}, {}, {});
+            const auto unobserved = std::ranges::find_if(
+                timeline.columns, [](const auto &each) { return !each.when.isExact(); });
+            return HistoryReader(database, {source(), other}).stateAt(std::prev(unobserved)->end);
+        };
+        const PastState state = story.store.read(lastObservedState).value();
+        QCOMPARE(state.unknown, QStringList());
+        QCOMPARE(state.instances.size(), 2);
+    }
+
+    void aSharedGapEnclosesTheEventsOfAllRegistries()
+    {
+        const HistorySource other{RegistryId(Api::V3, u"kratos"_s), u"/microservices/"_s};
+        Story story({checkout(0, "v1")});
+        const qint64 earliest = story.time - 500;
+        story.store.write(other, Baseline{1}, earliest, GapReason::Pending);
+        for (const HistorySource &each : {source(), other})
+            story.store.write(each, Baseline{9}, story.time + 60'000, GapReason::Compacted);
+        const auto gapsOf = [&](Database &database) {
+            return HistoryReader(database, {source(), other}).span({}).gaps;
+        };
+        const QList<HistoryGap> gaps = story.store.read(gapsOf).value();
+        QCOMPARE(gaps.size(), 1);
+        QCOMPARE(gaps.first().when.earliest, storedTime(earliest));
+    }
+
     void restartsAreNoRollout()
     {
         Story story({checkout(0, "v1"), checkout(1, "v1")});

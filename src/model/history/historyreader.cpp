@@ -121,11 +121,31 @@ void addGap(QList<HistoryGap> &gaps, const HistoryGap &gap)
     if (same == gaps.end())
         return gaps.append(gap);
     same->registries += gap.registries;
-    if (added.from < same->revisions.from)
-        same->when.earliest = gap.when.earliest;
+    same->when.earliest = std::min(same->when.earliest, gap.when.earliest); // or unknown
     same->when.latest = std::max(same->when.latest, gap.when.latest);
     same->revisions.from = std::min(same->revisions.from, added.from);
     same->revisions.to = std::max(same->revisions.to, added.to);
+}
+
+/// The covered revisions next to a moment with these bounds, as a list for users.
+QString nearestRevisions(const Feed &feed, qint64 low, qint64 high)
+{
+    if (low == 0 && high != 0 && high != openEnd) // before the first known time
+        return QString::number(high);
+    qint64 below = 0;
+    qint64 above = openEnd;
+    for (const CoveredSpan &span : feed.spans) {
+        if (span.first > low)
+            above = std::min(above, span.first);
+        else
+            below = std::max(below, span.last);
+    }
+    QStringList revisions;
+    if (below != 0)
+        revisions += QString::number(below);
+    if (above != openEnd)
+        revisions += QString::number(above);
+    return revisions.join(HistoryReaderText::tr(", "));
 }
 
 } // namespace
@@ -223,11 +243,14 @@ std::optional<std::pair<const Feed *, qint64>>
 HistoryReader::locate(const HistorySource &source, const Moment &moment, QString &why) const
 {
     const QString title = RegistryTitles().registry(source.registry);
-    why = HistoryReaderText::tr("%1: the history does not cover %2.").arg(title, moment.toString());
+    why.clear();
+    QString nearest;
     for (const Feed &feed : m_feeds) {
         if (feed.source.registry != source.registry)
             continue;
         const auto [low, high] = feed.boundsAt(m_database, moment);
+        if (feed.isCurrent) // a bare revision means one of the current era
+            nearest = nearestRevisions(feed, low, high);
         if (low == 0 || high == openEnd)
             continue;
         const bool hasChanged =
@@ -245,6 +268,14 @@ HistoryReader::locate(const HistorySource &source, const Moment &moment, QString
                       .arg(title, moment.toString(), QString::number(low), QString::number(high),
                            feed.timeOf(high).text());
         }
+    }
+    if (why.isEmpty() && nearest.isEmpty()) {
+        why = HistoryReaderText::tr("%1: the history does not cover %2.")
+                  .arg(title, moment.toString());
+    } else if (why.isEmpty()) {
+        why = HistoryReaderText::tr(
+                  "%1: the history does not cover %2. Nearest recorded revisions: %3.")
+                  .arg(title, moment.toString(), nearest);
     }
     return std::nullopt;
 }

@@ -40,6 +40,7 @@ public:
 
     QList<HistorySummary> run()
     {
+        findSurvived();
         findRollouts();
         findLosses();
         std::ranges::sort(m_summaries, {}, &HistorySummary::firstEvent);
@@ -52,6 +53,7 @@ private:
         QString version;
         EventIndexes events{};
         QStringList former{};
+        EventIndexes stopped{}; ///< departures of `version` since its last arrival
     };
 
     static QString nameOf(const Instance &instance)
@@ -89,11 +91,21 @@ private:
         m_summaries.append({kind, isTrouble, text, when, group.first()});
     }
 
+    bool wasLastInstance(qsizetype departure) const
+    {
+        return !m_survived.contains(departure) && m_serviceAfter(m_events[departure]).isEmpty();
+    }
+
     void findRollouts()
     {
         QHash<ServiceId, EventIndexes> byService;
-        for (qsizetype i = 0; i < m_events.size(); ++i)
-            byService[ServiceId::of(*m_events[i].instance)].append(i);
+        for (qsizetype i = 0; i < m_events.size(); ++i) {
+            EventIndexes &indexes = byService[ServiceId::of(*m_events[i].instance)];
+            if (!indexes.isEmpty() && isGone(m_events[indexes.last()].kind)
+                && m_events[i].kind == Change::Kind::Joined)
+                m_nextJoins.insert(indexes.last(), i);
+            indexes.append(i);
+        }
         for (const EventIndexes &indexes : std::as_const(byService))
             findRollouts(indexes);
     }
@@ -109,24 +121,42 @@ private:
                                      : event.before     ? versionOf(*event.before)
                                                         : QString();
             const QString arrived = isGone(event.kind) ? QString() : version;
-            if (arrived == departed || (arrived.isEmpty() && departed == rollout.version))
+            if (arrived == departed)
                 continue;
+            if (arrived.isEmpty() && departed == rollout.version) {
+                rollout.stopped.append(i);
+                continue;
+            }
             const bool isOther =
                 !arrived.isEmpty() && !rollout.version.isEmpty() && arrived != rollout.version;
             if (!rollout.events.isEmpty()
-                && (isOther || !areClose(rollout.events.last(), i, rolloutPause)))
-                addRollout(std::exchange(rollout, {}));
+                && (isOther || !areClose(rollout.events.last(), i, rolloutPause))) {
+                addRollout(rollout);
+                rollout = isOther ? successorOf(rollout, i) : Rollout();
+            }
             if (rollout.version.isEmpty() && rollout.former.contains(arrived)) { // only a restart
                 rollout = {};
                 continue;
             }
-            if (!arrived.isEmpty())
+            if (!arrived.isEmpty()) {
                 rollout.version = arrived;
+                rollout.stopped.clear();
+            }
             if (!departed.isEmpty() && !rollout.former.contains(departed))
                 rollout.former.append(departed);
             rollout.events.append(i);
         }
         addRollout(rollout);
+    }
+
+    /// The next rollout may have begun by stopping instances, before its first arrival.
+    Rollout successorOf(const Rollout &rollout, qsizetype arrival) const
+    {
+        Rollout next{.version = {}, .events = rollout.stopped};
+        next.events.removeIf([&](qsizetype i) { return !areClose(i, arrival, rolloutPause); });
+        if (!next.events.isEmpty())
+            next.former.append(rollout.version);
+        return next;
     }
 
     void addRollout(const Rollout &rollout)
@@ -137,17 +167,25 @@ private:
         const QList<Instance> after = m_serviceAfter(last);
         const auto updated = std::ranges::count(after, rollout.version, versionOf);
         const QString name = nameOf(*last.instance);
-        const QString from = plainLine(rollout.former.join(u", "_s));
+        QString from = plainLine(rollout.former.join(u", "_s));
+        if (std::ranges::all_of(rollout.former.first(), [](QChar c) { return c.isDigit(); }))
+            from = SummariesText::tr("version %1").arg(from); // or it reads like a count
         const QString to = plainLine(rollout.version);
         const auto length = lengthOf(rollout.events);
-        const QString text =
+        QString text =
             updated < after.size()
                 ? SummariesText::tr("%1 began to go from %2 to %3: %4 of %5 instances")
                       .arg(name, from, to, QString::number(updated), QString::number(after.size()))
             : length ? SummariesText::tr("%1 went from %2 to %3 in %4")
                            .arg(name, from, to, wholeDurationText(*length))
                      : SummariesText::tr("%1 went from %2 to %3").arg(name, from, to);
-        add(HistorySummary::Kind::Rollout, false, text, rollout.events);
+        const auto outage = std::ranges::find_if(rollout.events, [this](qsizetype i) {
+            return m_nextJoins.contains(i) && wasLastInstance(i);
+        });
+        const bool wasDown = outage != rollout.events.end();
+        if (wasDown)
+            text = SummariesText::tr("%1; %2").arg(text, recoveryText({*outage}));
+        add(HistorySummary::Kind::Rollout, wasDown, text, rollout.events);
         m_replaced += QSet(rollout.events.cbegin(), rollout.events.cend());
     }
 
@@ -169,7 +207,6 @@ private:
 
     void findLosses()
     {
-        findSurvived();
         QList<EventIndexes> groups;
         bool isInterrupted = true;
         for (qsizetype i = 0; i < m_events.size(); ++i) {
@@ -195,7 +232,6 @@ private:
 
     void addLoss(const EventIndexes &group)
     {
-        constexpr qsizetype maxNames = 3;
         constexpr qsizetype maxChecked = 100;
         std::map<ServiceId, qsizetype> lastOfService;
         QSet<QString> hosts;
@@ -205,13 +241,14 @@ private:
             hosts.insert(m_events[i].instance->hostname);
             kinds.insert(m_events[i].kind);
         }
-        QStringList down;
+        EventIndexes down;
+        EventIndexes recovered;
         for (const auto &[service, i] : lastOfService) {
-            if (std::ssize(lastOfService) <= maxChecked && !m_survived.contains(i)
-                && m_serviceAfter(m_events[i]).isEmpty())
-                down.append(nameOf(*m_events[i].instance));
+            if (std::ssize(lastOfService) <= maxChecked && wasLastInstance(i))
+                (m_nextJoins.contains(i) ? recovered : down).append(i);
         }
-        if (group.size() < 2 && down.isEmpty())
+        const bool isOutage = !down.isEmpty() || !recovered.isEmpty();
+        if (group.size() < 2 && !isOutage)
             return;
         const Instance &first = *m_events[group.first()].instance;
         const QString subject =
@@ -230,18 +267,40 @@ private:
             text = SummariesText::tr("%1 within %2").arg(text, wholeDurationText(*length));
         if (hosts.size() == 1 && group.size() > 1 && !first.hostname.isEmpty())
             text = SummariesText::tr("%1, all on %2").arg(text, plainLine(first.hostname));
-        if (down.size() > maxNames)
-            text = SummariesText::tr("%1; %2 services went down")
-                       .arg(text, QString::number(down.size()));
-        else if (!down.isEmpty())
-            text = SummariesText::tr("%1; %2 went down").arg(text, down.join(u", "_s));
-        add(HistorySummary::Kind::Loss, kind != Change::Kind::Left || !down.isEmpty(), text, group);
+        if (!down.isEmpty())
+            text = SummariesText::tr("%1; %2 went down").arg(text, servicesText(down));
+        if (!recovered.isEmpty())
+            text = SummariesText::tr("%1; %2").arg(text, recoveryText(recovered));
+        add(HistorySummary::Kind::Loss, kind != Change::Kind::Left || isOutage, text, group);
+    }
+
+    QString servicesText(const EventIndexes &oneEach) const
+    {
+        constexpr qsizetype maxNames = 3;
+        if (oneEach.size() > maxNames)
+            return SummariesText::tr("%1 services").arg(oneEach.size());
+        QStringList names;
+        for (const qsizetype i : oneEach)
+            names.append(nameOf(*m_events[i].instance));
+        return names.join(u", "_s);
+    }
+
+    /// `departures`: the last one of each service, followed by a join.
+    QString recoveryText(const EventIndexes &departures) const
+    {
+        const QString services = servicesText(departures);
+        const auto length = lengthOf({departures.first(), m_nextJoins.value(departures.first())});
+        return length && departures.size() == 1
+                   ? SummariesText::tr("%1 went down and came back after %2")
+                         .arg(services, wholeDurationText(*length))
+                   : SummariesText::tr("%1 went down and came back").arg(services);
     }
 
     const QList<HistoryEvent> &m_events;
     const ServiceAfter &m_serviceAfter;
     QSet<qsizetype> m_replaced; ///< departures that a rollout explains
     QSet<qsizetype> m_survived; ///< departures after which their service still had an instance
+    QHash<qsizetype, qsizetype> m_nextJoins; ///< by departure, if that is its service's next event
     QList<HistorySummary> m_summaries;
 };
 

@@ -25,6 +25,20 @@ struct Stretch
     qint64 to = 0;
 };
 
+/// The registries of one session stop a moment apart; only the earliest end is known for all.
+qint64 commonEnd(const QList<Feed> &feeds, const Stretch &stretch)
+{
+    qint64 common = stretch.ended;
+    for (const Feed &feed : feeds) {
+        qint64 ended = 0;
+        for (const CoveredSpan &span : feed.spans)
+            ended = span.ended <= stretch.ended ? std::max(ended, span.ended) : ended;
+        if (ended >= std::max(stretch.began, stretch.ended - negligibleMs))
+            common = std::min(common, ended);
+    }
+    return common;
+}
+
 QList<Stretch> observedStretches(const QList<Feed> &feeds, qint64 since)
 {
     QList<Stretch> all;
@@ -42,6 +56,8 @@ QList<Stretch> observedStretches(const QList<Feed> &feeds, qint64 since)
         else
             merged.append(each);
     }
+    for (qsizetype i = 0; i + 1 < merged.size(); ++i) // the last one is still growing
+        merged[i].ended = commonEnd(feeds, merged[i]);
     return merged;
 }
 
