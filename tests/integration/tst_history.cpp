@@ -295,7 +295,8 @@ private Q_SLOTS:
                 await(last.history().stateAt({.revision = revision, .era = 1})).value();
             QVERIFY2(revision < compacted || state.unknown.isEmpty(),
                      qPrintable(state.unknown.join(u' ')));
-            QVERIFY2(!state.unknown.isEmpty() || keysOf(state) == keys,
+            QVERIFY2(!state.unknown.isEmpty()
+                         || (keysOf(state) == keys && state.instances.size() == keys.size()),
                      QByteArray::number(revision));
         }
         QSet<std::pair<qint64, QString>> events;

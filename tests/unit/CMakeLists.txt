@@ -23,6 +23,7 @@ etcd_registry_tests(unit
         hostiletexts
         import
         instancemodel
+        feedwriter
         historystore
         historytexts
         journal

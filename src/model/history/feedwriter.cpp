@@ -49,6 +49,7 @@ void FeedWriter::beginEra()
 {
     m_feed = {.source = m_feed.source};
     m_services.clear();
+    m_narrowerSpans.reset();
     create();
 }
 
@@ -165,6 +166,40 @@ void FeedWriter::remove(const QByteArray &key, qint64 revision, Ending ending, q
         end(version, revision, ending, time);
 }
 
+/// The revision by which a version that is not stored yet must have ended; openEnd: none is known.
+qint64 FeedWriter::latestEnd(const QByteArray &key, qint64 revision, qint64 aliveAt)
+{
+    // Had it lasted until a later span with its key began, it would be stored already.
+    const auto later =
+        std::ranges::upper_bound(std::as_const(m_feed.spans), aliveAt, {}, &CoveredSpan::first);
+    qint64 until = later == m_feed.spans.cend() ? openEnd : later->first;
+    for (const auto &[prefix, firsts] : narrowerSpans()) {
+        if (const auto first = firsts.upper_bound(aliveAt);
+            first != firsts.end() && key.startsWith(prefix))
+            until = std::min(until, *first);
+    }
+    if (until == openEnd)
+        return until;
+    const qint64 next = m_database.integer(
+        "SELECT revision FROM versions INDEXED BY versions_by_key"
+        " WHERE hash = ? AND revision > ? AND feed = ? AND key = ? ORDER BY revision LIMIT 1",
+        {storedKeyHash(m_feed.id, key), revision, m_feed.id, key});
+    return next == 0 ? until : std::min(until, next);
+}
+
+const FeedWriter::SpanStarts &FeedWriter::narrowerSpans()
+{
+    if (!m_narrowerSpans) {
+        m_narrowerSpans.emplace();
+        for (auto row = m_database.query(
+                 "SELECT prefix, first FROM spans WHERE feed = ? AND length(prefix) > length(?)",
+                 {m_feed.id, notNull(m_feed.source.prefix)});
+             row.next();)
+            (*m_narrowerSpans)[bytesOf(row.text(0))].insert(row.integer(1));
+    }
+    return *m_narrowerSpans;
+}
+
 /// `beginning` is Listed, Joined for any event, or JoinedUnseen for any difference between
 /// listings; the previous version decides the rest. The instance is known to exist at `aliveAt`.
 void FeedWriter::put(const Instance &instance, Beginning beginning, qint64 time, qint64 aliveAt)
@@ -175,8 +210,10 @@ void FeedWriter::put(const Instance &instance, Beginning beginning, qint64 time,
     Version before = latest(key, revision);
     const Version same = before.revision == revision ? before : Version();
     if (same.id != 0) {
-        const bool wasEvent =
-            same.beginning >= Beginning::Joined && same.beginning <= Beginning::Renewed;
+        // A renewal without a time may be a listing's view of a change that was reverted.
+        const bool wasEvent = same.beginning == Beginning::Joined
+                              || same.beginning == Beginning::Changed
+                              || (same.beginning == Beginning::Renewed && same.began != 0);
         // With other permissions a key can come into view again.
         if (same.until <= aliveAt)
             m_database.run("UPDATE versions SET until = ?, ending = 0, ended = 0 WHERE id = ?",
@@ -205,14 +242,11 @@ void FeedWriter::put(const Instance &instance, Beginning beginning, qint64 time,
         return m_database.run("UPDATE versions SET beginning = ?, began = ? WHERE id = ?",
                               {int(beginning), time, same.id});
 
-    // Had it lasted until a later span began, it would be stored already.
-    const auto later =
-        std::ranges::upper_bound(std::as_const(m_feed.spans), aliveAt, {}, &CoveredSpan::first);
-    const bool isOpen = later == m_feed.spans.cend();
+    const qint64 until = latestEnd(key, revision, aliveAt);
     m_database.run("INSERT INTO versions VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?, ?, ?)",
                    {m_feed.id, serviceOf(instance, key), storedKeyHash(m_feed.id, key), revision,
-                    isOpen ? openEnd : later->first, int(beginning), time,
-                    int(isOpen ? Ending::Open : Ending::Unknown), instance.createRevision,
+                    until, int(beginning), time,
+                    int(until == openEnd ? Ending::Open : Ending::Unknown), instance.createRevision,
                     instance.lease, key, instance.document});
 }
 
@@ -264,8 +298,30 @@ bool FeedWriter::write(const HistoryStep &step)
             put(*change.instance, step.isListing ? Beginning::JoinedUnseen : Beginning::Joined,
                 change.time, step.isListing ? step.to : change.revision);
     }
+    if (step.isListing && !isV2())
+        endUnlisted(step);
     cover(step);
     return true;
+}
+
+/// Ends what another writer saw join during this step, but the listing at its end does not have.
+void FeedWriter::endUnlisted(const HistoryStep &step)
+{
+    QSet<QByteArray> listed;
+    for (const RecordedChange &change : step.changes)
+        listed.insert(bytesOf(change.instance->key));
+    const QByteArray prefix = bytesOf(m_feed.source.prefix);
+    QByteArrayList unlisted;
+    for (auto row =
+             m_database.query("SELECT key FROM versions INDEXED BY versions_by_beginning"
+                              " WHERE feed = ? AND revision > ? AND revision <= ? AND until > ?",
+                              {m_feed.id, step.from, step.to, step.to});
+         row.next();) {
+        if (const QByteArray key = row.bytes(0); key.startsWith(prefix) && !listed.contains(key))
+            unlisted.append(key);
+    }
+    for (const QByteArray &key : std::as_const(unlisted))
+        remove(key, step.to, Ending::Vanished, 0);
 }
 
 void FeedWriter::cover(const HistoryStep &step)

@@ -5,6 +5,9 @@
 #include "model/history/feed.h"
 #include "model/rows/serviceid.h"
 
+#include <map>
+#include <set>
+
 namespace EtcdRegistry {
 
 struct RecordedChange
@@ -71,12 +74,17 @@ private:
         QByteArray value{};
     };
 
+    using SpanStarts = std::map<QByteArray, std::set<qint64>>; ///< first revisions, by key prefix
+
     void create();
     bool isV2() const { return m_feed.source.registry.api() == Api::V2; }
     Version latest(const QByteArray &key, qint64 upTo);
+    qint64 latestEnd(const QByteArray &key, qint64 revision, qint64 aliveAt);
+    const SpanStarts &narrowerSpans(); ///< of sessions that follow only a namespace
     void put(const Instance &instance, Beginning beginning, qint64 time, qint64 aliveAt);
     void remove(const QByteArray &key, qint64 revision, Ending ending, qint64 time);
     void end(const Version &version, qint64 revision, Ending ending, qint64 time);
+    void endUnlisted(const HistoryStep &step);
     void addSpan(const CoveredSpan &span);
     void cover(const HistoryStep &step);
     qint64 serviceOf(const Instance &instance, const QByteArray &key);
@@ -84,6 +92,7 @@ private:
     Database &m_database;
     Feed m_feed;
     QHash<ServiceId, qint64> m_services;
+    std::optional<SpanStarts> m_narrowerSpans;
 };
 
 } // namespace EtcdRegistry
