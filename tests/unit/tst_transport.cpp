@@ -37,6 +37,7 @@ private Q_SLOTS:
     void goesRoundUntilOneAnswers();
     void asksAgainWhereTooMuchIsAsked();
     void endsByTheDeadline();
+    void keepsTheAnswerIfARetryIsCutShort();
     void asksTheHealthyOneFirst();
     void waitsForALargeAnswer();
     void waitsNotLongForAPage();
@@ -190,6 +191,18 @@ void TestTransport::asksAgainWhereTooMuchIsAsked()
     QVERIFY(reply);
     QCOMPARE(reply->status, 200);
     QCOMPARE(node.requests().size(), 3);
+}
+
+void TestTransport::keepsTheAnswerIfARetryIsCutShort()
+{
+    FakeServer node;
+    node.on(path, FakeServer::reply(503, R"({"error":"etcdserver: no leader","code":14})"));
+    node.on(path, FakeServer::hang());
+    Transport transport(nodes({&node}, u"timeout=2000&deadline=2000"_s));
+    transport.setClassifier(etcdClassifier());
+    const auto reply = await(transport.send({.path = path}));
+    QVERIFY(!reply);
+    QCOMPARE(reply.error().code, Error::Code::NoLeader);
 }
 
 void TestTransport::endsByTheDeadline()

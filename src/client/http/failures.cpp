@@ -42,6 +42,15 @@ static int weightOf(const Error &error)
     }
 }
 
+void Failures::addCutShort(const Error &timeout)
+{
+    const auto saysMore = [&](const Error &known) {
+        return known.endpoint == timeout.endpoint && weightOf(known) > weightOf(timeout);
+    };
+    if (std::ranges::none_of(std::as_const(m_errors), saysMore))
+        add(timeout);
+}
+
 Error Failures::summary(std::chrono::duration<double> took, std::chrono::milliseconds timeout) const
 {
     if (m_errors.isEmpty()) {

@@ -14,6 +14,8 @@ class Failures
 {
 public:
     void add(const Error &error);
+    /// For an attempt that the deadline ended early: the node's last answer, if any, says more.
+    void addCutShort(const Error &timeout);
 
     /// The failure that says most about the cause, with the names of all nodes that failed in this
     /// way and of the others. took: time of all attempts together; timeout: that of a single one.

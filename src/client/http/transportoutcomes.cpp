@@ -46,7 +46,7 @@ void Transport::handedBack(const QUrl &endpoint, const std::shared_ptr<Operation
         return;
     m_running.remove(operation);
     if (operation->deadline->hasExpired()) {
-        operation->failures.add(
+        operation->failures.addCutShort(
             {.code = Error::Code::Timeout,
              .endpoint = endpoint.toString(),
              .detail = QCoreApplication::translate("Transport", "no response in time")});
@@ -143,7 +143,10 @@ void Transport::failed(const Run &run, const std::shared_ptr<Operation> &operati
     if (error.code == Error::Code::Timeout)
         operation->timedOut.append(endpoint);
     m_pings.ping();
-    operation->failures.add(error);
+    if (wasCutShort)
+        operation->failures.addCutShort(error);
+    else
+        operation->failures.add(error);
     operation->uncertain = true;
     // An endpoint that has worked gets a second chance: a balancer may have dropped one connection.
     const bool mayRecover = operation->rounds == 0 && error.code == Error::Code::Unreachable
