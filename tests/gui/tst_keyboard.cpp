@@ -215,10 +215,13 @@ void TestKeyboard::walksTheWindow()
 
     // Pause the one that is chosen, from its menu, and see it expire
     QVERIFY(tabTo<QWidget>([this](const QWidget *each) { return each == table(); }));
-    QTRY_VERIFY(table()->selectionModel()->hasSelection());
+    const auto *panel = m_window->findChild<InstancePanel *>();
+    QTRY_VERIFY(panel->isAnySelected([](const Row &row) { return row.ours; }));
+    const InstanceId chosen = panel->currentRow().value().instance->id();
     press(Qt::Key_I, Qt::AltModifier);
     QTRY_VERIFY(QApplication::activePopupWidget());
     press(Qt::Key_B);
+    QTRY_VERIFY(m_window->session()->isAnyBeatPaused({chosen}));
     QTRY_VERIFY(isBack());
     QTRY_COMPARE(rows(), u"cart mine mine orders search"_s);
 

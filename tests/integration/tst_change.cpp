@@ -3,6 +3,7 @@
 #include "await.h"
 #include "conditions.h"
 #include "etcdcluster.h"
+#include "model/session/session.h"
 #include "registry.h"
 #include "silencingrelay.h"
 #include "testmain.h"
@@ -37,6 +38,10 @@ private Q_SLOTS:
     void doesNotTakeItselfForOthers();
     void leavesDuringChanges_data();
     void leavesDuringChanges();
+    void pausesDuringAChange_data() { stores(); }
+    void pausesDuringAChange();
+    void pausesAsSoonAsJoined_data() { stores(); }
+    void pausesAsSoonAsJoined();
 
 private:
     static Service service(std::chrono::milliseconds ttl, std::chrono::milliseconds heartbeat)
@@ -212,6 +217,48 @@ void TestChange::leavesDuringChanges()
     QVERIFY(await(change));
     QCOMPARE(value(), QByteArray());
     QVERIFY(await(registry.leaveAll()));
+}
+
+/// The move to a lease that nobody renews must not overtake a write on the shared lease.
+void TestChange::pausesDuringAChange()
+{
+    SilencingRelay relay(m_etcd.endpoints().constFirst());
+    Registry registry(
+        *ConnectionString::parse(u"%1/?api=%2&refresh=false&timeout=600000&deadline=600000"_s.arg(
+            relay.host(), m_api == Api::V2 ? u"v2"_s : u"v3&wire=gateway"_s)));
+    Service held = service(4s, 1s);
+    held.whenTaken = Service::WhenTaken::Rejoin;
+    const auto joined = await(registry.join(held));
+    QVERIFY(joined);
+    m_joined = *joined;
+    held.port = 81; // keeps the shared lease alive
+    QVERIFY(await(registry.join(held)));
+
+    relay.delayNextRequest(500ms);
+    const auto change = registry.change(joined->id, document(1));
+    QTRY_VERIFY(!relay.isDelayPending());
+    registry.pause(joined->id);
+    QVERIFY(await(change));
+    QTRY_COMPARE(value(), QByteArray());
+    QVERIFY(await(registry.leaveAll()));
+}
+
+/// The window offers to pause an instance as soon as it has a row.
+void TestChange::pausesAsSoonAsJoined()
+{
+    Session session(m_registry->connection());
+    QList<InstanceId> ids;
+    connect(&session.registry(), &Registry::registrationsChanged, this, [&] {
+        const Registration registration = session.registrations().value(0);
+        if (registration.state != State::Alive || !ids.isEmpty())
+            return;
+        ids = {idOf(registration)};
+        QVERIFY(session.ourInstances().contains(ids.first()));
+        session.toggleBeats(ids);
+    });
+    QVERIFY(await(session.registry().join(service(1h, 30min))));
+    QTRY_VERIFY(session.isAnyBeatPaused(ids));
+    QVERIFY(await(session.registry().leaveAll()));
 }
 
 QTEST_GUILESS_MAIN(TestChange)

@@ -48,27 +48,30 @@ QFuture<Result<void>> Heartbeat::write(const QString &key, WhenThere whenThere, 
             return ready(granted);
         const Kept sent = m_keys.value(key);
         m_keys[key].sent = sent.value;
+        const qint64 id = m_writes.nextId();
         const QFuture<Result<void>> written =
             m_store.put(key, sent, lease(), whenThere)
-            | then(&m_store,
-                   [=, this, since = Clock::now(), lease = lease()](const Result<Written> &put) {
-                       if (!self) {
-                           return ready(put ? Result<void>() : put.error());
-                       }
-                       const Result<void> result = wrote(key, sent, lease, put, since);
-                       const bool leaseGone = !put && put.error().code == Error::Code::NotFound;
-                       if (!self || !leaseGone || !again)
-                           return ready(result);
-                       if (m_lease.isGranted() && m_lease.current() == lease) {
-                           m_lease.lost();
-                           // The next beat will find the new lease alive, and has to put
-                           // the other keys there.
-                           const QStringList all = keys();
-                           m_changed.unite(QSet(all.begin(), all.end()));
-                       }
-                       return write(key, whenThere, false);
-                   });
-        m_writes.began(key, QFuture<void>(written));
+            | then(&m_store, [=, this, since = Clock::now(),
+                              lease = lease()](const Result<Written> &put) {
+                  if (!self) {
+                      return ready(put ? Result<void>() : put.error());
+                  }
+                  m_writes.ended(
+                      key, id, put ? put->applied == Applied::MaybeAgain : put.error().retryable());
+                  const Result<void> result = wrote(key, sent, lease, put, since);
+                  const bool leaseGone = !put && put.error().code == Error::Code::NotFound;
+                  if (!self || !leaseGone || !again)
+                      return ready(result);
+                  if (m_lease.isGranted() && m_lease.current() == lease) {
+                      m_lease.lost();
+                      // The next beat will find the new lease alive, and has to put
+                      // the other keys there.
+                      const QStringList all = keys();
+                      m_changed.unite(QSet(all.begin(), all.end()));
+                  }
+                  return write(key, whenThere, false);
+              });
+        m_writes.began(key, id, QFuture<void>(written));
         return written;
     };
     // At once where possible: callers rely on m_writes knowing of the write when this returns.
@@ -86,7 +89,6 @@ Result<void> Heartbeat::wrote(const QString &key, const Kept &sent, const Lease 
     const auto result = !put           ? Result<void>(put.error())
                         : put->refused ? Result<void>(takenBy(*put->found))
                                        : Result<void>();
-    m_writes.ended(key, put ? put->applied == Applied::MaybeAgain : put.error().retryable());
     if (result && m_lease.current().id == 0)
         m_lease.renewed(std::max(since, put->sent));
     m_wasThere = result && put->wasThere;

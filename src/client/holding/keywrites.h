@@ -4,6 +4,7 @@
 #include "layout/instance.h"
 
 #include <QFuture>
+#include <QMap>
 #include <QString>
 
 #include <map>
@@ -17,20 +18,21 @@ class KeyWrites
 public:
     using Clock = Instance::Clock;
 
-    void began(const QString &key, const QFuture<void> &done)
+    qint64 nextId() { return ++m_lastId; }
+    void began(const QString &key, qint64 id, const QFuture<void> &done)
     {
-        Write &write = m_writes[key];
-        ++write.underWay;
-        write.futures.append(done);
+        m_writes[key].underWay.insert(id, done);
     }
     /// mayComeLate: whether etcd may still carry out the write, as its outcome is unknown.
-    void ended(const QString &key, bool mayComeLate)
+    void ended(const QString &key, qint64 id, bool mayComeLate)
     {
         const auto write = m_writes.find(key);
         if (write == m_writes.end()) // the key was forgotten meanwhile
             return;
-        if (--write->second.underWay == 0)
-            write->second.futures = {};
+        auto &pending = write->second.underWay;
+        pending.remove(id);
+        if (pending.isEmpty())
+            pending = {}; // frees its memory
         if (mayComeLate)
             write->second.uncertainUntil = Clock::now() + uncertainFor;
     }
@@ -40,14 +42,15 @@ public:
     QList<QFuture<void>> underWay(const QString &key) const
     {
         const auto write = m_writes.find(key);
-        return write == m_writes.end() ? QList<QFuture<void>>() : write->second.futures;
+        return write == m_writes.end() ? QList<QFuture<void>>() : write->second.underWay.values();
     }
     bool isUnderWay(const QString &key) const { return !underWay(key).isEmpty(); }
     bool isUncertain(const QString &key) const
     {
         const auto write = m_writes.find(key);
         return write != m_writes.end()
-               && (write->second.underWay > 0 || write->second.uncertainUntil > Clock::now());
+               && (!write->second.underWay.isEmpty()
+                   || write->second.uncertainUntil > Clock::now());
     }
 
 private:
@@ -55,12 +58,12 @@ private:
 
     struct Write
     {
-        int underWay = 0;
-        QList<QFuture<void>> futures;
+        QMap<qint64, QFuture<void>> underWay;
         Clock::time_point uncertainUntil;
     };
 
     std::map<QString, Write> m_writes;
+    qint64 m_lastId = 0;
 };
 
 } // namespace EtcdRegistry

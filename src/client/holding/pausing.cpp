@@ -25,20 +25,35 @@ void Pausing::pause(qint64 id)
     HeldRegistration *held = m_table.find(id);
     if (!held || !held->happen(RegistrationEvent::Pause, Cause::Asked))
         return;
-    const std::shared_ptr<Heartbeat> before = held->heartbeat;
+    stopBeats(*held);
+    Q_EMIT m_table.changed({held->registration});
+}
+
+void Pausing::stopBeats(HeldRegistration &held)
+{
+    const qint64 id = held.registration.id;
+    const QString &key = held.registration.key;
+    const std::shared_ptr<Heartbeat> before = held.heartbeat;
     if (!m_keepAlive.isShared(before)) {
         before->setPaused(true);
         m_keepAlive.end(*before);
-        Q_EMIT m_table.changed({held->registration});
         return;
     }
-    const Kept kept = before->kept(held->registration.key);
-    m_keepAlive.release(*held);
-    held->former = before;
-    held->heartbeat = m_keepAlive.newHeartbeat(held->registration.service);
-    held->heartbeat->setPaused(true);
-    Q_EMIT m_table.changed({held->registration});
-    moveAway(id, held->heartbeat->hold(held->registration.key, kept));
+    // A write that the move overtook would put the key on the shared lease again.
+    if (const QList<QFuture<void>> writes = before->writesUnderWay(key); !writes.isEmpty()) {
+        whenAll(writes, this) | then(this, [this, id] {
+            HeldRegistration *waiting = m_table.find(id);
+            if (waiting && waiting->registration.state == Registration::State::Paused)
+                stopBeats(*waiting);
+        });
+        return;
+    }
+    const Kept kept = before->kept(key);
+    m_keepAlive.release(held);
+    held.former = before;
+    held.heartbeat = m_keepAlive.newHeartbeat(held.registration.service);
+    held.heartbeat->setPaused(true);
+    moveAway(id, held.heartbeat->hold(key, kept));
 }
 
 /// Waits until the key is put on its own lease, and tries that again until it succeeds: on the

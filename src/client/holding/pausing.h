@@ -17,6 +17,7 @@ public:
     void resume(qint64 id);
 
 private:
+    void stopBeats(HeldRegistration &held);
     void moveAway(qint64 id, QFuture<Result<void>> put);
 
     Connection &m_connection;

@@ -104,6 +104,13 @@ void Session::startLiveThread()
     connect(&m_registry, &Registry::registrationsChanged, this,
             [this](const QList<Registration> &changed) {
                 const QList<Registration> ours = withRegistries(changed);
+                // Not left to the timer: a row offers its actions as soon as it is claimed.
+                for (const Registration &each : ours) {
+                    if (each.state == Registration::State::Joining)
+                        m_ours.insert(idOf(each), each.id);
+                    else if (each.state == Registration::State::Failed)
+                        m_ours.remove(idOf(each));
+                }
                 QMetaObject::invokeMethod(m_keeper, [this, ours] { m_keeper->claim(ours); });
                 QMetaObject::invokeMethod(m_journal,
                                           [this, ours] { m_journal->recordRegistrations(ours); });
