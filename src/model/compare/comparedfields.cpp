@@ -72,7 +72,7 @@ QByteArray withoutOwn(QByteArray json, QByteArrayView own, QByteArrayView mask)
     const auto is = [&json](qsizetype at, int (*test)(int)) {
         return at >= 0 && at < json.size() && test(uchar(json.at(at))) != 0;
     };
-    if (own.isEmpty() || !json.contains('"'))
+    if (own.isEmpty() || json.size() < own.size() || !json.contains('"'))
         return json;
     for (qsizetype at = json.indexOf(own); at >= 0; at = json.indexOf(own, at + 1)) {
         qsizetype end = at + own.size();
@@ -192,7 +192,7 @@ void ComparedFields::flatten(Values &values, QByteArray &path, QByteArrayView js
 
 ComparedFields::Values ComparedFields::of(const Instance &instance)
 {
-    constexpr qsizetype minHostSize = 4, minIdSize = 8, usualCount = 12;
+    constexpr qsizetype usualCount = 12;
     Values values;
     values.reserve(usualCount);
     QByteArray path;
@@ -219,7 +219,12 @@ ComparedFields::Values ComparedFields::of(const Instance &instance)
         std::iter_swap(kept, std::exchange(each, end));
     }
     values.erase(kept, values.end());
+    return values;
+}
 
+void ComparedFields::mask(Values &values, const Instance &instance) const
+{
+    constexpr qsizetype minHostSize = 4, minIdSize = 8;
     const QByteArray host = ifDistinctive(instance.hostname, minHostSize);
     const QByteArray id = ifDistinctive(
         QStringView(instance.key).sliced(instance.key.lastIndexOf(u'/') + 1), minIdSize);
@@ -231,7 +236,6 @@ ComparedFields::Values ComparedFields::of(const Instance &instance)
             value.masked = value.json;
         value.masked = withoutOwn(withoutOwn(value.masked, id, "{id}"), host, addressMask);
     }
-    return values;
 }
 
 } // namespace EtcdRegistry

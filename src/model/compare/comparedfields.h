@@ -22,7 +22,7 @@ public:
     {
         int field = 0;   ///< see name()
         QByteArray json; ///< compact
-        /// The same without addresses and IDs; null if nothing else is left.
+        /// After mask(): the same without addresses and IDs; null if nothing else is left.
         QByteArray masked{};
     };
     using Values = std::vector<Value>; ///< sorted by field
@@ -31,6 +31,7 @@ public:
     ComparedFields(RegistryId registry, const QStringList &ignored);
 
     Values of(const Instance &instance);
+    void mask(Values &values, const Instance &instance) const; ///< may run in several threads
 
     int count() const { return int(m_fields.size()); } ///< of the fields seen so far
     const QString &name(int field) const { return m_fields[size_t(field)].name; }

@@ -2,6 +2,7 @@
 #include "model/compare/servicecomparer.h"
 
 #include "base/json.h"
+#include "base/parallel.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "model/compare/comparedfields.h"
@@ -22,11 +23,18 @@ public:
         , m_result{.id = id, .count = {int(instances[0].size()), int(instances[1].size())}}
     {
         for (const size_t side : {0U, 1U}) {
-            m_members[side].reserve(size_t(instances[side].size()));
-            for (const InstancePtr &each : instances[side]) {
-                m_members[side].push_back({each, m_fields.of(*each)});
-                if (const QString version = versionOf(*each); !version.isEmpty())
-                    ++m_result.versions[side][version];
+            std::vector<Member> &members = m_members[side];
+            members.reserve(size_t(instances[side].size()));
+            for (const InstancePtr &each : instances[side])
+                members.push_back({each, m_fields.of(*each)});
+            inParallel(instances[side].size(), [&](qsizetype index) {
+                Member &member = members[size_t(index)];
+                m_fields.mask(member.values, *member.instance);
+                member.version = versionOf(*member.instance);
+            });
+            for (const Member &member : members) {
+                if (!member.version.isEmpty())
+                    ++m_result.versions[side][member.version];
             }
         }
     }
@@ -49,6 +57,7 @@ private:
     {
         InstancePtr instance;
         ComparedFields::Values values;
+        QString version{};
         bool isPaired = false;
     };
 
