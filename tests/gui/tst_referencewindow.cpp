@@ -100,8 +100,8 @@ void TestReferenceWindow::mainJob()
         panel.table()->setFocus();
         QTest::keyClick(panel.table(), key);
     };
-    QTRY_COMPARE_WITH_TIMEOUT(rows(), usual, patience);
-    QTRY_COMPARE_WITH_TIMEOUT(nodesThatAre(&Node::reachable), 3, patience);
+    QTRY_COMPARE(rows(), usual);
+    QTRY_COMPARE(nodesThatAre(&Node::reachable), 3);
 
     // Inspect
     QCOMPARE(selectPort(panel, other.port), other.key);
@@ -123,20 +123,20 @@ void TestReferenceWindow::mainJob()
         QTest::keyClicks(child(*dialog, field), text);
     }
     QVERIFY(clickButton(*dialog, u"^Register"_s));
-    QTRY_VERIFY_WITH_TIMEOUT(!dialog || !dialog->isVisible(), patience);
-    QTRY_COMPARE_WITH_TIMEOUT(rows(), usual + 1, patience);
+    QTRY_VERIFY(!dialog || !dialog->isVisible());
+    QTRY_COMPARE(rows(), usual + 1);
     const QString ours = selectPort(panel, 8080);
 
     // The leader dies. Then another instance crashes, whose lease would outlast ours.
     QVERIFY(cluster.killLeader() >= 0);
     QVERIFY(cluster.stopInstance(first));
-    QTRY_COMPARE_WITH_TIMEOUT(rows(), usual, patience);
+    QTRY_COMPARE(rows(), usual);
     QVERIFY(cluster.restartInstance(first, std::chrono::seconds(8)));
     cluster.crashInstance(first);
-    QTRY_COMPARE_WITH_TIMEOUT(rows(), usual + 1, patience);
-    QTRY_COMPARE_WITH_TIMEOUT(rows(), usual, patience);
-    QTRY_COMPARE_WITH_TIMEOUT(nodesThatAre(&Node::reachable), 2, patience);
-    QTRY_COMPARE_WITH_TIMEOUT(nodesThatAre(&Node::leader), 1, patience);
+    QTRY_COMPARE(rows(), usual + 1);
+    QTRY_COMPARE(rows(), usual);
+    QTRY_COMPARE(nodesThatAre(&Node::reachable), 2);
+    QTRY_COMPARE(nodesThatAre(&Node::leader), 1);
     QVERIFY(cluster.etcd().get(Api::V3, ours));
 
     // Leave
@@ -144,7 +144,7 @@ void TestReferenceWindow::mainJob()
     press(Qt::Key_Delete);
     if (const auto *confirmation = window.findChild<LeaveDialog *>())
         QVERIFY(clickButton(*confirmation, u"^(Leave|Deregister)"_s));
-    QTRY_COMPARE_WITH_TIMEOUT(rows(), usual - 1, patience);
+    QTRY_COMPARE(rows(), usual - 1);
     QVERIFY(!cluster.etcd().get(Api::V3, ours));
 }
 

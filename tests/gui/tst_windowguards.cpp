@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "await.h"
 #include "etcdcluster.h"
 #include "gui/browser/browser.h"
 #include "gui/browser/instancepanel.h"
@@ -132,7 +133,7 @@ void TestWindowGuards::connectOpensWhatEnterSaved()
     QTest::keyClick(dialog->findChild<QLineEdit *>(), Qt::Key_Return);
     QVERIFY(QFile::exists(Profiles::defaultFile()));
     button(*the<StartPage>(), u"Connect"_s)->click();
-    QTRY_VERIFY_WITH_TIMEOUT(m_window->session(), timeout);
+    QTRY_VERIFY(m_window->session());
     QCOMPARE(the<SessionPage>()->title(), u"prod (read-only) (production)"_s);
     QVERIFY(isLocked() && !canJoin());
 }
@@ -154,7 +155,7 @@ void TestWindowGuards::followTheCluster()
     const QSignalSpy enabled(action(u"join"_s), &QAction::enabledChanged);
     QVERIFY(open(address));
     QVERIFY(!session().checkWrite());
-    QTRY_VERIFY_WITH_TIMEOUT(isLocked(), timeout);
+    QTRY_VERIFY(isLocked());
     QVERIFY(m_window->windowTitle().contains("(read-only) (production)"_L1));
     QVERIFY(!canJoin() && enabled.isEmpty()); // not even for a moment
 }
@@ -166,10 +167,10 @@ void TestWindowGuards::recogniseAnAddressThatNoMemberAdvertises()
                            + u"?readonly=true&proxy="_s + proxy.address()));
     QVERIFY(open(member(1)));
     QVERIFY(!canJoin());
-    QTRY_VERIFY_WITH_TIMEOUT(isLocked(), timeout);
+    QTRY_VERIFY(isLocked());
     proxy.close(); // the ID is remembered
     QVERIFY(open(member(1)));
-    QTRY_VERIFY_WITH_TIMEOUT(isLocked(), timeout);
+    QTRY_VERIFY(isLocked());
 }
 
 void TestWindowGuards::askAboutATwinAndSpareOtherClusters()
@@ -184,12 +185,12 @@ void TestWindowGuards::askAboutATwinAndSpareOtherClusters()
     QVERIFY(restart());
     QVERIFY(saveProduction(etcd->clientUrl().toString() + u"?readonly=true"_s));
     QVERIFY(open(member(0)));
-    QTRY_VERIFY_WITH_TIMEOUT(canJoin(), timeout);
+    QTRY_VERIFY(canJoin());
     QCOMPARE(session().guards(), Guards());
 
     QVERIFY(restart()); // another cluster with the same ID
     QVERIFY(open(etcd->clientUrl().toString()));
-    QTRY_VERIFY_WITH_TIMEOUT(isLocked(), timeout);
+    QTRY_VERIFY(isLocked());
     button(*m_window, u"It is a different cluster"_s)->click();
     QCOMPARE(session().guards(), Guards());
 }
@@ -201,12 +202,12 @@ void TestWindowGuards::askOnceAboutAnUnidentifiedCluster()
     QVERIFY(saveProduction(
         u"127.0.0.1:%1?readonly=true&timeout=100&deadline=200"_s.arg(silent.serverPort())));
     QVERIFY(open(member(0)));
-    QTRY_VERIFY_WITH_TIMEOUT(session().guards().isProduction, timeout);
+    QTRY_VERIFY(session().guards().isProduction);
     QVERIFY(!canJoin());
     button(*m_window, u"It is a different cluster"_s)->click();
     QVERIFY(canJoin());
     QVERIFY(open(member(0)));
-    QTRY_VERIFY_WITH_TIMEOUT(canJoin(), timeout);
+    QTRY_VERIFY(canJoin());
 }
 
 void TestWindowGuards::followTheReferenceCluster()
@@ -222,7 +223,7 @@ void TestWindowGuards::followTheReferenceCluster()
     QVERIFY(saveProduction(saved.toString()));
     QVERIFY(open(typed.toString().replace(u'@', u":%1@"_s.arg(ReferenceCluster::password))));
     QVERIFY(!canJoin());
-    QTRY_VERIFY_WITH_TIMEOUT(isLocked(), timeout);
+    QTRY_VERIFY(isLocked());
 }
 
 void TestWindowGuards::askInASecondProfile()
@@ -248,10 +249,10 @@ void TestWindowGuards::applyToAnOpenSession()
 {
     using namespace std::chrono_literals;
     QVERIFY(open(member(0)));
-    QTRY_VERIFY_WITH_TIMEOUT(session().rows().size() == 1, timeout);
+    QTRY_VERIFY(session().rows().size() == 1);
     const Instance web = *session().rows().front().instance;
     session().join({{.name = u"own"_s, .port = 80, .ttl = 2s, .heartbeat = 500ms}});
-    QTRY_VERIFY_WITH_TIMEOUT(session().rows().size() == 2, timeout);
+    QTRY_VERIFY(session().rows().size() == 2);
 
     QSignalSpy refused(session().leave({web}), &Batch::failed); // requested, not yet sent
     QVERIFY(saveProduction(member(0) + u"?readonly=true"_s));
@@ -259,7 +260,7 @@ void TestWindowGuards::applyToAnOpenSession()
     QVERIFY(isLocked() && !canJoin());
     QVERIFY(QSignalSpy(session().join({{.name = u"late"_s}}), &Batch::failed).wait(timeout));
     session().toggleBeats(session().ourInstances().values());
-    QTRY_VERIFY_WITH_TIMEOUT(session().rows().size() == 1, timeout); // ours has expired
+    QTRY_VERIFY(session().rows().size() == 1); // ours has expired
     QVERIFY(m_cluster.get(Api::V3, m_key));
 }
 
@@ -278,11 +279,13 @@ void TestWindowGuards::productionJoinNeedsAPortAndAConfirmation()
     QVERIFY(the<QMessageBox>());
     QVERIFY(the<QMessageBox>()->text().contains(":9000"_L1));
     QTest::keyClick(the<QMessageBox>(), Qt::Key_Return); // cancels
-    QTRY_VERIFY_WITH_TIMEOUT(!the<QMessageBox>(), timeout);
+    QTRY_VERIFY(!the<QMessageBox>());
     QVERIFY(requested.isEmpty());
     QTest::keyClick(dialog, Qt::Key_Return);
     button(*the<QMessageBox>(), u"Register 1 instance"_s)->click();
-    QTRY_VERIFY_WITH_TIMEOUT(session().rows().size() == 1, timeout);
+    QTRY_VERIFY(session().rows().size() == 1);
+    // Later tests would detect this registry and count its row.
+    QVERIFY(await(session().registry().leaveAll()));
 }
 
 void TestWindowGuards::readOnlyLayoutsDisableWriting()
@@ -295,7 +298,7 @@ void TestWindowGuards::readOnlyLayoutsDisableWriting()
         table->selectAll();
         return table->selectionModel()->selectedRows().size() == rows;
     };
-    QTRY_VERIFY_WITH_TIMEOUT(selectAll(1), timeout);
+    QTRY_VERIFY(selectAll(1));
     for (const QString &id :
          {u"join"_s, u"joinLike"_s, u"leave"_s, u"openScenario"_s, u"editScenario"_s}) {
         QVERIFY(!action(id)->isEnabled());
@@ -305,7 +308,7 @@ void TestWindowGuards::readOnlyLayoutsDisableWriting()
     QVERIFY(open(member(0)));
     const RegistryId added(Api::V3, u"patroni"_s);
     session().registries().setShown(added, true);
-    QTRY_VERIFY_WITH_TIMEOUT(selectAll(2), timeout);
+    QTRY_VERIFY(selectAll(2));
     QVERIFY(canJoin() && !action(u"leave"_s)->isEnabled());
     the<Browser>()->setScope({u""_s, {}, added});
     QVERIFY(!canJoin());
@@ -318,16 +321,15 @@ void TestWindowGuards::guardScenarios()
     the<ScenarioDialog>()->run();
     QVERIFY(!the<Scenarios>()->isRunning());
     button(*m_window, u"Run scenario"_s)->click();
-    QTRY_VERIFY_WITH_TIMEOUT(!session().rows().isEmpty(), timeout);
+    QTRY_VERIFY(!session().rows().isEmpty());
     QVERIFY(saveProduction(member(0) + u"?readonly=true"_s));
-    QTRY_VERIFY_WITH_TIMEOUT(!the<Scenarios>()->isRunning(), timeout);
+    QTRY_VERIFY(!the<Scenarios>()->isRunning());
     the<ScenarioDialog>()->run();
     QVERIFY(!the<Scenarios>()->isRunning());
     const auto isPaused = [](const Registration &each) {
         return each.state == Registration::State::Paused;
     };
-    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::all_of(session().registry().registrations(), isPaused),
-                             timeout);
+    QTRY_VERIFY(std::ranges::all_of(session().registry().registrations(), isPaused));
 }
 
 QTEST_MAIN(TestWindowGuards)

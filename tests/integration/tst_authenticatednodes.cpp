@@ -60,7 +60,6 @@ private:
     QString stray() const { return m_stray.endpoints().constFirst().authority(); }
     void joinsOurCluster(const QString &hosts);
 
-    static constexpr int patience = 30000; ///< in ms
     EtcdCluster m_ours{threeNodes()};
     EtcdCluster m_stray;
 };
@@ -105,7 +104,7 @@ void TestAuthenticatedNodes::refusalDoesNotSelectAnotherCluster()
     const QString text = u"%1%2,%3?refresh=true"_s.arg(credentials, ours(0), stray());
     Registry registry(*ConnectionString::parse(text));
     registry.setNodesInterval(100ms); // the monitor must not choose a cluster either
-    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::all_of(registry.nodes(), &Node::asked), patience);
+    QTRY_VERIFY(std::ranges::all_of(registry.nodes(), &Node::asked));
     const auto listed = await(registry.list());
     QVERIFY(!listed);
     QTEST(listed.error().code, "code");
@@ -124,7 +123,7 @@ void TestAuthenticatedNodes::monitorAuthenticates()
     const auto isFullySeen = [](const Node &node) {
         return node.reachable && !node.unseen && !node.name.isEmpty();
     };
-    QTRY_COMPARE_WITH_TIMEOUT(std::ranges::count_if(registry.nodes(), isFullySeen), 3, patience);
+    QTRY_COMPARE(std::ranges::count_if(registry.nodes(), isFullySeen), 3);
 }
 
 /// The monitor's first request leaves before the connection is open, and the login overtakes it.
@@ -194,7 +193,7 @@ void TestAuthenticatedNodes::followsGrpcOnlyMembers()
     const auto joined = await(registry.join(service(u"web"_s)));
     QVERIFY(joined);
     registry.setNodesInterval(200ms);
-    QTRY_COMPARE_WITH_TIMEOUT(registry.nodes().size(), 3, patience);
+    QTRY_COMPARE(registry.nodes().size(), 3);
     registry.setNodesInterval(0ms);
 
     // The adopted members also have to accept a client whose token is no longer valid.

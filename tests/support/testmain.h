@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "waiting.h" // so that no test gets the QTRY macros of Qt
+
 #include <QTest>
 
 /// Lets test classes share a program: Qt's QTEST_MAIN macros register the class under the name of

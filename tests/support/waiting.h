@@ -15,7 +15,8 @@
 #define POLL_OR_CHECK(condition, check)                                                            \
     do {                                                                                           \
         const QDeadlineTimer pollLimit(EtcdRegistry::hangLimit);                                   \
-        for (int pollPause = 0; !(condition); pollPause = 50) {                                    \
+        EtcdRegistry::delayFirstPoll();                                                            \
+        for (int pollPause = 0; !(condition); pollPause = EtcdRegistry::pollInterval()) {          \
             if (pollLimit.hasExpired() || QTest::currentTestFailed()) {                            \
                 check;                                                                             \
                 break;                                                                             \
@@ -30,10 +31,27 @@
 
 namespace EtcdRegistry {
 
+inline constexpr int defaultPollInterval = 50;
+
+/// Milliseconds between two checks of a condition. TEST_POLL_MS overrides it to expose races.
+inline int pollInterval()
+{
+    static const int chosen = qEnvironmentVariableIntValue("TEST_POLL_MS");
+    return chosen > 0 ? chosen : defaultPollInterval;
+}
+
+/// With slow polling, makes a test miss a state that holds only briefly.
+inline void delayFirstPoll()
+{
+    if (pollInterval() > defaultPollInterval)
+        QTest::qWait(pollInterval());
+}
+
 /// Runs the event loop until the condition is true; false after hangLimit.
 template <typename Condition>
 [[nodiscard]] bool eventually(Condition condition)
 {
+    delayFirstPoll();
     return QTest::qWaitFor(condition, hangLimit);
 }
 
