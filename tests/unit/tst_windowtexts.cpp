@@ -352,6 +352,20 @@ void TestWindowTexts::exportsATable()
     table.rows.resize(1);
     QCOMPARE(instancesAs(u"csv"_s, table),
              "\"namespace\",\"service\"\r\n\"shop\",\"or,\"\"ders\"\r\n");
+    // The same name in two registries, and a document's field that is named like a column.
+    instance.service = u"web"_s;
+    instance.document = R"({"root":1})";
+    table.rows.clear();
+    for (const RegistryId registry :
+         {RegistryId(Api::V3, u"native"_s), RegistryId(Api::V3, u"kratos"_s, u"/eu"_s)}) {
+        instance.registry = registry;
+        table.rows.append(rowOf(instance));
+    }
+    table.columns = {InstanceColumn::Service, InstanceColumn::FixedColumns};
+    table.fields = {u"root"_s};
+    QCOMPARE(instancesAs(u"tsv"_s, table), "namespace\tservice\troot\tlayout\troot_\n"
+                                           "shop\tweb\t1\tnative\t\n"
+                                           "shop\tweb\t1\tkratos\t/eu\n");
     table.rows.clear();
     QCOMPARE(instancesAs(u"json"_s, table), "[\n]\n");
 }

@@ -7,6 +7,7 @@
 #include "model/base/savefile.h"
 #include "model/rows/arrangement.h"
 #include "model/rows/countdown.h"
+#include "model/rows/registrytitles.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>
@@ -40,8 +41,15 @@ QByteArray valueOf(const Row &row, const QString &field)
     return Json::quoted(text);
 }
 
+bool needsRegistry(const InstanceTable &table)
+{
+    return std::ranges::count(table.columns, InstanceColumn::Service) > 0
+           && std::ranges::any_of(table.rows,
+                                  [](const Row &row) { return !isNative(row.instance->registry); });
+}
+
 /// The cells of a row: names, which are the same for all rows, and values.
-Json::Fields cellsOf(const Row &row, const InstanceTable &table)
+Json::Fields cellsOf(const Row &row, const InstanceTable &table, bool withRegistry)
 {
     const Instance &instance = *row.instance;
     Json::Fields cells;
@@ -91,15 +99,24 @@ Json::Fields cellsOf(const Row &row, const InstanceTable &table)
             cells.append({field, valueOf(row, field)});
         }
     }
+    if (withRegistry) { // last, and under unused names, so that the other columns stay as they are
+        const auto add = [&](QString name, const QString &value) {
+            while (table.fields.contains(name))
+                name += u'_';
+            cells.append({name, Json::quoted(value)});
+        };
+        add(u"layout"_s, instance.registry.layout());
+        add(u"root"_s, instance.registry.root());
+    }
     return cells;
 }
 
-QByteArray jsonOf(const InstanceTable &table)
+QByteArray jsonOf(const InstanceTable &table, bool withRegistry)
 {
     QByteArray text;
     for (const Row &row : table.rows) {
         Json::Fields fields;
-        for (const Json::Field &each : cellsOf(row, table)) {
+        for (const Json::Field &each : cellsOf(row, table, withRegistry)) {
             Json::Field cell = each;
             const auto hasItsName = [&](const Json::Field &other) {
                 return other.name == cell.name;
@@ -117,18 +134,19 @@ QByteArray jsonOf(const InstanceTable &table)
 
 QByteArray instancesAs(const QString &suffix, const InstanceTable &table)
 {
+    const bool withRegistry = needsRegistry(table);
     if (suffix.compare("json"_L1, Qt::CaseInsensitive) == 0)
-        return jsonOf(table);
+        return jsonOf(table, withRegistry);
     const auto line = suffix.compare("tsv"_L1, Qt::CaseInsensitive) == 0 ? &tsvLine : &csvLine;
     QStringList titles;
     Row none;
     none.instance = std::make_shared<const Instance>();
-    for (const Json::Field &cell : cellsOf(none, table))
+    for (const Json::Field &cell : cellsOf(none, table, withRegistry))
         titles.append(cell.name);
     QByteArray text = line(titles).toUtf8();
     for (const Row &row : table.rows) {
         QStringList values;
-        for (const Json::Field &cell : cellsOf(row, table))
+        for (const Json::Field &cell : cellsOf(row, table, withRegistry))
             values.append(cell.value == unknown ? QString() : Json::text(cell.value));
         text += line(values).toUtf8();
     }
