@@ -3815,6 +3815,10 @@ JSON 字段：layout、namespace、name、state、instances、late（含即将�
         <translation>%1。查看方法：%2。</translation>
     </message>
     <message>
+        <source>Not searched: %1. To search there: %2.</source>
+        <translation>未搜索：%1。搜索方法：%2。</translation>
+    </message>
+    <message>
         <source>%1 is a namespace. Write it after the hosts, as in HOST/%2, and use the service name %3.</source>
         <translation>%1 是命名空间。请把它写在主机之后，如 HOST/%2，并使用服务名 %3。</translation>
     </message>

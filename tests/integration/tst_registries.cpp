@@ -266,6 +266,9 @@ void TestRegistries::findsEach()
     QVERIFY2(sentences.contains(u"Kratos at /my-team: 6 instances of 3 services. To see them: "
                                 "layout=kratos&root=/my-team."_s),
              qPrintable(sentences.join(u'\n')));
+    QVERIFY(await(nobody.elsewhere(u"missing"_s))
+                .contains(u"Not searched: Kratos at /my-team: 6 instances of 3 services. To search "
+                          "there: layout=kratos&root=/my-team."_s));
 }
 
 /// Behind thousands of other keys, and with one instance only.

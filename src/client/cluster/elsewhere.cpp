@@ -86,9 +86,12 @@ void Elsewhere::lookForOthers()
             const QString &root = m_v3.text().root;
             const bool isHere = ours && each.layout == ours->name && each.api == m_api
                                 && each.root == (root.isEmpty() ? ours->root : root);
-            if (each.layout != "native"_L1 && !isHere)
-                m_found.append(
-                    tr("%1. To see them: %2.").arg(each.toString(), plainLine(each.options())));
+            if (each.layout == "native"_L1 || isHere)
+                continue;
+            const QString sentence = m_name.isEmpty()
+                                         ? tr("%1. To see them: %2.")
+                                         : tr("Not searched: %1. To search there: %2.");
+            m_found.append(sentence.arg(each.toString(), plainLine(each.options())));
         }
         found({});
     });
