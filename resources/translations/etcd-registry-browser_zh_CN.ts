@@ -7928,6 +7928,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>选择一个实例以查看它当时的文档。</translation>
     </message>
     <message>
+        <source>State unknown for %1 of %2 registries.</source>
+        <translation>%2 个注册中心中有 %1 个状态未知。</translation>
+    </message>
+    <message>
         <source>Past state, read-only: %1 at %2.</source>
         <translation>过去的状态（只读）：%2 时有 %1。</translation>
     </message>

@@ -3,6 +3,7 @@
 #include "files.h"
 #include "gui/browser/browser.h"
 #include "gui/history/historyview.h"
+#include "gui/history/momentpanel.h"
 #include "gui/history/timelineview.h"
 #include "historyrecords.h"
 #include "rawkeys.h"
@@ -88,6 +89,19 @@ private Q_SLOTS:
         QTRY_COMPARE(events->model()->rowCount(), 6);
         child(view, u"historySearch"_s)->setText(u"check"_s);
         QTRY_COMPARE(events->model()->rowCount(), 3);
+    }
+
+    void keepsTheBannerShort()
+    {
+        MomentPanel panel;
+        panel.setState({.unknown = {u"Kratos: gap."_s, u"go-zero: gap."_s},
+                        .known = {RegistryId(Api::V3, u"native"_s)}},
+                       u"rev:7"_s);
+        QCOMPARE(panel.findChild<QLabel *>()->text(),
+                 u"Past state, read-only: 0 instances at rev:7. "
+                 "State unknown for 2 of 3 registries."_s);
+        QCOMPARE(child<QPlainTextEdit>(panel, u"pastDocument"_s)->placeholderText(),
+                 u"Kratos: gap.\n\ngo-zero: gap."_s);
     }
 };
 

@@ -116,7 +116,6 @@ MomentPanel::MomentPanel(QWidget *parent)
     m_tree->setColumnWidth(PastInstancesModel::Name, Measures::characters(34));
     m_document->setObjectName(u"pastDocument"_s);
     m_document->setAccessibleName(tr("Document at that time"));
-    m_document->setPlaceholderText(tr("Select an instance to see its document as it was."));
     auto *splitter = new QSplitter;
     splitter->setHandleWidth(1);
     splitter->setChildrenCollapsible(false);
@@ -143,7 +142,16 @@ void MomentPanel::setState(PastState state, const QString &moment)
     const Instance *current = m_model->instanceAt(m_tree->currentIndex());
     const InstanceId selected = current ? current->id() : InstanceId();
     const QString count = instancesText(int(state.instances.size()));
-    QStringList sentences = state.unknown;
+    QStringList sentences = state.unknown, hints;
+    // A sentence for each registry would not fit in the banner.
+    if (const qsizetype all = state.known.size() + sentences.size();
+        all > 1 && !sentences.isEmpty()) {
+        hints = sentences;
+        sentences = {tr("State unknown for %1 of %2 registries.").arg(hints.size()).arg(all)};
+    }
+    if (!state.instances.isEmpty())
+        hints += tr("Select an instance to see its document as it was.");
+    m_document->setPlaceholderText(hints.join("\n\n"_L1));
     if (!state.known.isEmpty() || sentences.isEmpty()) // else a count of 0 would be invented
         sentences.prepend(tr("Past state, read-only: %1 at %2.").arg(count, moment));
     m_banner->setState(sentences.join(u' '));
