@@ -352,6 +352,30 @@ private Q_SLOTS:
         QVERIFY(timeline->columns.first().hasGap && !timeline->columns.first().when.isExact());
     }
 
+    void timelineNeverGoesBackForARegistryThatWasSeenLater()
+    {
+        OpenStore store({});
+        const QList<HistorySource> sources{source(), {{Api::V3, u"kratos"_s, u"/apps"_s}}};
+        const auto visit = [&](const HistorySource &each, qint64 from, qint64 to, qint64 time) {
+            const HistoryStep replayed{.from = from, .to = to};
+            const HistoryStep idle{.from = to, .to = to, .began = time, .ended = time + 5000};
+            return store.write(each, QList{replayed, idle}) == Outcome::Written;
+        };
+        for (const HistorySource &each : sources)
+            QCOMPARE(store.write(each, {.revision = 1}, 0, GapReason::Pending), Outcome::Written);
+        QVERIFY(visit(sources[0], 1, 9, 1'000'000));
+        QVERIFY(visit(sources[0], 9, 12, 5'000'000));
+        QVERIFY(visit(sources[1], 1, 12, 5'000'000));
+        const auto timeline =
+            store.read([&](Database &database) { return readTimeline(database, sources, {}, {}); });
+        QList<qint64> revisions;
+        for (const Timeline::Column &column : timeline->columns) {
+            if (!column.when.isExact())
+                revisions += column.end.revision;
+        }
+        QCOMPARE(revisions, (QList<qint64>{2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12}));
+    }
+
     void forgetsWhatIsOld()
     {
         const QTemporaryDir folder;

@@ -65,8 +65,9 @@ QList<Stretch> observedStretches(const QList<Feed> &feeds, qint64 since)
 Stretch unobservedStretch(Database &database, const QList<Feed> &feeds, qint64 began, qint64 ended)
 {
     Stretch stretch{.began = began, .ended = ended};
+    const Moment start{storedTime(std::max<qint64>(began, 1))};
     for (const Feed &feed : feeds) {
-        const qint64 low = feed.boundsAt(database, {storedTime(std::max<qint64>(began, 1))}).low;
+        const qint64 low = feed.boundsAt(database, start).low;
         const qint64 high = feed.boundsAt(database, {storedTime(ended)}).high;
         const qint64 from = std::max(low, feed.spans.first().first);
         // A registry that was first seen much later says nothing about this stretch.
@@ -77,6 +78,13 @@ Stretch unobservedStretch(Database &database, const QList<Feed> &feeds, qint64 b
         const bool isFirst = std::exchange(stretch.era, feed.era) != feed.era;
         stretch.from = isFirst ? from : std::min(stretch.from, from);
         stretch.to = isFirst ? high : std::max(stretch.to, high);
+    }
+    // Revisions are the cluster's: what any registry had reached by then is not replayed here.
+    for (const Feed &feed : feeds) {
+        if (feed.era == stretch.era) {
+            const qint64 low = feed.boundsAt(database, start).low;
+            stretch.from = std::clamp(low, stretch.from, stretch.to);
+        }
     }
     return stretch;
 }
