@@ -89,7 +89,6 @@ etcd_registry_library(client
         etcd/writesv2.cpp etcd/writesv2.h
         etcd/writesv3.cpp etcd/writesv3.h
         layout/instance.h
-        layout/instancepool.cpp layout/instancepool.h
         layout/claims.cpp layout/claims.h
         layout/decodedpages.cpp layout/decodedpages.h
         layout/describedlayout.cpp layout/describedlayout.h
@@ -103,6 +102,7 @@ etcd_registry_library(client
         layout/layouts.cpp layout/layouts.h
         layout/lockkeys.cpp layout/lockkeys.h
         layout/nativelayout.cpp layout/nativelayout.h
+        layout/packedinstance.cpp layout/packedinstance.h
         layout/registryid.cpp layout/registryid.h
         layout/semantics.cpp layout/semantics.h
         layout/service.h
@@ -153,6 +153,7 @@ etcd_registry_library(client
         keys/leasesv3.cpp
         keys/pagerv3.cpp keys/pagerv3.h
         live/backofftimer.h
+        live/beattimes.cpp
         live/firstlisting.cpp live/firstlisting.h
         live/follower.cpp live/follower.h
         live/instanceindex.cpp live/instanceindex.h
@@ -171,6 +172,7 @@ etcd_registry_library(client
         live/loadprogress.h
         live/lostevents.cpp live/lostevents.h
         live/observation.h
+        live/packedliveinstance.h
         live/passwordguard.cpp live/passwordguard.h
         live/pulse.cpp live/pulse.h
         live/querybudget.cpp live/querybudget.h

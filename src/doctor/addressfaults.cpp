@@ -109,9 +109,9 @@ AddressFaults AddressFaults::of(const Instance &instance, bool needsUrl)
     return faults;
 }
 
-size_t AddressFaults::cacheKey(const Instance &instance)
+size_t AddressFaults::cacheKey(const PackedInstance &instance)
 {
-    return qHashMulti(0, instance.url, instance.host, instance.hostname, instance.port,
+    return qHashMulti(0, instance.url(), instance.host(), instance.hostname(), instance.port(),
                       int(instance.problem));
 }
 

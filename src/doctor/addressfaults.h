@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "layout/instance.h"
+#include "layout/packedinstance.h"
 
 namespace EtcdRegistry {
 
@@ -16,7 +16,8 @@ struct AddressFaults
 
     /// `needsUrl`: whether to check the form; only the native layout prescribes one. Any thread.
     static AddressFaults of(const Instance &instance, bool needsUrl);
-    static size_t cacheKey(const Instance &instance); ///< a hash of everything that of() reads
+    static size_t
+    cacheKey(const PackedInstance &instance); ///< a hash of everything that of() reads
 };
 
 bool isLoopback(const QString &host);

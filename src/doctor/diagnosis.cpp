@@ -210,9 +210,9 @@ private:
 
     void examine(const Snapshot &snapshot)
     {
-        InstanceRefs registry;
+        PackedInstances registry;
         for (const Instance &instance : snapshot.instances)
-            registry += &instance;
+            registry += PackedInstancePtr(instance);
         const LayoutDescription *layout = descriptionOf(m_seen.connection);
         conclude(Check::Namespace, nameSpace(), tr("No sign of a mistyped namespace."),
                  m_seen.namespacesUnseen ? tr("Other namespaces could not be checked: %1.")

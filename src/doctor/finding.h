@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "layout/packedinstance.h"
+
 #include <QList>
 #include <QObject>
 #include <QStringList>
@@ -49,9 +51,9 @@ public:
     Check check = Check::Reach;
     Severity severity = Severity::Ok;
     QString what;
-    QString where;      ///< an endpoint, a connection string, a key or a prefix of keys
-    QString advice;     ///< what to do about it; empty if `what` makes that clear
-    QStringList keys{}; ///< of the affected instances, if it is about instances
+    QString where;               ///< an endpoint, a connection string, a key or a prefix of keys
+    QString advice;              ///< what to do about it; empty if `what` makes that clear
+    PackedInstances instances{}; ///< that are affected
     QString nameSpace{};
     QString service{}; ///< of these instances; empty if they have several
 

@@ -25,17 +25,19 @@ using Check = Finding::Check;
 using Severity = Finding::Severity;
 
 /// The instance's place: the key prefix below which a lookup of its service finds it.
-QString placeOf(const Instance &instance)
+QString placeOf(const PackedInstance &instance)
 {
-    return instance.key.left(instance.key.lastIndexOf(u'/') + 1);
+    QString key = instance.key();
+    key.truncate(key.lastIndexOf(u'/') + 1);
+    return key;
 }
 
-Finding about(const InstanceRefs &instances, Finding finding)
+Finding about(const PackedInstances &instances, Finding finding)
 {
+    finding.instances = instances;
     finding.nameSpace = instances.first()->nameSpace;
     finding.service = instances.first()->service;
-    for (const Instance *instance : instances) {
-        finding.keys += instance->key;
+    for (const PackedInstancePtr &instance : instances) {
         if (instance->service != finding.service)
             finding.service.clear();
     }
@@ -45,17 +47,17 @@ Finding about(const InstanceRefs &instances, Finding finding)
 /// A copy of `finding` for each place with instances for which `applies` is true. It names the
 /// place, or the key if there is only one such instance.
 template <typename Applies>
-Findings onePerPlace(const InstanceRefs &registry, const Finding &finding, Applies applies)
+Findings onePerPlace(const PackedInstances &registry, const Finding &finding, Applies applies)
 {
-    QMap<QString, InstanceRefs> places;
-    for (const Instance *instance : registry) {
+    QMap<QString, PackedInstances> places;
+    for (const PackedInstancePtr &instance : registry) {
         if (applies(*instance))
             places[placeOf(*instance)] += instance;
     }
     Findings findings;
     for (auto it = places.cbegin(); it != places.cend(); ++it) {
         Finding one = about(*it, finding);
-        one.where = it->size() == 1 ? it->first()->key : it.key();
+        one.where = it->size() == 1 ? it->first()->key() : it.key();
         if (it->size() > 1)
             one.what += u' ' + RegistryChecksText::tr("(%n instances)", nullptr, int(it->size()));
         findings += one;
@@ -71,7 +73,7 @@ QString directoryAdvice()
 
 } // namespace
 
-Findings withoutTtl(const InstanceRefs &registry)
+Findings withoutTtl(const PackedInstances &registry)
 {
     return onePerPlace(
         registry,
@@ -81,15 +83,17 @@ Findings withoutTtl(const InstanceRefs &registry)
              "The key has no TTL, so it stays registered if the service dies."),
          .advice = RegistryChecksText::tr(
              "If the service is dead, delete the key. Otherwise register it with a TTL.")},
-        [](const Instance &instance) { return !instance.hasTtl && !instance.mayBePermanent; });
+        [](const PackedInstance &instance) {
+            return !instance.hasTtl && !instance.mayBePermanent;
+        });
 }
 
-Findings brokenDocuments(const InstanceRefs &registry)
+Findings brokenDocuments(const PackedInstances &registry)
 {
     if (registry.isEmpty())
         return {};
-    const auto isGarbled = [](const Instance &instance) {
-        return !instance.key.isValidUtf16(); // see GatewayJson::keyFrom()
+    const auto isGarbled = [](const PackedInstance &instance) {
+        return !instance.key().isValidUtf16(); // see GatewayJson::keyFrom()
     };
     using Problem = Instance::Problem;
     const auto having = [&](Problem problem, Severity severity, const QString &what,
@@ -97,7 +101,7 @@ Findings brokenDocuments(const InstanceRefs &registry)
         return onePerPlace(
             registry,
             {.check = Check::Document, .severity = severity, .what = what, .advice = advice},
-            [=](const Instance &instance) {
+            [=](const PackedInstance &instance) {
                 return instance.problem == problem && !isGarbled(instance);
             });
     };
@@ -132,17 +136,17 @@ Findings brokenDocuments(const InstanceRefs &registry)
                                            "edit its name or URL in place."));
 }
 
-static Findings sharedPlaces(const InstanceRefs &registry)
+static Findings sharedPlaces(const PackedInstances &registry)
 {
-    QMap<QString, InstanceRefs> places;
-    for (const Instance *instance : registry) {
+    QMap<QString, PackedInstances> places;
+    for (const PackedInstancePtr &instance : registry) {
         if (instance->problem == Instance::Problem::None)
             places[placeOf(*instance)] += instance;
     }
     Findings findings;
     for (auto it = places.cbegin(); it != places.cend(); ++it) {
         QStringList names;
-        for (const Instance *instance : *it) {
+        for (const PackedInstancePtr &instance : *it) {
             if (names.size() < 5 && !names.contains(instance->service))
                 names += instance->service;
         }
@@ -161,13 +165,13 @@ static Findings sharedPlaces(const InstanceRefs &registry)
     return findings;
 }
 
-static Findings hiddenRecords(const InstanceRefs &registry)
+static Findings hiddenRecords(const PackedInstances &registry)
 {
     QSet<QString> parents;
-    for (const Instance *instance : registry) {
-        for (auto end = instance->key.indexOf(u'/'); end >= 0;
-             end = instance->key.indexOf(u'/', end + 1))
-            parents.insert(instance->key.first(end));
+    for (const PackedInstancePtr &instance : registry) {
+        const QString key = instance->key();
+        for (auto end = key.indexOf(u'/'); end >= 0; end = key.indexOf(u'/', end + 1))
+            parents.insert(key.first(end));
     }
     return onePerPlace(
         registry,
@@ -176,10 +180,10 @@ static Findings hiddenRecords(const InstanceRefs &registry)
          .what = RegistryChecksText::tr(
              "The record is hidden: a DNS query for its name returns only the keys under it."),
          .advice = RegistryChecksText::tr("Move the record to a key under its name, such as x1.")},
-        [&](const Instance &instance) { return parents.contains(instance.key); });
+        [&](const PackedInstance &instance) { return parents.contains(instance.key()); });
 }
 
-Findings nameCollisions(const InstanceRefs &registry, const ConnectionString &connection)
+Findings nameCollisions(const PackedInstances &registry, const ConnectionString &connection)
 {
     const LayoutDescription *layout = descriptionOf(connection);
     if (!layout)
@@ -187,18 +191,18 @@ Findings nameCollisions(const InstanceRefs &registry, const ConnectionString &co
     return layout->dns ? hiddenRecords(registry) : Findings();
 }
 
-Findings AddressCheck::run(const InstanceRefs &registry, const ConnectionString &connection)
+Findings AddressCheck::run(const PackedInstances &registry, const ConnectionString &connection)
 {
     using Form = AddressFaults::Form;
     using Host = AddressFaults::Host;
     const bool needsUrl = !descriptionOf(connection);
     bool isOneMachine = std::ranges::all_of(
         connection.endpoints, [](const QUrl &node) { return isLoopback(originOf(node).host()); });
-    InstanceRefs loopback;
-    QMap<Form, InstanceRefs> malformed;
+    PackedInstances loopback;
+    QMap<Form, PackedInstances> malformed;
     const auto before = std::exchange(m_cache, {});
     m_cache.reserve(before.size());
-    for (const Instance *instance : registry) {
+    for (const PackedInstancePtr &instance : registry) {
         const size_t key = AddressFaults::cacheKey(*instance);
         const auto known = before.constFind(key);
         const AddressFaults faults =
@@ -212,12 +216,12 @@ Findings AddressCheck::run(const InstanceRefs &registry, const ConnectionString 
     }
 
     Findings findings;
-    const auto add = [&](const InstanceRefs &instances, const QString &what,
+    const auto add = [&](const PackedInstances &instances, const QString &what,
                          const QString &advice) {
         findings += onePerPlace(
             instances,
             {.check = Check::Host, .severity = Severity::Warning, .what = what, .advice = advice},
-            [](const Instance &) { return true; });
+            [](const PackedInstance &) { return true; });
     };
     if (!isOneMachine)
         add(loopback,
@@ -267,13 +271,13 @@ Findings contestedKeys(const QStringList &keys)
             .what = RegistryChecksText::tr(
                 "Write conflict: two clients keep overwriting this key with different documents."),
             .where = key,
-            .advice = RegistryChecksText::tr("Register one of them with a different port or name."),
-            .keys = {key}};
+            .advice =
+                RegistryChecksText::tr("Register one of them with a different port or name.")};
     }
     return findings;
 }
 
-Findings expiringWithDirectory(const InstanceRefs &instances)
+Findings expiringWithDirectory(const PackedInstances &instances)
 {
     return onePerPlace(instances,
                        {.check = Check::Ttl,
@@ -281,10 +285,10 @@ Findings expiringWithDirectory(const InstanceRefs &instances)
                         .what = RegistryChecksText::tr(
                             "A parent directory is about to expire, which deletes the key."),
                         .advice = directoryAdvice()},
-                       [](const Instance &) { return true; });
+                       [](const PackedInstance &) { return true; });
 }
 
-Finding lateHeartbeats(const InstanceRefs &late, const QString &where)
+Finding lateHeartbeats(const PackedInstances &late, const QString &where)
 {
     const QString what =
         late.size() == 1
@@ -293,7 +297,7 @@ Finding lateHeartbeats(const InstanceRefs &late, const QString &where)
                                      nullptr, int(late.size()));
     return about(late, {.check = Check::Lease,
                         .severity = Severity::Warning,
-                        .what = what.arg(late.first()->url),
+                        .what = what.arg(late.first()->url()),
                         .where = where,
                         .advice = RegistryChecksText::tr(
                             "Check that the process is running and can reach etcd.")});

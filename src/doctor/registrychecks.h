@@ -13,13 +13,10 @@ namespace EtcdRegistry {
 // Checks of the registrations. Instances of one service that have the same fault share a finding.
 // Pure functions; any thread.
 
-/// Instances of one registry. They must outlive the call; findings do not refer to them.
-using InstanceRefs = QList<const Instance *>;
-
-Findings withoutTtl(const InstanceRefs &registry);
-Findings brokenDocuments(const InstanceRefs &registry);
+Findings withoutTtl(const PackedInstances &registry);
+Findings brokenDocuments(const PackedInstances &registry);
 /// Names that share a key prefix, and DNS records that are hidden by keys under them.
-Findings nameCollisions(const InstanceRefs &registry, const ConnectionString &connection);
+Findings nameCollisions(const PackedInstances &registry, const ConnectionString &connection);
 
 /// Finds the AddressFaults of one registry. Loopback addresses are no fault if all endpoints and
 /// all instances have them. Parsing is slow, so a run reuses the results of the previous one. One
@@ -27,7 +24,7 @@ Findings nameCollisions(const InstanceRefs &registry, const ConnectionString &co
 class AddressCheck
 {
 public:
-    Findings run(const InstanceRefs &registry, const ConnectionString &connection);
+    Findings run(const PackedInstances &registry, const ConnectionString &connection);
 
 private:
     QHash<size_t, AddressFaults> m_cache;
@@ -40,8 +37,9 @@ Findings mortalDirectories(const QMap<QString, int> &ttls);
 Findings contestedKeys(const QStringList &keys);
 
 // These describe what the caller has found by watching.
-Findings expiringWithDirectory(const InstanceRefs &instances);
-Finding lateHeartbeats(const InstanceRefs &late, const QString &where); ///< at least one instance
+Findings expiringWithDirectory(const PackedInstances &instances);
+Finding lateHeartbeats(const PackedInstances &late,
+                       const QString &where); ///< at least one instance
 Finding uncheckedLeases(int unchecked, int total, const QString &where);
 
 } // namespace EtcdRegistry

@@ -126,7 +126,7 @@ DemoWindow::Registered DemoWindow::registered() const
 {
     Registered all;
     for (const Row &row : m_window->session()->rows())
-        all.insert(row.instance->key, row.instance->document);
+        all.insert(row.instance->key(), row.instance->document());
     return all;
 }
 

@@ -235,13 +235,13 @@ void TestBrowser::keepsEverythingInPlace()
     const int currentTop = m_table->visualRect(m_table->currentIndex()).top();
     QSet<QString> selected;
     for (const Row &row : m_browser->instances()->selectedRows())
-        selected.insert(row.instance->key);
+        selected.insert(row.instance->key());
     QCOMPARE(selected.size(), 3);
 
     for (int round = 0; round < 6; ++round) {
         Rows next;
         for (int i = 0; i < all.size(); ++i) { // some come, some go, some change
-            const QString &key = all[i].instance->key;
+            const QString &key = all[i].instance->key();
             const bool held = selected.contains(key) || key == top;
             if (!held && (i + round) % 5 == 0)
                 continue;
@@ -261,7 +261,7 @@ void TestBrowser::keepsEverythingInPlace()
         QVERIFY(settles());
         QSet<QString> still;
         for (const Row &row : m_browser->instances()->selectedRows())
-            still.insert(row.instance->key);
+            still.insert(row.instance->key());
         QCOMPARE(still, selected);
         QCOMPARE(keyAt(m_table->currentIndex()), current);
         QVERIFY(!m_tree->isExpanded(m_tree->model()->index(2, 0)));
@@ -357,7 +357,7 @@ void TestBrowser::paintsOnlyWhatChanged()
     const QModelIndex third = m_table->model()->index(3, 0);
     const QString key = keyAt(third);
     for (Row &row : rows) {
-        if (row.instance->key == key)
+        if (row.instance->key() == key)
             row.state = InstanceState::Late;
     }
     show(rows);
@@ -367,7 +367,7 @@ void TestBrowser::paintsOnlyWhatChanged()
 
     watch.painted = {};
     for (Row &row : rows) {
-        if (row.instance->key == key) // a beat: its times read otherwise
+        if (row.instance->key() == key) // a beat: its times read otherwise
             edit(row, [](Instance &instance) { *instance.expires += 5min; });
     }
     show(rows);
@@ -569,7 +569,7 @@ void TestBrowser::choosesAgainWhatComesBack()
     m_table->setCurrentIndex(m_table->model()->index(3, 0));
     const QString key = keyAt(m_table->currentIndex());
     Rows without = rows;
-    without.removeIf([&](const Row &row) { return row.instance->key == key; });
+    without.removeIf([&](const Row &row) { return row.instance->key() == key; });
     show(without);
     QVERIFY(panel->selectedRows().isEmpty()); // no other in its place
     show(rows);
@@ -963,7 +963,7 @@ void TestBrowser::hasButtonsForWhatIsHeld()
     drainEvents(); // the details are laid out when they open
     QTest::mouseClick(leave, Qt::LeftButton);
     QCOMPARE(asked.size(), 1);
-    QCOMPARE(asked[0][0].value<QList<Instance>>().value(0).key, rows[2].instance->key);
+    QCOMPARE(asked[0][0].value<QList<Instance>>().value(0).key, rows[2].instance->key());
     choose(0);
     QVERIFY(!leave->isVisible());
 }

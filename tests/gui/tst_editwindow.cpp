@@ -64,15 +64,15 @@ private:
     {
         const Rows rows = session().rows();
         const auto found =
-            std::ranges::find(rows, key, [](const Row &each) { return each.instance->key; });
-        return found == rows.end() ? Row{{std::make_shared<const Instance>()}} : *found;
+            std::ranges::find(rows, key, [](const Row &each) { return each.instance->key(); });
+        return found == rows.end() ? Row{LiveInstance{std::make_shared<const Instance>()}} : *found;
     }
     bool select(const QString &key) const
     {
         return eventually([&] {
             m_window->page().browser()->chooseJoined(*row(key).instance);
             return m_window->page().selectedRows().size() == 1
-                   && m_window->page().selectedRows().constFirst().instance->key == key;
+                   && m_window->page().selectedRows().constFirst().instance->key() == key;
         });
     }
     /// Presses the button of the open PlanDialog, and waits until that has closed.
@@ -147,7 +147,7 @@ void TestEditWindow::editsThroughAConflict()
     next->click();
     next->click();
     QTRY_VERIFY(!dialog);
-    QTRY_COMPARE(row(target.key).instance->document,
+    QTRY_COMPARE(row(target.key).instance->document(),
                  QByteArray(target.value).replace("grpc://", "grpcs://"));
     QCOMPARE(row(target.key).instance->lease, target.lease);
 }
@@ -156,13 +156,13 @@ void TestEditWindow::drainsAndReportsItsEnd()
 {
     const auto target = kratos(1);
     QVERIFY(open() && select(target.key));
-    const QString url = row(target.key).instance->url;
+    const QString url = row(target.key).instance->url();
     m_window->trigger("drain");
     QVERIFY(confirm());
     m_window->restart();
     QVERIFY(open());
     QTRY_COMPARE(row(target.key).state, InstanceState::Drained);
-    QCOMPARE(row(target.key).instance->url, url);
+    QCOMPARE(row(target.key).instance->url(), url);
     QVERIFY(m_cluster.restartInstance(ReferenceCluster::instancesPerLayout + 1));
     QTRY_VERIFY(shows(u"ended the drain"_s));
     QTRY_COMPARE(std::ranges::count(session().journal().entries(), JournalEntry::What::DrainEnded,
@@ -213,12 +213,12 @@ void TestEditWindow::undoesFromTheJournal()
     QVERIFY(selectEntry(target.key, JournalEntry::Kind::Changed));
     child<QPushButton>(window(), u"undoButton"_s)->click();
     QVERIFY(confirm());
-    QTRY_COMPARE(row(target.key).instance->document, target.value);
+    QTRY_COMPARE(row(target.key).instance->document(), target.value);
 
     QVERIFY(select(target.key));
     m_window->trigger("leave");
     child<QPushButton>(window(), u"leaveButton"_s)->click();
-    QTRY_VERIFY(row(target.key).instance->key.isEmpty());
+    QTRY_VERIFY(row(target.key).instance->key().isEmpty());
     QTRY_VERIFY(std::ranges::count(session().journal().entries(), JournalEntry::What::LeftHere,
                                    &JournalEntry::what)
                 == 1);
@@ -228,7 +228,7 @@ void TestEditWindow::undoesFromTheJournal()
                                     ->kind));
     child<QPushButton>(window(), u"undoButton"_s)->click();
     QVERIFY(confirm());
-    QTRY_COMPARE(row(target.key).instance->document, target.value);
+    QTRY_COMPARE(row(target.key).instance->document(), target.value);
     QCOMPARE(row(target.key).instance->lease, target.lease);
 }
 

@@ -269,7 +269,7 @@ void TestIncident::remembersARegistryThatIsEmptyNow()
 
     QVERIFY(open(etcd.connectionString()));
     QCOMPARE(stateOfService(payment()), u"down"_s);
-    QCOMPARE(the<InstancePanel>().model().row(0).instance->document, QByteArray(paymentValue));
+    QCOMPARE(the<InstancePanel>().model().row(0).instance->document(), QByteArray(paymentValue));
     button(the<InstancePanel>(), u"Dismiss"_s)->click();
     QVERIFY(open(etcd.connectionString()));
     QCOMPARE(stateOfService(payment()), u"absent"_s);

@@ -197,7 +197,7 @@ void TestKeysView::linksInstanceKeyAndLease()
     click(window, "showInstanceButton");
     QCOMPARE(window.page().browser()->page(), Browser::Page::Services);
     QTRY_COMPARE(window.page().selectedRows().size(), 1);
-    QCOMPARE(window.page().selectedRows().constFirst().instance->key, instance.key);
+    QCOMPARE(window.page().selectedRows().constFirst().instance->key(), instance.key);
 
     window.trigger("showKey");
     click(window, "showLeaseButton");

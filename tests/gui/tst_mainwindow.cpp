@@ -172,7 +172,7 @@ private:
     bool shows(const QString &key) const
     {
         return std::ranges::any_of(m_window->session()->rows(),
-                                   [&](const Row &row) { return row.instance->key == key; });
+                                   [&](const Row &row) { return row.instance->key() == key; });
     }
     bool waitForRows(int rows)
     {
@@ -310,7 +310,7 @@ void TestMainWindow::livesALife()
     // Inspect it
     focusTable();
     table()->setCurrentIndex(table()->model()->index(0, 0));
-    const QString first = the<InstancePanel>()->selectedRows().first().instance->key;
+    const QString first = the<InstancePanel>()->selectedRows().first().instance->key();
     QTest::keyClick(table(), Qt::Key_Return);
     const QPointer<InspectDialog> inspector = the<InspectDialog>();
     QVERIFY(inspector);
@@ -705,7 +705,8 @@ void TestMainWindow::followsTheJournal()
     QVERIFY(entries->model()->rowCount() >= 4);
     entries->setCurrentIndex(entries->model()->index(0, 0));
     QTRY_COMPARE(the<InstancePanel>()->selectedRows().size(), 1);
-    QCOMPARE(the<InstancePanel>()->selectedRows().first().instance->key, u"services/told/web/2"_s);
+    QCOMPARE(the<InstancePanel>()->selectedRows().first().instance->key(),
+             u"services/told/web/2"_s);
     QCOMPARE(m_window->findChild<FilterField *>()->text(), u"we"_s);
     QCOMPARE(m_resets, 0);
 }

@@ -55,8 +55,8 @@ static QString selectPort(const InstancePanel &panel, int port)
     for (int row = 0; row < model->rowCount(); ++row) {
         panel.table()->setCurrentIndex(model->index(row, 0));
         const auto instance = panel.selectedRows().constFirst().instance;
-        if (instance->url.endsWith(u":%1"_s.arg(port)))
-            return instance->key;
+        if (instance->url().endsWith(u":%1"_s.arg(port)))
+            return instance->key();
     }
     return {};
 }

@@ -183,7 +183,7 @@ void TestDocs::filterExamples()
     const auto rowOf = [](const QString &name, const QByteArray &document) {
         const auto record = nativeLayout().encode({.name = name, .document = document});
         Row row;
-        row.instance = std::make_shared<Instance>(
+        row.instance = PackedInstancePtr(
             nativeLayout().decode({.key = record->key, .value = record->value}, Api::V3, {}));
         return row;
     };

@@ -128,7 +128,7 @@ private Q_SLOTS:
             QSet<QByteArray> last;
             for (const Row &row : session.update()->rows) {
                 if (row.state == InstanceState::Down)
-                    last += row.instance->document;
+                    last += row.instance->document();
             }
             QCOMPARE(last, documents);
             const ServiceCounts down = *std::ranges::find(

@@ -123,7 +123,7 @@ void TestLiveSoak::quiet(int node)
         wanted = listed().value_or(wanted);
         ServerList got;
         for (const Row &row : m_session->rows())
-            got.insert(row.instance->key, row.instance->document);
+            got.insert(row.instance->key(), row.instance->document());
         difference = differences(wanted, got);
         return difference.isEmpty() && m_session->freshness() == Session::Freshness::Live;
     });

@@ -100,11 +100,12 @@ private Q_SLOTS:
             else
                 reports += progress;
         });
-        connect(&live, &LiveCluster::began, &live, [&](RegistryId, const QList<LiveInstance> &all) {
-            beginnings.emplaceBack();
-            for (const LiveInstance &each : all)
-                beginnings.last() += each.instance->key;
-        });
+        connect(&live, &LiveCluster::began, &live,
+                [&](RegistryId, const QList<PackedLiveInstance> &all) {
+                    beginnings.emplaceBack();
+                    for (const PackedLiveInstance &each : all)
+                        beginnings.last() += each.instance->key();
+                });
         live.start();
         QTRY_COMPARE(ended.size(), 1);
         QVERIFY(beginnings == QList<QStringList>{keys()});

@@ -21,8 +21,8 @@ SeenCluster::SeenCluster(const QString &connection, Scope scope)
         for (const FoundRegistry &each : found.registries)
             cluster.follow(each.id());
     });
-    on(&LiveCluster::began, [this](RegistryId, const QList<LiveInstance> &all) {
-        for (const LiveInstance &live : all)
+    on(&LiveCluster::began, [this](RegistryId, const QList<PackedLiveInstance> &all) {
+        for (const PackedLiveInstance &live : all)
             instances.insert(live.instance->id(), live);
     });
     on(&LiveCluster::changed, [this](const QList<Change> &all) {

@@ -73,6 +73,7 @@ etcd_registry_tests(unit
         translations
         editplan
         platform
+        packedinstance
         paging
     ${grpc}
 )

@@ -54,7 +54,7 @@ inline Rows continuedRows(const Rows &known, const QList<Instance> &listed,
     for (const Instance &instance : listed) {
         while (before != known.end() && instanceLess(*before->instance, instance))
             ++before;
-        const bool same = before != known.end() && before->instance->key == instance.key;
+        const bool same = before != known.end() && before->instance->key() == instance.key;
         rows.append(
             Row{continued(same ? LiveInstance(*before) : LiveInstance(), instance, now, older)});
     }

@@ -30,7 +30,7 @@ inline QStringList keysOf(const InstanceModel &model)
 {
     QStringList keys;
     for (int row = 0; row < model.rowCount(); ++row)
-        keys.append(model.row(row).instance->key.sliced(9));
+        keys.append(model.row(row).instance->key().sliced(9));
     return keys;
 }
 

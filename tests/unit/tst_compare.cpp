@@ -244,8 +244,8 @@ void TestCompare::readsReleasedExports()
                                    "shop/orders: only in A [(instances)]"_s);
     QCOMPARE(versionsText(compare(a, b).services.constLast().versions[0]), u"2.14.1 (2)"_s);
     QByteArrayList documents; // as list --json prints them
-    for (const InstancePtr &each : a.instances)
-        documents += each->document;
+    for (const PackedInstancePtr &each : a.instances)
+        documents += each->document();
     QVERIFY(compare(file('[' + documents.join(',') + ']'), narrowed(a, {.nameSpace = u"shop"_s}),
                     {.includesAddresses = true})
                 .isEqual());

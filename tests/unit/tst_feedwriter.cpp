@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 namespace FeedWriterTests {
 
 using namespace HistoryRecords;
-using Instances = QMap<QString, InstancePtr>;
+using Instances = QMap<QString, PackedInstancePtr>;
 
 constexpr qint64 someTime = 1'000'000;
 
@@ -22,7 +22,7 @@ public:
     void put(const Layout::Record &record)
     {
         Instances next = m_states.constLast();
-        const InstancePtr before = next.value(record.key);
+        const PackedInstancePtr before = next.value(record.key);
         next[record.key] = instance(record, m_states.size(), before ? before->createRevision : 0);
         m_states.append(next);
     }
@@ -64,11 +64,11 @@ private:
     {
         QList<RecordedChange> changes;
         Instances before = at(from, source);
-        for (const Instances after = at(to, source); const InstancePtr &each : after) {
-            if (before.take(each->key) != each)
+        for (const Instances after = at(to, source); const PackedInstancePtr &each : after) {
+            if (before.take(each->key()) != each)
                 changes.append({Change::Kind::Changed, each, each->modRevision});
         }
-        for (const InstancePtr &each : std::as_const(before))
+        for (const PackedInstancePtr &each : std::as_const(before))
             changes.append({Change::Kind::Gone, each, to});
         return changes;
     }
@@ -85,7 +85,7 @@ qint64 firstWrongRevision(HistoryStore &store, const ModelStore &model, const Hi
             const PastState state = reader.stateAt({.revision = revision});
             const Instances expected = model.at(revision, source);
             const auto isExpected = [&](const Instance &each) {
-                const InstancePtr known = expected.value(each.key);
+                const PackedInstancePtr known = expected.value(each.key);
                 return known && known->modRevision == each.modRevision;
             };
             if (state.unknown.isEmpty()

@@ -304,7 +304,7 @@ private Q_SLOTS:
         QCOMPARE(stateOf(store, {.revision = 9001}).instances.value(0).key, lasting.key);
         QCOMPARE(stateOf(store, {.revision = 2}).unknown.size(), 1);
 
-        const Baseline large{20'000, QList<InstancePtr>(5000, instance(lasting, 1))};
+        const Baseline large{20'000, PackedInstances(5000, instance(lasting, 1))};
         QCOMPARE(store.write(source(), large, 2000, GapReason::Pending), Outcome::TooLarge);
     }
 

@@ -340,7 +340,7 @@ void TestInstanceModel::mergesWhateverComes()
         QStringList heldKeys;
         for (int row = 0; row < model.rowCount(); row += 3) {
             held.append(model.index(row, 0));
-            heldKeys.append(model.row(row).instance->key);
+            heldKeys.append(model.row(row).instance->key());
         }
 
         switch (random.bounded(6)) {
@@ -385,7 +385,7 @@ void TestInstanceModel::mergesWhateverComes()
         for (const Row &row : std::as_const(rows)) {
             if (scope.contains(*row.instance) && (!state || row.state == *state)
                 && parsed.matches(row))
-                expected.append(row.instance->key.sliced(9));
+                expected.append(row.instance->key().sliced(9));
         }
         QStringList sorted = keysOf(model);
         sorted.sort();

@@ -247,7 +247,7 @@ void TestLiveTable::knowsTheCadenceOfV2()
         ++revision;
         const auto told = table.apply({put(entry(revision, "{}", 10s))}, revision, t0 + at);
         QCOMPARE(kindsOf(told), Kinds{Kind::Renewed});
-        const LiveInstance &live = *table.find(key);
+        const PackedLiveInstance &live = *table.find(key);
         QCOMPARE(live.cadence, 5000ms);
         QCOMPARE(live.instance->ttl, 10000ms);
         QVERIFY(beatDue(live) > t0 + at + 6s && beatDue(live) < t0 + at + 8s);
@@ -274,7 +274,7 @@ void TestLiveTable::knowsTheCadenceOfV3()
         const auto left = 10s - at % 5s;
         told += kindsOf(table.look({key}, lease,
                                    {std::chrono::floor<std::chrono::seconds>(left), 10s}, t0 + at));
-        const LiveInstance &live = *table.find(key);
+        const PackedLiveInstance &live = *table.find(key);
         QVERIFY(*beatDue(live) > t0 + at - at % 5s + 5s); // not late while it beats
     }
     QCOMPARE(told.count(Kind::Renewed), 11);
@@ -536,8 +536,8 @@ void TestLiveTable::equalsTheTruth()
     const auto stateOf = [](const auto &keys, const auto &find) {
         State state;
         for (const QString &key : keys) {
-            if (const LiveInstance *live = find(key))
-                state[key] = {live->instance->modRevision, live->instance->document};
+            if (const PackedLiveInstance *live = find(key))
+                state[key] = {live->instance->modRevision, live->instance->document()};
         }
         return state;
     };
@@ -584,18 +584,19 @@ void TestLiveTable::equalsTheTruth()
 
         happen();
         LiveTable table;
-        QHash<QString, LiveInstance> mirror; // what one who listens knows
+        QHash<QString, PackedLiveInstance> mirror; // what one who listens knows
         qint64 told = states.size() - 1;
-        table.begin(listingOf(told), api, nativeLayout(), [&](const QList<LiveInstance> &all) {
-            for (const LiveInstance &live : all)
-                mirror.insert(live.instance->key, live);
-        });
+        table.begin(listingOf(told), api, nativeLayout(),
+                    [&](const QList<PackedLiveInstance> &all) {
+                        for (const PackedLiveInstance &live : all)
+                            mirror.insert(live.instance->key(), live);
+                    });
         const auto tell = [&](const QList<Change> &changes) {
             for (const Change &change : changes) {
                 const QString key = change.live.instance->key;
                 QCOMPARE(mirror.contains(key), change.kind != Kind::Joined);
                 QVERIFY(change.kind != Kind::Renewed
-                        || mirror[key].instance->document == change.live.instance->document);
+                        || mirror[key].instance->document() == change.live.instance->document);
                 if (isGone(change.kind))
                     mirror.remove(key);
                 else

@@ -40,7 +40,7 @@ Rows changedAtRandom(QRandomGenerator &random, const Rows &rows, const Rows &all
     Rows next;
     auto before = rows.begin();
     for (const Row &row : all) {
-        const bool known = before != rows.end() && before->instance->key == row.instance->key;
+        const bool known = before != rows.end() && before->instance->key() == row.instance->key();
         const bool changes = random.bounded(often) == 0;
         if (known ? !changes || random.bounded(2) : changes)
             next.append(known ? *before : row);
@@ -93,7 +93,7 @@ public:
     QStringList keys;
 
 private:
-    QString keyAt(int row) const { return m_model.row(row).instance->key.sliced(9); }
+    QString keyAt(int row) const { return m_model.row(row).instance->key().sliced(9); }
 
     InstanceModel &m_model;
     QList<std::pair<QPersistentModelIndex, QString>> m_held;
@@ -247,7 +247,7 @@ void TestManyRows::worksOnManyAsIfTheyWereFew()
         expected = order.sorted(shown.rows, expected);
         QStringList keys;
         for (int i : expected)
-            keys.append(shown.rows[i].instance->key.sliced(9));
+            keys.append(shown.rows[i].instance->key().sliced(9));
         QCOMPARE(keysOf(model), keys);
         QCOMPARE(mirror.keys, keys);
         QVERIFY(mirror.areHeldRight());

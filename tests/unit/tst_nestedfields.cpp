@@ -48,7 +48,7 @@ void TestNestedFields::findsAValue()
 
 void TestNestedFields::filters()
 {
-    const Row row{{std::make_shared<const Instance>(
+    const Row row{LiveInstance{std::make_shared<const Instance>(
         Instance{.document = R"({"Metadata":{"zone":"eu-1a"},"state":"running"})"})}};
     const auto matches = [&](const QString &text) {
         return InstanceFilter::parse(text)->matches(row);

@@ -5,7 +5,6 @@
 #include "etcd/keyranges.h"
 #include "etcd/pagecursor.h"
 #include "fill.h"
-#include "layout/instancepool.h"
 #include "live/firstlisting.h"
 #include "live/instanceindex.h"
 #include "seededrandom.h"
@@ -242,59 +241,25 @@ private Q_SLOTS:
         for (qsizetype at = 0; at < entries.size(); at += 4)
             first.read({.entries = entries.mid(at, 4)}, entries.size());
         QList<Instance> instances;
-        for (const LiveInstance &live : first.takeInstances())
+        for (const PackedLiveInstance &live : first.takeInstances())
             instances += *live.instance;
         QVERIFY(instances == decoded(entries));
-    }
-
-    void poolsIndependentValues()
-    {
-        QList<Instance> originals = decoded(trickyEntries());
-        for (const Layout::Record &record : loadRecords(500))
-            originals += decoded({{.key = record.key, .value = record.value}});
-        originals += Instance{.key = QString(5000, u'k'), .port = u""_s, .document = {9000, 'd'}};
-        QList<InstancePtr> pooled;
-        {
-            InstancePool pool;
-            for (const Instance &each : std::as_const(originals)) {
-                Instance copy = *pooled.emplaceBack(pool.add(each));
-                copy.key += u'!';
-                copy.host.prepend(u'!');
-                copy.url.fill(u'!');
-                copy.document.append("!!").chop(5);
-            }
-        }
-        for (qsizetype i = 0; i < originals.size(); ++i) {
-            const Instance &each = *pooled[i];
-            QVERIFY(each == originals[i]);
-            QCOMPARE(each.port.isNull(), originals[i].port.isNull());
-            QCOMPARE(qsizetype(qstrlen(each.document.constData())), each.document.size());
-            for (const QString &text : {each.key, each.hostname, each.host, each.port, each.url})
-                QVERIFY(text.constData()[text.size()].isNull());
-        }
-
-        // The last user of a block changes it in place.
-        const qsizetype middle = pooled.size() / 2;
-        QString host = pooled[middle]->host;
-        pooled.clear();
-        QCOMPARE(host.prepend(u'<').append(QString(9000, u'>')),
-                 QString(u'<' + originals[middle].host + QString(9000, u'>')));
     }
 
     void indexesLikeAHash()
     {
         QRandomGenerator random = seededRandom();
         for (const int keys : {1, 5, 40, 700}) {
-            QList<LiveInstance> listed;
+            QList<PackedLiveInstance> listed;
             QHash<QString, int> expected;
             for (int i = 0; i < keys; ++i) { // with duplicates
                 listed += liveOf(QString::number(random.bounded(keys)), i);
-                expected[listed.last().instance->key] = i;
+                expected[listed.last().instance->key()] = i;
             }
             InstanceIndex index(listed);
             for (int step = 0; step < 20'000; ++step) {
                 const QString key = QString::number(random.bounded(3 * keys));
-                const LiveInstance *found = index.find(key);
+                const PackedLiveInstance *found = index.find(key);
                 QCOMPARE(found ? found->beats : -1, expected.value(key, -1));
                 if (found)
                     QCOMPARE(index.take(key).beats, expected.take(key));
@@ -302,8 +267,8 @@ private Q_SLOTS:
                     index.insert(liveOf(key, expected[key] = step));
                 QCOMPARE(index.size(), expected.size());
             }
-            for (const LiveInstance &live : std::as_const(index))
-                QCOMPARE(live.beats, expected.value(live.instance->key, -1));
+            for (const PackedLiveInstance &live : std::as_const(index))
+                QCOMPARE(live.beats, expected.value(live.instance->key(), -1));
         }
     }
 };

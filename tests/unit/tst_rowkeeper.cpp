@@ -45,7 +45,7 @@ QStringList keys(const Rows &rows)
 {
     QStringList keys;
     for (const Row &row : rows)
-        keys.append(row.instance->key.sliced(11));
+        keys.append(row.instance->key().sliced(11));
     return keys;
 }
 
@@ -215,7 +215,7 @@ void TestRowKeeper::knowsOurs()
     const auto renewed = updated[2][0].value<RowsUpdatePtr>();
     QVERIFY(*renewed->rows[0].instance->expires > *one.instance->expires + 1900ms);
     QVERIFY(renewed->changed.empty());
-    QCOMPARE(renewed->rows[1].instance, two.instance);
+    QVERIFY(Instance(*renewed->rows[1].instance) == *two.instance);
 }
 
 /// Whatever comes, the updates lead from one state to the next.
@@ -260,7 +260,7 @@ void TestRowKeeper::followsRandomChanges()
     QTRY_VERIFY(shown.size() == qsizetype(truth.size())
                 && std::ranges::all_of(truth, [&](const auto &one) {
                        return std::ranges::any_of(shown, [&](const Row &row) {
-                           return row.instance == one.second.instance;
+                           return Instance(*row.instance) == *one.second.instance;
                        });
                    }));
 }

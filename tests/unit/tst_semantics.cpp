@@ -135,7 +135,7 @@ void TestSemantics::followsSiblingKeys()
     const Listing listing{.entries = {url, weight}, .revision = 2};
     LiveTable table;
     table.begin(listing, Api::V3, layoutOf(RegistryId(Api::V3, u"traefik"_s)));
-    const auto server = [&] { return *table.find(url.key)->instance; };
+    const auto server = [&] { return Instance(*table.find(url.key)->instance); };
     const auto apply = [&](Event::Kind kind, const char *value) {
         weight.value = value;
         ++weight.modRevision;

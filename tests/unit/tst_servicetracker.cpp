@@ -54,7 +54,7 @@ struct Story
             Rows rows;
             for (const auto &[number, row] : instances)
                 rows.append(row);
-            std::ranges::sort(rows, {}, [](const Row &row) { return row.instance->key; });
+            std::ranges::sort(rows, {}, [](const Row &row) { return row.instance->key(); });
             if (rows != update.registered || tracker.isUpdateDue(now))
                 update = tracker.update(update.rows, rows, now);
         }
@@ -165,7 +165,7 @@ private Q_SLOTS:
             tracker.record({before ? Change::Kind::Changed : Change::Kind::Joined, {node}, before},
                            now);
             now = now.addSecs(30);
-            return tracker.update({}, {Row{{node}}}, now).counts.downServices;
+            return tracker.update({}, {Row{LiveInstance{node}}}, now).counts.downServices;
         };
         QCOMPARE(downAfter(u"node-1"_s), 0); // no services yet
         QCOMPARE(downAfter(u"math"_s), 0);
@@ -178,12 +178,12 @@ private Q_SLOTS:
     {
         using namespace std::chrono_literals;
         const auto read = Instance::Clock::now();
-        const Row row{{std::make_shared<const Instance>(Instance{.api = Api::V3,
-                                                                 .lease = 1,
-                                                                 .hasTtl = true,
-                                                                 .ttl = 30s,
-                                                                 .expires = read + 25s,
-                                                                 .observed = read})}};
+        const Row row{LiveInstance{std::make_shared<const Instance>(Instance{.api = Api::V3,
+                                                                             .lease = 1,
+                                                                             .hasTtl = true,
+                                                                             .ttl = 30s,
+                                                                             .expires = read + 25s,
+                                                                             .observed = read})}};
         QVERIFY(stateSentence(row, read + 1s).contains("24 s"_L1));
         QVERIFY(stateSentence(row, read + 60s).contains("not known"_L1));
     }
@@ -215,7 +215,7 @@ private Q_SLOTS:
         after.tracker.restore(openFile(first, u"b:1"_s));
         after.play(u"t0"_s);
         QCOMPARE(after.outcome(), u"down: Down for 1 min, was 2"_s);
-        QVERIFY(*after.update.rows.at(1).instance == *before.update.rows.at(1).instance);
+        QVERIFY(Instance(*after.update.rows.at(1).instance) == *before.update.rows.at(1).instance);
 
         after.play(u"j3"_s);
         QCOMPARE(after.outcome(), u"degraded: 1 up, minimum 2"_s);

@@ -71,7 +71,7 @@ QString TestStoredFiles::store(const QString &name, const QString &text) const
     }
     if (name.startsWith("table"_L1)) {
         Row row;
-        row.instance = std::make_shared<Instance>(Instance{.service = text});
+        row.instance = PackedInstancePtr(Instance{.service = text});
         return exportInstances(file, {.rows = {row}, .columns = {InstanceColumn::Service}});
     }
     const JournalEntry entry{.time = QDateTime::currentDateTimeUtc(), .service = text, .key = text};

@@ -156,7 +156,7 @@ void DoctorCommand::findUnexamined()
 
 void DoctorCommand::judgeLeases()
 {
-    std::map<ServiceId, InstanceRefs> late;
+    std::map<ServiceId, PackedInstances> late;
     int leased = 0, unchecked = 0;
     const Rows rows = selectedRows();
     for (const Row &row : rows) {
@@ -165,7 +165,7 @@ void DoctorCommand::judgeLeases()
         ++leased;
         unchecked += row.isUnchecked;
         if (row.state == InstanceState::Late || row.state == InstanceState::Expiring)
-            late[ServiceId::of(*row.instance)].append(row.instance.get());
+            late[ServiceId::of(*row.instance)].append(row.instance);
     }
     for (const auto &[service, instances] : late)
         m_report.findings += lateHeartbeats(instances, servicePath(service));

@@ -98,7 +98,7 @@ bool WatchCommand::isWanted(const Instance &instance) const
     return m_options.until != "joined"_L1 || instance.problem != Instance::Problem::NotAnObject;
 }
 
-void WatchCommand::begin(RegistryId registry, const QList<LiveInstance> &instances)
+void WatchCommand::begin(RegistryId registry, const QList<PackedLiveInstance> &instances)
 {
     m_begun = true;
     if (m_options.verbose) {
@@ -108,7 +108,7 @@ void WatchCommand::begin(RegistryId registry, const QList<LiveInstance> &instanc
                      .arg(prefix.isEmpty() ? registry.layout() : prefix,
                           m_options.connection.toString()));
     }
-    for (const LiveInstance &live : instances) {
+    for (const PackedLiveInstance &live : instances) {
         if (!isWanted(*live.instance))
             continue;
         m_instances.insert(live.instance->id(), live);

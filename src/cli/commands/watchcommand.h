@@ -21,7 +21,7 @@ public:
     void start() override;
 
 private:
-    void begin(RegistryId registry, const QList<LiveInstance> &instances);
+    void begin(RegistryId registry, const QList<PackedLiveInstance> &instances);
     void apply(const QList<Change> &changes);
     void tellLate();
     void tellVanished();
@@ -43,9 +43,9 @@ private:
     std::unique_ptr<RegistryList> m_ownRegistries;
     RegistryList &m_registries;
     QTimer m_lateTimer;
-    QTimer m_reconnectTimer;                     ///< runs while the watch is being replaced
-    QHash<InstanceId, LiveInstance> m_instances; ///< those that the user asked for
-    QSet<InstanceId> m_late;                     ///< instances that were told to be late
+    QTimer m_reconnectTimer;                           ///< runs while the watch is being replaced
+    QHash<InstanceId, PackedLiveInstance> m_instances; ///< those that the user asked for
+    QSet<InstanceId> m_late;                           ///< instances that were told to be late
     QHash<RegistryId, Instance::Clock::time_point> m_looked;
     QList<InstancePtr> m_forgotten; ///< in the latest changes
     QStringList m_reportedGaps;

@@ -205,7 +205,7 @@ static Rows rowsOf(const QList<Instance> &instances)
     std::vector<int> indexes;
     for (const Instance &instance : instances) {
         const auto seen = instance.observed;
-        const LiveInstance live = continued({}, instance, seen, true);
+        const PackedLiveInstance live = continued({}, instance, seen, true);
         indexes.push_back(int(rows.size()));
         rows.append({live, stateOf(live, seen, seen)});
     }

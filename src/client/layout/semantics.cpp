@@ -26,19 +26,32 @@ QStringList defaultColumns(RegistryId registry)
     return about ? about->columns.value_or(about->commonFields()) : QStringList{u"version"_s};
 }
 
+static bool hasFieldsOutsideJson(const LayoutDescription *about, QByteArrayView siblings)
+{
+    return about
+           && (about->value == LayoutDescription::Value::Query || !about->keyFields.isEmpty()
+               || !siblings.isEmpty());
+}
+
 QByteArray fieldsOf(const Instance &instance)
 {
     const LayoutDescription *about = descriptionOf(instance.registry);
-    if (about
-        && (about->value == LayoutDescription::Value::Query || !about->keyFields.isEmpty()
-            || !instance.siblings.isEmpty())) {
+    if (hasFieldsOutsideJson(about, instance.siblings)) {
         if (const EntryReader reader(*about, instance); reader.hasKeyShape())
             return reader.fields();
     }
     return instance.isObject() && !instance.document.isEmpty() ? instance.document : "{}"_ba;
 }
 
-QString versionOf(const Instance &instance)
+QByteArray fieldsOf(const PackedInstance &instance)
+{
+    const bool isDocument =
+        instance.isObject() && !instance.documentView().isEmpty()
+        && !hasFieldsOutsideJson(descriptionOf(instance.registry), instance.siblingsView());
+    return isDocument ? instance.document() : fieldsOf(Instance(instance));
+}
+
+QString versionOf(const AnyInstance auto &instance)
 {
     const LayoutDescription *about = descriptionOf(instance.registry);
     const QByteArray fields = fieldsOf(instance);
@@ -47,6 +60,9 @@ QString versionOf(const Instance &instance)
     return isNull(value) || value.startsWith('{') || value.startsWith('[') ? QString()
                                                                            : Json::text(value);
 }
+
+template QString versionOf(const Instance &);
+template QString versionOf(const PackedInstance &);
 
 QStringList endpointsOf(const Instance &instance)
 {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/connectionstring.h"
-#include "layout/instance.h"
+#include "layout/packedinstance.h"
 #include "layout/service.h"
 
 #include <QStringList>
@@ -19,9 +19,10 @@ QStringList defaultColumns(RegistryId registry);
 /// A JSON object for filters and columns: usually the document itself, else with the fields of a
 /// query string, of the key and of sibling keys. "{}" if there are none.
 QByteArray fieldsOf(const Instance &instance);
+QByteArray fieldsOf(const PackedInstance &instance);
 
-QString versionOf(const Instance &instance);       ///< empty: none
-QStringList endpointsOf(const Instance &instance); ///< all URLs, Instance::url first
+QString versionOf(const AnyInstance auto &instance); ///< empty: none
+QStringList endpointsOf(const Instance &instance);   ///< all URLs, Instance::url first
 
 /// Whether the documents differ, and only in fields that change all the time.
 bool isNoise(const Instance &before, const Instance &after);

@@ -2,17 +2,15 @@
 #include "live/firstlisting.h"
 
 #include "base/parallel.h"
-#include "layout/instancepool.h"
 #include "layout/siblingkeys.h"
-#include "layout/snapshot.h"
 
 #include <algorithm>
 
 namespace EtcdRegistry {
 
-static bool isListedBefore(const LiveInstance &a, const LiveInstance &b)
+static bool isLiveBefore(const PackedLiveInstance &a, const PackedLiveInstance &b)
 {
-    return instanceLess(*a.instance, *b.instance);
+    return isListedBefore(*a.instance, *b.instance);
 }
 
 FirstListing::FirstListing(const Layout &layout, Api api, Report report)
@@ -32,7 +30,6 @@ void FirstListing::restart()
 
 void FirstListing::read(const Listing &page, qint64 total)
 {
-    constexpr qsizetype perPool = 2000;
     const auto observed = *(m_observed = m_observed.value_or(page.observed));
     const SiblingKeys siblings(m_layout.id(m_api), page.entries);
     const QList<Entry> own = m_layout.ownOf(page.entries, &m_others);
@@ -40,18 +37,13 @@ void FirstListing::read(const Listing &page, qint64 total)
     if (before == 0)
         m_instances.reserve(total);
     m_instances.resize(before + own.size());
-    const auto decode = [&, to = m_instances.data() + before](qsizetype part) {
-        InstancePool pool;
-        for (qsizetype i = part * perPool; i < std::min((part + 1) * perPool, own.size()); ++i) {
-            to[i] = continued({}, siblings.attachedTo(m_layout.decode(own[i], m_api, observed)),
-                              observed, true);
-            to[i].instance = pool.add(*to[i].instance);
-        }
-    };
-    inParallel((own.size() + perPool - 1) / perPool, decode, 1);
+    inParallel(own.size(), [&, to = m_instances.data() + before](qsizetype i) {
+        to[i] = continued({}, siblings.attachedTo(m_layout.decode(own[i], m_api, observed)),
+                          observed, true);
+    });
     m_isSorted = m_isSorted
                  && std::is_sorted(m_instances.cbegin() + std::max<qsizetype>(before - 1, 0),
-                                   m_instances.cend(), isListedBefore);
+                                   m_instances.cend(), isLiveBefore);
 }
 
 void FirstListing::progressed(qint64 received, qint64 total)
@@ -62,11 +54,11 @@ void FirstListing::progressed(qint64 received, qint64 total)
         m_report({received, total, m_preview});
 }
 
-QList<LiveInstance> FirstListing::takeInstances()
+QList<PackedLiveInstance> FirstListing::takeInstances()
 {
     m_preview.clear();
     if (!m_isSorted) // a merge sort, as most of them are in order
-        std::ranges::stable_sort(m_instances, isListedBefore);
+        std::ranges::stable_sort(m_instances, isLiveBefore);
     if (m_instances.capacity() > 2 * m_instances.size()) // most keys were somebody else's
         m_instances.squeeze();
     return std::exchange(m_instances, {});

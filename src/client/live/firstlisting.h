@@ -4,13 +4,14 @@
 #include "etcd/pagereader.h"
 #include "layout/layout.h"
 #include "live/loadprogress.h"
+#include "live/packedliveinstance.h"
 
 #include <functional>
 
 namespace EtcdRegistry {
 
 /// Decodes the first listing of a registry into the instances that a LiveTable begins with, whole
-/// or page by page. Only the instances are kept, in an InstancePool. Threads: see PageReader.
+/// or page by page. Only the instances are kept, packed. Threads: see PageReader.
 class FirstListing : public PageReader
 {
 public:
@@ -23,7 +24,7 @@ public:
     void read(const Listing &page, qint64 total) override;
     void progressed(qint64 received, qint64 total) override;
 
-    QList<LiveInstance> takeInstances(); ///< sorted by instanceLess()
+    QList<PackedLiveInstance> takeInstances(); ///< sorted by instanceLess()
     QSet<QString> takeOtherKeys() { return std::exchange(m_others, {}); }
 
 private:
@@ -32,7 +33,7 @@ private:
     const Report m_report;
     std::optional<Instance::Clock::time_point>
         m_observed; ///< of the first page, as the revision is
-    QList<LiveInstance> m_instances;
+    QList<PackedLiveInstance> m_instances;
     bool m_isSorted = true;
     QSet<QString> m_others;
     QList<InstancePtr> m_preview;

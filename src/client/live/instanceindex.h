@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "live/liveinstance.h"
+#include "live/packedliveinstance.h"
 
 #include <vector>
 
@@ -14,13 +14,14 @@ class InstanceIndex
 {
 public:
     InstanceIndex() = default;
-    explicit InstanceIndex(QList<LiveInstance> instances); ///< of two with one key, the last counts
+    explicit InstanceIndex(
+        QList<PackedLiveInstance> instances); ///< of two with one key, the last counts
 
     qsizetype size() const { return m_instances.size(); }
-    const LiveInstance *find(const QString &key) const; ///< null: there is none
-    LiveInstance *find(const QString &key);             ///< its key must stay the same
-    void insert(LiveInstance live);                     ///< its key must be new
-    LiveInstance take(const QString &key);              ///< which must be there
+    const PackedLiveInstance *find(const QString &key) const; ///< null: there is none
+    PackedLiveInstance *find(const QString &key);             ///< its key must stay the same
+    void insert(PackedLiveInstance live);                     ///< its key must be new
+    PackedLiveInstance take(const QString &key);              ///< which must be there
 
     auto begin() const { return m_instances.cbegin(); }
     auto end() const { return m_instances.cend(); }
@@ -35,11 +36,11 @@ private:
         qint32 index = -1; ///< into m_instances; -1: the slot is free
     };
 
-    size_t slotOf(const QString &key, quint32 hash) const; ///< or the free one where it belongs
+    size_t slotOf(QAnyStringView key, quint32 hash) const; ///< or the free one where it belongs
     size_t slotOf(const QString &key) const;
     void makeRoom(qsizetype count);
 
-    QList<LiveInstance> m_instances;
+    QList<PackedLiveInstance> m_instances;
     std::vector<Slot> m_slots =
         std::vector<Slot>(2); ///< a power of two, at most three quarters used
 };

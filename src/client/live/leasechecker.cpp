@@ -12,7 +12,7 @@ namespace EtcdRegistry {
 constexpr auto planInterval = 200ms;
 constexpr int leasesPerPlanMillisecond = 200; ///< many leases are planned less often
 
-static bool wasReadLate(const LiveInstance &live)
+static bool wasReadLate(const PackedLiveInstance &live)
 {
     const auto due = beatDue(live);
     return due && live.instance->observed >= *due;
@@ -20,7 +20,7 @@ static bool wasReadLate(const LiveInstance &live)
 
 /// The remaining time at which an off-screen instance is checked. A short learned cadence is
 /// ignored, as it would multiply the queries.
-static BootClock::duration lateThreshold(LiveInstance live)
+static BootClock::duration lateThreshold(PackedLiveInstance live)
 {
     live.beats = std::min(live.beats, 2);
     const auto due = beatDue(live);
@@ -56,7 +56,7 @@ void LeaseChecker::setBackground(bool isBackground)
     const QSet<InstanceId> unreported = std::exchange(m_unreported, {});
     for (const InstanceId &id : unreported) {
         LiveSync *sync = m_syncs.value(id.registry);
-        if (const LiveInstance *live = sync ? sync->table().find(id.key) : nullptr)
+        if (const PackedLiveInstance *live = sync ? sync->table().find(id.key) : nullptr)
             changes.append({Change::Kind::DeadlineRead, *live, live->instance, BootClock::now()});
     }
     if (!changes.isEmpty())
@@ -69,7 +69,7 @@ void LeaseChecker::add(RegistryId registry, LiveSync &sync)
     // From the event loop, so that the first listing is published first.
     m_source.open() | then(this, [this, registry](const Result<Cluster> &) {
         if (LiveSync *added = m_syncs.value(registry)) {
-            for (const LiveInstance &live : added->table().instances())
+            for (const PackedLiveInstance &live : added->table().instances())
                 attach(*live.instance, false);
             planSoon();
         }
@@ -91,11 +91,11 @@ void LeaseChecker::remove(RegistryId registry)
     }
 }
 
-void LeaseChecker::attach(const Instance &instance, bool hasJoined)
+void LeaseChecker::attach(const PackedInstance &instance, bool hasJoined)
 {
     if (instance.lease == 0 || !m_syncs.contains(instance.registry))
         return;
-    m_keys[instance.lease].emplace(instance.registry, instance.key);
+    m_keys[instance.lease].emplace(instance.registry, instance.key());
     m_schedule.add(instance.lease,
                    qHashMulti(0, instance.registry, instance.nameSpace, instance.service),
                    hasJoined);
@@ -128,7 +128,7 @@ QList<Change> LeaseChecker::track(QList<Change> changes)
         } else if (!change.before || change.before->lease != instance.lease) {
             if (change.before)
                 detach(*change.before);
-            attach(instance, true);
+            attach(*PackedInstancePtr(change.live.instance), true);
             hasNewLease |= instance.lease != 0;
         }
     }
@@ -150,7 +150,7 @@ void LeaseChecker::plan()
     QSet<qint64> visible;
     for (const InstanceId &id : std::as_const(m_onScreen)) {
         LiveSync *sync = m_syncs.value(id.registry);
-        if (const LiveInstance *live = sync ? sync->table().find(id.key) : nullptr)
+        if (const PackedLiveInstance *live = sync ? sync->table().find(id.key) : nullptr)
             visible.insert(live->instance->lease);
     }
     m_schedule.setOnScreen(visible);
@@ -251,7 +251,7 @@ QList<Change> LeaseChecker::apply(qint64 lease, const LeaseSchedule::Reading &re
     bool isLate = false;
     for (const auto &[registry, key] : keys->second) {
         LiveTable &table = m_syncs.value(registry)->table();
-        const LiveInstance *live = table.find(key);
+        const PackedLiveInstance *live = table.find(key);
         if (!live)
             continue;
         const bool isFirst = !live->instance->expires;

@@ -3,6 +3,7 @@
 
 #include "live/leaseschedule.h"
 #include "live/leasesource.h"
+#include "live/packedliveinstance.h"
 #include "live/querybudget.h"
 
 #include <QTimer>
@@ -49,7 +50,7 @@ private:
         qsizetype awaited = 0;
     };
 
-    void attach(const Instance &instance, bool hasJoined);
+    void attach(const PackedInstance &instance, bool hasJoined);
     void detach(const Instance &instance);
     void planSoon();
     void plan();

@@ -122,7 +122,7 @@ void LiveCluster::follow(RegistryId registry)
             [=, this](const LoadProgress &progress) { Q_EMIT loading(registry, progress); });
     connect(sync, &LiveSync::loadingEnded, this, [=, this] { Q_EMIT loadingEnded(registry); });
     connect(sync, &LiveSync::began, this,
-            [=, this](const QList<LiveInstance> &all) { Q_EMIT began(registry, all); });
+            [=, this](const QList<PackedLiveInstance> &all) { Q_EMIT began(registry, all); });
     connect(sync, &LiveSync::changed, this, [=, this](const QList<Change> &changes) {
         const QList<Change> tracked = running->tracked = running->leases.track(changes);
         Q_EMIT changed(tracked);
@@ -175,7 +175,7 @@ std::optional<Baseline> LiveCluster::baseline(RegistryId registry) const
                       .isPartial = sync.scope().isPartial(),
                       .firstRevision = sync.firstRevision()};
     baseline.instances.reserve(sync.table().size());
-    for (const LiveInstance &live : sync.table().instances())
+    for (const PackedLiveInstance &live : sync.table().instances())
         baseline.instances.append(live.instance);
     return baseline;
 }

@@ -68,7 +68,7 @@ Q_SIGNALS:
     /// After began(), or when the first listing has failed; also if it was too short for loading().
     void loadingEnded(EtcdRegistry::RegistryId registry);
     void began(EtcdRegistry::RegistryId registry,
-               const QList<EtcdRegistry::LiveInstance> &instances);
+               const QList<EtcdRegistry::PackedLiveInstance> &instances);
     void changed(const QList<EtcdRegistry::Change> &changes);
     /// With every change to the keys, and about once a second while there is none.
     void observed(EtcdRegistry::RegistryId registry, const EtcdRegistry::Observation &observation);

@@ -137,51 +137,6 @@ std::optional<milliseconds> grantedTtl(const Instance &instance, milliseconds at
     return fits ? *usual : left;
 }
 
-std::optional<Instance::Clock::time_point> lastBeat(const Instance &instance)
-{
-    if (!instance.expires || !instance.ttl)
-        return std::nullopt;
-    return *instance.expires + instance.cutShort - *instance.ttl;
-}
-
-/// The part of the TTL that is certain: no instance is late because of a guess.
-static milliseconds surely(const LiveInstance &live)
-{
-    const milliseconds ttl = *live.instance->ttl;
-    return live.ttlAtLeast > 0ms ? std::min(live.ttlAtLeast, ttl) : ttl;
-}
-
-bool hasCadence(const LiveInstance &live)
-{
-    return live.beats >= 3; // a service may write twice as it starts
-}
-
-milliseconds beatInterval(const LiveInstance &live)
-{
-    const milliseconds declared = surely(live) * live.instance->heartbeatPercent / 100;
-    if (hasCadence(live))
-        return std::max(live.cadence, declared);
-    // Off screen a lease is read closely only while it is late, so a single gap is likely a stall.
-    const bool isSingleGap = live.instance->api == Api::V3 && live.beats == 1;
-    return std::max({isSingleGap ? 0ms : live.cadence, declared, surely(live) / 2});
-}
-
-std::optional<Instance::Clock::time_point> beatDue(const LiveInstance &live)
-{
-    const Instance &instance = *live.instance;
-    if (!instance.expires || !instance.ttl)
-        return std::nullopt;
-    const milliseconds ttl = surely(live);
-    const auto last = *instance.expires + instance.cutShort - ttl;
-    const milliseconds cadence = beatInterval(live);
-    return last + std::min(cadence * 5 / 4 + 500ms, std::max(ttl * 4 / 5, cadence * 11 / 10));
-}
-
-Instance::Clock::time_point lookedAt(const Instance &instance, Instance::Clock::time_point all)
-{
-    return instance.api == Api::V2 ? std::max(instance.observed, all) : instance.observed;
-}
-
 LiveInstance continued(const LiveInstance &before, Instance instance,
                        Instance::Clock::time_point now, bool older, const Continuation &how)
 {

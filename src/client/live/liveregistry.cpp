@@ -26,7 +26,9 @@ void LiveRegistry::start()
         setOnScreen(m_onScreen);
     });
     connect(cluster, &LiveCluster::began, this,
-            [this](RegistryId, const QList<LiveInstance> &all) { Q_EMIT began(all); });
+            [this](RegistryId, const QList<PackedLiveInstance> &all) {
+                Q_EMIT began({all.cbegin(), all.cend()});
+            });
     connect(cluster, &LiveCluster::changed, this, &LiveRegistry::changed);
     connect(cluster, &LiveCluster::deadlinesRead, this,
             [this](RegistryId, Instance::Clock::time_point at) { Q_EMIT deadlinesRead(at); });

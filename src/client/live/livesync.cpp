@@ -198,7 +198,7 @@ void LiveSync::begin(const Listing &listing, FirstListing *decoded)
     m_firstRevision = listing.revision;
     m_table.begin(
         listing, m_connection.cluster().api, layoutOf(m_connection.text()),
-        [this](const QList<LiveInstance> &all) { Q_EMIT began(all); }, decoded);
+        [this](const QList<PackedLiveInstance> &all) { Q_EMIT began(all); }, decoded);
     Q_EMIT loadingEnded();
     m_report.happen(LiveEvent::Kind::Connected, int(m_table.size()));
     m_report.listed();

@@ -47,7 +47,7 @@ public:
 Q_SIGNALS:
     void loading(const EtcdRegistry::LoadProgress &progress); ///< see LiveCluster
     void loadingEnded();
-    void began(const QList<EtcdRegistry::LiveInstance> &instances);
+    void began(const QList<EtcdRegistry::PackedLiveInstance> &instances);
     void changed(const QList<EtcdRegistry::Change> &changes);
     void deadlinesRead(EtcdRegistry::Instance::Clock::time_point at);
     void observed(const EtcdRegistry::Observation &observation);

@@ -29,7 +29,7 @@ std::optional<Change::Kind> howToldBy(Event::Kind kind, Api api)
 }
 
 /// v2: whether a directory above the key has moved its deadline, which no write of the key tells.
-bool cutsShort(const Entry &entry, const Instance &known, Instance::Clock::time_point now)
+bool cutsShort(const Entry &entry, const PackedInstance &known, Instance::Clock::time_point now)
 {
     if (entry.modRevision != known.modRevision || (!entry.directoryLeft && known.cutShort == 0ms))
         return false;
@@ -54,7 +54,7 @@ void LiveTable::begin(const Listing &listing, Api api, const Layout &layout, con
     FirstListing &first = decoded ? *decoded : whole;
     first.read(listing, listing.entries.size());
     m_others = first.takeOtherKeys();
-    QList<LiveInstance> all = first.takeInstances();
+    QList<PackedLiveInstance> all = first.takeInstances();
     if (tell)
         tell(all);
     m_instances = InstanceIndex(std::move(all));
@@ -83,10 +83,10 @@ QList<Change> LiveTable::reconcile(const Listing &listing, bool anew)
     }
     QStringList missing;
     if (listed.size() < m_instances.size() || !changes.isEmpty()) {
-        for (const LiveInstance &known : instances()) {
+        for (const PackedLiveInstance &known : instances()) {
             if ((anew || known.instance->modRevision <= listing.revision)
-                && !listed.contains(known.instance->key))
-                missing.append(known.instance->key);
+                && !listed.contains(known.instance->key()))
+                missing.append(known.instance->key());
         }
     }
     for (const QString &key : std::as_const(missing)) {
@@ -107,13 +107,13 @@ QList<Change> LiveTable::reconcile(const Listing &listing, bool anew)
 /// store was restored from a backup, and has reused the revisions since.
 bool LiveTable::contradicts(const Entry &entry, qint64 revision) const
 {
-    const LiveInstance *live = find(entry.key);
+    const PackedLiveInstance *live = find(entry.key);
     if (!live || live->instance->modRevision > revision)
         return false;
-    const Instance &known = *live->instance;
+    const PackedInstance &known = *live->instance;
     return entry.modRevision < known.modRevision
            || (entry.modRevision == known.modRevision
-               && (entry.value != known.document || entry.lease != known.lease));
+               && (entry.value != known.documentView() || entry.lease != known.lease));
 }
 
 QList<Change> LiveTable::apply(const QList<Event> &events, qint64 revision, Clock::time_point now)
@@ -150,11 +150,11 @@ void LiveTable::updateSiblings(Clock::time_point now, QList<Change> &changes)
 {
     if (!m_siblings.takeChanged())
         return;
-    for (LiveInstance &live : m_instances) {
-        const InstancePtr before = live.instance;
-        if (before->siblings == m_siblings.of(before->key))
+    for (PackedLiveInstance &live : m_instances) {
+        if (live.instance->siblingsView() == m_siblings.of(live.instance->key()))
             continue;
-        live.instance = std::make_shared<const Instance>(m_siblings.attachedTo(*before));
+        const InstancePtr before = live.instance;
+        live.instance = PackedInstancePtr(m_siblings.attachedTo(*before));
         live.changed = now;
         changes.append({.kind = Change::Kind::Changed, .live = live, .before = before, .at = now});
     }
@@ -162,10 +162,10 @@ void LiveTable::updateSiblings(Clock::time_point now, QList<Change> &changes)
 
 std::optional<Change> LiveTable::put(const Entry &entry, Clock::time_point now, bool anew)
 {
-    LiveInstance *known = m_instances.find(entry.key);
+    PackedLiveInstance *known = m_instances.find(entry.key);
     if (!known) {
         m_removed.remove(entry.key); // from now on the instance's own revision tells what is older
-        const LiveInstance live = next({}, entry, now);
+        const PackedLiveInstance live = next({}, entry, now);
         m_instances.insert(live);
         return Change{.kind = Change::Kind::Joined,
                       .live = live,
@@ -174,20 +174,23 @@ std::optional<Change> LiveTable::put(const Entry &entry, Clock::time_point now, 
                       .away = awayFor(entry.key, now),
                       .revision = entry.modRevision};
     }
-    const InstancePtr before = known->instance;
+    const PackedInstancePtr before = known->instance;
     const bool same =
-        entry.value == before->document && m_siblings.of(entry.key) == before->siblings;
+        entry.value == before->documentView() && m_siblings.of(entry.key) == before->siblingsView();
     // A v2 listing shows all deadlines anew, but only a write moves them.
     if (anew ? same && entry.modRevision == before->modRevision && entry.lease == before->lease
              : entry.modRevision <= before->modRevision && !cutsShort(entry, *before, now))
         return std::nullopt;
-    *known = next(*known, entry, now);
+    const LiveInstance previous = *known;
+    *known = next(previous, entry, now);
     if (!anew && entry.modRevision == before->modRevision)
-        return Change{
-            .kind = Change::Kind::DeadlineRead, .live = *known, .before = before, .at = now};
+        return Change{.kind = Change::Kind::DeadlineRead,
+                      .live = *known,
+                      .before = previous.instance,
+                      .at = now};
     return Change{.kind = same ? Change::Kind::Renewed : Change::Kind::Changed,
                   .live = *known,
-                  .before = before,
+                  .before = previous.instance,
                   .at = now,
                   .revision = entry.modRevision};
 }
@@ -237,17 +240,16 @@ std::optional<Change> LiveTable::remove(const QString &key, qint64 revision, Clo
 {
     qint64 &removed = m_removed[key];
     removed = std::max(removed, revision);
-    const LiveInstance *known = find(key);
+    const PackedLiveInstance *known = find(key);
     if (!known || known->instance->modRevision > revision)
         return std::nullopt;
-    LiveInstance gone = m_instances.take(key);
+    const PackedLiveInstance gone = m_instances.take(key);
     if (m_gone.size() >= mostAway)
         m_gone.removeIf([now](auto each) { return now - each.value() > longestAway; });
     if (m_gone.size() < mostAway)
         m_gone.insert(key, now);
     const auto kind = how ? *how : howItWent(gone, now);
-    return Change{
-        .kind = kind, .live = std::move(gone), .before = {}, .at = now, .revision = revision};
+    return Change{.kind = kind, .live = gone, .before = {}, .at = now, .revision = revision};
 }
 
 /// Removes everything below a directory that has gone: etcd tells only of the directory itself.
@@ -257,9 +259,9 @@ void LiveTable::removeBelow(const Event &event, Clock::time_point now, QList<Cha
         return; // the directory was made, or its TTL changed
     const QString below = event.entry.key + u'/';
     QStringList keys;
-    for (const LiveInstance &known : instances()) {
-        if (known.instance->key.startsWith(below))
-            keys.append(known.instance->key);
+    for (const PackedLiveInstance &known : instances()) {
+        if (known.instance->key().startsWith(below))
+            keys.append(known.instance->key());
     }
     for (const QString &key : std::as_const(keys)) {
         if (const auto change =
@@ -270,9 +272,9 @@ void LiveTable::removeBelow(const Event &event, Clock::time_point now, QList<Cha
 
 /// How an instance went where no event says it. Before its deadline it was deleted. After that it
 /// has expired if it was seen to miss a beat; else it may have been renewed, and deleted then.
-Change::Kind LiveTable::howItWent(const LiveInstance &gone, Clock::time_point now) const
+Change::Kind LiveTable::howItWent(const PackedLiveInstance &gone, Clock::time_point now) const
 {
-    const Instance &instance = *gone.instance;
+    const PackedInstance &instance = *gone.instance;
     if (!instance.hasTtl)
         return Change::Kind::Left;
     if (!instance.expires)
@@ -290,25 +292,25 @@ QList<Change> LiveTable::look(const QStringList &keys, qint64 lease, const Lease
     if (const qint64 term = std::exchange(m_term, time.term); term != 0 && term != time.term)
         disturb(now); // a new leader first gives all leases their whole TTL
     for (const QString &key : keys) {
-        LiveInstance *known = m_instances.find(key);
+        PackedLiveInstance *known = m_instances.find(key);
         if (!known || known->instance->lease != lease)
             continue;
-        const InstancePtr before = known->instance;
-        Instance instance = *before;
+        const LiveInstance before = *known;
+        Instance instance = *before.instance;
         // The time left is in whole seconds, rounded down: the middle is closer on average.
         instance.expires = now + std::min(time.left, time.granted) + 500ms;
         instance.ttl = time.granted;
         instance.observed = now;
-        const int beats = known->beats;
-        *known = continued(*known, std::move(instance), now, false, {.wellSince = m_wellSince});
+        *known = continued(before, std::move(instance), now, false, {.wellSince = m_wellSince});
         // Owners need time to reconnect after an election, so a short cadence does not apply.
         if (lastBeat(*known->instance) < m_wellSince)
             known->beats = std::min(known->beats, 2);
         const bool wasUnchecked = std::exchange(known->isUnchecked, false);
-        changes.append({.kind = known->beats > beats && !wasUnchecked ? Change::Kind::Renewed
-                                                                      : Change::Kind::DeadlineRead,
+        changes.append({.kind = known->beats > before.beats && !wasUnchecked
+                                    ? Change::Kind::Renewed
+                                    : Change::Kind::DeadlineRead,
                         .live = *known,
-                        .before = before,
+                        .before = before.instance,
                         .at = now});
     }
     return changes;
@@ -317,14 +319,15 @@ QList<Change> LiveTable::look(const QStringList &keys, qint64 lease, const Lease
 std::optional<Change> LiveTable::setUnchecked(const QString &key, bool isUnchecked,
                                               Clock::time_point now)
 {
-    LiveInstance *known = m_instances.find(key);
+    PackedLiveInstance *known = m_instances.find(key);
     if (!known || std::exchange(known->isUnchecked, isUnchecked) == isUnchecked)
         return std::nullopt;
+    const LiveInstance live = *known;
     return Change{
-        .kind = Change::Kind::DeadlineRead, .live = *known, .before = known->instance, .at = now};
+        .kind = Change::Kind::DeadlineRead, .live = live, .before = live.instance, .at = now};
 }
 
-const LiveInstance *LiveTable::find(const QString &key) const
+const PackedLiveInstance *LiveTable::find(const QString &key) const
 {
     return m_instances.find(key);
 }
@@ -332,12 +335,12 @@ const LiveInstance *LiveTable::find(const QString &key) const
 LiveTable::Overdue LiveTable::overdue(Clock::time_point now) const
 {
     Overdue overdue;
-    for (const LiveInstance &known : m_instances) {
+    for (const PackedLiveInstance &known : m_instances) {
         const auto due = beatDue(known);
         if (!due || lookedAt(*known.instance, m_looked) >= *due)
             continue;
         if (*due <= now)
-            overdue.keys.append(known.instance->key);
+            overdue.keys.append(known.instance->key());
         else
             overdue.next = std::min(overdue.next, *due);
     }

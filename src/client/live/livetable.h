@@ -23,7 +23,7 @@ class LiveTable
 public:
     using Clock = Instance::Clock;
 
-    using Tell = std::function<void(const QList<LiveInstance> &)>;
+    using Tell = std::function<void(const QList<PackedLiveInstance> &)>;
 
     /// Takes the first listing. `tell` gets its instances, sorted by instanceLess(), before the
     /// table itself has them, as the user waits. The layout has to outlive the table.
@@ -65,7 +65,7 @@ public:
     /// How many keys there are, with those that the layout leaves to others.
     qsizetype keyCount() const { return m_instances.size() + m_others.size(); }
     qsizetype removed() const { return m_removed.size(); } ///< removed keys that are remembered
-    const LiveInstance *find(const QString &key) const;
+    const PackedLiveInstance *find(const QString &key) const;
     /// Everything up to this revision is known, including its own changes.
     qint64 revision() const { return m_revision; }
 
@@ -78,7 +78,7 @@ public:
     Overdue overdue(Clock::time_point now) const;
 
 private:
-    Change::Kind howItWent(const LiveInstance &gone, Clock::time_point now) const;
+    Change::Kind howItWent(const PackedLiveInstance &gone, Clock::time_point now) const;
     bool contradicts(const Entry &entry, qint64 revision) const;
     std::optional<Change> put(const Entry &entry, Clock::time_point now, bool anew = false);
     std::optional<Change> remove(const QString &key, qint64 revision, Clock::time_point now,

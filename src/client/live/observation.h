@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "live/liveinstance.h"
+#include "live/packedliveinstance.h"
 
 namespace EtcdRegistry {
 
@@ -26,10 +26,10 @@ struct Observation
 struct Baseline
 {
     qint64 revision = 0;
-    QList<InstancePtr> instances{}; ///< in no particular order
-    QString prefix{};               ///< of the keys that are followed
-    bool isPartial = false;         ///< the user may read only some of them
-    qint64 firstRevision = 0;       ///< from which on the registry has been followed
+    PackedInstances instances{}; ///< in no particular order
+    QString prefix{};            ///< of the keys that are followed
+    bool isPartial = false;      ///< the user may read only some of them
+    qint64 firstRevision = 0;    ///< from which on the registry has been followed
 };
 
 } // namespace EtcdRegistry

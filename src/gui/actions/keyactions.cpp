@@ -30,7 +30,7 @@ void PageActions::setUpKeyActions()
     connect(m_actions["showKey"_L1], &QAction::triggered, this, [this] {
         if (const QList<Row> rows = m_page->selectedRows(); !rows.isEmpty())
             m_page->browser()->keyPages().showKey(rows.first().instance->api,
-                                                  rows.first().instance->key);
+                                                  rows.first().instance->key());
     });
     connect(m_actions["refresh"_L1], &QAction::triggered, this,
             [this] { m_page->browser()->keyPages().refresh(); });

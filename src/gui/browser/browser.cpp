@@ -396,7 +396,7 @@ void Browser::chooseInstance(const QString &key, const QString &nameSpace, const
     setPage(Page::Services);
     const Rows &rows = m_session.update()->rows;
     const auto found = std::ranges::find_if(rows, [&](const Row &row) {
-        return row.instance->key == key
+        return keyView(*row.instance) == key
                && (registry.isNull() || row.instance->registry == registry);
     });
     if (found == rows.end()) {

@@ -142,7 +142,7 @@ void Commands::taken(JoinDialog *dialog, RegistryId registry, const Service &ser
     const bool isListed = row != m_session.rows().end();
     const Instance wanted =
         layout.decode({.key = record->key, .value = record->value}, registry.api(), {});
-    dialog->taken(takenText(*record, isListed ? row->instance->document : error.detail.toUtf8(),
+    dialog->taken(takenText(*record, isListed ? row->instance->document() : error.detail.toUtf8(),
                             isListed ? &*row : nullptr),
                   freePortLike(wanted, m_session.rows(), &isPortTaken));
 }

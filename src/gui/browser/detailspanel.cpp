@@ -130,8 +130,8 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
 void DetailsPanel::assign(const std::optional<Row> &row)
 {
     if (row)
-        m_title->setText(plainLine(row->instance->host.isEmpty() ? row->instance->service
-                                                                 : row->instance->host));
+        m_title->setText(plainLine(row->instance->host().isEmpty() ? row->instance->service
+                                                                   : row->instance->host()));
     if (std::exchange(m_row, row).has_value() != row.has_value())
         Q_EMIT emptyChanged(!row);
 }
@@ -149,7 +149,7 @@ void DetailsPanel::setRow(const std::optional<Row> &row)
         m_times = seenTimes(*row, Instance::Clock::now(), QDateTime::currentDateTime());
     }
     m_document->setPlaceholderText(tr("No document."));
-    m_document->setDocument(row->instance->document);
+    m_document->setDocument(row->instance->document());
     showState();
     m_facts->setFacts(shortFacts(*m_row, m_times));
     showPresence();
@@ -164,7 +164,7 @@ void DetailsPanel::drop()
 void DetailsPanel::setGone(const Instance &instance)
 {
     Row row;
-    row.instance = std::make_shared<const Instance>(instance);
+    row.instance = PackedInstancePtr(instance);
     row.older = true;
     assign(row);
     m_here = false;
@@ -215,8 +215,9 @@ void DetailsPanel::showState()
     if (m_here)
         return m_state->setText(stateSentence(*m_row, m_session.now(), silentSince));
     const QString gone = goneText(m_session.howItWent(m_row->instance->id()));
-    m_state->setText(
-        m_row->instance->document.isEmpty() ? gone : gone + u' ' + tr("Showing last known value."));
+    m_state->setText(m_row->instance->document().isEmpty()
+                         ? gone
+                         : gone + u' ' + tr("Showing last known value."));
 }
 
 void DetailsPanel::showButtons()

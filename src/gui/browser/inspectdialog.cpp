@@ -61,7 +61,7 @@ InspectDialog::InspectDialog(const Row &row, Now now, QWidget *parent)
     m_copyDocument = addCopyButton(&documentToCopy);
     m_copyKey = addCopyButton(&keyToCopy);
     m_copyUrl = addCopyButton(&urlToCopy);
-    m_copyUrl->setEnabled(!row.instance->url.isEmpty());
+    m_copyUrl->setEnabled(!row.instance->url().isEmpty());
     connect(m_ui->buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 
     m_clock.setInterval(200ms);
@@ -96,7 +96,7 @@ void InspectDialog::setRow(const std::optional<Row> &row)
     }
     m_row = *row;
     m_ui->gone->clear();
-    m_ui->document->setDocument(m_row.instance->document);
+    m_ui->document->setDocument(m_row.instance->document());
     refresh();
     m_clock.start();
 }

@@ -165,11 +165,11 @@ void InstanceColumns::showDefaultFields()
         m_fieldSource = FieldSource::Layouts;
     if (m_fieldSource != FieldSource::Layouts || m_sampledRegistries == 0)
         return;
-    QMap<RegistryId, QList<InstancePtr>> samples;
+    QMap<RegistryId, PackedInstances> samples;
     qsizetype first = 0;
     for (const ServiceCounts &service : m_model.services()) {
         if (m_model.scope().contains(service.id())) {
-            QList<InstancePtr> &list = samples[service.registry];
+            PackedInstances &list = samples[service.registry];
             const int count = std::min(service.counts.rows(), maxSamplesPerService);
             for (int i = 0; i < count && list.size() < maxSamples; ++i)
                 list.append(m_model.allRows().at(first + i).instance);
@@ -180,7 +180,7 @@ void InstanceColumns::showDefaultFields()
     for (auto each = samples.cbegin(); each != samples.cend(); ++each) {
         QStringList filled = defaultColumns(each.key());
         filled.removeIf([&](const QString &field) {
-            return std::ranges::all_of(*each, [&](const InstancePtr &instance) {
+            return std::ranges::all_of(*each, [&](const PackedInstancePtr &instance) {
                 return documentText(*instance, field).isEmpty();
             });
         });

@@ -188,7 +188,7 @@ Rows InstancePanel::targetRows() const
     if (names.isEmpty())
         return {};
     std::ranges::copy_if(m_session.rows(), std::back_inserter(rows), [&](const Row &row) {
-        return names.contains(areHosts ? ServiceId{.name = row.instance->hostname}
+        return names.contains(areHosts ? ServiceId{.name = row.instance->hostname()}
                                        : ServiceId::of(*row.instance));
     });
     return rows;

@@ -34,7 +34,7 @@ void OtherStoreNotice::compare()
 {
     QSet<QString> shown;
     for (const Row &row : m_session.rows())
-        shown.insert(row.instance->key);
+        shown.insert(row.instance->key());
     m_session.registry().otherStore(shown) | then(this, [this](const std::optional<Api> &store) {
         if (store)
             tell(*store);

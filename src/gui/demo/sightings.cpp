@@ -64,7 +64,7 @@ struct Sight
         const Rows &rows = session.rows();
         return std::ranges::any_of(rows, [&](const Row &row) {
             return row.state == state && any([&](const JournalEntry &entry) {
-                       return entry.key == row.instance->key && entry.kind <= EntryKind::Changed;
+                       return entry.key == row.instance->key() && entry.kind <= EntryKind::Changed;
                    });
         });
     }

@@ -181,7 +181,7 @@ SessionPage::Offers SessionPage::offers() const
     offers.setFlag(Offer::Document,
                    isAnySelected([](const Row &row) { return row.instance->isObject(); }));
     offers.setFlag(Offer::WebUrl, isAnySelected([](const Row &row) {
-                       return webUrl(row.instance->url).has_value();
+                       return webUrl(row.instance->url()).has_value();
                    }));
     offers.setFlag(Offer::Held, isAnySelected([](const Row &row) { return row.ours; }));
     offers.setFlag(Offer::Target, !targetRows().isEmpty());

@@ -23,9 +23,6 @@ Problem problemOf(Finding finding, RegistryId registry = {}, const RegistryTitle
         problem.subject = titles.service({registry, finding.nameSpace, finding.service});
     else
         problem.subject = finding.where.isEmpty() ? ProblemFinder::tr("Cluster") : finding.where;
-    const QStringList keys = std::exchange(finding.keys, {});
-    for (const QString &key : keys)
-        problem.instances.append({registry, key});
     // Counts and times change `what`, but each rule has its own constant advice.
     problem.identity = QStringList{registry.toString(), finding.nameSpace,
                                    finding.service.isEmpty() ? finding.where : finding.service,
@@ -57,6 +54,15 @@ bool Problem::isAboutNodes() const
     return finding.check <= Finding::Check::Watch;
 }
 
+QList<InstanceId> Problem::instanceIds() const
+{
+    QList<InstanceId> ids;
+    ids.reserve(finding.instances.size());
+    for (const PackedInstancePtr &instance : finding.instances)
+        ids.append(instance->id());
+    return ids;
+}
+
 int Problem::group() const
 {
     using enum Finding::Check;
@@ -84,8 +90,11 @@ std::vector<Problem> ProblemFinder::find(const Input &input)
     std::vector<Problem> all = m_inRows;
     for (const Finding &finding : input.cluster)
         all.push_back(problemOf(finding));
-    for (const InstanceId &id : input.contested)
-        all.push_back(problemOf(contestedKeys({id.key}).constFirst(), id.registry));
+    for (const InstanceId &id : input.contested) {
+        Finding finding = contestedKeys({id.key}).constFirst();
+        finding.instances += PackedInstancePtr(Instance{.key = id.key, .registry = id.registry});
+        all.push_back(problemOf(finding, id.registry));
+    }
 
     std::map<int, std::vector<const Problem *>> groups;
     QHash<QString, int> uses;
@@ -106,18 +115,18 @@ std::vector<Problem> ProblemFinder::find(const Input &input)
 
 void ProblemFinder::checkInstances(const RowsUpdate &update, const ConnectionString &connection)
 {
-    QHash<RegistryId, InstanceRefs> registries, cutShort;
-    std::map<ServiceId, InstanceRefs> late;
-    QList<InstanceId> unchecked;
+    QHash<RegistryId, PackedInstances> registries, cutShort;
+    std::map<ServiceId, PackedInstances> late;
+    PackedInstances unchecked;
     for (const Row &row : update.registered) {
-        const Instance *instance = row.instance.get();
+        const PackedInstancePtr &instance = row.instance;
         registries[instance->registry] += instance;
         if (row.state == InstanceState::Expiring && instance->cutShort.count() > 0)
             cutShort[instance->registry] += instance;
         else if (row.state == InstanceState::Late || row.state == InstanceState::Expiring)
             late[ServiceId::of(*instance)] += instance;
         else if (row.state == InstanceState::Unchecked)
-            unchecked += instance->id();
+            unchecked += instance;
     }
 
     const RegistryTitles titles(update.services);
@@ -137,7 +146,7 @@ void ProblemFinder::checkInstances(const RowsUpdate &update, const ConnectionStr
     if (!unchecked.isEmpty()) {
         m_inRows.push_back(
             problemOf(uncheckedLeases(int(unchecked.size()), int(update.registered.size()), {})));
-        m_inRows.back().instances = unchecked;
+        m_inRows.back().finding.instances = unchecked;
     }
 }
 

@@ -15,14 +15,14 @@ namespace EtcdRegistry {
 struct Problem
 {
     Finding finding;
-    QString subject{}; ///< the service or node; of a heading: the title
-    QList<InstanceId> instances{};
+    QString subject{};                  ///< the service or node; of a heading: the title
     std::optional<ServiceId> service{}; ///< if it is about a service as a whole
     int groupSize = 0;                  ///< only headings have one
     QString identity{};                 ///< unique in its group, and stable while the problem lasts
 
     bool isHeading() const { return groupSize > 0; }
     bool isAboutNodes() const;
+    QList<InstanceId> instanceIds() const;
     int group() const;                          ///< the worst has the lowest number
     bool operator<(const Problem &other) const; ///< by group, then identity; a heading first
 };

@@ -209,7 +209,7 @@ void ProblemsView::showDetails()
         facts.append({tr("Location"), finding.where.isEmpty() ? problem.subject : finding.where});
         if (problem.service)
             action = tr("Show service");
-        else if (const qsizetype size = problem.instances.size(); size > 0)
+        else if (const qsizetype size = problem.finding.instances.size(); size > 0)
             action = size == 1 ? tr("Show instance") : tr("Show %L1 instances").arg(size);
         else if (problem.isAboutNodes())
             action = tr("Show nodes");
@@ -228,8 +228,8 @@ void ProblemsView::activate(const QModelIndex &index)
         m_model->setCollapsed(index.row(), !m_model->isCollapsed(index.row()));
     else if (problem.service)
         Q_EMIT serviceRequested(*problem.service);
-    else if (!problem.instances.isEmpty())
-        Q_EMIT instancesRequested(problem.instances);
+    else if (!problem.finding.instances.isEmpty())
+        Q_EMIT instancesRequested(problem.instanceIds());
     else if (problem.isAboutNodes())
         Q_EMIT nodesRequested();
 }

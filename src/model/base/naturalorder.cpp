@@ -3,13 +3,14 @@
 
 namespace EtcdRegistry {
 
-int compareNatural(QStringView a, QStringView b)
+template <typename A, typename B>
+static int compareUnitsNaturally(const A &a, const B &b)
 {
-    const auto isDigit = [](QStringView text, qsizetype at) {
-        return at < text.size() && text[at] >= u'0' && text[at] <= u'9';
+    const auto isDigit = [](const auto &text, qsizetype at) {
+        return at < text.size() && QChar(text[at]) >= u'0' && QChar(text[at]) <= u'9';
     };
-    const auto endOfNumber = [&](QStringView text, qsizetype &from) {
-        while (from + 1 < text.size() && text[from] == u'0' && isDigit(text, from + 1))
+    const auto endOfNumber = [&](const auto &text, qsizetype &from) {
+        while (from + 1 < text.size() && QChar(text[from]) == u'0' && isDigit(text, from + 1))
             ++from; // leading zeros
         qsizetype end = from;
         while (isDigit(text, end))
@@ -23,17 +24,33 @@ int compareNatural(QStringView a, QStringView b)
             if (endOfA - i != endOfB - j)
                 return int((endOfA - i) - (endOfB - j));
             for (; i < endOfA; ++i, ++j) {
-                if (a[i] != b[j])
-                    return a[i].unicode() - b[j].unicode();
+                if (QChar(a[i]) != QChar(b[j]))
+                    return QChar(a[i]).unicode() - QChar(b[j]).unicode();
             }
-        } else if (a[i] == b[j] || a[i].toCaseFolded() == b[j].toCaseFolded()) {
+        } else if (QChar(a[i]) == QChar(b[j])
+                   || QChar(a[i]).toCaseFolded() == QChar(b[j]).toCaseFolded()) {
             ++i;
             ++j;
         } else {
-            return a[i].toCaseFolded().unicode() - b[j].toCaseFolded().unicode();
+            return QChar(a[i]).toCaseFolded().unicode() - QChar(b[j]).toCaseFolded().unicode();
         }
     }
     return int((a.size() - i) - (b.size() - j));
+}
+
+int compareNatural(QAnyStringView a, QAnyStringView b)
+{
+    const auto withUnits = [](QAnyStringView text, auto use) {
+        return text.visit([&use](auto view) {
+            if constexpr (std::is_same_v<decltype(view), QUtf8StringView>)
+                return use(QStringView(view.toString()));
+            else
+                return use(view);
+        });
+    };
+    return withUnits(a, [&](auto left) {
+        return withUnits(b, [left](auto right) { return compareUnitsNaturally(left, right); });
+    });
 }
 
 int compareNames(const QString &a, const QString &b)

@@ -28,17 +28,18 @@ public:
         alignScopes(m_sides[0], m_sides[1]);
         for (const size_t side : {0U, 1U}) {
             CompareSide &each = m_sides[side];
-            each.instances.removeIf(
-                [&each](const InstancePtr &instance) { return !each.scope.contains(*instance); });
+            each.instances.removeIf([&each](const PackedInstancePtr &instance) {
+                return !each.scope.contains(*instance);
+            });
             if (const auto &known = m_sides.at(1 - side).knownRegistries) {
-                each.instances.removeIf([&known](const InstancePtr &instance) {
+                each.instances.removeIf([&known](const PackedInstancePtr &instance) {
                     return std::ranges::find(*known, instance->registry.layout(),
                                              &RegistryId::layout)
                            == known->end();
                 });
             }
             RegistryId previous;
-            for (const InstancePtr &instance : std::as_const(each.instances)) {
+            for (const PackedInstancePtr &instance : std::as_const(each.instances)) {
                 if (std::exchange(previous, instance->registry) != instance->registry)
                     m_roots[side][previous.layout()].insert(comparableRoot(previous.root()));
             }
@@ -95,19 +96,18 @@ private:
     struct Service
     {
         ServiceId id;
-        PerSide<QList<InstancePtr>> instances;
+        PerSide<PackedInstances> instances;
     };
 
     void dropSiblings(size_t side)
     {
         bool hasDropped = false;
-        for (InstancePtr &each : m_sides[side].instances) {
-            if (each->siblings.isEmpty())
+        for (PackedInstancePtr &each : m_sides[side].instances) {
+            if (each->siblingsView().isEmpty())
                 continue;
             hasDropped = true;
-            const Entry entry{.key = each->key, .value = each->document};
-            each = std::make_shared<const Instance>(
-                layoutOf(each->registry).decode(entry, each->api, {}));
+            const Entry entry{.key = each->key(), .value = each->document()};
+            each = PackedInstancePtr(layoutOf(each->registry).decode(entry, each->api, {}));
         }
         if (hasDropped)
             m_result.notes += tr("Fields in separate keys, such as Traefik's weights, are not "
@@ -144,7 +144,7 @@ private:
     {
         const QString &scope = m_sides[side].scope.nameSpace;
         QHash<ServiceId, Service *> known;
-        for (const InstancePtr &each : std::as_const(m_sides[side].instances)) {
+        for (const PackedInstancePtr &each : std::as_const(m_sides[side].instances)) {
             Service *&service = known[ServiceId::of(*each)];
             if (!service) {
                 const QString layout = each->registry.layout();
@@ -164,7 +164,7 @@ private:
     {
         for (const auto &[key, service] : m_services) {
             ComparedFields fields(service.id.registry, {});
-            for (const InstancePtr &each : service.instances[0] + service.instances[1]) {
+            for (const PackedInstancePtr &each : service.instances[0] + service.instances[1]) {
                 fields.of(*each);
                 if (fields.hasSeen(path))
                     return true;

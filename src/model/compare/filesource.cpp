@@ -85,8 +85,7 @@ private:
                 return encoded.error();
             entry = {.key = encoded->key, .value = encoded->value};
         }
-        auto instance = std::make_shared<const Instance>(
-            layoutOf(from).decode(entry, from.api.value_or(Api::V3), {}));
+        PackedInstancePtr instance(layoutOf(from).decode(entry, from.api.value_or(Api::V3), {}));
         // Documents without keys may be those of several namespaces.
         if (const auto earlier = m_places.constFind(instance->id());
             earlier != m_places.cend() && !record.key.isEmpty()) {

@@ -17,7 +17,7 @@ namespace {
 class ServiceComparer
 {
 public:
-    ServiceComparer(const ServiceId &id, const PerSide<QList<InstancePtr>> &instances,
+    ServiceComparer(const ServiceId &id, const PerSide<PackedInstances> &instances,
                     const QStringList &ignoredFields)
         : m_fields(id.registry, ignoredFields)
         , m_result{.id = id, .count = {int(instances[0].size()), int(instances[1].size())}}
@@ -25,8 +25,10 @@ public:
         for (const size_t side : {0U, 1U}) {
             std::vector<Member> &members = m_members[side];
             members.reserve(size_t(instances[side].size()));
-            for (const InstancePtr &each : instances[side])
+            for (const PackedInstancePtr &packed : instances[side]) {
+                const InstancePtr each = packed;
                 members.push_back({each, m_fields.of(*each)});
+            }
             inParallel(instances[side].size(), [&](qsizetype index) {
                 Member &member = members[size_t(index)];
                 m_fields.mask(member.values, *member.instance);
@@ -215,7 +217,7 @@ private:
 
 } // namespace
 
-ServiceDifference compareService(const ServiceId &id, const PerSide<QList<InstancePtr>> &instances,
+ServiceDifference compareService(const ServiceId &id, const PerSide<PackedInstances> &instances,
                                  bool includesAddresses, const QStringList &ignoredFields)
 {
     return ServiceComparer(id, instances, ignoredFields).compare(includesAddresses);

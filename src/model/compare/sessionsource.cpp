@@ -90,7 +90,7 @@ QStringList stalenessOf(const Session &session)
 }
 
 /// A session keeps showing an instance whose key it has deleted in order to drain it.
-bool isDrainedByDeletion(const Instance &instance)
+bool isDrainedByDeletion(const PackedInstance &instance)
 {
     if (!instance.isDrained)
         return false;
@@ -138,25 +138,23 @@ CompareSource liveSource(Session &session, const QString &title)
 CompareSource pastSource(Session &session, const QString &title, const Moment &moment)
 {
     const QString pastTitle = SessionSourceText::tr("%1 at %2").arg(title, moment.toString());
-    return sourceOfSession(
-        session, true, [pastTitle, moment](const Session &listed, Workers &workers) {
-            const auto complete = [side =
-                                       placeOf(listed, pastTitle)](const Result<PastState> &state) {
-                if (!state)
-                    return SideRead(state.error());
-                CompareSide past = side;
-                past.hasSiblings = false;
-                past.gaps += state->unknown;
-                if (!state->unknown.isEmpty())
-                    past.knownRegistries = state->known;
-                // One allocation, which the pointers share.
-                const auto all = std::make_shared<const QList<Instance>>(state->instances);
-                for (const Instance &each : *all)
-                    past.instances.append(InstancePtr(all, &each));
-                return SideRead(std::move(past));
-            };
-            return listed.history().stateAt(moment) | then(&workers, complete);
-        });
+    return sourceOfSession(session, true,
+                           [pastTitle, moment](const Session &listed, Workers &workers) {
+                               const auto complete = [side = placeOf(listed, pastTitle)](
+                                                         const Result<PastState> &state) {
+                                   if (!state)
+                                       return SideRead(state.error());
+                                   CompareSide past = side;
+                                   past.hasSiblings = false;
+                                   past.gaps += state->unknown;
+                                   if (!state->unknown.isEmpty())
+                                       past.knownRegistries = state->known;
+                                   for (const Instance &each : state->instances)
+                                       past.instances.emplaceBack(each);
+                                   return SideRead(std::move(past));
+                               };
+                               return listed.history().stateAt(moment) | then(&workers, complete);
+                           });
 }
 
 } // namespace EtcdRegistry

@@ -22,15 +22,15 @@ struct CompareSideText
 
 bool hasInstanceIn(const CompareSide &side, const CompareScope &scope)
 {
-    return std::ranges::any_of(side.instances,
-                               [&](const InstancePtr &each) { return scope.contains(*each); });
+    return std::ranges::any_of(
+        side.instances, [&](const PackedInstancePtr &each) { return scope.contains(*each); });
 }
 
 /// The deepest namespace that has all instances of the side.
 QString commonNameSpace(const CompareSide &side)
 {
     std::optional<QString> common;
-    for (const InstancePtr &each : side.instances) {
+    for (const PackedInstancePtr &each : side.instances) {
         if (!side.scope.contains(*each))
             continue;
         if (!common)
@@ -46,8 +46,9 @@ void alignFile(CompareSide &file, const CompareScope &other)
     CompareScope scope;
     const CompareScope registry{.layout = other.layout, .root = other.root};
     if (file.scope.layout.isEmpty() && !other.layout.isEmpty()
-        && std::ranges::any_of(
-            file.instances, [&](const InstancePtr &each) { return !registry.contains(*each); })) {
+        && std::ranges::any_of(file.instances, [&](const PackedInstancePtr &each) {
+               return !registry.contains(*each);
+           })) {
         scope.layout = other.layout;
         if (hasInstanceIn(file, registry))
             scope.root = other.root;
@@ -68,7 +69,7 @@ QString comparableRoot(const QString &root)
     return root.size() > 1 && root.startsWith(u'/') ? root.sliced(1) : root;
 }
 
-bool CompareScope::contains(const Instance &instance) const
+bool CompareScope::contains(const PackedInstance &instance) const
 {
     return (layout.isEmpty() || instance.registry.layout() == layout)
            && (!root || comparableRoot(instance.registry.root()) == comparableRoot(*root))
@@ -123,8 +124,8 @@ QList<CompareScope> scopesOf(const CompareSide &side)
 {
     std::set<std::pair<QString, QString>> registries;
     std::set<QString> nameSpaces;
-    const Instance *previous = nullptr;
-    for (const InstancePtr &each : side.instances) {
+    const PackedInstance *previous = nullptr;
+    for (const PackedInstancePtr &each : side.instances) {
         if (previous && previous->registry == each->registry
             && previous->nameSpace == each->nameSpace)
             continue;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "layout/instance.h"
+#include "layout/packedinstance.h"
 
 #include <QSet>
 #include <QStringList>
@@ -15,7 +15,7 @@ struct CompareScope
     std::optional<QString> root{}; ///< of that layout, as in a RegistryId; no value: any
     QString nameSpace{};           ///< with those below it; services are named relative to it
 
-    bool contains(const Instance &instance) const;
+    bool contains(const PackedInstance &instance) const;
     bool operator==(const CompareScope &) const = default;
 };
 
@@ -26,11 +26,11 @@ struct CompareSide
     /// Identifies the cluster, see addressesOf(). Sides that share an address are of one cluster.
     QSet<QString> addresses{};
     CompareScope scope{};
-    QList<InstancePtr> instances{}; ///< in any order; may include some outside the scope
-    QStringList gaps{};             ///< sentences about what is missing or out of date
-    QStringList notes{};            ///< other sentences for the user
-    bool isFile = false;            ///< it does not say what it covers
-    bool hasSiblings = true;        ///< false: Instance::siblings are not known
+    PackedInstances instances{}; ///< in any order; may include some outside the scope
+    QStringList gaps{};          ///< sentences about what is missing or out of date
+    QStringList notes{};         ///< other sentences for the user
+    bool isFile = false;         ///< it does not say what it covers
+    bool hasSiblings = true;     ///< false: Instance::siblings are not known
     /// Set if some registries could not be read: only these are compared.
     std::optional<QList<RegistryId>> knownRegistries{};
 };

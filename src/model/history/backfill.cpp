@@ -16,11 +16,10 @@ static HistoryStep replayedStep(const HistorySource &source, qint64 from, const 
     HistoryStep step{.from = from, .to = page.revision};
     for (const Event &event : page.events) {
         const bool exists = event.kind == Event::Kind::Put && layout.owns(event.entry);
-        step.changes.append(
-            {exists ? Change::Kind::Changed : Change::Kind::Gone,
-             std::make_shared<const Instance>(exists ? layout.decode(event.entry, Api::V3, {})
-                                                     : Instance{.key = event.entry.key}),
-             event.entry.modRevision});
+        step.changes.append({exists ? Change::Kind::Changed : Change::Kind::Gone,
+                             PackedInstancePtr(exists ? layout.decode(event.entry, Api::V3, {})
+                                                      : Instance{.key = event.entry.key}),
+                             event.entry.modRevision});
     }
     return step;
 }

@@ -98,12 +98,12 @@ bool FeedWriter::contradicts(const Baseline &baseline, qint64 time)
                       ? std::max(covered, std::min(span.last, baseline.revision))
                       : covered;
     return m_feed.source.viewer.isEmpty()
-           && std::ranges::any_of(baseline.instances, [&](const InstancePtr &instance) {
+           && std::ranges::any_of(baseline.instances, [&](const PackedInstancePtr &instance) {
                   if (instance->modRevision > covered)
                       return false;
-                  const Version version = latest(bytesOf(instance->key), covered);
+                  const Version version = latest(bytesOf(instance->key()), covered);
                   return version.revision != instance->modRevision || version.until <= covered
-                         || version.value != instance->document;
+                         || version.value != instance->documentView();
               });
 }
 
@@ -266,10 +266,11 @@ void FeedWriter::write(const Baseline &baseline, qint64 time, GapReason gap)
             stored.insert(key, row.integer(1));
     }
     // In this order the indexes are appended to.
-    QList<InstancePtr> instances = baseline.instances;
-    std::ranges::sort(instances, {}, [](const InstancePtr &each) { return each->modRevision; });
-    for (const InstancePtr &instance : std::as_const(instances)) {
-        if (stored.take(bytesOf(instance->key)) != instance->modRevision)
+    PackedInstances instances = baseline.instances;
+    std::ranges::sort(instances, {},
+                      [](const PackedInstancePtr &each) { return each->modRevision; });
+    for (const PackedInstancePtr &instance : std::as_const(instances)) {
+        if (stored.take(bytesOf(instance->key())) != instance->modRevision)
             put(*instance, hasPast ? Beginning::JoinedUnseen : Beginning::Listed, 0, revision);
     }
     for (auto each = stored.cbegin(); each != stored.cend(); ++each)
@@ -292,7 +293,7 @@ bool FeedWriter::write(const HistoryStep &step)
     }
     for (const RecordedChange &change : step.changes) {
         if (isGone(change.kind))
-            remove(bytesOf(change.instance->key), change.revision,
+            remove(bytesOf(change.instance->key()), change.revision,
                    step.isListing ? Ending::Vanished : endingOf(change.kind), change.time);
         else
             put(*change.instance, step.isListing ? Beginning::JoinedUnseen : Beginning::Joined,
@@ -309,7 +310,7 @@ void FeedWriter::endUnlisted(const HistoryStep &step)
 {
     QSet<QByteArray> listed;
     for (const RecordedChange &change : step.changes)
-        listed.insert(bytesOf(change.instance->key));
+        listed.insert(bytesOf(change.instance->key()));
     const QByteArray prefix = bytesOf(m_feed.source.prefix);
     QByteArrayList unlisted;
     for (auto row =

@@ -292,7 +292,7 @@ QFuture<Result<PastState>> History::stateAt(const Moment &moment)
                    state.unknown += stored.unknown;
                    state.known += stored.known;
                    if (!asked.isEmpty())
-                       std::ranges::stable_sort(state.instances, clusterLess);
+                       std::ranges::stable_sort(state.instances, clusterLess<Instance, Instance>);
                    return state;
                });
            });

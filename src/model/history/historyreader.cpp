@@ -303,7 +303,7 @@ PastState HistoryReader::stateAt(const Moment &moment) const
         state.instances += layoutOf(source.registry).decodeAll(entries, source.registry.api(), {});
     }
     if (m_sources.size() > 1)
-        std::ranges::stable_sort(state.instances, clusterLess);
+        std::ranges::stable_sort(state.instances, clusterLess<Instance, Instance>);
     return state;
 }
 

@@ -64,8 +64,8 @@ bool baselineFits(Database &database, const HistorySource &source, const Baselin
 {
     constexpr qint64 bytesPerRow = 160; // other columns, indexes and free space
     qint64 room = maxBytes;
-    for (const InstancePtr &instance : baseline.instances)
-        room -= bytesPerRow + instance->key.size() + instance->document.size();
+    for (const PackedInstancePtr &instance : baseline.instances)
+        room -= bytesPerRow + keyView(*instance).size() + instance->documentView().size();
     if (room < 0 || usedBytes(database) <= room)
         return room >= 0;
     return database.integer(

@@ -165,7 +165,7 @@ private:
             return;
         const HistoryEvent &last = m_events[rollout.events.last()];
         const QList<Instance> after = m_serviceAfter(last);
-        const auto updated = std::ranges::count(after, rollout.version, versionOf);
+        const auto updated = std::ranges::count(after, rollout.version, versionOf<Instance>);
         const QString name = nameOf(*last.instance);
         QString from = plainLine(rollout.former.join(u", "_s));
         if (std::ranges::all_of(rollout.former.first(), [](QChar c) { return c.isDigit(); }))

@@ -140,7 +140,7 @@ QByteArray instancesAs(const QString &suffix, const InstanceTable &table)
     const auto line = suffix.compare("tsv"_L1, Qt::CaseInsensitive) == 0 ? &tsvLine : &csvLine;
     QStringList titles;
     Row none;
-    none.instance = std::make_shared<const Instance>();
+    none.instance = PackedInstancePtr(Instance());
     for (const Json::Field &cell : cellsOf(none, table, withRegistry))
         titles.append(cell.name);
     QByteArray text = line(titles).toUtf8();

@@ -254,7 +254,7 @@ void InstanceModel::sort(int column, Qt::SortOrder order)
 int InstanceModel::find(const InstanceId &id) const
 {
     const auto found = std::ranges::find_if(m_order, [&](int i) {
-        return i >= 0 && m_arrangement.rows()[i].instance->key == id.key
+        return i >= 0 && keyView(*m_arrangement.rows()[i].instance) == id.key
                && m_arrangement.rows()[i].instance->registry == id.registry;
     });
     return found == m_order.end() ? -1 : int(found - m_order.begin());
@@ -333,12 +333,12 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
                    : stateSentence(row, m_now, m_silentSince);
     case Qt::AccessibleDescriptionRole:
         return isGone ? tr("%1, %2, gone")
-                            .arg(plainLine(row.instance->service), plainLine(row.instance->host))
+                            .arg(plainLine(row.instance->service), plainLine(row.instance->host()))
                       : spokenRow(row, m_now, m_silentSince);
     case EndpointsRole:
         return int(endpointsOf(*row.instance).size());
     case KeyRole:
-        return row.instance->key;
+        return row.instance->key();
     case StateRole:
         return int(row.state);
     case UnreachableRole:
@@ -358,7 +358,7 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
 
 QString InstanceModel::text(const Row &row, int column) const
 {
-    const Instance &instance = *row.instance;
+    const PackedInstance &instance = *row.instance;
     const bool isUrgent = row.state == InstanceState::Late || row.state == InstanceState::Expiring
                           || row.state == InstanceState::Paused;
     const auto timeText = isUrgent ? &durationText : &wholeDurationText;
@@ -371,11 +371,11 @@ QString InstanceModel::text(const Row &row, int column) const
     case Service:
         return scope().nameSpace ? instance.service : m_titles.service(ServiceId::of(instance));
     case Host:
-        return instance.hostname;
+        return instance.hostname();
     case Port:
-        return instance.port;
+        return instance.port();
     case Url:
-        return instance.url.isEmpty() ? instance.host : instance.url;
+        return instance.url().isEmpty() ? instance.host() : instance.url();
     case UpFor:
         if (row.state == InstanceState::Down)
             return tr("–");
@@ -399,7 +399,7 @@ QString InstanceModel::text(const Row &row, int column) const
     }
 }
 
-QVariant InstanceModel::life(const Instance &instance) const
+QVariant InstanceModel::life(const PackedInstance &instance) const
 {
     if (m_silentSince || !instance.expires || !instance.ttl || instance.ttl->count() <= 0)
         return {};

@@ -98,7 +98,7 @@ private:
     void reorder(std::vector<int> order);
     void tellChanged(const std::vector<int> &rows);
     QString text(const Row &row, int column) const;
-    QVariant life(const Instance &instance) const;
+    QVariant life(const PackedInstance &instance) const;
     double freshness(const Row &row) const;
 
     Arrangement m_arrangement;

@@ -49,8 +49,8 @@ int freePortLike(const Instance &instance, const Rows &rows, bool (*isTakenHere)
     constexpr int maxPort = 65535;
     QSet<int> taken;
     for (const Row &row : rows) {
-        if (row.instance->hostname == instance.hostname)
-            taken.insert(row.instance->port.toInt());
+        if (row.instance->view(PackedInstance::Hostname) == instance.hostname)
+            taken.insert(row.instance->port().toInt());
     }
     const bool here =
         instance.hostname == localAddress() || QHostAddress(instance.hostname).isLoopback();
@@ -65,9 +65,9 @@ int freePortLike(const Instance &instance, const Rows &rows, bool (*isTakenHere)
 QString duplicateWarning(const Instance &planned, const Rows &rows)
 {
     const bool isTaken = !planned.host.isEmpty() && std::ranges::any_of(rows, [&](const Row &row) {
-        const Instance &other = *row.instance;
+        const PackedInstance &other = *row.instance;
         return other.service == planned.service && other.registry == planned.registry
-               && other.nameSpace == planned.nameSpace && other.key != planned.key
+               && other.nameSpace == planned.nameSpace && keyView(other) != planned.key
                && std::ranges::any_of(endpointsOf(other), [&](const QString &url) {
                       return url.section("://"_L1, -1).section(u'/', 0, 0).section(u'?', 0, 0)
                              == planned.host;

@@ -52,7 +52,7 @@ KeyOwners ClusterKeys::owners(Api api) const
 std::optional<Instance> ClusterKeys::shownInstance(Api api, const QString &key) const
 {
     for (const Row &row : m_session.rows()) {
-        if (row.instance->api == api && row.instance->key == key)
+        if (row.instance->api == api && keyView(*row.instance) == key)
             return *row.instance;
     }
     return {};

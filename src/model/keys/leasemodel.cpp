@@ -135,7 +135,8 @@ bool LeaseModel::matches(qint64 id, const Item &item) const
     if (m_filter.isEmpty() || has(leaseIdText(id)) || has(QString::number(id)))
         return true;
     const auto [first, end] = m_instances.equal_range(id);
-    return std::any_of(first, end, [&](const InstancePtr &each) { return has(each->service); })
+    return std::any_of(first, end,
+                       [&](const PackedInstancePtr &each) { return has(each->service); })
            || (item.details && item.details->keys && std::ranges::any_of(*item.details->keys, has));
 }
 
@@ -195,13 +196,13 @@ QList<KeyListModel::Item> LeaseModel::attachedKeys(qint64 id) const
     const LeaseDetails *lease = details(id);
     if (!lease || !lease->keys)
         return {};
-    QHash<QString, const Instance *> instances;
+    QHash<QString, const PackedInstance *> instances;
     for (auto [each, end] = m_instances.equal_range(id); each != end; ++each)
-        instances.insert((*each)->key, each->get());
+        instances.insert((*each)->key(), each->get());
     const KeyOwners owners = m_keys.owners(Api::V3);
     QList<KeyListModel::Item> items;
     for (const QString &key : *lease->keys) {
-        const Instance *instance = instances.value(key);
+        const PackedInstance *instance = instances.value(key);
         items.append(
             {key, instance ? servicePath(ServiceId::of(*instance)) : owners.ofPrefix(key).title()});
     }

@@ -63,7 +63,7 @@ private:
     ClusterKeys &m_keys;
     LeaseReader m_reader;
     QHash<qint64, Item> m_leases;
-    QMultiHash<qint64, InstancePtr> m_instances; ///< by lease
+    QMultiHash<qint64, PackedInstancePtr> m_instances; ///< by lease
     QList<qint64> m_rows;
     QString m_filter;
     QDateTime m_listedAt;

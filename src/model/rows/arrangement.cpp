@@ -124,7 +124,7 @@ std::pair<int, int> Arrangement::scopeRange() const
 /// Whether the filters let row `i` through.
 bool Arrangement::passes(int i) const
 {
-    const auto isServiceDown = [this](const Instance &instance) {
+    const auto isServiceDown = [this](const PackedInstance &instance) {
         const ServiceCounts *service =
             isInTraffic(instance) ? nullptr : findService(m_services, ServiceId::of(instance));
         return service && service->counts.downServices > 0;

@@ -25,7 +25,10 @@ struct Scope
     Scope group() const { return {nameSpace, {}, registry}; } ///< without the service
     ServiceId serviceId() const { return {registry, nameSpace.value_or(QString()), service}; }
     bool contains(const ServiceId &id) const;
-    bool contains(const Instance &instance) const { return contains(ServiceId::of(instance)); }
+    bool contains(const AnyInstance auto &instance) const
+    {
+        return contains(ServiceId::of(instance));
+    }
     bool operator==(const Scope &) const = default;
 };
 

@@ -28,7 +28,10 @@ int compareValues(const std::optional<T> &a, const std::optional<T> &b)
 
 int compareRows(const Row &a, const Row &b, int column, const QString &field)
 {
-    const Instance &left = *a.instance, &right = *b.instance;
+    const PackedInstance &left = *a.instance, &right = *b.instance;
+    const auto compareTexts = [&](PackedInstance::Text text) {
+        return compareNatural(left.view(text), right.view(text));
+    };
     switch (column) {
     case InstanceColumn::State:
         return compareValues(severityOf(a.state), severityOf(b.state));
@@ -41,11 +44,11 @@ int compareRows(const Row &a, const Row &b, int column, const QString &field)
             return c;
         return compareNames(left.service, right.service);
     case InstanceColumn::Host:
-        return compareNatural(left.hostname, right.hostname);
+        return compareTexts(PackedInstance::Hostname);
     case InstanceColumn::Port:
-        return compareNatural(left.port, right.port);
+        return compareTexts(PackedInstance::Port);
     case InstanceColumn::Url:
-        return compareNatural(left.url, right.url);
+        return compareTexts(PackedInstance::Url);
     case InstanceColumn::UpFor:
         return compareValues(b.firstSeen, a.firstSeen);
     case InstanceColumn::LivesOn:

@@ -10,7 +10,7 @@ namespace EtcdRegistry {
 inline bool hasCountdown(const Row &row, Instance::Clock::time_point now)
 {
     constexpr std::chrono::seconds maxAge{5};
-    const Instance &instance = *row.instance;
+    const PackedInstance &instance = *row.instance;
     return instance.expires
            && (instance.lease == 0 || now - instance.observed < maxAge
                || row.state == InstanceState::Late || row.state == InstanceState::Expiring

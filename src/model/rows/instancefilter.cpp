@@ -110,17 +110,25 @@ bool isAscii(const Char *text, qsizetype size)
 /// Calls `test` with each text in which a term without a field is looked for, until one passes:
 /// the document first, as it has most of what the others have.
 template <typename Test>
-bool anyText(const Instance &instance, Test test)
+bool anyText(const PackedInstance &instance, Test test)
 {
-    return test(QByteArrayView(instance.document)) || test(QStringView(instance.key))
+    const auto testText = [&](PackedInstance::Text text) {
+        return instance.view(text).visit([&test](auto view) {
+            if constexpr (std::is_same_v<decltype(view), QStringView>)
+                return test(view);
+            else
+                return test(QByteArrayView(view.data(), view.size()));
+        });
+    };
+    return test(instance.documentView()) || testText(PackedInstance::Key)
            || test(QStringView(instance.service)) || test(QStringView(instance.nameSpace))
-           || test(QStringView(instance.host)) || test(QStringView(instance.url));
+           || testText(PackedInstance::Host) || testText(PackedInstance::Url);
 }
 
 /// A fact that instances have without a document; null: there is none of that name.
 QString factText(const Row &row, const QString &name)
 {
-    const Instance &instance = *row.instance;
+    const PackedInstance &instance = *row.instance;
     const auto is = [&name](QStringView fact) {
         return name.size() == fact.size() && name.compare(fact, Qt::CaseInsensitive) == 0;
     };
@@ -133,13 +141,13 @@ QString factText(const Row &row, const QString &name)
     if (is(u"namespace"))
         return instance.nameSpace;
     if (is(u"key"))
-        return instance.key;
+        return instance.key();
     if (is(u"host"))
-        return instance.host;
+        return instance.host();
     if (is(u"port"))
-        return instance.port;
+        return instance.port();
     if (is(u"url"))
-        return instance.url;
+        return instance.url();
     return {};
 }
 
@@ -261,24 +269,18 @@ QString InstanceFilter::fault() const
 void InstanceFilter::fetchAhead(const Rows &rows, qsizetype i)
 {
 #ifdef __GNUC__
-    constexpr qsizetype texts = 6, instances = 12, line = 64;
-    if (i + instances >= rows.size())
+    constexpr qsizetype ahead = 8, line = 64, usualSize = 8 * line;
+    if (i + ahead >= rows.size())
         return;
-    const auto *next = reinterpret_cast<const char *>(rows[i + instances].instance.get());
-    for (size_t at = 0; at < sizeof(Instance); at += line)
-        __builtin_prefetch(next + at);
-    const Instance &instance = *rows[i + texts].instance;
-    for (const QString *text :
-         {&instance.key, &instance.service, &instance.nameSpace, &instance.host, &instance.url})
-        __builtin_prefetch(text->constData());
-    for (qsizetype at = 0; at < instance.document.size(); at += line)
-        __builtin_prefetch(instance.document.constData() + at);
+    const auto next = quintptr(rows[i + ahead].instance.get());
+    for (qsizetype at = 0; at < usualSize; at += line)
+        __builtin_prefetch(reinterpret_cast<const void *>(next + at));
 #endif
 }
 
 bool InstanceFilter::matches(const Term &term, const Row &row)
 {
-    const Instance &instance = *row.instance;
+    const PackedInstance &instance = *row.instance;
     if (!term.field.isEmpty()) {
         const QString text = fieldText(row, term.field);
         if (!text.isNull() && term.isIn(text))
@@ -313,7 +315,7 @@ QStringList InstanceFilter::unknownFields(const Rows &rows) const
     return unknown;
 }
 
-QString documentText(const Instance &instance, const QString &field)
+QString documentText(const PackedInstance &instance, const QString &field)
 {
     const QByteArray fields = fieldsOf(instance);
     QByteArrayView value = Json::valueAt(fields, field);

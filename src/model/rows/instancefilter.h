@@ -106,7 +106,7 @@ private:
 };
 
 /// The text of a document's field, empty for JSON's null; null: it has none of that name.
-QString documentText(const Instance &instance, const QString &field);
+QString documentText(const PackedInstance &instance, const QString &field);
 
 /// The text of a document's field, or of one of the facts that instances have without a document
 /// (state, held, store, service, namespace, key, host, port, url); null where there is none.

@@ -50,24 +50,24 @@ QString problemSentence(Instance::Problem problem)
 }
 
 /// v2: whether the instance expires soon with a directory above it, whatever its owner does.
-bool endsWithItsDirectory(const Instance &instance, Instance::Clock::time_point now)
+bool endsWithItsDirectory(const PackedInstance &instance, Instance::Clock::time_point now)
 {
     return instance.cutShort.count() > 0 && now >= directoryEndsSoon(instance);
 }
 
 } // namespace
 
-Instance::Clock::time_point directoryEndsSoon(const Instance &instance)
+Instance::Clock::time_point directoryEndsSoon(const PackedInstance &instance)
 {
     constexpr std::chrono::seconds longest(10);
     const milliseconds fifth = instance.ttl.value_or(longest) / 5;
     return *instance.expires - std::min<milliseconds>(fifth, longest);
 }
 
-InstanceState stateOf(const LiveInstance &live, Instance::Clock::time_point now,
+InstanceState stateOf(const PackedLiveInstance &live, Instance::Clock::time_point now,
                       Instance::Clock::time_point looked, bool paused)
 {
-    const Instance &instance = *live.instance;
+    const PackedInstance &instance = *live.instance;
     if (instance.problem != Instance::Problem::None)
         return InstanceState::Broken;
     if (paused)
@@ -87,12 +87,6 @@ InstanceState stateOf(const LiveInstance &live, Instance::Clock::time_point now,
 int severityOf(InstanceState state)
 {
     return int(std::ranges::find(statesBySeverity, state) - statesBySeverity.begin());
-}
-
-bool isInTraffic(const Instance &instance)
-{
-    return !instance.isDrained && instance.problem != Instance::Problem::NotAnObject
-           && instance.problem != Instance::Problem::Unfit;
 }
 
 QString stateName(InstanceState state)

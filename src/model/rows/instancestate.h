@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "live/liveinstance.h"
+#include "live/packedliveinstance.h"
 
 #include <QDateTime>
 #include <QString>
@@ -35,17 +35,21 @@ inline constexpr std::array statesBySeverity{
 int severityOf(InstanceState state); ///< its index there
 
 /// Whether clients of its registry would send requests to a registered instance.
-bool isInTraffic(const Instance &instance);
+bool isInTraffic(const AnyInstance auto &instance)
+{
+    return !instance.isDrained && instance.problem != Instance::Problem::NotAnObject
+           && instance.problem != Instance::Problem::Unfit;
+}
 
 /// The state at the time `now`. `looked`: when the store was last asked whether the instance has
 /// beaten; it is late only if that was after its beat was due, and not because we heard nothing.
 /// `paused`: this client holds it, and has paused its heartbeat. Pure.
-InstanceState stateOf(const LiveInstance &live, Instance::Clock::time_point now,
+InstanceState stateOf(const PackedLiveInstance &live, Instance::Clock::time_point now,
                       Instance::Clock::time_point looked, bool paused = false);
 
 /// The time from which an instance counts as expiring because a directory above it expires and
 /// takes it along. Precondition: Instance::cutShort is not zero.
-Instance::Clock::time_point directoryEndsSoon(const Instance &instance);
+Instance::Clock::time_point directoryEndsSoon(const PackedInstance &instance);
 
 /// "Alive", "Late", ... in the user's language.
 QString stateName(InstanceState state);

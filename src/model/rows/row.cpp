@@ -13,17 +13,18 @@ bool looksAlike(const Row &a, const Row &b)
 {
     return a.state == b.state && a.ours == b.ours && a.changed == b.changed && a.reach == b.reach
            && (a.instance == b.instance
-               || (a.instance->document == b.instance->document
-                   && a.instance->url == b.instance->url
-                   && a.instance->siblings == b.instance->siblings));
+               || (a.instance->documentView() == b.instance->documentView()
+                   && a.instance->view(PackedInstance::Url) == b.instance->view(PackedInstance::Url)
+                   && a.instance->siblingsView() == b.instance->siblingsView()));
 }
 
 void count(RowsUpdate &update)
 {
     for (const Row &row : std::as_const(update.rows)) {
-        const Instance &instance = *row.instance;
-        if (update.services.isEmpty() || update.services.last().service != instance.service
-            || update.services.last().nameSpace != instance.nameSpace
+        const PackedInstance &instance = *row.instance;
+        if (update.services.isEmpty()
+            || compareShared(update.services.last().service, instance.service) != 0
+            || compareShared(update.services.last().nameSpace, instance.nameSpace) != 0
             || update.services.last().registry != instance.registry)
             update.services.append({instance.nameSpace, instance.service, {}, instance.registry});
         ServiceCounts &service = update.services.last();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "live/liveinstance.h"
+#include "live/packedliveinstance.h"
 #include "model/base/timetext.h"
 #include "model/rows/instancestate.h"
 #include "model/rows/serviceid.h"
@@ -19,7 +19,7 @@ namespace EtcdRegistry {
 enum class Reach : quint8 { Unknown, Reachable, Unreachable };
 
 /// One instance as the window shows it: what watching it told, and what the session adds.
-struct Row : LiveInstance
+struct Row : PackedLiveInstance
 {
     InstanceState state = InstanceState::Alive;
     bool ours = false; ///< held by this client

@@ -35,14 +35,14 @@ bool isLate(InstanceState state)
     return state == InstanceState::Late || state == InstanceState::Expiring;
 }
 
-bool rowLess(const Row &row, const InstancePtr &instance)
+bool rowLess(const Row &row, const PackedInstancePtr &instance)
 {
     return clusterLess(*row.instance, *instance);
 }
 
 } // namespace
 
-bool RowKeeper::Less::operator()(const InstancePtr &a, const InstancePtr &b) const
+bool RowKeeper::Less::operator()(const PackedInstancePtr &a, const PackedInstancePtr &b) const
 {
     return clusterLess(*a, *b);
 }
@@ -59,7 +59,7 @@ RowKeeper::RowKeeper(QObject *parent)
     connect(&m_stateTimer, &QTimer::timeout, this, &RowKeeper::updateStates);
 }
 
-void RowKeeper::begin(const QList<LiveInstance> &instances, RegistryId registry)
+void RowKeeper::begin(const QList<PackedLiveInstance> &instances, RegistryId registry)
 {
     const auto now = this->now();
     const auto place = std::partition_point(m_rows.cbegin(), m_rows.cend(), [=](const Row &row) {
@@ -68,7 +68,7 @@ void RowKeeper::begin(const QList<LiveInstance> &instances, RegistryId registry)
     Rows rows;
     rows.reserve(m_rows.size() + instances.size());
     std::copy(m_rows.cbegin(), place, std::back_inserter(rows));
-    for (const LiveInstance &live : instances)
+    for (const PackedLiveInstance &live : instances)
         rows.append(Row{live, stateOf(live, now), isOurs(*live.instance)});
     std::copy(place, m_rows.cend(), std::back_inserter(rows));
     m_rows = std::move(rows);
@@ -144,8 +144,8 @@ void RowKeeper::apply(const QList<Change> &changes)
         }
         // An instance whose service has another name now has another place in the order.
         if (change.before
-            && (Less()(change.before, change.live.instance)
-                || Less()(change.live.instance, change.before)))
+            && (clusterLess(*change.before, *change.live.instance)
+                || clusterLess(*change.live.instance, *change.before)))
             remove(change.before);
         set(change.live, now);
     }
@@ -153,7 +153,7 @@ void RowKeeper::apply(const QList<Change> &changes)
 }
 
 /// An instance that came and went before anybody saw it leaves nothing behind.
-void RowKeeper::remove(const InstancePtr &instance)
+void RowKeeper::remove(const PackedInstancePtr &instance)
 {
     if (shown(instance)) {
         m_pending[instance] = std::nullopt;
@@ -163,13 +163,13 @@ void RowKeeper::remove(const InstancePtr &instance)
     }
 }
 
-const Row *RowKeeper::shown(const InstancePtr &instance) const
+const Row *RowKeeper::shown(const PackedInstancePtr &instance) const
 {
     const auto row = std::lower_bound(m_rows.cbegin(), m_rows.cend(), instance, rowLess);
     return row != m_rows.cend() && isSameRow(*row->instance, *instance) ? &*row : nullptr;
 }
 
-void RowKeeper::set(const LiveInstance &live, Clock::time_point now)
+void RowKeeper::set(const PackedLiveInstance &live, Clock::time_point now)
 {
     Row row{live, stateOf(live, now), isOurs(*live.instance)};
     const auto pending = m_pending.find(live.instance);
@@ -178,9 +178,8 @@ void RowKeeper::set(const LiveInstance &live, Clock::time_point now)
                                                    : nullptr;
     if (before)
         tellLate(*before, row, now);
-    if (before && live.instance->isDrained && live.instance->hostname.isEmpty())
-        row.instance =
-            std::make_shared<const Instance>(withAddressOf(*live.instance, *before->instance));
+    if (before && live.instance->isDrained && live.instance->hostname().isEmpty())
+        row.instance = PackedInstancePtr(withAddressOf(*live.instance, *before->instance));
     m_nextState = std::min(m_nextState, nextState(row));
     // If the map has this key already, it keeps the former instance as key, which sorts the same.
     m_pending.insert_or_assign(live.instance, std::move(row));
@@ -192,9 +191,9 @@ void RowKeeper::tellLate(const Row &before, const Row &row, Clock::time_point no
         Q_EMIT late(row, now);
 }
 
-InstanceState RowKeeper::stateOf(const LiveInstance &live, Clock::time_point now) const
+InstanceState RowKeeper::stateOf(const PackedLiveInstance &live, Clock::time_point now) const
 {
-    const Instance &instance = *live.instance;
+    const PackedInstance &instance = *live.instance;
     const InstanceState state =
         EtcdRegistry::stateOf(live, now, lookedAt(instance, m_looked.value(instance.registry)),
                               !m_pausedKeys.isEmpty() && m_pausedKeys.contains(instance.id()));
@@ -236,7 +235,7 @@ void RowKeeper::setDeadlinesRead(Clock::time_point at, RegistryId registry)
     m_nextState = {};
 }
 
-bool RowKeeper::isOurs(const Instance &instance) const
+bool RowKeeper::isOurs(const PackedInstance &instance) const
 {
     return (!m_ours.isEmpty() && m_ours.contains(instance.id()))
            || (!m_claims.isEmpty() && m_claims.value(instance.id()) == Clock::time_point::max());
@@ -289,16 +288,16 @@ void RowKeeper::setOurs(const QList<Registration> &registrations)
 
 /// The instance after our last beat, of which v2 tells only when all deadlines are read again.
 /// Null: that is known already.
-InstancePtr RowKeeper::renewed(const Instance &instance) const
+PackedInstancePtr RowKeeper::renewed(const PackedInstance &instance) const
 {
     const Clock::time_point beat = m_ours.value(instance.id());
     if (instance.api != Api::V2 || beat <= instance.observed || !instance.ttl
         || instance.cutShort > 0ms)
-        return nullptr;
+        return {};
     Instance renewed = instance;
     renewed.expires = beat + *instance.ttl;
     renewed.observed = beat;
-    return std::make_shared<const Instance>(renewed);
+    return PackedInstancePtr(renewed);
 }
 
 void RowKeeper::updateStates()
@@ -318,7 +317,7 @@ void RowKeeper::updateStates()
     }
     for (const Row &row : std::as_const(m_rows)) {
         const bool ours = isOurs(*row.instance);
-        const InstancePtr renewed = ours ? this->renewed(*row.instance) : nullptr;
+        const PackedInstancePtr renewed = ours ? this->renewed(*row.instance) : PackedInstancePtr();
         if (!renewed && stateOf(row, now) == row.state && ours == row.ours) {
             m_nextState = std::min(m_nextState, nextState(row));
             continue;

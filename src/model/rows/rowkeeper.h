@@ -28,7 +28,7 @@ public:
     explicit RowKeeper(QObject *parent = nullptr);
 
     /// The first listing of a registry, sorted. It is delivered at once, unless paused.
-    void begin(const QList<LiveInstance> &instances, RegistryId registry = {});
+    void begin(const QList<PackedLiveInstance> &instances, RegistryId registry = {});
     void hide(RegistryId registry);
     void apply(const QList<Change> &changes);
     void setDeadlinesRead(Clock::time_point at, RegistryId registry = {}); ///< see LiveRegistry
@@ -64,15 +64,15 @@ Q_SIGNALS:
 private:
     struct Less
     {
-        bool operator()(const InstancePtr &a, const InstancePtr &b) const;
+        bool operator()(const PackedInstancePtr &a, const PackedInstancePtr &b) const;
     };
 
-    void set(const LiveInstance &live, Clock::time_point now);
-    void remove(const InstancePtr &instance);
-    const Row *shown(const InstancePtr &instance) const; ///< null: the instance is not shown
+    void set(const PackedLiveInstance &live, Clock::time_point now);
+    void remove(const PackedInstancePtr &instance);
+    const Row *shown(const PackedInstancePtr &instance) const; ///< null: the instance is not shown
     void tellLate(const Row &before, const Row &row, Clock::time_point now);
-    InstanceState stateOf(const LiveInstance &live, Clock::time_point now) const;
-    InstancePtr renewed(const Instance &instance) const;
+    InstanceState stateOf(const PackedLiveInstance &live, Clock::time_point now) const;
+    PackedInstancePtr renewed(const PackedInstance &instance) const;
     Clock::time_point now() const;
     void updateStates();
     void schedule();
@@ -81,13 +81,14 @@ private:
     void assess();
     RowsUpdatePtr updateTo(const Rows &registered);
     bool hasNews() const;
-    bool isOurs(const Instance &instance) const;
+    bool isOurs(const PackedInstance &instance) const;
     bool isClaimed(const Change &change);
     Rows merged() const;
 
     Rows m_rows;      ///< the registered instances, without m_pending
     Rows m_delivered; ///< as in the last update
-    std::map<InstancePtr, std::optional<Row>, Less> m_pending; ///< changed since; no value: gone
+    std::map<PackedInstancePtr, std::optional<Row>, Less>
+        m_pending; ///< changed since; no value: gone
     ServiceTracker m_services;
     RowOverlay m_overlay;
     QSet<InstanceId> m_waiting;                    ///< changed while paused

@@ -9,7 +9,7 @@ namespace EtcdRegistry {
 
 Rows RowOverlay::over(Rows rows, const QSet<RegistryId> &listed) const
 {
-    const auto find = [&rows](const Instance &instance) {
+    const auto find = [&rows](const auto &instance) {
         const auto place = std::partition_point(rows.cbegin(), rows.cend(), [&](const Row &row) {
             return clusterLess(*row.instance, instance);
         });
@@ -19,21 +19,20 @@ Rows RowOverlay::over(Rows rows, const QSet<RegistryId> &listed) const
     for (const auto &[original, isDeleted] : drained) {
         const auto [at, isThere] = find(*original);
         if (isThere && rows.at(at).instance->isDrained) {
-            rows[at].instance =
-                std::make_shared<const Instance>(withAddressOf(*rows.at(at).instance, *original));
+            rows[at].instance = PackedInstancePtr(withAddressOf(*rows.at(at).instance, *original));
         } else if (!isThere && isDeleted && listed.contains(original->registry)) {
             Instance absent = *original;
             absent.isDrained = true;
             absent.expires.reset();
-            rows.insert(at,
-                        Row{{.instance = std::make_shared<const Instance>(absent), .older = true},
-                            InstanceState::Drained});
+            rows.insert(at, Row{LiveInstance{.instance = std::make_shared<const Instance>(absent),
+                                             .older = true},
+                                InstanceState::Drained});
         }
     }
     for (const Row &result : probed) {
         const auto [at, isThere] = find(*result.instance);
         // A result does not hold for another address, nor for a process that has restarted.
-        if (isThere && rows.at(at).instance->url == result.instance->url
+        if (isThere && rows.at(at).instance->url() == result.instance->url()
             && rows.at(at).instance->lease == result.instance->lease)
             rows[at].reach = result.reach;
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "layout/snapshot.h"
+#include "layout/packedinstance.h"
 
 namespace EtcdRegistry {
 
@@ -15,7 +15,7 @@ struct ServiceId
     QString nameSpace;
     QString name;
 
-    static ServiceId of(const Instance &instance)
+    static ServiceId of(const AnyInstance auto &instance)
     {
         return {instance.registry, instance.nameSpace, instance.service};
     }
@@ -29,16 +29,16 @@ struct ServiceId
 };
 
 /// The order of a cluster's rows: by registry, then by instanceLess().
-inline bool clusterLess(const Instance &a, const Instance &b)
+bool clusterLess(const AnyInstance auto &a, const AnyInstance auto &b)
 {
-    return a.registry == b.registry ? instanceLess(a, b) : a.registry < b.registry;
+    return a.registry == b.registry ? isListedBefore(a, b) : a.registry < b.registry;
 }
 
 /// Whether neither is clusterLess() than the other. The service of a key can change.
-inline bool isSameRow(const Instance &a, const Instance &b)
+bool isSameRow(const AnyInstance auto &a, const AnyInstance auto &b)
 {
-    return &a == &b
-           || (a.registry == b.registry && a.key == b.key
+    return static_cast<const void *>(&a) == &b
+           || (a.registry == b.registry && keyView(a) == keyView(b)
                && compareShared(a.service, b.service) == 0);
 }
 

@@ -258,7 +258,7 @@ Rows ServiceTracker::withLastInstances(const Rows &registered) const
         if (history.graceEnd.isValid() || !m_listed.contains(id.registry))
             continue;
         for (const InstancePtr &instance : history.outage.instances)
-            last.append({{.instance = instance, .older = true}, InstanceState::Down});
+            last.append({LiveInstance{.instance = instance, .older = true}, InstanceState::Down});
     }
     if (last.isEmpty())
         return registered;

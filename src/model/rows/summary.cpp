@@ -18,7 +18,7 @@ bool acceptsAbsent(const SummaryRequest &request, const InstancePtr &instance)
 {
     return request.scope.contains(*instance)
            && request.state.value_or(InstanceState::Down) == InstanceState::Down
-           && request.filter.matches({{.instance = instance}, InstanceState::Down});
+           && request.filter.matches({LiveInstance{.instance = instance}, InstanceState::Down});
 }
 
 QList<Summary> serviceSummaries(const SummaryRequest &request,
@@ -54,16 +54,16 @@ QList<Summary> hostSummaries(const SummaryRequest &request)
     QHash<QString, Summary> hosts;
     for (const int index : request.shown) {
         const Row &row = request.rows.at(index);
-        hosts[row.instance->hostname].matching += row.state != InstanceState::Down;
+        hosts[row.instance->hostname()].matching += row.state != InstanceState::Down;
     }
     for (const HostLosses::Loss &loss : request.losses) {
         if (acceptsAbsent(request, loss.instance))
             hosts[loss.instance->hostname];
     }
     QSet<InstanceId> lost;
-    const auto count = [&](const Instance &instance, InstanceState state,
+    const auto count = [&](const PackedInstance &instance, InstanceState state,
                            Instance::Clock::time_point changed) {
-        const auto host = hosts.find(instance.hostname);
+        const auto host = hosts.find(instance.hostname());
         if (host == hosts.end())
             return;
         if (changed > host->stats.lastChange.value_or(Instance::Clock::time_point()))
@@ -81,7 +81,7 @@ QList<Summary> hostSummaries(const SummaryRequest &request)
     for (const Row &row : request.rows)
         count(*row.instance, row.state, row.changed);
     for (const HostLosses::Loss &loss : request.losses)
-        count(*loss.instance, InstanceState::Down, loss.time);
+        count(*PackedInstancePtr(loss.instance), InstanceState::Down, loss.time);
     for (auto host = hosts.begin(); host != hosts.end(); ++host) {
         ServiceCounts &totals = host->totals;
         totals.service = host.key();

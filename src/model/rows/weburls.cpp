@@ -24,7 +24,7 @@ QList<QUrl> webUrls(const QList<Row> &rows)
     QList<QUrl> urls;
     QSet<QUrl> known;
     for (const Row &row : rows) {
-        const auto url = webUrl(row.instance->url);
+        const auto url = webUrl(row.instance->url());
         if (!url || known.contains(*url))
             continue;
         known.insert(*url);

@@ -77,7 +77,7 @@ void Session::startLiveThread()
     moveTo(m_journalThread, *m_historyStore);
     moveTo(m_thread, *m_live);
     connect(m_live, &LiveCluster::began, m_keeper,
-            [this](RegistryId registry, const QList<LiveInstance> &all) {
+            [this](RegistryId registry, const QList<PackedLiveInstance> &all) {
                 m_keeper->begin(all, registry);
             });
     connect(m_live, &LiveCluster::changed, m_keeper, &RowKeeper::apply);

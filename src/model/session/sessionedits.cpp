@@ -107,7 +107,7 @@ void SessionEdits::showProbes(const QList<ProbeResult> &results)
 {
     m_probed.removeIf([this](auto each) { return !m_session.row(*each.value().instance); });
     for (const ProbeResult &result : results) {
-        Row row{{.instance = result.instance}};
+        Row row{LiveInstance{.instance = result.instance}};
         row.reach = result.reach;
         m_probed.insert(result.instance->id(), row);
     }
