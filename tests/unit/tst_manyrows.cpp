@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "seededrandom.h"
 #include "shownrows.h"
 #include "testmain.h"
 #include "waiting.h"
@@ -107,6 +108,7 @@ class TestManyRows : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void sortsMany();
+    void sortsAgainAfterChanges();
     void fillsWithoutSorting();
     void newestFilterWins();
     void goesWhileItIsSorted();
@@ -130,6 +132,23 @@ void TestManyRows::sortsMany()
     std::stop_source stop;
     stop.request_stop();
     QCOMPARE(RowOrder().sorted(rows, all, stop.get_token()).size(), all.size());
+}
+
+void TestManyRows::sortsAgainAfterChanges()
+{
+    QRandomGenerator random = seededRandom();
+    const Rows rows = manyRows(300);
+    const RowOrder order{InstanceModel::Host, Qt::DescendingOrder};
+    std::vector<int> expected(rows.size());
+    std::iota(expected.begin(), expected.end(), 0);
+    std::ranges::sort(expected, [&](int a, int b) { return order.less(rows, a, b); });
+    std::vector<int> changed = expected;
+    for (int swaps = 0; swaps < 300; ++swaps) {
+        QCOMPARE(order.sorted(rows, changed), expected);
+        std::swap(changed[random.bounded(300U)], changed[random.bounded(300U)]);
+    }
+    QCOMPARE(order.sorted(rows, {expected.rbegin(), expected.rend()}), expected);
+    QVERIFY(order.sorted(rows, {}).empty());
 }
 
 void TestManyRows::fillsWithoutSorting()

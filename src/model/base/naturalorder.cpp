@@ -55,7 +55,8 @@ int compareNatural(QAnyStringView a, QAnyStringView b)
 
 int compareNames(const QString &a, const QString &b)
 {
-    if (a.constData() == b.constData() && a.size() == b.size()) // as neighbours mostly do
+    // Those of neighbours are mostly equal, and often shared.
+    if (a.constData() == b.constData() ? a.size() == b.size() : a == b)
         return 0;
     const int c = compareNatural(a, b);
     return c ? c : a.compare(b);

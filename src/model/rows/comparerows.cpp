@@ -79,8 +79,6 @@ template <typename Less>
 void sortInParallel(std::vector<int> &indexes, const Less &less, const std::stop_token &stop)
 {
     constexpr size_t worthAThread = 10000;
-    if (std::is_sorted(indexes.begin(), indexes.end(), less))
-        return;
     const auto parts =
         std::clamp<size_t>(indexes.size() / worthAThread, 1, size_t(QThread::idealThreadCount()));
     const auto at = [&](size_t part) {
@@ -98,6 +96,24 @@ void sortInParallel(std::vector<int> &indexes, const Less &less, const std::stop
     }
 }
 
+/// After changes most rows are still in order, so only the others are sorted and merged back.
+template <typename Less>
+void restoreOrder(std::vector<int> &indexes, const Less &less, const std::stop_token &stop)
+{
+    std::vector<int> misplaced;
+    auto keptEnd = indexes.begin();
+    for (const int index : indexes) {
+        if (keptEnd != indexes.begin() && less(index, keptEnd[-1]))
+            misplaced.insert(misplaced.end(), {*--keptEnd, index}); // either may be the wrong one
+        else
+            *keptEnd++ = index;
+    }
+    sortInParallel(misplaced, less, stop);
+    std::ranges::copy(misplaced, keptEnd);
+    if (!stop.stop_requested())
+        std::inplace_merge(indexes.begin(), keptEnd, indexes.end(), less);
+}
+
 } // namespace
 
 bool RowOrder::less(const Rows &rows, int a, int b) const
@@ -109,7 +125,7 @@ std::vector<int> RowOrder::sorted(const Rows &rows, std::vector<int> indexes,
                                   const std::stop_token &stop) const
 {
     if (column < InstanceColumn::FixedColumns) {
-        sortInParallel(
+        restoreOrder(
             indexes, [&](int a, int b) { return less(rows, a, b); }, stop);
         return indexes;
     }
@@ -122,7 +138,7 @@ std::vector<int> RowOrder::sorted(const Rows &rows, std::vector<int> indexes,
     const auto byText = [&](int a, int b) {
         return lessBy(compareNatural(texts[a], texts[b]), *this, rows, a, b);
     };
-    sortInParallel(indexes, byText, stop);
+    restoreOrder(indexes, byText, stop);
     return indexes;
 }
 
