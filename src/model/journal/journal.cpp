@@ -39,7 +39,9 @@ qint64 wallOffset()
 
 QDateTime wallTime(Instance::Clock::time_point time, qint64 offset)
 {
-    return QDateTime::fromMSecsSinceEpoch(offset + msOf(time.time_since_epoch())).toUTC();
+    // Going through local time would check the time zone's file for each entry.
+    static const QDateTime epoch = QDateTime::fromMSecsSinceEpoch(0).toUTC();
+    return epoch.addMSecs(offset + msOf(time.time_since_epoch()));
 }
 
 Kind kindOf(Change::Kind kind)
