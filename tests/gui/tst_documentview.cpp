@@ -85,6 +85,20 @@ private Q_SLOTS:
         QCOMPARE(view.verticalScrollBar()->value(), 20);
     }
 
+    void showsANewPlaceholder()
+    {
+        struct View : DocumentView
+        {
+            QString painted;
+            void paintEvent(QPaintEvent *) override { painted = placeholderText(); }
+        } view;
+        view.show();
+        for (const QString &text : {u"first"_s, u"second"_s, u"third"_s}) {
+            view.setPlaceholder(text);
+            QTRY_COMPARE(view.painted, text);
+        }
+    }
+
     void documentIsColored()
     {
         DocumentView view;

@@ -113,7 +113,7 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
     m_document->setAccessibleName(tr("Document"));
     m_facts->setAccessibleName(tr("Properties"));
     m_document->document()->setDocumentMargin(Measures::documentMargin());
-    m_document->setPlaceholderText(tr("No document."));
+    m_document->setPlaceholder(tr("No document."));
     m_splitter->setHandleWidth(1);
     m_splitter->setChildrenCollapsible(false);
     m_splitter->addWidget(right);
@@ -148,7 +148,7 @@ void DetailsPanel::setRow(const std::optional<Row> &row)
         // Texts made anew each time would flicker, by the noise between the two clocks.
         m_times = seenTimes(*row, Instance::Clock::now(), QDateTime::currentDateTime());
     }
-    m_document->setPlaceholderText(tr("No document."));
+    m_document->setPlaceholder(tr("No document."));
     m_document->setDocument(row->instance->document());
     showState();
     m_facts->setFacts(shortFacts(*m_row, m_times));
@@ -168,7 +168,7 @@ void DetailsPanel::setGone(const Instance &instance)
     row.older = true;
     assign(row);
     m_here = false;
-    m_document->setPlaceholderText(tr("Last value not recorded."));
+    m_document->setPlaceholder(tr("Last value not recorded."));
     m_document->setDocument({});
     showState();
     m_facts->setFacts(placeFacts(*row.instance));

@@ -151,8 +151,7 @@ void MomentPanel::setState(PastState state, const QString &moment)
     }
     if (!state.instances.isEmpty())
         hints += tr("Select an instance to see its document as it was.");
-    m_document->setPlaceholderText(hints.join("\n\n"_L1));
-    m_document->viewport()->update(); // Qt 6.4 does not repaint for a new placeholder
+    m_document->setPlaceholder(hints.join("\n\n"_L1));
     if (!state.known.isEmpty() || sentences.isEmpty()) // else a count of 0 would be invented
         sentences.prepend(tr("Past state, read-only: %1 at %2.").arg(count, moment));
     m_banner->setState(sentences.join(u' '));

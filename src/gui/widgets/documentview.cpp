@@ -73,6 +73,14 @@ DocumentView::DocumentView(QWidget *parent)
     setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
 }
 
+void DocumentView::setPlaceholder(const QString &text)
+{
+    if (text == placeholderText())
+        return;
+    setPlaceholderText(text);
+    viewport()->update();
+}
+
 void DocumentView::setDocument(const QByteArray &json)
 {
     if (json == m_json)

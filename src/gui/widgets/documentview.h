@@ -18,6 +18,8 @@ public:
     /// Shows a value from etcd: any bytes, of any size. Selection and scroll position stay if that
     /// value is shown already.
     void setDocument(const QByteArray &json);
+    /// Like setPlaceholderText(), after which Qt 6.4 does not repaint.
+    void setPlaceholder(const QString &text);
 
 private:
     JsonHighlighter *m_highlighter;
