@@ -42,8 +42,7 @@ struct Times
 
 bool allAreHealthy(EtcdCluster &etcd)
 {
-    return runUntil([&] { return etcd.isHealthy(0) && etcd.isHealthy(1) && etcd.isHealthy(2); },
-                    30s);
+    return runUntil([&] { return etcd.areAllHealthy(); }, 30s);
 }
 
 /// One list after another, in calm or in trouble.

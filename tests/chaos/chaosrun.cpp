@@ -333,9 +333,7 @@ bool ChaosRun::loseMajority(const Fault &fault)
 
 bool ChaosRun::waitUntilWhole()
 {
-    const auto whole = [this] {
-        return m_etcd.isHealthy(0) && m_etcd.isHealthy(1) && m_etcd.isHealthy(2);
-    };
+    const auto whole = [this] { return m_etcd.areAllHealthy(); };
     const bool done = QTest::qWaitFor(whole, 30000);
     say(done ? u"whole again"_s : u"not whole again"_s);
     return done;

@@ -21,6 +21,7 @@ class TestFailover : public QObject
 
 private Q_SLOTS:
     void initTestCase();
+    void init() { QTRY_VERIFY(m_etcd.areAllHealthy()); }
     void oneNodeInTrouble_data();
     void oneNodeInTrouble();
     void noMajority_data();

@@ -273,7 +273,7 @@ void TestLive::survivesItsNodes()
         m_etcd.resume(node);
     else
         QVERIFY(m_etcd.restart(node));
-    QVERIFY(m_etcd.waitForLeader() >= 0);
+    QTRY_VERIFY(m_etcd.areAllHealthy());
     QVERIFY(m_etcd.remove(api, key));
     QTRY_VERIFY(!seen.now.contains(key));
 }

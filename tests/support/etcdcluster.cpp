@@ -255,6 +255,15 @@ bool EtcdCluster::isHealthy(int index)
     return request(Api::V3, "GET", u"/health"_s, {}, index, std::chrono::seconds(1)).status == 200;
 }
 
+bool EtcdCluster::areAllHealthy()
+{
+    for (int i = 0; i < int(m_members.size()); ++i) {
+        if (!isHealthy(i))
+            return false;
+    }
+    return true;
+}
+
 int EtcdCluster::leaderIndex()
 {
     for (int i = 0; i < int(m_members.size()); ++i) {

@@ -77,6 +77,8 @@ public:
     int waitForLeader(int other = -1);
     bool moveLeader(int from, int to);
     bool isHealthy(int index); ///< a majority agrees to what this one proposes
+    /// Wait for it between faults: a member that has just returned may lag or think that it leads.
+    bool areAllHealthy();
 
     /// Logins are required from now on. The user may read and, unless readOnly, write below
     /// services/; root's password is "root". The helpers below use root.
