@@ -16,8 +16,8 @@ struct AddressFaults
 
     /// `needsUrl`: whether to check the form; only the native layout prescribes one. Any thread.
     static AddressFaults of(const Instance &instance, bool needsUrl);
-    static size_t
-    cacheKey(const PackedInstance &instance); ///< a hash of everything that of() reads
+    /// A hash of everything that of() reads.
+    static size_t cacheKey(const PackedInstance &instance);
 };
 
 bool isLoopback(const QString &host);

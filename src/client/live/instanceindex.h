@@ -14,8 +14,8 @@ class InstanceIndex
 {
 public:
     InstanceIndex() = default;
-    explicit InstanceIndex(
-        QList<PackedLiveInstance> instances); ///< of two with one key, the last counts
+    /// Of two instances with one key, the last counts.
+    explicit InstanceIndex(QList<PackedLiveInstance> instances);
 
     qsizetype size() const { return m_instances.size(); }
     const PackedLiveInstance *find(const QString &key) const; ///< null: there is none
