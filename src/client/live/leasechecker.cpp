@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "live/leasechecker.h"
 
+#include "etcd/gatewayjson.h"
 #include "live/livesync.h"
 
 #include <algorithm>
@@ -53,11 +54,15 @@ void LeaseChecker::setBackground(bool isBackground)
     if (!m_planTimer.isActive() || m_planTimer.remainingTimeAsDuration() > planInterval)
         m_planTimer.start(planInterval);
     QList<Change> changes;
-    const QSet<InstanceId> unreported = std::exchange(m_unreported, {});
-    for (const InstanceId &id : unreported) {
-        LiveSync *sync = m_syncs.value(id.registry);
-        if (const PackedLiveInstance *live = sync ? sync->table().find(id.key) : nullptr)
-            changes.append({Change::Kind::DeadlineRead, *live, live->instance, BootClock::now()});
+    const QSet<qint64> unreported = std::exchange(m_unreported, {});
+    for (const qint64 lease : unreported) {
+        for (const auto &[registry, bytes] : m_keys.at(lease)) {
+            const LiveTable &table = m_syncs.value(registry)->table();
+            if (const PackedLiveInstance *known = table.find(GatewayJson::keyFrom(bytes))) {
+                const LiveInstance live = *known;
+                changes.append({Change::Kind::DeadlineRead, live, live.instance, BootClock::now()});
+            }
+        }
     }
     if (!changes.isEmpty())
         Q_EMIT changed(changes);
@@ -84,6 +89,7 @@ void LeaseChecker::remove(RegistryId registry)
         std::erase_if(lease->second, [&](const auto &key) { return key.first == registry; });
         if (lease->second.empty()) {
             m_schedule.remove(lease->first);
+            m_unreported.remove(lease->first);
             lease = m_keys.erase(lease);
         } else {
             ++lease;
@@ -95,7 +101,9 @@ void LeaseChecker::attach(const PackedInstance &instance, bool hasJoined)
 {
     if (instance.lease == 0 || !m_syncs.contains(instance.registry))
         return;
-    m_keys[instance.lease].emplace(instance.registry, instance.key());
+    QByteArray key = GatewayJson::bytesOf(instance.key());
+    key.squeeze(); // encoding reserves three bytes for each character
+    m_keys[instance.lease].emplace(instance.registry, std::move(key));
     m_schedule.add(instance.lease,
                    qHashMulti(0, instance.registry, instance.nameSpace, instance.service),
                    hasJoined);
@@ -103,14 +111,14 @@ void LeaseChecker::attach(const PackedInstance &instance, bool hasJoined)
 
 void LeaseChecker::detach(const Instance &instance)
 {
-    m_unreported.remove(instance.id());
     const auto keys = m_keys.find(instance.lease);
     if (keys == m_keys.end())
         return;
-    keys->second.erase({instance.registry, instance.key});
+    keys->second.erase({instance.registry, GatewayJson::bytesOf(instance.key)});
     if (keys->second.empty()) {
         m_keys.erase(keys);
         m_schedule.remove(instance.lease);
+        m_unreported.remove(instance.lease);
     }
 }
 
@@ -165,7 +173,8 @@ void LeaseChecker::plan()
 
     QList<Change> changes;
     for (const auto &[lease, isUnchecked] : std::as_const(m_plan.flips)) {
-        for (const auto &[registry, key] : m_keys.at(lease)) {
+        for (const auto &[registry, bytes] : m_keys.at(lease)) {
+            const QString key = GatewayJson::keyFrom(bytes);
             if (const auto change =
                     m_syncs.value(registry)->table().setUnchecked(key, isUnchecked, m_planned))
                 changes.append(*change);
@@ -249,7 +258,8 @@ QList<Change> LeaseChecker::apply(qint64 lease, const LeaseSchedule::Reading &re
     QList<Change> changes;
     BootClock::duration threshold{0};
     bool isLate = false;
-    for (const auto &[registry, key] : keys->second) {
+    for (const auto &[registry, bytes] : keys->second) {
+        const QString key = GatewayJson::keyFrom(bytes);
         LiveTable &table = m_syncs.value(registry)->table();
         const PackedLiveInstance *live = table.find(key);
         if (!live)
@@ -266,7 +276,7 @@ QList<Change> LeaseChecker::apply(qint64 lease, const LeaseSchedule::Reading &re
             if (isWanted || wasReadLate(*live))
                 changes += read;
             else if (isFirst) // a change would have all rows copied, for a TTL that nobody sees
-                m_unreported.insert({registry, key});
+                m_unreported.insert(lease);
         }
         threshold = std::max(threshold, lateThreshold(*live));
     }

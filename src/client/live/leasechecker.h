@@ -64,15 +64,16 @@ private:
     LeaseSchedule m_schedule;
     QueryBudget m_budget;
     QHash<RegistryId, LiveSync *> m_syncs;
-    /// By lease. Most have one key, for which a QSet would allocate over a kilobyte.
-    std::unordered_map<qint64, std::set<std::pair<RegistryId, QString>>> m_keys;
+    /// By lease, as etcd's bytes, which take half the memory of a QString. Most leases have one
+    /// key, for which a QSet would allocate over a kilobyte.
+    std::unordered_map<qint64, std::set<std::pair<RegistryId, QByteArray>>> m_keys;
     QSet<InstanceId> m_onScreen;
     LeaseSchedule::Plan m_plan;
     std::unique_ptr<Round> m_round; ///< null between rounds
     BootClock::time_point m_planned;
     QTimer m_planTimer;
     QTimer m_sendTimer;
-    QSet<InstanceId> m_unreported; ///< first read in the background
+    QSet<qint64> m_unreported; ///< leases that were first read in the background
 };
 
 } // namespace EtcdRegistry
