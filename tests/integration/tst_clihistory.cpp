@@ -91,6 +91,20 @@ private Q_SLOTS:
         QCOMPARE(run({u"list"_s, u"shop/cart"_s, u"--at"_s, u"rev:5"_s}).output, "cart\n");
     }
 
+    void namesTheKeyOfAnInvalidValue()
+    {
+        QVERIFY(m_etcd->put(Api::V3, m_web.key, "no JSON"));
+        const QByteArray line = run({u"history"_s, u"--since"_s, u"rev:4"_s}).output;
+        QVERIFY2(line.endsWith(m_web.key.toUtf8() + '\n'), line);
+    }
+
+    void alignsWideFieldNames()
+    {
+        QVERIFY(m_etcd->put(Api::V3, m_web.key, R"({"负责人":"a","zone":"b"})"));
+        const QByteArray tree = run({u"list"_s, u"web"_s, u"--at"_s, u"rev:5"_s, u"-v"_s}).output;
+        QVERIFY2(tree.contains("├── 负责人: a\n└── zone:   b\n"), tree);
+    }
+
     void watchRecordsTimes()
     {
         Cli watch({u"-e"_s, m_etcd->connectionString(), u"watch"_s, u"--record"_s, u"--json"_s});

@@ -114,6 +114,8 @@ QByteArray HistoryCommand::lineOf(const HistoryEvent &event) const
     QStringList columns{when.isExact() ? eventTimeText(when.latest) : when.text(dateTimeText),
                         (event.isRevisionExact ? u"rev:%1"_s : u"rev<=%1"_s).arg(event.revision)};
     columns += eventColumns(eventWord(event.kind), instance, event.before.get(), m_options);
+    if (instance.url.isEmpty()) // as with an invalid value: only the key tells which one it is
+        columns += instance.key;
     if (const QString version = versionOf(instance); !event.before && !version.isEmpty())
         columns += version;
     return plainText(columns.join(u"  "_s)).toUtf8() + '\n';

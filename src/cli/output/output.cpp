@@ -96,12 +96,13 @@ QByteArray trees(const QList<Instance> &instances, bool color)
         constexpr qsizetype widest = 40;
         qsizetype width = 0;
         for (const auto &field : fields)
-            width = std::min(std::max(width, field.name.size()), widest);
+            width = std::min(std::max(width, columnsOf(field.name)), widest);
 
         result += colored(instance.service, color) + u'\n';
         for (qsizetype i = 0; i < fields.size(); ++i) {
             const auto name = fields[i].name + u':';
-            const auto line = name.leftJustified(width + 2) + Json::text(fields[i].value);
+            const QString padding(std::max<qsizetype>(width + 2 - columnsOf(name), 0), u' ');
+            const auto line = name + padding + Json::text(fields[i].value);
             result += (i + 1 < fields.size() ? u"├── "_s : u"└── "_s) + plainText(line) + u'\n';
         }
     }
