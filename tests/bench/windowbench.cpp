@@ -32,7 +32,7 @@ ServerList listOf(const Rows &rows)
 {
     ServerList list;
     for (const Row &row : rows)
-        list.insert(list.end(), row.instance->key(), row.instance->document());
+        list.insert(list.cend(), row.instance->key(), row.instance->document());
     return list;
 }
 
