@@ -69,6 +69,7 @@ etcd_registry_tests(integration
         history
         clihistory
         longlisting
+        writeguard
 )
 if(ETCD_REGISTRY_SANITIZE)
     target_compile_definitions(integration_tests PRIVATE ETCD_REGISTRY_SANITIZED)
