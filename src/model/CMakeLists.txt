@@ -37,6 +37,7 @@ etcd_registry_library(model
         edit/edittexts.cpp edit/edittexts.h
         edit/editwatch.cpp edit/editwatch.h
         edit/probe.cpp edit/probe.h
+        edit/writeguard.cpp edit/writeguard.h
         facts/connectionfacts.cpp facts/connectionfacts.h
         facts/detectionnotes.cpp facts/detectionnotes.h
         facts/instancefacts.cpp facts/instancefacts.h
@@ -105,7 +106,6 @@ etcd_registry_library(model
         session/batch.cpp session/batch.h
         session/clusterguard.cpp session/clusterguard.h
         session/clusteridentity.cpp session/clusteridentity.h
-        session/guards.h
         session/registrylist.cpp session/registrylist.h
         session/servicefile.cpp session/servicefile.h
         session/session.cpp session/session.h

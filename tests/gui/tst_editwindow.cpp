@@ -339,8 +339,7 @@ void TestEditWindow::readOnlyChangesNothing()
                                                          .weight = 9,
                                                          .editId = editor.edits().constLast().id}));
         QCOMPARE(plan.value().count(EditStep::Status::Planned), 1);
-        QCOMPARE(await(editor.apply(*plan, Editor::Confirmed::ForProduction))
-                     .count(EditStep::Status::Failed),
+        QCOMPARE(await(editor.apply(*plan, Consent::Production)).count(EditStep::Status::Failed),
                  1);
     }
     QCOMPARE(state().first, before.first);

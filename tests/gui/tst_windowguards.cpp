@@ -154,7 +154,7 @@ void TestWindowGuards::followTheCluster()
     QVERIFY(saveProduction(member(0) + u"?readonly=true"_s));
     const QSignalSpy enabled(action(u"join"_s), &QAction::enabledChanged);
     QVERIFY(open(address));
-    QVERIFY(!session().checkWrite());
+    QVERIFY(!session().writeGuard().check(Consent::Production));
     QTRY_VERIFY(isLocked());
     QVERIFY(m_window->windowTitle().contains("(read-only) (production)"_L1));
     QVERIFY(!canJoin() && enabled.isEmpty()); // not even for a moment

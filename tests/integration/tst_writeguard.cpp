@@ -46,9 +46,7 @@ bool TestWriteGuard::edit(const EditRequest &request, Consent consent)
 {
     Editor &editor = m_session->edits().editor();
     const Result<EditPlan> plan = await(editor.plan(request));
-    const auto confirmed =
-        consent == Consent::Production ? Editor::Confirmed::ForProduction : Editor::Confirmed::No;
-    return plan && await(editor.apply(*plan, confirmed)).count(EditStep::Status::Done) == 1;
+    return plan && await(editor.apply(*plan, consent)).count(EditStep::Status::Done) == 1;
 }
 
 bool TestWriteGuard::attempt(const QString &write, const Instance &target, Consent consent)
@@ -59,10 +57,10 @@ bool TestWriteGuard::attempt(const QString &write, const Instance &target, Conse
             write == "join"_L1 ? Session::Upkeep::Heartbeats : Session::Upkeep::None;
         const Service service{
             .name = u"new"_s, .hostname = u"10.0.0.2"_s, .port = 80, .ttl = std::chrono::hours(1)};
-        return completes(m_session->join({service}, target.registry, upkeep));
+        return completes(m_session->join({service}, target.registry, upkeep, consent));
     }
     if (write == "leave"_L1)
-        return completes(m_session->leave({target}));
+        return completes(m_session->leave({target}, consent));
     const QHash<QString, Action> actions{{u"edit"_s, Action::Edit},
                                          {u"weight"_s, Action::Weight},
                                          {u"drain"_s, Action::Drain},
@@ -129,8 +127,6 @@ void TestWriteGuard::session()
     const bool isAllowed = guard == "none"_L1 || guard == "confirmed"_L1;
     const qint64 revision = RawKeys::revision(*m_etcd);
     const qsizetype leases = RawKeys::leaseCount(*m_etcd);
-    for (const char *row : {"join, unconfirmed", "write once, unconfirmed", "leave, unconfirmed"})
-        QEXPECT_FAIL(row, "Only the dialog checks the confirmation", Abort);
     QCOMPARE(attempt(write, target, hasConsent ? Consent::Production : Consent::Ordinary),
              isAllowed);
     QCOMPARE(RawKeys::revision(*m_etcd) > revision, isAllowed);

@@ -222,7 +222,7 @@ void EditCommand::review(const EditPlan &plan)
         keepDraft();
         return finish(Declined);
     }
-    m_session.edits().editor().apply(plan, Editor::Confirmed::ForProduction)
+    m_session.edits().editor().apply(plan, Consent::Production)
         | then(this, [this, shown = plan.warnings](const EditPlan &result) {
               for (const QString &warning : result.warnings) {
                   if (!shown.contains(warning))

@@ -56,7 +56,7 @@ Commands::Commands(Session &session, const Settings &settings, const QString &cl
     connect(&m_leaveTimer, &QTimer::timeout, this, [this] {
         if (m_leaving.isEmpty()) // else it goes on to count them
             m_undo->dismiss();
-        leaveNow(std::exchange(m_soonLeft, {}));
+        leaveNow(std::exchange(m_soonLeft, {}), m_soonConsent);
     });
 }
 
@@ -106,7 +106,8 @@ void Commands::join(JoinDialog *dialog, const QList<Service> &services, bool tak
     const RegistryId registry = dialog->registry();
     const Batch *batch = m_session.join(asked, registry,
                                         dialog->leavesInPlace() ? Session::Upkeep::None
-                                                                : Session::Upkeep::Heartbeats);
+                                                                : Session::Upkeep::Heartbeats,
+                                        m_session.writeGuard().requiredConsent());
     connect(batch, &Batch::progressed, dialog, &JoinDialog::joined);
     connect(batch, &Batch::finished, this, [=, this, service = services.last()] {
         const Layout &layout = layoutOf(registry);
@@ -193,11 +194,12 @@ void Commands::inspectAll(const QList<Row> &rows)
 void Commands::leave(const QList<Instance> &instances)
 {
     const bool isProduction = m_session.guards().isProduction;
+    const Consent consent = m_session.writeGuard().requiredConsent();
     const QSet<InstanceId> ours = m_session.ourInstances();
     const auto isOurs = [&](const Instance &instance) { return ours.contains(instance.id()); };
     const auto others = instances.size() - std::ranges::count_if(instances, isOurs);
     if (!isProduction && !m_settings.confirmLeaving.value())
-        return others > 0 ? leaveSoon(instances) : leaveNow(instances);
+        return others > 0 ? leaveSoon(instances, consent) : leaveNow(instances, consent);
     const auto ifLeft = [](const Instance &instance) {
         return isNative(instance.registry) ? QString() : deleteConsequence(instance.registry);
     };
@@ -206,15 +208,17 @@ void Commands::leave(const QList<Instance> &instances)
         dialog->askForName();
     connect(&m_session, &Session::guardsChanged, dialog,
             &QDialog::reject); // it asks by the old ones
-    connect(dialog, &LeaveDialog::leaveRequested, this,
-            isProduction && others > 0 ? &Commands::leaveSoon : &Commands::leaveNow);
+    connect(dialog, &LeaveDialog::leaveRequested, this, [=, this](const QList<Instance> &chosen) {
+        isProduction &&others > 0 ? leaveSoon(chosen, consent) : leaveNow(chosen, consent);
+    });
     dialog->open();
 }
 
 /// Leaves the user some time to think better of it: clients react at once.
-void Commands::leaveSoon(const QList<Instance> &instances)
+void Commands::leaveSoon(const QList<Instance> &instances, Consent consent)
 {
     constexpr auto timeToThink = std::chrono::seconds(5);
+    m_soonConsent = m_soonLeft.isEmpty() ? consent : std::min(m_soonConsent, consent);
     m_soonLeft += instances;
     m_leaveTimer.start(timeToThink);
     m_undo->show(
@@ -228,10 +232,10 @@ void Commands::leaveSoon(const QList<Instance> &instances)
         });
 }
 
-void Commands::leaveNow(const QList<Instance> &instances)
+void Commands::leaveNow(const QList<Instance> &instances, Consent consent)
 {
     constexpr int many = 20; // take long enough to be told of
-    Batch *batch = m_session.leave(instances);
+    Batch *batch = m_session.leave(instances, consent);
     m_leaving.append(batch);
     const auto tell = [this, of = instances.size()](int done) {
         if (of < many || m_leaveTimer.isActive()) // whose notice has the button that matters more
@@ -251,15 +255,17 @@ void Commands::leaveNow(const QList<Instance> &instances)
             tell(done);
     });
     connect(batch, &Batch::finished, this, [end] { end(true); });
-    connect(batch, &Batch::failed, this, [this, instances, end](const Error &error, int done) {
+    connect(batch, &Batch::failed, this, [=, this](const Error &error, int done) {
         // What was left already may have been registered again meanwhile, and is not touched.
         m_notice->show(tr("Some instances could not be deregistered. %1").arg(error.message()),
-                       tr("Try again"), [this, rest = instances.mid(done)]() mutable {
+                       tr("Try again"), [this, consent, rest = instances.mid(done)]() mutable {
                            for (Instance &instance : rest) { // as they are shown now
                                if (const auto row = m_session.row(instance))
                                    instance = *row->instance;
                            }
-                           leaveNow(rest);
+                           if (consent < m_session.writeGuard().requiredConsent())
+                               return leave(rest);
+                           leaveNow(rest, consent);
                        });
         end(false);
     });
@@ -293,7 +299,7 @@ void Commands::whenLeft(const std::function<void()> &next)
         } else if (box->clickedButton() == all) {
             if (m_leaveTimer.isActive()) {
                 m_leaveTimer.stop();
-                leaveNow(std::exchange(m_soonLeft, {}));
+                leaveNow(std::exchange(m_soonLeft, {}), m_soonConsent);
             }
             if (m_leaving.isEmpty())
                 return next();

@@ -3,6 +3,7 @@
 
 #include "base/workers.h"
 #include "layout/service.h"
+#include "model/edit/writeguard.h"
 #include "model/items/instanceexport.h"
 #include "model/rows/row.h"
 
@@ -61,8 +62,8 @@ private:
     void inspectAll(const QList<Row> &rows);
     void join(JoinDialog *dialog, const QList<Service> &services, bool takeOver);
     void taken(JoinDialog *dialog, RegistryId registry, const Service &service, const Error &error);
-    void leaveSoon(const QList<Instance> &instances);
-    void leaveNow(const QList<Instance> &instances);
+    void leaveSoon(const QList<Instance> &instances, Consent consent);
+    void leaveNow(const QList<Instance> &instances, Consent consent);
     void keepTheRest();
     void ask(const QString &title, const QString &question, const QString &details,
              const std::function<void()> &open);
@@ -74,7 +75,8 @@ private:
     QWidget *m_window;
     NoticeBar *m_undo; ///< of its own, so that no other notice takes the button away
     EditCommands *m_edits;
-    QList<Instance> m_soonLeft; ///< when m_leaveTimer ends
+    QList<Instance> m_soonLeft;                ///< when m_leaveTimer ends
+    Consent m_soonConsent = Consent::Ordinary; ///< the least that was given for any of them
     QTimer m_leaveTimer;
     QList<Batch *> m_leaving;
     Workers m_workers;

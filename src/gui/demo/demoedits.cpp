@@ -37,7 +37,7 @@ void performDemoEdits(DemoSession &demo, Session &session, QObject *context)
                           demo.noteEffect(plan.error().message());
                           return;
                       }
-                      editor.apply(*plan, Editor::Confirmed::No)
+                      editor.apply(*plan, Consent::Ordinary)
                           | then(context, [&demo](const EditPlan &result) {
                                 if (const EditStep &step = result.steps.constFirst();
                                     step.status != EditStep::Status::Done)

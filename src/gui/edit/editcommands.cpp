@@ -119,8 +119,8 @@ void EditCommands::save(EditDialog *dialog, const EditRequest &request, bool isP
         | then(dialog, [=, this](const Result<EditPlan> &plan) {
               if (!plan)
                   return dialog->failed(plan.error().message());
-              m_session.edits().editor().apply(
-                  *plan, isProduction ? Editor::Confirmed::ForProduction : Editor::Confirmed::No)
+              m_session.edits().editor().apply(*plan, isProduction ? Consent::Production
+                                                                   : Consent::Ordinary)
                   | then(dialog, show);
           });
 }

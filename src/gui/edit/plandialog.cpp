@@ -177,8 +177,8 @@ void PlanDialog::write()
 {
     m_stage = Stage::Writing;
     showButton();
-    m_session.edits().editor().apply(m_plan, m_isProduction ? Editor::Confirmed::ForProduction
-                                                            : Editor::Confirmed::No)
+    m_session.edits().editor().apply(m_plan,
+                                     m_isProduction ? Consent::Production : Consent::Ordinary)
         | then(this, [this](const EditPlan &result) {
               const qsizetype planned = m_plan.count(EditStep::Status::Planned);
               const qsizetype done = result.count(EditStep::Status::Done);

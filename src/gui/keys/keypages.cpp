@@ -107,7 +107,7 @@ Availability KeyPages::availability(Command command) const
         return m_keys->canEdit();
     if (command == Command::Delete && hasKeys)
         return m_keys->canDelete();
-    return {command == Command::Create, ClusterKeys::refusalOf(m_session)};
+    return {command == Command::Create, m_session.accessRefusal()};
 }
 
 void KeyPages::refresh()

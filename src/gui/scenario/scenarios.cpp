@@ -57,17 +57,21 @@ void Scenarios::openAndRun()
 
 void Scenarios::confirmRun(const Scenario &scenario)
 {
-    const auto restart = [this, scenario] { stop([this, scenario] { run(scenario); }); };
-    if (m_session.checkWrite() && m_session.guards().isProduction)
+    WriteGuard &guard = m_session.writeGuard();
+    const bool isPossible = guard.check(Consent::Production, m_session.layoutRefusal()).has_value();
+    const Consent consent = isPossible ? guard.requiredConsent() : Consent::Ordinary;
+    const auto restart = [=, this] { stop([=, this] { run(scenario, consent); }); };
+    if (consent == Consent::Production)
         confirmInProduction(m_dialog, tr("Run this scenario in production?"), tr("&Run scenario"),
                             restart);
     else
         restart();
 }
 
-void Scenarios::run(const Scenario &scenario)
+void Scenarios::run(const Scenario &scenario, Consent consent)
 {
-    if (const Result<void> allowed = m_session.checkWrite(); !allowed)
+    const Result<void> allowed = m_session.writeGuard().check(consent, m_session.layoutRefusal());
+    if (!allowed)
         return m_dialog->showState(State::Idle, allowed.error().message());
     m_error.clear();
     m_runner = std::make_unique<ScenarioRunner>(m_session.registry(), scenario);

@@ -16,6 +16,7 @@ class NoticeBar;
 class ScenarioDialog;
 class ScenarioRunner;
 class Session;
+enum class Consent;
 
 /// Does what the Scenario menu offers: edits, runs, stops and saves scenarios. At most one is
 /// edited, and at most one runs. Its instances are registrations of the session like all others.
@@ -45,7 +46,7 @@ Q_SIGNALS:
 
 private:
     void confirmRun(const Scenario &scenario);
-    void run(const Scenario &scenario);
+    void run(const Scenario &scenario, Consent consent);
     void stopped(const Result<void> &left);
     void halt();
     void showRunning();

@@ -58,15 +58,15 @@ void failPlanned(EditPlan &plan, const QString &message, const std::optional<Err
 struct Editor::Run
 {
     EditPlan plan;
-    Confirmed confirmed = Confirmed::No;
+    Consent consent = Consent::Ordinary;
     qsizetype next = 0;
     QString uncertain{}; ///< the ID of an edit whose write had no response
     QPromise<EditPlan> promise{};
 };
 
-Editor::Editor(Registry &registry, Guard guard)
+Editor::Editor(Registry &registry, WriteGuard &guard)
     : m_registry(registry)
-    , m_guard(std::move(guard))
+    , m_guard(guard)
 {}
 
 void Editor::setLog(std::shared_ptr<EditLog> log)
@@ -187,10 +187,10 @@ QFuture<Result<EditPlan>> Editor::plan(const EditRequest &request)
              });
 }
 
-QFuture<EditPlan> Editor::apply(EditPlan plan, Confirmed confirmed)
+QFuture<EditPlan> Editor::apply(EditPlan plan, Consent consent)
 {
     plan.warnings.clear();
-    if (const Result<void> allowed = m_guard(confirmed); !allowed)
+    if (const Result<void> allowed = m_guard.check(consent); !allowed)
         failPlanned(plan, allowed.error().message(), allowed.error());
     Edits records;
     for (EditStep &step : plan.steps) {
@@ -200,7 +200,7 @@ QFuture<EditPlan> Editor::apply(EditPlan plan, Confirmed confirmed)
     }
     if (records.isEmpty())
         return m_worker.run([plan] { return plan; });
-    const auto run = std::make_shared<Run>(Run{plan, confirmed});
+    const auto run = std::make_shared<Run>(Run{plan, consent});
     run->promise.start();
     changeLog([records](Edits &edits) { edits += records; })
         | then(this, [this, run, records](const Result<void> &stored) {
@@ -223,7 +223,7 @@ void Editor::applyNext(const std::shared_ptr<Run> &run)
         ++run->next;
     if (run->next == steps.size())
         return finishRun(run);
-    if (const Result<void> allowed = m_guard(run->confirmed); !allowed) {
+    if (const Result<void> allowed = m_guard.check(run->consent); !allowed) {
         failPlanned(run->plan, allowed.error().message(), allowed.error());
         return finishRun(run);
     }

@@ -4,6 +4,7 @@
 #include "base/workers.h"
 #include "model/edit/editlog.h"
 #include "model/edit/editplan.h"
+#include "model/edit/writeguard.h"
 
 #include <QObject>
 
@@ -12,17 +13,13 @@ namespace EtcdRegistry {
 class Registry;
 
 /// Edits, weights, drains and restores instances. Every write is a compare-and-swap that keeps the
-/// lease, and is recorded in the EditLog before it is sent. Lives in the thread of its Registry,
-/// which must outlive it; the disk is used from another thread.
+/// lease, and is recorded in the EditLog before it is sent. Lives in the thread of its Registry
+/// and WriteGuard, which must outlive it; the disk is used from another thread.
 class Editor : public QObject
 {
     Q_OBJECT
 public:
-    enum class Confirmed { No, ForProduction };
-    /// Called before each write; an error prevents it.
-    using Guard = std::function<Result<void>(Confirmed confirmed)>;
-
-    Editor(Registry &registry, Guard guard);
+    Editor(Registry &registry, WriteGuard &guard);
 
     /// Until it is called, edits are kept in memory. Null: the cluster's log is not known yet, and
     /// drains are refused.
@@ -33,7 +30,7 @@ public:
     QFuture<Result<EditPlan>> plan(const EditRequest &request);
     /// Carries out the planned steps one after the other, until one fails. In the result none is
     /// Planned, and the warnings are about edits that could not be stored.
-    QFuture<EditPlan> apply(EditPlan plan, Confirmed confirmed);
+    QFuture<EditPlan> apply(EditPlan plan, Consent consent);
 
     /// Stores what is needed to undo the deletion of these instances.
     QFuture<Result<void>> recordDeletes(const QList<Instance> &instances);
@@ -53,7 +50,7 @@ private:
     void finishRun(const std::shared_ptr<Run> &run);
 
     Registry &m_registry;
-    const Guard m_guard;
+    WriteGuard &m_guard;
     std::shared_ptr<EditLog> m_log = std::make_shared<EditLog>();
     Edits m_edits;
     Workers m_worker{1};

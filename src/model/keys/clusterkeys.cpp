@@ -2,7 +2,6 @@
 #include "model/keys/clusterkeys.h"
 
 #include "layout/layouts.h"
-#include "layout/nativelayout.h"
 #include "model/session/session.h"
 #include "registryaccess.h"
 
@@ -58,26 +57,9 @@ std::optional<Instance> ClusterKeys::shownInstance(Api api, const QString &key) 
     return {};
 }
 
-QString ClusterKeys::refusalOf(const Session &session)
-{
-    // A null ID would mean the connection's own layout, which may be a read-only one.
-    return session.writeRefusal(nativeLayout().id(Api::V3));
-}
-
 QString ClusterKeys::refusal(const KeyOwner &owner) const
 {
-    const QString refusal = refusalOf(m_session);
-    return refusal.isEmpty() ? owner.refusal() : refusal;
-}
-
-Result<void> ClusterKeys::checkWrite(const KeyOwner &owner, Consent consent)
-{
-    if (Result<void> allowed = m_session.checkWrite(nativeLayout().id(Api::V3)); !allowed)
-        return allowed;
-    QString why = owner.refusal();
-    if (why.isEmpty() && m_session.guards().isProduction && consent != Consent::Production)
-        why = tr("This cluster is in production, so the change must be confirmed. Try again.");
-    return why.isEmpty() ? Result<void>() : Error{.code = Error::Code::ReadOnly, .detail = why};
+    return m_session.writeGuard().refusal(owner.refusal());
 }
 
 static Entry entryWith(Entry entry, const QByteArray &value)
@@ -106,7 +88,9 @@ QFuture<Result<Swapped>> ClusterKeys::write(Api api, const Entry &seen, const QB
     const auto send = [this, api, seen, value, consent] {
         const bool isNew = seen.modRevision == 0;
         for (const Entry &entry : {entryWith(seen, value), isNew ? entryWith(seen, value) : seen}) {
-            if (const Result<void> allowed = checkWrite(owners(api).of(entry), consent); !allowed)
+            const Result<void> allowed =
+                m_session.writeGuard().check(consent, owners(api).of(entry).refusal());
+            if (!allowed)
                 return ready(Result<Swapped>(allowed.error()));
         }
         if (const std::optional<ValueFault> fault = checkValue(api, seen, value)) {

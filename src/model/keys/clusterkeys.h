@@ -4,20 +4,15 @@
 #include "keys/keyspacev2.h"
 #include "keys/keyspacev3.h"
 #include "layout/editrules.h"
+#include "model/edit/writeguard.h"
 #include "model/keys/keyowners.h"
 
 namespace EtcdRegistry {
 
 class Session;
 
-/// What the user was asked before a write.
-enum class Consent {
-    Ordinary,
-    Production, ///< the user has confirmed it, knowing that the cluster is in production
-};
-
-/// The raw keys and leases of a session's cluster, and the guards on them. Every write goes through
-/// checkWrite(): here, and in Removal. Lives in the session's thread; the session must outlive it.
+/// The raw keys and leases of a session's cluster. Writes pass the session's WriteGuard, here and
+/// in Removal. Lives in the session's thread; the session must outlive it.
 class ClusterKeys : public QObject
 {
     Q_OBJECT
@@ -36,9 +31,6 @@ public:
 
     /// Why keys of this owner can't be changed, for the user; empty: they can.
     QString refusal(const KeyOwner &owner = {}) const;
-    static QString refusalOf(const Session &session); ///< for keys without an owner
-    /// The same as an error, with the guards as they are at this moment.
-    Result<void> checkWrite(const KeyOwner &owner, Consent consent);
 
     /// Why the value can't be written to the key. `seen` has a modRevision of 0 for a new key.
     std::optional<ValueFault> checkValue(Api api, const Entry &seen, const QByteArray &value) const;

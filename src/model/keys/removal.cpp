@@ -5,6 +5,7 @@
 #include "layout/semantics.h"
 #include "model/keys/keytext.h"
 #include "model/rows/registrytitles.h"
+#include "model/session/session.h"
 
 namespace EtcdRegistry {
 
@@ -211,7 +212,7 @@ void Removal::commit(Consent consent)
 /// To be called right before each write. The owners of the keys were checked before.
 bool Removal::isAllowed()
 {
-    const Result<void> allowed = m_keys.checkWrite({}, m_consent);
+    const Result<void> allowed = m_keys.session().writeGuard().check(m_consent);
     if (!allowed)
         fail(allowed.error());
     return allowed.has_value();

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "model/connections/profile.h"
+#include "model/edit/writeguard.h"
 #include "model/session/clusteridentity.h"
-#include "model/session/guards.h"
 
 #include <QHash>
 #include <QObject>

@@ -45,6 +45,9 @@ Session::Session(const ConnectionString &connection, QObject *parent)
 {
     startLiveThread();
     connectHistory();
+    connect(&m_writeGuard, &WriteGuard::aboutToWrite, this, &Session::aboutToWrite);
+    connect(&m_writeGuard, &WriteGuard::changed, this, &Session::guardsChanged);
+    connect(&m_writeGuard, &WriteGuard::changed, this, &Session::updateRegistrations);
     connect(&m_registry, &Registry::clusterReplaced, this, [this] {
         if (m_isIdentifying)
             identifyCluster();

@@ -2,11 +2,11 @@
 #pragma once
 
 #include "live/liveregistry.h"
+#include "model/edit/writeguard.h"
 #include "model/journal/journalmodel.h"
 #include "model/journal/presence.h"
 #include "model/rows/hostlosses.h"
 #include "model/rows/row.h"
-#include "model/session/guards.h"
 #include "model/session/registrylist.h"
 #include "model/session/servicefile.h"
 #include "registry.h"
@@ -115,24 +115,24 @@ public:
     void setLeaseBudget(int queriesPerSecond);
     void setBackground(bool isBackground); ///< out of sight: it also ticks only once a second
 
-    const Guards &guards() const { return m_guards; }
+    WriteGuard &writeGuard() { return m_writeGuard; }
+    const Guards &guards() const { return m_writeGuard.guards(); }
     /// Read-only pauses the heartbeats of our registrations, which then expire.
-    void setGuards(const Guards &guards);
-    bool isReadOnly() const;       ///< by its connection or by its guards
-    QString accessRefusal() const; ///< why nothing can be changed, for the user; empty: it can
+    void setGuards(const Guards &guards) { m_writeGuard.setGuards(guards); }
+    bool isReadOnly() const { return m_writeGuard.isReadOnly(); }
+    QString accessRefusal() const { return m_writeGuard.refusal(); }
     /// Why the registry (null: the connection's own) can't be changed, for the user; empty: it can.
     QString writeRefusal(RegistryId registry = {}) const;
-    /// The same as an error, after aboutToWrite(). join() and leave() call it for each key.
-    Result<void> checkWrite(RegistryId registry = {});
+    QString layoutRefusal(RegistryId registry = {}) const; ///< the same by its layout alone
 
     SessionEdits &edits() const { return *m_edits; }
 
     enum class Upkeep { Heartbeats, None }; ///< None: written once, and left in place
     Batch *join(QList<Service> services, RegistryId registry = {},
-                Upkeep upkeep = Upkeep::Heartbeats);
+                Upkeep upkeep = Upkeep::Heartbeats, Consent consent = Consent::Ordinary);
     /// Leaves those instances that are our registrations, and deletes the others as they were seen,
     /// after storing what is needed to undo that.
-    Batch *leave(const QList<Instance> &instances);
+    Batch *leave(const QList<Instance> &instances, Consent consent = Consent::Ordinary);
     /// Leaves all our registrations, unless it is read-only. Emits leftAll(), or leavingFailed()
     /// at the latest when the cluster has confirmed nothing for three seconds.
     void leaveAll();
@@ -173,6 +173,7 @@ private:
     void remember(const QList<Change> &changes);
 
     Registry m_registry;
+    WriteGuard m_writeGuard{connection().readOnly};
     JournalModel m_journalModel;
     Presence m_presence;
     QThread m_thread;
@@ -190,7 +191,6 @@ private:
     QString m_storeError;
 
     RowsUpdatePtr m_update = std::make_shared<const RowsUpdate>();
-    Guards m_guards;
     LiveStatus m_status;
     QHash<InstanceId, Change::Kind> m_gone; ///< how keys went last; some may be back
     HostLosses m_losses;

@@ -11,8 +11,7 @@ namespace EtcdRegistry {
 
 SessionEdits::SessionEdits(Session &session)
     : m_session(session)
-    , m_editor(session.registry(),
-               [this](Editor::Confirmed confirmed) { return checkWrite(confirmed); })
+    , m_editor(session.registry(), session.writeGuard())
     , m_watch(m_editor)
 {
     connect(&m_watch, &EditWatch::changed, this, &SessionEdits::publish);
@@ -37,18 +36,6 @@ QFuture<void> SessionEdits::open(const Result<QList<Node>> &members)
         m_editor.setLog(std::make_shared<EditLog>(m_folder, cluster.id,
                                                   cluster.addressesVia(m_session.connection())));
     return m_watch.start();
-}
-
-Result<void> SessionEdits::checkWrite(Editor::Confirmed confirmed)
-{
-    Q_EMIT m_session.aboutToWrite();
-    QString refusal = m_session.accessRefusal();
-    if (refusal.isEmpty() && m_session.guards().isProduction
-        && confirmed != Editor::Confirmed::ForProduction)
-        refusal = tr("This is a production cluster. Confirm the change again.");
-    if (refusal.isEmpty())
-        return {};
-    return Error{.code = Error::Code::ReadOnly, .detail = refusal};
 }
 
 QString SessionEdits::refusal(Edit::Action action, const Rows &rows) const

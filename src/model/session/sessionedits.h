@@ -42,7 +42,6 @@ Q_SIGNALS:
     void overlayChanged(const EtcdRegistry::RowOverlay &overlay);
 
 private:
-    Result<void> checkWrite(Editor::Confirmed confirmed);
     void publish();
 
     Session &m_session;

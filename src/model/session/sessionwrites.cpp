@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The members of Session that change the cluster, and the guards that they check.
+// The members of Session that change the cluster.
 #include "base/continuation.h"
 #include "base/ready.h"
 #include "layout/editrules.h"
@@ -20,42 +20,14 @@ Result<void> withoutValue(const Result<T> &result)
 
 } // namespace
 
-void Session::setGuards(const Guards &guards)
+QString Session::layoutRefusal(RegistryId registry) const
 {
-    if (std::exchange(m_guards, guards) == guards)
-        return;
-    Q_EMIT guardsChanged();
-    updateRegistrations();
-}
-
-bool Session::isReadOnly() const
-{
-    return connection().readOnly || m_guards.access == Guards::Access::ReadOnly;
-}
-
-QString Session::accessRefusal() const
-{
-    if (isReadOnly())
-        return tr("This connection is read-only.");
-    if (m_guards.access == Guards::Access::Undecided)
-        return tr("Changes are blocked until it is known whether this cluster is saved as "
-                  "production or read-only.");
-    return {};
+    return editRefusal(registry.isNull() ? RegistryId(Api::V3, connection().layout) : registry);
 }
 
 QString Session::writeRefusal(RegistryId registry) const
 {
-    const QString ofLayout =
-        editRefusal(registry.isNull() ? RegistryId(Api::V3, connection().layout) : registry);
-    return isReadOnly() || ofLayout.isEmpty() ? accessRefusal() : ofLayout;
-}
-
-Result<void> Session::checkWrite(RegistryId registry)
-{
-    Q_EMIT aboutToWrite();
-    if (const QString refusal = writeRefusal(registry); !refusal.isEmpty())
-        return Error{.code = Error::Code::InvalidArgument, .detail = refusal};
-    return {};
+    return m_writeGuard.refusal(layoutRefusal(registry));
 }
 
 void Session::toggleBeats(const QList<InstanceId> &ids)
@@ -70,7 +42,7 @@ void Session::toggleBeats(const QList<InstanceId> &ids)
     }
 }
 
-Batch *Session::join(QList<Service> services, RegistryId registry, Upkeep upkeep)
+Batch *Session::join(QList<Service> services, RegistryId registry, Upkeep upkeep, Consent consent)
 {
     const bool isOwn = registry.isNull() || registry == m_registries.own();
     if (!isOwn) {
@@ -78,8 +50,9 @@ Batch *Session::join(QList<Service> services, RegistryId registry, Upkeep upkeep
             assignRegistry(service, registry);
     }
     Registry &client = isOwn ? m_registry : m_registry.beside(connectionOf(registry));
-    const auto step = [this, services, registry, upkeep, &client](int i) {
-        if (const Result<void> allowed = checkWrite(registry); !allowed)
+    const auto step = [this, services, registry, upkeep, consent, &client](int i) {
+        if (const Result<void> allowed = m_writeGuard.check(consent, layoutRefusal(registry));
+            !allowed)
             return ready(allowed);
         if (upkeep == Upkeep::None)
             return client.write(services[i]) | then(this, &withoutValue<Registry::WrittenOnce>);
@@ -88,21 +61,23 @@ Batch *Session::join(QList<Service> services, RegistryId registry, Upkeep upkeep
     return new Batch(int(services.size()), step, this);
 }
 
-Batch *Session::leave(const QList<Instance> &instances)
+Batch *Session::leave(const QList<Instance> &instances, Consent consent)
 {
-    const auto remove = [this](const Instance &instance) {
-        if (const Result<void> allowed = checkWrite(instance.registry); !allowed)
+    const auto remove = [this, consent](const Instance &instance) {
+        if (const Result<void> allowed =
+                m_writeGuard.check(consent, layoutRefusal(instance.registry));
+            !allowed)
             return ready(allowed);
         QMetaObject::invokeMethod(
             m_journal, [journal = m_journal, id = instance.id()] { journal->expectLeave(id); });
         return m_registry.remove(instance) | then(this, &withoutValue<bool>);
     };
-    const auto step = [this, instances, remove](int i) {
+    const auto step = [this, instances, consent, remove](int i) {
         QList<Instance> others = i == 0 ? instances : QList<Instance>();
         others.removeIf([this](const Instance &each) {
             return m_ours.contains(each.id()) || !writeRefusal(each.registry).isEmpty();
         });
-        if (others.isEmpty())
+        if (others.isEmpty() || !m_writeGuard.check(consent))
             return remove(instances[i]);
         return m_edits->editor().recordDeletes(others)
                | then(this, [this, remove, first = instances[i]](const Result<void> &stored) {
