@@ -22,7 +22,7 @@ extract() {
 }
 {
     extract Tour text resources/tour/tour.json
-    extract EtcdRegistry::LayoutDescription 'hazard|ifEdited|ifEmpty|ifLeft|note|reason' \
+    extract EtcdRegistry::LayoutDescription 'hazard|if[A-Z][A-Za-z]+|note|reason' \
         resources/layouts/*.json
 } >"$scratch/resources.cpp"
 

@@ -110,6 +110,7 @@ etcd_registry_library(client
         layout/siblingkeys.cpp layout/siblingkeys.h
         layout/snapshot.h
         layout/titledlayout.cpp layout/titledlayout.h
+        layout/valuerules.cpp layout/valuerules.h
         cluster/candidates.cpp cluster/candidates.h
         cluster/cluster.h
         cluster/clusterchoice.cpp cluster/clusterchoice.h

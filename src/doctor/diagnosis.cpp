@@ -222,7 +222,10 @@ private:
                  layout && layout->mayBePermanent
                      ? tr("Keys without a TTL are normal in this registry.")
                      : tr("All instances have a TTL."));
-        conclude(Check::Document, brokenDocuments(registry), tr("All documents are valid."));
+        conclude(Check::Document,
+                 brokenDocuments(registry) + weightlessServices(registry)
+                     + orphanedSiblings(m_seen.orphans),
+                 tr("All documents are valid."));
         conclude(Check::Name, nameCollisions(registry, m_seen.connection),
                  tr("No service names collide."));
         conclude(Check::Owner, contestedKeys(m_seen.contested),

@@ -26,6 +26,7 @@ struct Observations
     qint64 withLeadingSlash = 0;        ///< number of v3 keys that begin with "/services/"
     QMap<QString, int> directoryTtls{}; ///< v2: seconds until a directory expires with its keys
     QStringList contested{};            ///< keys that two owners write in turns
+    QStringList orphans{};              ///< see orphanedSiblingKeys()
     Result<void> write{};
     Result<void> watch{};
     bool isWatchSilent = false; ///< the watch was neither accepted nor refused in time

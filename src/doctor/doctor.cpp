@@ -7,6 +7,7 @@
 #include "doctor/watchtrial.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "layout/siblingkeys.h"
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -125,6 +126,8 @@ void Doctor::take(const Result<Listing> &listing)
     }
     tryToWatch(QDeadlineTimer(m_connection.transport().deadline()));
     lookForTurns(layoutOf(m_seen.connection).ownOf(listing->entries));
+    m_seen.orphans = orphanedSiblingKeys(layoutOf(m_seen.connection).id(m_connection.cluster().api),
+                                         listing->entries);
     if (listing->entries.isEmpty())
         findOtherNamespaces();
     if (m_connection.cluster().api == Api::V2)

@@ -3,6 +3,7 @@
 
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "layout/valuerules.h"
 
 #include <QCoreApplication>
 #include <QMap>
@@ -134,6 +135,41 @@ Findings brokenDocuments(const PackedInstances &registry)
                                            "clients cannot update or deregister it."),
                     RegistryChecksText::tr("Delete the key and register the instance again. Do not "
                                            "edit its name or URL in place."));
+}
+
+Findings weightlessServices(const PackedInstances &registry)
+{
+    QMap<std::pair<QString, QString>, PackedInstances> services;
+    for (const PackedInstancePtr &instance : registry)
+        services[{instance->nameSpace, instance->service}] += instance;
+    Findings findings;
+    for (const PackedInstances &service : std::as_const(services)) {
+        if (lacksWeight(service))
+            findings += about(service, {.check = Check::Document,
+                                        .severity = Severity::Error,
+                                        .what = RegistryChecksText::tr(
+                                            "The active weights add up to 0 or less, which crashes "
+                                            "clients that select by weight."),
+                                        .where = placeOf(*service.first()),
+                                        .advice = RegistryChecksText::tr("Set a weight above 0.")});
+    }
+    return findings;
+}
+
+Findings orphanedSiblings(const QStringList &keys)
+{
+    Findings findings;
+    for (const QString &key : keys) {
+        findings +=
+            Finding{.check = Check::Document,
+                    .severity = Severity::Warning,
+                    .what = RegistryChecksText::tr("The key has outlived its instance, and will "
+                                                   "apply to the next instance in its place."),
+                    .where = key,
+                    .advice = RegistryChecksText::tr("If a drain left it behind, undrain the "
+                                                     "service. Otherwise delete it with etcdctl.")};
+    }
+    return findings;
 }
 
 static Findings sharedPlaces(const PackedInstances &registry)

@@ -15,6 +15,8 @@ namespace EtcdRegistry {
 
 Findings withoutTtl(const PackedInstances &registry);
 Findings brokenDocuments(const PackedInstances &registry);
+Findings weightlessServices(const PackedInstances &registry); ///< see lacksWeight()
+Findings orphanedSiblings(const QStringList &keys);           ///< see orphanedSiblingKeys()
 /// Names that share a key prefix, and DNS records that are hidden by keys under them.
 Findings nameCollisions(const PackedInstances &registry, const ConnectionString &connection);
 

@@ -2,6 +2,8 @@
 #include "scenario/scenario.h"
 #include "base/json.h"
 #include "layout/layouts.h"
+#include "layout/semantics.h"
+#include "layout/valuerules.h"
 
 #include <QCoreApplication>
 
@@ -206,6 +208,27 @@ Scenario Scenario::of(const QList<Registration> &registrations, const Connection
             service.ttl = milliseconds(0);
     }
     return scenario;
+}
+
+QStringList Scenario::changeWarnings(const ConnectionString &connection) const
+{
+    QStringList warnings;
+    for (const Group &group : groups) {
+        const std::optional<Behaviour::FieldChange> &change = group.behaviour.change;
+        if (!change)
+            continue;
+        Service service = group.services(connection).value(0);
+        const std::optional<Instance> first = plannedInstance(service, connection);
+        for (int times = 1; first && times <= std::max<qsizetype>(1, change->values.size());
+             ++times) {
+            service.hostname = first->hostname; // looked up only once
+            service.document = change->applied(service.document, times);
+            if (const std::optional<Instance> changed = plannedInstance(service, connection))
+                warnings += valueWarnings(*changed, &*first);
+        }
+    }
+    warnings.removeDuplicates();
+    return warnings;
 }
 
 } // namespace EtcdRegistry

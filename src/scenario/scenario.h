@@ -102,6 +102,9 @@ struct Scenario
                                                const ConnectionString &connection = {},
                                                const QStringList &effects = {});
 
+    /// The layouts' warnings about the values that the groups' field changes write.
+    QStringList changeWarnings(const ConnectionString &connection) const;
+
     /// The scenario as JSON. Fields that have their default are left out.
     QByteArray toText() const;
 

@@ -180,7 +180,7 @@ void TestSemantics::warnsOfIgnoredRegistrations()
         warning(
             u"dubbo-app"_s,
             u"metadata.dubbo.metadata.revision=1\nmetadata.dubbo.metadata.storage-type=remote"_s),
-        QString());
+        descriptionOf(RegistryId(Api::V3, u"dubbo-app"_s))->ifJoined);
     QVERIFY(warning(u"kitex"_s, u"protocol=grpc"_s).contains(u"not stored"_s));
     QVERIFY(warning(u"rpcx"_s, u"state=inactive"_s).contains(u"no traffic"_s));
 }

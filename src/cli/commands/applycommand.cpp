@@ -16,6 +16,13 @@ namespace EtcdRegistry::Cli {
 
 void ApplyCommand::start()
 {
+    QList<Service> services;
+    for (const Scenario::Group &group : m_options.scenario.groups)
+        services += group.services(m_options.connection).mid(0, 1);
+    warnAbout(services);
+    const QStringList warnings = m_options.scenario.changeWarnings(m_options.connection);
+    for (const QString &warning : warnings)
+        complain(warning);
     if (m_options.dryRun)
         finishWith(plan());
     else
@@ -62,10 +69,6 @@ QByteArray ApplyCommand::plan() const
 
 void ApplyCommand::play()
 {
-    QList<Service> services;
-    for (const Scenario::Group &group : m_options.scenario.groups)
-        services += group.services(m_options.connection).mid(0, 1);
-    warnAbout(services);
     auto *termination = new TerminationSignals(this);
     connect(termination, &TerminationSignals::received, this, [this] { stop(Done); });
     m_runner = std::make_unique<ScenarioRunner>(m_registry, m_options.scenario);

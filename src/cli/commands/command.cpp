@@ -5,7 +5,7 @@
 #include "cli/output/output.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
-#include "layout/servicenames.h"
+#include "layout/valuerules.h"
 #include "model/facts/detectionnotes.h"
 
 #include <QTimer>
@@ -103,37 +103,36 @@ bool Command::tellBroken(const QList<Instance> &instances) const
     return broken > 0;
 }
 
-void Command::warnAbout(const QList<Service> &services)
+QFuture<void> Command::warnAbout(const QList<Service> &services)
 {
     QStringList warnings;
-    QHash<RegistryId, QStringList> dnsKeys;
+    QHash<RegistryId, QList<Instance>> planned;
     for (const Service &service : services) {
         warnings += joinWarnings(service, m_options.connection);
-        const ConnectionString own = connectionFor(service, m_options.connection);
-        if (const LayoutDescription *about = descriptionOf(own); !about || !about->dns)
+        if (m_options.dryRun
+            || !hasNeighbourRules(descriptionOf(connectionFor(service, m_options.connection))))
             continue;
-        if (const auto record = layoutOf(own).encode(service))
-            dnsKeys[layoutOf(own).id(own.api.value_or(Api::V3))] += record->key;
+        if (const auto instance = plannedInstance(service, m_options.connection))
+            planned[instance->registry] += *instance;
     }
     warnings.removeDuplicates();
     for (const QString &warning : std::as_const(warnings))
         complain(warning);
-    for (auto each = dnsKeys.begin(); each != dnsKeys.end(); ++each) {
-        each->sort();
-        m_registry.beside(connectionFor(each.key(), m_options.connection)).list()
-            | then(this, [keys = *each](const Result<Snapshot> &snapshot) {
-                  if (!snapshot)
-                      return;
-                  for (const Instance &existing : snapshot->instances) {
-                      const auto below =
-                          std::ranges::lower_bound(keys, QString(existing.key + u'/'));
-                      const QString warning =
-                          below == keys.end() ? QString() : hidingWarning(*below, existing);
-                      if (!warning.isEmpty())
-                          complain(warning);
-                  }
+    QList<QFuture<void>> checks;
+    for (const QList<Instance> &written : std::as_const(planned)) {
+        const Instance &first = written.constFirst();
+        const bool needsAll = written.size() > 1 || descriptionOf(first.registry)->dns;
+        checks +=
+            m_registry.beside(connectionFor(first.registry, m_options.connection))
+                .list(needsAll ? QString() : first.service)
+            | then(this, [written](const Result<Snapshot> &snapshot) {
+                  const QStringList found =
+                      snapshot ? neighbourWarnings(written, snapshot->instances) : QStringList();
+                  for (const QString &warning : found)
+                      complain(warning);
               });
     }
+    return whenAll(checks, this);
 }
 
 void Command::fail(const Error &error)

@@ -31,8 +31,9 @@ protected:
     void finishBeside(const QSet<QString> &shownKeys, ExitStatus status);
     /// Tells how many values are no documents; false: none.
     bool tellBroken(const QList<Instance> &instances) const;
-    /// Prints the layouts' warnings about services that are about to be registered.
-    void warnAbout(const QList<Service> &services);
+    /// Prints the layouts' warnings about services that are about to be registered. Some need a
+    /// listing; the future finishes when they are printed too.
+    QFuture<void> warnAbout(const QList<Service> &services);
     // The first call of these two decides how the command ends; further ones are ignored.
     void fail(const Error &error);
     void finish(ExitStatus status);

@@ -4,6 +4,7 @@
 #include "base/continuation.h"
 #include "base/plaintext.h"
 #include "base/ready.h"
+#include "cli/commands/survey.h"
 #include "cli/output/listtext.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
@@ -104,7 +105,9 @@ QFuture<Result<Snapshot>> ListCommand::withDrainedAddresses(const Result<Snapsho
                  for (const Edit &edit : edits ? *edits : Edits()) {
                      if (const auto at =
                              std::ranges::find(all.instances, edit.instance.id(), &Instance::id);
-                         edit.isOpenDrain() && at != all.instances.end())
+                         edit.isOpenDrain() && at != all.instances.end()
+                         && (at->api == Api::V2
+                             || at->createRevision == edit.instance.createRevision))
                          *at = withAddressOf(*at, edit.instance);
                  }
                  return Result<Snapshot>(all);
@@ -177,14 +180,17 @@ void LeaveCommand::start()
             return fail(snapshot.error());
         // The listing also has names with the same slug, and namespaces below this one.
         QList<Instance> instances = snapshot->instances;
-        instances.removeIf([this](const Instance &instance) {
-            return instance.nameSpace != m_options.connection.nameSpace
+        QString nameSpace = m_options.connection.nameSpace;
+        if (const auto *about = descriptionOf(m_options.connection); about && nameSpace.isEmpty())
+            nameSpace = about->usualParts.value(u"namespace"_s);
+        instances.removeIf([&](const Instance &instance) {
+            return (instance.nameSpace != nameSpace
+                    && instance.nameSpace != m_options.connection.nameSpace)
                    || (!m_options.name().isEmpty() && !hasExactName(instance, m_options.name()));
         });
         const QList<Instance> withAnyUrl = instances;
-        instances.removeIf([this](const Instance &instance) {
-            return !m_options.url.isEmpty() && !endpointsOf(instance).contains(m_options.url);
-        });
+        instances.removeIf(
+            [this](const Instance &instance) { return !hasUrl(instance, m_options); });
         if (instances.isEmpty())
             finishEmpty(withAnyUrl);
         else if (const Result<void> writable = checkWritable(m_options.connection); !writable)
@@ -213,6 +219,8 @@ bool LeaveCommand::confirm(const QList<Instance> &instances) const
 
 void LeaveCommand::leave(QList<Instance> instances)
 {
+    if (m_options.yes && descriptionOf(m_options.connection)) // else the prompt has said it
+        complain(deleteConsequence(instances.constFirst().registry));
     m_instances = std::move(instances);
     m_isGone.resize(m_instances.size());
     for (qsizetype i = 0; i < std::min(writesAtOnce, m_instances.size()); ++i)

@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
+#include "cli/commands/survey.h"
 #include "cli/commands/transfer.h"
 #include "cli/output/output.h"
 #include "cli/output/registrationreporter.h"
@@ -85,9 +86,10 @@ void ExportCommand::start()
 
 void WriteCommand::start()
 {
-    warnAbout(m_options.services);
-    for (qsizetype i = 0; i < std::min(writesAtOnce, m_options.services.size()); ++i)
-        writeNext();
+    warnAbout(m_options.services) | then(this, [this] {
+        for (qsizetype i = 0; i < std::min(writesAtOnce, m_options.services.size()); ++i)
+            writeNext();
+    });
 }
 
 void WriteCommand::writeNext()
@@ -130,7 +132,7 @@ void CopyAsCommand::start()
               int without = 0;
               QList<Instance> copied;
               for (const Instance &instance : snapshot->instances) {
-                  if (!m_options.url.isEmpty() && instance.url != m_options.url)
+                  if (!hasUrl(instance, m_options))
                       continue;
                   const QString command = format->text(instance, connection);
                   text += command.toUtf8();

@@ -126,8 +126,7 @@ private:
         const EntryReader reader(about, QStringView(m_key).sliced(asDirectory(root).size()),
                                  m_entry.value);
         Instance read;
-        reader.describe(read);
-        if (read.problem != Instance::Problem::None || !reader.isRegistration(m_entry))
+        if (!reader.describe(read) || !reader.isRegistration(m_entry))
             return;
         if (least == leastElsewhere && !repeatsItsKey(about) && read.port.isEmpty())
             return;

@@ -3,9 +3,9 @@
 
 #include "base/localaddress.h"
 #include "layout/entryreader.h"
-#include "layout/fieldtype.h"
 #include "layout/lockkeys.h"
 #include "layout/servicenames.h"
+#include "layout/valuerules.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -163,8 +163,7 @@ bool DescribedLayout::owns(const Entry &entry) const
         return true;
     const EntryReader reader(m_about, belowRoot(entry.key), entry.value);
     Instance read;
-    reader.describe(read);
-    return read.problem == Instance::Problem::None ? reader.isRegistration(entry) : isDistinct;
+    return reader.describe(read) ? reader.isRegistration(entry) : isDistinct;
 }
 
 Instance DescribedLayout::decode(const Entry &entry, Api api,
@@ -216,7 +215,8 @@ Result<Layout::Record> DescribedLayout::encode(const Service &service) const
     const QString address = addressOf(host, port);
     const QString protocol =
         firstOf(firstOf(service.protocol, givenProtocol), m_about.usualProtocol());
-    const QString url = protocol + "://"_L1 + address;
+    const QString givenUrl = m_about.url.isValue ? takeText(further, "url"_L1) : QString();
+    const QString url = firstOf(givenUrl, protocol + "://"_L1 + address);
     // The same for the same service, so that it finds its own key after a restart.
     const QUuid id = QUuid::createUuidV5(QUuid(), name + u'-' + url);
     const auto number = qFromBigEndian<quint64>(id.toRfc4122().constData()) >> 1;
@@ -331,25 +331,9 @@ Result<void> DescribedLayout::check(const Record &record, const QString &name) c
             DescribedLayoutText::tr("Clients of %1 need a namespace with as many segments as %2.")
                 .arg(m_about.title, usual));
     }
-    if (read.problem == Instance::Problem::None)
-        return {};
-    const auto fault = EntryReader(m_about, belowRoot(record.key), record.value).fault();
-    if (!fault) {
-        return refusal(
-            (m_about.allowsIpv6
-                 ? DescribedLayoutText::tr("Clients of %1 need an address with a port.")
-                 : DescribedLayoutText::tr("Clients of %1 need a host name or an IPv4 address, "
-                                           "with a port. They cannot parse IPv6 addresses."))
-                .arg(m_about.title));
-    }
-    const LayoutDescription::Field &field = m_about.fields[fault->field];
-    if (fault->contradictsKey)
-        return refusal(DescribedLayoutText::tr(
-                           "In %1, the field %2 is set automatically: remove it from the document.")
-                           .arg(m_about.title, QString::fromUtf8(field.path.join('.'))));
-    return refusal(
-        DescribedLayoutText::tr("Clients of %1 would reject this document: %2 must be %3.")
-            .arg(m_about.title, QString::fromUtf8(field.path.join('.')), nameOf(field.type)));
+    if (const std::optional<ValueFault> fault = checkValue(m_about, read, nullptr))
+        return refusal(fault->message);
+    return {};
 }
 
 } // namespace EtcdRegistry

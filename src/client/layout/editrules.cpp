@@ -11,8 +11,6 @@
 #include <QCoreApplication>
 #include <QUrl>
 
-#include <limits>
-
 using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
@@ -27,41 +25,6 @@ struct EditRulesText
 Error invalidEdit(const QString &reason)
 {
     return {.code = Error::Code::InvalidArgument, .detail = reason};
-}
-
-qsizetype offsetOfField(const QByteArray &value, const QString &path)
-{
-    const QByteArrayView field = Json::valueAt(value, path, Qt::CaseInsensitive);
-    return field.isNull() ? -1 : field.data() - value.constData();
-}
-
-ValueFault fieldFault(const LayoutDescription &about, const Instance &edited)
-{
-    const auto fault = EntryReader(about, edited).fault();
-    if (!fault)
-        return {EditRulesText::tr("Clients of %1 need an address with a port.").arg(about.title)};
-    const LayoutDescription::Field &field = about.fields[fault->field];
-    const QString path = field.dottedPath();
-    return {fault->contradictsKey
-                ? EditRulesText::tr("%1 must match the key, which an edit can't change.").arg(path)
-                : EditRulesText::tr("Clients of %1 would reject this document: %2 must be %3.")
-                      .arg(about.title, path, nameOf(field.type)),
-            offsetOfField(edited.document, path)};
-}
-
-/// A weight that an edit does not touch is not judged.
-std::optional<ValueFault> weightFault(const LayoutDescription &about, const Instance &before,
-                                      const Instance &after)
-{
-    const QString text = weightOf(after);
-    if (text.isEmpty() || text == weightOf(before))
-        return {};
-    bool isInteger = false;
-    const qint64 weight = text.toLongLong(&isInteger);
-    const Result<void> valid = checkWeight(after.registry, isInteger ? weight : -1);
-    if (valid)
-        return {};
-    return ValueFault{valid.error().detail, offsetOfField(after.document, about.weight.path)};
 }
 
 /// Of equal names the first counts, as in Go's url.Values.
@@ -120,23 +83,16 @@ std::optional<ValueFault> checkEditedValue(const Instance &instance, const QByte
 {
     const LayoutDescription *about = descriptionOf(instance.registry);
     const Instance edited = withValue(instance, value);
-    if (edited.problem == Instance::Problem::NotAnObject) {
-        if (const auto fault = Json::fault(value))
-            return ValueFault{EditRulesText::tr("Invalid JSON: %1.").arg(fault->reason),
-                              fault->offset};
-        return ValueFault{EditRulesText::tr("The document must be a JSON object."), 0};
-    }
+    if (about && edited.problem != Instance::Problem::KeyShape)
+        return checkValue(*about, edited, instance.modRevision > 0 ? &instance : nullptr);
+    if (edited.problem == Instance::Problem::NotAnObject)
+        return notAnObjectFault(value);
     if (edited.problem == Instance::Problem::KeyMismatch && instance.problem != edited.problem) {
-        return ValueFault{
-            EditRulesText::tr("The key is derived from name and url, so an edit can't "
-                              "change them. Register a new instance instead."),
-            offsetOfField(value, edited.url == instance.url ? u"name"_s : u"url"_s)};
+        return faultAt(edited, edited.url == instance.url ? u"name"_s : u"url"_s,
+                       EditRulesText::tr("The key is derived from name and url, so an edit can't "
+                                         "change them. Register a new instance instead."));
     }
-    if (!about || edited.problem == Instance::Problem::KeyShape)
-        return {};
-    if (edited.problem == Instance::Problem::Unfit)
-        return fieldFault(*about, edited);
-    return weightFault(*about, instance, edited);
+    return {};
 }
 
 Result<QByteArray> withField(const Instance &instance, const QString &path,
@@ -190,16 +146,6 @@ QByteArray typedLikeField(const Instance &instance, const QString &path, const Q
     return Json::quoted(text);
 }
 
-QString weightOf(const Instance &instance)
-{
-    const LayoutDescription *about = descriptionOf(instance.registry);
-    if (!about || about->weight.path.isEmpty())
-        return {};
-    const QByteArray fields = fieldsOf(instance);
-    const QByteArrayView weight = Json::valueAt(fields, about->weight.path, about->sensitivity());
-    return isNull(weight) ? QString() : Json::text(weight);
-}
-
 QString editRefusal(RegistryId registry)
 {
     const LayoutDescription *about = descriptionOf(registry);
@@ -226,24 +172,6 @@ QString drainRefusal(RegistryId registry)
     }
     return controlRefusal(*about, about->drain,
                           EditRulesText::tr("%1 has no known way to drain an instance."));
-}
-
-Result<void> checkWeight(RegistryId registry, qint64 weight)
-{
-    constexpr qint64 maxWeight = std::numeric_limits<qint32>::max();
-    const LayoutDescription *about = descriptionOf(registry);
-    const bool allowsZero = !about || about->weight.allowsZero;
-    if (weight == 0 && !allowsZero) {
-        return invalidEdit(EditRulesText::tr("%1 treats weight 0 as its default weight, which can "
-                                             "raise the traffic. Use 1 or more.")
-                               .arg(about->title));
-    }
-    if (weight < 0 || weight > maxWeight) {
-        return invalidEdit(EditRulesText::tr("The weight must be an integer from %1 to %2.")
-                               .arg(allowsZero ? 0 : 1)
-                               .arg(maxWeight));
-    }
-    return {};
 }
 
 QString editConsequence(const Instance &instance)

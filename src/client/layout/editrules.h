@@ -3,7 +3,7 @@
 
 #include "base/result.h"
 #include "etcd/values.h"
-#include "layout/instance.h"
+#include "layout/valuerules.h"
 
 namespace EtcdRegistry {
 
@@ -11,17 +11,12 @@ namespace EtcdRegistry {
 // unknown RegistryId counts as the native layout. Sentences are in the user's language. Pure
 // functions; any thread.
 
-struct ValueFault
-{
-    QString message;
-    qsizetype offset = -1; ///< of the fault in the value, in bytes; -1: it has no position
-};
-
 Entry seenEntry(const Instance &instance); ///< as it was seen
 /// The instance as its clients would read it with another value.
 Instance withValue(const Instance &instance, const QByteArray &value);
 
 /// Why clients would reject or misread the instance with this value; no value: they would not.
+/// An instance whose modRevision is 0 is a key that does not exist yet.
 std::optional<ValueFault> checkEditedValue(const Instance &instance, const QByteArray &value);
 
 /// The instance's value with one field set to raw JSON, or removed; the rest keeps its bytes.
@@ -31,13 +26,10 @@ Result<QByteArray> withField(const Instance &instance, const QString &path,
 /// What a user means by PATH=TEXT, as JSON: a number or boolean if the field is one, else a string.
 QByteArray typedLikeField(const Instance &instance, const QString &path, const QString &text);
 
-QString weightOf(const Instance &instance); ///< empty: none is set, or its layout has none
-
 /// Why the action is not available in a registry; empty: it is.
 QString editRefusal(RegistryId registry);
 QString weightRefusal(RegistryId registry);
 QString drainRefusal(RegistryId registry);
-Result<void> checkWeight(RegistryId registry, qint64 weight);
 
 QString editConsequence(const Instance &instance); ///< whether its owner will overwrite an edit
 

@@ -147,6 +147,8 @@ EntryReader::EntryReader(const LayoutDescription &about, QStringView key, const 
                 }
             }
             m_hasForeignFields |= !isDeclared;
+            if (m_about.needsScalars && (each.startsWith('[') || each.startsWith('{')))
+                m_nonScalarField = literal;
         });
     m_services.sort();
     m_services.removeDuplicates();
@@ -240,13 +242,13 @@ bool EntryReader::isRegistration(const Entry &entry) const
     return m_about.servicesField < 0 || !m_services.isEmpty();
 }
 
-void EntryReader::describe(Instance &instance) const
+bool EntryReader::describe(Instance &instance) const
 {
     using Problem = Instance::Problem;
     instance.isText = m_isText;
     if (!m_hasKeyShape || m_isMalformed) {
         instance.problem = m_hasKeyShape ? Problem::NotAnObject : Problem::KeyShape;
-        return;
+        return false;
     }
     describeAddress(instance);
     const QString addresses = m_about.allowsIpv6 ? QString() : text(m_about.address);
@@ -255,8 +257,9 @@ void EntryReader::describe(Instance &instance) const
         || (!m_about.allowsIpv6
             && !areSimpleAddresses(addresses.isEmpty() ? instance.host : addresses))
         || fault();
-    instance.problem = isUnfit ? Problem::Unfit : Problem::None;
-    instance.isDrained = !isUnfit && !reasons(m_about.drained).isEmpty();
+    instance.problem = isUnfit || !m_nonScalarField.isEmpty() ? Problem::Unfit : Problem::None;
+    instance.isDrained = instance.problem == Problem::None && !reasons(m_about.drained).isEmpty();
+    return !isUnfit;
 }
 
 void EntryReader::describeAddress(Instance &instance) const
@@ -331,22 +334,33 @@ QByteArray EntryReader::fields() const
     return joinedObjects(Json::object(fromKey), m_json);
 }
 
-QStringList EntryReader::reasons(const QList<LayoutDescription::Rule> &rules) const
+QStringList EntryReader::reasons(const QList<LayoutDescription::Rule> &rules,
+                                 const EntryReader *before) const
 {
     const auto isMet = [this](const LayoutDescription::Rule::Condition &condition) {
         return condition.values.contains(text({.field = condition.field})) != condition.isNegated;
     };
+    const auto isPresent = [this](const QString &path) {
+        return !isNull(Json::valueAt(m_json, path));
+    };
+    const auto isChanged = [this, before](qsizetype field) {
+        return before && before->text({.field = field}) != text({.field = field});
+    };
     QStringList reasons;
     for (const LayoutDescription::Rule &rule : rules) {
-        if (!std::ranges::all_of(rule.conditions, isMet))
+        if (!std::ranges::all_of(rule.conditions, isMet)
+            || !std::ranges::all_of(rule.present, isPresent)
+            || !std::ranges::all_of(rule.changed, isChanged))
             continue;
+        if (!rule.reason.isEmpty()) {
+            reasons += LayoutDescription::translated(rule.reason);
+            continue;
+        }
         const qsizetype field = rule.conditions.first().field;
         const QString name = m_about.fields[field].dottedPath();
         const QString value = text({.field = field});
-        reasons += !rule.reason.isEmpty() ? LayoutDescription::translated(rule.reason)
-                   : value.isEmpty()
-                       ? EntryReaderText::tr("%1 is empty").arg(name)
-                       : EntryReaderText::tr("%1 is %2").arg(name, quotable(value, 40));
+        reasons += value.isEmpty() ? EntryReaderText::tr("%1 is empty").arg(name)
+                                   : EntryReaderText::tr("%1 is %2").arg(name, quotable(value, 40));
     }
     return reasons;
 }

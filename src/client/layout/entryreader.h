@@ -18,8 +18,9 @@ public:
                 const QByteArray &siblings = {});
     EntryReader(const LayoutDescription &about, const Instance &instance);
 
-    /// Sets the address, `isText`, `problem` and `isDrained`.
-    void describe(Instance &instance) const;
+    /// Sets the address, `isText`, `problem` and `isDrained`. Returns whether the entry has the
+    /// layout's format, which it can have even if a nonScalarField() makes it broken.
+    bool describe(Instance &instance) const;
 
     bool hasKeyShape() const { return m_hasKeyShape; } ///< the others below require it
     QString service() const;
@@ -32,8 +33,12 @@ public:
     QByteArray fields() const;
     /// The URLs in the layout's `endpoints`, completed from the described instance.
     QStringList endpoints(const Instance &instance) const;
-    /// The reasons of the rules that apply, in the user's language.
-    QStringList reasons(const QList<LayoutDescription::Rule> &rules) const;
+    /// The reasons of the rules that apply, in the user's language. `before`: the entry that
+    /// this one replaces, if any.
+    QStringList reasons(const QList<LayoutDescription::Rule> &rules,
+                        const EntryReader *before = nullptr) const;
+    /// The name, as JSON, of a field that violates the layout's `needsScalars`; empty: none does.
+    QByteArrayView nonScalarField() const { return m_nonScalarField; }
 
     struct Fault
     {
@@ -54,6 +59,7 @@ private:
     KeyPattern::Parts m_parts;
     QVarLengthArray<QByteArrayView, 24> m_found; ///< the raw value of each field, in m_json
     QStringList m_services;                      ///< from the layout's servicesField
+    QByteArrayView m_nonScalarField;
     qsizetype m_mistyped = -1;
     bool m_hasKeyShape = false;
     bool m_isText = false;

@@ -35,7 +35,8 @@ public:
     static Result<KeyPattern> parse(const QString &pattern,
                                     Qt::CaseSensitivity sensitivity = Qt::CaseSensitive);
 
-    qsizetype indexOf(QStringView name) const; ///< -1: there is no such part
+    qsizetype indexOf(QStringView name) const;         ///< -1: there is no such part
+    const QString &suffix() const { return m_behind; } ///< the fixed text after the last part
     /// Splits a key; false if it has another shape.
     bool match(QStringView key, Parts &parts) const;
     /// A part of a key as people write it; whether that differs from how it stands there.

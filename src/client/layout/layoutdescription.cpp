@@ -148,6 +148,16 @@ private:
             forEachItem(value, [&](QByteArrayView each) { to.drained += ruleIn(each); });
         else if (name == "warnings"_L1)
             forEachItem(value, [&](QByteArrayView each) { to.warnings += ruleIn(each); });
+        else if (name == "refusals"_L1)
+            forEachItem(value, [&](QByteArrayView each) { to.refusals += ruleIn(each); });
+        else if (name == "scalarsOnly"_L1)
+            to.needsScalars = boolean(value);
+        else if (name == "perProtocol"_L1)
+            to.isPerProtocol = boolean(value);
+        else if (name == "keepsLastInstances"_L1)
+            to.keepsLastInstances = boolean(value);
+        else if (name == "ifJoined"_L1)
+            to.ifJoined = Json::text(value);
         else if (name == "columns"_L1)
             to.columns = pathsIn(value);
         else if (name == "noise"_L1)
@@ -167,6 +177,14 @@ private:
     bool boolean(QByteArrayView value)
     {
         return oneOf<bool>(value, {{u"true"_s, true}, {u"false"_s, false}});
+    }
+
+    qint64 positiveInteger(QByteArrayView value)
+    {
+        const qint64 number = Json::text(value).toLongLong();
+        if (number <= 0)
+            fail(value, tr("expected an integer above 0"));
+        return number;
     }
 
     void forEachItem(QByteArrayView list, const Json::ElementVisitor &visit)
@@ -248,6 +266,12 @@ private:
                 control.note = Json::text(value);
             else if (name == "zero"_L1 && !isDrain)
                 control.allowsZero = boolean(value);
+            else if (name == "warnAbove"_L1 && !isDrain)
+                control.warnAbove = positiveInteger(value);
+            else if (name == "positiveSum"_L1 && !isDrain)
+                control.needsPositiveSum = boolean(value);
+            else if (name == "ifAllZero"_L1 && !isDrain)
+                control.ifAllZero = Json::text(value);
             else if (name == "value"_L1 && isDrain)
                 control.value = Json::compact(value);
             else if (name == "restore"_L1 && isDrain)
@@ -271,11 +295,17 @@ private:
                 rule.reason = Json::text(value);
             else if (name == "if"_L1 || name == "unless"_L1)
                 readConditions(value, name == "unless"_L1, rule);
+            else if (name == "has"_L1)
+                rule.present = pathsIn(value);
+            else if (name == "changed"_L1)
+                forEachItem(value, [&](auto each) { rule.changed += fieldAt(pointerIn(each)); });
             else
                 fail(at, tr("unknown field %1").arg(name));
         });
-        if (rule.conditions.isEmpty())
+        if (rule.conditions.isEmpty() && rule.present.isEmpty() && rule.changed.isEmpty())
             fail(object, tr("a rule needs a condition in \"if\" or \"unless\""));
+        else if (rule.conditions.isEmpty() && rule.reason.isEmpty())
+            fail(object, tr("a rule without \"if\" or \"unless\" needs a \"reason\""));
         return rule;
     }
 

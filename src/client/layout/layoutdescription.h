@@ -63,7 +63,9 @@ struct LayoutDescription
             QStringList values; ///< the field has one of them; a missing field is empty
             bool isNegated = false;
         };
-        QList<Condition> conditions; ///< never empty
+        QList<Condition> conditions; ///< empty only if there is a reason
+        QStringList present;         ///< dotted paths of fields that exist in exactly this spelling
+        QList<qsizetype> changed;    ///< fields that a write changes in an existing key
         QString reason;              ///< empty: the first condition's field and its value
     };
     /// How traffic to one instance is weighted or stopped.
@@ -75,6 +77,9 @@ struct LayoutDescription
         bool deletes = false;    ///< drain: the key is deleted instead
         bool allowsZero = false; ///< weight: 0 means no traffic, not the default
         QString note;            ///< a sentence: the effect or, if it is not supported, the reason
+        qint64 warnAbove = 0;    ///< weight: higher ones cost clients much memory; 0: no limit
+        bool needsPositiveSum = false; ///< weight: over a service's instances in traffic
+        QString ifAllZero; ///< weight: a sentence about what clients do then; may be empty
 
         bool isSupported() const { return !path.isEmpty() || deletes; }
     };
@@ -108,15 +113,19 @@ struct LayoutDescription
     bool isKeyAnyCase = false; ///< the fixed text of `key` matches in any letter case
     bool allowsIpv6 = true;
     bool mayBePermanent = false;
-    quint8 heartbeatPercent = 0;  ///< see Instance
-    qsizetype markerField = -1;   ///< a value without it may have only declared fields
-    qsizetype servicesField = -1; ///< names the services, instead of the key
-    QString internalPrefix;       ///< of such names that are ignored
+    bool needsScalars = false;       ///< an array or object in any field crashes clients
+    bool isPerProtocol = false;      ///< a client uses only the endpoints with its own protocol
+    bool keepsLastInstances = false; ///< running clients ignore an empty list
+    quint8 heartbeatPercent = 0;     ///< see Instance
+    qsizetype markerField = -1;      ///< a value without it may have only declared fields
+    qsizetype servicesField = -1;    ///< names the services, instead of the key
+    QString internalPrefix;          ///< of such names that are ignored
     std::optional<Dns> dns;
     QStringList siblings; ///< keys beside an instance's that count as its fields
     QList<std::pair<QString, Source>> keyFields; ///< parts of the key that count as fields
     QList<Rule> drained;
-    QList<Rule> warnings; ///< about a registration that clients can decode but would not use
+    QList<Rule> warnings;               ///< about a value that would surprise clients
+    QList<Rule> refusals;               ///< values that are never written
     std::optional<QStringList> columns; ///< dotted paths
     QStringList noise;                  ///< dotted paths
 
@@ -127,6 +136,7 @@ struct LayoutDescription
     KeyPattern::Values usualParts; ///< of the key, which a service does not tell
     std::chrono::seconds ttl{10};
     QString ifLeft;   ///< a sentence: what follows if a living instance's key is deleted
+    QString ifJoined; ///< a warning for every new registration; may be empty
     QString hazard;   ///< a sentence: what a bad value would break; may be empty
     QString ifEdited; ///< a sentence: whether the owner overwrites an edit; may be empty
     QString ifEmpty;  ///< a sentence: what clients do if no instance is in traffic; may be empty

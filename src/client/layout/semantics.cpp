@@ -5,9 +5,9 @@
 #include "layout/entryreader.h"
 #include "layout/fieldtype.h"
 #include "layout/layouts.h"
+#include "layout/valuerules.h"
 
 #include <QCoreApplication>
-#include <QHostAddress>
 
 #include <algorithm>
 
@@ -130,27 +130,26 @@ QString drainReason(const Instance &instance)
         .value(0, SemanticsText::tr("its key is deleted until it is undrained"));
 }
 
-QStringList joinWarnings(const Service &service, const ConnectionString &connection)
+std::optional<Instance> plannedInstance(const Service &service, const ConnectionString &connection)
 {
     const ConnectionString own = connectionFor(service, connection);
     const Result<Layout::Record> record = layoutOf(own).encode(service);
     if (!record)
         return {};
-    const Instance instance = layoutOf(own).decode({.key = record->key, .value = record->value},
-                                                   own.api.value_or(Api::V3), {});
-    QStringList warnings;
-    const QHostAddress host(instance.hostname);
-    if (host == QHostAddress::AnyIPv4 || host == QHostAddress::AnyIPv6)
-        warnings += SemanticsText::tr("%1 is an address to listen on: no client can connect to it. "
-                                      "Register an address of this machine instead.")
-                        .arg(instance.hostname);
-    const LayoutDescription *about = descriptionOf(own);
+    return layoutOf(own).decode({.key = record->key, .value = record->value},
+                                own.api.value_or(Api::V3), {});
+}
+
+QStringList joinWarnings(const Service &service, const ConnectionString &connection)
+{
+    const std::optional<Instance> planned = plannedInstance(service, connection);
+    if (!planned)
+        return {};
+    const Instance &instance = *planned;
+    QStringList warnings = valueWarnings(instance, nullptr);
+    const LayoutDescription *about = descriptionOf(instance.registry);
     if (!about)
         return warnings;
-    warnings += EntryReader(*about, instance).reasons(about->warnings);
-    if (instance.isDrained)
-        warnings += SemanticsText::tr("The instance will receive no traffic: %1.")
-                        .arg(drainReason(instance));
     const QString protocol = service.protocol.isEmpty()
                                  ? Json::text(Json::valueAt(service.document, u"protocol"))
                                  : service.protocol;
@@ -158,14 +157,17 @@ QStringList joinWarnings(const Service &service, const ConnectionString &connect
         && !instance.url.startsWith(protocol + u':'))
         warnings += SemanticsText::tr("The protocol %1 is not stored: the address is %2.")
                         .arg(quotable(protocol), quotable(instance.url));
-    const QStringList columns = about->columns.value_or(QStringList());
-    for (const QString &path : columns) {
-        const QString name = path.section(u'.', -1);
-        if (Json::valueAt(record->value, path, about->sensitivity()).isNull()
-            && !Json::valueAt(record->value, name, about->sensitivity()).isNull())
-            warnings += SemanticsText::tr("Clients of %1 ignore the field %2. Set %3 instead.")
-                            .arg(about->title, name, path);
-    }
+    if (about->value != LayoutDescription::Value::Text)
+        return warnings;
+    const QStringList used{u"name"_s, u"hostname"_s, u"port"_s, u"protocol"_s};
+    std::ignore = Json::forEachField(service.document, [&](QByteArrayView literal, QByteArrayView) {
+        const QString name = Json::text(literal);
+        if (!used.contains(name) && !about->usualParts.contains(name)
+            && !(about->url.isValue && name == "url"_L1))
+            warnings +=
+                SemanticsText::tr("The field %1 is not stored: a value of %2 is only an address.")
+                    .arg(quotable(name), about->title);
+    });
     return warnings;
 }
 

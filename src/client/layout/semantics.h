@@ -32,6 +32,8 @@ QString brokenConsequence(RegistryId registry); ///< of a value that clients can
 
 QString drainReason(const Instance &instance); ///< "state is stopped"; empty unless isDrained
 
+/// The instance that registering the service would create; no value: it cannot be encoded.
+std::optional<Instance> plannedInstance(const Service &service, const ConnectionString &connection);
 /// Why clients would ignore all or part of this registration. Empty too if it cannot be encoded.
 QStringList joinWarnings(const Service &service, const ConnectionString &connection);
 

@@ -82,4 +82,23 @@ Instance SiblingKeys::attachedTo(Instance instance) const
     return instance;
 }
 
+QStringList orphanedSiblingKeys(RegistryId registry, const QList<Entry> &entries)
+{
+    const LayoutDescription *about = descriptionOf(registry);
+    if (!about || about->siblings.isEmpty())
+        return {};
+    QSet<QString> keys;
+    for (const Entry &entry : entries)
+        keys.insert(entry.key.toLower());
+    QStringList orphans;
+    for (const Entry &entry : entries) {
+        const QString instanceKey =
+            entry.key.section(u'/', 0, -2) + u'/' + about->key.suffix().section(u'/', -1);
+        if (about->siblings.contains(entry.key.section(u'/', -1), Qt::CaseInsensitive)
+            && layoutOf(registry).has(instanceKey) && !keys.contains(instanceKey.toLower()))
+            orphans += entry.key;
+    }
+    return orphans;
+}
+
 } // namespace EtcdRegistry

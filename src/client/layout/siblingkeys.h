@@ -45,4 +45,7 @@ private:
     bool m_hasChanged = false;
 };
 
+/// The siblings in a listing that have no instance beside them.
+QStringList orphanedSiblingKeys(RegistryId registry, const QList<Entry> &entries);
+
 } // namespace EtcdRegistry

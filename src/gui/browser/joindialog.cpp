@@ -9,7 +9,7 @@
 #include "gui/widgets/scrollview.h"
 #include "gui/widgets/writeguards.h"
 #include "layout/layouts.h"
-#include "layout/servicenames.h"
+#include "layout/valuerules.h"
 #include "model/join/joinlike.h"
 #include "ui_joindialog.h"
 
@@ -268,12 +268,16 @@ void JoinDialog::refresh()
     if (m_isProduction && !m_plan.services.isEmpty() && m_plan.services.constFirst().port == 0
         && planned().port.toInt() <= 0 && QUrl(planned().url).port() <= 0)
         m_plan.remarks.insert(JoinPlan::Field::Port, {.text = tr("Required in production.")});
-    if (layout && layout->dns && m_plan.record && !m_plan.remarks.contains(JoinPlan::Field::Name)) {
-        for (const Row &row : std::as_const(m_registered)) {
-            if (const QString warning = hidingWarning(m_plan.record->key, *row.instance);
-                !warning.isEmpty())
-                m_plan.remarks.insert(JoinPlan::Field::Name, {false, warning});
-        }
+    if (hasNeighbourRules(layout) && m_plan.record
+        && !m_plan.remarks.contains(JoinPlan::Field::Name)) {
+        const Instance written = planned();
+        Rows others = m_registered;
+        others.removeIf([&](const Row &row) {
+            return !layout->dns && row.instance->service != written.service;
+        });
+        if (const QStringList found = neighbourWarnings({written}, instancesOf(others));
+            !found.isEmpty())
+            m_plan.remarks.insert(JoinPlan::Field::Name, {false, found.join(u' ')});
     }
     if (m_plan.record && !m_plan.remarks.contains(JoinPlan::Field::Port)) {
         if (const QString warning = duplicateWarning(planned(), m_registered); !warning.isEmpty())

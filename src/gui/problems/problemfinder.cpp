@@ -173,7 +173,10 @@ void ProblemFinder::checkServices(const QList<ServiceCounts> &services)
             finding.check = Finding::Check::Degraded;
             finding.severity = Finding::Severity::Warning;
             finding.what = shortageText(service);
-            finding.advice = tr("Check the journal for expired instances, and start replacements.");
+            finding.advice =
+                service.lacksWeight
+                    ? tr("Set a weight above 0.")
+                    : tr("Check the journal for expired instances, and start replacements.");
         } else {
             continue;
         }

@@ -75,8 +75,11 @@ void ScenarioDialog::showState(State state, const QString &text)
 
 void ScenarioDialog::showFault(const std::optional<Scenario::Fault> &fault)
 {
+    constexpr qsizetype maxWarnings = 4;
     if (fault)
         m_ui->message->say(Kind::Error, fault->message());
+    else if (const QStringList &warnings = m_ui->editor->warnings(); !warnings.isEmpty())
+        m_ui->message->say(Kind::Warning, warnings.mid(0, maxWarnings).join(u' '));
     else
         m_ui->message->clear();
     m_ui->goButton->setVisible(fault.has_value());

@@ -5,6 +5,7 @@
 #include "gui/style/colors.h"
 #include "gui/style/fonts.h"
 #include "gui/widgets/jsonhighlighter.h"
+#include "layout/semantics.h"
 
 #include <QTextBlock>
 
@@ -38,6 +39,13 @@ const std::optional<Scenario::Fault> &ScenarioEditor::check()
     const auto result = parsed();
     const auto *fault = std::get_if<Scenario::Fault>(&result);
     m_fault = fault ? std::optional(*fault) : std::nullopt;
+    m_warnings.clear();
+    if (const auto *scenario = std::get_if<Scenario>(&result)) {
+        for (const Scenario::Group &group : scenario->groups)
+            m_warnings += joinWarnings(group.services(m_connection).value(0), m_connection);
+        m_warnings += scenario->changeWarnings(m_connection);
+        m_warnings.removeDuplicates();
+    }
     markFault();
     Q_EMIT checked(m_fault);
     return m_fault;

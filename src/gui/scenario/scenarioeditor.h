@@ -26,6 +26,7 @@ public:
     }
     /// Checks the text now, and returns its first fault; none: the text is a valid scenario.
     const std::optional<Scenario::Fault> &check();
+    const QStringList &warnings() const { return m_warnings; } ///< of the last check
     void goToFault();
 
 Q_SIGNALS:
@@ -40,6 +41,7 @@ private:
 
     ConnectionString m_connection;
     std::optional<Scenario::Fault> m_fault;
+    QStringList m_warnings;
     QTimer m_timer;
 };
 

@@ -71,6 +71,7 @@ struct ServiceCounts
     QDateTime downSince; ///< invalid: it is not down, or the time is not known
     /// Set if nothing was watching when it went down; downSince is only when that was noticed.
     std::optional<TimeBounds> wentDown{};
+    bool lacksWeight = false; ///< see lacksWeight()
 
     ServiceId id() const { return {registry, nameSpace, service}; }
     bool operator==(const ServiceCounts &) const = default;

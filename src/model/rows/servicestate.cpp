@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/rows/servicestate.h"
 
+#include "layout/layouts.h"
 #include "model/base/durationtext.h"
 
 #include <QCoreApplication>
@@ -50,6 +51,10 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
     const QString lost = locale.toString(service.lost), up = locale.toString(service.inTraffic);
     if (service.counts.downServices > 0) {
         const QString down = stateName(InstanceState::Down);
+        const LayoutDescription *layout = descriptionOf(service.registry);
+        if (!service.downSince.isValid() && service.counts.total() > 0 && layout
+            && layout->keepsLastInstances)
+            return {ServiceStateText::tr("Down, but running clients may still call it"), down};
         if (!service.downSince.isValid())
             return {ServiceStateText::tr("Down, no traffic"), down};
         if (service.wentDown)
@@ -62,6 +67,9 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
     }
     if (service.counts.shortServices == 0)
         return {};
+    if (service.lacksWeight)
+        return {ServiceStateText::tr("Weights add up to 0 or less"),
+                ServiceStateText::tr("No weight")};
     if (service.lost > 0)
         return {ServiceStateText::tr("%1 up, %2 lost").arg(up, lost)};
     const QString minimum = locale.toString(service.minimum);

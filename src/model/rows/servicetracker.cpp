@@ -2,6 +2,7 @@
 #include "model/rows/servicetracker.h"
 #include "layout/layouts.h"
 #include "layout/servicenames.h"
+#include "layout/valuerules.h"
 
 #include <algorithm>
 #include <span>
@@ -48,6 +49,17 @@ bool isServedElsewhere(const ServiceId &id, const Rows &rows)
                              && hasName(*row.instance, name);
                   });
               });
+}
+
+bool serviceLacksWeight(const ServiceCounts &service, const Rows &rows)
+{
+    const LayoutDescription *layout = descriptionOf(service.registry);
+    if (!layout || !layout->weight.needsPositiveSum)
+        return false;
+    PackedInstances instances;
+    for (const Row &row : rowsOfService(rows, service.id()))
+        instances += row.instance;
+    return lacksWeight(instances);
 }
 
 bool isRowBefore(const Row &a, const Row &b)
@@ -308,8 +320,10 @@ void ServiceTracker::assess(RowsUpdate &update) const
         StateCounts &counts = service.counts;
         counts.downServices = service.downSince.isValid()
                               || (service.inTraffic == 0 && !excused.contains(service.id()));
+        service.lacksWeight = serviceLacksWeight(service, update.registered);
         counts.shortServices =
-            counts.downServices == 0 && (service.lost > 0 || service.inTraffic < service.minimum);
+            counts.downServices == 0
+            && (service.lost > 0 || service.inTraffic < service.minimum || service.lacksWeight);
         update.counts.downServices += counts.downServices;
         update.counts.shortServices += counts.shortServices;
     }
