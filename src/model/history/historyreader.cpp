@@ -3,6 +3,7 @@
 
 #include "etcd/gatewayjson.h"
 #include "layout/layouts.h"
+#include "layout/servicenames.h"
 #include "model/history/journaltable.h"
 #include "model/history/summaries.h"
 #include "model/rows/registrytitles.h"
@@ -324,7 +325,21 @@ QList<Instance> HistoryReader::serviceAfter(const HistoryEvent &event) const
          notNull(instance.service)});
     while (row.next())
         instances.append(*storedInstance(*feed, storedEntry(row)));
-    return instances;
+    const LayoutDescription *layout = descriptionOf(instance.registry);
+    if (!instances.isEmpty() || !layout || layout->servicesField < 0)
+        return instances;
+    // Keys with other combinations of services may still offer all that this one did.
+    QStringList missing = instance.service.split(serviceSeparator);
+    auto other = m_database.query(
+        ENTRY_COLUMNS
+        " FROM versions INDEXED BY versions_by_end WHERE feed = ? AND until > ? AND revision <= ?",
+        {feed->id, event.revision, event.revision});
+    while (!missing.isEmpty() && other.next()) {
+        const Instance node = *storedInstance(*feed, storedEntry(other));
+        if (missing.removeIf([&node](const QString &name) { return hasName(node, name); }) > 0)
+            instances.append(node);
+    }
+    return missing.isEmpty() ? instances : QList<Instance>();
 }
 
 QList<PastOutage> HistoryReader::outages(qint64 from, qint64 to) const
