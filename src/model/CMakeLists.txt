@@ -34,6 +34,7 @@ etcd_registry_library(model
         edit/editlog.cpp edit/editlog.h
         edit/editor.cpp edit/editor.h
         edit/editplan.cpp edit/editplan.h
+        edit/editsurvey.cpp edit/editsurvey.h
         edit/edittexts.cpp edit/edittexts.h
         edit/editwatch.cpp edit/editwatch.h
         edit/probe.cpp edit/probe.h

@@ -25,6 +25,7 @@ class TestKeysView : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void createsEditsAndDeletesAKey();
+    void appliesTheLayoutsRules();
     void loadsMoreAsItScrolls();
     void productionNeedsTheCount();
     void readOnlyDisablesEveryWrite();
@@ -104,6 +105,33 @@ void TestKeysView::createsEditsAndDeletesAKey()
     QVERIFY(!RawKeys::get(etcd, "app/\xff"));
     QTRY_COMPARE(tree->index(0, 0, tree->index(0, 0)).data(), u"No keys"_s);
     QVERIFY(!part<QAction>(window, "deleteKeysAction")->isEnabled());
+}
+
+void TestKeysView::appliesTheLayoutsRules()
+{
+    EtcdCluster etcd;
+    QVERIFY(etcd.start());
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString(u"?api=v3"_s)));
+    const auto review = [&](const QString &value) {
+        child<QPlainTextEdit>(*part<EditDialog>(window), u"editor"_s)->setPlainText(value);
+        click(window, "nextButton");
+        return part<QLabel>(window, "fault")->text();
+    };
+    const QString key = u"/rpcx_test/web/tcp@127.0.0.1:9"_s;
+    window.trigger("newKey");
+    part<QLineEdit>(window, "newKey")->setText(key);
+    click(window, "nextButton");
+    QVERIFY(review(u"weight=-5"_s).contains("must be an integer"_L1));
+    QVERIFY(review(u"weight=10001"_s).contains("exhaust the memory"_L1));
+    click(window, "nextButton");
+    QTRY_VERIFY(!window->findChild<EditDialog *>());
+    enter(window, "keyPrefix", key);
+    QTRY_COMPARE(valueIn(window), u"weight=10001"_s);
+    window.trigger("editKey");
+    QVERIFY(review(u"weight=0"_s).contains("selector crash"_L1));
+    click(window, "nextButton");
+    QTRY_VERIFY(!window->findChild<EditDialog *>());
 }
 
 void TestKeysView::loadsMoreAsItScrolls()

@@ -11,7 +11,7 @@ etcd_registry_tests(integration
     PRECOMPILED tests
     LIBRARIES EtcdRegistry::Doctor EtcdRegistry::Model
     SOURCES churn.cpp churn.h doccommands.cpp doccommands.h docpage.cpp docpage.h holdingfixture.h
-        keysfixture.h
+        commandfixture.h keysfixture.h
     CLASSES
         apply
         change
@@ -64,6 +64,8 @@ etcd_registry_tests(integration
         clistatus
         docs
         cliedit
+        drains
+        valuerules
         clilanguage
         replace
         history
@@ -82,7 +84,7 @@ etcd_registry_label(peers gopeer) # it needs what tests/peers.sh installs
 etcd_registry_label(debian installed)
 # tests/lateretcds.sh repeats these with each later etcd
 etcd_registry_label(etcds
-    authchanges cli doctor goodguest history holding holdingfaults keyreads keywrites live liveproof members
+    authchanges cli doctor drains goodguest history holding holdingfaults keyreads keywrites live liveproof members
     registry replace secure wires wrongnodes)
 
 # The longest start first

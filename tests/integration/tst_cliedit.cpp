@@ -3,11 +3,13 @@
 // clazy:excludeall=lambda-in-connect
 #include "cli.h"
 #include "files.h"
+#include "leasekeeper.h"
 #include "model/base/savefile.h"
 #include "model/connections/profiles.h"
 #include "peer.h"
 #include "process/freeport.h"
 #include "proxyserver.h"
+#include "rawkeys.h"
 #include "referencecluster.h"
 #include "seededrandom.h"
 #include "testmain.h"
@@ -31,7 +33,11 @@ class TestCliEdit : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase() { QVERIFY2(m_etcd.start(), qPrintable(m_etcd.error())); }
-    void cleanup() { m_ownData.reset(); }
+    void cleanup()
+    {
+        m_ownData.reset();
+        m_owner.reset();
+    }
     void onTheReferenceCluster();
     void drainsAndRestores_data();
     void drainsAndRestores();
@@ -105,8 +111,17 @@ private:
             uR"({"id": "%1", "name": "%2", "endpoints": [ "%3" ]})"_s.arg(id, name, url).toUtf8(),
             900);
     }
+    /// Registers an instance whose owner renews its lease until the test ends.
+    bool putRunning(const QString &key, const QByteArray &value)
+    {
+        const qint64 lease = RawKeys::grant(m_etcd, 900);
+        m_owner.emplace(m_etcd.endpoints(), QSslConfiguration(), QString(), QString());
+        m_owner->keep(lease, std::chrono::seconds(1));
+        return RawKeys::put(m_etcd, key.toUtf8(), value, lease);
+    }
 
     EtcdCluster m_etcd;
+    std::optional<LeaseKeeper> m_owner;
     std::optional<QTemporaryDir> m_ownData; ///< for a test that needs its own edits file
     QByteArray m_output;
     QByteArray m_error;
@@ -178,7 +193,7 @@ void TestCliEdit::drainsAndRestores()
     QFETCH(QString, key);
     QFETCH(QByteArray, value);
     const QString layout = " --layout "_L1 + QLatin1StringView(QTest::currentDataTag());
-    QVERIFY(m_etcd.put(Api::V3, key, value, 900));
+    QVERIFY(putRunning(key, value));
     const QJsonArray before = everything();
     QVERIFY2(statusOf(u"drain %1 --yes"_s.arg(name) + layout) == 0, m_error);
     QVERIFY2(m_error.contains("last instance"), m_error);
@@ -195,8 +210,8 @@ void TestCliEdit::drainsAndRestores()
 /// A relay kills the command at each of its requests in turn, and once at the write itself.
 void TestCliEdit::survivesBeingKilled()
 {
-    QVERIFY(m_etcd.put(Api::V3, u"/micro/registry/killed/a"_s,
-                       R"({"name":"killed","nodes":[{"id":"a","address":"127.0.0.1:9"}]})", 900));
+    QVERIFY(putRunning(u"/micro/registry/killed/a"_s,
+                       R"({"name":"killed","nodes":[{"id":"a","address":"127.0.0.1:9"}]})"));
     const QJsonArray before = everything();
     int untouched = 0, drained = 0;
     bool hasFinished = false;
@@ -215,8 +230,10 @@ void TestCliEdit::survivesBeingKilled()
                                   quint16(m_etcd.endpoints().constFirst().port()));
             connect(client, &QTcpSocket::readyRead, server, [&, client, server] {
                 const QByteArray bytes = client->readAll();
-                const bool isWrite = bytes.contains("/micro/registry/killed/a")
-                                     || bytes.contains("request_delete_range");
+                // Reads name the key once, and the test of restoring has the value.
+                const bool isWrite =
+                    (bytes.count("/micro/registry/killed/a") == 3 && !bytes.contains("nodes"))
+                    || bytes.contains("request_delete_range");
                 if (--left == 0 || (isWrite && !std::exchange(hasWritten, true) && drained == 0))
                     cli.kill();
                 server->write(bytes);
@@ -257,8 +274,7 @@ void TestCliEdit::survivesRandomKills()
     m_ownData.emplace();
     QRandomGenerator random = seededRandom();
     const QByteArray padding(10'000, 'x'); // makes the write last
-    QVERIFY(m_etcd.put(Api::V3, key,
-                       R"({"name":"random","version":")" + padding + "\"," + fields + '}', 900));
+    QVERIFY(putRunning(key, R"({"name":"random","version":")" + padding + "\"," + fields + '}'));
     const QJsonArray before = everything();
     const QString target =
         " random --yes --layout "_L1 + QLatin1StringView(QTest::currentDataTag());

@@ -63,13 +63,14 @@ std::optional<qint64> LeaseKeeper::mostOverdue() const
 /// After a failure the next call authenticates again, on the next node.
 bool LeaseKeeper::renew(QNetworkAccessManager &network, qint64 lease)
 {
-    if (m_token.isEmpty())
+    const bool needsToken = !m_credentials["name"_L1].toString().isEmpty();
+    if (needsToken && m_token.isEmpty())
         m_token = post(network, u"/v3/auth/authenticate"_s, m_credentials)
                       .value("token"_L1)
                       .toString()
                       .toUtf8();
     const QJsonObject renewal{{u"ID"_s, QString::number(lease)}};
-    if (m_token.isEmpty()
+    if ((needsToken && m_token.isEmpty())
         || !post(network, u"/v3/lease/keepalive"_s, renewal).contains("result"_L1)) {
         m_token.clear();
         m_nodes.append(m_nodes.takeFirst());

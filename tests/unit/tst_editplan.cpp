@@ -300,7 +300,7 @@ void TestEditPlan::neverOverwritesADamagedLog_data()
     QTest::newRow("cut") << R"({"version":1,"ed)"_ba;
     QTest::newRow("empty") << QByteArray();
     QTest::newRow("not UTF-8") << "\xff{}"_ba;
-    QTest::newRow("newer") << R"({"version":2,"addresses":["a:1"],"edits":[]})"_ba;
+    QTest::newRow("newer") << R"({"version":3,"addresses":["a:1"],"edits":[]})"_ba;
     QTest::newRow("entry") << R"({"version":1,"addresses":["a:1"],"edits":[{}]})"_ba;
 }
 
@@ -333,6 +333,8 @@ void TestEditPlan::guessesNoStoredField_data()
     row("after", R"("after": "?")");
     row("value", R"("value": "eyJpZ")");
     row("key", R"("key": "")");
+    row("term", R"("term": "2")");
+    row("digests", R"("digests": null)");
     row("time", R"("time": "yesterday")");
     row("createRevision", R"("createRevision": "2")");
 }

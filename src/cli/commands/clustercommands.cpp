@@ -56,8 +56,8 @@ const Instance &randomInstance(const QList<Instance> &instances)
 ListAllCommand::ListAllCommand(const Options &options)
     : SurveyCommand(options)
 {
-    // For the addresses of drained instances; finding the cluster's file costs a round trip.
-    if (showsStates(options) && QFile::exists(SessionEdits::folderIn(ServiceFile::defaultFolder())))
+    // For drained instances; finding the cluster's file costs a round trip.
+    if (QFile::exists(SessionEdits::folderIn(ServiceFile::defaultFolder())))
         m_session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::ReadOnly);
 }
 

@@ -116,12 +116,28 @@ void EditCommand::surveyed()
         return fail({.code = Error::Code::ReadOnly});
     if (m_request.action == Edit::Action::Edit && m_request.fields.isEmpty() && !readFromEditor())
         return;
-    m_session.edits().editor().plan(m_request) | then(this, [this](const Result<EditPlan> &plan) {
-        if (plan)
-            return review(*plan);
-        keepDraft();
-        fail(plan.error());
-    });
+    makePlan();
+}
+
+void EditCommand::makePlan()
+{
+    constexpr auto maxWait = 60s;
+    m_session.edits().editor().plan(m_request)
+        | then(this, [this, maxWait](const Result<EditPlan> &plan) {
+              if (!plan) {
+                  keepDraft();
+                  return fail(plan.error());
+              }
+              if (!plan->awaitsOwner() || m_ownerLimit.hasExpired())
+                  return m_isConfirmed ? apply(*plan) : review(*plan);
+              if (m_ownerLimit.isForever()) {
+                  m_ownerLimit.setRemainingTime(maxWait);
+                  complain(tr("Waiting up to %1 s for a heartbeat that shows that the owner is "
+                              "still running...")
+                               .arg(maxWait.count()));
+              }
+              QTimer::singleShot(EditPlan::retryInterval, this, &EditCommand::makePlan);
+          });
 }
 
 /// Returns false if that ends the command.
@@ -222,6 +238,15 @@ void EditCommand::review(const EditPlan &plan)
         keepDraft();
         return finish(Declined);
     }
+    m_isConfirmed = true;
+    // An owner may have stopped while the prompt was open.
+    if (asks && m_request.action == Edit::Action::Undrain)
+        return makePlan();
+    apply(plan);
+}
+
+void EditCommand::apply(const EditPlan &plan)
+{
     m_session.edits().editor().apply(plan, Consent::Production)
         | then(this, [this, shown = plan.warnings](const EditPlan &result) {
               for (const QString &warning : result.warnings) {

@@ -18,13 +18,17 @@ public:
 private:
     void surveyed() override;
     bool readFromEditor();
+    void makePlan();
     void review(const EditPlan &plan);
+    void apply(const EditPlan &plan);
     bool confirm(const EditPlan &plan) const;
     void report(const EditPlan &plan);
     void awaitOwners(const EditPlan &plan);
     void keepDraft();
 
     EditRequest m_request;
+    QDeadlineTimer m_ownerLimit{QDeadlineTimer::Forever}; ///< runs once a plan awaits an owner
+    bool m_isConfirmed = false;
     std::optional<QTemporaryDir> m_draftFolder; ///< of the file that the user's editor has changed
     QString m_draft;
 };

@@ -81,14 +81,7 @@ void EditCommands::edit(const Instance &instance)
         [instance](const QByteArray &value) { return checkEditedValue(instance, value); });
     dialog->setNote(editConsequence(instance));
     dialog->setAdviser([this, instance](const QByteArray &value) {
-        EditSurvey shown;
-        for (const Row &row : m_session.rows()) {
-            if (row.instance->service == instance.service
-                && row.instance->registry == instance.registry)
-                shown.instances.insert(row.instance->id(), *row.instance);
-        }
-        const Instance current = shown.instances.value(instance.id(), instance);
-        return planEdits({.instances = {current}, .value = value}, shown).warnings.join(u' ');
+        return editWarnings(instance, value, m_session.rows()).join(u' ');
     });
     const auto guard = [this, dialog] { dialog->setProduction(m_session.guards().isProduction); };
     connect(&m_session, &Session::guardsChanged, dialog, guard);

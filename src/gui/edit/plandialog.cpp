@@ -99,6 +99,8 @@ PlanDialog::PlanDialog(Session &session, EditRequest request, const QString &clu
     connect(&session, &Session::guardsChanged, this,
             &PlanDialog::reject); // it asks by the old ones
     m_notes->say(FieldMessage::Kind::Help, tr("Reading the current values..."));
+    m_ownerTimer.setSingleShot(true);
+    connect(&m_ownerTimer, &QTimer::timeout, this, &PlanDialog::checkOwners);
     read(false);
     Measures::resizeOnScreen(
         *this, QSize(Measures::units(800), sizeHint().height() + Measures::units(90)));
@@ -146,6 +148,21 @@ void PlanDialog::replan()
     m_warnings->say(FieldMessage::Kind::Warning,
                     (m_plan.warnings + obstaclesOf(m_plan)).join(u'\n'));
     m_notes->say(FieldMessage::Kind::Help, m_plan.notes.join(u' '));
+    if (m_plan.awaitsOwner()) {
+        m_notes->say(FieldMessage::Kind::Help, tr("Waiting for a heartbeat..."));
+        m_ownerTimer.start(EditPlan::retryInterval);
+    }
+}
+
+/// Unlike read(), this leaves the button enabled for the instances that are ready.
+void PlanDialog::checkOwners()
+{
+    m_session.edits().editor().survey(m_request.instances)
+        | then(this, [this](const Result<EditSurvey> &survey) {
+              if (survey && m_survey && m_stage == Stage::Ready)
+                  m_survey = *survey;
+              replan();
+          });
 }
 
 void PlanDialog::showPlan()

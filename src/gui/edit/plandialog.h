@@ -4,6 +4,7 @@
 #include "model/edit/editplan.h"
 
 #include <QDialog>
+#include <QTimer>
 
 class QLineEdit;
 class QPushButton;
@@ -37,6 +38,7 @@ private:
 
     void read(bool isConfirmed);
     void replan();
+    void checkOwners();
     void showPlan();
     void showButton();
     void write();
@@ -46,6 +48,7 @@ private:
     const bool m_isProduction;
     QString m_name; ///< to be typed in m_nameField
     std::optional<EditSurvey> m_survey;
+    QTimer m_ownerTimer;
     EditPlan m_plan;
     Stage m_stage = Stage::Reading;
     QLineEdit *m_weight = nullptr;

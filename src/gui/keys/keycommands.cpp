@@ -4,6 +4,7 @@
 #include "gui/edit/editdialog.h"
 #include "gui/keys/newkeydialog.h"
 #include "gui/keys/removaldialog.h"
+#include "model/edit/editplan.h"
 #include "model/keys/keytext.h"
 #include "model/session/session.h"
 
@@ -44,6 +45,13 @@ void KeyCommands::edit(Api api, const Entry &seen)
                                        : tr("The key stays on its lease."));
     dialog->setValidator([this, api, edit](const QByteArray &value) {
         return m_keys.checkValue(api, edit->seen, value);
+    });
+    dialog->setAdviser([this, api, edit](const QByteArray &value) {
+        Entry written = edit->seen;
+        written.value = value;
+        const auto instance = KeyOwners::instanceOf(edit->seen, m_keys.owners(api).of(written));
+        return instance ? editWarnings(*instance, value, m_keys.session().rows()).join(u' ')
+                        : QString();
     });
     const auto showGuards = [this, dialog, edit] {
         const bool isProduction = m_keys.session().guards().isProduction;

@@ -4,6 +4,7 @@
 #include "layout/instance.h"
 
 #include <QDateTime>
+#include <QStringList>
 
 namespace EtcdRegistry {
 
@@ -27,8 +28,11 @@ struct Edit
     QString key;                      ///< that is written: the instance's, or a sibling's
     std::optional<QByteArray> before; ///< no value: the key was absent
     std::optional<QByteArray> after;  ///< no value: the key is deleted
-    QDateTime expires;                ///< v2: when the key would have expired; invalid: never
-    bool isDrain = false; ///< it takes the instance out of traffic, until it is undrained
+    QDateTime expires;     ///< when the key would have expired; invalid: never, or unknown
+    bool isDrain = false;  ///< it takes the instance out of traffic, until it is undrained
+    qint64 term = 0;       ///< v3: the raft term in which `expires` was read
+    qint64 revision = 0;   ///< of the store before a drain; 0: unknown
+    QStringList digests{}; ///< of all keys of its service at `revision`; empty: unknown
 
     bool isOpen() const { return state == State::Pending || state == State::Done; }
     bool isOpenDrain() const { return isDrain && isOpen(); }

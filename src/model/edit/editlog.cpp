@@ -56,11 +56,15 @@ QJsonObject editJson(const Edit &edit)
             {u"before"_s, base64Json(edit.before)},
             {u"after"_s, base64Json(edit.after)},
             {u"expires"_s, edit.expires.toString(Qt::ISODateWithMs)},
+            {u"term"_s, edit.term},
+            {u"revision"_s, edit.revision},
+            {u"digests"_s, edit.digests.join(u' ')},
             {u"instance"_s, QJsonObject{{u"registry"_s, instance.registry.toString()},
                                         {u"key"_s, base64Json(GatewayJson::bytesOf(instance.key))},
                                         {u"value"_s, base64Json(instance.document)},
                                         {u"siblings"_s, QString::fromUtf8(instance.siblings)},
                                         {u"createRevision"_s, instance.createRevision},
+                                        {u"modRevision"_s, instance.modRevision},
                                         {u"lease"_s, QString::number(instance.lease)},
                                         {u"hasTtl"_s, instance.hasTtl}}}};
 }
@@ -70,8 +74,9 @@ QJsonObject editJson(const Edit &edit)
 class EditReader
 {
 public:
-    explicit EditReader(QJsonObject json)
+    EditReader(QJsonObject json, int version)
         : m_json(std::move(json))
+        , m_version(version)
     {}
 
     QLatin1StringView invalidField() const { return m_invalidField; } ///< the first one
@@ -89,6 +94,12 @@ public:
                   .expires =
                       text(m_json, "expires"_L1).isEmpty() ? QDateTime() : time("expires"_L1),
                   .isDrain = field(m_json, "drain"_L1, QJsonValue::Bool).toBool()};
+        if (m_version >= 2) {
+            edit.term = counter(m_json, "term"_L1);
+            edit.revision = counter(m_json, "revision"_L1);
+            edit.digests = text(m_json, "digests"_L1).split(u' ', Qt::SkipEmptyParts);
+            edit.instance.modRevision = counter(m_json["instance"_L1].toObject(), "modRevision"_L1);
+        }
         require(!edit.id.isEmpty(), "id"_L1);
         require(!edit.key.isEmpty() && !edit.instance.key.isEmpty(), "key"_L1);
         return m_invalidField.isEmpty() ? std::optional(edit) : std::nullopt;
@@ -110,6 +121,13 @@ private:
     QString text(const QJsonObject &object, QLatin1StringView name)
     {
         return field(object, name, QJsonValue::String).toString();
+    }
+
+    qint64 counter(const QJsonObject &object, QLatin1StringView name)
+    {
+        const qint64 number = object[name].toInteger(-1);
+        require(number >= 0, name);
+        return number;
     }
 
     QByteArray bytes(const QJsonObject &object, QLatin1StringView name)
@@ -146,12 +164,11 @@ private:
         bool isLease = false;
         const Instance stored{.key = GatewayJson::keyFrom(bytes(json, "key"_L1)),
                               .api = registry.api(),
-                              .createRevision = json["createRevision"_L1].toInteger(-1),
+                              .createRevision = counter(json, "createRevision"_L1),
                               .lease = text(json, "lease"_L1).toLongLong(&isLease),
                               .hasTtl = field(json, "hasTtl"_L1, QJsonValue::Bool).toBool(),
                               .registry = registry,
                               .siblings = text(json, "siblings"_L1).toUtf8()};
-        require(stored.createRevision >= 0, "createRevision"_L1);
         require(isLease, "lease"_L1);
         const QByteArray value = bytes(json, "value"_L1);
         if (!m_invalidField.isEmpty())
@@ -162,6 +179,7 @@ private:
     }
 
     const QJsonObject m_json;
+    const int m_version;
     QLatin1StringView m_invalidField;
 };
 
@@ -174,7 +192,7 @@ void pruneEdits(Edits &edits)
     edits.removeIf([&](const Edit &edit) {
         if (edit.isOpenDrain())
             return false;
-        bytes += bytesPerEdit + 3 * edit.instance.document.size();
+        bytes += bytesPerEdit + 3 * edit.instance.document.size() + edit.digests.join(u' ').size();
         return edit.time < oldest || bytes > EditLog::maxBytes;
     });
     std::ranges::reverse(edits);
@@ -220,7 +238,7 @@ Result<void> EditLog::load(const QString &path)
     Edits edits;
     const QJsonArray all = root->value("edits"_L1).toArray();
     for (const auto &each : all) {
-        EditReader reader(each.toObject());
+        EditReader reader(each.toObject(), root->value("version"_L1).toInt());
         const std::optional<Edit> edit = reader.read();
         if (!edit) {
             return failure(invalidClusterFile(

@@ -16,7 +16,7 @@ namespace EtcdRegistry {
 class EditLog
 {
 public:
-    static constexpr int formatVersion = 1;
+    static constexpr int formatVersion = 2;
     static constexpr int maxDays = 30;
     static constexpr qsizetype maxBytes = 16 << 20; ///< of documents, with 500 bytes added per edit
 

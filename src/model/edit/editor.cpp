@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "model/edit/editor.h"
 
+#include "base/ready.h"
 #include "cluster/connection.h"
 #include "cluster/deniedkeys.h"
+#include "etcd/etcderror.h"
+#include "etcd/gatewayjson.h"
+#include "etcd/storev3.h"
 #include "layout/layouts.h"
 #include "model/edit/edittexts.h"
+#include "model/rows/rowoverlay.h"
 #include "registryaccess.h"
 
 #include <algorithm>
@@ -13,25 +18,25 @@ namespace EtcdRegistry {
 
 namespace {
 
-/// A prefix that covers the instance's whole service, with its siblings.
-QString servicePrefixOf(const Instance &instance)
+/// The responses from which an EditSurvey is made.
+struct SurveyReplies
 {
-    const QString prefix = layoutOf(instance.registry).prefix(instance.nameSpace, instance.service);
-    return !prefix.isEmpty() && instance.key.startsWith(prefix)
-               ? prefix
-               : instance.key.first(instance.key.lastIndexOf(u'/') + 1);
-}
+    EditSurvey survey;
+    QSet<InstanceId> wanted;
+    QHash<InstanceId, Result<Listing>> listings;
+    QHash<qint64, Result<LeaseTime>> leases;
+};
 
-Result<EditSurvey> withListings(EditSurvey survey, const QList<RegistryId> &registries,
-                                const QList<Result<Listing>> &listings)
+Result<EditSurvey> surveyFrom(const SurveyReplies &replies)
 {
-    for (qsizetype i = 0; i < listings.size(); ++i) {
-        const Result<Listing> &listing = listings[i];
+    EditSurvey survey = replies.survey;
+    for (const auto &[keys, listing] : replies.listings.asKeyValueRange()) {
         if (!listing)
             return listing.error();
         if (const std::optional<Error> &noLeader = listing->noLeader) // it may be out of date
             return *noLeader;
-        const RegistryId registry = registries[i];
+        const RegistryId registry = keys.registry;
+        survey.listings.insert(keys, *listing);
         for (const Entry &entry : listing->entries)
             survey.entries.insert({registry, entry.key}, entry);
         const QList<Instance> instances =
@@ -39,7 +44,58 @@ Result<EditSurvey> withListings(EditSurvey survey, const QList<RegistryId> &regi
         for (const Instance &instance : instances)
             survey.instances.insert(instance.id(), instance);
     }
+    for (const auto &[lease, time] : replies.leases.asKeyValueRange()) {
+        if (time)
+            survey.leases.insert(lease, *time);
+        else if (time.error().code == Error::Code::NotFound)
+            survey.endedLeases.insert(lease);
+        else if (time.error().retryable())
+            return time.error();
+    }
+    for (const Result<Listing> &past : replies.survey.pastKeys) {
+        if (!past && !isCompacted(past.error()) && !isFutureRevision(past.error()))
+            return past.error();
+    }
+    for (const Edit &edit : replies.survey.edits) {
+        if (edit.isOpen() && replies.wanted.contains(edit.instance.id())
+            && survey.originOf(edit) == EditSurvey::Origin::OtherCluster) {
+            survey.setAside.insert(edit.id);
+            survey.endedLeases.remove(edit.instance.lease);
+        }
+    }
+    survey.edits.removeIf([&](const Edit &edit) { return survey.setAside.contains(edit.id); });
     return survey;
+}
+
+QFuture<Result<LeaseTime>> queryLease(Connection &target, qint64 lease)
+{
+    return target.withStore<LeaseTime>(
+        [&target, lease] { return target.store().timeToLive(lease); });
+}
+
+QFuture<Result<Listing>> queryPastKey(Connection &target, const Edit &edit)
+{
+    const Message range{{ApiV3::Range::key, GatewayJson::bytesOf(edit.instance.key)},
+                        {ApiV3::Range::revision, pastRevisionOf(edit)}};
+    return target.withStore<Listing>([&target, range] {
+        return target.calls()->call(target.calls()->requestOf(ApiV3::range, range))
+               | then(&target, [](const Result<HttpReply> &reply) -> Result<Listing> {
+                     bool hasMore = false;
+                     return reply ? ListingV3::decodePage(*reply, &hasMore) : reply.error();
+                 });
+    });
+}
+
+/// Adds to a denial which permissions the swap needs.
+Error explainedDenial(const Error &error, const Connection &target, const Instance &instance,
+                      const Swap &swap)
+{
+    Error explained = withDeniedKeys(error, target.text(), instance.nameSpace, instance.service);
+    if (isDenial(error) && swap.seen.modRevision == 0 && swap.seen.lease != 0)
+        explained.detail =
+            Editor::tr("%1, and every other key on the lease %2")
+                .arg(explained.detail, QString::number(quint64(swap.seen.lease), 16));
+    return explained;
 }
 
 void failPlanned(EditPlan &plan, const QString &message, const std::optional<Error> &error = {})
@@ -128,53 +184,68 @@ QFuture<Result<void>> Editor::recordDeletes(const QList<Instance> &instances)
 /// The log is read before etcd, so that a write which it calls done is in the listings.
 QFuture<Result<EditSurvey>> Editor::survey(const QList<Instance> &instances)
 {
-    return reload() | then(this, [this, instances](const Result<void> &loaded) {
-               QSet<InstanceId> wanted, prefixes;
-               QList<RegistryId> registries;
-               QList<QFuture<Result<Listing>>> listings;
-               for (const Instance &instance : instances) {
-                   wanted.insert(instance.id());
-                   const InstanceId prefix{instance.registry, servicePrefixOf(instance)};
-                   if (prefixes.contains(prefix))
-                       continue;
-                   prefixes.insert(prefix);
-                   registries.append(instance.registry);
-                   Connection &target = RegistryAccess::connectionTo(m_registry, instance.registry);
-                   listings.append(target.withStore<Listing>(
-                       [&target, prefix] { return target.store().list(prefix.key); }));
+    const auto query = [this, instances](const Result<void> &loaded) {
+        const auto replies = std::make_shared<SurveyReplies>();
+        replies->survey.began = QDateTime::currentDateTimeUtc();
+        if (loaded)
+            replies->survey.edits = m_edits;
+        else
+            replies->survey.logError = loaded.error().message();
+        QList<QFuture<void>> requests;
+        const auto collect = [&](auto *into, const auto &key, const auto &future) {
+            requests += future | then(this, [replies, into, key](const auto &result) {
+                            into->insert(key, result);
+                        });
+        };
+        QSet<InstanceId> services;
+        for (const Instance &instance : instances) {
+            replies->wanted.insert(instance.id());
+            services.insert(serviceKeysOf(instance));
+        }
+        for (const InstanceId &keys : std::as_const(services)) {
+            Connection &target = RegistryAccess::connectionTo(m_registry, keys.registry);
+            collect(&replies->listings, keys, target.withStore<Listing>([&target, keys] {
+                return target.store().list(keys.key);
+            }));
+        }
+        for (const Edit &edit : std::as_const(replies->survey.edits)) {
+            if (!edit.isOpen() || !(edit.isDrain || edit.deletesInstance())
+                || edit.instance.api == Api::V2 || !replies->wanted.contains(edit.instance.id()))
+                continue;
+            Connection &target = RegistryAccess::connectionTo(m_registry, edit.instance.registry);
+            collect(&replies->survey.pastKeys, edit.id, queryPastKey(target, edit));
+            if (const qint64 lease = edit.instance.lease; lease != 0)
+                collect(&replies->leases, lease, queryLease(target, lease));
+        }
+        return whenAll(requests, this) | then(this, [this, replies] {
+                   return m_worker.run([replies] { return surveyFrom(*replies); });
+               });
+    };
+    return reload() | then(this, query)
+           | then(this, [this](const Result<EditSurvey> &survey) { return finishSurvey(survey); });
+}
+
+/// Stores the deadlines of deleted instances' leases where they are missing, or void after an
+/// election.
+QFuture<Result<EditSurvey>> Editor::finishSurvey(const Result<EditSurvey> &survey)
+{
+    if (!survey)
+        return ready(survey);
+    const auto needsMark = [survey](const Edit &edit) {
+        const auto time = survey->leases.constFind(edit.instance.lease);
+        return edit.isOpen() && edit.deletesInstance() && time != survey->leases.cend()
+               && time->left <= time->granted
+               && (!edit.expires.isValid() || edit.term != time->term);
+    };
+    if (std::ranges::none_of(survey->edits, needsMark))
+        return ready(survey);
+    return changeLog([survey, needsMark](Edits &edits) {
+               for (Edit &edit : edits) {
+                   if (needsMark(edit))
+                       markLease(edit, survey->leases.value(edit.instance.lease));
                }
-               QList<qint64> leases;
-               QList<QFuture<Result<LeaseTime>>> times;
-               for (const Edit &edit : std::as_const(m_edits)) {
-                   const qint64 lease = edit.instance.lease;
-                   if (!edit.isOpen() || !edit.deletesInstance() || lease == 0
-                       || !wanted.contains(edit.instance.id()))
-                       continue;
-                   leases.append(lease);
-                   Connection &target =
-                       RegistryAccess::connectionTo(m_registry, edit.instance.registry);
-                   times.append(target.withStore<LeaseTime>(
-                       [&target, lease] { return target.store().timeToLive(lease); }));
-               }
-               EditSurvey survey;
-               if (loaded)
-                   survey.edits = m_edits;
-               else
-                   survey.logError = loaded.error().message();
-               const auto decode = [=, this](const QList<Result<LeaseTime>> &left) mutable {
-                   for (qsizetype i = 0; i < left.size(); ++i) {
-                       if (!left[i] && left[i].error().code == Error::Code::NotFound)
-                           survey.endedLeases.insert(leases.at(i));
-                   }
-                   return whenAll(listings, this)
-                          | then(this,
-                                 [this, survey, registries](const QList<Result<Listing>> &all) {
-                                     return m_worker.run(
-                                         [=] { return withListings(survey, registries, all); });
-                                 });
-               };
-               return whenAll(times, this) | then(this, decode);
-           });
+           })
+           | then(this, [survey](const Result<void> &) { return survey; });
 }
 
 QFuture<Result<EditPlan>> Editor::plan(const EditRequest &request)
@@ -192,16 +263,66 @@ QFuture<EditPlan> Editor::apply(EditPlan plan, Consent consent)
     plan.warnings.clear();
     if (const Result<void> allowed = m_guard.check(consent); !allowed)
         failPlanned(plan, allowed.error().message(), allowed.error());
+    const auto run = std::make_shared<Run>(Run{plan, consent});
+    run->promise.start();
+    QList<QFuture<void>> tests;
+    for (qsizetype i = 0; i < plan.steps.size(); ++i) {
+        // In v2, deleting and restoring need the same permission, and there is no quota.
+        const EditStep &step = plan.steps.at(i);
+        if (step.status == EditStep::Status::Planned && step.edit.isDrain
+            && step.edit.deletesInstance() && step.edit.instance.api == Api::V3)
+            tests += testRestoring(run, i);
+    }
+    whenAll(tests, this) | then(this, [this, run] { recordAndApply(run); });
+    return run->promise.future();
+}
+
+/// etcd checks permissions and its quota even for a transaction that can't succeed. This one
+/// requires the key to be absent and, as its own anchor, present.
+QFuture<void> Editor::testRestoring(const std::shared_ptr<Run> &run, qsizetype index)
+{
+    const Instance instance = run->plan.steps.at(index).edit.instance;
+    const Swap trial{{.key = instance.key, .lease = instance.lease},
+                     instance.document,
+                     Entry{.key = instance.key, .modRevision = 1}};
+    Connection &target = RegistryAccess::connectionTo(m_registry, instance.registry);
+    const auto refuse = [=, &target](const Error &cause) {
+        const Error error = explainedDenial(cause, target, instance, trial);
+        failPlanned(run->plan,
+                    tr("Nothing was drained, because %1 could not be restored afterwards. %2")
+                        .arg(addressText(instance), error.message()),
+                    error);
+    };
+    QList<QFuture<void>> tests;
+    tests += target.withStore<Swapped>([&target, trial] { return target.store().swap(trial); })
+             | then(this, [refuse](const Result<Swapped> &tried) {
+                   if (!tried)
+                       refuse(tried.error());
+               });
+    if (instance.lease != 0) {
+        tests += queryLease(target, instance.lease)
+                 | then(this, [run, index, refuse](const Result<LeaseTime> &time) {
+                       if (time && time->left <= time->granted)
+                           markLease(run->plan.steps[index].edit, *time);
+                       else if (!time && time.error().code != Error::Code::NotFound)
+                           refuse(time.error());
+                   });
+    }
+    return whenAll(tests, this);
+}
+
+void Editor::recordAndApply(const std::shared_ptr<Run> &run)
+{
     Edits records;
-    for (EditStep &step : plan.steps) {
+    for (EditStep &step : run->plan.steps) {
         step.edit.time = QDateTime::currentDateTimeUtc();
         if (step.status == EditStep::Status::Planned)
             records.append(step.edit);
     }
-    if (records.isEmpty())
-        return m_worker.run([plan] { return plan; });
-    const auto run = std::make_shared<Run>(Run{plan, consent});
-    run->promise.start();
+    if (records.isEmpty()) {
+        run->promise.addResult(run->plan);
+        return run->promise.finish();
+    }
     changeLog([records](Edits &edits) { edits += records; })
         | then(this, [this, run, records](const Result<void> &stored) {
               if (!stored && std::ranges::any_of(records, &Edit::isDrain))
@@ -212,7 +333,6 @@ QFuture<EditPlan> Editor::apply(EditPlan plan, Consent consent)
                   run->plan.warnings += noUndoWarning(stored.error().message());
               applyNext(run);
           });
-    return run->promise.future();
 }
 
 void Editor::applyNext(const std::shared_ptr<Run> &run)
@@ -234,9 +354,8 @@ void Editor::applyNext(const std::shared_ptr<Run> &run)
     }) | then(this, [this, run, &target](const Result<Swapped> &swapped) {
         EditStep &step = run->plan.steps[run->next];
         if (!swapped) {
-            const Instance &instance = step.edit.instance;
-            const Error error = withDeniedKeys(swapped.error(), target.text(), instance.nameSpace,
-                                               instance.service);
+            const Error error =
+                explainedDenial(swapped.error(), target, step.edit.instance, step.swap);
             step.status = Status::Failed;
             step.error = error;
             step.message = error.retryable()

@@ -29,7 +29,8 @@ public:
     QFuture<Result<EditSurvey>> survey(const QList<Instance> &instances);
     QFuture<Result<EditPlan>> plan(const EditRequest &request);
     /// Carries out the planned steps one after the other, until one fails. In the result none is
-    /// Planned, and the warnings are about edits that could not be stored.
+    /// Planned, and the warnings are about edits that could not be stored. Nothing is written if a
+    /// drain would delete a key that could not be put back.
     QFuture<EditPlan> apply(EditPlan plan, Consent consent);
 
     /// Stores what is needed to undo the deletion of these instances.
@@ -46,6 +47,9 @@ private:
 
     QFuture<Result<void>> useLog(const std::function<Result<Edits>(EditLog &log)> &use);
     void setEdits(const Edits &edits);
+    QFuture<Result<EditSurvey>> finishSurvey(const Result<EditSurvey> &survey);
+    QFuture<void> testRestoring(const std::shared_ptr<Run> &run, qsizetype index);
+    void recordAndApply(const std::shared_ptr<Run> &run);
     void applyNext(const std::shared_ptr<Run> &run);
     void finishRun(const std::shared_ptr<Run> &run);
 

@@ -18,6 +18,7 @@
 #include <QUuid>
 
 #include <algorithm>
+#include <map>
 
 using namespace Qt::StringLiterals;
 
@@ -90,7 +91,9 @@ private:
     void planForAbsent()
     {
         const Edit *drain = m_drains.isEmpty() ? nullptr : m_drains.constLast();
-        if (!drain || !drain->deletesInstance())
+        if (drain && m_request.action == Edit::Action::Undrain && m_survey.isLeftBehind(*drain))
+            removeLeftover(*drain);
+        else if (!drain || !drain->deletesInstance())
             gone();
         else if (m_request.action == Edit::Action::Undrain)
             recreate(*drain);
@@ -98,6 +101,27 @@ private:
             end(Status::Unchanged, tr("It is already drained."));
         else
             end(Status::Refused, tr("Its key is deleted while it is drained. Undrain it first."));
+    }
+
+    /// The previous weight is not restored: without its URL it would make requests fail.
+    void removeLeftover(const Edit &drain)
+    {
+        m_step.swap = {.seen = m_survey.entries.value({m_now.registry, drain.key})};
+    }
+
+    /// Ends the step unless the instance's owner is running. An owner that stops cleanly deletes
+    /// its key but may leave its lease, so without the key only a renewal shows that it runs.
+    bool requireOwner(const Edit &edit)
+    {
+        const EditSurvey::Owner owner = m_survey.ownerOf(edit);
+        m_step.awaitsOwner = owner == EditSurvey::Owner::Awaited && !m_isRegistered;
+        if (m_step.awaitsOwner)
+            end(Status::Gone, tr("Its owner has not renewed its lease yet. It can be restored "
+                                 "after the next heartbeat."));
+        else if (owner == EditSurvey::Owner::Late && m_now.lease == edit.instance.lease)
+            end(Status::Gone, tr("Its owner has stopped renewing its lease, so it is not restored. "
+                                 "Check the process, and restart it if necessary."));
+        return m_step.status == Status::Planned;
     }
 
     void edit()
@@ -134,6 +158,8 @@ private:
     {
         if (m_now.isDrained)
             return end(Status::Unchanged, tr("It is already drained."));
+        if (m_about->dns && m_now.url.isEmpty() && m_now.problem == Instance::Problem::None)
+            return end(Status::Unchanged, tr("It has no address to drain."));
         if (m_about->drain.deletes)
             m_step.swap = {.seen = entry()};
         else
@@ -161,6 +187,8 @@ private:
         const bool isOurs =
             drain && !drain->deletesInstance()
             && (m_now.api == Api::V2 || drain->instance.createRevision == m_now.createRevision);
+        if (isOurs && !requireOwner(*drain))
+            return;
         if (!isOurs && !m_about->drain.restore.isEmpty()) {
             setField(path, m_about->drain.restore);
         } else if (!isOurs) {
@@ -181,6 +209,9 @@ private:
     void undo()
     {
         const auto edit = std::ranges::find(m_survey.edits, m_request.editId, &Edit::id);
+        if (m_survey.setAside.contains(m_request.editId))
+            return end(Status::Refused, tr("The change was made on another cluster at this "
+                                           "address, or before this one was restored."));
         if (edit == m_survey.edits.end())
             return end(Status::Refused, tr("The previous value is no longer stored."));
         m_step.closes += edit->id;
@@ -189,6 +220,8 @@ private:
             written == m_survey.entries.cend() ? std::nullopt : std::optional(written->value);
         if (value == edit->before && m_isRegistered)
             return end(Status::Unchanged, tr("It already has its previous value."));
+        if (m_survey.isLeftBehind(*edit))
+            return removeLeftover(*edit);
         if (!m_isRegistered && !edit->deletesInstance())
             return gone();
         if (value != edit->after || m_now.lease != edit->instance.lease || !edit->isOpen())
@@ -196,6 +229,8 @@ private:
                                             "overwrite a newer value."));
         if (edit->deletesInstance())
             return recreate(*edit);
+        if (edit->isDrain && !requireOwner(*edit))
+            return;
         if (edit->key != m_now.key)
             return setSibling(edit->key, edit->before);
         m_step.swap = {entry(), edit->before};
@@ -211,6 +246,15 @@ private:
         if (m_survey.endedLeases.contains(original.lease)
             || (original.api == Api::V2 && original.hasTtl && left.count() <= 0))
             return end(Status::Gone, tr("Its lease or TTL has ended, so it is not recreated."));
+        if (m_survey.isSuperseded(deletion))
+            return end(Status::Unchanged,
+                       tr("It is not drained: its owner has registered it again."));
+        if (!requireOwner(deletion))
+            return;
+        if (original.api == Api::V3 && m_survey.originOf(deletion) == EditSurvey::Origin::Unknown)
+            m_step.warnings +=
+                tr("etcd has compacted its history, so it can't confirm that the key was deleted "
+                   "from this cluster. Check that the address still leads to the same cluster.");
         m_step.swap = {{.key = original.key,
                         .lease = original.lease,
                         .hasTtl = original.hasTtl,
@@ -231,8 +275,12 @@ private:
     void setField(const QString &path, const std::optional<QByteArray> &json)
     {
         if (m_about->siblings.contains(path)) {
-            return setSibling(m_now.key.first(m_now.key.lastIndexOf(u'/') + 1) + path,
-                              json ? std::optional(Json::text(*json).toUtf8()) : std::nullopt);
+            setSibling(m_now.key.first(m_now.key.lastIndexOf(u'/') + 1) + path,
+                       json ? std::optional(Json::text(*json).toUtf8()) : std::nullopt);
+            if (const auto fault = checkValue(*m_about, *m_step.result, &m_now);
+                fault && m_now.problem == Instance::Problem::None)
+                end(Status::Refused, fault->message);
+            return;
         }
         const Result<QByteArray> value = withField(m_now, path, json);
         value ? setValue(*value) : end(Status::Refused, value.error().detail);
@@ -259,6 +307,10 @@ private:
             others.append({.key = seen.key, .value = *value, .modRevision = seen.modRevision + 1});
         m_step.swap = {seen, value, own};
         m_step.result = SiblingKeys(m_now.registry, others).attachedTo(m_now);
+        if (value && !seen.hasTtl && m_step.result->isDrained)
+            m_step.warnings +=
+                tr("The drain is a permanent key of its own. If you remove the server, undrain it "
+                   "too, or the next server in its place starts drained.");
     }
 
     void complete()
@@ -280,7 +332,16 @@ private:
             for (const Edit *drain : std::as_const(m_drains))
                 m_step.closes += drain->id;
         }
-        m_step.message = !m_step.result ? tr("delete the key")
+        if (edit.isDrain)
+            m_survey.markOrigin(edit);
+        if (m_step.result) {
+            m_step.warnings += valueWarnings(*m_step.result, &m_now);
+            if (m_about && m_step.result->problem != Instance::Problem::None)
+                m_step.warnings += brokenConsequence(m_now.registry);
+        }
+        m_step.message = !m_step.result && !m_isRegistered
+                             ? tr("delete the key that the drain left behind")
+                         : !m_step.result ? tr("delete the key")
                          : !m_isRegistered
                              ? tr("restore the key")
                              : plainLine(differenceText(instanceDifference(m_now, *m_step.result)));
@@ -296,43 +357,62 @@ private:
     EditStep m_step;
 };
 
-bool takesTraffic(const Instance &instance)
+/// A service's instances for the clients of one protocol; with an empty protocol, for all clients.
+using TrafficPool = std::pair<ServiceId, QString>;
+
+/// The total weight of each pool that has an instance in traffic. A default weight counts as 1.
+std::map<TrafficPool, qint64> trafficPools(const QHash<InstanceId, Instance> &instances)
 {
-    const LayoutDescription *about = descriptionOf(instance.registry);
-    return isInTraffic(instance)
-           && !(about && about->weight.allowsZero && weightOf(instance) == "0"_L1);
+    std::map<TrafficPool, qint64> pools;
+    for (const Instance &instance : instances) {
+        const LayoutDescription *about = descriptionOf(instance.registry);
+        if (!isInTraffic(instance) || (about && about->dns && instance.url.isEmpty()))
+            continue;
+        bool isSet = false;
+        const int weight = about && about->weight.allowsZero ? weightOf(instance).toInt(&isSet) : 0;
+        QStringList urls{QString()};
+        if (about && about->isPerProtocol)
+            urls += endpointsOf(instance).filter(u"://"_s);
+        for (const QString &url : std::as_const(urls))
+            pools[{ServiceId::of(instance), url.section(u':', 0, 0)}] += isSet ? weight : 1;
+    }
+    return pools;
 }
 
 QStringList lastInstanceWarnings(const EditPlan &plan, QHash<InstanceId, Instance> instances)
 {
-    QList<ServiceId> reduced;
+    const auto before = trafficPools(instances);
     for (const EditStep &step : plan.steps) {
-        if (step.status != EditStep::Status::Planned)
-            continue;
-        const InstanceId id = step.edit.instance.id();
-        if (instances.contains(id) && takesTraffic(instances.take(id)))
-            reduced.append(ServiceId::of(step.edit.instance));
-        if (step.result)
-            instances.insert(id, *step.result);
+        if (step.status == EditStep::Status::Planned && step.result)
+            instances.insert(step.edit.instance.id(), *step.result);
+        else if (step.status == EditStep::Status::Planned)
+            instances.remove(step.edit.instance.id());
     }
-    QSet<ServiceId> served;
-    for (const Instance &instance : std::as_const(instances)) {
-        if (takesTraffic(instance))
-            served.insert(ServiceId::of(instance));
-    }
+    const auto after = trafficPools(instances);
+    auto pools = before;
+    pools.insert(after.begin(), after.end());
     QStringList warnings;
-    for (const ServiceId &service : std::as_const(reduced)) {
-        if (served.contains(service))
+    std::optional<ServiceId> reported; // as a whole, which covers its protocols
+    for (const auto &[pool, weight] : pools) {
+        const auto &[service, protocol] = pool;
+        const bool isEmpty = !after.contains(pool);
+        const bool hadNoWeight = before.contains(pool) && weight <= 0;
+        if (service == reported || (!isEmpty && (hadNoWeight || after.at(pool) > 0)))
             continue;
-        const LayoutDescription *about = descriptionOf(service.registry);
-        const QString warning =
-            StepPlanner::tr("This takes the last instance of %1 out of traffic.")
-                .arg(plainLine(service.name));
-        warnings += about && !about->ifEmpty.isEmpty()
-                        ? warning + u' ' + LayoutDescription::translated(about->ifEmpty)
-                        : warning;
+        if (protocol.isEmpty())
+            reported = service;
+        const QString name =
+            plainLine(protocol.isEmpty() ? service.name : u"%1 (%2)"_s.arg(service.name, protocol));
+        QString warning =
+            (isEmpty ? StepPlanner::tr("This takes the last instance of %1 out of traffic.")
+                     : StepPlanner::tr("This leaves %1 without a positive total weight."))
+                .arg(name);
+        if (const LayoutDescription *about = descriptionOf(service.registry))
+            warning +=
+                u' '
+                + LayoutDescription::translated(isEmpty ? about->ifEmpty : about->weight.ifAllZero);
+        warnings += warning.trimmed();
     }
-    warnings.removeDuplicates();
     return warnings;
 }
 
@@ -359,20 +439,47 @@ qsizetype EditPlan::count(EditStep::Status status) const
     return std::ranges::count(steps, status, &EditStep::status);
 }
 
+bool EditPlan::awaitsOwner() const
+{
+    return std::ranges::any_of(steps, &EditStep::awaitsOwner);
+}
+
 EditPlan planEdits(const EditRequest &request, const EditSurvey &survey)
 {
     EditPlan plan;
     for (const Instance &instance : request.instances) {
         plan.steps.append(StepPlanner(request, survey, instance).plan());
-        if (plan.steps.constLast().status == EditStep::Status::Planned)
+        if (plan.steps.constLast().status == EditStep::Status::Planned) {
             plan.notes += notesOf(plan.steps.constLast());
+            plan.warnings += plan.steps.constLast().warnings;
+        }
     }
     plan.notes.removeAll(QString());
     plan.notes.removeDuplicates();
-    plan.warnings = lastInstanceWarnings(plan, survey.instances);
+    plan.warnings = lastInstanceWarnings(plan, survey.instances) + plan.warnings;
+    plan.warnings.removeDuplicates();
     if (!survey.logError.isEmpty() && plan.count(EditStep::Status::Planned) > 0)
         plan.warnings += noUndoWarning(survey.logError);
     return plan;
+}
+
+QStringList editWarnings(const Instance &instance, const QByteArray &value, const Rows &rows)
+{
+    const bool isNew = instance.modRevision == 0;
+    EditSurvey shown;
+    for (const Row &row : rows) {
+        if (row.instance->registry == instance.registry
+            && (isNew || row.instance->service == instance.service))
+            shown.instances.insert(row.instance->id(), *row.instance);
+    }
+    if (isNew) {
+        const Instance written = withValue(instance, value);
+        return valueWarnings(written, nullptr)
+               + neighbourWarnings({written}, shown.instances.values());
+    }
+    const Instance current = shown.instances.value(instance.id(), instance);
+    shown.instances.insert(current.id(), current);
+    return planEdits({.instances = {current}, .value = value}, shown).warnings;
 }
 
 Edit newEdit(Edit::Action action, const Instance &instance)

@@ -2,9 +2,8 @@
 #pragma once
 
 #include "etcd/swap.h"
-#include "model/edit/edit.h"
-
-#include <QSet>
+#include "model/edit/editsurvey.h"
+#include "model/rows/row.h"
 
 namespace EtcdRegistry {
 
@@ -25,16 +24,6 @@ struct EditRequest
     QList<Field> fields{}; ///< Edit without a value: set in whatever the document is now
     qint64 weight = 0;
     QString editId{}; ///< Undo
-};
-
-/// The services of some instances as etcd has them now, and what was done to them.
-struct EditSurvey
-{
-    QHash<InstanceId, Instance> instances;
-    QHash<InstanceId, Entry> entries; ///< all keys, including siblings
-    QSet<qint64> endedLeases;         ///< among those of instances that we deleted
-    Edits edits;
-    QString logError; ///< why `edits` is empty
 };
 
 /// What a request means for one instance, and later how that ended.
@@ -58,19 +47,28 @@ struct EditStep
     QStringList closes{};                ///< the edits that this one takes back
     std::optional<QByteArray> current{}; ///< Conflict: the value in etcd
     std::optional<Error> error{};        ///< Failed
+    QStringList warnings{};              ///< Planned: about this instance alone
+    bool awaitsOwner = false;            ///< Gone, but only until its owner renews the lease
 };
 
 struct EditPlan
 {
+    static constexpr std::chrono::milliseconds retryInterval{700};
+
     QList<EditStep> steps;
     QStringList warnings; ///< such as that a service loses its last instance
     QStringList notes;    ///< what clients and owners will do
 
     qsizetype count(EditStep::Status status) const;
+    bool awaitsOwner() const; ///< a step does, so plan again after retryInterval
 };
 
 /// Pure, but for the clock and random IDs; any thread.
 EditPlan planEdits(const EditRequest &request, const EditSurvey &survey);
+
+/// The warnings about writing this value, given the rows that a session shows. The instance has a
+/// modRevision of 0 if its key is new.
+QStringList editWarnings(const Instance &instance, const QByteArray &value, const Rows &rows);
 
 /// A record of this write, to be stored before it is sent.
 Edit newEdit(Edit::Action action, const Instance &instance);

@@ -31,9 +31,12 @@ Edit::State judged(const Edit &edit, bool isLatest, const EditSurvey &survey)
     const std::chrono::seconds age(edit.time.secsTo(QDateTime::currentDateTimeUtc()));
     const auto instance = survey.instances.constFind(edit.instance.id());
     if (instance == survey.instances.cend()) { // its owner may yet register the same key again
+        if (edit.isDrain && survey.isSuperseded(edit))
+            return Edit::State::Overwritten;
         const bool canReturn =
             edit.deletesInstance() && !survey.endedLeases.contains(edit.instance.lease);
-        return canReturn || age < 24h ? edit.state : Edit::State::Closed;
+        return canReturn || survey.isLeftBehind(edit) || age < 24h ? edit.state
+                                                                   : Edit::State::Closed;
     }
     const Edit::State ended = isLatest ? Edit::State::Overwritten : Edit::State::Closed;
     if (edit.isDrain) {
@@ -52,11 +55,13 @@ Edit::State judged(const Edit &edit, bool isLatest, const EditSurvey &survey)
     return isKept ? edit.state : ended;
 }
 
-QHash<InstanceId, QString> latestEdits(const Edits &edits)
+QHash<InstanceId, QString> latestEdits(const Edits &edits, const QSet<QString> &except = {})
 {
     QHash<InstanceId, QString> latest;
-    for (const Edit &edit : edits)
-        latest.insert(edit.instance.id(), edit.id);
+    for (const Edit &edit : edits) {
+        if (!except.contains(edit.id))
+            latest.insert(edit.instance.id(), edit.id);
+    }
     return latest;
 }
 
@@ -99,10 +104,10 @@ QList<DrainedInstance> EditWatch::drained() const
 {
     QList<DrainedInstance> drained;
     for (const Edit &edit : m_editor.edits()) {
-        if (edit.isOpenDrain()) {
-            drained.append(
-                {std::make_shared<const Instance>(edit.instance),
-                 edit.deletesInstance() && !m_endedLeases.contains(edit.instance.lease)});
+        if (edit.isOpenDrain() && !m_setAside.contains(edit.id)) {
+            drained.append({std::make_shared<const Instance>(edit.instance),
+                            edit.deletesInstance() ? !m_endedLeases.contains(edit.instance.lease)
+                                                   : m_leftBehind.contains(edit.id)});
         }
     }
     return drained;
@@ -117,14 +122,16 @@ QFuture<void> EditWatch::review(bool coversAllDrains)
             Q_EMIT changed();
         QList<Instance> instances;
         for (const Edit &edit : m_editor.edits()) {
-            const bool needsLease = edit.isDrain && edit.deletesInstance()
-                                    && edit.instance.lease != 0
-                                    && !m_endedLeases.contains(edit.instance.lease);
+            // These have no key of their own whose events would report a change.
+            const bool isAbsent =
+                edit.isDrain
+                && (m_setAside.contains(edit.id) || m_leftBehind.contains(edit.id)
+                    || (edit.deletesInstance() && !m_endedLeases.contains(edit.instance.lease)));
             if (edit.isOpen() && edit.action != Edit::Action::Delete
-                && (needsLease || (coversAllDrains && edit.isDrain)
+                && (isAbsent || (coversAllDrains && edit.isDrain)
                     || touched.contains(edit.instance.id())))
                 instances.append(edit.instance);
-            if (edit.isOpen() && needsLease)
+            if (edit.isOpen() && isAbsent && !m_setAside.contains(edit.id))
                 schedule(drainedLeaseInterval);
         }
         if (instances.isEmpty())
@@ -146,10 +153,9 @@ QFuture<void> EditWatch::review(bool coversAllDrains)
 
 QFuture<void> EditWatch::judge(const QList<Instance> &instances, const EditSurvey &survey)
 {
-    if (!m_endedLeases.contains(survey.endedLeases)) {
-        m_endedLeases += survey.endedLeases;
-        Q_EMIT changed();
-    }
+    const std::tuple known(m_endedLeases, m_setAside, m_leftBehind);
+    m_endedLeases += survey.endedLeases;
+    m_setAside += survey.setAside;
     QSet<InstanceId> surveyed;
     for (const Instance &instance : instances)
         surveyed.insert(instance.id());
@@ -159,16 +165,22 @@ QFuture<void> EditWatch::judge(const QList<Instance> &instances, const EditSurve
         const InstanceId id = edit.instance.id();
         if (!edit.isOpen() || !surveyed.contains(id))
             continue;
+        m_setAside.remove(edit.id);
+        m_leftBehind.remove(edit.id);
+        if (survey.isLeftBehind(edit))
+            m_leftBehind.insert(edit.id);
         if (const Edit::State state = judged(edit, latest.value(id) == edit.id, survey);
             state != edit.state)
             states.insert(edit.id, state);
         else if (isInFlight(edit)) // again when its writer has marked it as done
             m_touched.insert(id);
     }
+    if (known != std::tie(m_endedLeases, m_setAside, m_leftBehind))
+        Q_EMIT changed();
     if (states.isEmpty())
         return whenAll(QList<QFuture<void>>(), this);
-    const auto mark = [states, latest](Edits &edits) {
-        const QHash<InstanceId, QString> latestNow = latestEdits(edits);
+    const auto mark = [states, latest, setAside = survey.setAside](Edits &edits) {
+        const QHash<InstanceId, QString> latestNow = latestEdits(edits, setAside);
         for (Edit &edit : edits) { // an edit made since the survey explains what that found
             const InstanceId id = edit.instance.id();
             if (edit.isOpen() && latestNow.value(id) == latest.value(id))

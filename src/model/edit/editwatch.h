@@ -38,6 +38,8 @@ private:
     Editor &m_editor;
     QSet<InstanceId> m_touched; ///< changed since the last review
     QSet<qint64> m_endedLeases;
+    QSet<QString> m_setAside;   ///< edit IDs; see EditSurvey
+    QSet<QString> m_leftBehind; ///< edit IDs; see EditSurvey
     QString m_error;
     QTimer m_timer;
 };
