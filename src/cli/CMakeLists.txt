@@ -10,6 +10,7 @@ etcd_registry_library(cli
         commands/dispatch.cpp commands/dispatch.h
         commands/doctorcommand.cpp commands/doctorcommand.h
         commands/editcommand.cpp commands/editcommand.h
+        commands/exportatcommand.cpp commands/exportatcommand.h
         commands/historycommands.cpp commands/historycommands.h
         commands/importservices.cpp commands/importservices.h
         commands/instancecommands.cpp commands/instancecommands.h

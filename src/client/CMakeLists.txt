@@ -70,6 +70,7 @@ etcd_registry_library(client
         etcd/keyranges.cpp etcd/keyranges.h etcd/keyscale.cpp etcd/keyscale.h
         etcd/keysapi.cpp etcd/keysapi.h
         etcd/leadersv2.cpp etcd/leadersv2.h
+        etcd/leaseid.cpp etcd/leaseid.h
         etcd/listingv3.cpp etcd/listingv3.h
         etcd/message.cpp etcd/message.h
         etcd/pagecursor.cpp etcd/pagecursor.h
@@ -182,6 +183,7 @@ etcd_registry_library(client
         live/storecheck.cpp live/storecheck.h
         registry.cpp registry.h
         registryaccess.h registryreplace.cpp
+        registrywrite.cpp registrywrite.h
 )
 target_include_directories(etcd-registry-client PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}>)
 set_source_files_properties(base/version.cpp PROPERTIES

@@ -15,6 +15,7 @@
 #include "layout/layouts.h"
 #include "layout/servicenames.h"
 #include "registryaccess.h"
+#include "registrywrite.h"
 
 #include <QRandomGenerator>
 
@@ -306,36 +307,7 @@ QFuture<Result<Registry::WrittenOnce>> Registry::write(const Service &service)
 {
     if (Registry *other = d->otherFor(service))
         return other->write(service);
-    const Result<Layout::Record> record = layoutOf(connection()).encode(service);
-    if (!record)
-        return d->connection.transport().later(Result<WrittenOnce>(record.error()));
-    return d->connection.withStore<WrittenOnce>([this, record = *record, service] {
-        return (service.isPermanent ? ready(Result<Lease>(Lease()))
-                                    : d->connection.store().grant(service.ttl))
-               | then(this,
-                      [this, record, whenThere = service.whenThere](const Result<Lease> &lease) {
-                          return lease ? d->connection.store().put(
-                                     record.key, {.value = record.value}, *lease, whenThere)
-                                       : ready(Result<Written>(lease.error()));
-                      })
-               | then(this,
-                      [this, service,
-                       key = record.key](const Result<Written> &put) -> Result<WrittenOnce> {
-                          if (!put)
-                              return withDeniedKeys(put.error(), connection(), service.nameSpace,
-                                                    service.name);
-                          if (put->refused)
-                              return Error{.code = Error::Code::Taken};
-                          WrittenOnce written{.key = key};
-                          if (put->found) {
-                              written.replaced = std::make_shared<const Instance>(
-                                  layoutOf(connection())
-                                      .decode(*put->found, d->connection.cluster().api,
-                                              Instance::Clock::now()));
-                          }
-                          return written;
-                      });
-    });
+    return writeOnce(d->connection, service, this);
 }
 
 void Registry::pause(qint64 id)

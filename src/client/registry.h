@@ -109,7 +109,9 @@ public:
     struct WrittenOnce
     {
         QString key;
-        InstancePtr replaced; ///< somebody else's, with another document; null: none was there
+        InstancePtr replaced;  ///< somebody else's, with another document; null: none was there
+        InstancePtr skipped{}; ///< what is at the key if nothing was written: Service::restores
+        qint64 takenLease = 0; ///< see Registration
     };
     QFuture<Result<WrittenOnce>> write(const Service &service);
 

@@ -7,4 +7,5 @@ etcd_registry_library(scenario
         scenarioinstance.cpp scenarioinstance.h
         scenarioparser.cpp
         scenariorunner.cpp scenariorunner.h
+        standby.cpp standby.h
 )

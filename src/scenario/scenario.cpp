@@ -186,7 +186,8 @@ Scenario Scenario::of(const QList<Registration> &registrations, const Connection
             service.root = own.root;
             service.api = description->api ? std::nullopt : own.api;
         }
-        service.ownLease = false;
+        service.ownLease = service.restores = false;
+        service.abandonedRevision = 0;
         if (!scenario.groups.isEmpty()) {
             Group &last = scenario.groups.last();
             Service next = last.service;

@@ -31,6 +31,7 @@ QString ScenarioReport::text() const
           std::pair(flaps, ScenarioReportText::tr("flaps: %1")),
           std::pair(changes, ScenarioReportText::tr("changes: %1")),
           std::pair(leaves, ScenarioReportText::tr("graceful shutdowns: %1")),
+          std::pair(skipped, ScenarioReportText::tr("left to another owner: %1")),
           std::pair(failures, ScenarioReportText::tr("failures: %1"))}) {
         if (count > 0)
             counts += what.arg(count);
@@ -47,7 +48,9 @@ ScenarioInstance::ScenarioInstance(Registry &registry, const Service &service,
     , m_service(service)
     , m_behaviour(behaviour)
     , m_report(report)
-{}
+{
+    m_service.restores = true;
+}
 
 void ScenarioInstance::after(Duration time, void (ScenarioInstance::*what)())
 {
@@ -76,8 +79,10 @@ void ScenarioInstance::expect(QFuture<Result<void>> future, int *counted)
     future | then(&m_registry, [self = QPointer(this), counted](const Result<void> &done) {
         if (!self)
             return;
-        if (!done && done.error().code == Error::Code::NotFound)
-            self->end(); // something else in this program has left it
+        if (!done
+            && (done.error().code == Error::Code::NotFound
+                || done.error().code == Error::Code::Taken))
+            self->end(); // something else in this program has left it, or it has another owner
         else if (!done)
             self->fail(done.error());
         else if (counted)
@@ -108,18 +113,30 @@ void ScenarioInstance::join()
 
 void ScenarioInstance::joined(const Result<Registration> &registration)
 {
-    m_joining = false;
-    const bool first = !std::exchange(m_begun, true);
-    if (registration)
-        m_id = registration->id;
-    else
+    m_joining = registration && !registration->isHeld();
+    if (!registration) {
         fail(registration.error());
-    if (registration && first)
-        behave();
-    if (registration)
+    } else if (m_joining) {
+        Q_EMIT skipped(*registration);
+        count(m_report.skipped);
+    } else {
+        m_id = registration->id;
+        const bool first = !std::exchange(m_hasJoined, true);
+        if (first)
+            behave();
         count(first ? m_report.joined : m_report.flaps);
-    if (first)
+    }
+    if (!std::exchange(m_begun, true))
         Q_EMIT begun();
+}
+
+void ScenarioInstance::takeOver(const Result<Registration> &registration)
+{
+    --m_report.skipped;
+    if (!m_over)
+        joined(registration);
+    else if (registration)
+        m_registry.leave(registration->id);
 }
 
 void ScenarioInstance::behave()

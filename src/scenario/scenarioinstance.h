@@ -18,6 +18,7 @@ struct ScenarioReport
     int changes = 0;
     int leaves = 0;   ///< by leaveAfter
     int failures = 0; ///< operations that failed
+    int skipped = 0;  ///< instances whose key is left to another owner
 
     QString text() const; ///< for people: "3 of 3 joined; crashes: 1, flaps: 12"
 
@@ -38,10 +39,13 @@ public:
 
     void begin();                                ///< joins it in time; begun() follows
     qint64 registration() const { return m_id; } ///< 0: it is away, or could not be joined
+    void takeOver(const Result<Registration> &registration);
 
 Q_SIGNALS:
     void begun(); ///< the first attempt to join has succeeded or failed
     void reported();
+    /// Its key has another owner. Pass the result of a later join to takeOver().
+    void skipped(const EtcdRegistry::Registration &registration);
     void failed(const EtcdRegistry::Error &error);
 
 private:
@@ -69,6 +73,7 @@ private:
     qint64 m_id = 0;
     int m_changes = 0;
     bool m_begun = false;
+    bool m_hasJoined = false;
     bool m_joining = false;
     bool m_away = false;
     bool m_over = false;

@@ -19,6 +19,12 @@ ScenarioRunner::ScenarioRunner(Registry &registry, const Scenario &scenario, QOb
                 if (--m_pending == 0)
                     Q_EMIT begun();
             });
+            connect(instance.get(), &ScenarioInstance::skipped, this,
+                    [this, waiting = instance.get()](const Registration &registration) {
+                        m_standby->add(registration,
+                                       std::bind_front(&ScenarioInstance::takeOver, waiting));
+                        Q_EMIT skipped(*registration.found);
+                    });
             m_instances.push_back(std::move(instance));
         }
     }
@@ -33,6 +39,7 @@ void ScenarioRunner::start()
 
 void ScenarioRunner::halt()
 {
+    m_standby.reset();
     m_instances.clear();
     m_report.away = 0;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "scenario/scenarioinstance.h"
+#include "scenario/standby.h"
 
 #include <vector>
 
@@ -29,6 +30,7 @@ Q_SIGNALS:
     void begun();    ///< each instance has joined, or could not
     void reported(); ///< the report has changed; often
     void failed(const EtcdRegistry::Error &error);
+    void skipped(const EtcdRegistry::Instance &found); ///< see Service::restores
 
 private:
     QSet<qint64> ids() const;
@@ -36,7 +38,8 @@ private:
     Registry &m_registry;
     ScenarioReport m_report;
     std::vector<std::unique_ptr<ScenarioInstance>> m_instances;
-    int m_pending = 0; ///< instances that have not begun
+    std::optional<Standby> m_standby{std::in_place, m_registry}; ///< until halt()
+    int m_pending = 0;                                           ///< instances that have not begun
 };
 
 } // namespace EtcdRegistry

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "await.h"
 #include "etcdcluster.h"
 #include "gui/connections/startpage.h"
 #include "gui/page/closedialog.h"
@@ -38,6 +39,7 @@ private Q_SLOTS:
     void cleanup();
     void opensAndRuns();
     void runsAnotherOne();
+    void leavesAnotherOwnersKey();
     void savesWhatIsHeld();
     void leavesAllWhenItCloses();
     void asksAboutTheText();
@@ -131,6 +133,27 @@ void TestScenarios::opensAndRuns()
 }
 
 /// What another one has joined is left first.
+void TestScenarios::leavesAnotherOwnersKey()
+{
+    Registry owner(registry().connection());
+    Service service = owner.makeService(u"owned"_s);
+    service.ttl = service.heartbeat = std::chrono::hours(1);
+    const auto theirs = await(owner.join(service));
+    QVERIFY(theirs);
+    choose("openScenarioAction", file(R"({"registrations": [{"name": "owned"}, {"name": "b"}]})"));
+    QTRY_VERIFY(progress().contains(u"1 of 2 joined; left to another owner: 1. Skipped "_s));
+    QTest::mouseClick(button(*dialog(), u"&Stop"_s), Qt::LeftButton);
+    QTRY_VERIFY(progress().startsWith(u"Stopped."_s));
+    QCOMPARE(await(owner.list(service.name))->instances.value(0).lease, theirs->lease);
+
+    m_window->session()->join({service}); // unlike a scenario, a join takes the key
+    const auto warns = [](const QLabel *label) {
+        return label->isVisible() && label->text().contains("taken from another client"_L1);
+    };
+    QTRY_VERIFY(std::ranges::any_of(m_window->findChildren<QLabel *>(), warns));
+    QVERIFY(await(registry().leaveAll()));
+}
+
 void TestScenarios::runsAnotherOne()
 {
     const QString one = file(R"({"registrations": [{"name": "a", "count": 3, "port": 1}]})");

@@ -82,6 +82,8 @@ void TestCliLayouts::permanentKeysStayPermanent()
         const QByteArray backup = exported();
         QVERIFY2(backup.contains(R"("ttl":null)"), backup);
         QVERIFY(m_etcd.put(api, key, record, 600));
+        QVERIFY(Cli(command(u"import - --write-only"_s)).run(backup).error.contains("Skipped"));
+        QVERIFY(exported() != backup && m_etcd.remove(api, key));
         QCOMPARE(Cli(command(u"import - --write-only"_s)).run(backup).status(), 0);
         QCOMPARE(exported(), backup);
 

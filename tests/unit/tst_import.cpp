@@ -42,6 +42,7 @@ private Q_SLOTS:
     void replaysAWatch();
     void skipsWhatCannotBeWritten();
     void warnsThatAPermanentKeyWillExpire();
+    void keepsPermanentKeysPermanent();
     void everyFormGivesTheSameKeys();
     void damagedFilesAreExplained();
 
@@ -116,10 +117,28 @@ void TestImport::skipsWhatCannotBeWritten()
 void TestImport::warnsThatAPermanentKeyWillExpire()
 {
     const auto result =
-        importedServices(R"({"key":"services/a/1","ttl":null,"document":{"port":1}})", {}, {});
+        importedServices(R"({"ttl":null,"key":"services/a/1","document":{"url":"grpc://h:1"}})",
+                         {.layout = u"kratos"_s}, {});
     QVERIFY(result);
     QVERIFY(!result->services.first().isPermanent);
     QVERIFY(result->warnings.join(u' ').contains("will expire"_L1));
+}
+
+void TestImport::keepsPermanentKeysPermanent()
+{
+    const auto isPermanent = [](const QByteArray &line) {
+        return importedServices(line, {}, {}).value().services.constFirst().isPermanent;
+    };
+    const QByteArray native = R"({"key":"services/a/1","document":{"port":1})";
+    QVERIFY(isPermanent(native + R"(,"ttl":null})"));
+    QVERIFY(isPermanent(native + R"(,"event":"joined","permanent":true})"));
+    QVERIFY(!isPermanent(native + R"(,"permanent":true,"ttl":5})"));
+    QVERIFY(!isPermanent(native + R"(,"url":""})"));
+    const QByteArray dns =
+        R"({"layout":"skydns","key":"/skydns/a/b","document":{"host":"10.0.0.1"})";
+    QVERIFY(isPermanent(dns + R"(,"url":"10.0.0.1"})")); // as 1.0.0 lists it
+    QVERIFY(!isPermanent(dns + R"(,"url":"10.0.0.1","permanent":false})"));
+    QVERIFY(!isPermanent(dns + '}'));
 }
 
 QByteArrayList TestImport::formsOf(Records &records, QRandomGenerator &random)

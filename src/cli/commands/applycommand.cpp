@@ -77,17 +77,16 @@ void ApplyCommand::play()
         if (std::exchange(m_told, error.message()) != error.message()) // not for each instance
             complain(m_told);
     });
+    connect(m_runner.get(), &ScenarioRunner::skipped, this,
+            [](const Instance &found) { complain(skippedText(found)); });
     m_runner->start();
 }
 
 void ApplyCommand::tellJoined()
 {
-    if (m_runner->report().joined == 0)
+    if (m_runner->report().joined == 0 && m_runner->report().skipped == 0)
         return stop(Failed);
-    QList<Instance> instances;
-    for (const Registration &registration : m_registry.registrations())
-        instances += RegistrationReporter::instanceOf(registration, m_options.connection);
-    if (!print(text(instances, m_options, Options::Output::Default)))
+    if (!print(text(m_reporter.instances(), m_options, Options::Output::Default)))
         stop(Failed);
 }
 

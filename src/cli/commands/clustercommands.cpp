@@ -41,7 +41,8 @@ QByteArray rowsWithStates(const Rows &rows, const RegistryTitles &titles, const 
         }
         objects.append(Json::object(identityFields(instance)
                                     + Json::Fields{{u"state"_s, Json::quoted(stateWord(row.state))},
-                                                   {u"document"_s, documentJson(instance)}}));
+                                                   {u"document"_s, documentJson(instance)}}
+                                    + permanenceFields(instance)));
     }
     return listed(table, objects, {}, options);
 }

@@ -6,6 +6,7 @@
 #include "cli/commands/diffcommand.h"
 #include "cli/commands/doctorcommand.h"
 #include "cli/commands/editcommand.h"
+#include "cli/commands/exportatcommand.h"
 #include "cli/commands/historycommands.h"
 #include "cli/commands/importservices.h"
 #include "cli/commands/instancecommands.h"
@@ -81,6 +82,8 @@ std::unique_ptr<Command> makeCommand(const Options &options)
                                           {u"lookup"_s, makeAs<LookupAllCommand>}};
     if (options.command == "list"_L1 && !options.moment.isNull())
         return makeAs<ListAtCommand>(options);
+    if (options.command == "export"_L1 && !options.moment.isNull())
+        return makeAs<ExportAtCommand>(options);
     if (options.allLayouts && forAllLayouts.contains(options.command))
         return forAllLayouts[options.command](options);
     if (!options.program.isEmpty())

@@ -177,7 +177,8 @@ QByteArray ListAtCommand::output(const QList<Instance> &instances) const
     for (const Instance &each : instances) {
         if (isJson)
             objects.append(Json::object(identityFields(each)
-                                        + Json::Fields{{u"document"_s, documentJson(each)}}));
+                                        + Json::Fields{{u"document"_s, documentJson(each)}}
+                                        + permanenceFields(each)));
         else
             table.add(
                 {each.registry.layout(), each.nameSpace, each.service, each.url, versionOf(each)});

@@ -35,10 +35,12 @@ class ListAtCommand : public SurveyCommand
 public:
     explicit ListAtCommand(const Options &options);
 
+protected:
+    virtual void report(PastState state);
+
 private:
     void surveyed() override;
-    void report(PastState state);
-    QByteArray output(const QList<Instance> &instances) const;
+    virtual QByteArray output(const QList<Instance> &instances) const;
 };
 
 } // namespace EtcdRegistry::Cli

@@ -46,7 +46,7 @@ public:
 
 private:
     using Form = ImportRecord::Form;
-    enum class Note { NoRegistry, ReadOnly, Broken, OddKey, NoKey, NoTtl, GetsTtl };
+    enum class Note { NoRegistry, ReadOnly, Broken, OddKey, NoKey, NoTtl, GetsTtl, MaybePermanent };
     struct Occurrences
     {
         qsizetype count = 0;
@@ -71,8 +71,11 @@ private:
         case Note::NoTtl:
             return tr("Keys whose TTL is not in the file get the connection's: %1, from line %2.");
         case Note::GetsTtl:
-            return tr("Keys that were permanent get the connection's TTL and will expire, even if "
-                      "they exist already: %1, from line %2.");
+            return tr("Permanent keys that are converted to this layout get the connection's TTL "
+                      "and will expire: %1, from line %2.");
+        case Note::MaybePermanent:
+            return tr("Keys whose TTL is not in the file are restored as permanent, which is "
+                      "normal in their layout: %1, from line %2.");
         }
         Q_UNREACHABLE();
     }
@@ -136,6 +139,7 @@ private:
                             const Instance &instance, const QByteArray &value)
     {
         Service service = m_preset;
+        service.restores = true;
         if (service.layout.isEmpty()) {
             service.layout = from.layout;
             service.root = from.root;
@@ -144,8 +148,11 @@ private:
         const Layout &source = layoutOf(from), &target = layoutOf(to);
         service.ttl = record.ttl.value_or(to.ttl);
         service.heartbeat = std::min(to.heartbeat, service.ttl / 2);
-        service.isPermanent = record.neverExpires && instance.mayBePermanent && descriptionOf(to)
-                              && descriptionOf(to)->mayBePermanent;
+        const bool isUsuallyPermanent =
+            instance.mayBePermanent && descriptionOf(to) && descriptionOf(to)->mayBePermanent;
+        const bool isAssumed = record.mayBePermanent && isUsuallyPermanent;
+        service.isPermanent =
+            isAssumed || (record.neverExpires && (from.layout == to.layout || isUsuallyPermanent));
         const QByteArrayView name = Json::valueAt(value, u"name"_s);
         service.name = descriptionOf(from) || name.isEmpty() ? instance.service : Json::text(name);
         if (service.name.isEmpty())
@@ -174,8 +181,10 @@ private:
         if (!service.key.isEmpty() && instance.problem != Instance::Problem::None
             && encoded->value == value)
             std::ignore = note(Note::OddKey, record);
-        if (!record.ttl && !record.neverExpires && !record.key.isEmpty()
-            && record.form != Form::Document)
+        if (isAssumed)
+            std::ignore = note(Note::MaybePermanent, record);
+        else if (!record.ttl && !record.neverExpires && !record.key.isEmpty()
+                 && record.form != Form::Document)
             std::ignore = note(Note::NoTtl, record);
         if (record.neverExpires && !service.isPermanent)
             std::ignore = note(Note::GetsTtl, record);

@@ -15,8 +15,8 @@ struct ImportedServices
 /// The services to register so that the instances of a file (see parseImport()) are there again, in
 /// or below the namespace of the connection, which has the TTL for those without one. If `preset`
 /// names a layout they are registered in that one, else each as it was. An instance that never
-/// expires stays permanent if that is normal in both layouts. The error says which line is wrong,
-/// and why.
+/// expires stays permanent, unless it is converted and that is not normal in both layouts. The
+/// error says which line is wrong, and why.
 Result<ImportedServices> importedServices(const QByteArray &text, const Service &preset,
                                           const ConnectionString &connection);
 

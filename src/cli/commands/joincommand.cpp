@@ -37,17 +37,33 @@ void JoinCommand::start()
     };
     for (const auto &service : m_options.services) {
         if (!service.isPermanent) {
-            m_registry.join(service) | then(this, count);
+            m_registry.join(service)
+                | then(this, [this, count](const Result<Registration> &joined) {
+                      if (joined && !joined->isHeld() && !m_stopping)
+                          standBy(*joined);
+                      count(joined);
+                  });
             continue;
         }
         m_registry.write(service)
-            | then(this,
-                   [count, name = service.name](const Result<Registry::WrittenOnce> &written) {
-                       if (written && written->replaced)
-                           complain(RegistrationReporter::replacedText(name, *written->replaced));
-                       count(written);
-                   });
+            | then(this, [this, count,
+                          name = service.name](const Result<Registry::WrittenOnce> &written) {
+                  if (written)
+                      RegistrationReporter::reportWrite(name, *written);
+                  if (written && written->skipped)
+                      m_skipped.insert(written->key, *written->skipped);
+                  count(written);
+              });
     }
+}
+
+void JoinCommand::standBy(const Registration &skipped)
+{
+    complain(skippedText(*skipped.found));
+    m_standby->add(skipped, [](const Result<Registration> &joined) {
+        if (!joined)
+            complain(joined.error().message());
+    });
 }
 
 /// Tells the first failure of several joins, and ends them all.
@@ -70,12 +86,11 @@ void JoinCommand::tellJoined()
         const ConnectionString own = connectionFor(service, m_options.connection);
         instances += RegistrationReporter::instanceOf(layoutOf(own).encode(service).value(), own);
     }
+    instances.removeIf([this](const Instance &each) { return m_skipped.contains(each.key); });
     if (!instances.isEmpty())
         complain(tr("Permanent keys written: %1. They remain after this command exits.")
                      .arg(instances.size()));
-    const auto registrations = m_registry.registrations();
-    for (const auto &registration : registrations)
-        instances += RegistrationReporter::instanceOf(registration, m_options.connection);
+    instances += m_skipped.values() + m_reporter.instances();
     if (!print(text(instances, m_options, Options::Output::Default)))
         stopHolding(Failed);
 }
@@ -86,6 +101,7 @@ void JoinCommand::stopHolding(ExitStatus status)
 {
     if (std::exchange(m_stopping, true))
         return;
+    m_standby.reset();
     m_reporter.shutDown()
         | then(this, [this, status](bool left) { finish(left ? status : Failed); });
 }

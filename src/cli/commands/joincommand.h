@@ -3,6 +3,7 @@
 
 #include "cli/commands/command.h"
 #include "cli/output/registrationreporter.h"
+#include "scenario/standby.h"
 
 namespace EtcdRegistry::Cli {
 
@@ -17,11 +18,14 @@ public:
 
 private:
     void tellFailure(const Error &error);
+    void standBy(const Registration &skipped);
     void tellJoined();
     void stopHolding(ExitStatus status);
 
     RegistrationReporter m_reporter{m_registry};
-    qsizetype m_pending = 0; ///< services that have not been joined yet
+    std::optional<Standby> m_standby{std::in_place, m_registry}; ///< until it stops
+    QMap<QString, Instance> m_skipped; ///< permanent services whose keys were left to their owners
+    qsizetype m_pending = 0;           ///< services that have not been joined yet
     bool m_hasFailed = false;
     bool m_stopping = false;
 };

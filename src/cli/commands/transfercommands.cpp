@@ -100,17 +100,18 @@ void WriteCommand::writeNext()
               if (isEnding())
                   return;
               if (!written) {
-                  complain(
-                      tr("Wrote %1 of %2 keys.").arg(m_written).arg(m_options.services.size()));
+                  complain(tr("Wrote %1 of %2 keys.")
+                               .arg(m_done - m_skipped)
+                               .arg(m_options.services.size()));
                   return fail(written.error());
               }
-              if (written->replaced)
-                  complain(RegistrationReporter::replacedText(name, *written->replaced));
-              if (!print(plainText(written->key).toUtf8() + '\n'))
+              RegistrationReporter::reportWrite(name, *written);
+              m_skipped += bool(written->skipped);
+              if (!written->skipped && !print(plainText(written->key).toUtf8() + '\n'))
                   return finish(Failed);
               const qsizetype all = m_options.services.size();
-              tellProgress(++m_written, all);
-              if (m_written == all)
+              tellProgress(++m_done, all);
+              if (m_done == all)
                   finish(Done);
               else if (m_next < all)
                   writeNext();

@@ -32,7 +32,8 @@ private:
     void writeNext();
 
     qsizetype m_next = 0;
-    qsizetype m_written = 0;
+    qsizetype m_done = 0; ///< written or skipped
+    qsizetype m_skipped = 0;
 };
 
 /// The command `copy-as FORMAT NAME`: prints commands that register the instances of a service

@@ -50,7 +50,8 @@ Json::Fields eventFields(const QString &event, const Instance &instance, const I
         fields.insert(1, {u"layout"_s, Json::quoted(instance.registry.layout())});
     if (before)
         fields.append({u"before"_s, documentJson(*before)});
-    return fields;
+    const bool isDeleted = event == "left"_L1 || event == "expired"_L1 || event == "gone"_L1;
+    return isDeleted ? fields : fields + permanenceFields(instance);
 }
 
 QStringList eventColumns(const QString &event, const Instance &instance, const Instance *before,

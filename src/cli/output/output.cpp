@@ -161,6 +161,16 @@ Json::Fields identityFields(const Instance &instance)
             {u"key"_s, Json::quoted(instance.key)}};
 }
 
+Json::Fields permanenceFields(const Instance &instance)
+{
+    // The history, whose instances have no time of observation, does not record v2's TTLs.
+    const bool isUnknown =
+        instance.api == Api::V2 && instance.observed == Instance::Clock::time_point();
+    if (isUnknown || (instance.hasTtl && !instance.mayBePermanent))
+        return {};
+    return {{u"permanent"_s, instance.hasTtl ? "false" : "true"}};
+}
+
 QByteArray listed(const Table &table, const QByteArrayList &objects, const QString &names,
                   const Options &options)
 {

@@ -24,6 +24,9 @@ QByteArray trees(const QList<Instance> &instances, bool color);
 QByteArray documentJson(const Instance &instance);
 
 Json::Fields identityFields(const Instance &instance); ///< layout, namespace, name, url and key
+/// The field `permanent`, which import reads. Omitted for a key that expires as usual in its
+/// layout.
+Json::Fields permanenceFields(const Instance &instance);
 
 /// One array of the documents as their owners wrote them, each on a new line. Values that are no
 /// documents are left out.

@@ -64,22 +64,30 @@ QString RegistrationReporter::replacedText(const QString &name, const Instance &
         .arg(name, documentOf(found));
 }
 
+void RegistrationReporter::reportWrite(const QString &name, const Registry::WrittenOnce &written)
+{
+    if (written.skipped)
+        complain(skippedText(*written.skipped));
+    if (written.replaced)
+        complain(replacedText(name, *written.replaced));
+    if (written.takenLease != 0)
+        complain(takenLeaseText(name, written.takenLease));
+}
+
 void RegistrationReporter::tell(const Registration &registration)
 {
     using State = Registration::State;
     Told &told = m_told[registration.id];
     const auto name = nameOf(registration, m_registry.connection());
     const auto cause = causeText(registration);
-    if (registration.found && registration.state != State::Failed)
-        tellFound(registration, told);
-    if (registration.state == State::Alive) {
-        const bool wasTrouble =
-            told.states.intersects({State::Late, State::Lost, State::Rejoining});
-        told.states = {};
-        if (wasTrouble)
-            complain(tr("%1 is alive again.").arg(name));
-        return;
+    if (registration.contested && !std::exchange(told.contested, true)) {
+        complain(tr("Write conflict on %1. Another client keeps writing a different document: %2")
+                     .arg(name, documentOf(*registration.found)));
     }
+    if (registration.state == State::Joining)
+        m_skipped.remove(registration.key);
+    if (registration.state == State::Alive)
+        return tellAlive(registration, told);
     const bool isFought = told.contested && registration.state == State::Rejoining;
     if (isFought || told.states.contains(registration.state))
         return;
@@ -97,11 +105,14 @@ void RegistrationReporter::tell(const Registration &registration)
         if (wasLeaving)
             return;
         complain(tr("%1 will not be re-registered. %2").arg(name, cause));
-        Q_EMIT letGo();
+        if (registration.service.whenTaken == Service::WhenTaken::LetGo)
+            Q_EMIT letGo();
         return;
     case State::Failed:
         if (wasLeaving)
             tellNotLeft(registration);
+        else if (registration.found && registration.service.restores)
+            m_skipped.insert(registration.key, registration);
         return;
     case State::Alive:
     case State::Joining:
@@ -111,19 +122,33 @@ void RegistrationReporter::tell(const Registration &registration)
     }
 }
 
-/// Tells that another document was at the key: once, and once more if its owner writes it again.
-void RegistrationReporter::tellFound(const Registration &registration, Told &told)
+void RegistrationReporter::tellAlive(const Registration &registration, Told &told)
 {
     using State = Registration::State;
-    const bool wasThere = !std::exchange(told.found, true) && registration.state == State::Joining
-                          && registration.service.whenThere == WhenThere::Replace;
-    if (registration.contested && !std::exchange(told.contested, true)) {
-        complain(tr("Write conflict on %1. Another client keeps writing a different document: %2")
-                     .arg(nameOf(registration, m_registry.connection()),
-                          documentOf(*registration.found)));
-    } else if (wasThere) {
-        complain(replacedText(nameOf(registration, m_registry.connection()), *registration.found));
-    }
+    const QSet<State> before = std::exchange(told.states, {});
+    const auto name = [&] { return nameOf(registration, m_registry.connection()); };
+    QStringList sentences;
+    if (before.intersects({State::Late, State::Lost, State::Rejoining}))
+        sentences += tr("%1 is alive again.").arg(name());
+    if (registration.takenLease != 0 && !std::exchange(told.takenLease, true))
+        sentences += takenLeaseText(name(), registration.takenLease);
+    if (before.contains(State::Joining) && registration.service.abandonedRevision != 0)
+        sentences +=
+            tr("%1 is now kept alive by this command: its previous owner is gone.").arg(name());
+    if (before.contains(State::Joining) && registration.found)
+        sentences += replacedText(name(), *registration.found);
+    if (!sentences.isEmpty())
+        complain(sentences.join(u' '));
+}
+
+QList<Instance> RegistrationReporter::instances() const
+{
+    QList<Registration> all = m_registry.registrations() + m_skipped.values();
+    std::ranges::sort(all, {}, &Registration::id);
+    QList<Instance> instances;
+    for (const Registration &each : std::as_const(all))
+        instances += each.isHeld() ? instanceOf(each, m_registry.connection()) : *each.found;
+    return instances;
 }
 
 void RegistrationReporter::tellNotLeft(const Registration &registration) const

@@ -21,12 +21,15 @@ public:
 
     /// Calls Registry::shutDownFully(). False if something could not be left, which is reported.
     QFuture<bool> shutDown();
+    /// The instances that are held or were left to their owners, in the order of joining. Scripts
+    /// wait for a line about each.
+    QList<Instance> instances() const;
 
     static Instance instanceOf(const Layout::Record &record, const ConnectionString &connection);
     static Instance instanceOf(const Registration &registration,
                                const ConnectionString &connection);
-    /// Says that somebody else's instance was at the key, and is replaced.
-    static QString replacedText(const QString &name, const Instance &found);
+    /// Reports what a write without heartbeats has replaced or skipped.
+    static void reportWrite(const QString &name, const Registry::WrittenOnce &written);
 
 Q_SIGNALS:
     void letGo(); ///< a registration was let go; the registry still has it
@@ -35,16 +38,18 @@ private:
     struct Told
     {
         QSet<Registration::State> states; ///< that were told since it was last alive
-        bool found = false;
         bool contested = false;
+        bool takenLease = false;
     };
 
+    static QString replacedText(const QString &name, const Instance &found);
     void tell(const Registration &registration);
-    void tellFound(const Registration &registration, Told &told);
+    void tellAlive(const Registration &registration, Told &told);
     void tellNotLeft(const Registration &registration) const;
 
     Registry &m_registry;
-    QHash<qint64, Told> m_told; ///< by the id of the registration
+    QHash<QString, Registration> m_skipped; ///< by key
+    QHash<qint64, Told> m_told;             ///< by the id of the registration
 };
 
 } // namespace EtcdRegistry::Cli

@@ -210,22 +210,18 @@ QList<CommandInfo> CommandTable::commands()
             "The exit status is 0 if no problem is found, 1 if there are warnings or errors, and 3 "
             "if no node is reachable."),
          0, 0, QStringList{u"verbose"_s} + output},
-        {u"export"_s,
-         u"[NAME]"_s,
-         tr("export instances as JSON lines"),
+        {u"export"_s, u"[NAME]"_s, tr("export instances as JSON lines"),
          tr("Prints one JSON object per instance, with its key, TTL in seconds and document, and "
             "its layout unless that is native. The v2 API does not report the original TTL, so the "
             "remaining TTL or the connection's is used, whichever is longer. Invalid values, and "
             "keys that are not UTF-8, are skipped and counted on stderr."),
-         0,
-         1,
-         {}},
+         0, 1, QStringList{u"at"_s}},
         {u"import"_s,
          u"FILE"_s,
          tr("register exported instances and keep them alive"),
          tr("Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the "
-            "instances. A key without a TTL stays permanent in layouts where that is normal, such "
-            "as CoreDNS; elsewhere it gets the connection's TTL.\n"
+            "instances. Permanent keys stay permanent. A key on another client's lease is skipped, "
+            "and is not deleted on exit.\n"
             "FILE is the output of export, list --json, watch --json or etcdctl get -w json, and "
             "may be indented.\n"
             "Each instance keeps its layout, unless --layout converts it to another.\n"
@@ -399,7 +395,7 @@ QList<OptionInfo> CommandTable::options()
         {u"at"_s,
          {},
          u"TIME"_s,
-         tr("List a past moment: an age (90m), a time (18:02, 2026-01-31T18:02) or a revision "
+         tr("Read a past moment: an age (90m), a time (18:02, 2026-01-31T18:02) or a revision "
             "(rev:1234).")},
         {u"since"_s,
          {},

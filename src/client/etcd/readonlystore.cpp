@@ -13,7 +13,7 @@ ReadOnlyStore::ReadOnlyStore(Transport &transport, Store &store, Error refusal,
     , m_writableNames(std::move(writableNames))
 {}
 
-QFuture<Result<Lease>> ReadOnlyStore::grant(std::chrono::milliseconds)
+QFuture<Result<Lease>> ReadOnlyStore::grant(std::chrono::milliseconds, const LeaseMark &)
 {
     return refuse<Lease>();
 }

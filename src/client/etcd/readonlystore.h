@@ -45,7 +45,8 @@ public:
     }
     QFuture<Result<void>> pulse(const QUrl &endpoint) override { return m_store->pulse(endpoint); }
 
-    QFuture<Result<Lease>> grant(std::chrono::milliseconds ttl) override;
+    QFuture<Result<Lease>> grant(std::chrono::milliseconds ttl,
+                                 const LeaseMark &mark = {}) override;
     QFuture<Result<Written>> put(const QString &key, const Kept &own, const Lease &lease,
                                  WhenThere whenThere = WhenThere::Replace) override;
     void keepAlive(const Lease &lease, const QMap<QString, Kept> &keys, KeptAlive done) override;

@@ -3,6 +3,7 @@
 
 #include "base/api.h"
 #include "base/result.h"
+#include "etcd/leaseid.h"
 #include "etcd/swap.h"
 #include "etcd/whenthere.h"
 
@@ -36,7 +37,8 @@ public:
     virtual QFuture<Result<Listing>> list(const QString &prefix) = 0;
 
     /// Makes the lease that put() attaches keys to. v2: no request, as keys have their own TTL.
-    virtual QFuture<Result<Lease>> grant(std::chrono::milliseconds ttl) = 0;
+    virtual QFuture<Result<Lease>> grant(std::chrono::milliseconds ttl,
+                                         const LeaseMark &mark = {}) = 0;
     /// Writes own.value at the key, to be kept alive by the lease; with Lease(), permanently.
     virtual QFuture<Result<Written>> put(const QString &key, const Kept &own, const Lease &lease,
                                          WhenThere whenThere = WhenThere::Replace) = 0;

@@ -320,7 +320,7 @@ QFuture<Result<bool>> StoreV2::removeOwn(const QString &key, const Kept &own, co
     return m_writes.removeOwn(key, own);
 }
 
-QFuture<Result<Lease>> StoreV2::grant(std::chrono::milliseconds ttl)
+QFuture<Result<Lease>> StoreV2::grant(std::chrono::milliseconds ttl, const LeaseMark &)
 {
     return m_transport.later(Result<Lease>(Lease{0, std::chrono::ceil<std::chrono::seconds>(ttl)}));
 }

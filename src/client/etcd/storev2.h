@@ -21,7 +21,8 @@ public:
 
     Api api() const override { return Api::V2; }
     QFuture<Result<Listing>> list(const QString &prefix) override;
-    QFuture<Result<Lease>> grant(std::chrono::milliseconds ttl) override;
+    QFuture<Result<Lease>> grant(std::chrono::milliseconds ttl,
+                                 const LeaseMark &mark = {}) override;
     QFuture<Result<Written>> put(const QString &key, const Kept &own, const Lease &lease,
                                  WhenThere whenThere = WhenThere::Replace) override;
     void keepAlive(const Lease &lease, const QMap<QString, Kept> &keys, KeptAlive done) override;

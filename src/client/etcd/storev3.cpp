@@ -16,7 +16,6 @@
 #include "http/transport.h"
 
 #include <QCoreApplication>
-#include <QRandomGenerator>
 #include <QSet>
 
 #include <algorithm>
@@ -59,11 +58,11 @@ static qint64 termIn(const Answer &answer)
     return answer.message(V3::header).integer(V3::Header::raftTerm);
 }
 
-QFuture<Result<Lease>> StoreV3::grant(std::chrono::milliseconds ttl)
+QFuture<Result<Lease>> StoreV3::grant(std::chrono::milliseconds ttl, const LeaseMark &mark)
 {
     // With an ID of our own the grant is idempotent: a repeated one finds the lease that the first
     // made.
-    const qint64 id = QRandomGenerator::system()->generate64() >> 1 | 1;
+    const qint64 id = newLeaseId(mark);
     const auto seconds = std::chrono::ceil<std::chrono::seconds>(ttl);
     HttpRequest request = m_calls.requestOf(
         V3::leaseGrant, {{V3::Lease::grantTtl, qint64(seconds.count())}, {V3::Lease::grantId, id}});

@@ -96,6 +96,14 @@ struct Lease
     bool operator==(const Lease &) const = default;
 };
 
+/// Why a key is written. The numbers are part of our lease IDs.
+enum class WriteMode : quint8 {
+    Join = 0,
+    JoinOnce = 1, ///< without heartbeats
+    Restore = 2,  ///< see Service::restores
+    RestoreOnce = 3,
+};
+
 /// The value that we keep at a key, and what we know of our last write.
 struct Kept
 {
@@ -106,7 +114,10 @@ struct Kept
     /// carried out late, as by a node that hung, changes nothing. 0: not known, or the key has
     /// gone.
     qint64 revision = 0;
+    WriteMode mode = WriteMode::Join;
+    qint64 lease = 0; ///< v3: of our last successful write
 
+    bool restores() const { return mode == WriteMode::Restore || mode == WriteMode::RestoreOnce; }
     bool isOurs(const QByteArray &found) const
     {
         return found == value || (!found.isEmpty() && (found == confirmed || found == sent));
@@ -146,9 +157,10 @@ struct Written
     Applied applied = Applied::Once;
     qint64 revision = 0;          ///< of the key after the write
     std::optional<Entry> found{}; ///< somebody else's value that was at the key
-    bool refused = false;         ///< nothing was written because of that: WhenThere::Refuse
+    bool refused = false;         ///< nothing was written because of that
     bool wasThere = false;        ///< v2: our value was, so that only its TTL was renewed
     BootClock::time_point sent{}; ///< see Renewal
+    qint64 takenLease = 0;        ///< v3: another client's lease that the key was moved from
 };
 
 } // namespace EtcdRegistry

@@ -100,6 +100,11 @@ QFuture<Result<std::optional<Entry>>> WritesV2::find(const QString &key,
              });
 }
 
+bool WritesV2::mustYield(const Kept &own, const Entry &found) const
+{
+    return own.restores() && found.createRevision > m_restoredAt.value(found.key);
+}
+
 // ---- putting
 
 struct WritesV2::Put
@@ -111,6 +116,16 @@ struct WritesV2::Put
     Written written{};
     bool isThere = false; ///< our value, at own.revision: only its TTL has to be renewed
     int rounds = 0;
+
+    bool mayRestoreOver(const Entry &entry, bool isForeign) const
+    {
+        if (!entry.hasTtl) // it stays permanent, unless it is our key and was overwritten
+            return lease.ttl == 0ms || !own.confirmed.isEmpty();
+        // v2 does not show who owns a key. Writing it once can't end it: see putOver().
+        if (own.mode == WriteMode::RestoreOnce)
+            return lease.ttl > 0ms;
+        return !isForeign || (written.applied == Applied::MaybeAgain && own.isOurs(entry.value));
+    }
 
     HttpRequest request() const
     {
@@ -145,6 +160,9 @@ QFuture<Result<Written>> WritesV2::sendPut(const std::shared_ptr<Put> &put)
     request.onlyHere = true;
     return send(request) | then(this, [this, put](const Result<HttpReply> &reply) {
                const auto end = [](const Result<Written> &result) { return ready(result); };
+               // Without a response, the put may be applied at any later index.
+               if ((!reply || reply->uncertain) && m_restoredAt.contains(put->key))
+                   m_restoredAt[put->key] = std::numeric_limits<qint64>::max();
                if (!reply)
                    return end(reply.error());
                // An attempt that was given up may still be carried out once the key has gone
@@ -154,6 +172,8 @@ QFuture<Result<Written>> WritesV2::sendPut(const std::shared_ptr<Put> &put)
                const auto error = errorIn(*reply);
                if (!error) {
                    put->written.revision = Json::integer(reply->etcdIndex);
+                   if (put->own.mode == WriteMode::Restore)
+                       m_restoredAt.insert(put->key, put->written.revision);
                    put->written.wasThere = put->isThere;
                    put->written.sent = reply->sent;
                    return end(put->written);
@@ -178,9 +198,18 @@ QFuture<Result<Written>> WritesV2::putOver(const std::shared_ptr<Put> &put)
                if (!found)
                    return ready(Result<Written>(found.error()));
                const std::optional<Entry> &entry = *found;
+               if (entry && !put->own.isOurs(entry->value)
+                   && m_restoredAt.value(put->key) > entry->modRevision)
+                   m_restoredAt.remove(put->key); // our put is not what is there
                put->isThere = entry && entry->value == put->own.value && put->lease.ttl > 0ms;
                put->own.revision = entry ? entry->modRevision : 0;
-               if (entry && !put->own.isOurs(entry->value)) {
+               if (entry && put->own.mode == WriteMode::RestoreOnce && put->lease.ttl > 0ms)
+                   put->lease.ttl = std::max(put->lease.ttl, entry->timeLeft.value_or(0ms));
+               if (entry && put->own.restores()
+                   && !put->mayRestoreOver(*entry, mustYield(put->own, *entry))) {
+                   put->written.found = entry;
+                   put->written.refused = true;
+               } else if (entry && !put->own.isOurs(entry->value)) {
                    put->written.found = entry;
                    put->written.refused = put->whenThere == WhenThere::Refuse;
                }
@@ -254,7 +283,7 @@ void WritesV2::findAndBeat(const std::shared_ptr<Beat> &beat, std::chrono::milli
     find(beat->key, within) | then(this, [this, beat](const Result<std::optional<Entry>> &found) {
         if (!found)
             return beat->done(found.error());
-        if (!*found || !beat->own.isOurs((*found)->value))
+        if (!*found || !beat->own.isOurs((*found)->value) || mustYield(beat->own, **found))
             return beat->done(Renewal{.lost = {beat->key}});
         beat->own.revision = (*found)->modRevision;
         sendBeat(beat);
@@ -370,7 +399,7 @@ QFuture<Result<bool>> WritesV2::findAndRemove(const QString &key, const Kept &ow
     return find(key) | then(this, [=, this](const Result<std::optional<Entry>> &found) {
                if (!found)
                    return ready(Result<bool>(found.error()));
-               if (!*found || !own.isOurs((*found)->value))
+               if (!*found || !own.isOurs((*found)->value) || mustYield(own, **found))
                    return ready(Result<bool>(false));
                return removeAt(key, (*found)->modRevision)
                       | then(

@@ -48,6 +48,10 @@ private:
     QFuture<Result<bool>> removeAt(const QString &key, qint64 revision);
     QFuture<Result<bool>> findAndRemove(const QString &key, const Kept &own, int round = 1);
 
+    /// Whether a restore must leave this key to another client, which has created it.
+    bool mustYield(const Kept &own, const Entry &found) const;
+
+    QHash<QString, qint64> m_restoredAt; ///< the index of our last put of each restored key
     Transport &m_transport;
     LeadersV2 &m_leaders;
 };

@@ -4,6 +4,7 @@
 #include "base/continuation.h"
 #include "etcd/answer.h"
 #include "etcd/entriesv3.h"
+#include "etcd/leaseid.h"
 #include "http/transport.h"
 
 #include <QSet>
@@ -46,6 +47,18 @@ struct WritesV3::Write
                                        {V3::Put::lease, lease.id}}}};
     }
 
+    bool isOnOurLease(const Entry &entry) const
+    {
+        return entry.lease != 0 && (entry.lease == lease.id || entry.lease == own.lease);
+    }
+
+    bool mayRestoreOver(const Entry &entry) const
+    {
+        if (entry.lease == 0) // it stays permanent, unless it is our key and was overwritten
+            return lease.id == 0 || own.lease != 0;
+        return isOnOurLease(entry) || markOf(entry.lease).mode == WriteMode::RestoreOnce;
+    }
+
     /// Takes note of what is at the key. Returns whether there is still something to do.
     bool saw(const std::optional<Entry> &entry)
     {
@@ -54,7 +67,13 @@ struct WritesV3::Write
             return !written.refused;
         }
         own.revision = entry ? entry->modRevision : 0;
-        if (entry && (lease.id == 0 || entry->lease != lease.id) && !own.isOurs(entry->value)) {
+        const bool hasOwner = entry && !isOnOurLease(*entry) && markOf(entry->lease).isRenewed();
+        written.takenLease = hasOwner ? entry->lease : 0;
+        if (entry && own.restores() && !mayRestoreOver(*entry)) {
+            written.found = entry;
+            written.refused = true;
+        } else if (entry && (lease.id == 0 || entry->lease != lease.id)
+                   && !own.isOurs(entry->value)) {
             written.found = entry;
             written.refused = whenThere == WhenThere::Refuse;
         }
@@ -159,8 +178,14 @@ void WritesV3::failed(const Writes &writes, const Error &error, bool guarded)
 {
     // Permissions differ from key to key, so only a refusal of this very key drops its guard.
     if (error.code == Error::Code::PermissionDenied && guarded && writes->size() == 1
-        && writes->front().whenThere != WhenThere::Refuse)
-        return sendTogether(writes, false); // the right to read may be what is missing
+        && writes->front().whenThere != WhenThere::Refuse) {
+        if (!writes->front().own.restores())
+            return sendTogether(writes, false); // the right to read may be what is missing
+        Error denied = error;
+        denied.detail =
+            tr("read and write permission are needed, to leave other clients' keys alone");
+        return writes->front().finish(denied);
+    }
     if (writes->size() > 1 && !error.retryable() && error.code != Error::Code::OutOfSpace) {
         for (Write &write : *writes) { // one of them may be at fault
             sendTogether(std::make_shared<std::vector<Write>>(std::make_move_iterator(&write),

@@ -15,12 +15,12 @@ namespace EtcdRegistry {
 
 Heartbeat::Heartbeat(Store &store, std::chrono::milliseconds ttl,
                      std::chrono::milliseconds interval, Service::WhenTaken whenTaken,
-                     QObject *parent)
+                     WriteMode mode, QObject *parent)
     : QObject(parent)
     , m_store(store)
     , m_interval(interval)
     , m_whenTaken(whenTaken)
-    , m_lease(store, ttl)
+    , m_lease(store, ttl, {mode, std::chrono::ceil<std::chrono::seconds>(interval)})
 {}
 
 QFuture<Result<void>> Heartbeat::hold(const QString &key, const Kept &own, WhenThere whenThere)
@@ -95,6 +95,7 @@ Result<void> Heartbeat::wrote(const QString &key, const Kept &sent, const Lease 
     const auto kept = m_keys.find(key);
     if (result && kept != m_keys.end()) {
         kept->revision = put->revision;
+        kept->lease = lease.id;
         kept->confirmed = sent.value;
         m_missing.remove(key);
         if (kept->value == sent.value && m_lease.isGranted() && m_lease.current() == lease) {
@@ -103,8 +104,9 @@ Result<void> Heartbeat::wrote(const QString &key, const Kept &sent, const Lease 
                 m_changed.clear(); // frees its memory: 5,000 heartbeats have such a set each
         }
     }
-    if (put && put->found) // last, as a receiver may delete this heartbeat
-        Q_EMIT found(key, *put->found);
+    // Last, as a receiver may delete this heartbeat.
+    if (put && (put->found || put->takenLease != 0))
+        Q_EMIT found(key, *put);
     return result;
 }
 

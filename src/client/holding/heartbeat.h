@@ -28,7 +28,7 @@ public:
 
     /// interval: at most half the TTL.
     Heartbeat(Store &store, std::chrono::milliseconds ttl, std::chrono::milliseconds interval,
-              Service::WhenTaken whenTaken, QObject *parent = nullptr);
+              Service::WhenTaken whenTaken, WriteMode mode, QObject *parent = nullptr);
 
     /// Writes the key, and again whenever a beat finds it missing, until release(). On
     /// Error::Code::Taken found() has told the other client's value that is at the key.
@@ -82,8 +82,8 @@ Q_SIGNALS:
     void gotThrough();
     /// A beat found these keys missing. Keys that no receiver releases are put again.
     void keysGone(const QStringList &keys, EtcdRegistry::Registration::Cause cause);
-    /// Another client's value was at the key when the heartbeat wanted to write it.
-    void found(const QString &key, const EtcdRegistry::Entry &entry);
+    /// Another client's value or lease was at the key when the heartbeat wanted to write it.
+    void found(const QString &key, const EtcdRegistry::Written &written);
     void rejoined(const QStringList &keys); ///< after they had gone
     /// The beat is over. With an error it has failed: for `keys`, which could not be put again, or
     /// for all keys if `keys` is empty.

@@ -8,9 +8,10 @@
 
 namespace EtcdRegistry {
 
-HeartbeatLease::HeartbeatLease(Store &store, std::chrono::milliseconds ttl)
+HeartbeatLease::HeartbeatLease(Store &store, std::chrono::milliseconds ttl, const LeaseMark &mark)
     : m_store(store)
     , m_ttl(ttl)
+    , m_mark(mark)
 {}
 
 QFuture<Result<void>> HeartbeatLease::ensure()
@@ -18,7 +19,7 @@ QFuture<Result<void>> HeartbeatLease::ensure()
     if (m_isGranted)
         return ready(Result<void>());
     return m_waiters.wait([this] {
-        m_store.grant(m_ttl)
+        m_store.grant(m_ttl, m_mark)
             | then(&m_store,
                    [self = QPointer(this), sent = Clock::now()](const Result<Lease> &lease) {
                        if (!self)

@@ -20,7 +20,7 @@ class HeartbeatLease : public QObject
 public:
     using Clock = Instance::Clock;
 
-    HeartbeatLease(Store &store, std::chrono::milliseconds ttl);
+    HeartbeatLease(Store &store, std::chrono::milliseconds ttl, const LeaseMark &mark);
 
     /// Grants a lease unless the current one is alive.
     QFuture<Result<void>> ensure();
@@ -43,6 +43,7 @@ public:
 private:
     Store &m_store;
     std::chrono::milliseconds m_ttl;
+    LeaseMark m_mark;
     Lease m_current;
     bool m_isGranted = false;
     std::optional<Lease> m_former;

@@ -74,7 +74,10 @@ QFuture<Result<void>> Joining::put(qint64 id)
         return m_connection.transport().later(Result<void>());
     const Registration &registration = held->registration;
     held->heartbeat = m_keepAlive.heartbeatFor(registration.service);
-    return held->heartbeat->hold(registration.key, {.value = registration.document},
+    return held->heartbeat->hold(registration.key,
+                                 {.value = registration.document,
+                                  .revision = registration.service.abandonedRevision,
+                                  .mode = heldMode(registration.service)},
                                  registration.service.whenThere);
 }
 
@@ -101,8 +104,12 @@ Result<Registration> Joining::joined(qint64 id, const Result<void> &put)
             }
             m_keepAlive.release(*held);
         }
-        Q_EMIT m_table.changed({registration});
+        const Registration ended = registration;
+        Q_EMIT m_table.changed({ended});
         m_table.forget({id});
+        if (error.code == Error::Code::Taken
+            && isSkipped(ended.service, ended.document, *ended.found))
+            return ended;
         return error;
     }
     held->happen(RegistrationEvent::Written, Registration::Cause::Beat);

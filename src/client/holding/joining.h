@@ -10,6 +10,12 @@
 
 namespace EtcdRegistry {
 
+/// Whether a write of `value` that was refused because of `found` is skipped, instead of failing.
+inline bool isSkipped(const Service &service, const QByteArray &value, const Instance &found)
+{
+    return service.restores && (service.whenThere == WhenThere::Replace || found.document == value);
+}
+
 /// Joins services, a few hundred at a time: joining a registration takes several times the
 /// resources that holding it takes.
 class Joining : public QObject

@@ -35,8 +35,9 @@ std::shared_ptr<Heartbeat> KeepAlive::newHeartbeat(const Service &service)
 {
     const auto most = service.ttl / 2;
     const auto interval = service.heartbeat > 0ms ? std::min(service.heartbeat, most) : most;
-    auto heartbeat = std::make_shared<Heartbeat>(
-        m_connection.store(), service.ttl, std::max(interval, shortestInterval), service.whenTaken);
+    auto heartbeat = std::make_shared<Heartbeat>(m_connection.store(), service.ttl,
+                                                 std::max(interval, shortestInterval),
+                                                 service.whenTaken, heldMode(service));
     const Heartbeat *beat = heartbeat.get();
     connect(beat, &Heartbeat::gotThrough, this, [this, beat] {
         QStringList there = beat->keys();
@@ -64,7 +65,8 @@ std::shared_ptr<Heartbeat> KeepAlive::heartbeatFor(const Service &service)
         return newHeartbeat(service);
     const bool isAuthenticated =
         !m_connection.text().user.isEmpty() || m_connection.transport().route().hasCertificate();
-    const Sharers sharers{service.nameSpace, service.ttl, service.heartbeat, service.whenTaken};
+    const Sharers sharers{service.nameSpace, service.ttl, service.heartbeat, service.whenTaken,
+                          heldMode(service)};
     std::erase_if(m_shared, [](const auto &shared) { return shared.second.expired(); });
     for (auto [shared, end] = m_shared.equal_range(sharers); shared != end; ++shared) {
         std::shared_ptr<Heartbeat> heartbeat = shared->second.lock();
@@ -148,18 +150,29 @@ void KeepAlive::tellBeaten()
 
 /// Another client's value was in the way of a write of ours. If one is there again later, two
 /// owners fight over the key.
-void KeepAlive::found(const QString &key, const Entry &entry)
+void KeepAlive::found(const QString &key, const Written &written)
 {
     HeldRegistration *held = m_table.find(key);
     if (!held)
         return;
     Registration &registration = held->registration;
-    registration.contested |=
-        registration.found && registration.found->modRevision != entry.modRevision;
-    registration.found = std::make_shared<const Instance>(
-        layoutOf(m_connection.text())
-            .decode(entry, m_connection.cluster().api, Instance::Clock::now()));
+    const bool yields = written.refused && registration.service.restores;
+    if (const std::optional<Entry> &entry = written.found) {
+        registration.contested |=
+            !yields && registration.found && registration.found->modRevision != entry->modRevision;
+        registration.found = std::make_shared<const Instance>(
+            layoutOf(m_connection.text())
+                .decode(*entry, m_connection.cluster().api, Instance::Clock::now()));
+    }
+    if (!written.refused)
+        registration.takenLease = written.takenLease;
+    const qint64 id = registration.id;
+    const bool isLetGo = yields && held->happen(RegistrationEvent::LetGo, Cause::KeyGone);
+    if (isLetGo)
+        release(*held);
     Q_EMIT m_table.changed({registration});
+    if (isLetGo)
+        m_table.forget({id});
 }
 
 void KeepAlive::keysGone(const QStringList &keys, Cause cause)

@@ -11,6 +11,11 @@
 
 namespace EtcdRegistry {
 
+inline WriteMode heldMode(const Service &service)
+{
+    return service.restores ? WriteMode::Restore : WriteMode::Join;
+}
+
 /// Keeps the held registrations alive: gives each one its heartbeat, and writes into the table what
 /// the heartbeats report, and what they cannot report: that no beat was sent in time.
 class KeepAlive : public QObject
@@ -49,7 +54,7 @@ private:
     void beaten(const Heartbeat &heartbeat, const QStringList &keys, RegistrationEvent what,
                 const std::optional<Error> &error = {});
     void tellBeaten();
-    void found(const QString &key, const Entry &entry);
+    void found(const QString &key, const Written &written);
     void keysGone(const QStringList &keys, Cause cause);
     void review();
     std::optional<RegistrationEvent> missedBy(const Heartbeat &heartbeat,
@@ -61,7 +66,7 @@ private:
     Heartbeats m_heartbeats;
     /// What the services that share a heartbeat have in common.
     using Sharers = std::tuple<QString, std::chrono::milliseconds, std::chrono::milliseconds,
-                               Service::WhenTaken>;
+                               Service::WhenTaken, WriteMode>;
     std::multimap<Sharers, std::weak_ptr<Heartbeat>> m_shared;
     QList<qint64> m_beaten; ///< registrations with beats that changed() has yet to tell
     QTimer m_reviewTimer;

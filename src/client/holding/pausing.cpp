@@ -69,7 +69,7 @@ void Pausing::moveAway(qint64 id, QFuture<Result<void>> put)
             const std::shared_ptr<Heartbeat> former = std::exchange(held->former, {});
             if (former->isEmpty())
                 m_connection.store().revoke(former->lease());
-        } else {
+        } else if (result.error().code != Error::Code::Taken) { // else it has another owner now
             held->registration.lastError = result.error();
             QTimer::singleShot(1s, this, [this, id, to] {
                 const HeldRegistration *waiting = m_table.find(id);

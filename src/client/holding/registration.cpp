@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "holding/registration.h"
 
+#include "base/plaintext.h"
+
 #include <QCoreApplication>
 
 namespace EtcdRegistry {
@@ -43,6 +45,26 @@ QString causeText(const Registration &registration)
         return RegistrationText::tr("Its lease was revoked by another client.");
     }
     Q_UNREACHABLE();
+}
+
+QString takenLeaseText(const QString &name, qint64 lease)
+{
+    return RegistrationText::tr(
+               "%1 was taken from another client's lease, %2. That client no longer keeps the key "
+               "alive, and may not re-register until it restarts.")
+        .arg(plainLine(name), QString::number(lease, 16));
+}
+
+QString skippedText(const Instance &found)
+{
+    const QString key = plainLine(found.key);
+    if (found.lease != 0) {
+        return RegistrationText::tr("Skipped %1: it is on another client's lease, %2.")
+            .arg(key, QString::number(found.lease, 16));
+    }
+    return found.hasTtl
+               ? RegistrationText::tr("Skipped %1: another client has registered it.").arg(key)
+               : RegistrationText::tr("Skipped %1: it exists and stays permanent.").arg(key);
 }
 
 } // namespace EtcdRegistry

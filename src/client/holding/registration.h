@@ -57,6 +57,7 @@ struct Registration
     InstancePtr found;
     /// Whether `found` came back after we had replaced it: two owners fight over the key.
     bool contested = false;
+    qint64 takenLease = 0; ///< v3: another client's lease that the key was moved from; 0: none
 
     bool isHeld() const { return state != State::Left && state != State::Failed; }
 
@@ -66,5 +67,9 @@ struct Registration
 /// Why a registration is in its state, as a sentence for users; empty where that goes without
 /// saying.
 QString causeText(const Registration &registration);
+/// The warning for a Registration::takenLease. `name` identifies the instance to the user.
+QString takenLeaseText(const QString &name, qint64 lease);
+/// Says why a key was left unchanged: see Service::restores.
+QString skippedText(const Instance &found);
 
 } // namespace EtcdRegistry

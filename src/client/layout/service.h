@@ -41,6 +41,13 @@ struct Service
     /// Empty: key and value are made of the rest.
     QString key;
     bool isPermanent = false; ///< Registry::write() gives it no TTL; join() ignores this
+    /// Leaves an existing key to its owner, and never gives a permanent key a TTL. That is not an
+    /// error: Registry::join() returns a registration that is not held and has `found`, and
+    /// Registry::write() sets `skipped`. A held key is given up when another owner registers it.
+    bool restores = false;
+    /// With `restores`: join() takes over a key that still has this modRevision, because the caller
+    /// has found that its owner is gone.
+    qint64 abandonedRevision = 0;
 
     bool operator==(const Service &) const = default;
 };

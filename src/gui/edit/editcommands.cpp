@@ -23,6 +23,7 @@ EditCommands::EditCommands(Session &session, NoticeBar *notice, QWidget *window)
         warn(tr("%1: %2.").arg(plainLine(edit.instance.service),
                                overwrittenText(addressText(edit.instance), edit.isDrain)));
     });
+    connect(&session, &Session::tookOver, this, &EditCommands::warn);
     connect(&session, &Session::cannotUndo, this, [this](const QString &reason) {
         warn(tr("This deletion can't be undone. %1").arg(reason));
     });

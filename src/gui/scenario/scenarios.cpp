@@ -77,6 +77,8 @@ void Scenarios::run(const Scenario &scenario, Consent consent)
     m_runner = std::make_unique<ScenarioRunner>(m_session.registry(), scenario);
     connect(m_runner.get(), &ScenarioRunner::failed, this,
             [this](const Error &error) { m_error = error.message(); });
+    connect(m_runner.get(), &ScenarioRunner::skipped, this,
+            [this](const Instance &found) { m_skipped = skippedText(found); });
     m_runner->start();
     showRunning();
     Q_EMIT runningChanged();
@@ -91,6 +93,8 @@ void Scenarios::showRunning()
     if (report.away > 0)
         parts += tr("%1 offline").arg(report.away);
     QString text = tr("%1 now. %2.", "3 alive, 1 offline").arg(parts.join(tr(", ")), report.text());
+    if (report.skipped > 0)
+        text += u' ' + m_skipped;
     if (!m_error.isEmpty())
         text += u' ' + m_error;
     m_dialog->showState(State::Running, text);

@@ -56,7 +56,8 @@ private:
     QWidget *m_window;
     ScenarioDialog *m_dialog;
     std::unique_ptr<ScenarioRunner> m_runner;
-    QString m_error; ///< the last error of the scenario that runs
+    QString m_skipped; ///< about the last key that was left to another owner
+    QString m_error;   ///< the last error of the scenario that runs
     bool m_stopping = false;
     std::function<void()> m_afterStop;
 };

@@ -142,6 +142,7 @@ Q_SIGNALS:
     void aboutToWrite(); ///< the last moment for setGuards()
     void guardsChanged();
     void cannotUndo(const QString &reason); ///< of a leave(), which goes on
+    void tookOver(const QString &warning);  ///< join() moved a key from another client's lease
     void leftAll();
     void leavingFailed(const QString &message); ///< which services remain, and what becomes of them
     void updated(const EtcdRegistry::RowsUpdatePtr &update); ///< rows have changed

@@ -54,9 +54,14 @@ Batch *Session::join(QList<Service> services, RegistryId registry, Upkeep upkeep
         if (const Result<void> allowed = m_writeGuard.check(consent, layoutRefusal(registry));
             !allowed)
             return ready(allowed);
+        const auto report = [this, name = services[i].name](const auto &written) {
+            if (written && written->takenLease != 0)
+                Q_EMIT tookOver(takenLeaseText(name, written->takenLease));
+            return withoutValue(written);
+        };
         if (upkeep == Upkeep::None)
-            return client.write(services[i]) | then(this, &withoutValue<Registry::WrittenOnce>);
-        return client.join(services[i]) | then(this, &withoutValue<Registration>);
+            return client.write(services[i]) | then(this, report);
+        return client.join(services[i]) | then(this, report);
     };
     return new Batch(int(services.size()), step, this);
 }

@@ -210,16 +210,18 @@ private:
             if (object.has("registrations") || object.has("marks"))
                 return fail(json, scenarioHint());
         }
-        m_result.records.append(
-            {.line = lineOf(json), .form = Form::Document, .document = Json::compact(json)});
+        m_result.records.append({.line = lineOf(json),
+                                 .form = Form::Document,
+                                 .mayBePermanent = true,
+                                 .document = Json::compact(json)});
     }
 
     void readExport(QByteArrayView json, const Object &object)
     {
         // After the first five come those of list --layout all, lookup --count and watch.
-        static const QByteArrayList known{"layout", "root",  "key",    "ttl",   "document",
-                                          "name",   "url",   "state",  "times", "namespace",
-                                          "time",   "event", "before", "awayMs"};
+        static const QByteArrayList known{"layout", "root",  "key",    "ttl",    "document",
+                                          "name",   "url",   "state",  "times",  "namespace",
+                                          "time",   "event", "before", "awayMs", "permanent"};
         for (const auto &field : object.fields) {
             if (!known.contains(field.first)) {
                 return fail(json,
@@ -229,7 +231,10 @@ private:
         }
         ImportRecord record{.line = lineOf(json),
                             .form = object.has("times") ? Form::Document : Form::Export,
-                            .neverExpires = object["ttl"] == "null",
+                            .neverExpires = object.has("ttl") ? object["ttl"] == "null"
+                                                              : object["permanent"] == "true",
+                            .mayBePermanent = !object.has("ttl") && !object.has("permanent")
+                                              && (object.has("url") || object.has("times")),
                             .layout = object.text("layout"),
                             .root = object.text("root"),
                             .key = object.text("key"),

@@ -26,6 +26,7 @@ struct ImportRecord
     qsizetype line = 0; ///< where it begins, from 1
     Form form = Form::Export;
     bool neverExpires = false;
+    bool mayBePermanent = false; ///< from a listing that does not say whether the key expires
     std::optional<std::chrono::milliseconds> ttl{};
     QString layout{}; ///< empty: the file does not say
     QString root{};

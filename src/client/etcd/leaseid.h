@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: MIT
+// A client may choose its lease IDs. Ours record what the lease is for, so that a later process can
+// tell the leftovers of an import from a running instance. Any thread.
+#pragma once
+
+#include "etcd/values.h"
+
+namespace EtcdRegistry {
+
+struct LeaseMark
+{
+    WriteMode mode = WriteMode::Join; ///< Join: any lease without a mark, including other programs'
+    std::chrono::seconds interval{0}; ///< Restore: between two renewals; 0: not recorded
+
+    bool isRenewed() const { return mode == WriteMode::Join || mode == WriteMode::Restore; }
+};
+
+qint64 newLeaseId(const LeaseMark &mark); ///< positive
+LeaseMark markOf(qint64 lease);
+
+} // namespace EtcdRegistry
