@@ -34,6 +34,7 @@ private Q_SLOTS:
     void revivesNoStoppedOwner();
     void endsWhenTheAddressReturns();
     void restoresKeysThatSharedAnAddress();
+    void restoresAKeyThatHasNoOwner();
     void restoresAfterACompaction();
     void neverReachesATwin_data();
     void neverReachesATwin();
@@ -171,6 +172,13 @@ void TestDrains::restoresKeysThatSharedAnAddress()
     QVERIFY2(m_cli->run("undrain mail --yes --url shop/mail/b") == 0, m_cli->printed);
     QVERIFY2(m_cli->run("undrain mail --yes") == 0, m_cli->printed);
     QCOMPARE(m_cli->get(mailKey), mailValue);
+}
+
+void TestDrains::restoresAKeyThatHasNoOwner()
+{
+    for (const char *line : {"join web -h 127.0.0.1 -p 9 --write-only", "drain web --yes",
+                             "undrain web --yes", "lookup web"})
+        QVERIFY2(m_cli->run("--layout go-micro "_ba + line) == 0, m_cli->printed);
 }
 
 void TestDrains::restoresAfterACompaction()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/edit/editsurvey.h"
 
+#include "etcd/leaseid.h"
 #include "layout/layouts.h"
 #include "live/liveinstance.h"
 #include "model/rows/serviceid.h"
@@ -82,7 +83,7 @@ EditSurvey::Origin EditSurvey::originOf(const Edit &edit) const
 
 EditSurvey::Owner EditSurvey::ownerOf(const Edit &edit) const
 {
-    if (edit.instance.lease == 0)
+    if (edit.instance.lease == 0 || !markOf(edit.instance.lease).isRenewed())
         return Owner::Renewing;
     const auto time = leases.constFind(edit.instance.lease);
     if (time == leases.cend())

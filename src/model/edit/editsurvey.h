@@ -17,7 +17,7 @@ struct EditSurvey
     /// and so an EditLog; only their past tells them apart.
     enum class Origin { ThisCluster, OtherCluster, Unknown };
     enum class Owner {
-        Renewing, ///< it has renewed its lease since the edit and is on time, or there is no lease
+        Renewing, ///< it has renewed its lease since the edit and is on time, or need not renew
         Awaited,  ///< no renewal has been seen since the edit, but none is overdue
         Late,
     };
