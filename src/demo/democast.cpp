@@ -195,7 +195,8 @@ void DemoCast::invite(const QString &name)
         for (const Service &service : group.services(m_connection))
             m_added += recordOf(service).key;
     }
-    runner = std::make_unique<ScenarioRunner>(m_guests, guests);
+    runner =
+        std::make_unique<ScenarioRunner>(m_guests, guests, ScenarioRunner::OwnedKeys::TakeOver);
     runner->start();
 }
 

@@ -149,7 +149,8 @@ void DemoPlayer::restore(void (DemoPlayer::*next)())
 void DemoPlayer::begin()
 {
     m_clock.start();
-    m_runner = std::make_unique<ScenarioRunner>(m_registry, m_recording);
+    m_runner = std::make_unique<ScenarioRunner>(m_registry, m_recording,
+                                                ScenarioRunner::OwnedKeys::TakeOver);
     m_runner->start();
     performNext();
 }

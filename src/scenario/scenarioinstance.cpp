@@ -48,9 +48,7 @@ ScenarioInstance::ScenarioInstance(Registry &registry, const Service &service,
     , m_service(service)
     , m_behaviour(behaviour)
     , m_report(report)
-{
-    m_service.restores = true;
-}
+{}
 
 void ScenarioInstance::after(Duration time, void (ScenarioInstance::*what)())
 {

@@ -5,12 +5,14 @@
 
 namespace EtcdRegistry {
 
-ScenarioRunner::ScenarioRunner(Registry &registry, const Scenario &scenario, QObject *parent)
+ScenarioRunner::ScenarioRunner(Registry &registry, const Scenario &scenario, OwnedKeys ownedKeys,
+                               QObject *parent)
     : QObject(parent)
     , m_registry(registry)
 {
     for (const Scenario::Group &group : scenario.groups) {
-        for (const Service &service : group.services(registry.connection())) {
+        for (Service service : group.services(registry.connection())) {
+            service.restores = ownedKeys == OwnedKeys::Skip;
             auto instance =
                 std::make_unique<ScenarioInstance>(registry, service, group.behaviour, m_report);
             connect(instance.get(), &ScenarioInstance::reported, this, &ScenarioRunner::reported);

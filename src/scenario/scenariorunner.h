@@ -15,7 +15,11 @@ class ScenarioRunner : public QObject
 {
     Q_OBJECT
 public:
-    ScenarioRunner(Registry &registry, const Scenario &scenario, QObject *parent = nullptr);
+    /// What to do if a key has another owner. Only the demo takes it, to stage a write conflict.
+    enum class OwnedKeys { Skip, TakeOver };
+
+    ScenarioRunner(Registry &registry, const Scenario &scenario,
+                   OwnedKeys ownedKeys = OwnedKeys::Skip, QObject *parent = nullptr);
 
     void start();
     /// Stops playing; registrations are still held.
