@@ -174,6 +174,10 @@ private:
             return refusal(tr("%1 has no address").arg(record.key));
         } else {
             setFrom(service, instance, source, target);
+            const LayoutDescription *about = descriptionOf(to);
+            if (about && about->value == LayoutDescription::Value::Text
+                && about->usualParts.isEmpty())
+                service.document = "{}"; // neither its values nor its keys have fields
         }
         const Result<Layout::Record> encoded = target.encode(service);
         if (!encoded)
