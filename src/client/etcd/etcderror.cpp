@@ -4,6 +4,7 @@
 #include "etcd/answer.h"
 #include "etcd/apiv3.h"
 #include "etcd/protobuf.h"
+#include "http/grpc.h"
 #include "http/http.h"
 
 #include <QCoreApplication>
@@ -12,6 +13,7 @@
 #include <QLocale>
 
 #include <algorithm>
+#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -51,6 +53,38 @@ bool isOutdatedToken(const QString &message)
 {
     return message.contains("revision of auth store is old"_L1)
            || message.contains("auth: revision in header is old"_L1);
+}
+
+/// etcd's gRPC proxy passes on a member's error with its text, but with the code Unknown.
+static int originalGrpcCode(int code, const QString &message)
+{
+    static constexpr auto codes = std::to_array<std::pair<const char *, int>>({
+        {"user name is empty", 3},
+        {"authentication failed", 3},
+        {"request is too large", 3},
+        {"key not found", 3},
+        {"key is not provided", 3},
+        {"too many operations", 3},
+        {"duplicate key", 3},
+        {"requested lease not found", 5},
+        {"permission denied", 7},
+        {"mvcc: database space exceeded", 8},
+        {"lease already exists", 9},
+        {"authentication is not enabled", 9},
+        {"user name not found", 9},
+        {"role name not found", 9},
+        {"mvcc: required revision", outOfRangeCode},
+        {"too large lease TTL", outOfRangeCode},
+        {"no leader", 14},
+        {"rpc not supported for learner", 14},
+        {"invalid auth token", 16},
+    });
+    constexpr int unknownCode = 2;
+    for (const auto &[text, original] : codes) {
+        if (code == unknownCode && message.contains(u"etcdserver: "_s + QLatin1StringView(text)))
+            return original;
+    }
+    return code;
 }
 
 static Error::Code codeOfGrpc(int code, const QString &message)
@@ -121,7 +155,9 @@ Error errorFromReply(const HttpReply &reply)
     error.nameSpace = reply.nameSpace;
     if (reply.grpcStatus) {
         error.detail = quotable(QString::fromUtf8(reply.body));
-        error.etcdCode = *reply.grpcStatus;
+        error.etcdCode = originalGrpcCode(*reply.grpcStatus, error.detail);
+        if (error.etcdCode != *reply.grpcStatus)
+            error.httpStatus = Grpc::httpStatus(error.etcdCode);
         error.code = codeOfGrpc(error.etcdCode, error.detail);
         explainSize(error, reply);
         return error;

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include <QRandomGenerator>
+
 namespace EtcdRegistry {
 
 static bool isOpenEnd(const QByteArray &end)
@@ -51,6 +53,19 @@ QList<KeyRange> subtracted(const QList<KeyRange> &ranges, const KeyRange &hole)
     if (!isOpenEnd(hole.end))
         result += intersected(ranges, {hole.end, all.end});
     return result;
+}
+
+KeyRange withUniqueEnd(KeyRange range)
+{
+    if (isOpenEnd(range.end))
+        range.end.clear();
+    else if (range.end.isEmpty() || range.end.back() == '\0')
+        return range;
+    else
+        range.end.back() = char(uchar(range.end.back()) - 1);
+    range.end +=
+        QByteArray(8, '\xff') + QByteArray::number(QRandomGenerator::global()->generate(), 36);
+    return range;
 }
 
 } // namespace EtcdRegistry

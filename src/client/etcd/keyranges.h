@@ -11,7 +11,11 @@ KeyRange rangeOf(const QString &prefix); ///< all keys with the prefix, which ma
 
 /// The parts of `ranges` inside `bounds`: sorted, merged, and each with an explicit end.
 QList<KeyRange> intersected(QList<KeyRange> ranges, const KeyRange &bounds);
-/// The same for the parts outside `hole`.
+/// The range with a random end, which leaves out only keys that continue with eight bytes 0xff.
+/// A single key is returned as it is.
+KeyRange withUniqueEnd(KeyRange range);
+
+/// Like intersected(), for the parts outside `hole`.
 QList<KeyRange> subtracted(const QList<KeyRange> &ranges, const KeyRange &hole);
 
 } // namespace EtcdRegistry

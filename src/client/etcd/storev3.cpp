@@ -255,9 +255,12 @@ std::unique_ptr<Watch> StoreV3::watch(const QUrl &endpoint, const QString &prefi
 
 std::unique_ptr<Watch> StoreV3::watch(const QUrl &endpoint, const KeyRange &range, qint64 revision)
 {
+    // The gRPC proxy merges watches on the same range, and one that is still catching up then loses
+    // the rest of its events.
+    const bool mayBeMerged = revision > 0 && m_calls.transport().grpc().isTried(endpoint);
     // Without fragments, which would make catching up take 2.8 times as long (measured).
     Message create{{V3::Watch::key, range.begin},
-                   {V3::Watch::end, range.end},
+                   {V3::Watch::end, mayBeMerged ? withUniqueEnd(range).end : range.end},
                    {V3::Watch::progressNotify, true}};
     if (revision > 0)
         create.append({V3::Watch::startRevision, revision});

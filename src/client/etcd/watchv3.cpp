@@ -182,7 +182,12 @@ Result<WatchV3::Line> WatchV3::decodeMessage(const QByteArray &message)
             result.events.append(std::move(event));
         }
     }
-    if (field.isBroken() || isBroken || result.clusterId == 0)
+    // The gRPC proxy makes up the responses to a refused or shared watch, without a cluster ID.
+    // Their revision is the requested one, not the store's.
+    if (result.clusterId == 0)
+        result.revision = std::max<qint64>(result.revision - 1, 0);
+    if (field.isBroken() || isBroken
+        || (result.clusterId == 0 && !result.created && !result.canceled))
         return Error{.code = Error::Code::Protocol,
                      .detail = QCoreApplication::translate("Error", "invalid watch message")};
     return result;
