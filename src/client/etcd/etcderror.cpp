@@ -49,6 +49,11 @@ bool isFutureRevision(const Error &error)
     return error.etcdCode == outOfRangeCode && error.detail.contains(QLatin1StringView("future"));
 }
 
+bool isOversized(const Error &error)
+{
+    return error.code == Error::Code::Protocol && error.etcdCode == Grpc::resourceExhausted;
+}
+
 bool isOutdatedToken(const QString &message)
 {
     return message.contains("revision of auth store is old"_L1)

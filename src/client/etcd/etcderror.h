@@ -22,6 +22,9 @@ bool isOutdatedToken(const QString &message);
 bool isCompacted(const Error &error);
 bool isFutureRevision(const Error &error);
 
+/// Whether a response or a listing exceeded this client's limits, as it would again.
+bool isOversized(const Error &error);
+
 /// Whether an answer to one of our requests comes from etcd, and to which cluster the node belongs.
 /// The form of the body decides, as a web server or proxy in etcd's place may answer with any
 /// status.

@@ -30,6 +30,10 @@ namespace V3 = ApiV3;
 // As fast as one answer with everything, of which the gateway sends nothing until it has made all.
 constexpr int entriesPerPage = 10000;
 constexpr int entriesPerMessage = 50000; // by gRPC
+// etcd builds a whole response in memory, and a request can limit only its number of keys. So a
+// short first page shows how large the values are.
+constexpr int entriesInProbe = 256;
+constexpr qint64 listingPageBytes = 16 << 20;
 
 ListingV3::ListingV3(CallsV3 &calls)
     : m_calls(calls)
@@ -153,7 +157,7 @@ Result<Listing> ListingV3::decodePage(const HttpReply &reply, bool *more)
 /// answer.
 struct ListingV3::Pages
 {
-    static constexpr int mostFull = Listing::mostEntries / entriesPerPage;
+    static constexpr int mostFull = Listing::mostEntries / entriesPerPage + 1;
     static constexpr int beginsAtMost = 3;
 
     Pages(const QList<KeyRange> &ranges, std::shared_ptr<PageReader> pageReader,
@@ -171,23 +175,29 @@ struct ListingV3::Pages
     Listing listing;
     int full = 0; ///< pages that the limit has cut short
     qsizetype bytes = 0;
+    qint64 limit = entriesInProbe; ///< of the next page, by the size of the values
     QDeadlineTimer deadline{Attempt::longestTime};
     std::optional<KeyRange> rangeAhead;
     QFuture<Result<HttpReply>> replyAhead;
 
     qint64 total() const { return std::min<qint64>(cursor.total(), Listing::mostEntries); }
-    Result<void> advance(const Page &page, const HttpReply &reply);
+    Result<void> advance(Page page, const HttpReply &reply);
     Result<void> decode(const HttpReply &reply, bool hasAdvanced);
 };
 
 /// Moves the cursor past a page, and checks the limits.
-Result<void> ListingV3::Pages::advance(const Page &page, const HttpReply &reply)
+Result<void> ListingV3::Pages::advance(Page page, const HttpReply &reply)
 {
     listing.endpoint = reply.endpoint.toString();
     listing.observed = reply.received;
     if (listing.revision == 0) {
         listing.revision = page.revision;
         listing.count = page.count;
+    }
+    if (page.more && page.size > 0) {
+        const qint64 size = reply.grpcStatus ? reply.body.size() : reply.body.size() * 3 / 4;
+        limit = std::max<qint64>(1, listingPageBytes * page.size / size);
+        page.isProbe = full == 0;
     }
     if (!cursor.advance(page)) {
         Error error = protocolError(reply);
@@ -225,8 +235,13 @@ Result<void> ListingV3::Pages::decode(const HttpReply &reply, bool hasAdvanced)
 }
 
 QFuture<Result<Listing>> ListingV3::list(const QList<KeyRange> &ranges,
-                                         const std::shared_ptr<PageReader> &reader)
+                                         const std::shared_ptr<PageReader> &reader, qint64 revision)
 {
+    if (revision > 0) {
+        const auto pages = std::make_shared<Pages>(ranges, reader);
+        pages->listing.revision = revision;
+        return allOf(pages);
+    }
     return pagesOf(ranges, reader, Pages::beginsAtMost)
            | then(this, [=, this](const Result<Listing> &listing) {
                  if (listing || listing.error().code != Error::Code::NoLeader)
@@ -256,10 +271,10 @@ QFuture<Result<Listing>> ListingV3::allOf(const std::shared_ptr<Pages> &pages)
 
 QFuture<Result<HttpReply>> ListingV3::ask(const Pages &pages, const KeyRange &range)
 {
-    Message page{
-        {V3::Range::key, range.begin},
-        {V3::Range::end, range.end},
-        {V3::Range::limit, m_calls.transport().isGrpcNext() ? entriesPerMessage : entriesPerPage}};
+    const qint64 maxEntries = m_calls.transport().isGrpcNext() ? entriesPerMessage : entriesPerPage;
+    Message page{{V3::Range::key, range.begin},
+                 {V3::Range::end, range.end},
+                 {V3::Range::limit, int(std::min(pages.limit, maxEntries))}};
     // All pages show the revision of the first, whatever changes meanwhile.
     if (pages.listing.revision > 0)
         page.append({V3::Range::revision, pages.listing.revision});
@@ -313,7 +328,7 @@ QFuture<Result<Listing>> ListingV3::take(const std::shared_ptr<Pages> &pages,
                 return ready(Result<Listing>(decoded.error()));
             if (pages->cursor.atEnd())
                 return ready(Result<Listing>(pages->listing));
-            if (pages->reader && pages->full > 0)
+            if (pages->reader && pages->full > 1)
                 pages->reader->progressed(pages->cursor.received(), pages->total());
             return take(pages, early ? *early : ask(*pages, pages->cursor.range()));
         };

@@ -20,8 +20,10 @@ public:
 
     /// If there is no leader, the listing is what one node has, which may be outdated, and
     /// Listing::noLeader is set. With a reader, that gets the entries instead of the result.
+    /// `revision`: a past one to list; 0: the current one.
     QFuture<Result<Listing>> list(const QList<KeyRange> &ranges,
-                                  const std::shared_ptr<PageReader> &reader = {});
+                                  const std::shared_ptr<PageReader> &reader = {},
+                                  qint64 revision = 0);
 
     /// Decodes one page of a listing; `*more` tells whether others follow. Any thread.
     static Result<Listing> decodePage(const HttpReply &reply, bool *more);

@@ -38,7 +38,8 @@ bool PageCursor::advance(const Page &page)
         begin = page.lastKey + '\0';
         if (m_ahead && (page.count > 2 * page.size || begin >= m_ahead->begin))
             m_ahead.reset();
-        extrapolate(page);
+        if (!page.isProbe)
+            extrapolate(page);
     } else if (!end.isEmpty()) {
         begin = end;
         if (page.size > 0)

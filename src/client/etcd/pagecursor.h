@@ -22,9 +22,10 @@ public:
     {
         QByteArray firstKey;
         QByteArray lastKey;
-        qint64 size = 0;   ///< keys in the page
-        qint64 count = 0;  ///< keys in the range
-        bool more = false; ///< the limit has cut the page short
+        qint64 size = 0;      ///< keys in the page
+        qint64 count = 0;     ///< keys in the range
+        bool more = false;    ///< the limit has cut the page short
+        bool isProbe = false; ///< the next pages are much longer, so this one predicts nothing
     };
 
     explicit PageCursor(QList<KeyRange> ranges); ///< sorted and disjoint

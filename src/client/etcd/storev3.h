@@ -57,9 +57,10 @@ public:
 
     // For ranges instead of a prefix. list() needs at least one.
     QFuture<Result<Listing>> list(const QList<KeyRange> &ranges,
-                                  const std::shared_ptr<PageReader> &reader = {})
+                                  const std::shared_ptr<PageReader> &reader = {},
+                                  qint64 revision = 0)
     {
-        return m_listing.list(ranges, reader);
+        return m_listing.list(ranges, reader, revision);
     }
     std::unique_ptr<Watch> watch(const QUrl &endpoint, const KeyRange &range, qint64 revision);
     /// With `writtenSince` it finds Fingerprint::newest too, for which etcd reads every value.

@@ -5,6 +5,7 @@
 
 #include "base/bootclock.h"
 #include "base/error.h"
+#include "http/grpc.h"
 
 #include <QHash>
 #include <QList>
@@ -41,6 +42,8 @@ struct KeyRange
 {
     QByteArray begin;
     QByteArray end; ///< the first key behind them; empty: there is one key; a NUL: all further ones
+
+    bool operator==(const KeyRange &) const = default;
 };
 
 struct Listing
@@ -63,6 +66,7 @@ struct Listing
     Error tooMuch() const
     {
         return {.code = Error::Code::Protocol,
+                .etcdCode = Grpc::resourceExhausted,
                 .endpoint = endpoint,
                 .detail = QStringLiteral("the listing exceeds a million keys or 256 MiB")};
     }

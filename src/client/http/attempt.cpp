@@ -152,6 +152,7 @@ Result<HttpReply> Attempt::outcome()
     if (m_tooLong) {
         failure.code = Error::Code::Protocol;
         failure.httpStatus = m_exchange->status();
+        failure.etcdCode = Grpc::resourceExhausted;
         failure.detail = QCoreApplication::translate("Transport", "the response exceeds %1 MiB")
                              .arg(longest() / 1024 / 1024);
         return failure;

@@ -11,6 +11,8 @@ namespace EtcdRegistry::Grpc {
 
 constexpr qsizetype prefixSize = 5;
 
+constexpr int resourceExhausted = 8; ///< the status for a message that is too large
+
 QByteArray framed(const QByteArray &message);
 
 /// Size of the frame, with its prefix, that begins with these bytes; 0: the prefix is not whole. No

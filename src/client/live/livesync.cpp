@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "cluster/deniedkeys.h"
+#include "etcd/etcderror.h"
 #include "layout/layouts.h"
 using namespace std::chrono_literals;
 
@@ -72,9 +73,10 @@ void LiveSync::start()
 
 void LiveSync::refresh()
 {
+    const std::optional<Error> &error = m_report.status().error;
     if (m_report.isLive())
         m_lister.list();
-    else if (m_retryTimer.isActive())
+    else if (m_retryTimer.isActive() || (error && isOversized(*error)))
         retry();
 }
 
@@ -135,6 +137,8 @@ void LiveSync::cutOff(const Error &error)
         endPolling();
     m_table.disturb(Clock::now());
     m_report.cutOff(withDeniedKeys(error, text, text.nameSpace, m_fallbackService));
+    if (isOversized(error)) // each attempt costs etcd as much, so only refresh() makes another
+        return m_retryTimer.stop();
     m_retryTimer.begin(error.code == Error::Code::NoLeader ? std::optional(longestWait)
                                                            : std::nullopt);
     m_retryTimer.lengthen();
@@ -165,7 +169,7 @@ void LiveSync::listed(const Result<Listing> &listing, milliseconds sinceLast)
     const std::shared_ptr<FirstListing> first = m_lister.takeFirst();
     if (!listing && first)
         Q_EMIT loadingEnded();
-    if (!listing && m_follower.isOpen() && !m_isListingNecessary)
+    if (!listing && m_follower.isOpen() && !m_isListingNecessary && !isOversized(listing.error()))
         return; // the listing was only a check of a watch that works
     if (!listing)
         return cutOff(listing.error());
