@@ -76,6 +76,7 @@ etcd_registry_library(client
         etcd/pagecursor.cpp etcd/pagecursor.h
         etcd/pagereader.h
         etcd/protobuf.cpp etcd/protobuf.h
+        etcd/rangesv3.cpp etcd/rangesv3.h
         etcd/readonlystore.cpp etcd/readonlystore.h
         etcd/resend.h
         etcd/store.h
@@ -123,6 +124,7 @@ etcd_registry_library(client
         cluster/discovery.cpp cluster/discovery.h
         cluster/elsewhere.cpp cluster/elsewhere.h
         cluster/foundregistry.cpp cluster/foundregistry.h
+        cluster/keycounts.cpp cluster/keycounts.h
         cluster/keyscope.cpp cluster/keyscope.h
         cluster/keysurvey.cpp cluster/keysurvey.h
         cluster/memberrows.cpp cluster/memberrows.h
@@ -132,9 +134,11 @@ etcd_registry_library(client
         cluster/nodelimits.cpp cluster/nodelimits.h
         cluster/nodeprobe.cpp cluster/nodeprobe.h
         cluster/nodes.cpp cluster/nodes.h
+        cluster/ownkeys.cpp cluster/ownkeys.h
         cluster/portchoice.cpp cluster/portchoice.h
         cluster/sharedconnection.cpp cluster/sharedconnection.h
         cluster/statusqueries.cpp cluster/statusqueries.h
+        cluster/valuesampler.cpp cluster/valuesampler.h
         holding/heartbeat.cpp holding/heartbeat.h
         holding/heartbeatlease.cpp holding/heartbeatlease.h
         holding/heartbeats.cpp holding/heartbeats.h

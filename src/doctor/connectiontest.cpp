@@ -4,6 +4,7 @@
 #include "base/continuation.h"
 #include "cluster/deniedkeys.h"
 #include "cluster/detection.h"
+#include "cluster/keyscope.h"
 #include "doctor/watchtrial.h"
 #include "layout/layouts.h"
 
@@ -109,7 +110,7 @@ void ConnectionTest::begin(Step step)
     }
     case Step::Read:
         m_prefix = layoutOf(text).prefix(text.nameSpace);
-        m_connection.store().list(m_prefix)
+        listOwnKeys(m_connection, m_prefix, this)
             | then(this, [this](const Result<Listing> &own) { detect(own); });
         return;
     case Step::Nodes:

@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "base/json.h"
+#include "cluster/keyscope.h"
 #include "cluster/nodelimits.h"
 #include "doctor/watchtrial.h"
 #include "layout/layouts.h"
@@ -108,7 +109,7 @@ void Doctor::takeNodes(const QList<Node> &nodes)
 void Doctor::askStore()
 {
     const QString prefix = layoutOf(m_seen.connection).prefix(m_seen.connection.nameSpace);
-    question(m_connection.store().list(prefix), [this](const Result<Listing> &listing) {
+    question(listOwnKeys(m_connection, prefix, this), [this](const Result<Listing> &listing) {
         askNodes(); // only now, so that they share the token of the listing
         take(listing);
     });
@@ -143,7 +144,7 @@ void Doctor::take(const Result<Listing> &listing)
 
 void Doctor::findOtherNamespaces()
 {
-    question(m_connection.store().list(layoutOf(m_seen.connection).prefix({})),
+    question(listOwnKeys(m_connection, layoutOf(m_seen.connection).prefix({}), this),
              [this](const Result<Listing> &listing) {
                  if (!listing) { // it needs more rights than the connection's own namespace
                      m_seen.namespacesUnseen = listing.error();
@@ -168,7 +169,7 @@ void Doctor::askOtherStore()
     m_other = std::make_unique<Connection>(other);
     const Layout *layout = &layoutOf(other);
     question(m_other->withStore<Listing>([this, layout] {
-        return m_other->store().list(layout->prefix(m_seen.connection.nameSpace));
+        return listOwnKeys(*m_other, layout->prefix(m_seen.connection.nameSpace), this);
     }),
              [this, layout](const Result<Listing> &listing) {
                  if (listing)

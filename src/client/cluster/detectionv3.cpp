@@ -2,7 +2,7 @@
 #include "cluster/detectionv3.h"
 
 #include "cluster/keyscope.h"
-#include "etcd/gatewayjson.h"
+#include "layout/claims.h"
 #include "layout/layout.h"
 
 #include <algorithm>
@@ -18,16 +18,17 @@ constexpr qsizetype maxValuesForCounts = 500;
 
 DetectionV3::DetectionV3(Connection &first)
     : m_connection(Api::V3, first)
-    , m_survey(m_connection)
-    , m_overview(m_survey.overview())
+    , m_sampler(m_connection,
+                [](const Entry &entry) { return bestClaim(entry, Api::V3).has_value(); })
 {}
 
-QFuture<Result<Detection::Found>> DetectionV3::look(const QList<Entry> &hints)
+QFuture<Result<Detection::Found>> DetectionV3::look()
 {
-    for (const Entry &hint : hints)
-        m_values.insert(hint.key, hint);
-    m_overview.keys = m_values;
+    m_survey = std::make_unique<KeySurvey>(m_connection);
+    m_winners.clear();
     const auto sample = [this](const Result<void> &surveyed) {
+        m_overview = std::move(m_survey->overview());
+        m_sampler.begin(m_overview.keys);
         return surveyed ? readValues(samples()) : ready(surveyed);
     };
     const auto decide = [this](const Result<void> &sampled) {
@@ -37,27 +38,16 @@ QFuture<Result<Detection::Found>> DetectionV3::look(const QList<Entry> &hints)
     const auto count = [this](const Result<void> &read) {
         return read ? Result<Detection::Found>(result()) : read.error();
     };
-    return m_connection.withStore<void>([this] { return m_survey.run(); }) | then(this, sample)
+    return m_connection.withStore<void>([this] { return m_survey->run(); }) | then(this, sample)
            | then(this, decide) | then(this, count);
 }
 
 QFuture<Result<void>> DetectionV3::readValues(const QStringList &keys)
 {
-    QList<KeyRange> ranges;
-    for (const QString &key : keys) {
-        const QByteArray bytes = GatewayJson::bytesOf(key);
-        ranges.append({bytes, bytes + '\0'});
-    }
-    const auto take = [this](const QList<Result<Listing>> &values) -> Result<void> {
-        for (const Result<Listing> &value : values) {
-            if (!value && value.error().retryable())
-                return value.error();
-            if (value && !value->entries.isEmpty())
-                m_values.insert(value->entries.first().key, value->entries.first());
-        }
-        return {};
-    };
-    return firstEntries(m_connection, ranges, this) | then(this, take);
+    QList<Entry> entries;
+    for (const QString &key : keys)
+        entries += m_overview.keys.value(key);
+    return m_sampler.read(entries);
 }
 
 /// Groups the keys by where a registry would have its root, and takes from all groups in turn, so
@@ -78,18 +68,19 @@ QStringList DetectionV3::samples()
                 entry.key.count(u'/')}]
             .append(entry.key);
     }
-    QSet<QString> keys;
+    QStringList keys;
     qsizetype limit = maxFirstSamples;
     for (const int eleventh : {0, 11, 5, 8, 3, 1, 10, 6, 2, 9, 4, 7}) {
         for (const auto &[group, members] : groups) {
-            if (keys.size() < limit)
-                keys.insert(members.at((members.size() - 1) * eleventh / 11));
+            const QString &key = members.at((members.size() - 1) * eleventh / 11);
+            if (keys.size() < limit && !keys.contains(key))
+                keys.append(key);
         }
         if (eleventh == 0)
             limit = keys.size() + maxFurtherSamples;
     }
     m_overview.hasMore |= std::ssize(groups) > maxFirstSamples;
-    return keys.values();
+    return keys;
 }
 
 /// By subtree, so that unrelated keys do not lower the confidence in a rootless layout.

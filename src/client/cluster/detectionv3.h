@@ -3,21 +3,25 @@
 
 #include "cluster/detection.h"
 #include "cluster/keysurvey.h"
+#include "cluster/valuesampler.h"
 
 #include <QSet>
 
 namespace EtcdRegistry {
 
 /// Finds registries in the v3 store, from a KeySurvey and a bounded sample of values. Counts beyond
-/// what was read are estimates. For one look(); it must outlive the future, and `first` outlive it.
+/// what was read are estimates. One look() at a time; it must outlive the future, and `first`
+/// outlive it.
 class DetectionV3 : public QObject
 {
 public:
     explicit DetectionV3(Connection &first);
 
-    /// hints: entries with values that count as samples, even if the survey skips them.
-    QFuture<Result<Detection::Found>> look(const QList<Entry> &hints = {});
-    qint64 revision() const { return m_overview.revision; } ///< when the search began
+    QFuture<Result<Detection::Found>> look();
+    KeySurvey::Overview takeOverview()
+    {
+        return std::exchange(m_overview, {});
+    } ///< of the last look()
 
 private:
     struct Winner
@@ -35,9 +39,10 @@ private:
     Detection::Found result() const;
 
     Connection m_connection;
-    KeySurvey m_survey;
-    KeySurvey::Overview &m_overview;
-    QMap<QString, Entry> m_values;
+    std::unique_ptr<KeySurvey> m_survey;
+    KeySurvey::Overview m_overview;
+    ValueSampler m_sampler;
+    const QMap<QString, Entry> &m_values = m_sampler.values();
     QMap<RegistryId, Winner> m_winners;
 };
 

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/keyscope.h"
 
-#include "etcd/gatewayjson.h"
 #include "etcd/keyranges.h"
+#include "etcd/rangesv3.h"
 #include "etcd/storev3.h"
 #include "layout/layouts.h"
-#include "layout/nativelayout.h"
 
 #include <QMetaMethod>
 
@@ -33,6 +32,9 @@ public:
         return std::ranges::all_of(m_parts, &Watch::detectsSilence);
     }
 
+    /// A watch that was dropped may still receive events before it is deleted.
+    bool isUsed() const { return isSignalConnected(QMetaMethod::fromSignal(&Watch::ended)); }
+
     void add(std::unique_ptr<Watch> part)
     {
         connect(part.get(), &Watch::opened, this, [this](qint64 revision) {
@@ -41,8 +43,7 @@ public:
         });
         connect(part.get(), &Watch::events, this,
                 [this, index = std::ssize(m_parts)](const QList<Event> &news, qint64 revision) {
-                    // A watch that was dropped may still receive events before it is deleted.
-                    if (!isSignalConnected(QMetaMethod::fromSignal(&Watch::events)))
+                    if (!isUsed())
                         return;
                     (*m_reached)[index] = revision;
                     Q_EMIT events(news, std::max(m_known, std::ranges::min(*m_reached)));
@@ -62,33 +63,15 @@ private:
     size_t m_opened = 0;
 };
 
-/// Whether a subtree is large enough to be worth another watch, and its first entry is not ours.
-bool isLargeAndUnrelated(const Listing &head, const Layout &layout)
-{
-    if (head.entries.isEmpty())
-        return false;
-    const Entry &first = head.entries.first();
-    if (!first.key.startsWith(nativeLayout().prefix({})))
-        return head.count >= 100 && (!descriptionOf(layout.id(Api::V3)) || !layout.owns(first));
-    // Other frameworks are often configured to use the native root too.
-    return head.count >= 1000
-           && nativeLayout().decode(first, Api::V3, {}).problem == Instance::Problem::None;
-}
-
-bool areSameRanges(const QList<KeyRange> &some, const QList<KeyRange> &others)
-{
-    return std::ranges::equal(some, others, [](const KeyRange &a, const KeyRange &b) {
-        return a.begin == b.begin && a.end == b.end;
-    });
-}
-
 } // namespace
 
 KeyScope::KeyScope(Connection &connection, const QString &prefix)
     : m_connection(connection)
     , m_prefix(prefix)
-    , m_needsResolving(isRootless(prefix))
+    , m_ownKeys(connection, layoutOf(connection.text()))
+    , m_counts(connection)
 {
+    connect(&m_counts, &KeyCounts::surveyDue, this, &KeyScope::searchAgain);
     setRanges({rangeOf(prefix)});
     connect(&m_permissionsTimer, &QTimer::timeout, this, &KeyScope::checkPermissions);
 }
@@ -98,15 +81,23 @@ bool KeyScope::narrowTo(const QString &prefix)
     if (prefix.size() <= m_prefix.size())
         return false;
     m_prefix = prefix;
-    m_needsResolving = false;
     setRanges({rangeOf(prefix)});
     return true;
 }
 
-bool KeyScope::covers(const QString &key) const
+bool KeyScope::mayRead(const QString &key) const
 {
-    const QByteArray bytes = GatewayJson::bytesOf(key);
-    return !m_connection.storeV3() || !intersected(m_ranges, {bytes, bytes + '\0'}).isEmpty();
+    return !isPartial() || !intersected(m_permitted, rangeOfKey(key)).isEmpty();
+}
+
+bool KeyScope::needsSearch() const
+{
+    return isRootless(m_prefix) && m_connection.storeV3() && descriptionOf(m_connection.text());
+}
+
+bool KeyScope::isWatched() const
+{
+    return m_watch && static_cast<const MergedWatch *>(m_watch.data())->isUsed();
 }
 
 /// etcd refuses a read after a permission was revoked, but gives no sign of a new one.
@@ -115,15 +106,14 @@ void KeyScope::checkPermissions()
     if (!isPartial())
         return m_permissionsTimer.stop();
     m_connection.store().readable() | then(this, [this](const Result<QList<KeyRange>> &readable) {
-        if (readable && isPartial()
-            && !areSameRanges(intersected(*readable, rangeOf(m_prefix)), m_permitted))
+        if (readable && isPartial() && intersected(*readable, rangeOf(m_prefix)) != m_permitted)
             Q_EMIT permissionsChanged();
     });
 }
 
 void KeyScope::setRanges(const QList<KeyRange> &ranges)
 {
-    if (m_watch && areSameRanges(ranges, m_ranges))
+    if (m_watch && ranges == m_ranges)
         return;
     m_ranges = ranges;
     m_reached = std::make_shared<QList<qint64>>(ranges.size(), 0);
@@ -157,28 +147,97 @@ QFuture<Result<void>> KeyScope::resolve()
                      return excludeUnrelated(ranges);
                  });
     };
-    return m_connection.store().peek(all.begin, all.end, 1, false) | then(this, narrow);
+    return countKeys(*m_connection.calls(), all, 0) | then(this, narrow);
 }
 
 QFuture<Result<void>> KeyScope::excludeUnrelated(const QList<KeyRange> &readable)
 {
-    QList<KeyRange> subtrees;
-    if (isRootless(m_prefix)) {
-        for (const QString &prefix : knownPrefixes())
-            subtrees += intersected(readable, rangeOf(prefix));
-        subtrees += intersected(readable, rangeOf(nativeLayout().prefix({})));
-    }
-    const auto exclude = [=, this](const QList<Result<Listing>> &heads) {
-        QList<KeyRange> ranges = readable;
-        for (qsizetype i = 0; i < heads.size(); ++i) {
-            if (heads[i] && isLargeAndUnrelated(*heads[i], layoutOf(m_connection.text())))
-                ranges = subtracted(ranges, subtrees[i]);
-        }
-        m_needsResolving = false;
-        setRanges(ranges.isEmpty() ? readable : ranges);
-        return Result<void>();
+    if (!needsSearch())
+        setRanges(readable);
+    if (!needsSearch() || (isWatched() && readable == m_searched))
+        return ready(Result<void>());
+    return search(readable) | then(this, [this](const Result<void> &searched) {
+               if (searched) {
+                   m_searched = m_ownKeys.overview().ranges;
+                   setRanges(m_ownKeys.ranges(m_intrusions > 1));
+                   countOutside(true);
+               }
+               return searched;
+           });
+}
+
+QFuture<Result<void>> KeyScope::search(const QList<KeyRange> &readable)
+{
+    m_counts.stop();
+    return m_searchWaiters.wait([&] {
+        m_ownKeys.search(readable)
+            | then(this, [this](const Result<void> &searched) { m_searchWaiters.tell(searched); });
+    });
+}
+
+void KeyScope::countOutside(bool hadNews)
+{
+    KeySurvey::Overview outside = m_ownKeys.overview();
+    for (const KeyRange &range : std::as_const(m_ranges))
+        outside.ranges = subtracted(outside.ranges, range);
+    if (!outside.ranges.isEmpty())
+        m_counts.start(outside, hadNews);
+}
+
+void KeyScope::searchAgain()
+{
+    if (!needsSearch() || m_searched.isEmpty())
+        return;
+    const auto compare = [this](const Result<void> &) {
+        if (m_ownKeys.isWithin(m_ranges))
+            countOutside(false);
+        else
+            Q_EMIT outdated();
     };
-    return firstEntries(m_connection, subtrees, this) | then(this, exclude);
+    search(m_searched) | then(this, compare);
+}
+
+/// Another program may start writing to key space that was unused.
+void KeyScope::noteWrites(const QList<Event> &events)
+{
+    constexpr qsizetype maxForeignBytes = 32 * 1024;
+    for (const Event &event : events) {
+        if (event.kind != Event::Kind::Put)
+            continue;
+        if (layoutOf(m_connection.text()).owns(event.entry))
+            m_ownKeys.add(event.entry.key);
+        else
+            m_foreignBytes += event.entry.key.size() + event.entry.value.size();
+    }
+    // The limit grows, as keys in a service's own directory cannot be left out.
+    if (m_foreignBytes > maxForeignBytes << m_intrusions) {
+        m_foreignBytes = 0;
+        ++m_intrusions;
+        Q_EMIT outdated();
+    }
+}
+
+QFuture<Result<QList<KeyRange>>> KeyScope::rangesAt(qint64 revision)
+{
+    using Ranges = Result<QList<KeyRange>>;
+    if (!needsSearch() || m_searched == m_ranges)
+        return ready(Ranges(m_ranges));
+    if (m_searched.isEmpty())
+        return ready(Ranges(Error{.code = Error::Code::Unavailable}));
+    const auto past = std::make_shared<OwnKeys>(m_connection, layoutOf(m_connection.text()));
+    past->add(m_ownKeys);
+    return past->search(m_searched, revision)
+           | then(this, [this, past](const Result<void> &searched) -> Ranges {
+                 if (!searched)
+                     return searched.error();
+                 // Unused key space counts only if it was unused both then and now.
+                 QList<KeyRange> ranges;
+                 const QList<KeyRange> earlier = past->ranges(false);
+                 const QList<KeyRange> wanted = m_ranges + past->directories();
+                 for (const KeyRange &range : earlier)
+                     ranges += intersected(wanted, range);
+                 return ranges.isEmpty() ? past->ranges(true) : ranges;
+             });
 }
 
 QFuture<Result<Listing>> KeyScope::list(std::shared_ptr<PageReader> reader)
@@ -190,13 +249,10 @@ QFuture<Result<Listing>> KeyScope::list(std::shared_ptr<PageReader> reader)
         reader.reset();
     const auto resolveAndList = [this, reader] {
         return resolve() | then(this, [this, reader](const Result<void> &resolved) {
-                   // Without a leader, one node can still list what it has.
-                   return resolved || resolved.error().code == Error::Code::NoLeader
-                              ? listRanges(reader)
-                              : ready(Result<Listing>(resolved.error()));
+                   return resolved ? listRanges(reader) : ready(Result<Listing>(resolved.error()));
                });
     };
-    if ((m_needsResolving && !m_watch) || isPartial())
+    if ((needsSearch() && !isWatched()) || isPartial())
         return resolveAndList();
     return listRanges(reader) | then(this, [resolveAndList](const Result<Listing> &listing) {
                const bool isDenied =
@@ -227,6 +283,8 @@ std::unique_ptr<Watch> KeyScope::watch(const QUrl &endpoint, qint64 revision)
     for (qsizetype i = 0; i < m_ranges.size(); ++i)
         merged->add(
             store->watch(endpoint, m_ranges.at(i), std::max(revision, m_reached->at(i) + 1)));
+    if (needsSearch())
+        connect(merged.get(), &Watch::events, this, &KeyScope::noteWrites, Qt::QueuedConnection);
     m_watch = merged.get();
     return merged;
 }
@@ -262,24 +320,17 @@ QFuture<Result<Fingerprint>> KeyScope::fingerprint(qint64 sinceRevision, bool wi
     return whenAll(parts, this) | then(this, sum);
 }
 
-QFuture<QList<Result<Listing>>> firstEntries(Connection &connection, const QList<KeyRange> &ranges,
-                                             QObject *context)
+QFuture<Result<Listing>> listOwnKeys(Connection &connection, const QString &prefix,
+                                     QObject *context)
 {
-    using Heads = QList<Result<Listing>>;
-    const qsizetype count =
-        std::min<qsizetype>(ranges.size(), connection.transport().readsAtOnce());
-    QList<QFuture<Result<Listing>>> batch;
-    for (qsizetype i = 0; i < count; ++i)
-        batch += connection.store().peek(ranges[i].begin, ranges[i].end, 1, true);
-    const auto goOn = [&connection, context, rest = ranges.sliced(count)](const Heads &heads) {
-        const bool isCutOff = std::ranges::all_of(
-            heads, [](const Result<Listing> &head) { return !head && head.error().retryable(); });
-        if (rest.isEmpty() || isCutOff)
-            return ready(heads);
-        return firstEntries(connection, rest, context)
-               | then(context, [heads](const Heads &more) { return heads + more; });
-    };
-    return whenAll(batch, context) | then(context, goOn);
+    if (!KeyScope::isRootless(prefix))
+        return connection.store().list(prefix);
+    const auto scope = std::make_shared<KeyScope>(connection, prefix);
+    return scope->list() | then(context, [&connection, scope](const Result<Listing> &listing) {
+               // etcd refuses the whole prefix then, which the caller has to learn.
+               return scope->isPartial() ? connection.store().list(scope->prefix())
+                                         : ready(listing);
+           });
 }
 
 } // namespace EtcdRegistry

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "cluster/connection.h"
+#include "base/waiters.h"
+#include "cluster/keycounts.h"
+#include "cluster/ownkeys.h"
 #include "etcd/watch.h"
 
 #include <QTimer>
@@ -13,8 +15,8 @@ namespace EtcdRegistry {
 class PageReader;
 
 /// Lists, watches and fingerprints the keys below a prefix, as Store does. In v3 it leaves out the
-/// keys that the user may not read and, if the prefix is rootless, large subtrees of other
-/// programs. The connection must be open for all calls, and outlive the scope.
+/// keys that the user may not read and, if the prefix is rootless, those of other programs (see
+/// OwnKeys). The connection must be open for all calls, and outlive the scope.
 class KeyScope : public QObject
 {
     Q_OBJECT
@@ -32,7 +34,10 @@ public:
     bool isPartial() const { return !m_permitted.isEmpty(); } ///< v3: some keys may not be read
     const QString &prefix() const { return m_prefix; }
     const QList<KeyRange> &ranges() const { return m_ranges; } ///< v3: those that are read
-    bool covers(const QString &key) const;
+    bool mayRead(const QString &key) const;
+    /// v3: ranges(), and where a rootless registry had further keys at a past revision.
+    QFuture<Result<QList<KeyRange>>> rangesAt(qint64 revision);
+    void searchAgain(); ///< of a rootless scope that is watched; may lead to outdated()
 
     /// The reader, if any, gets the entries instead of the result. It is not used in v2, which has
     /// no pages, nor for a layout whose instances have sibling keys, which may be on another page.
@@ -45,11 +50,19 @@ public:
 
 Q_SIGNALS:
     void permissionsChanged(); ///< of a partial scope; the next listing follows them
+    /// The watch of a rootless scope misses instances, or receives other programs' values. End it,
+    /// and list again.
+    void outdated();
 
 private:
     void checkPermissions();
     QFuture<Result<Listing>> listRanges(const std::shared_ptr<PageReader> &reader);
     QFuture<Result<void>> excludeUnrelated(const QList<KeyRange> &readable);
+    QFuture<Result<void>> search(const QList<KeyRange> &readable);
+    void countOutside(bool hadNews);
+    void noteWrites(const QList<Event> &events);
+    bool needsSearch() const;
+    bool isWatched() const;
     void setRanges(const QList<KeyRange> &ranges);
 
     Connection &m_connection;
@@ -59,13 +72,17 @@ private:
     /// By range, the last revision that a watch has reported since the last listing; or 0.
     std::shared_ptr<QList<qint64>> m_reached;
     QPointer<Watch> m_watch;
-    bool m_needsResolving;
+    OwnKeys m_ownKeys;
+    Waiters<Result<void>> m_searchWaiters;
+    QList<KeyRange> m_searched; ///< what was readable when the ranges were chosen
+    KeyCounts m_counts;
+    qsizetype m_foreignBytes = 0; ///< that the watch has received
+    int m_intrusions = 0;         ///< how often they were too many
     QTimer m_permissionsTimer;
 };
 
-/// v3: the first entry and the key count of each range, read in batches. If a whole batch gets no
-/// response, the result ends with its errors.
-QFuture<QList<Result<Listing>>> firstEntries(Connection &connection, const QList<KeyRange> &ranges,
-                                             QObject *context);
+/// Like Store::list(), but without the keys of other programs if the prefix is rootless.
+QFuture<Result<Listing>> listOwnKeys(Connection &connection, const QString &prefix,
+                                     QObject *context);
 
 } // namespace EtcdRegistry

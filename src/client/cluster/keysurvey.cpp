@@ -3,10 +3,13 @@
 
 #include "etcd/gatewayjson.h"
 #include "etcd/keyranges.h"
+#include "etcd/rangesv3.h"
 #include "layout/layouts.h"
 #include "layout/nativelayout.h"
 
 #include <algorithm>
+
+#include <QRegularExpression>
 
 namespace EtcdRegistry {
 
@@ -48,31 +51,48 @@ static QList<KeyRange> usualRootsIn(const QList<KeyRange> &ranges)
 KeySurvey::KeySurvey(Connection &connection)
     : m_connection(connection)
     , m_unread{rangeOf({})}
-{}
+{
+    m_overview.ranges = m_unread;
+}
+
+KeySurvey::KeySurvey(Connection &connection, const QList<KeyRange> &ranges, qint64 revision)
+    : m_connection(connection)
+    , m_unread(ranges)
+    , m_revision(revision)
+    , m_isThorough(true)
+{
+    m_overview.ranges = m_unread;
+}
 
 QFuture<Result<void>> KeySurvey::run()
 {
-    if (m_unread.isEmpty() || m_fullPages >= 2 * maxSurveyPages)
+    if (m_unread.isEmpty() || (!m_isThorough && m_fullPages >= 2 * maxSurveyPages))
         return ready(Result<void>());
-    if (m_fullPages >= maxSurveyPages && !std::exchange(m_overview.hasMore, true)) {
+    if (m_fullPages > Listing::mostEntries / surveyPageSize)
+        return ready(Result<void>(
+            Listing{.endpoint = m_connection.transport().lastAnswered().toString()}.tooMuch()));
+    if (!m_isThorough && m_fullPages >= maxSurveyPages
+        && !std::exchange(m_overview.hasMore, true)) {
         m_unread = usualRootsIn(m_unread);
         return run();
     }
     const KeyRange range = m_unread.takeFirst();
-    return m_connection.store().peek(range.begin, range.end, surveyPageSize, false)
+    return readKeys(*m_connection.calls(), range, surveyPageSize, m_revision)
            | then(this, [this, range](const Result<Listing> &page) { return take(range, page); });
 }
 
 QFuture<Result<void>> KeySurvey::take(const KeyRange &range, const Result<Listing> &page)
 {
-    if (!page && page.error().code == Error::Code::PermissionDenied)
+    if (!page && page.error().code == Error::Code::PermissionDenied && !m_isThorough) {
+        m_overview.ranges = subtracted(m_overview.ranges, range);
         return std::exchange(m_overview.isPartial, true) ? run() : findReadable();
+    }
     if (!page)
         return ready(Result<void>(page.error()));
     if (m_overview.revision == 0)
         m_overview.revision = page->revision;
     for (const Entry &entry : page->entries) {
-        if (const QString program = programOf(entry.key); !program.isEmpty())
+        if (const QString program = programOf(entry.key); !program.isEmpty() && !m_isThorough)
             ++m_overview.programs[program];
         else
             m_overview.keys.insert(entry.key, entry);
@@ -85,10 +105,16 @@ QFuture<Result<void>> KeySurvey::take(const KeyRange &range, const Result<Listin
     const QString &last = page->entries.last().key;
     m_unread.prepend({GatewayJson::bytesOf(last) + '\0', range.end});
     if (const QString program = programOf(last); !program.isEmpty())
-        return skip(knownPrefixes().value(program), program);
-    const QString common =
-        directoryOf(first.first(std::ranges::mismatch(first, last).in1 - first.begin()));
-    return common.size() > 1 && page->count > readWholeUpTo ? skip(widened(common), {}) : run();
+        return skip(knownPrefixes().value(program), m_isThorough ? QString() : program);
+    if (page->count <= readWholeUpTo)
+        return run();
+    QString common = first.first(std::ranges::mismatch(first, last).in1 - first.begin());
+    if (directoryOf(common).size() > 1)
+        return skip(widened(directoryOf(common)), {});
+    // Numbered keys without a directory, such as "session:1234"
+    static const QRegularExpression number(QStringLiteral("[0-9].*"));
+    const bool isFlat = subtreeOf(first).isEmpty() && subtreeOf(last).isEmpty();
+    return isFlat && common.remove(number).size() > 1 ? skip(common, {}) : run();
 }
 
 /// Where etcd does not report the user's permissions, each usual root is tried.
@@ -99,6 +125,7 @@ QFuture<Result<void>> KeySurvey::findReadable()
                  const KeyRange all = rangeOf({});
                  m_unread = readable && !readable->isEmpty() ? intersected(*readable, all)
                                                              : usualRootsIn({all});
+                 m_overview.ranges = m_unread;
                  return run();
              });
 }
@@ -121,10 +148,33 @@ QFuture<Result<void>> KeySurvey::skip(const QString &directory, const QString &p
             return ready(Result<void>(head.error()));
         (program.isEmpty() ? m_overview.skipped[directory] : m_overview.programs[program]) +=
             head->count;
-        return run();
+        constexpr qint64 cheapToCount = 200'000; // as etcd does for each hop
+        constexpr int maxHops = 40;
+        const bool mayHideOthers =
+            programOf(directory).isEmpty() && !directory.startsWith(nativeLayout().prefix({}));
+        return mayHideOthers && head->count <= cheapToCount ? hop(directory, rest.first(), maxHops)
+                                                            : run();
     };
-    return m_connection.store().peek(rest.first().begin, rest.first().end, 1, false)
-           | then(this, count);
+    return countKeys(*m_connection.calls(), rest.first(), m_revision) | then(this, count);
+}
+
+/// Reads a few keys for each character that follows a skipped prefix, to find those that differ.
+QFuture<Result<void>> KeySurvey::hop(const QString &prefix, const KeyRange &rest, int hopsLeft)
+{
+    constexpr int keysPerHop = 16;
+    const auto add = [=, this](const Result<Listing> &page) {
+        if (!page)
+            return ready(Result<void>(page.error()));
+        for (const Entry &entry : page->entries)
+            m_overview.keys.insert(entry.key, entry);
+        m_overview.skipped[prefix] -= page->entries.size();
+        if (page->entries.size() < keysPerHop || hopsLeft == 1)
+            return run();
+        const KeyRange alike = rangeOf(page->entries.last().key.left(prefix.size() + 1));
+        const QList<KeyRange> next = subtracted({rest}, {rest.begin, alike.end});
+        return next.isEmpty() ? run() : hop(prefix, next.first(), hopsLeft - 1);
+    };
+    return readKeys(*m_connection.calls(), rest, keysPerHop, m_revision) | then(this, add);
 }
 
 } // namespace EtcdRegistry

@@ -23,14 +23,18 @@ public:
     struct Overview
     {
         QMap<QString, Entry> keys;
-        QMap<QString, qint64> skipped;  ///< number of unread keys, by directory
+        QMap<QString, qint64> skipped;  ///< number of unread keys, by prefix
         QMap<QString, qint64> programs; ///< number of keys, by program
+        QList<KeyRange> ranges;         ///< that were surveyed
         qint64 revision = 0;            ///< of the first page
         bool isPartial = false;         ///< the user may not read everything
         bool hasMore = false;           ///< some keys were neither read nor counted
     };
 
     explicit KeySurvey(Connection &connection);
+    /// For readable ranges at a revision (0: the current one). It reads up to a million keys, and
+    /// treats those of well-known programs like any others.
+    KeySurvey(Connection &connection, const QList<KeyRange> &ranges, qint64 revision);
 
     QFuture<Result<void>> run();
     Overview &overview() { return m_overview; }
@@ -39,6 +43,7 @@ private:
     QFuture<Result<void>> take(const KeyRange &range, const Result<Listing> &page);
     QFuture<Result<void>> findReadable();
     QFuture<Result<void>> skip(const QString &directory, const QString &program);
+    QFuture<Result<void>> hop(const QString &prefix, const KeyRange &rest, int hopsLeft);
     QString widened(const QString &directory);
 
     Connection &m_connection;
@@ -46,6 +51,8 @@ private:
     QList<KeyRange> m_unread;
     QHash<QString, int> m_skips; ///< by parent directory
     int m_fullPages = 0;
+    qint64 m_revision = 0;
+    bool m_isThorough = false;
 };
 
 } // namespace EtcdRegistry

@@ -25,6 +25,12 @@ KeyRange rangeOf(const QString &prefix)
     return {GatewayJson::prefixBegin(bytes), GatewayJson::prefixEnd(bytes)};
 }
 
+KeyRange rangeOfKey(const QString &key)
+{
+    const QByteArray bytes = GatewayJson::bytesOf(key);
+    return {bytes, bytes + '\0'};
+}
+
 QList<KeyRange> intersected(QList<KeyRange> ranges, const KeyRange &bounds)
 {
     std::ranges::sort(ranges, {}, &KeyRange::begin);

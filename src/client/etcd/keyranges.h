@@ -8,6 +8,7 @@ namespace EtcdRegistry {
 // Set operations on v3 key ranges. Pure functions; any thread.
 
 KeyRange rangeOf(const QString &prefix); ///< all keys with the prefix, which may be empty
+KeyRange rangeOfKey(const QString &key);
 
 /// The parts of `ranges` inside `bounds`: sorted, merged, and each with an explicit end.
 QList<KeyRange> intersected(QList<KeyRange> ranges, const KeyRange &bounds);

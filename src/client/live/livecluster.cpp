@@ -170,7 +170,7 @@ std::optional<Baseline> LiveCluster::baseline(RegistryId registry) const
     LiveSync &sync = *d->running->syncs.at(registry);
     if (!sync.isCurrent())
         return std::nullopt;
-    Baseline baseline{.revision = sync.table().revision(),
+    Baseline baseline{.revision = sync.revision(),
                       .prefix = sync.scope().prefix(),
                       .isPartial = sync.scope().isPartial(),
                       .firstRevision = sync.firstRevision()};
@@ -195,8 +195,7 @@ void LiveCluster::detect()
         return;
     if (running->detection)
         return running->detection->refresh();
-    running->detection =
-        std::make_unique<LiveDetection>(running->connection, running->pulses, d->text.api);
+    running->detection = std::make_unique<LiveDetection>(running->connection, d->text.api);
     connect(running->detection.get(), &LiveDetection::found, this, &LiveCluster::detected);
     connect(running->detection.get(), &LiveDetection::failed, this, [=, this](const Error &error) {
         running->password->noteFailure(error);

@@ -51,6 +51,12 @@ LiveSync::LiveSync(const ConnectionString &connection, Connection &first, PulseS
     connect(&m_storeCheck, &StoreCheck::anotherStore, this, &LiveSync::rebuilt);
     connect(&m_storeCheck, &StoreCheck::denied, this, &LiveSync::resynchronise);
     connect(&m_scope, &KeyScope::permissionsChanged, this, &LiveSync::resynchronise);
+    connect(&m_scope, &KeyScope::outdated, this, [this] {
+        if (!m_follower.isFollowing() && !byPolling())
+            return;
+        m_follower.drop();
+        resynchronise();
+    });
     connect(&m_storeCheck, &StoreCheck::failed, this, &LiveSync::cutOff);
     connect(&m_retryTimer, &QTimer::timeout, this, &LiveSync::retry);
 }
@@ -73,6 +79,7 @@ void LiveSync::start()
 
 void LiveSync::refresh()
 {
+    m_scope.searchAgain();
     const std::optional<Error> &error = m_report.status().error;
     if (m_report.isLive())
         m_lister.list();
@@ -94,8 +101,18 @@ bool LiveSync::isCurrent() const
 void LiveSync::confirmRevision()
 {
     if (isCurrent())
-        Q_EMIT observed(
-            {.from = m_table.revision(), .revision = m_table.revision(), .isCurrent = true});
+        observe(Observation::Source::Events, {}, true);
+}
+
+/// With several ranges the table's revision is that of the quietest, which etcd confirms only every
+/// ten minutes. While all watches are current, the latest event holds for all of them.
+void LiveSync::observe(Observation::Source source, const QList<Change> &changes, bool isCurrent)
+{
+    const qint64 from = m_observed;
+    if (source == Observation::Source::Reset)
+        m_observed = m_latestEvent = 0;
+    m_observed = std::max({m_observed, m_table.revision(), isCurrent ? m_latestEvent : 0});
+    Q_EMIT observed({source, from, m_observed, changes, isCurrent});
 }
 
 /// What is wrong with the node whose events or listings are used.
@@ -199,7 +216,7 @@ void LiveSync::listed(const Result<Listing> &listing, milliseconds sinceLast)
 void LiveSync::begin(const Listing &listing, FirstListing *decoded)
 {
     m_report.heard(listing.observed);
-    m_firstRevision = listing.revision;
+    m_firstRevision = m_observed = listing.revision;
     m_table.begin(
         listing, m_connection.cluster().api, layoutOf(m_connection.text()),
         [this](const QList<PackedLiveInstance> &all) { Q_EMIT began(all); }, decoded);
@@ -229,7 +246,7 @@ void LiveSync::reconcile(const Listing &listing, milliseconds sinceLast)
         m_table.forgetAbsences(changes);
     bool isReset = isRebuilt;
     for (Change &change : changes) {
-        if (isGone(change.kind) && !m_scope.covers(change.live.instance->key))
+        if (isGone(change.kind) && !m_scope.mayRead(change.live.instance->key))
             change.kind = Change::Kind::Forgotten;
         // Other permissions, or a restored store that has reached our revision again
         isReset |= change.kind == Change::Kind::Forgotten
@@ -243,7 +260,7 @@ void LiveSync::reconcile(const Listing &listing, milliseconds sinceLast)
     const Source source = isReset                 ? Source::Reset
                           : isV2() && isCurrent() ? Source::Events
                                                   : Source::Listing;
-    Q_EMIT observed({source, from, m_table.revision(), changes, true});
+    observe(source, changes, true);
     if (isRebuilt)
         return m_report.happen(LiveEvent::Kind::Replaced, int(m_table.size()));
     const int news = newsIn(changes);
@@ -290,14 +307,15 @@ void LiveSync::apply(const QList<Event> &events, qint64 revision)
     const auto now = Clock::now();
     const bool wasCurrent = isCurrent();
     const bool wasInterrupted = isInterrupted(m_report.status());
-    const qint64 from = m_table.revision();
+    if (!events.isEmpty())
+        m_latestEvent = std::max(m_latestEvent, events.last().entry.modRevision);
     m_report.heard(now);
     QList<Change> changes = m_table.apply(events, revision, now);
     if (wasInterrupted)
         m_table.forgetAbsences(changes);
     m_report.countNews(changes);
     tell(changes);
-    Q_EMIT observed({Observation::Source::Events, from, m_table.revision(), changes, wasCurrent});
+    observe(Observation::Source::Events, changes, wasCurrent);
     if (m_table.size() > Listing::mostEntries)
         return cutOff(Listing{.endpoint = m_report.status().endpoint}.tooMuch());
     if (m_table.removed() > Listing::mostEntries)

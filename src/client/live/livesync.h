@@ -40,7 +40,8 @@ public:
     }
     LiveTable &table() { return m_table; }
     const LiveReport &report() const { return m_report; }
-    const KeyScope &scope() const { return m_scope; }
+    KeyScope &scope() { return m_scope; }
+    qint64 revision() const { return m_observed; }           ///< of the last Observation
     qint64 firstRevision() const { return m_firstRevision; } ///< of the first listing
     bool isCurrent() const;                                  ///< see Observation
 
@@ -67,6 +68,7 @@ private:
     void live();
     void tell(const QList<Change> &changes);
     void confirmRevision();
+    void observe(Observation::Source source, const QList<Change> &changes, bool isCurrent);
 
     void resynchronise();
     void listed(const Result<Listing> &listing, std::chrono::milliseconds sinceLast);
@@ -104,6 +106,8 @@ private:
 
     QString m_fallbackService;
     qint64 m_firstRevision = 0;
+    qint64 m_observed = 0;
+    qint64 m_latestEvent = 0;
     /// Whether the cluster was out of sight since the last listing. It may have been restored from
     /// a backup meanwhile, which no event or revision shows.
     bool m_hasGap = false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/feedwriter.h"
 
+#include "cluster/keyscope.h"
 #include "etcd/gatewayjson.h"
 #include "layout/layouts.h"
 
@@ -97,7 +98,8 @@ bool FeedWriter::contradicts(const Baseline &baseline, qint64 time)
         covered = span.first <= baseline.revision
                       ? std::max(covered, std::min(span.last, baseline.revision))
                       : covered;
-    return m_feed.source.viewer.isEmpty()
+    // That does not hold where keys can come into view later.
+    return m_feed.source.viewer.isEmpty() && !KeyScope::isRootless(m_feed.source.prefix)
            && std::ranges::any_of(baseline.instances, [&](const PackedInstancePtr &instance) {
                   if (instance->modRevision > covered)
                       return false;
