@@ -135,6 +135,7 @@ etcd_registry_library(client
         cluster/nodeprobe.cpp cluster/nodeprobe.h
         cluster/nodes.cpp cluster/nodes.h
         cluster/ownkeys.cpp cluster/ownkeys.h
+        cluster/pastbudget.cpp cluster/pastbudget.h
         cluster/portchoice.cpp cluster/portchoice.h
         cluster/sharedconnection.cpp cluster/sharedconnection.h
         cluster/statusqueries.cpp cluster/statusqueries.h
@@ -184,6 +185,7 @@ etcd_registry_library(client
         live/querybudget.cpp live/querybudget.h
         live/renewals.cpp live/renewals.h
         live/replay.cpp live/replay.h
+        live/replaylane.cpp live/replaylane.h
         live/storecheck.cpp live/storecheck.h
         registry.cpp registry.h
         registryaccess.h registryreplace.cpp

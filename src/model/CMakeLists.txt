@@ -47,6 +47,7 @@ etcd_registry_library(model
         history/database.cpp history/database.h
         history/feed.cpp history/feed.h
         history/feedwriter.cpp history/feedwriter.h
+        history/gapsampler.cpp history/gapsampler.h
         history/history.cpp history/history.h
         history/historyevent.cpp history/historyevent.h
         history/historyfile.cpp history/historyfile.h

@@ -123,4 +123,9 @@ CallsV3 *Connection::calls() const
     return store ? &store->calls() : nullptr;
 }
 
+PastBudget &Connection::pastBudget() const
+{
+    return *m_shared->pastBudget();
+}
+
 } // namespace EtcdRegistry

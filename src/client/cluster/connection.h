@@ -15,6 +15,7 @@
 namespace EtcdRegistry {
 
 class CallsV3;
+class PastBudget;
 class SharedConnection;
 class StoreV3;
 
@@ -53,7 +54,8 @@ public:
     Cluster cluster() const;
     /// Makes authenticated v3 calls; null unless the connection is open and uses v3.
     CallsV3 *calls() const;
-    StoreV3 *storeV3() const; ///< for reads that only v3 has; null like calls()
+    StoreV3 *storeV3() const;       ///< for reads that only v3 has; null like calls()
+    PastBudget &pastBudget() const; ///< precondition: storeV3()
 
     /// Calls the operation when the store is known, and returns its result, or the error that
     /// prevents it. If the store is known already the operation is called at once, so its future

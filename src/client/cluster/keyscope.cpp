@@ -32,6 +32,14 @@ public:
         return std::ranges::all_of(m_parts, &Watch::detectsSilence);
     }
 
+    qsizetype pendingBytes() const override
+    {
+        qsizetype bytes = 0;
+        for (const auto &part : m_parts)
+            bytes += part->pendingBytes();
+        return bytes;
+    }
+
     /// A watch that was dropped may still receive events before it is deleted.
     bool isUsed() const { return isSignalConnected(QMetaMethod::fromSignal(&Watch::ended)); }
 

@@ -5,6 +5,7 @@
 #include "base/ready.h"
 #include "cluster/clusterchoice.h"
 #include "cluster/discovery.h"
+#include "cluster/pastbudget.h"
 #include "cluster/portchoice.h"
 #include "etcd/answer.h"
 #include "etcd/apiv3.h"
@@ -104,6 +105,7 @@ void SharedConnection::close()
     m_transport.cancelAll();
     m_clusterWaiters.cancelAll();
     m_waiters.clear();
+    m_pastBudget.reset();
     m_v2.reset();
     m_v3.reset();
 }
@@ -325,6 +327,7 @@ Cluster SharedConnection::useV3()
     if (!m_v3) {
         m_transport.setAuthorization(Api::V3, std::exchange(m_firstToken, {}));
         m_v3 = std::make_unique<StoreV3>(m_transport, m_gatewayPath, m_text);
+        m_pastBudget = std::make_unique<PastBudget>(*m_v3);
     }
     if (!m_v2) {
         m_transport.setAuthorization(Api::V2, {}); // or each ping would carry the password

@@ -13,6 +13,7 @@
 
 namespace EtcdRegistry {
 
+class PastBudget;
 class Store;
 class StoreV3;
 
@@ -35,6 +36,7 @@ public:
     Transport &transport() { return m_transport; }
     Store *store(Api api) const; ///< null until it is open
     StoreV3 *storeV3() const { return m_v3.get(); }
+    PastBudget *pastBudget() const { return m_pastBudget.get(); } ///< null like storeV3()
     const QString &version() const { return m_version; }
 
 Q_SIGNALS:
@@ -60,6 +62,7 @@ private:
     Transport m_transport;
     std::unique_ptr<Store> m_v2;
     std::unique_ptr<StoreV3> m_v3;
+    std::unique_ptr<PastBudget> m_pastBudget;
     QByteArray m_firstToken; ///< from chooseCluster(); saves a second authentication
     QByteArray m_gatewayPath = "/v3";
     QString m_version;

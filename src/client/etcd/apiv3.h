@@ -171,6 +171,7 @@ constexpr Field leader{4, "leader"};
 constexpr Field raftIndex{5, "raftIndex"};
 constexpr Field raftAppliedIndex{7, "raftAppliedIndex"};
 constexpr Field errors{8, "errors"};
+constexpr Field dbSizeInUse{9, "dbSizeInUse"};
 constexpr Field isLearner{10, "isLearner"};
 constexpr Field dbSizeQuota{12, "dbSizeQuota"}; ///< since 3.6
 } // namespace Status

@@ -54,6 +54,8 @@ public:
     /// Whether the watch ends by itself when its connection goes silent. HTTP/1.1 has no way to
     /// request a sign of life during a response.
     virtual bool detectsSilence() const { return false; }
+    /// How much has arrived of a response that is not complete yet (v3).
+    virtual qsizetype pendingBytes() const { return 0; }
 
 Q_SIGNALS:
     void opened(qint64 revision); ///< the store's current one; v2: 0

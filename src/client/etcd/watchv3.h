@@ -22,6 +22,10 @@ public:
 
     QUrl endpoint() const override { return m_stream->endpoint(); }
     bool detectsSilence() const override { return m_stream->isGrpc(); }
+    qsizetype pendingBytes() const override
+    {
+        return m_lines.pendingBytes() + m_messages.pendingBytes();
+    }
 
     struct Line
     {

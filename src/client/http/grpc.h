@@ -28,6 +28,7 @@ class MessageSplitter
 public:
     void append(const QByteArray &bytes);
     std::optional<QByteArray> takeMessage(); ///< the next whole one
+    qsizetype pendingBytes() const { return m_buffer.size() - m_start; }
     /// The next message is longer than this, or is none: nothing more can be taken.
     bool isBroken(qint64 longest) const;
 

@@ -17,6 +17,7 @@ public:
     void append(const QByteArray &bytes);
     std::optional<QByteArray> takeLine(); ///< the next whole line, without its line break
     QByteArray takeRest();                ///< the bytes after the last line taken
+    qsizetype pendingBytes() const { return m_buffer.size() - m_start; }
     bool isTooLong() const { return m_buffer.size() - m_start > longestLine; }
 
 private:

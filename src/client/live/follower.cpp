@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "live/follower.h"
 
+#include "cluster/pastbudget.h"
+
 using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
 
+constexpr auto recentListing = 5s;
 constexpr auto toBeRefused = 1s; ///< a watch that is open for longer works
 /// The events that a watch has missed come without a pause: after this one all have come.
 constexpr auto caughtUpAfter = 250ms;
@@ -24,8 +27,13 @@ Follower::Follower(Connection &connection, KeyScope &scope, const LiveTable &tab
              .detail = tr("the watch did not start in time")});
     });
     m_caughtUpTimer.setSingleShot(true);
-    m_caughtUpTimer.setInterval(caughtUpAfter);
-    connect(&m_caughtUpTimer, &QTimer::timeout, this, &Follower::caughtUp);
+    connect(&m_caughtUpTimer, &QTimer::timeout, this, [this] {
+        const qsizetype pending = m_watch->pendingBytes();
+        if (std::exchange(m_pendingBytes, pending) < pending) // missed events are still arriving
+            m_caughtUpTimer.start(4 * caughtUpAfter);
+        else
+            Q_EMIT caughtUp();
+    });
 }
 
 QList<QUrl> Follower::untried() const
@@ -40,23 +48,58 @@ void Follower::follow()
     const QList<QUrl> nodes = untried();
     if (nodes.isEmpty())
         return giveUp();
-    m_watch = m_scope.watch(nodes.first(), isV2() ? 0 : m_table.revision() + 1);
     m_requested = Clock::now();
     m_revision = 0;
     m_hasTold = false;
+    const std::optional<Clock::time_point> listed = std::exchange(m_listed, std::nullopt);
+    if (isV2() || (listed && since(*listed) < recentListing))
+        watchOn(nodes.first());
+    else
+        checkBacklog(nodes.first());
+}
+
+/// A watch from now on reports the node's revision at no cost, and fails as the real one would.
+void Follower::checkBacklog(const QUrl &node)
+{
+    const KeyRange range = m_scope.ranges().first();
+    m_watch = m_connection.storeV3()->watch(node, range, PastBudget::farFuture);
+    m_unopenedTimer.start(2 * m_connection.transport().timeout(node));
+    const auto decide = [this, node, probe = m_watch.get()](bool mayResume) {
+        if (m_watch.get() != probe)
+            return;
+        if (mayResume)
+            return watchOn(node);
+        ended({WatchEnd::Reason::Compacted,
+               {.code = Error::Code::NotFound,
+                .endpoint = node.toString(),
+                .detail = tr("reading the missed events would put too much load on etcd")}});
+    };
+    connect(m_watch.get(), &Watch::opened, this, [=, this](qint64 revision) {
+        m_unopenedTimer.stop();
+        m_connection.pastBudget().mayResume(range.begin, node, m_table.revision(), revision)
+            | then(m_watch.get(), decide);
+    });
+    connect(m_watch.get(), &Watch::ended, this, &Follower::ended);
+}
+
+void Follower::watchOn(const QUrl &node)
+{
+    m_watch = m_scope.watch(node, isV2() ? 0 : m_table.revision() + 1);
+    m_pendingBytes = 0;
     // The head of the answer comes in time, or the stream ends by itself.
-    m_unopenedTimer.start(2 * m_connection.transport().timeout(nodes.first()));
+    m_unopenedTimer.start(2 * m_connection.transport().timeout(node));
     connect(m_watch.get(), &Watch::opened, this, [this](qint64 revision) {
         m_isOpen = true;
         m_opened = m_received = Clock::now();
         m_openedAtRevision = revision;
         m_unopenedTimer.stop();
         if (revision > m_table.revision()) // events were missed, if any are below our prefix
-            m_caughtUpTimer.start();
+            m_caughtUpTimer.start(caughtUpAfter);
         Q_EMIT opened(revision);
     });
     connect(m_watch.get(), &Watch::events, this, [this](const QList<Event> &news, qint64 revision) {
         m_received = Clock::now();
+        m_pendingBytes = 0;
         m_revision = std::max(m_revision, revision);
         if (!news.isEmpty()) {
             m_hasTold = true;
@@ -64,7 +107,7 @@ void Follower::follow()
         }
         // Only missed events: in a busy registry the new ones never pause.
         if (isCatchingUp() && !news.isEmpty() && news.last().entry.modRevision < m_openedAtRevision)
-            m_caughtUpTimer.start();
+            m_caughtUpTimer.start(caughtUpAfter);
         Q_EMIT events(news, revision);
         count(news.size());
     });

@@ -28,6 +28,9 @@ public:
 
     Follower(Connection &connection, KeyScope &scope, const LiveTable &table);
 
+    /// The table has a listing that was requested at this time. Shortly afterwards a watch can
+    /// start from it without a query of how far the store has moved on.
+    void setListed(Clock::time_point requested) { m_listed = requested; }
     void follow();      ///< asks one node after the other for a watch
     void followLater(); ///< the same after a pause, longer each time until an event
     void drop();        ///< ends the watch, and forgets which nodes were tried
@@ -60,6 +63,8 @@ Q_SIGNALS:
 private:
     bool isV2() const { return m_connection.cluster().api == Api::V2; }
     QList<QUrl> untried() const;
+    void checkBacklog(const QUrl &node);
+    void watchOn(const QUrl &node);
     void count(qsizetype news);
     void ended(const WatchEnd &end);
     void outdated(const Error &error);
@@ -81,10 +86,12 @@ private:
     const LiveTable &m_table;
     std::unique_ptr<Watch> m_watch;
     Attempts m_attempts;
+    qsizetype m_pendingBytes = 0; ///< of the watch, when it last seemed to have caught up
     bool m_isOpen = false;
     bool m_hasTold = false;
     qint64 m_revision = 0;
     qint64 m_openedAtRevision = 0;
+    std::optional<Clock::time_point> m_listed; ///< until a watch has used it
     Clock::time_point m_requested;
     Clock::time_point m_opened;
     Clock::time_point m_received;

@@ -36,6 +36,7 @@ void Lister::list()
         return;
     }
     m_isListing = true;
+    m_began = Clock::now();
     m_isWantedAgain = false;
     m_lateTimer.start(2s + m_took);
     m_revisionBefore = m_table.revision();
@@ -49,16 +50,14 @@ void Lister::list()
         m_first = std::make_shared<FirstListing>(layoutOf(m_connection.text()),
                                                  m_connection.cluster().api, report);
     }
-    m_scope.list(m_first)
-        | then(this, [this, began = Clock::now()](const Result<Listing> &listing) {
-              m_isListing = false;
-              m_lateTimer.stop();
-              // A listing that had to wait for a hung node tells little about the next ones.
-              m_took =
-                  std::min(since(began), std::max<std::chrono::milliseconds>(2 * m_took, 100ms));
-              const auto sinceLast = since(std::exchange(m_ended, Clock::now()));
-              Q_EMIT listed(listing, sinceLast);
-          });
+    m_scope.list(m_first) | then(this, [this](const Result<Listing> &listing) {
+        m_isListing = false;
+        m_lateTimer.stop();
+        // A listing that had to wait for a hung node tells little about the next ones.
+        m_took = std::min(since(m_began), std::max<std::chrono::milliseconds>(2 * m_took, 100ms));
+        const auto sinceLast = since(std::exchange(m_ended, Clock::now()));
+        Q_EMIT listed(listing, sinceLast);
+    });
 }
 
 } // namespace EtcdRegistry

@@ -27,6 +27,7 @@ public:
     bool isWantedAgain() const { return m_isWantedAgain; }
     /// The revision that was known when the last listing began.
     qint64 revisionBefore() const { return m_revisionBefore; }
+    Clock::time_point began() const { return m_began; } ///< when the last listing was requested
     Clock::time_point ended() const { return m_ended; } ///< when the last listing ended
     std::chrono::milliseconds took() const { return m_took; }
 
@@ -49,6 +50,7 @@ private:
     bool m_isListing = false;
     bool m_isWantedAgain = false;
     qint64 m_revisionBefore = 0;
+    Clock::time_point m_began;
     Clock::time_point m_ended;
     std::chrono::milliseconds m_took{0};
     QTimer m_timer;

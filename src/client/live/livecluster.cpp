@@ -185,7 +185,7 @@ std::unique_ptr<Replay> LiveCluster::replay(RegistryId registry) const
     if (!d->running || !d->running->syncs.contains(registry) || registry.api() != Api::V3)
         return nullptr;
     return std::make_unique<Replay>(d->running->connection,
-                                    d->running->syncs.at(registry)->scope().ranges());
+                                    d->running->syncs.at(registry)->scope());
 }
 
 void LiveCluster::detect()

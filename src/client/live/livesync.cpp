@@ -205,6 +205,8 @@ void LiveSync::listed(const Result<Listing> &listing, milliseconds sinceLast)
     if (m_lister.isWantedAgain())
         return m_lister.list();
     m_isListingNecessary = m_hasGap = false;
+    if (!m_follower.isFollowing())
+        m_follower.setListed(m_lister.began());
     if (byListings())
         goOnByListings();
     else if (m_follower.isOpen())

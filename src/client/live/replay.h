@@ -1,59 +1,64 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "cluster/connection.h"
-#include "etcd/watch.h"
+#include "cluster/keyscope.h"
+#include "cluster/pastbudget.h"
+#include "live/replaylane.h"
 
 #include <vector>
 
 namespace EtcdRegistry {
 
-/// Reads the past of some v3 keys, as far as etcd has not compacted it. Lives in the thread that
+/// Reads the past of a v3 registry, as far as etcd has not compacted it. Lives in the thread that
 /// made it; deleting it cancels its requests.
 class Replay : public QObject
 {
     Q_OBJECT
+
 public:
     struct Page
     {
         QList<Event> events{};      ///< by revision
         qint64 revision = 0;        ///< all events up to this one have been delivered
-        qint64 compactRevision = 0; ///< positive: nothing was read, as etcd has nothing before it
+        bool isUnconfirmed = false; ///< some may be missing, here and in later pages
     };
 
     /// Shares sockets and credentials with `first`, which must outlive it.
-    Replay(Connection &first, QList<KeyRange> ranges);
+    Replay(Connection &first, KeyScope &scope);
 
+    /// Makes later calls read the ranges in which a rootless registry had keys at this revision
+    /// too.
+    QFuture<Result<void>> locateAt(qint64 revision);
     QFuture<Result<QList<Entry>>> list(qint64 revision);
     QFuture<Result<QList<Entry>>> get(const QString &key, qint64 revision); ///< at most one
+    /// A revision after `from`, up to `to`, at which the last key with the prefix was deleted.
+    /// There must be one at `from`. If there are still keys at `to`, the result is `to`.
+    QFuture<Result<qint64>> findDisappearance(const QString &prefix, qint64 from, qint64 to);
 
-    /// Selects the events after revision `from`, up to `to`. `anchor` is the revision of a known
-    /// event at or before `from`, or 0. It saves waiting for events where there are none.
-    void seek(qint64 from, qint64 to, qint64 anchor = 0);
-    /// One call at a time, until the page's revision is `to`. After an error it can be called
-    /// again.
+    /// Waits until no other Replay of the connection has its turn, which this one then keeps for
+    /// its lifetime, and estimates the backlog. It ends a running replay.
+    QFuture<Result<Backlog>> prepare();
+    /// After prepare(): selects the events after revision `from`, up to `to`. `anchor`: see
+    /// ReplayLane. False: etcd has compacted some, or would scan more than `maxBytes` for them.
+    [[nodiscard]] bool seek(qint64 from, qint64 to, qint64 anchor, qint64 maxBytes);
+    /// One call at a time, until the page's revision is `to`. After an error, prepare() again.
     QFuture<Result<Page>> next();
 
 private:
-    struct Lane
-    {
-        KeyRange range;
-        qint64 reached = 0;
-        qint64 anchor = 0;
-        qint64 stride = 0; ///< revisions that one response covers; 0: not known yet
-        QList<Event> events{};
-    };
-
-    QFuture<Result<QList<Entry>>> read(QList<KeyRange> ranges, qint64 revision, QList<Entry> done);
-    QFuture<Result<Page>> firstResponse(const KeyRange &range, qint64 start);
-    QFuture<Result<Page>> advance(Lane &lane);
-    Page takePage();
+    void deliver();
 
     Connection m_connection;
-    const QList<KeyRange> m_ranges;
-    std::vector<Lane> m_lanes;
-    qint64 m_to = 0;
-    qsizetype m_failures = 0; ///< each one moves on to the next node
+    QPointer<KeyScope> m_scope;
+    QList<KeyRange> m_ranges;
+    bool m_isLocated = false;
+    PastBudget::Turn m_turn;
+    QFuture<void> m_earlierTurns;
+    Backlog m_backlog;
+    std::vector<std::unique_ptr<ReplayLane>> m_lanes; ///< one scan by etcd serves all of them
+    std::optional<Error> m_error;                     ///< why a lane has stopped
+    std::optional<QPromise<Result<Page>>> m_promise;
+    qint64 m_delivered = 0;
+    QList<QUrl> m_failedNodes;
 };
 
 } // namespace EtcdRegistry

@@ -21,6 +21,7 @@
 #include <QDir>
 #include <QKeyEvent>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QSplitter>
 
@@ -356,6 +357,11 @@ void HistoryView::showStatus()
     QStringList problems = m_history.problems();
     if (!m_readError.isEmpty() && !problems.contains(m_readError))
         problems.append(m_readError);
+    const bool mayReplay = !isLoading && !m_history.fullReplayWarning().isEmpty();
+    if (mayReplay)
+        problems.append(tr("Some past events were not read from etcd."));
+    m_notice->setNextStep(mayReplay ? tr("Replay all events...") : QString(),
+                          [this] { confirmFullReplay(); });
     m_notice->setState(problems.join(u' '));
     m_selection->setText(m_timeline->hasSelection()
                              ? periodText()
@@ -370,6 +376,21 @@ void HistoryView::showStatus()
     m_events->setPlaceholder(isKnown ? tr("No events") : unknown,
                              isKnown ? tr("No instance joined, changed or left in this period.")
                                      : QString());
+}
+
+void HistoryView::confirmFullReplay()
+{
+    auto *box = new QMessageBox(QMessageBox::NoIcon, tr("Full replay"),
+                                tr("Replay all past events of %1?").arg(m_clusterName()),
+                                QMessageBox::NoButton, this);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setTextFormat(Qt::PlainText);
+    box->setInformativeText(m_history.fullReplayWarning());
+    const QPushButton *replay =
+        box->addButton(tr("&Replay all events"), QMessageBox::DestructiveRole);
+    box->setDefaultButton(box->addButton(tr("&Cancel"), QMessageBox::RejectRole));
+    connect(replay, &QPushButton::clicked, &m_history, &History::replayAll);
+    box->open();
 }
 
 void HistoryView::exportTo(const QString &path)

@@ -65,6 +65,7 @@ private:
     void loadSpan();
     void loadMoment();
     void showStatus();
+    void confirmFullReplay();
 
     History &m_history;
     const std::function<QString()> m_clusterName;

@@ -25,95 +25,111 @@ static HistoryStep replayedStep(const HistorySource &source, qint64 from, const 
 }
 
 Backfill::Backfill(HistoryStore &store, HistorySource source, std::unique_ptr<Replay> replay,
-                   qsizetype instances)
+                   qsizetype instances, qint64 approvedBytes)
     : m_store(store)
     , m_source(std::move(source))
     , m_replay(std::move(replay))
     , m_instances(instances)
+    , m_approvedBytes(approvedBytes)
 {}
 
 void Backfill::start()
 {
-    struct Next
-    {
-        std::optional<RevisionGap> gap;
-        qint64 lastEvent = 0;
-        qint64 lastRevision = 0;
-    };
-    m_store.run([source = m_source](HistoryStore &store) {
+    const auto readGaps = [source = m_source](HistoryStore &store) {
         return store.read([&](Database &database) {
             FeedWriter writer(database, source);
-            Next next{.lastRevision = writer.feed().lastRevision()};
+            Gaps gaps;
             for (const RevisionGap &gap : writer.feed().gaps()) {
                 if (gap.reason == GapReason::Pending)
-                    next.gap = gap;
+                    gaps.pending = gap;
+                else if (gap.reason == GapReason::TooOld || gap.reason == GapReason::Unreadable)
+                    gaps.skipped += gap;
             }
-            next.lastEvent = next.gap ? writer.lastEvent(next.gap->from) : 0;
-            return next;
+            gaps.lastEvent = gaps.pending ? writer.lastEvent(gaps.pending->from) : 0;
+            return gaps;
         });
-    }) | then(this, [this](const Result<Next> &next) {
-        if (next && next->gap)
-            fill(*next->gap, next->lastEvent, next->lastRevision);
-        else
-            Q_EMIT finished(next ? QString() : next.error().message());
+    };
+    m_store.run(readGaps) | then(this, [this](const Result<Gaps> &gaps) {
+        if (!gaps || (!gaps->pending && gaps->skipped.isEmpty())) {
+            Q_EMIT finished(gaps ? QString() : gaps.error().message());
+            return;
+        }
+        m_replay->prepare() | then(this, [this, gaps](const Result<Backlog> &backlog) {
+            backlog ? choose(*gaps, *backlog) : fail(backlog.error());
+        });
     });
 }
 
-void Backfill::fill(const RevisionGap &gap, qint64 lastEvent, qint64 lastRevision)
+void Backfill::choose(const Gaps &gaps, const Backlog &backlog)
 {
-    constexpr qint64 maxAnchorDistance = 10'000;
-    m_to = gap.to;
-    m_writing = ready(Outcome::Written);
-    const qint64 oldest =
-        std::max<qint64>(1, lastRevision - (gap.from == 0 ? firstContactRevisions : maxRevisions));
-    if (gap.from < oldest)
-        return skipTo(oldest, GapReason::TooOld);
-    m_skipped.reset();
-    m_first = m_from = gap.from;
-    m_replay->seek(m_from, m_to, m_from - lastEvent < maxAnchorDistance ? lastEvent : 0);
-    readPage();
+    m_isFull = false;
+    if (gaps.pending)
+        return fill(*gaps.pending, gaps.lastEvent, backlog);
+    if (gaps.skipped.first().to <= backlog.oldest) {
+        m_from = 0;
+        m_to = backlog.oldest;
+        return giveUp(GapReason::Compacted);
+    }
+    // As one replay, because etcd scans up to the present for each.
+    const RevisionGap all{gaps.skipped.first().from, gaps.skipped.last().to};
+    const qint64 bytes = backlog.bytesAfter(all.from);
+    m_isFull = m_approvedBytes > 0 && bytes <= m_approvedBytes;
+    if (m_isFull)
+        return fill(all, 0, backlog);
+    m_skippedBytes = bytes;
+    Q_EMIT finished({});
 }
 
-void Backfill::skipTo(qint64 revision, GapReason reason)
+void Backfill::fill(const RevisionGap &gap, qint64 lastEvent, const Backlog &backlog)
 {
-    if (revision >= m_to || m_instances > maxInstances)
-        return giveUp(reason);
-    m_skipped = reason;
-    m_first = m_from = revision;
-    m_replay->seek(m_from, m_to);
-    readPage();
+    m_first = m_from = gap.from;
+    m_to = gap.to;
+    const qint64 first = std::max(gap.from, backlog.oldest);
+    if (std::exchange(m_locatedAt, first) != first && KeyScope::isRootless(m_source.prefix)) {
+        m_replay->locateAt(first) | then(this, [this](const Result<void> &located) {
+            located ? start() : fail(located.error());
+        });
+        return;
+    }
+    const qint64 maxBytes = m_isFull ? m_approvedBytes : PastBudget::maxReplayBytes;
+    m_writing = ready(Outcome::Written);
+    if (gap.from > 0 && m_replay->seek(gap.from, gap.to, lastEvent, maxBytes))
+        return readPage();
+    if (first >= gap.to || m_instances > maxInstances)
+        return giveUp(first >= gap.to ? GapReason::Compacted : GapReason::TooOld);
+    // With a margin for what is written until the rest is replayed
+    sample(first, backlog.bytesAfter(first) <= maxBytes
+                      ? first
+                      : std::min(backlog.reach(maxBytes / 5 * 4), gap.to));
+}
+
+void Backfill::sample(qint64 first, qint64 last)
+{
+    m_sampler = std::make_unique<GapSampler>(m_store, m_source, *m_replay, m_instances);
+    m_sampler->run(first, last) | then(this, [this](const Result<Outcome> &outcome) {
+        if (!outcome)
+            return isOversized(outcome.error()) ? giveUp(GapReason::TooOld) : fail(outcome.error());
+        Q_EMIT progressed();
+        if (isWritten(*outcome))
+            start();
+    });
+}
+
+/// If not, it gives up the gap or finishes.
+bool Backfill::isWritten(Outcome outcome)
+{
+    if (outcome == Outcome::Failed)
+        Q_EMIT finished(tr("The history can't be written."));
+    else if (outcome != Outcome::Written)
+        giveUp(GapReason::Deleted);
+    return outcome == Outcome::Written;
 }
 
 void Backfill::readPage()
 {
     m_pageTime.start();
     m_replay->next() | then(this, [this](const Result<Replay::Page> &page) {
-        if (!page)
-            fail(page.error());
-        else if (page->compactRevision > 0)
-            skipTo(std::max(page->compactRevision, m_from + 1), GapReason::Compacted);
-        else
-            m_skipped ? writeBaseline(*page) : takePage(*page);
-    });
-}
-
-void Backfill::writeBaseline(const Replay::Page &page)
-{
-    m_replay->list(m_from) | then(this, [this, page](const Result<QList<Entry>> &entries) {
-        if (!entries)
-            return isCompacted(entries.error()) ? skipTo(m_from + 1, GapReason::Compacted)
-                                                : fail(entries.error());
-        m_writing = m_store.run([source = m_source, revision = m_from, reason = *m_skipped,
-                                 entries](HistoryStore &store) {
-            const Layout &layout = layoutOf(source.registry);
-            Baseline baseline{.revision = revision};
-            for (const Entry &entry : layout.ownOf(*entries))
-                baseline.instances.append(
-                    std::make_shared<const Instance>(layout.decode(entry, Api::V3, {})));
-            return store.write(source, baseline, 0, reason);
-        });
-        m_skipped.reset();
-        takePage(page);
+        page ? takePage(*page) : fail(page.error());
     });
 }
 
@@ -121,19 +137,15 @@ void Backfill::takePage(const Replay::Page &page)
 {
     const std::chrono::milliseconds readTime(m_pageTime.elapsed());
     m_writing | then(this, [this, page, readTime](Outcome previous) {
-        if (previous == Outcome::TooLarge || previous == Outcome::NeedsBaseline)
-            return giveUp(previous == Outcome::TooLarge ? GapReason::TooOld : GapReason::Deleted);
-        if (previous == Outcome::Failed) {
-            Q_EMIT finished(tr("The history can't be written."));
+        if (!isWritten(previous))
             return;
-        }
         writePage(page);
         Q_EMIT progressed();
         if (page.revision >= m_to)
             return;
-        // A server that responds slowly gets as much time to rest.
+        // Each response of a full replay blocks writes, which get twice as long to catch up.
         const auto pause = std::max<std::chrono::milliseconds>(
-            readTime - 500ms,
+            m_isFull ? 2 * readTime : 0ms,
             1000ms * page.events.size() / maxEventsPerSecond - 1ms * m_pageTime.elapsed());
         QTimer::singleShot(std::max(pause, 0ms), this, &Backfill::readPage);
     });
@@ -142,41 +154,48 @@ void Backfill::takePage(const Replay::Page &page)
 void Backfill::writePage(const Replay::Page &page)
 {
     const bool isLast = page.revision >= m_to;
-    m_writing = m_store.run([source = m_source, first = m_first,
-                             from = std::exchange(m_from, page.revision), page,
-                             isLast](HistoryStore &store) {
-        return store.write(source, [&](FeedWriter &writer) {
-            HistoryStep step = replayedStep(source, from, page);
-            if (!isLast)
-                return writer.write(step) ? Outcome::Written : Outcome::NeedsBaseline;
-            // The end of a replay is only inferred, so it counts only if it leads to the listing.
-            step.to = page.events.isEmpty()
-                          ? from
-                          : std::min(page.events.last().entry.modRevision, page.revision - 1);
-            const bool isComplete =
-                writer.write(step) && writer.isExplained(first, page.revision)
-                && writer.write(HistoryStep{.from = step.to, .to = page.revision});
-            return isComplete ? Outcome::Written : Outcome::NeedsBaseline;
+    m_writing = m_store.run(
+        [source = m_source, first = m_first, from = m_from, page, isLast](HistoryStore &store) {
+            return store.write(source, [&](FeedWriter &writer) {
+                HistoryStep step = replayedStep(source, from, page);
+                if (page.isUnconfirmed) {
+                    writer.writeChanges(step);
+                    return Outcome::Written;
+                }
+                if (!isLast)
+                    return writer.write(step) ? Outcome::Written : Outcome::NeedsBaseline;
+                // A replay counts as complete only if it leads to the listing.
+                step.to = page.events.isEmpty()
+                              ? from
+                              : std::min(page.events.last().entry.modRevision, page.revision - 1);
+                const bool isComplete =
+                    writer.write(step) && writer.isExplained(first, page.revision)
+                    && writer.write(HistoryStep{.from = step.to, .to = page.revision});
+                return isComplete ? Outcome::Written : Outcome::NeedsBaseline;
+            });
         });
-    });
-    if (!isLast)
+    if (!isLast) {
+        m_from = page.isUnconfirmed ? m_from : page.revision;
         return;
-    m_writing | then(this, [this](Outcome outcome) {
-        if (outcome == Outcome::Failed)
-            Q_EMIT finished(tr("The history can't be written."));
-        else if (outcome == Outcome::Written || ++m_failures < maxBackfillFailures)
-            start();
-        else
+    }
+    m_writing | then(this, [this, isUnconfirmed = page.isUnconfirmed](Outcome outcome) {
+        if (m_isFull)
+            m_approvedBytes = 0;
+        if (isUnconfirmed || outcome == Outcome::NeedsBaseline)
             giveUp(GapReason::Unreadable);
+        else if (isWritten(outcome))
+            start();
     });
 }
 
 void Backfill::giveUp(GapReason reason)
 {
     m_failures = 0;
-    m_store.run([source = m_source, to = m_to, reason](HistoryStore &store) {
+    if (m_isFull)
+        m_approvedBytes = 0;
+    m_store.run([source = m_source, from = m_from, to = m_to, reason](HistoryStore &store) {
         return store.write(source, [&](FeedWriter &writer) {
-            writer.setGap(to, reason);
+            writer.setGaps(from, to, reason);
             return Outcome::Written;
         });
     }) | then(this, [this](Outcome outcome) {
@@ -189,11 +208,11 @@ void Backfill::giveUp(GapReason reason)
 
 void Backfill::fail(const Error &error)
 {
+    m_locatedAt = 0;
     if (++m_failures >= maxBackfillFailures)
         Q_EMIT finished(error.message());
-    else // the read renews an expired token, which a watch cannot
-        m_replay->get(m_source.prefix + u'?', 0)
-            | then(this, [this](const Result<QList<Entry>> &) { start(); });
+    else
+        start();
 }
 
 } // namespace EtcdRegistry

@@ -285,6 +285,13 @@ bool FeedWriter::write(const HistoryStep &step)
 {
     if (!m_feed.covers(step.from, step.from))
         return false;
+    writeChanges(step);
+    cover(step);
+    return true;
+}
+
+void FeedWriter::writeChanges(const HistoryStep &step)
+{
     qint64 marked = 0;
     for (qsizetype i = step.changes.size(); i > 0; --i) {
         const RecordedChange *change = &step.changes[i - 1];
@@ -303,8 +310,6 @@ bool FeedWriter::write(const HistoryStep &step)
     }
     if (step.isListing && !isV2())
         endUnlisted(step);
-    cover(step);
-    return true;
 }
 
 /// Ends what another writer saw join during this step, but the listing at its end does not have.
@@ -363,10 +368,20 @@ void FeedWriter::addSpan(const CoveredSpan &span)
                                    span.began, span.ended, int(span.gap)});
 }
 
-void FeedWriter::setGap(qint64 before, GapReason reason)
+void FeedWriter::setGaps(qint64 from, qint64 to, GapReason reason)
 {
-    m_database.run("UPDATE spans SET gap = ? WHERE feed = ? AND first = ? AND gap = 0",
-                   {int(reason), m_feed.id, before});
+    m_database.run(
+        "UPDATE spans SET gap = ? WHERE feed = ? AND first > ? AND first <= ? AND gap IN (0, 4, 5)",
+        {int(reason), m_feed.id, from, to});
+    if (!m_feed.covers(from, from)) // there is no earlier state to differ from
+        return;
+    m_database.run("UPDATE versions SET beginning = 4 WHERE feed = ? AND revision > ? AND revision "
+                   "<= ? AND beginning = 0 AND created = revision",
+                   {m_feed.id, from, to});
+    m_database.run("UPDATE versions SET ending = 6 WHERE feed = ? AND until = ? AND ending = 1 AND "
+                   "NOT EXISTS (SELECT 1 FROM versions later WHERE later.hash = versions.hash AND "
+                   "later.revision = versions.until)",
+                   {m_feed.id, to});
 }
 
 bool FeedWriter::isExplained(qint64 from, qint64 to)

@@ -55,7 +55,10 @@ public:
 
     void write(const Baseline &baseline, qint64 time, GapReason gap);
     bool write(const HistoryStep &step); ///< false: its first revision is not covered
-    void setGap(qint64 before, GapReason reason);
+    /// Stores events without covering their revisions, as others may be missing between them.
+    void writeChanges(const HistoryStep &step);
+    /// Gives up on the gaps that end after `from`, up to `to`. Their net effect becomes events.
+    void setGaps(qint64 from, qint64 to, GapReason reason);
     /// Whether the events after `from`, up to `to`, explain all that listings have shown.
     bool isExplained(qint64 from, qint64 to);
     qint64 lastEvent(qint64 upTo); ///< its revision; 0: none

@@ -60,6 +60,12 @@ public:
             each.second->flush();
     }
 
+    void replayAll(RegistryId registry, qint64 approvedBytes)
+    {
+        if (const auto recorder = m_recorders.find(registry); recorder != m_recorders.end())
+            recorder->second->replayAll(approvedBytes);
+    }
+
     void list(RegistryId registry, qint64 revision,
               const std::shared_ptr<QPromise<Listed>> &promise)
     {
@@ -212,6 +218,37 @@ QStringList History::problems() const
             problems.append(tr("%1: past events could not be read. %2").arg(title, status->error));
     }
     return problems;
+}
+
+qint64 History::skippedBytes() const
+{
+    qint64 bytes = 0;
+    for (const RecorderStatus &status : m_statuses)
+        bytes = std::max(bytes, status.skippedBytes);
+    return bytes;
+}
+
+QString History::fullReplayWarning() const
+{
+    if (skippedBytes() <= 0)
+        return {};
+    return tr("A full replay makes etcd scan about %1 for each registry, and again for every 1,000 "
+              "events. Each scan blocks all writes, for several seconds per gigabyte, so leases of "
+              "healthy instances can expire.")
+        .arg(QLocale().formattedDataSize(skippedBytes(), 1, QLocale::DataSizeSIFormat));
+}
+
+void History::replayAll()
+{
+    const qint64 approved = std::max(skippedBytes() * 3 / 2, PastBudget::maxReplayBytes);
+    for (auto status = m_statuses.begin(); status != m_statuses.end(); ++status) {
+        if (status->skippedBytes <= 0)
+            continue;
+        *status = {RecorderStatus::State::Backfilling};
+        QMetaObject::invokeMethod(m_liveSide, [side = m_liveSide, registry = status.key(),
+                                               approved] { side->replayAll(registry, approved); });
+    }
+    Q_EMIT statusChanged();
 }
 
 QList<HistorySource> History::sources() const

@@ -34,6 +34,11 @@ public:
     const QString &error() const { return m_error; } ///< of the database; empty: none
     QStringList problems() const; ///< a sentence for each thing that is not recorded, error() first
 
+    /// What a replay of the skipped events would cost etcd, in sentences; empty: none were skipped.
+    QString fullReplayWarning() const;
+    /// Starts that replay, unless the backlog has grown by more than half since. See isSettled().
+    void replayAll();
+
     /// A revision of the current era is read from etcd if it is not compacted.
     QFuture<Result<PastState>> stateAt(const Moment &moment);
     QFuture<Result<HistorySpan>> span(const HistoryQuery &query);
@@ -52,6 +57,7 @@ private:
     class LiveSide;
 
     void open();
+    qint64 skippedBytes() const;
     void record();
     void restartRecorders();
     QList<HistorySource> sources() const;

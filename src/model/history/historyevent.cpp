@@ -32,7 +32,7 @@ static QString gapReasonText(GapReason reason)
     case GapReason::Unreadable:
         break;
     }
-    return HistoryEventText::tr("etcd did not deliver them");
+    return HistoryEventText::tr("etcd did not confirm that it delivered all of them");
 }
 
 QString HistoryGap::text() const

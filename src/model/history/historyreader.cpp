@@ -109,6 +109,23 @@ QList<HistoryEvent> inHistoryOrder(QList<HistoryEvent> events)
     return sorted;
 }
 
+/// The gaps between samples are reported as one.
+QList<RevisionGap> joinedGaps(const Feed &feed)
+{
+    QList<RevisionGap> gaps;
+    for (const RevisionGap &gap : feed.gaps()) {
+        const bool isObserved = std::ranges::any_of(feed.spans, [&](const CoveredSpan &span) {
+            return span.last == gap.from && span.began != 0;
+        });
+        if (!gaps.isEmpty() && gaps.last().to == gap.from && gaps.last().reason == gap.reason
+            && !isObserved)
+            gaps.last().to = gap.to;
+        else
+            gaps += gap;
+    }
+    return gaps;
+}
+
 /// One compaction or restore leaves a gap in every registry, but is reported once.
 void addGap(QList<HistoryGap> &gaps, const HistoryGap &gap)
 {
@@ -213,7 +230,7 @@ HistorySpan HistoryReader::span(const HistoryQuery &query) const
         // Below the first span there is only what a listing showed.
         span.events +=
             events(feed, std::max({from, feed.floor, feed.spans.first().first}), to, query);
-        for (const RevisionGap &gap : feed.gaps()) {
+        for (const RevisionGap &gap : joinedGaps(feed)) {
             TimeBounds when = feed.timeOf(gap.to);
             if (gap.reason == GapReason::Restored)
                 when.earliest = storedTime(feed.restoredAfter);

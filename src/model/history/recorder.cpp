@@ -216,14 +216,23 @@ void Recorder::flush()
                });
 }
 
-void Recorder::backfill()
+void Recorder::replayAll(qint64 approvedBytes)
+{
+    if (m_phase == Phase::Writing && !m_backfill)
+        backfill(approvedBytes);
+    else
+        Q_EMIT statusChanged(m_status);
+}
+
+void Recorder::backfill(qint64 approvedBytes)
 {
     m_hasGap = false;
     std::unique_ptr<Replay> replay = m_live.replay(m_source.registry);
     if (!replay)
         return endBackfill({});
     setStatus({RecorderStatus::State::Backfilling});
-    m_backfill = std::make_unique<Backfill>(m_store, m_source, std::move(replay), m_instances);
+    m_backfill = std::make_unique<Backfill>(m_store, m_source, std::move(replay), m_instances,
+                                            approvedBytes);
     connect(m_backfill.get(), &Backfill::progressed, this, &Recorder::written);
     connect(
         m_backfill.get(), &Backfill::finished, m_attempt.get(),
@@ -233,23 +242,25 @@ void Recorder::backfill()
 
 void Recorder::endBackfill(const QString &error)
 {
+    const RecorderStatus status{RecorderStatus::State::Recording, error,
+                                m_backfill ? m_backfill->skippedBytes() : 0};
     m_backfill.reset();
     m_hasGap |= !error.isEmpty();
     m_nextBackfill = QDeadlineTimer(error.isEmpty() ? 0s : 6 * recorderRetryDelay);
     Q_EMIT written();
     if (m_hasReportedOutages)
-        return setStatus({RecorderStatus::State::Recording, error});
+        return setStatus(status);
     m_store.run([source = m_source, from = m_knownUntil.value_or(0),
                  to = m_followedFrom](HistoryStore &store) {
         return store.read([&](Database &database) {
             return HistoryReader(database, {source}).outages(from, to);
         });
-    }) | then(m_attempt.get(), [this, error](const Result<QList<PastOutage>> &outages) {
-        m_hasReportedOutages = error.isEmpty();
+    }) | then(m_attempt.get(), [this, status](const Result<QList<PastOutage>> &outages) {
+        m_hasReportedOutages = status.error.isEmpty();
         if (outages && !outages->isEmpty())
             Q_EMIT outagesFound(*outages);
         if (!m_backfill)
-            setStatus({RecorderStatus::State::Recording, error});
+            setStatus(status);
     });
 }
 

@@ -16,7 +16,8 @@ struct RecorderStatus
     enum class State { Starting, Backfilling, Recording, TooLarge, Failed };
 
     State state = State::Starting;
-    QString error{}; ///< why the last backfill stopped, or the history can't start
+    QString error{};         ///< why the last backfill stopped, or the history can't start
+    qint64 skippedBytes = 0; ///< see Backfill
 
     bool operator==(const RecorderStatus &) const = default;
 };
@@ -37,6 +38,8 @@ public:
     void useStore();
     void start(); ///< with a new baseline, as soon as the registry is up to date
     void flush();
+    /// Replays what was skipped, if the backlog is at most this. statusChanged() always follows.
+    void replayAll(qint64 approvedBytes);
 
 Q_SIGNALS:
     void statusChanged(const EtcdRegistry::RecorderStatus &status);
@@ -53,7 +56,7 @@ private:
     QFuture<Result<qint64>> restoredEra(const HistoryProbe &probe);
     void writeBaseline(const Baseline &baseline, qint64 time, qint64 restoredEra);
     void stop(const RecorderStatus &status);
-    void backfill();
+    void backfill(qint64 approvedBytes = 0);
     void endBackfill(const QString &error);
     void setStatus(const RecorderStatus &status);
 
