@@ -259,7 +259,10 @@ void ConnectionTest::checkNodes()
 
 void ConnectionTest::tryToWatch()
 {
-    m_watch = m_connection.store().watch(m_connection.transport().lastAnswered(), m_prefix, 0);
+    // Without a root, the prefix has the writes of every other program too.
+    const bool isShared = m_connection.storeV3() && KeyScope::isRootless(m_prefix);
+    m_watch = m_connection.store().watch(m_connection.transport().lastAnswered(),
+                                         isShared ? QString(m_prefix + u'?') : m_prefix, 0);
     take(opened(*m_watch, m_connection.transport().deadline()));
 }
 

@@ -3,7 +3,6 @@
 
 #include "base/continuation.h"
 #include "base/json.h"
-#include "cluster/keyscope.h"
 #include "cluster/nodelimits.h"
 #include "doctor/watchtrial.h"
 #include "layout/layouts.h"
@@ -109,7 +108,8 @@ void Doctor::takeNodes(const QList<Node> &nodes)
 void Doctor::askStore()
 {
     const QString prefix = layoutOf(m_seen.connection).prefix(m_seen.connection.nameSpace);
-    question(listOwnKeys(m_connection, prefix, this), [this](const Result<Listing> &listing) {
+    m_scope = std::make_unique<KeyScope>(m_connection, prefix);
+    question(m_scope->listWhole(), [this](const Result<Listing> &listing) {
         askNodes(); // only now, so that they share the token of the listing
         take(listing);
     });
@@ -231,8 +231,7 @@ void Doctor::findDirectoryTtls()
 void Doctor::tryToWatch(QDeadlineTimer deadline)
 {
     const QUrl endpoint = m_connection.transport().lastAnswered();
-    m_watch = m_connection.store().watch(
-        endpoint, layoutOf(m_seen.connection).prefix(m_seen.connection.nameSpace), 0);
+    m_watch = m_scope->watch(endpoint, 0);
     connect(m_watch.get(), &Watch::events, this, qOverload<const QList<Event> &>(&Doctor::take));
     const auto limit =
         std::max(m_connection.transport().deadline(), m_connection.transport().timeout(endpoint));

@@ -3,9 +3,9 @@
 
 #include "base/workers.h"
 #include "cluster/connection.h"
+#include "cluster/keyscope.h"
 #include "cluster/members.h"
 #include "doctor/diagnosis.h"
-#include "etcd/watch.h"
 
 #include <QDeadlineTimer>
 #include <QHash>
@@ -61,6 +61,7 @@ private:
     Connection m_connection;
     std::unique_ptr<Connection> m_other; ///< the same cluster through the other API
     Members m_members;
+    std::unique_ptr<KeyScope> m_scope;
     std::unique_ptr<Watch> m_watch;
     QHash<QString, QByteArrayList> m_values; ///< the last three of each key, oldest first
     QTimer m_lookTimer;

@@ -122,7 +122,7 @@ void KeyCounts::compare(const QList<Result<Listing>> &counted)
     if (hasChanged)
         Q_EMIT surveyDue();
     else
-        m_timer.start(isBaseline ? 0ms : 2 * countInterval + 1ms * (total / keysCountedPerMs));
+        m_timer.start(isBaseline ? 0ms : 2 * countInterval + 1ms * int(total / keysCountedPerMs));
 }
 
 } // namespace EtcdRegistry

@@ -289,8 +289,8 @@ std::unique_ptr<Watch> KeyScope::watch(const QUrl &endpoint, qint64 revision)
         return m_connection.store().watch(endpoint, m_prefix, revision);
     auto merged = std::make_unique<MergedWatch>(m_reached, revision - 1);
     for (qsizetype i = 0; i < m_ranges.size(); ++i)
-        merged->add(
-            store->watch(endpoint, m_ranges.at(i), std::max(revision, m_reached->at(i) + 1)));
+        merged->add(store->watch(endpoint, m_ranges.at(i),
+                                 revision == 0 ? 0 : std::max(revision, m_reached->at(i) + 1)));
     if (needsSearch())
         connect(merged.get(), &Watch::events, this, &KeyScope::noteWrites, Qt::QueuedConnection);
     m_watch = merged.get();
@@ -328,17 +328,21 @@ QFuture<Result<Fingerprint>> KeyScope::fingerprint(qint64 sinceRevision, bool wi
     return whenAll(parts, this) | then(this, sum);
 }
 
+QFuture<Result<Listing>> KeyScope::listWhole()
+{
+    if (!needsSearch())
+        return m_connection.store().list(m_prefix);
+    return list() | then(this, [this](const Result<Listing> &listing) {
+               return isPartial() ? m_connection.store().list(m_prefix) : ready(listing);
+           });
+}
+
 QFuture<Result<Listing>> listOwnKeys(Connection &connection, const QString &prefix,
                                      QObject *context)
 {
-    if (!KeyScope::isRootless(prefix))
-        return connection.store().list(prefix);
     const auto scope = std::make_shared<KeyScope>(connection, prefix);
-    return scope->list() | then(context, [&connection, scope](const Result<Listing> &listing) {
-               // etcd refuses the whole prefix then, which the caller has to learn.
-               return scope->isPartial() ? connection.store().list(scope->prefix())
-                                         : ready(listing);
-           });
+    return scope->listWhole()
+           | then(context, [scope](const Result<Listing> &listing) { return listing; });
 }
 
 } // namespace EtcdRegistry

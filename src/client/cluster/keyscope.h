@@ -42,6 +42,9 @@ public:
     /// The reader, if any, gets the entries instead of the result. It is not used in v2, which has
     /// no pages, nor for a layout whose instances have sibling keys, which may be on another page.
     QFuture<Result<Listing>> list(std::shared_ptr<PageReader> reader = {});
+    /// Fails with PermissionDenied instead of listing only a part.
+    QFuture<Result<Listing>> listWhole();
+    /// From now on if `revision` is 0.
     /// With several ranges, events are in order within each range, and the reported revision is the
     /// lowest that all have reached. A later watch repeats no event.
     std::unique_ptr<Watch> watch(const QUrl &endpoint, qint64 revision);
@@ -81,7 +84,7 @@ private:
     QTimer m_permissionsTimer;
 };
 
-/// Like Store::list(), but without the keys of other programs if the prefix is rootless.
+/// KeyScope::listWhole() of a temporary scope.
 QFuture<Result<Listing>> listOwnKeys(Connection &connection, const QString &prefix,
                                      QObject *context);
 
