@@ -23,6 +23,9 @@ void preparePermissions(QSaveFile &file);
 /// text, or the system's error.
 [[nodiscard]] QString renameOver(const QString &from, const QString &to);
 
+/// Whether an existing file or folder is on a file system that other hosts may use too.
+bool isOnNetwork(const QString &path);
+
 /// The text for a value of errno. On Windows, qt_error_string() expects a Windows error code.
 QString errnoText(int error);
 

@@ -2,7 +2,9 @@
 #include "platform/files.h"
 
 #include <QFileInfo>
+#include <QRegularExpression>
 #include <QSaveFile>
+#include <QStorageInfo>
 
 #include <cerrno>
 #include <cstdio>
@@ -34,6 +36,15 @@ QString renameOver(const QString &from, const QString &to)
     return std::rename(source.constData(), target.constData()) == 0 || errno == ENOENT
                ? QString()
                : errnoText(errno);
+}
+
+bool isOnNetwork(const QString &path)
+{
+    // FUSE does not say what is behind it. Local disks are "fuseblk".
+    static const QRegularExpression shared(
+        QStringLiteral("^(nfs.*|cifs|smb.*|afs|afpfs|webdav|9p|virtiofs|vboxsf|ceph|lustre|gpfs|"
+                       "beegfs|gfs2|ocfs2|fuse(\\..*)?)$"));
+    return shared.match(QString::fromLatin1(QStorageInfo(path).fileSystemType())).hasMatch();
 }
 
 QString errnoText(int error)

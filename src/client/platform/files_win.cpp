@@ -108,6 +108,13 @@ QString renameOver(const QString &from, const QString &to)
                : qt_error_string();
 }
 
+bool isOnNetwork(const QString &path)
+{
+    std::wstring root(32768, L'\0');
+    return GetVolumePathNameW(nativePath(path).c_str(), root.data(), DWORD(root.size()))
+           && GetDriveTypeW(root.c_str()) == DRIVE_REMOTE;
+}
+
 QString errnoText(int error)
 {
     return QString::fromLocal8Bit(std::strerror(error));

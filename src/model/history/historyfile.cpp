@@ -154,14 +154,21 @@ Result<void> prepareForWriting(Database &database, const QSet<QString> &addresse
     });
     if (!created)
         return created;
-    // A commit survives the process. A power cut may lose the last ones, but damages nothing.
-    return database.withoutTransaction([&] {
-        database.integer("PRAGMA journal_mode = WAL");
-        database.run("PRAGMA synchronous = NORMAL");
-    });
+    return setJournalMode(database,
+                          !database.path().isEmpty() && Platform::isOnNetwork(database.path()));
 }
 
 } // namespace
+
+Result<void> setJournalMode(Database &database, bool isOnNetwork)
+{
+    // A commit survives the process. A power cut may lose the last ones, but damages nothing.
+    return database.withoutTransaction([&] {
+        database.integer(isOnNetwork ? "PRAGMA journal_mode = DELETE"
+                                     : "PRAGMA journal_mode = WAL");
+        database.run(isOnNetwork ? "PRAGMA synchronous = FULL" : "PRAGMA synchronous = NORMAL");
+    });
+}
 
 QString findHistoryFile(const QString &folder, quint64 clusterId, const QSet<QString> &addresses)
 {

@@ -23,6 +23,10 @@ QString findHistoryFile(const QString &folder, quint64 clusterId, const QSet<QSt
 Result<std::shared_ptr<Database>> openHistory(const QString &path, Database::Mode mode,
                                               const QSet<QString> &addresses);
 
+/// Selects a write-ahead log, or on a network file system a rollback journal: the index of that log
+/// is shared memory, which programs on different hosts cannot share. openHistory() calls it.
+Result<void> setJournalMode(Database &database, bool isOnNetwork);
+
 /// Deletes the histories and former journals in the folder that were last written before `oldest`
 /// and are not open. Other programs' files stay.
 void removeOldHistories(const QString &folder, const QDateTime &oldest);
