@@ -9,6 +9,7 @@
 #include "model/base/translation.h"
 #include "model/history/history.h"
 #include "model/session/settings.h"
+#include "process/terminal.h"
 
 using namespace Qt::StringLiterals;
 
@@ -50,6 +51,23 @@ HistoryCommand::HistoryCommand(const Options &options)
 
 void HistoryCommand::surveyed()
 {
+    History &history = m_session.history();
+    const QString warning = history.fullReplayWarning();
+    if (!m_options.replaysAll || warning.isEmpty())
+        return readSpan();
+    complain(warning);
+    if (!m_options.yes && isTerminal(stdin)
+        && !askYesOrNo(tr("Replay all past events of %1?").arg(m_options.connection.toString())))
+        return readSpan();
+    history.replayAll();
+    connect(&history, &History::statusChanged, this, [this, &history] {
+        if (history.isSettled() && history.disconnect(this))
+            readSpan();
+    });
+}
+
+void HistoryCommand::readSpan()
+{
     constexpr qsizetype maxPrinted = 200'000;
     HistoryQuery query{.from = m_options.moment,
                        .maxEvents = maxPrinted,
@@ -75,6 +93,9 @@ void HistoryCommand::report(const HistorySpan &span)
                      .arg(span.events.size()));
     for (const HistoryGap &gap : span.gaps)
         complain(tr("Gap %1. %2").arg(gap.when.text(dateTimeText), gap.text()));
+    if (const QString warning = m_session.history().fullReplayWarning();
+        !span.gaps.isEmpty() && !warning.isEmpty() && !m_options.replaysAll)
+        complain(tr("Add --full to read all events that etcd still has. %1").arg(warning));
     QByteArray lines;
     for (const HistoryEvent &event : span.events)
         lines += lineOf(event);

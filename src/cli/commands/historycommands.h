@@ -24,6 +24,7 @@ public:
 
 private:
     void surveyed() override;
+    void readSpan();
     void report(const HistorySpan &span);
     QByteArray lineOf(const HistoryEvent &event) const;
 };

@@ -151,6 +151,7 @@ private:
         m_result.writeOnly = m_parser.isSet(u"write-only"_s) || m_parser.isSet(u"no-ttl"_s);
         m_result.dryRun = m_parser.isSet(u"dry-run"_s);
         m_result.records = m_parser.isSet(u"record"_s);
+        m_result.replaysAll = m_parser.isSet(u"full"_s);
         m_result.url = value(u"url"_s);
         if (!command->choices.isEmpty()) {
             m_result.format = m_result.arguments.takeFirst();

@@ -47,6 +47,7 @@ struct Options
     bool writeOnly = false;
     bool dryRun = false;
     bool records = false;      ///< watch --record
+    bool replaysAll = false;   ///< history --full
     bool mayUseV2 = false;     ///< the command only reads, and v3 is just its layout's default
     bool allLayouts = false;   ///< --layout all; the connection has the native layout then
     bool isProduction = false; ///< by its saved connection

@@ -173,15 +173,15 @@ QList<CommandInfo> CommandTable::commands()
             "milliseconds), and --layout all adds layout."),
          0, 1, QStringList{u"for"_s, u"until"_s, u"record"_s, u"verbose"_s} + output},
         {u"history"_s, u"[NAME]"_s, tr("print past registry events"),
-         tr("First adds to the history what etcd still has since the last recording. Then prints "
-            "one line per event, the "
-            "oldest first, from all detected registries. Gaps are reported on stderr. The exit "
-            "status is 1 if there is no event.\n"
+         tr("First adds to the history what happened since the last recording, as far as etcd can "
+            "replay it without delaying writes. Then prints one line per event, the oldest first, "
+            "from all detected registries. Gaps are reported on stderr. The exit status is 1 if "
+            "there is no event.\n"
             "JSON fields: those of watch, and revision. etcd stores no times, so time is null for "
             "an event that was not "
             "observed; earliest and latest then give its bounds, if known. Inside a gap, the "
             "revision of a departure is null too."),
-         0, 1, QStringList{u"since"_s} + output},
+         0, 1, QStringList{u"since"_s, u"full"_s, u"yes"_s} + output},
         {u"members"_s, u""_s, tr("list cluster members and their health"),
          tr("Prints a row for each advertised client URL, and for any other host in the connection "
             "string. An unreachable member is reported under STATUS and does not fail the "
@@ -402,6 +402,11 @@ QList<OptionInfo> CommandTable::options()
          u"TIME"_s,
          tr("Print only events that may have happened after an age (90m), a time (18:02, "
             "2026-01-31T18:02) or a revision (rev:1234).")},
+        {u"full"_s,
+         {},
+         {},
+         tr("Replay all events that etcd still has. This can block its writes for seconds. Prints "
+            "an estimate first, and on a terminal asks for confirmation.")},
         {u"record"_s,
          {},
          {},
