@@ -12,6 +12,13 @@ class TestKeyTexts : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void readsValuesWhereKeysHaveNoLease()
+    {
+        QCOMPARE(modeWithLeases(u"3.6.14"_s), KeyPager::Mode::Keys);
+        for (const QString &version : {u"3.7.0-rc.1"_s, u"3.10.2"_s, u"3"_s, QString()})
+            QCOMPARE(modeWithLeases(version), KeyPager::Mode::Values);
+    }
+
     void keysSurviveTyping();
     void formatFollowsTheValue();
     void pagesCoverTheWholeValue();
@@ -60,4 +67,5 @@ QTEST_APPLESS_MAIN(TestKeyTexts)
 
 } // namespace KeyTextsTests
 
+#include "keys/keyspace.h"
 #include "tst_keytexts.moc"

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "keys/keyspace.h"
 
+#include <QVersionNumber>
+
 namespace EtcdRegistry {
 
 static ConnectionString withoutRegistry(ConnectionString text, Api api)
@@ -30,6 +32,13 @@ QFuture<Result<bool>> Keyspace::remove(const Entry &seen)
 QString childDirectory(const QString &prefix, const QString &key)
 {
     return key.first(key.indexOf(u'/', std::max<qsizetype>(prefix.size(), 1)) + 1);
+}
+
+KeyPager::Mode modeWithLeases(const QString &version)
+{
+    const auto number = QVersionNumber::fromString(version);
+    return number.segmentCount() > 1 && number < QVersionNumber(3, 7) ? KeyPager::Mode::Keys
+                                                                      : KeyPager::Mode::Values;
 }
 
 } // namespace EtcdRegistry

@@ -41,6 +41,10 @@ public:
     virtual QFuture<Result<KeyPage>> next() = 0;
 };
 
+/// The cheapest mode in which this version of etcd reports the keys' leases. From 3.7 on it reads
+/// keys without values from its index, which has none. Behind a proxy the version may be just "3".
+KeyPager::Mode modeWithLeases(const QString &version);
+
 /// Raw access to all keys of one store, within the user's permissions. Keys are those of Entry, and
 /// can hold any bytes in v3 (see GatewayJson::keyFrom()). Writes fail with ReadOnly if the
 /// connection is read-only; layouts are not checked here. Lives in the thread that made it.

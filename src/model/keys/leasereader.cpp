@@ -40,7 +40,8 @@ void LeaseReader::start()
               m_isRestricted = !ids && ids.error().code == Error::Code::PermissionDenied;
               if (!m_isRestricted)
                   return ids ? takeList(*ids) : finish(ids.error());
-              m_pager = m_keys.v3().list({}, KeyPager::Mode::Keys);
+              m_pager = m_keys.v3().list(
+                  {}, modeWithLeases(m_keys.session().cluster().value_or(Cluster()).version));
               scanKeys({});
           });
 }
