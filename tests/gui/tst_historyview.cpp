@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // clazy:excludeall=lambda-in-connect
 #include "files.h"
+#include "fill.h"
 #include "gui/browser/browser.h"
 #include "gui/history/historyview.h"
 #include "gui/history/momentpanel.h"
@@ -12,7 +13,9 @@
 
 #include <QLabel>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QTreeView>
 
 using namespace EtcdRegistry;
@@ -37,6 +40,39 @@ class TestHistoryView : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void replaysEverythingOnlyWhenConfirmed()
+    {
+        EtcdCluster etcd({.v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const Layout::Record job = record(u"job"_s, u"a"_s);
+        QVERIFY(etcd.put(Api::V3, job.key, job.value) && etcd.remove(Api::V3, job.key));
+        QVERIFY(fill(*ConnectionString::parse(etcd.connectionString()), Api::V3,
+                     QList<Layout::Record>(120, {u"/registry/blob"_s, QByteArray(500'000, 'x')}), 0,
+                     1));
+        const TestWindow window;
+        QVERIFY(window.open(etcd.connectionString()));
+        window.trigger("showHistory");
+        const HistoryView &view = window.page().browser()->historyView();
+        const auto buttonOf = [](const QWidget &parent, const QString &text) {
+            QList<QPushButton *> all = parent.findChildren<QPushButton *>();
+            all.removeIf([&](const QPushButton *each) {
+                return !each->isVisible() || each->text() != text;
+            });
+            return all.value(0);
+        };
+        const QString offer = u"Replay all events..."_s;
+        QTRY_VERIFY(buttonOf(view, offer));
+        buttonOf(view, offer)->click();
+        const auto *box = view.findChild<QMessageBox *>();
+        QVERIFY2(box->informativeText().contains(u" MB"), qPrintable(box->informativeText()));
+        QCOMPARE(box->defaultButton()->text(), u"&Cancel"_s);
+        buttonOf(*box, u"&Replay all events"_s)->click();
+        QTRY_COMPARE(
+            lastColumnOf(view.findChild<QTreeView *>(u"historyEvents"_s)).filter(u"a:80"_s).size(),
+            2);
+        QVERIFY(!buttonOf(view, offer));
+    }
+
     void showsAnUnwatchedIncident()
     {
         EtcdCluster etcd({.v2 = false});

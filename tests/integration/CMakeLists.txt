@@ -73,6 +73,8 @@ etcd_registry_tests(integration
         longlisting
         writeguard
         restore
+        sharedstore
+        replay
 )
 if(ETCD_REGISTRY_SANITIZE)
     target_compile_definitions(integration_tests PRIVATE ETCD_REGISTRY_SANITIZED)
@@ -86,7 +88,7 @@ etcd_registry_label(debian installed)
 # tests/lateretcds.sh repeats these with each later etcd
 etcd_registry_label(etcds
     authchanges cli doctor drains goodguest history holding holdingfaults keyreads keywrites live liveproof members
-    registry replace restore secure wires wrongnodes)
+    registry replace replay restore secure sharedstore wires wrongnodes)
 
 # The longest start first
 set_tests_properties(tst_cli tst_demoeffects tst_demonodes tst_demooutages tst_failover tst_holding

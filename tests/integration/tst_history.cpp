@@ -227,7 +227,7 @@ private Q_SLOTS:
         QTRY_COMPARE(session.downServices(), 1);
     }
 
-    void replaysManyRevisionsInParallel()
+    void replaysManyRevisions()
     {
         constexpr int count = 4500;
         EtcdCluster etcd({.v2 = false});

@@ -5,6 +5,7 @@
 #include "cluster/members.h"
 #include "conditions.h"
 #include "etcdcluster.h"
+#include "grpcproxy.h"
 #include "nginx.h"
 #include "plainhttp.h"
 #include "process/freeport.h"
@@ -154,18 +155,9 @@ void TestWires::behindNginxWithTls()
 /// It cancels streams whose client has said that it sends no more.
 void TestWires::behindEtcdsGrpcProxy()
 {
-    const quint16 port = freePort();
-    const QString host = u"127.0.0.1:%1"_s.arg(port);
-    QProcess proxy;
-    proxy.setProcessChannelMode(QProcess::MergedChannels);
-    proxy.start(qEnvironmentVariable("ETCD_BINARY", u"etcd"_s),
-                {u"grpc-proxy"_s, u"start"_s, u"--endpoints"_s, m_etcd.endpoints()[0].authority(),
-                 u"--listen-addr"_s, host, u"--advertise-client-url"_s, host});
-    QVERIFY(proxy.waitForStarted());
-    QTRY_VERIFY(acceptsConnections(port));
-    worksBy(host, Wire::Grpc);
-    proxy.kill();
-    proxy.waitForFinished();
+    GrpcProxy proxy;
+    QVERIFY(proxy.start(m_etcd));
+    worksBy(proxy.host(), Wire::Grpc);
 }
 
 void TestWires::gatewayIsOff()

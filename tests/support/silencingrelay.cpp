@@ -48,15 +48,23 @@ void SilencingRelay::serve(QTcpSocket *client)
             forward();
     });
     connect(node, &QTcpSocket::errorOccurred, client, &QTcpSocket::disconnectFromHost);
-    connect(node, &QTcpSocket::readyRead, client, [=, this] {
-        const QByteArray bytes = node->readAll();
+    constexpr int ticksPerSecond = 50;
+    const auto pass = [=, this, portion = m_bytesPerSecond / ticksPerSecond] {
+        const QByteArray bytes = portion > 0 ? node->read(portion) : node->readAll();
         client->write(bytes);
         if (!m_lastValue.isEmpty()
             && (bytes.contains(m_lastValue) || bytes.contains(m_lastValue.toBase64()))) {
             m_lastValue.clear();
             silenceConnection(client);
         }
-    });
+    };
+    if (m_bytesPerSecond > 0) {
+        auto *tick = new QTimer(node);
+        connect(tick, &QTimer::timeout, client, pass);
+        tick->start(1000 / ticksPerSecond);
+    } else {
+        connect(node, &QTcpSocket::readyRead, client, pass);
+    }
     node->setProxy(QNetworkProxy::NoProxy);
     node->connectToHost(m_node.host(), quint16(m_node.port()));
 }

@@ -25,6 +25,8 @@ public:
     bool isDelayPending() const { return m_delay.count() > 0; }
     /// While blocked, all connections are closed, new ones at once.
     void setBlocked(bool isBlocked);
+    /// Limits what the node sends on each new connection; 0: no limit.
+    void setBytesPerSecond(qint64 rate) { m_bytesPerSecond = rate; }
 
 private:
     void serve(QTcpSocket *client);
@@ -32,6 +34,7 @@ private:
     QUrl m_node;
     QByteArray m_lastValue;
     std::chrono::milliseconds m_delay{0};
+    qint64 m_bytesPerSecond = 0;
     bool m_isBlocked = false;
 };
 

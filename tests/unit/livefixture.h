@@ -3,6 +3,7 @@
 
 #include "fakeserver.h"
 #include "live/liveregistry.h"
+#include "cluster/pastbudget.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -127,6 +128,12 @@ public:
         const QByteArray body = requestsTo(watchV3).last().body;
         const auto create = QJsonDocument::fromJson(body)["create_request"_L1];
         return create["start_revision"_L1].toString().toLongLong();
+    }
+
+    /// Requests to a watch path, without those that only query the revision.
+    qsizetype watches(const char *path) const
+    {
+        return std::ranges::count_if(requestsTo(path), [](const auto &request) { return !request.body.contains(QByteArray::number(PastBudget::farFuture)); });
     }
 };
 

@@ -134,6 +134,19 @@ class TestHistoryStore : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void givesUpTheLogOnANetworkFileSystem()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"history.sqlite"_s);
+        const auto database = openHistory(path, Database::Mode::ReadWrite, owner.addresses).value();
+        const auto write = [&] { database->run("INSERT INTO eras (api) VALUES (1)"); };
+        QVERIFY(database->write(write) && QFile::exists(path + "-wal"_L1));
+        QVERIFY(setJournalMode(*database, true) && database->write(write));
+        QVERIFY(!QFile::exists(path + "-wal"_L1) && !QFile::exists(path + "-shm"_L1));
+        QVERIFY(
+            database->read([&] { QCOMPARE(database->integer("SELECT count(*) FROM eras"), 2); }));
+    }
+
     void keepsEntriesForLaterSessions()
     {
         const QTemporaryDir folder;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "keys/keyspace.h"
 #include "model/keys/keytext.h"
 #include "model/keys/valuepages.h"
 #include "testmain.h"
@@ -67,5 +68,4 @@ QTEST_APPLESS_MAIN(TestKeyTexts)
 
 } // namespace KeyTextsTests
 
-#include "keys/keyspace.h"
 #include "tst_keytexts.moc"

@@ -30,6 +30,7 @@ private Q_SLOTS:
     void leavesANodeThatHangs_data();
     void leavesANodeThatHangs();
     void listsAgainAfterCompaction();
+    void repeatsAnOversizedListingOnlyOnRequest();
     void saysThatItIsRefused();
     void logsInAgainHoweverLate();
     void repairsWhatEventsDidNotTell_data();
@@ -237,6 +238,21 @@ void TestLiveRegistry::listsAgainAfterCompaction()
     QTRY_COMPARE(node.streams(watchV3), 1);
 }
 
+void TestLiveRegistry::repeatsAnOversizedListingOnlyOnRequest()
+{
+    FakeEtcd large(Api::V3), failing(Api::V3);
+    large.set(rangeV3, {{"HTTP/1.1 200 OK\r\nContent-Length: 300000000\r\n\r\n{"}});
+    failing.set(rangeV3, FakeServer::reply(200, "<html>"));
+    LiveListener listener({&large});
+    QTRY_VERIFY(listener.status.error);
+    const LiveListener retrying({&failing});
+    QVERIFY(failing.waitForRequests(4, rangeV3));
+    QCOMPARE(large.requestsTo(rangeV3).size(), 1);
+    large.hasV3(10, one);
+    listener.registry->refresh();
+    QTRY_VERIFY(listener.isLive());
+}
+
 void TestLiveRegistry::saysThatItIsRefused()
 {
     FakeEtcd node(Api::V3);
@@ -297,7 +313,7 @@ void TestLiveRegistry::repairsWhatEventsDidNotTell()
     QTRY_COMPARE(listener.has, QStringList{u"web/b=[]"_s});
     QTRY_VERIFY(listener.events.contains(Kind::Repaired));
     QCOMPARE(listener.counts.at(listener.events.indexOf(Kind::Repaired)), 2);
-    QTRY_COMPARE(node.requestsTo(path).size(), 2); // on another stream
+    QTRY_COMPARE(node.watches(path), 2); // on another stream
     QTRY_VERIFY(listener.isLive());
     QTRY_COMPARE(node.streams(path), 1);
     if (api == Api::V3)
@@ -415,7 +431,7 @@ void TestLiveRegistry::doesNotRunInCircles()
     LiveListener listener({&a, &b});
     QTRY_VERIFY(listener.events.contains(Kind::CutOff));
     QTest::qWait(1500);
-    QVERIFY(a.requestsTo(path).size() + b.requestsTo(path).size() < 20);
+    QVERIFY(a.watches(path) + b.watches(path) < 20);
     QVERIFY(listener.status.error || listener.isLive());
     for (FakeEtcd *node : {&a, &b})
         api == Api::V3 ? node->hasV3(10, one) : node->hasV2(10, one);
@@ -519,7 +535,7 @@ void TestLiveRegistry::isNotFooledByALaggingNode()
     QTRY_VERIFY(other.isLiveOn(d));
     QVERIFY(d.waitForRequests(3, rangeV3));
     QVERIFY(other.told.isEmpty());
-    QCOMPARE(d.requestsTo(watchV3).size(), 1);
+    QCOMPARE(d.watches(watchV3), 1);
     QVERIFY(!other.events.contains(Kind::Resynchronised));
 }
 
