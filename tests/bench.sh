@@ -43,6 +43,10 @@
 #                  leases-100k; see docs/leases.md
 #   idle-guest     five minutes of an idle session with 100 registrations on the reference cluster,
 #                  by etcd's metrics: failed gRPC calls, and traffic against 10 kB a second
+#   shared-store   windows and commands on an etcd with 300 MB of other programs' values, and on one
+#                  with 450,000 revisions: another client's slowest write, against 250 ms; expired
+#                  leases; etcd's CPU time and bytes sent. OTHER_PROGRAMS may name a folder with
+#                  bench_sharedstore and etcd-registry of another commit, to measure beside these
 #
 # Each line is a JSON object: `value` is ours (the median, where there are several runs), `ratio`
 # is that divided by the figure for `against`, another's or the target. Of the event loop of the
@@ -59,6 +63,7 @@ names=("$@")
     compare-20k
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
+    shared-store
 )
 
 build() { cmake --build --preset ci --target "$@" >/dev/null; }
@@ -98,6 +103,10 @@ for name in "${names[@]}"; do
     idle-guest)
         build bench_guest
         build/ci/bin/bench_guest
+        ;;
+    shared-store)
+        build bench_sharedstore
+        build/ci/bin/bench_sharedstore ${OTHER_PROGRAMS:+"$OTHER_PROGRAMS"}
         ;;
     keys-1m)
         build bench_keys

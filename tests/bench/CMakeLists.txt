@@ -46,6 +46,10 @@ if(ETCD_REGISTRY_GUI)
     add_executable(bench_keys bench_keys.cpp)
     target_link_libraries(bench_keys PRIVATE EtcdRegistry::Gui measure testsupport)
 
+    add_executable(bench_sharedstore bench_sharedstore.cpp)
+    target_link_libraries(bench_sharedstore PRIVATE EtcdRegistry::Gui measure testsupport)
+    add_dependencies(bench_sharedstore etcd-registry)
+
     add_executable(bench_views bench_views.cpp)
     target_link_libraries(bench_views PRIVATE EtcdRegistry::Gui measure)
 endif()
