@@ -119,7 +119,8 @@ void TestGrpcNodes::sendsALoginToOursOnly()
     QVERIFY(await(transport.send(stranger)));
     QVERIFY(await(transport.send(request)));
     QVERIFY(!node.calls().first().headers.contains("authorization"));
-    QCOMPARE(node.calls().last().headers.value("authorization"), "token");
+    QVERIFY(!node.calls().first().headers.contains("token"));
+    QCOMPARE(node.calls().last().headers.value("token"), "token");
 }
 
 void TestGrpcNodes::sendsAgainWhatWasNotRead_data()

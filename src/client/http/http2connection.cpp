@@ -242,8 +242,10 @@ std::unique_ptr<Exchange> Http2Connection::call(const HttpRequest &request,
         if (const auto metadata = metadataOf(line.trimmed()); !metadata.first.isEmpty())
             exchange->m_request.append(metadata);
     }
+    // etcd accepts its token under either name, but its gRPC proxy forwards only "token".
     if (request.withLogin && !authorization.isEmpty())
-        exchange->m_request.append({"authorization", authorization});
+        exchange->m_request.append(
+            {authorization.startsWith("Basic ") ? "authorization" : "token", authorization});
     exchange->m_message = Grpc::framed(request.grpcMessage);
     exchange->m_answer = answer;
     exchange->m_mayFinish =
