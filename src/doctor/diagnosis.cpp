@@ -39,7 +39,12 @@ public:
                      m_seen.membersUnseen ? tr("The member list could not be checked: %1.")
                                                 .arg(m_seen.membersUnseen->reason())
                                           : QString());
-            conclude(Check::Version, versions(m_seen), tr("All nodes run the same etcd version."));
+            conclude(Check::Version, versions(m_seen), tr("All nodes run the same etcd version."),
+                     std::ranges::any_of(
+                         m_seen.nodes,
+                         [](const Node &node) { return node.reachable && node.version.isEmpty(); })
+                         ? tr("The etcd version could not be checked.")
+                         : QString());
             conclude(Check::Clock, clocks(m_seen), tr("The node clocks match the local clock."),
                      clocksUnseen(m_seen));
             conclude(Check::Leader, leader(m_seen), tr("The cluster has a leader."),

@@ -266,7 +266,8 @@ Findings versions(const Observations &seen)
 {
     QMap<QString, QStringList> endpoints; // by version
     for (const Node &node : seen.nodes) {
-        if (node.reachable)
+        // Behind a gRPC proxy only the status has the version, and the user may not be allowed it.
+        if (node.reachable && !(node.version.isEmpty() && node.wire == Wire::Grpc))
             endpoints[node.version] += node.endpoint.toString();
     }
     Findings found;
