@@ -186,6 +186,17 @@ private Q_SLOTS:
         }
     }
 
+    void findsServicesBehindManyOtherKeys()
+    {
+        constexpr int count = 6000, size = 1000;
+        QVERIFY(write(u"prod/%1"_s, count, size));
+        for (int i = 0; i < 40; ++i)
+            QVERIFY(put({u"prod/rpc/s%1.rpc/1"_s.arg(i), "h:1"}));
+        const double before = sent();
+        QCOMPARE(run(u"list --layout go-zero"_s)->output.count('\n'), 40);
+        QCOMPARE_LT(sent() - before, count * size / 20.0);
+    }
+
     void sizesPagesByBytes()
     {
         QVERIFY(write(u"services/web/%1"_s, 1200, 20'000));

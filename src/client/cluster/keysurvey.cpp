@@ -13,6 +13,7 @@
 
 namespace EtcdRegistry {
 
+constexpr int maxHops = 40;
 constexpr int surveyPageSize = 1000;
 constexpr int maxSurveyPages = 30;  ///< then only the usual roots are read, for as many again
 constexpr int readWholeUpTo = 5000; ///< keys
@@ -149,7 +150,6 @@ QFuture<Result<void>> KeySurvey::skip(const QString &directory, const QString &p
         (program.isEmpty() ? m_overview.skipped[directory] : m_overview.programs[program]) +=
             head->count;
         constexpr qint64 cheapToCount = 200'000; // as etcd does for each hop
-        constexpr int maxHops = 40;
         const bool mayHideOthers =
             programOf(directory).isEmpty() && !directory.startsWith(nativeLayout().prefix({}));
         return mayHideOthers && head->count <= cheapToCount ? hop(directory, rest.first(), maxHops)
@@ -171,6 +171,9 @@ QFuture<Result<void>> KeySurvey::hop(const QString &prefix, const KeyRange &rest
         if (page->entries.size() < keysPerHop || hopsLeft == 1)
             return run();
         const KeyRange alike = rangeOf(page->entries.last().key.left(prefix.size() + 1));
+        const QString name = page->entries.last().key.mid(prefix.size());
+        if (m_isThorough && name.contains(u'/') && name.front().isLetter() && hopsLeft < maxHops)
+            m_unread += intersected({rest}, alike); // a named directory, unlike the keys before it
         const QList<KeyRange> next = subtracted({rest}, {rest.begin, alike.end});
         return next.isEmpty() ? run() : hop(prefix, next.first(), hopsLeft - 1);
     };

@@ -47,10 +47,16 @@ QFuture<Result<void>> OwnKeys::search(const QList<KeyRange> &readable, qint64 re
             if (m_layout.owns(entry))
                 add(entry.key);
         }
-        // Among unread keys there may be more.
+        // Unread keys are presumed to be like those that were read beside them.
         for (auto each = overview().skipped.keyBegin(); each != overview().skipped.keyEnd();
              ++each) {
-            if (hasOwnBelow(*each) && programOf(*each).isEmpty())
+            const QMap<QString, Entry> &keys = overview().keys;
+            qsizetype seen = 0;
+            qsizetype own = 0;
+            for (auto key = keys.lowerBound(*each); key != keys.end() && key->key.startsWith(*each);
+                 ++key, ++seen)
+                own += isOwn(key->key);
+            if (10 * own > seen)
                 m_prefixes.insert(*each);
         }
         return sampled;
@@ -93,8 +99,13 @@ QList<KeyRange> OwnKeys::foreignRanges() const
     if (m_layout.prefix({}).isEmpty() && (m_prefixes.empty() || *m_prefixes.begin() >= u'0'))
         foreign.append({rangeOf({}).begin, "0"});
     for (auto each = overview().skipped.keyBegin(); each != overview().skipped.keyEnd(); ++each) {
-        if (!hasOwnBelow(*each))
-            foreign += rangeOf(*each);
+        if (m_prefixes.contains(*each))
+            continue;
+        QList<KeyRange> unread{rangeOf(*each)};
+        for (auto own = m_prefixes.lower_bound(*each);
+             own != m_prefixes.end() && own->startsWith(*each); ++own)
+            unread = subtracted(unread, rangeOf(*own));
+        foreign += unread;
     }
     for (const Entry &entry : overview().keys) {
         const QString &key = entry.key;

@@ -60,6 +60,17 @@ QFuture<Result<void>> ValueSampler::read(const QList<Entry> &keys, Test isNeeded
     return readBatch(1);
 }
 
+/// A key that was deleted since the survey still shows what its directory is for.
+QFuture<Result<Listing>> ValueSampler::readListed(const Entry &entry)
+{
+    return readValue(*m_connection.calls(), entry.key, m_revision)
+           | then(this, [this, entry](const Result<Listing> &found) {
+                 return found && found->entries.isEmpty()
+                            ? readValue(*m_connection.calls(), entry.key, entry.modRevision)
+                            : ready(found);
+             });
+}
+
 /// Reads up to `size` keys of each kind at once.
 QFuture<Result<void>> ValueSampler::readBatch(qsizetype size)
 {
@@ -78,7 +89,7 @@ QFuture<Result<void>> ValueSampler::readBatch(qsizetype size)
         if (++readsByKind[kind] > size)
             return false;
         batch += entry;
-        reads += readValue(*m_connection.calls(), entry.key, m_revision);
+        reads += readListed(entry);
         return true;
     });
     if (batch.isEmpty())

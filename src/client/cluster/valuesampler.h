@@ -32,6 +32,7 @@ public:
 
 private:
     QFuture<Result<void>> readBatch(qsizetype size);
+    QFuture<Result<Listing>> readListed(const Entry &entry);
     qsizetype charge(const Entry &listed, const Entry &value);
 
     Connection &m_connection;
