@@ -146,7 +146,8 @@ private Q_SLOTS:
                 connection.store().watch(connection.transport().lastAnswered(), u"services/"_s, 0);
             QVERIFY(await(opened(*watch, 1min)));
         }
-        Held held({u"-e"_s, text, u"join"_s, u"trial"_s, u"--port"_s, u"80"_s});
+        Held held({u"-e"_s, text + u"&ttl=15&heartbeat=3"_s, u"join"_s, u"trial"_s, u"--port"_s,
+                   u"80"_s});
         QVERIFY(held.joined);
         for (const QString &command :
              {u"list --layout all"_s, u"lookup trial"_s, u"status"_s,
@@ -155,6 +156,10 @@ private Q_SLOTS:
             const auto cli = run(text, command);
             QVERIFY2(cli->status() == 0, command.toUtf8() + '\n' + cli->output + cli->error);
         }
+        QVERIFY(!run(text, u"doctor"_s)->output.contains("not etcd"));
+        QVERIFY(waitForTtl(cluster.etcd(), Api::V3, 15s));
+        const auto trial = run(text, u"history trial"_s);
+        QVERIFY2(trial->output.count('\n') == 1, trial->output); // it joined, and never expired
         QCOMPARE(held.end(SIGTERM), 0);
         QCOMPARE(run(text, u"lookup trial"_s)->status(), 1);
         const auto refused =

@@ -258,7 +258,10 @@ QFuture<Result<Cluster>> SharedConnection::openByGrpc(const Error &error)
                  const Result<Answer> answer =
                      Answer::of(reply); // some versions tell it to root only
                  m_version = answer ? quotable(answer->text(ApiV3::Status::version), 40) : u"3"_s;
-                 return useV3();
+                 const Cluster cluster = useV3();
+                 if (error.httpStatus == 404) // a node has /version wherever it serves HTTP
+                     m_v3->setBehindProxy();
+                 return cluster;
              });
 }
 

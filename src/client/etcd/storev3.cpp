@@ -87,18 +87,42 @@ QFuture<Result<Lease>> StoreV3::grant(std::chrono::milliseconds ttl, const Lease
 
 void StoreV3::keepAlive(const Lease &lease, const QMap<QString, Kept> &, KeptAlive done)
 {
+    if (!m_nextRenewal.hasExpired())
+        return replaceRenewal(lease, std::move(done));
     HttpRequest renewal = m_calls.requestOf(V3::leaseKeepAlive, {{V3::Lease::id, lease.id}});
     renewal.within = beatWithin(lease.ttl);
-    m_calls.call(renewal) | then(this, [done = std::move(done)](const Result<HttpReply> &reply) {
-        const Result<Answer> answer = Answer::of(reply);
-        if (!answer)
-            return done(answer.error());
-        if (answer->integer(V3::Lease::ttl) > 0)
-            return done(Renewal{.term = termIn(*answer), .sent = reply->sent});
-        done(Error{.code = Error::Code::NotFound,
-                   .endpoint = reply->endpoint.toString(),
-                   .detail = QCoreApplication::translate("Error", "the lease has expired")});
-    });
+    // The proxy renews without our token, which recent versions refuse. After 5 s it responds with
+    // the remaining TTL, as if it had succeeded.
+    const bool mayBeDropped = m_isBehindProxy && m_calls.transport().hasAuthorization(Api::V3);
+    if (mayBeDropped)
+        renewal.within /= 2;
+    m_calls.call(renewal)
+        | then(this, [this, lease, mayBeDropped,
+                      done = std::move(done)](const Result<HttpReply> &reply) {
+              const Result<Answer> answer = Answer::of(reply);
+              if (mayBeDropped
+                  && (answer ? ttlOf(answer->integer(V3::Lease::ttl)) < lease.ttl
+                             : answer.error().code == Error::Code::Timeout))
+                  return replaceRenewal(lease, done);
+              if (!answer)
+                  return done(answer.error());
+              if (answer->integer(V3::Lease::ttl) > 0)
+                  return done(Renewal{.term = termIn(*answer), .sent = reply->sent});
+              done(Error{.code = Error::Code::NotFound,
+                         .endpoint = reply->endpoint.toString(),
+                         .detail = QCoreApplication::translate("Error", "the lease has expired")});
+          });
+}
+
+void StoreV3::replaceRenewal(const Lease &lease, KeptAlive done)
+{
+    timeToLive(lease.id)
+        | then(this, [this, done = std::move(done)](const Result<LeaseTime> &time) {
+              if (time && m_nextRenewal.hasExpired())
+                  m_nextRenewal.setRemainingTime(std::chrono::minutes(5));
+              done(time ? Result<Renewal>(Renewal{.term = time->term, .needsNewLease = true})
+                        : time.error());
+          });
 }
 
 /// Those of the keys that the answer to a timetolive request does not name as attached to the

@@ -6,6 +6,8 @@
 #include "etcd/store.h"
 #include "etcd/writesv3.h"
 
+#include <QDeadlineTimer>
+
 namespace EtcdRegistry {
 
 /// All leases of a cluster. Only the leader sorts them by remaining time, shortest first.
@@ -31,6 +33,7 @@ public:
             QObject *parent = nullptr);
 
     CallsV3 &calls() { return m_calls; }
+    void setBehindProxy() { m_isBehindProxy = true; } ///< `etcd grpc-proxy`
 
     Api api() const override { return Api::V3; }
     QFuture<Result<Listing>> list(const QString &prefix) override;
@@ -76,6 +79,10 @@ private:
     QFuture<Result<T>> askMember(const QUrl &endpoint, const HttpRequest &request,
                                  Result<T> (*decode)(const Result<HttpReply> &));
 
+    void replaceRenewal(const Lease &lease, KeptAlive done);
+
+    bool m_isBehindProxy = false;
+    QDeadlineTimer m_nextRenewal; ///< until then none is sent to a proxy that has dropped one
     const QString m_user;
     CallsV3 m_calls;
     ListingV3 m_listing;

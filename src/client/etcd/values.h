@@ -139,6 +139,7 @@ struct Renewal
     qint64 term = 0;            ///< v3: see Lease
     /// When the attempt began that got through: the TTL counts from then, or a little later.
     BootClock::time_point sent{};
+    bool needsNewLease = false; ///< v3: this one is alive, but a proxy cannot renew it
 };
 
 struct LeaseTime

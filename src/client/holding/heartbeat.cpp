@@ -199,7 +199,7 @@ void Heartbeat::beaten(Clock::time_point sent, const Result<Renewal> &renewal)
                                    : expired              ? Cause::Expired
                                                           : Cause::KeyGone);
     }
-    if (!isOurChange)
+    if (!isOurChange && !renewal->needsNewLease)
         m_lease.renewed(std::max(sent, renewal->sent));
     if (renewal->revision > 0 && m_keys.size() == 1)
         m_keys.begin()->revision = renewal->revision;
@@ -208,7 +208,7 @@ void Heartbeat::beaten(Clock::time_point sent, const Result<Renewal> &renewal)
     if (!self)
         return;
     m_changedInBeat.unite(m_changed); // a key that is just being joined has not been taken
-    if (lease().term > 0 && renewal->term > lease().term && !m_paused)
+    if ((renewal->needsNewLease || (lease().term > 0 && renewal->term > lease().term)) && !m_paused)
         moveOn();
     if (lease().id == 0 || !m_noLook.hasExpired())
         return putAgain({});
