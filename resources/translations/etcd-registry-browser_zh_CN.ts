@@ -438,6 +438,17 @@
         <source>%1 in production, on %2? Type &quot;%3&quot; to confirm:</source>
         <translation>要在生产环境 %2 上%1吗？请输入“%3”以确认：</translation>
     </message>
+    <message>
+        <source>Waiting up to %1 s for a heartbeat that shows that the owner is still running...</source>
+        <translation>正在等待心跳以确认注册方仍在运行，最多等待 %1 秒...</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::ExportAtCommand</name>
+    <message>
+        <source>The history does not record which v2 keys were permanent. They are exported as is usual in their layout.</source>
+        <translation>历史记录不包含哪些 v2 键是永久键。这些键按其布局的惯例导出。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::ExportCommand</name>
@@ -491,6 +502,14 @@
     <message>
         <source>Summary, %1: %2</source>
         <translation>摘要，%1：%2</translation>
+    </message>
+    <message>
+        <source>Replay all past events of %1?</source>
+        <translation>重放 %1 的全部历史事件？</translation>
+    </message>
+    <message>
+        <source>Add --full to read all events that etcd still has. %1</source>
+        <translation>添加 --full 可读取 etcd 仍保留的全部事件。%1</translation>
     </message>
 </context>
 <context>
@@ -614,6 +633,10 @@
     <message>
         <source>The cluster is not responding.</source>
         <translation>集群没有响应。</translation>
+    </message>
+    <message>
+        <source>%1 is now kept alive by this command: its previous owner is gone.</source>
+        <translation>%1 现由此命令保活：原注册方已不存在。</translation>
     </message>
 </context>
 <context>
@@ -882,10 +905,6 @@
 </context>
 <context>
     <name>EtcdRegistry::ClusterKeys</name>
-    <message>
-        <source>This cluster is in production, so the change must be confirmed. Try again.</source>
-        <translation>此集群属于生产环境，更改必须经过确认。请重试。</translation>
-    </message>
     <message>
         <source>Enter a key.</source>
         <translation>请输入键。</translation>
@@ -1622,16 +1641,6 @@ With --at, prints the instances of a past moment, without states. A revision is 
         <translation>输出注册中心过去的事件</translation>
     </message>
     <message>
-        <source>First adds to the history what etcd still has since the last recording. Then prints one line per event, the oldest first, from all detected registries. Gaps are reported on stderr. The exit status is 1 if there is no event.
-JSON fields: those of watch, and revision. etcd stores no times, so time is null for an event that was not observed; earliest and latest then give its bounds, if known. Inside a gap, the revision of a departure is null too.</source>
-        <translation>先把 etcd 中自上次记录以来仍保留的事件补入历史记录，然后按从旧到新的顺序，为所有检测到的注册中心的每个事件输出一行。缺口在 stderr 上报告。没有事件时退出状态为 1。
-JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因此未被观察到的事件的 time 为 null；若已知其范围，则由 earliest 和 latest 给出。在缺口之内，实例消失事件的 revision 也为 null。</translation>
-    </message>
-    <message>
-        <source>List a past moment: an age (90m), a time (18:02, 2026-01-31T18:02) or a revision (rev:1234).</source>
-        <translation>列出过去某一时刻的实例：距今时长（90m）、时间（18:02、2026-01-31T18:02）或修订版本（rev:1234）。</translation>
-    </message>
-    <message>
         <source>Print only events that may have happened after an age (90m), a time (18:02, 2026-01-31T18:02) or a revision (rev:1234).</source>
         <translation>只输出可能发生在此之后的事件：距今时长（90m）、时间（18:02、2026-01-31T18:02）或修订版本（rev:1234）。</translation>
     </message>
@@ -1672,16 +1681,6 @@ JSON 字段：layout、namespace、name、differences、a、b、fields 和 insta
         <translation>未找到任何内容、确认被拒绝、--until 的事件未发生、status、doctor 或 probe 报告了问题，或 diff 发现了差异。</translation>
     </message>
     <message>
-        <source>Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the instances. A key without a TTL stays permanent in layouts where that is normal, such as CoreDNS; elsewhere it gets the connection&apos;s TTL.
-FILE is the output of export, list --json, watch --json or etcdctl get -w json, and may be indented.
-Each instance keeps its layout, unless --layout converts it to another.
-If the connection has a namespace, all instances must be in or under it.</source>
-        <translation>读取 FILE（- 表示 stdin）并持续运行，收到 SIGINT 或 SIGTERM 后注销实例。在 CoreDNS 等通常不设 TTL 的布局中，没有 TTL 的键保持永久；在其他布局中则使用连接的 TTL。
-FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出，可以带缩进。
-每个实例保留其布局，除非用 --layout 转换为其他布局。
-若连接带有命名空间，所有实例都必须位于该命名空间或其下级。</translation>
-    </message>
-    <message>
         <source>Covers all detected registries, unless a layout or a namespace is given. A service is down if no instance is in traffic. It is degraded if instances are late or broken, or fewer than the minimum set in etcd-registry-browser. It is unknown if some leases could not be checked.
 A service without instances is included only if etcd-registry-browser, history or watch --record has recorded it as down. Run history first to find such services, or pass NAME to check for one.
 The exit status is 0 if all services are healthy. It is 1 if a service is not healthy, none is found or the search for registries was incomplete, and 3 if the cluster can&apos;t be read.
@@ -1690,6 +1689,30 @@ JSON fields: layout, namespace, name, state, instances, late (including expiring
 没有实例的服务只有在 etcd-registry-browser、history 或 watch --record 已将其记录为不可用时才会列出。请先运行 history 以发现这类服务，或传入 NAME 检查指定服务。
 所有服务都健康时退出状态为 0。有服务不健康、未找到服务或注册中心查找不完整时为 1，无法读取集群时为 3。
 JSON 字段：layout、namespace、name、state、instances、late（含即将过期）、unchecked、broken、drained 和 versions（各版本的数量）。</translation>
+    </message>
+    <message>
+        <source>First adds to the history what happened since the last recording, as far as etcd can replay it without delaying writes. Then prints one line per event, the oldest first, from all detected registries. Gaps are reported on stderr. The exit status is 1 if there is no event.
+JSON fields: those of watch, and revision. etcd stores no times, so time is null for an event that was not observed; earliest and latest then give its bounds, if known. Inside a gap, the revision of a departure is null too.</source>
+        <translation>先在不延迟 etcd 写入的限度内，把自上次记录以来的事件补入历史记录，然后按从旧到新的顺序，为所有检测到的注册中心的每个事件输出一行。缺口在 stderr 上报告。没有事件时退出状态为 1。
+JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因此未被观察到的事件的 time 为 null；若已知其范围，则由 earliest 和 latest 给出。在缺口之内，实例消失事件的 revision 也为 null。</translation>
+    </message>
+    <message>
+        <source>Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the instances. Permanent keys stay permanent. A key on another client&apos;s lease is skipped, and is not deleted on exit.
+FILE is the output of export, list --json, watch --json or etcdctl get -w json, and may be indented.
+Each instance keeps its layout, unless --layout converts it to another.
+If the connection has a namespace, all instances must be in or under it.</source>
+        <translation>读取 FILE（- 表示 stdin）并持续运行，收到 SIGINT 或 SIGTERM 后注销实例。永久键保持永久。绑定在其他客户端租约上的键会被跳过，退出时也不会删除。
+FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出，可以带缩进。
+每个实例保留其布局，除非用 --layout 转换为其他布局。
+若连接带有命名空间，所有实例都必须位于该命名空间或其下级。</translation>
+    </message>
+    <message>
+        <source>Read a past moment: an age (90m), a time (18:02, 2026-01-31T18:02) or a revision (rev:1234).</source>
+        <translation>读取过去某一时刻的实例：距今时长（90m）、时间（18:02、2026-01-31T18:02）或修订版本（rev:1234）。</translation>
+    </message>
+    <message>
+        <source>Replay all events that etcd still has. This can block its writes for seconds. Prints an estimate first, and on a terminal asks for confirmation.</source>
+        <translation>重放 etcd 仍保留的全部事件。这可能使其写入阻塞数秒。会先输出估算值，在终端上还会请求确认。</translation>
     </message>
 </context>
 <context>
@@ -2972,22 +2995,6 @@ JSON 字段：layout、namespace、name、state、instances、late（含即将�
         <translation>%1 的客户端要求命名空间的段数与 %2 相同。</translation>
     </message>
     <message>
-        <source>Clients of %1 need an address with a port.</source>
-        <translation>%1 的客户端需要带端口的地址。</translation>
-    </message>
-    <message>
-        <source>Clients of %1 need a host name or an IPv4 address, with a port. They cannot parse IPv6 addresses.</source>
-        <translation>%1 的客户端需要带端口的主机名或 IPv4 地址，无法解析 IPv6 地址。</translation>
-    </message>
-    <message>
-        <source>In %1, the field %2 is set automatically: remove it from the document.</source>
-        <translation>在 %1 中，字段 %2 是自动设置的：请将它从文档中删除。</translation>
-    </message>
-    <message>
-        <source>Clients of %1 would reject this document: %2 must be %3.</source>
-        <translation>%1 的客户端会拒绝此文档：%2 必须是%3。</translation>
-    </message>
-    <message>
         <source>a string</source>
         <translation>字符串</translation>
     </message>
@@ -3296,6 +3303,10 @@ JSON 字段：layout、namespace、name、state、instances、late（含即将�
     <message>
         <source>Register under %1, without a leading slash.</source>
         <translation>请注册到 %1 下，开头不要加斜杠。</translation>
+    </message>
+    <message>
+        <source>The etcd version could not be checked.</source>
+        <translation>无法检查 etcd 版本。</translation>
     </message>
 </context>
 <context>
@@ -3686,6 +3697,38 @@ JSON 字段：layout、namespace、name、state、instances、late（含即将�
         <source>This takes the last instance of %1 out of traffic.</source>
         <translation>这会摘除 %1 最后一个实例的流量。</translation>
     </message>
+    <message>
+        <source>Its owner has not renewed its lease yet. It can be restored after the next heartbeat.</source>
+        <translation>注册方尚未续约。下一次心跳之后即可恢复。</translation>
+    </message>
+    <message>
+        <source>Its owner has stopped renewing its lease, so it is not restored. Check the process, and restart it if necessary.</source>
+        <translation>注册方已停止续约，因此不予恢复。请检查该进程，必要时重启。</translation>
+    </message>
+    <message>
+        <source>It has no address to drain.</source>
+        <translation>它没有可摘流的地址。</translation>
+    </message>
+    <message>
+        <source>The change was made on another cluster at this address, or before this one was restored.</source>
+        <translation>该更改是在此地址上的另一个集群中进行的，或发生在此集群从备份恢复之前。</translation>
+    </message>
+    <message>
+        <source>etcd has compacted its history, so it can&apos;t confirm that the key was deleted from this cluster. Check that the address still leads to the same cluster.</source>
+        <translation>etcd 已压缩历史，无法确认该键是从此集群删除的。请确认该地址仍指向同一个集群。</translation>
+    </message>
+    <message>
+        <source>The drain is a permanent key of its own. If you remove the server, undrain it too, or the next server in its place starts drained.</source>
+        <translation>摘流会写入一个独立的永久键。如果移除该服务器，请同时对其恢复流量，否则该位置上的下一个服务器一开始就处于摘流状态。</translation>
+    </message>
+    <message>
+        <source>delete the key that the drain left behind</source>
+        <translation>删除摘流遗留的键</translation>
+    </message>
+    <message>
+        <source>This leaves %1 without a positive total weight.</source>
+        <translation>这会使 %1 的总权重不再为正数。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::EditRules</name>
@@ -3761,6 +3804,38 @@ JSON 字段：layout、namespace、name、state、instances、late（含即将�
         <source>The change stays until the owner restarts or loses its lease.</source>
         <translation>更改会保留到注册方重启或丢失租约。</translation>
     </message>
+    <message>
+        <source>In %1, the field %2 is set automatically: remove it from the document, or make it match the key.</source>
+        <translation>在 %1 中，字段 %2 会自动设置：请将其从文档中移除，或使其与键一致。</translation>
+    </message>
+    <message>
+        <source>An array or object crashes clients of %1: %2 must be a string, a number or a boolean.</source>
+        <translation>数组或对象会使 %1 的客户端崩溃：%2 必须是字符串、数字或布尔值。</translation>
+    </message>
+    <message>
+        <source>Clients of %1 need a host name or an IPv4 address, with a port. They cannot parse IPv6 addresses.</source>
+        <translation>%1 的客户端需要带端口的主机名或 IPv4 地址，无法解析 IPv6 地址。</translation>
+    </message>
+    <message>
+        <source>%1 is an address to listen on: no client can connect to it. Register an address of this machine instead.</source>
+        <translation>%1 是监听地址，客户端无法连接。请改为注册本机的地址。</translation>
+    </message>
+    <message>
+        <source>A weight above %1 can exhaust the memory of %2 clients. Use smaller weights in the same ratio.</source>
+        <translation>权重超过 %1 可能耗尽 %2 客户端的内存。请按相同比例使用较小的权重。</translation>
+    </message>
+    <message>
+        <source>The instance will receive no traffic: %1.</source>
+        <translation>该实例不会收到流量：%1。</translation>
+    </message>
+    <message>
+        <source>Clients of %1 ignore the field %2. Set %3 instead.</source>
+        <translation>%1 的客户端会忽略字段 %2。请改为设置 %3。</translation>
+    </message>
+    <message>
+        <source>%1 would have addresses with and without a protocol, and its clients may accept only one form. Set the field url to choose the exact value.</source>
+        <translation>%1 将同时存在带协议和不带协议的地址，而其客户端可能只接受一种形式。请设置字段 url 来指定确切的值。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Editor</name>
@@ -3787,6 +3862,14 @@ JSON 字段：layout、namespace、name、state、instances、late（含即将�
     <message>
         <source>Another client wrote the key meanwhile. Check it and try again.</source>
         <translation>其他客户端在此期间写入了该键。请检查后重试。</translation>
+    </message>
+    <message>
+        <source>%1, and every other key on the lease %2</source>
+        <translation>%1，以及租约 %2 上的所有其他键</translation>
+    </message>
+    <message>
+        <source>Nothing was drained, because %1 could not be restored afterwards. %2</source>
+        <translation>未执行摘流，因为之后将无法恢复 %1。%2</translation>
     </message>
 </context>
 <context>
@@ -4139,6 +4222,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>no node is available</source>
         <translation>没有可用的节点</translation>
     </message>
+    <message>
+        <source>reading the missed events would put too much load on etcd</source>
+        <translation>读取错过的事件会给 etcd 带来过大的负载</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::FoundRegistry</name>
@@ -4271,6 +4358,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1 is in the v2 store, which has other revisions. Add api=v2 or api=v3 to the connection.</source>
         <translation>%1 位于 v2 存储中，其修订版本与 v3 不同。请在连接中添加 api=v2 或 api=v3。</translation>
     </message>
+    <message>
+        <source>A full replay makes etcd scan about %1 for each registry, and again for every 1,000 events. Each scan blocks all writes, for several seconds per gigabyte, so leases of healthy instances can expire.</source>
+        <translation>完整重放会使 etcd 为每个注册中心扫描约 %1 的数据，且每 1,000 个事件再扫描一次。每次扫描都会阻塞所有写入，每 GB 需要数秒，因此健康实例的租约可能过期。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::HistoryEvent</name>
@@ -4297,10 +4388,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>the size or age limit in the settings deleted them</source>
         <translation>已因设置中的大小或时间上限被删除</translation>
-    </message>
-    <message>
-        <source>etcd did not deliver them</source>
-        <translation>etcd 未发送这些事件</translation>
     </message>
     <message>
         <source>%1: events may be missing: %2.</source>
@@ -4345,6 +4432,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>, </source>
         <translation>、</translation>
+    </message>
+    <message>
+        <source>etcd did not confirm that it delivered all of them</source>
+        <translation>etcd 未确认已全部送达</translation>
     </message>
 </context>
 <context>
@@ -4525,6 +4616,30 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Compare with now</source>
         <translation>与当前比较</translation>
+    </message>
+    <message>
+        <source>Some past events were not read from etcd.</source>
+        <translation>部分历史事件未从 etcd 读取。</translation>
+    </message>
+    <message>
+        <source>Replay all events...</source>
+        <translation>重放全部事件...</translation>
+    </message>
+    <message>
+        <source>Full replay</source>
+        <translation>完整重放</translation>
+    </message>
+    <message>
+        <source>Replay all past events of %1?</source>
+        <translation>重放 %1 的全部历史事件？</translation>
+    </message>
+    <message>
+        <source>&amp;Replay all events</source>
+        <translation>重放全部事件(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
     </message>
 </context>
 <context>
@@ -6563,10 +6678,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>除非应用重新注册，否则更改会一直保留。</translation>
     </message>
     <message>
-        <source>The key is deleted and its lease is left alone. Undrain restores the key while that lease lives.</source>
-        <translation>键会被删除，租约不受影响。只要租约仍有效，恢复流量即可还原该键。</translation>
-    </message>
-    <message>
         <source>Clients try to connect to any value, even if it is not an address.</source>
         <translation>客户端会尝试连接任何值，即使它不是地址。</translation>
     </message>
@@ -6591,10 +6702,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>go-zero 无法摘流：从 1.9 起，运行中的实例会立即恢复被删除的键。</translation>
     </message>
     <message>
-        <source>An invalid value breaks discovery of the service, and a malformed address in a key crashes its clients.</source>
-        <translation>无效的值会导致该服务的服务发现失败，键中格式错误的地址会导致其客户端崩溃。</translation>
-    </message>
-    <message>
         <source>Clients ignore an empty list and keep calling the last instances.</source>
         <translation>客户端会忽略空列表，继续调用最后的实例。</translation>
     </message>
@@ -6609,10 +6716,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>The default is 10. Clients read it every 5 seconds.</source>
         <translation>默认值为 10。客户端每 5 秒读取一次。</translation>
-    </message>
-    <message>
-        <source>Hertz can&apos;t be drained: a deleted key returns within 30 seconds, and weight 0 means the default weight. Lower the weight instead.</source>
-        <translation>Hertz 无法摘流：被删除的键会在 30 秒内恢复，而权重 0 表示默认权重。请改为调低权重。</translation>
     </message>
     <message>
         <source>The default is 10. Clients read it every 5 seconds. Versions before 0.10.2 ignore a changed weight.</source>
@@ -6633,10 +6736,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>The default is 100. Weight 0 stops traffic only while another instance has a higher weight.</source>
         <translation>默认值为 100。只有在其他实例的权重更高时，权重 0 才会停止流量。</translation>
-    </message>
-    <message>
-        <source>The list of endpoints is emptied, so clients select other instances.</source>
-        <translation>端点列表会被清空，客户端因此会选择其他实例。</translation>
     </message>
     <message>
         <source>The node writes its key again only when its services change or it loses its lease.</source>
@@ -6661,10 +6760,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>The owner keeps the change, unless it is written just as the owner updates its metrics.</source>
         <translation>注册方会保留此更改，除非写入时恰逢注册方更新其指标。</translation>
-    </message>
-    <message>
-        <source>Clients will have no server. With the weighted selector, they crash if all weights are 0.</source>
-        <translation>客户端将没有可用的服务器。使用加权选择器时，若所有权重都为 0，客户端会崩溃。</translation>
     </message>
     <message>
         <source>The default is 1. Only clients with the weighted round-robin selector use it.</source>
@@ -6721,6 +6816,62 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>The weight is set to 0. Traefik applies changes within about 2 seconds.</source>
         <translation>权重会被设为 0。Traefik 会在约 2 秒内应用更改。</translation>
+    </message>
+    <message>
+        <source>expected an integer above 0</source>
+        <translation>应为大于 0 的整数</translation>
+    </message>
+    <message>
+        <source>a rule without &quot;if&quot; or &quot;unless&quot; needs a &quot;reason&quot;</source>
+        <translation>没有“if”或“unless”的规则需要“reason”</translation>
+    </message>
+    <message>
+        <source>This document has the format of Dubbo for Java, whose instances have no weight field. Set the weight in the provider&apos;s configuration.</source>
+        <translation>此文档是 Java 版 Dubbo 的格式，其实例没有权重字段。请在提供者的配置中设置权重。</translation>
+    </message>
+    <message>
+        <source>The instance will not re-register until its process restarts. Running dubbo-go consumers keep calling it until another key of the service is updated.</source>
+        <translation>进程重启之前，该实例不会重新注册。运行中的 dubbo-go 消费者会继续调用它，直到该服务的另一个键被更新。</translation>
+    </message>
+    <message>
+        <source>Running dubbo-go consumers do not see a new instance until another key of the service is updated.</source>
+        <translation>在该服务的另一个键被更新之前，运行中的 dubbo-go 消费者看不到新实例。</translation>
+    </message>
+    <message>
+        <source>The key is deleted and its lease is left alone. Undrain restores the key only while its owner renews that lease.</source>
+        <translation>删除该键并保留其租约。仅当注册方仍在续约时，恢复流量才会还原该键。</translation>
+    </message>
+    <message>
+        <source>Running go-micro clients cache the instance under both versions for about a minute. It gets a double share of their calls, and a drain does not stop them.</source>
+        <translation>运行中的 go-micro 客户端会在约一分钟内同时按两个版本缓存该实例。它会收到双倍的调用，摘流也无法阻止这些调用。</translation>
+    </message>
+    <message>
+        <source>An invalid value breaks discovery of the service. An array or object in a field crashes its gRPC clients, and a malformed address in a key crashes all its clients.</source>
+        <translation>无效的值会破坏该服务的发现。字段中的数组或对象会使其 gRPC 客户端崩溃，键中格式错误的地址会使其所有客户端崩溃。</translation>
+    </message>
+    <message>
+        <source>The change stays until the owner restarts.</source>
+        <translation>更改会保留到注册方重启为止。</translation>
+    </message>
+    <message>
+        <source>Hertz can&apos;t be drained: an instance whose key is deleted does not re-register until it restarts, and weight 0 means the default weight. Lower the weight instead.</source>
+        <translation>Hertz 无法摘流：键被删除的实例在重启之前不会重新注册，而权重 0 表示默认权重。请改为降低权重。</translation>
+    </message>
+    <message>
+        <source>If all weights are 0, each client sends all its calls to one instance.</source>
+        <translation>如果所有权重都为 0，每个客户端会把全部调用发给同一个实例。</translation>
+    </message>
+    <message>
+        <source>The list of endpoints is emptied. Clients stop calling the instance if another one serves their protocol.</source>
+        <translation>清空端点列表。如果有其他实例提供相同的协议，客户端将不再调用该实例。</translation>
+    </message>
+    <message>
+        <source>Clients will have no server.</source>
+        <translation>客户端将没有可用的服务器。</translation>
+    </message>
+    <message>
+        <source>Clients with the weighted selector crash if the active weights add up to 0 or less.</source>
+        <translation>如果活动实例的权重之和小于或等于 0，使用加权选择器的客户端会崩溃。</translation>
     </message>
 </context>
 <context>
@@ -8708,6 +8859,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Changed %1 of %2. %3</source>
         <translation>已更改 %2 个中的 %1 个。%3</translation>
     </message>
+    <message>
+        <source>Waiting for a heartbeat...</source>
+        <translation>正在等待心跳...</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::PresenceStrip</name>
@@ -8871,6 +9026,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Went down %1. It had %2.</source>
         <translation>变为不可用的时间：%1。此前有 %2。</translation>
+    </message>
+    <message>
+        <source>Set a weight above 0.</source>
+        <translation>请设置大于 0 的权重。</translation>
     </message>
 </context>
 <context>
@@ -9276,6 +9435,22 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Its lease was revoked by another client.</source>
         <translation>其租约被其他客户端撤销。</translation>
     </message>
+    <message>
+        <source>%1 was taken from another client&apos;s lease, %2. That client no longer keeps the key alive, and may not re-register until it restarts.</source>
+        <translation>%1 已从其他客户端的租约 %2 上接管。该客户端不再为此键保活，且在重启前可能不会重新注册。</translation>
+    </message>
+    <message>
+        <source>Skipped %1: it is on another client&apos;s lease, %2.</source>
+        <translation>已跳过 %1：它绑定在其他客户端的租约 %2 上。</translation>
+    </message>
+    <message>
+        <source>Skipped %1: another client has registered it.</source>
+        <translation>已跳过 %1：其他客户端已注册此键。</translation>
+    </message>
+    <message>
+        <source>Skipped %1: it exists and stays permanent.</source>
+        <translation>已跳过 %1：此键已存在，并保持永久。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::RegistrationModel</name>
@@ -9576,6 +9751,22 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>The leases of %1 of %2 instances were not checked.</source>
         <translation>%2 个实例中有 %1 个的租约未检查。</translation>
     </message>
+    <message>
+        <source>The active weights add up to 0 or less, which crashes clients that select by weight.</source>
+        <translation>活动实例的权重之和小于或等于 0，这会使按权重选择的客户端崩溃。</translation>
+    </message>
+    <message>
+        <source>Set a weight above 0.</source>
+        <translation>请设置大于 0 的权重。</translation>
+    </message>
+    <message>
+        <source>The key has outlived its instance, and will apply to the next instance in its place.</source>
+        <translation>该键所属的实例已不存在，它将作用于该位置上的下一个实例。</translation>
+    </message>
+    <message>
+        <source>If a drain left it behind, undrain the service. Otherwise delete it with etcdctl.</source>
+        <translation>如果它是摘流遗留的，请对该服务恢复流量；否则请用 etcdctl 删除。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::RegistryList</name>
@@ -9758,10 +9949,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
 </context>
 <context>
-    <name>EtcdRegistry::Replay</name>
+    <name>EtcdRegistry::ReplayLane</name>
     <message>
-        <source>the watch did not start in time</source>
-        <translation>监听未能及时开始</translation>
+        <source>the past events did not arrive in time</source>
+        <translation>历史事件未及时到达</translation>
     </message>
 </context>
 <context>
@@ -10151,6 +10342,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1 of %2 joined</source>
         <translation>已注册 %1 / %2</translation>
     </message>
+    <message>
+        <source>left to another owner: %1</source>
+        <translation>留给其他注册方：%1</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Scenarios</name>
@@ -10319,20 +10514,12 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>在恢复流量之前，其键处于删除状态</translation>
     </message>
     <message>
-        <source>%1 is an address to listen on: no client can connect to it. Register an address of this machine instead.</source>
-        <translation>%1 是监听地址，客户端无法连接它。请改为注册本机的地址。</translation>
-    </message>
-    <message>
-        <source>The instance will receive no traffic: %1.</source>
-        <translation>该实例不会收到流量：%1。</translation>
-    </message>
-    <message>
         <source>The protocol %1 is not stored: the address is %2.</source>
         <translation>协议 %1 不会被存储：地址为 %2。</translation>
     </message>
     <message>
-        <source>Clients of %1 ignore the field %2. Set %3 instead.</source>
-        <translation>%1 的客户端会忽略字段 %2。请改为设置 %3。</translation>
+        <source>The field %1 is not stored: a value of %2 is only an address.</source>
+        <translation>字段 %1 不会被存储：%2 的值只是一个地址。</translation>
     </message>
 </context>
 <context>
@@ -10454,6 +10641,18 @@ If fewer instances receive traffic, the service is degraded.</source>
         <source>Down, was %1</source>
         <translation>不可用，原有 %1 个</translation>
     </message>
+    <message>
+        <source>Down, but running clients may still call it</source>
+        <translation>不可用，但运行中的客户端可能仍在调用</translation>
+    </message>
+    <message>
+        <source>Weights add up to 0 or less</source>
+        <translation>权重之和小于或等于 0</translation>
+    </message>
+    <message>
+        <source>No weight</source>
+        <translation>无权重</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ServiceTree</name>
@@ -10485,14 +10684,6 @@ If fewer instances receive traffic, the service is degraded.</source>
         </translation>
     </message>
     <message>
-        <source>This connection is read-only.</source>
-        <translation>此连接为只读。</translation>
-    </message>
-    <message>
-        <source>Changes are blocked until it is known whether this cluster is saved as production or read-only.</source>
-        <translation>在确定此集群是否已保存为生产环境或只读之前，更改会被阻止。</translation>
-    </message>
-    <message>
         <source>Could not deregister %1. %2 Remaining registrations will expire after their TTL.</source>
         <translation>无法注销 %1。%2 其余注册将在 TTL 结束后过期。</translation>
     </message>
@@ -10507,10 +10698,6 @@ If fewer instances receive traffic, the service is degraded.</source>
 </context>
 <context>
     <name>EtcdRegistry::SessionEdits</name>
-    <message>
-        <source>This is a production cluster. Confirm the change again.</source>
-        <translation>这是生产集群。请再次确认更改。</translation>
-    </message>
     <message>
         <source>Already drained.</source>
         <translation>已被摘流。</translation>
@@ -11789,10 +11976,6 @@ Production clusters always require confirmation.</source>
         <translation>文件中未给出 TTL 的键将使用连接的 TTL：%1 个，从第 %2 行起。</translation>
     </message>
     <message>
-        <source>Keys that were permanent get the connection&apos;s TTL and will expire, even if they exist already: %1, from line %2.</source>
-        <translation>原本永久的键将使用连接的 TTL 并会过期，已存在的键也是如此：%1 个，从第 %2 行起。</translation>
-    </message>
-    <message>
         <source>this object has no key, and no name and address as in a native document. Use lines as export writes them, or name the document&apos;s layout with --layout.</source>
         <translation>此对象没有键，也没有原生文档中的名称和地址。请使用 export 输出的行，或用 --layout 指定文档的布局。</translation>
     </message>
@@ -11807,6 +11990,14 @@ Production clusters always require confirmation.</source>
     <message>
         <source>%1 has no address</source>
         <translation>%1 没有地址</translation>
+    </message>
+    <message>
+        <source>Permanent keys that are converted to this layout get the connection&apos;s TTL and will expire: %1, from line %2.</source>
+        <translation>转换为此布局的永久键将使用连接的 TTL 并会过期：%1 个，从第 %2 行起。</translation>
+    </message>
+    <message>
+        <source>Keys whose TTL is not in the file are restored as permanent, which is normal in their layout: %1, from line %2.</source>
+        <translation>文件中没有 TTL 的键按其布局的惯例恢复为永久键：%1 个，从第 %2 行起。</translation>
     </message>
 </context>
 <context>
@@ -12019,6 +12210,21 @@ Production clusters always require confirmation.</source>
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::WriteGuard</name>
+    <message>
+        <source>This connection is read-only.</source>
+        <translation>此连接为只读。</translation>
+    </message>
+    <message>
+        <source>Changes are blocked until it is known whether this cluster is saved as production or read-only.</source>
+        <translation>在确定此集群是否已保存为生产环境或只读之前，更改会被阻止。</translation>
+    </message>
+    <message>
+        <source>This cluster is in production, so the change must be confirmed. Try again.</source>
+        <translation>此集群属于生产环境，更改必须经过确认。请重试。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::WriteGuards</name>
     <message>
         <source>Production cluster</source>
@@ -12054,6 +12260,13 @@ Production clusters always require confirmation.</source>
     <message>
         <source>The key is too long for etcd&apos;s v2 API. Use a shorter name or namespace.</source>
         <translation>该键对 etcd 的 v2 API 来说过长。请使用更短的名称或命名空间。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::WritesV3</name>
+    <message>
+        <source>read and write permission are needed, to leave other clients&apos; keys alone</source>
+        <translation>需要读写权限，以免改动其他客户端的键</translation>
     </message>
 </context>
 <context>
