@@ -472,7 +472,8 @@ void EveryWindow::visit(const Look &look, const Visit &visit)
         return Service{
             .name = name, .nameSpace = u"shop"_s, .hostname = u"10.0.0.5"_s, .port = port};
     };
-    window.session()->join({join(u"orders"_s, 8080), join(u"orders"_s, 8081)});
+    window.session()->join({join(u"orders"_s, 8080), join(u"orders"_s, 8081)}, {},
+                           Session::Upkeep::Heartbeats, Consent::Production);
     auto *table = window.findChild<InstancePanel *>()->table();
     const auto isThere = [&] {
         return window.session()->isComplete() && window.session()->ourInstances().size() == 2

@@ -22,7 +22,7 @@ using namespace Qt::StringLiterals;
 
 namespace LoadingTests {
 
-constexpr int firstPage = 10'000; // of the gateway
+constexpr int firstPage = 256 + 10'000; // of the gateway, with the probe before it
 constexpr int keyCount = firstPage + 500;
 
 /// A relay to etcd's gateway that holds back the request for the second page of these records.
@@ -123,7 +123,7 @@ private Q_SLOTS:
         const LoadingView *view = loadingView(window);
         const auto *table = child<TableView>(*view, u"preview"_s);
         QVERIFY(table->isVisible());
-        QCOMPARE(table->model()->rowCount(), firstPage);
+        QCOMPARE(table->model()->rowCount(), LoadProgress::maxPreview);
         QCOMPARE(table->model()->index(0, 1).data().toString(), u"service-00"_s);
         QCOMPARE(view->findChild<QProgressBar *>()->value(), firstPage);
         QCOMPARE(view->findChild<QProgressBar *>()->maximum(), keyCount);

@@ -20,7 +20,7 @@ using namespace Qt::StringLiterals;
 
 namespace LongListingTests {
 
-/// Registries that take several pages: two by gRPC and six through the gateway.
+/// Registries that take several pages: three by gRPC and seven through the gateway.
 class TestLongListing : public QObject
 {
     Q_OBJECT

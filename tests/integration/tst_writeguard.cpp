@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+// clazy:excludeall=lambda-in-connect
 #include "cli.h"
 #include "keysfixture.h"
 #include "model/session/batch.h"

@@ -170,7 +170,7 @@ void TestGrpcNodes::renewsAnOutdatedToken()
     transport.setAuthorization(Api::V3, "old");
     CallsV3 calls(transport, "/v3", connection);
     QVERIFY(await(calls.call(request)));
-    QCOMPARE(node.calls().last().headers.value("authorization"), "new");
+    QCOMPARE(node.calls().last().headers.value("token"), "new");
 }
 
 void TestGrpcNodes::asksAnotherWhere_data()
