@@ -90,7 +90,9 @@ void JoinCommand::tellJoined()
     if (!instances.isEmpty())
         complain(tr("Permanent keys written: %1. They remain after this command exits.")
                      .arg(instances.size()));
-    instances += m_skipped.values() + m_reporter.instances();
+    for (const Instance &skipped : std::as_const(m_skipped))
+        instances += skipped;
+    instances += m_reporter.instances();
     if (!print(text(instances, m_options, Options::Output::Default)))
         stopHolding(Failed);
 }

@@ -241,12 +241,13 @@ QString History::fullReplayWarning() const
 void History::replayAll()
 {
     const qint64 approved = std::max(skippedBytes() * 3 / 2, PastBudget::maxReplayBytes);
-    for (auto status = m_statuses.begin(); status != m_statuses.end(); ++status) {
-        if (status->skippedBytes <= 0)
+    for (auto [id, status] : m_statuses.asKeyValueRange()) {
+        if (status.skippedBytes <= 0)
             continue;
-        *status = {RecorderStatus::State::Backfilling};
-        QMetaObject::invokeMethod(m_liveSide, [side = m_liveSide, registry = status.key(),
-                                               approved] { side->replayAll(registry, approved); });
+        status = {RecorderStatus::State::Backfilling};
+        QMetaObject::invokeMethod(m_liveSide, [side = m_liveSide, registry = id, approved] {
+            side->replayAll(registry, approved);
+        });
     }
     Q_EMIT statusChanged();
 }
