@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "everywindow.h"
 
+#include "await.h"
 #include "gui/browser/browser.h"
 #include "gui/browser/filterfield.h"
 #include "gui/browser/instancepanel.h"
@@ -477,12 +478,16 @@ void EveryWindow::visit(const Look &look, const Visit &visit)
     auto *table = window.findChild<InstancePanel *>()->table();
     const auto isThere = [&] {
         return window.session()->isComplete() && window.session()->ourInstances().size() == 2
-               && table->model()->rowCount() > 10;
+               && table->model()->rowCount() > 10
+               && std::ranges::none_of(window.session()->rows(), &Row::isUnchecked);
     };
     if (!eventually(isThere))
         qFatal("no instances");
     for (const Step &step : laterSteps())
         take(step);
+    // Or the next visit would warn that it took the keys from another client's lease.
+    if (!await(window.session()->registry().leaveAll()))
+        qFatal("the instances did not leave");
 }
 
 } // namespace EtcdRegistry
