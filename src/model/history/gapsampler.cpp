@@ -3,6 +3,8 @@
 
 #include "layout/layouts.h"
 
+#include <array>
+
 namespace EtcdRegistry {
 
 constexpr qsizetype maxSampledInstances = 30'000;
@@ -18,9 +20,11 @@ GapSampler::GapSampler(HistoryStore &store, HistorySource source, Replay &replay
 
 QFuture<GapSampler::Outcome> GapSampler::run(qint64 first, qint64 last)
 {
-    m_waiting = {last};
-    for (qsizetype i = 0; i <= m_maxSamples; ++i)
-        m_waiting.insert(last - ((last - first) >> i));
+    // In 128ths of the gap before its end: doubling, and evenly spaced in the older half
+    constexpr std::array<int, maxGapSamples> distances{64, 32, 16, 96, 8, 112, 80, 4};
+    m_waiting = {first, last};
+    for (qsizetype i = 0; i < m_maxSamples; ++i)
+        m_waiting.insert(last - (last - first) * distances.at(i) / 128);
     return listNext();
 }
 

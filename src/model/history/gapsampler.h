@@ -10,7 +10,7 @@
 namespace EtcdRegistry {
 
 /// Stores a registry's states at some revisions of a gap that is not replayed: at both ends, at
-/// exponentially growing distances from the later one, and where a service vanished. etcd reads
+/// growing distances from the later one, and where a service vanished. etcd reads
 /// only the registry's keys for these. For one run(); the store and the replay must outlive it.
 class GapSampler : public QObject
 {

@@ -174,6 +174,13 @@ void addCounts(Timeline &timeline, Database &database, const Feed &feed,
         if (low < high && high != openEnd && column.when.isExact()
             && column.when.latest.msecsTo(feed.timeOf(high).latest) < negligibleMs)
             low = high;
+        // In a gap, a column shows the last sample that lies in it.
+        if (!column.when.isExact() && !revisions.empty() && !feed.covers(low, low)) {
+            const auto later = std::ranges::upper_bound(feed.spans, low, {}, &CoveredSpan::first);
+            if (later != feed.spans.begin() && (later - 1)->gap == GapReason::TooOld
+                && (later - 1)->first > revisions.back())
+                low = (later - 1)->last;
+        }
         revisions.push_back(std::max(low, revisions.empty() ? 0 : revisions.back()));
         isKnown.push_back(feed.covers(low, low) && (feed.isCurrent || high != openEnd));
     }
