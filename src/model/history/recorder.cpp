@@ -244,16 +244,17 @@ void Recorder::endBackfill(const QString &error)
 {
     const RecorderStatus status{RecorderStatus::State::Recording, error,
                                 m_backfill ? m_backfill->skippedBytes() : 0};
+    const std::optional<RevisionGap> full = m_backfill ? m_backfill->fullReplay() : std::nullopt;
     m_backfill.reset();
     m_hasGap |= !error.isEmpty();
     m_nextBackfill = QDeadlineTimer(error.isEmpty() ? 0s : 6 * recorderRetryDelay);
     Q_EMIT written();
-    if (m_hasReportedOutages)
+    if (m_hasReportedOutages && !full)
         return setStatus(status);
-    m_store.run([source = m_source, from = m_knownUntil.value_or(0),
-                 to = m_followedFrom](HistoryStore &store) {
+    const RevisionGap unseen = full.value_or(RevisionGap{m_knownUntil.value_or(0), m_followedFrom});
+    m_store.run([source = m_source, unseen](HistoryStore &store) {
         return store.read([&](Database &database) {
-            return HistoryReader(database, {source}).outages(from, to);
+            return HistoryReader(database, {source}).outages(unseen.from, unseen.to);
         });
     }) | then(m_attempt.get(), [this, status](const Result<QList<PastOutage>> &outages) {
         m_hasReportedOutages = status.error.isEmpty();

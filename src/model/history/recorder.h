@@ -44,7 +44,8 @@ public:
 Q_SIGNALS:
     void statusChanged(const EtcdRegistry::RecorderStatus &status);
     void written(); ///< events, not only the passing of time
-    /// Once: services that went down since the last session, and are still without instances.
+    /// Once, and after a full replay: services that went down since the last session, and are still
+    /// without instances.
     void outagesFound(const QList<EtcdRegistry::PastOutage> &outages);
 
 private:
