@@ -558,6 +558,10 @@
         <source>Add --layout all to include other frameworks.</source>
         <translation>添加 --layout all 可包含其他框架。</translation>
     </message>
+    <message>
+        <source>Registries that have no keys now may be missing. Select one with --layout.</source>
+        <translation>当前没有任何键的注册中心可能被遗漏。请用 --layout 指定。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::LookupAllCommand</name>

@@ -198,6 +198,16 @@ private Q_SLOTS:
         QCOMPARE_LT(sent() - before, count * size / 20.0);
     }
 
+    void exportsARegistryThatIsEmptyNow()
+    {
+        const QString key = u"/skydns/local/web/x1"_s;
+        QVERIFY(put({key, "{\"host\":\"10.0.0.1\"}"}) && put({u"a.rpc/1"_s, "h:1"}));
+        QVERIFY(remove(key) && remove(u"a.rpc/1"_s));
+        const auto past = run(u"export --layout all --at rev:3"_s);
+        QVERIFY2(past->output.contains(key.toUtf8()) && past->output.contains("a.rpc/1"),
+                 past->output + past->error);
+    }
+
     void sizesPagesByBytes()
     {
         QVERIFY(write(u"services/web/%1"_s, 1200, 20'000));

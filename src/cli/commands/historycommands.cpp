@@ -5,11 +5,14 @@
 #include "cli/output/eventoutput.h"
 #include "cli/output/output.h"
 #include "cli/output/table.h"
+#include "cluster/detectionv3.h"
+#include "etcd/etcderror.h"
 #include "layout/semantics.h"
 #include "model/base/translation.h"
 #include "model/history/history.h"
 #include "model/session/settings.h"
 #include "process/terminal.h"
+#include "registryaccess.h"
 
 using namespace Qt::StringLiterals;
 
@@ -148,8 +151,29 @@ ListAtCommand::ListAtCommand(const Options &options)
     readHistory(m_session);
 }
 
+/// A registry whose keys were all deleted since can be found only at that revision.
+void ListAtCommand::detectPastRegistries()
+{
+    m_detection = std::make_shared<DetectionV3>(
+        RegistryAccess::connectionTo(m_registry, m_session.registries().own()));
+    m_detection->look(m_options.moment.revision)
+        | then(this, [this](const Result<Detection::Found> &found) {
+              if (found) {
+                  for (const FoundRegistry &each : found->registries)
+                      m_session.registries().offer(each.id());
+              } else if (!isFutureRevision(found.error())) {
+                  complain(tr("Registries that have no keys now may be missing. Select one with "
+                              "--layout."));
+              }
+              surveyAgain();
+          });
+}
+
 void ListAtCommand::surveyed()
 {
+    if (!m_detection && m_options.allLayouts && m_options.moment.revision > 0
+        && m_options.connection.api != Api::V2)
+        return detectPastRegistries();
     m_session.history().stateAt(m_options.moment)
         | then(this, [this](const Result<PastState> &state) {
               if (state)

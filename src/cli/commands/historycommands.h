@@ -4,6 +4,7 @@
 #include "cli/commands/survey.h"
 
 namespace EtcdRegistry {
+class DetectionV3;
 struct HistoryEvent;
 struct HistorySpan;
 struct PastState;
@@ -41,7 +42,10 @@ protected:
 
 private:
     void surveyed() override;
+    void detectPastRegistries();
     virtual QByteArray output(const QList<Instance> &instances) const;
+
+    std::shared_ptr<DetectionV3> m_detection;
 };
 
 } // namespace EtcdRegistry::Cli

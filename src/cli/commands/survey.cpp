@@ -74,6 +74,12 @@ void SurveyCommand::surveyFailed(const Error &error)
     fail(error);
 }
 
+void SurveyCommand::surveyAgain()
+{
+    m_isListed = false;
+    awaitListing();
+}
+
 void SurveyCommand::awaitListing()
 {
     if (m_isListed)

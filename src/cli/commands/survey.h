@@ -28,6 +28,7 @@ protected:
 
     virtual void surveyed() = 0; ///< all registries are listed, and an enabled history is ready
     virtual void surveyFailed(const Error &error); ///< none could be; fails the command
+    void surveyAgain(); ///< calls surveyed() when the registries that were added since are listed
 
     Rows selectedRows() const;
     /// Calls `next` when the leases of these rows are checked, by default of all selected rows; or

@@ -22,13 +22,13 @@ DetectionV3::DetectionV3(Connection &first)
                 [](const Entry &entry) { return bestClaim(entry, Api::V3).has_value(); })
 {}
 
-QFuture<Result<Detection::Found>> DetectionV3::look()
+QFuture<Result<Detection::Found>> DetectionV3::look(qint64 revision)
 {
-    m_survey = std::make_unique<KeySurvey>(m_connection);
+    m_survey = std::make_unique<KeySurvey>(m_connection, revision);
     m_winners.clear();
-    const auto sample = [this](const Result<void> &surveyed) {
+    const auto sample = [this, revision](const Result<void> &surveyed) {
         m_overview = std::move(m_survey->overview());
-        m_sampler.begin(m_overview.keys);
+        m_sampler.begin(m_overview.keys, revision);
         return surveyed ? readValues(samples()) : ready(surveyed);
     };
     const auto decide = [this](const Result<void> &sampled) {

@@ -17,7 +17,7 @@ class DetectionV3 : public QObject
 public:
     explicit DetectionV3(Connection &first);
 
-    QFuture<Result<Detection::Found>> look();
+    QFuture<Result<Detection::Found>> look(qint64 revision = 0); ///< 0: the current one
     KeySurvey::Overview takeOverview()
     {
         return std::exchange(m_overview, {});

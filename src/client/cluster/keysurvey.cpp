@@ -49,9 +49,10 @@ static QList<KeyRange> usualRootsIn(const QList<KeyRange> &ranges)
     return intersected(roots, rangeOf({}));
 }
 
-KeySurvey::KeySurvey(Connection &connection)
+KeySurvey::KeySurvey(Connection &connection, qint64 revision)
     : m_connection(connection)
     , m_unread{rangeOf({})}
+    , m_revision(revision)
 {
     m_overview.ranges = m_unread;
 }

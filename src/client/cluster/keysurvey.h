@@ -31,7 +31,7 @@ public:
         bool hasMore = false;           ///< some keys were neither read nor counted
     };
 
-    explicit KeySurvey(Connection &connection);
+    KeySurvey(Connection &connection, qint64 revision); ///< 0: the current one
     /// For readable ranges at a revision (0: the current one). It reads up to a million keys, and
     /// treats those of well-known programs like any others.
     KeySurvey(Connection &connection, const QList<KeyRange> &ranges, qint64 revision);
