@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "cluster/pastbudget.h"
 #include "fakeserver.h"
 #include "live/liveregistry.h"
-#include "cluster/pastbudget.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -133,7 +133,9 @@ public:
     /// Requests to a watch path, without those that only query the revision.
     qsizetype watches(const char *path) const
     {
-        return std::ranges::count_if(requestsTo(path), [](const auto &request) { return !request.body.contains(QByteArray::number(PastBudget::farFuture)); });
+        return std::ranges::count_if(requestsTo(path), [](const auto &request) {
+            return !request.body.contains(QByteArray::number(PastBudget::farFuture));
+        });
     }
 };
 
