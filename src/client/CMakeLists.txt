@@ -112,6 +112,7 @@ etcd_registry_library(client
         layout/siblingkeys.cpp layout/siblingkeys.h
         layout/snapshot.h
         layout/titledlayout.cpp layout/titledlayout.h
+        layout/usability.cpp layout/usability.h
         layout/valuerules.cpp layout/valuerules.h
         cluster/candidates.cpp cluster/candidates.h
         cluster/cluster.h

@@ -253,7 +253,7 @@ QFuture<Result<Listing>> KeyScope::list(std::shared_ptr<PageReader> reader)
     if (!m_connection.storeV3())
         return m_connection.store().list(m_prefix);
     if (const LayoutDescription *about = descriptionOf(m_connection.text());
-        about && !about->siblings.isEmpty())
+        about && about->readsOtherKeys())
         reader.reset();
     const auto resolveAndList = [this, reader] {
         return resolve() | then(this, [this, reader](const Result<void> &resolved) {

@@ -92,7 +92,8 @@ static void removeSpare(QList<Node> &nodes, const QList<Member> &members, const 
 
 QList<Node> memberRows(QList<Node> nodes, const QList<Member> &members, const QList<QUrl> &pool)
 {
-    if (isForwarded(nodes, members, pool))
+    const bool isIndirect = isForwarded(nodes, members, pool);
+    if (isIndirect)
         markOutOfReach(nodes, members, pool);
     else
         removeSpare(nodes, members, pool);
@@ -100,6 +101,8 @@ QList<Node> memberRows(QList<Node> nodes, const QList<Member> &members, const QL
         if (const Member *member = memberOf(node, members)) {
             node.id = member->id;
             node.name = member->name;
+            node.advertised = member->endpoints;
+            node.isAdvertisedUnreachable = isIndirect;
             node.learner |= member->learner;
         } else if (!node.id.isEmpty() && !members.isEmpty()) {
             Members::beForeign(node);

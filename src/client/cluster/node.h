@@ -82,7 +82,10 @@ struct Node
     /// The cluster is reached through a forwarded port or a balancer, and the address that this
     /// member advertises does not lead to it from here. That is no fault; its state is unknown.
     bool isOutOfReach = false;
-    QString leaderId{}; ///< of the member that this one follows; empty: not known
+    QString leaderId{};                   ///< of the member that this one follows; empty: not known
+    qint64 revision = 0;                  ///< of its v3 store; 0: unknown
+    QList<QUrl> advertised{};             ///< its client URLs in the member list
+    bool isAdvertisedUnreachable = false; ///< all of these were tried, and none led to it
 
     bool operator==(const Node &) const = default;
 };

@@ -125,6 +125,7 @@ void readStatus(Node &node, const Answer &status)
     node.leaderId = idText(leader);
     node.clusterId = header.id(ApiV3::Header::clusterId);
     node.databaseSize = std::max<qint64>(status.integer(ApiV3::Status::dbSize), 0);
+    node.revision = header.integer(ApiV3::Header::revision);
     node.committedIndex = status.integer(ApiV3::Status::raftIndex);
     node.appliedIndex = status.integer(ApiV3::Status::raftAppliedIndex);
     node.limits.quota = status.integer(ApiV3::Status::dbSizeQuota);
@@ -152,6 +153,7 @@ void readMetrics(Node &node, const QByteArray &metrics)
     node.learner = figure("etcd_server_is_learner") == 1;
     node.databaseSize = std::max<qint64>(figure("etcd_mvcc_db_total_size_in_bytes").value_or(0), 0);
     node.limits.quota = figure("etcd_server_quota_backend_bytes").value_or(0);
+    node.revision = figure("etcd_debugging_mvcc_current_revision").value_or(0);
     // Despite their names, these two are raft indexes.
     node.committedIndex = figure("etcd_server_proposals_committed_total").value_or(0);
     node.appliedIndex = figure("etcd_server_proposals_applied_total").value_or(0);

@@ -43,6 +43,8 @@ public:
             take(each.key(), *each);
         if (m_result.name.isEmpty() || m_result.key.indexOf(u"service") < 0)
             fail(m_text, tr("name and key are required"));
+        m_result.needsAddress &= fields.contains(u"url"_s) || fields.contains(u"address"_s)
+                                 || fields.contains(u"host"_s);
         const bool isObject = m_result.written.startsWith('{');
         if (!m_result.written.isEmpty()
             && (m_result.value == Value::Json ? !isObject : !m_result.written.startsWith('"')))
@@ -142,6 +144,14 @@ private:
             to.dns = dnsIn(value);
         else if (name == "siblings"_L1)
             forEachItem(value, [&](QByteArrayView each) { to.siblings += Json::text(each); });
+        else if (name == "signOfLife"_L1)
+            to.signOfLife = Json::text(value);
+        else if (name == "leader"_L1)
+            to.leader = Json::text(value);
+        else if (name == "needsAddress"_L1)
+            to.needsAddress = boolean(value);
+        else if (name == "addressSetting"_L1)
+            to.addressSetting = Json::text(value);
         else if (name == "keyFields"_L1)
             readKeyFields(value);
         else if (name == "drained"_L1)

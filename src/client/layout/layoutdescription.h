@@ -143,6 +143,16 @@ struct LayoutDescription
     Control weight;
     Control drain;
 
+    bool needsAddress = true; ///< clients connect to the registered address
+    QString addressSetting;   ///< the framework's settings for that address; may be empty
+    QString signOfLife;       ///< a key beside an instance's that exists while it runs; empty: none
+    QString leader; ///< a key beside the instances' directory that names one of them; empty: none
+
+    bool readsOtherKeys() const ///< than an instance's own, to describe it
+    {
+        return !siblings.isEmpty() || !signOfLife.isEmpty() || !leader.isEmpty();
+    }
+
     QString usualProtocol() const ///< of a service that tells none
     {
         const QString part = usualParts.value(QStringLiteral("protocol"));

@@ -9,8 +9,7 @@ namespace EtcdRegistry {
 
 SiblingKeys::SiblingKeys(RegistryId registry, const QList<Entry> &entries)
 {
-    if (const LayoutDescription *about = descriptionOf(registry);
-        about && !about->siblings.isEmpty())
+    if (const LayoutDescription *about = descriptionOf(registry); about && about->readsOtherKeys())
         m_about = about;
     take(Listing{.entries = entries}, true);
 }
@@ -22,7 +21,9 @@ QString SiblingKeys::folded(const QString &key) const
 
 void SiblingKeys::put(const Entry &entry, bool exists)
 {
-    if (!m_about->siblings.contains(entry.key.section(u'/', -1), Qt::CaseInsensitive))
+    const QString name = entry.key.section(u'/', -1);
+    const bool isField = m_about->siblings.contains(name, Qt::CaseInsensitive);
+    if (!isField && name != m_about->signOfLife && name != m_about->leader)
         return;
     Sibling &known = m_values[folded(entry.key)];
     if (known.revision > entry.modRevision)
@@ -30,9 +31,9 @@ void SiblingKeys::put(const Entry &entry, bool exists)
     bool isInteger = false;
     const qint64 number = entry.value.toLongLong(&isInteger);
     known.revision = entry.modRevision;
-    known.json = !exists     ? QByteArray()
-                 : isInteger ? QByteArray::number(number)
-                             : Json::quoted(QString::fromUtf8(entry.value));
+    known.json = !exists                ? QByteArray()
+                 : isInteger && isField ? QByteArray::number(number)
+                                        : Json::quoted(QString::fromUtf8(entry.value));
     m_hasChanged = true;
 }
 
@@ -62,13 +63,22 @@ void SiblingKeys::take(const Event &event)
 
 QByteArray SiblingKeys::of(const QString &instanceKey) const
 {
-    if (m_values.isEmpty())
+    if (!m_about)
         return {};
     const QString directory = instanceKey.first(instanceKey.lastIndexOf(u'/') + 1);
     Json::Fields fields;
     for (const QString &name : m_about->siblings) {
         if (const QByteArray json = m_values.value(folded(directory + name)).json; !json.isEmpty())
             fields.append({name, json});
+    }
+    // Only its absence is a field, because its value changes with every heartbeat.
+    if (const QString &name = m_about->signOfLife;
+        !name.isEmpty() && m_values.value(folded(directory + name)).json.isEmpty())
+        fields.append({name, R"("missing")"});
+    if (const QString &name = m_about->leader; !name.isEmpty()) {
+        const QString key = directory.first(directory.lastIndexOf(u'/', -2) + 1) + name;
+        if (m_values.value(folded(key)).json == Json::quoted(instanceKey.sliced(directory.size())))
+            fields.append({name, "true"});
     }
     return fields.isEmpty() ? QByteArray() : Json::object(fields);
 }

@@ -12,8 +12,8 @@ struct Event;
 struct LayoutDescription;
 
 /// The keys of a registry that hold a field of the instance beside them, such as the `weight`
-/// beside a Traefik server's `url`. Does nothing for a layout without `siblings`. A value; any
-/// thread.
+/// beside a Traefik server's `url`. A layout's `signOfLife` and `leader` are such keys too.
+/// A value; any thread.
 class SiblingKeys
 {
 public:

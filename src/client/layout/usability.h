@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "layout/instance.h"
+
+namespace EtcdRegistry {
+
+// Whether clients can use an instance, as its layout declares it. Pure functions; any thread.
+
+/// False if every endpoint has a wildcard host, no host or port 0, unless the layout's clients need
+/// no address. Addresses that work from some hosts, such as loopback, count as usable.
+bool hasUsableAddress(const Instance &instance);
+bool isWildcardHost(QStringView host); ///< an IPv6 address may have brackets
+
+/// Whether the layout's `signOfLife` key was missing. False for an instance that was decoded
+/// without the keys around it, as in the history.
+bool lacksSignOfLife(const Instance &instance);
+
+bool needsLeader(RegistryId registry);
+/// Whether the layout's `leader` key names the instance. False if that key was not read.
+bool isLeader(const Instance &instance);
+
+} // namespace EtcdRegistry
