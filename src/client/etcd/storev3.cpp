@@ -214,19 +214,23 @@ QFuture<Result<void>> StoreV3::revoke(const Lease &lease)
              });
 }
 
+static Error expiredLease(const HttpReply &reply)
+{
+    return {.code = Error::Code::NotFound,
+            .endpoint = reply.endpoint.toString(),
+            .detail = QCoreApplication::translate("Error", "the lease has expired")};
+}
+
 Result<LeaseTime> leaseTimeIn(const Result<HttpReply> &reply)
 {
     const Result<Answer> answer = Answer::of(reply);
     if (!answer)
         return answer.error();
     const qint64 left = answer->integer(V3::Lease::ttl);
-    if (left < 0) {
-        return Error{.code = Error::Code::NotFound,
-                     .endpoint = reply->endpoint.toString(),
-                     .detail = QCoreApplication::translate("Error", "the lease has expired")};
-    }
-    return LeaseTime{ttlOf(left), ttlOf(answer->integer(V3::Lease::grantedTtl)), termIn(*answer),
-                     reply->received};
+    const qint64 granted = answer->integer(V3::Lease::grantedTtl);
+    if (left < 0 && granted <= 0) // with a granted TTL, it is overdue but not revoked
+        return expiredLease(*reply);
+    return LeaseTime{ttlOf(left), ttlOf(granted), termIn(*answer), reply->received};
 }
 
 Result<LeaseList> leaseListIn(const Result<HttpReply> &reply)
@@ -243,7 +247,10 @@ Result<LeaseList> leaseListIn(const Result<HttpReply> &reply)
 QFuture<Result<LeaseTime>> StoreV3::timeToLive(qint64 lease)
 {
     return m_calls.call(m_calls.requestOf(V3::leaseTimeToLive, {{V3::Lease::id, lease}}))
-           | then(this, &leaseTimeIn);
+           | then(this, [](const Result<HttpReply> &reply) -> Result<LeaseTime> {
+                 const Result<LeaseTime> time = leaseTimeIn(reply);
+                 return time && time->left.count() < 0 ? expiredLease(*reply) : time;
+             });
 }
 
 /// Fails if the response is not from this cluster.

@@ -59,7 +59,7 @@ QFuture<Result<LeaseDetails>> KeyspaceV3::lease(qint64 id)
     const auto withoutKeys = [this, id](const Result<LeaseDetails> &details) {
         if (details || details.error().code != Error::Code::PermissionDenied)
             return ready(details);
-        return m_connection.store().timeToLive(id)
+        return read(V3::leaseTimeToLive, {{V3::Lease::id, id}}) | then(this, &leaseTimeIn)
                | then(this, [id](const Result<LeaseTime> &time) {
                      return time ? Result<LeaseDetails>(LeaseDetails{id, *time, {}}) : time.error();
                  });

@@ -69,6 +69,9 @@ QString ttlText(const Instance &instance)
 
 QString timeLeftText(const Instance &instance, Instance::Clock::time_point now)
 {
+    if (instance.lease != 0 && instance.expires && *instance.expires < instance.observed)
+        return InstanceFactsText::tr("expired %1 ago")
+            .arg(durationText(duration_cast<milliseconds>(now - *instance.expires)));
     return !instance.hasTtl ? InstanceFactsText::tr("never")
            : instance.expires && (instance.lease == 0 || *instance.expires > now)
                ? durationText(duration_cast<milliseconds>(*instance.expires - now))

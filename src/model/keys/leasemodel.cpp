@@ -237,6 +237,11 @@ QString LeaseModel::summary() const
     const qsizetype count = m_leases.size();
     const QString all = count == 1 ? tr("1 lease") : tr("%L1 leases").arg(count);
     QStringList parts{m_filter.isEmpty() ? all : tr("%L1 of %2").arg(m_rows.size()).arg(all)};
+    const auto isKeyless = [](const Item &each) {
+        return each.details && each.details->keys && each.details->keys->isEmpty();
+    };
+    if (const auto keyless = std::ranges::count_if(m_leases, isKeyless))
+        parts += tr("%L1 without keys").arg(keyless);
     if (const auto unread =
             std::ranges::count_if(m_leases, [](auto &each) { return !each.details; }))
         parts += tr("%L1 not checked yet").arg(unread);
@@ -263,6 +268,8 @@ QString LeaseModel::text(qint64 id, int column) const
     case Id:
         return leaseIdText(id);
     case Remaining:
+        if (lease && lease->time.left.count() < 0)
+            return tr("expired %1 ago").arg(wholeDurationText(-lease->time.left));
         return lease                   ? wholeDurationText(lease->time.left)
                : m_leases.contains(id) ? tr("not checked")
                                        : tr("gone");

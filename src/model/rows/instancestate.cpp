@@ -183,6 +183,10 @@ static QString registrationSentence(const Row &row, Instance::Clock::time_point 
     if (!instance.hasTtl || row.state == InstanceState::NoTtl)
         return sentence(
             InstanceStateText::tr("it never expires and stays registered until it is deleted."));
+    if (instance.lease != 0 && instance.expires && *instance.expires < instance.observed)
+        return sentence(
+            InstanceStateText::tr("its lease expired %1 ago; etcd has not removed it.")
+                .arg(durationText(duration_cast<milliseconds>(now - *instance.expires))));
     if (!hasCountdown(row, now) || !instance.ttl) {
         return row.state == InstanceState::Paused
                    ? sentence(InstanceStateText::tr(
