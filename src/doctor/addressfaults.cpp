@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/addressfaults.h"
 
+#include "layout/usability.h"
+
 #include <QHostAddress>
 #include <QUrl>
 
@@ -39,11 +41,20 @@ bool lacksBrackets(const Instance &instance)
     return lacks(instance.host) || lacks(authority);
 }
 
-bool isUnspecified(const QString &host)
+AddressFaults::Host kindOfHost(const QString &name)
 {
-    const QHostAddress address(host);
-    return address == QHostAddress::AnyIPv4 || address == QHostAddress::AnyIPv6
-           || address == QHostAddress(u"::ffff:0.0.0.0"_s);
+    using enum AddressFaults::Host;
+    const QHostAddress address(name);
+    if (name.isEmpty() || isWildcardHost(name))
+        return None;
+    if (isLoopback(name))
+        return Loopback;
+    if (address.isLinkLocal())
+        return LinkLocal;
+    static const QHostAddress bridge(u"172.17.0.0"_s);
+    if (address.isInSubnet(bridge, 16))
+        return DockerBridge;
+    return address.isInSubnet(bridge, 12) ? NearBridge : Remote;
 }
 
 bool isNoUrl(const Instance &instance)
@@ -90,13 +101,14 @@ AddressFaults AddressFaults::of(const Instance &instance, bool needsUrl)
 {
     AddressFaults faults;
     const QString name = hostOf(instance);
-    if (!name.isEmpty())
-        faults.host = isLoopback(name) ? Host::Loopback : Host::Remote;
+    faults.host = kindOfHost(name);
     const bool isDocument = instance.problem == Instance::Problem::None
                             || instance.problem == Instance::Problem::KeyMismatch;
+    if (isDocument && !instance.isDrained && !hasUsableAddress(instance))
+        faults.form = isWildcardHost(name) ? Form::Wildcard : Form::Undialable;
     if (!needsUrl || !isDocument)
         return faults;
-    if (isUnspecified(name) || isUnspecified(instance.hostname))
+    if (isWildcardHost(name) || isWildcardHost(instance.hostname))
         faults.form = Form::Wildcard;
     else if (lacksBrackets(instance))
         faults.form = Form::NoBrackets;
@@ -112,7 +124,7 @@ AddressFaults AddressFaults::of(const Instance &instance, bool needsUrl)
 size_t AddressFaults::cacheKey(const PackedInstance &instance)
 {
     return qHashMulti(0, instance.url(), instance.host(), instance.hostname(), instance.port(),
-                      int(instance.problem));
+                      int(instance.problem), instance.isDrained);
 }
 
 } // namespace EtcdRegistry

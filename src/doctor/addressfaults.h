@@ -8,8 +8,17 @@ namespace EtcdRegistry {
 /// What is wrong with the address of an instance.
 struct AddressFaults
 {
-    enum class Host : quint8 { None, Loopback, Remote };
-    enum class Form : quint8 { Valid, Wildcard, NoBrackets, InvalidUrl, Contradictory, NoPort };
+    /// NearBridge: the rest of 172.16.0.0/12, beside which a bridge address does not stand out.
+    enum class Host : quint8 { None, Loopback, LinkLocal, DockerBridge, NearBridge, Remote };
+    enum class Form : quint8 {
+        Valid,
+        Wildcard,
+        NoBrackets,
+        InvalidUrl,
+        Contradictory,
+        NoPort,
+        Undialable
+    };
 
     Host host = Host::None;
     Form form = Form::Valid; ///< the first fault

@@ -49,8 +49,8 @@ public:
                      clocksUnseen(m_seen));
             conclude(Check::Leader, leader(m_seen), tr("The cluster has a leader."),
                      leaderUnseen(m_seen));
-            conclude(Check::Alarm, alarms(m_seen), tr("No alarms are active."),
-                     alarmsUnseen(m_seen));
+            conclude(Check::Alarm, alarms(m_seen) + keylessLeases(m_seen.keylessLeases, where()),
+                     tr("No alarms are active."), alarmsUnseen(m_seen));
             if (!isRefused())
                 conclude(Check::Api, api(), whyApi() + wires());
         }
@@ -229,7 +229,7 @@ private:
                      : tr("All instances have a TTL."));
         conclude(Check::Document,
                  brokenDocuments(registry) + weightlessServices(registry)
-                     + orphanedSiblings(m_seen.orphans),
+                     + orphanedSiblings(m_seen.orphans) + m_seen.misshapen,
                  tr("All documents are valid."));
         conclude(Check::Name, nameCollisions(registry, m_seen.connection),
                  tr("No service names collide."));

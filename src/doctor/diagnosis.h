@@ -27,6 +27,8 @@ struct Observations
     QMap<QString, int> directoryTtls{}; ///< v2: seconds until a directory expires with its keys
     QStringList contested{};            ///< keys that two owners write in turns
     QStringList orphans{};              ///< see orphanedSiblingKeys()
+    Findings misshapen{};               ///< see misshapenKeys()
+    qsizetype keylessLeases = 0;        ///< estimated from a sample
     Result<void> write{};
     Result<void> watch{};
     bool isWatchSilent = false; ///< the watch was neither accepted nor refused in time

@@ -4,6 +4,7 @@
 #include "base/continuation.h"
 #include "base/json.h"
 #include "cluster/nodelimits.h"
+#include "doctor/registrychecks.h"
 #include "doctor/watchtrial.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
@@ -127,8 +128,11 @@ void Doctor::take(const Result<Listing> &listing)
     }
     tryToWatch(QDeadlineTimer(m_connection.transport().deadline()));
     lookForTurns(layoutOf(m_seen.connection).ownOf(listing->entries));
-    m_seen.orphans = orphanedSiblingKeys(layoutOf(m_seen.connection).id(m_connection.cluster().api),
-                                         listing->entries);
+    const RegistryId registry = layoutOf(m_seen.connection).id(m_connection.cluster().api);
+    m_seen.orphans = orphanedSiblingKeys(registry, listing->entries);
+    m_seen.misshapen = misshapenKeys(registry, listing->entries);
+    if (!listing->noLeader)
+        countKeylessLeases(listing->entries);
     if (listing->entries.isEmpty())
         findOtherNamespaces();
     if (m_connection.cluster().api == Api::V2)
@@ -140,6 +144,31 @@ void Doctor::take(const Result<Listing> &listing)
              [this](const QList<Instance> &instances) {
                  m_seen.registry = Snapshot{.instances = instances};
              });
+}
+
+/// Samples the leases that the listing does not account for, as each takes a request.
+void Doctor::countKeylessLeases(const QList<Entry> &entries)
+{
+    m_leases = std::make_unique<KeyspaceV3>(m_connection);
+    question(m_leases->leases(), [this, entries](const Result<QList<qint64>> &all) {
+        QSet<qint64> unknown = all ? QSet<qint64>(all->cbegin(), all->cend()) : QSet<qint64>();
+        for (const Entry &entry : entries)
+            unknown.remove(entry.lease);
+        const QList<qint64> ids = unknown.values();
+        constexpr qsizetype sampleSize = 100;
+        const qsizetype step = ids.size() / sampleSize;
+        QList<QFuture<Result<LeaseDetails>>> sample;
+        for (qsizetype i = 0; step > 0 && i < ids.size(); i += step)
+            sample += m_leases->lease(ids[i]);
+        question(whenAll(sample, this), [this, step](const QList<Result<LeaseDetails>> &leases) {
+            constexpr int minEvidence = 5; // each lease is without keys just after its grant
+            const auto keyless =
+                std::ranges::count_if(leases, [](const Result<LeaseDetails> &each) {
+                    return each && each->keys && each->keys->isEmpty();
+                });
+            m_seen.keylessLeases = keyless < minEvidence ? 0 : keyless * step;
+        });
+    });
 }
 
 void Doctor::findOtherNamespaces()

@@ -6,6 +6,7 @@
 #include "cluster/keyscope.h"
 #include "cluster/members.h"
 #include "doctor/diagnosis.h"
+#include "keys/keyspacev3.h"
 
 #include <QDeadlineTimer>
 #include <QHash>
@@ -53,6 +54,7 @@ private:
     void take(const Result<Listing> &listing);
     void findOtherNamespaces();
     void findLeadingSlash();
+    void countKeylessLeases(const QList<Entry> &entries);
     void findDirectoryTtls();
     void tryToWatch(QDeadlineTimer deadline);
     void lookForTurns(const QList<Entry> &entries);
@@ -62,6 +64,7 @@ private:
     std::unique_ptr<Connection> m_other; ///< the same cluster through the other API
     Members m_members;
     std::unique_ptr<KeyScope> m_scope;
+    std::unique_ptr<KeyspaceV3> m_leases;
     std::unique_ptr<Watch> m_watch;
     QHash<QString, QByteArrayList> m_values; ///< the last three of each key, oldest first
     QTimer m_lookTimer;

@@ -124,6 +124,67 @@ Findings nearlyFullDatabases(const Observations &seen)
     return found;
 }
 
+/// A forwarded port looks the same, so only an address that no forwarding explains is a warning.
+Findings unreachableAdvertisements(const Observations &seen)
+{
+    Findings found;
+    for (const Node &node : seen.nodes) {
+        if (!node.reachable || !node.isAdvertisedUnreachable || node.advertised.isEmpty())
+            continue;
+        const QString host = originOf(node.endpoint).host();
+        const bool isFault = !isLoopback(host) && node.advertised.first().host() == host;
+        found +=
+            Finding{.check = Check::Membership,
+                    .severity = isFault ? Severity::Warning : Severity::Unknown,
+                    .what = NodeChecksText::tr(
+                                "Member %1 advertises %2, where it does not respond. Clients that "
+                                "sync their endpoints, such as go-zero, will fail from here.")
+                                .arg(node.name, QUrl::toStringList(node.advertised).join(u", "_s)),
+                    .where = node.endpoint.toString(),
+                    .advice = NodeChecksText::tr("Unless you connect through a forwarded port or a "
+                                                 "balancer, correct --advertise-client-urls.")};
+    }
+    return found;
+}
+
+/// A raft entry adds at most one revision, which bounds how far a member can be behind another.
+bool lacksRevisionsOf(const Node &node, const Node &other)
+{
+    const auto isComparable = [](const Node &each) {
+        return each.reachable && each.kind == Kind::Etcd && each.revision > 0
+               && each.appliedIndex > 0;
+    };
+    if (!isComparable(node) || !isComparable(other) || node.clusterId != other.clusterId)
+        return false;
+    const qint64 lag = std::max(other.committedIndex, other.appliedIndex) - node.appliedIndex;
+    // etcd reads these figures one after another; for its metrics, which name no leader, slowly.
+    const qint64 tolerance = lag == 0 && !node.leaderId.isEmpty() ? 5 : 200;
+    return other.revision - node.revision - tolerance > std::max<qint64>(lag, 0);
+}
+
+Findings divergedMembers(const Observations &seen)
+{
+    Findings found;
+    for (const Node &node : seen.nodes) {
+        const auto other = std::ranges::find_if(
+            seen.nodes, [&](const Node &each) { return lacksRevisionsOf(node, each); });
+        if (other == seen.nodes.end())
+            continue;
+        found += Finding{
+            .check = Check::Membership,
+            .severity = Severity::Error,
+            .what =
+                NodeChecksText::tr("The members' data differ: this one is at revision %1 and %2 is "
+                                   "at revision %3, which replication lag does not explain.")
+                    .arg(QString::number(node.revision), other->endpoint.toString(),
+                         QString::number(other->revision)),
+            .where = node.endpoint.toString(),
+            .advice = NodeChecksText::tr("Confirm it with etcdctl endpoint hashkv --cluster, then "
+                                         "replace the member that has the wrong data.")};
+    }
+    return found;
+}
+
 } // namespace
 
 Findings reach(const Observations &seen)
@@ -219,7 +280,7 @@ Findings tls(const Observations &seen)
 
 Findings membership(const Observations &seen)
 {
-    Findings found;
+    Findings found = divergedMembers(seen) + unreachableAdvertisements(seen);
     const auto add = [&](const QString &where, const QString &what, const QString &advice) {
         found += Finding{.check = Check::Membership,
                          .severity = Severity::Warning,

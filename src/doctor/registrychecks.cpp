@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/registrychecks.h"
 
+#include "layout/claims.h"
 #include "layout/layouts.h"
+#include "layout/lockkeys.h"
 #include "layout/semantics.h"
 #include "layout/valuerules.h"
 
@@ -172,6 +174,59 @@ Findings orphanedSiblings(const QStringList &keys)
     return findings;
 }
 
+/// Whether a key below the layout's root seems meant as a registration, but misses its pattern.
+static bool isMisshapen(const Entry &entry, RegistryId registry, const LayoutDescription &about)
+{
+    if (layoutOf(registry).has(entry.key) || isElectionKey(entry.key))
+        return false;
+    const bool isJson = about.value == LayoutDescription::Value::Json;
+    const bool hasItsValue = isJson ? entry.value.startsWith('{')
+                                    : entry.key.contains(u'@') || entry.value.contains(':');
+    const bool mayBeSettings =
+        !entry.hasTtl && (!isJson || about.mayBePermanent || about.mayLackValue);
+    return hasItsValue && !mayBeSettings && !bestClaim(entry, registry.api());
+}
+
+Findings misshapenKeys(RegistryId registry, const QList<Entry> &entries)
+{
+    constexpr qsizetype maxFindings = 20;
+    const LayoutDescription *about = descriptionOf(registry);
+    // The owners of read-only layouts keep other data below their roots too.
+    if (!about || about->written.isEmpty() || about->root.isEmpty()
+        || layoutOf(registry).prefix({}).size() < 2)
+        return {};
+    Findings findings;
+    for (const Entry &entry : entries) {
+        if (findings.size() == maxFindings || !isMisshapen(entry, registry, *about))
+            continue;
+        findings += Finding{
+            .check = Check::Document,
+            .severity = Severity::Warning,
+            .what = RegistryChecksText::tr("The key does not match the key pattern of %1, so it is "
+                                           "not listed as an instance.")
+                        .arg(about->title)
+                    + u' ' + brokenConsequence(registry),
+            .where = entry.key,
+            .advice = RegistryChecksText::tr(
+                "Check the name, host and port that the service registers, or delete the key.")};
+    }
+    return findings;
+}
+
+Findings keylessLeases(qsizetype count, const QString &where)
+{
+    constexpr qsizetype many = 250; // idle lock sessions and deleted keys explain fewer
+    if (count < many)
+        return {};
+    return {Finding{
+        .check = Check::Alarm,
+        .severity = Severity::Warning,
+        .what = RegistryChecksText::tr("About %1 leases have no keys.").arg(count),
+        .where = where,
+        .advice = RegistryChecksText::tr("Look for a client that requests a new lease for each "
+                                         "write, and does not revoke the previous one.")}};
+}
+
 static Findings sharedPlaces(const PackedInstances &registry)
 {
     QMap<QString, PackedInstances> places;
@@ -231,10 +286,14 @@ Findings AddressCheck::run(const PackedInstances &registry, const ConnectionStri
 {
     using Form = AddressFaults::Form;
     using Host = AddressFaults::Host;
-    const bool needsUrl = !descriptionOf(connection);
+    const LayoutDescription *layout = descriptionOf(connection);
+    if (layout && !layout->needsAddress)
+        return {};
+    const bool needsUrl = !layout;
     bool isOneMachine = std::ranges::all_of(
         connection.endpoints, [](const QUrl &node) { return isLoopback(originOf(node).host()); });
-    PackedInstances loopback;
+    QMap<Host, PackedInstances> hosts;
+    std::vector<std::pair<size_t, const PackedInstancePtr *>> processes;
     QMap<Form, PackedInstances> malformed;
     const auto before = std::exchange(m_cache, {});
     m_cache.reserve(before.size());
@@ -244,26 +303,65 @@ Findings AddressCheck::run(const PackedInstances &registry, const ConnectionStri
         const AddressFaults faults =
             known == before.cend() ? AddressFaults::of(*instance, needsUrl) : *known;
         m_cache.insert(key, faults);
-        isOneMachine &= faults.host != Host::Remote;
-        if (faults.host == Host::Loopback)
-            loopback += instance;
+        isOneMachine &= faults.host <= Host::Loopback;
+        hosts[faults.host] += instance;
+        if (faults.host != Host::None)
+            processes.emplace_back(qHashMulti(key, instance->nameSpace, instance->service),
+                                   &instance);
+        else if (layout && layout->dns && faults.form == Form::Undialable)
+            continue; // a TXT record
         if (faults.form != Form::Valid)
             malformed[faults.form] += instance;
     }
 
+    constexpr int keysAfterRestart = 2; // the former key stays until its TTL ends
+    PackedInstances repeated;
+    std::ranges::sort(processes);
+    for (auto each = processes.cbegin(); each != processes.cend();) {
+        const auto end = std::find_if(
+            each, processes.cend(), [&](const auto &other) { return other.first != each->first; });
+        for (const bool isRepeated = end - each > keysAfterRestart; each != end; ++each) {
+            if (isRepeated)
+                repeated += *each->second;
+        }
+    }
+
     Findings findings;
-    const auto add = [&](const PackedInstances &instances, const QString &what,
-                         const QString &advice) {
+    const auto add = [&](const PackedInstances &instances, const QString &what, QString advice) {
+        if (layout && !layout->addressSetting.isEmpty())
+            advice += u' '
+                      + RegistryChecksText::tr("%1 takes the address from: %2.")
+                            .arg(layout->title, layout->addressSetting);
         findings += onePerPlace(
             instances,
             {.check = Check::Host, .severity = Severity::Warning, .what = what, .advice = advice},
             [](const PackedInstance &) { return true; });
     };
+    const QString useReachable =
+        RegistryChecksText::tr("Register with an address that other hosts can reach.");
     if (!isOneMachine)
-        add(loopback,
+        add(hosts[Host::Loopback],
             RegistryChecksText::tr(
                 "The host is a loopback address, which is unreachable from other hosts."),
-            RegistryChecksText::tr("Register with an address that other hosts can reach."));
+            useReachable);
+    add(hosts[Host::LinkLocal],
+        RegistryChecksText::tr(
+            "The host is a link-local address, which is unreachable from other networks."),
+        useReachable);
+    if (hosts.contains(Host::Remote))
+        add(hosts[Host::DockerBridge],
+            RegistryChecksText::tr(
+                "Unlike other instances, the host is in Docker's default bridge network, "
+                "172.17.0.0/16, which other hosts usually cannot reach."),
+            useReachable);
+    add(malformed[Form::Undialable],
+        RegistryChecksText::tr(
+            "The address has no host, or has port 0, so clients cannot connect to it."),
+        useReachable);
+    add(repeated,
+        RegistryChecksText::tr("The same address is registered under three or more keys."),
+        RegistryChecksText::tr("Check whether a process keeps registering again, or several "
+                               "processes register one address."));
     add(malformed[Form::Wildcard],
         RegistryChecksText::tr("The host is a wildcard address, which clients cannot connect to."),
         RegistryChecksText::tr("Register the host's own address, not the listen address."));

@@ -4,6 +4,7 @@
 #include "base/connectionstring.h"
 #include "doctor/addressfaults.h"
 #include "doctor/finding.h"
+#include "etcd/values.h"
 
 #include <QHash>
 #include <QMap>
@@ -17,6 +18,11 @@ Findings withoutTtl(const PackedInstances &registry);
 Findings brokenDocuments(const PackedInstances &registry);
 Findings weightlessServices(const PackedInstances &registry); ///< see lacksWeight()
 Findings orphanedSiblings(const QStringList &keys);           ///< see orphanedSiblingKeys()
+/// The first keys of a listing that look like registrations, but miss the layout's pattern.
+Findings misshapenKeys(RegistryId registry, const QList<Entry> &entries);
+
+Findings keylessLeases(qsizetype count, const QString &where); ///< none for a usual number
+
 /// Names that share a key prefix, and DNS records that are hidden by keys under them.
 Findings nameCollisions(const PackedInstances &registry, const ConnectionString &connection);
 

@@ -190,8 +190,11 @@ void DoctorCommand::partDone()
         std::ranges::find(findings, Severity::Unknown, &Finding::severity) == findings.end();
     Findings gaps; // shown even without --verbose, but not in the output for scripts
     if (!m_options.verbose) {
-        std::ranges::copy_if(findings, std::back_inserter(gaps), [](const Finding &each) {
-            return each.check >= Finding::Check::Lease && each.severity == Severity::Unknown;
+        std::ranges::copy_if(findings, std::back_inserter(gaps), [this](const Finding &each) {
+            const bool isHint =
+                !each.advice.isEmpty() && m_options.output == Options::Output::Default;
+            return (each.check >= Finding::Check::Lease || isHint)
+                   && each.severity == Severity::Unknown;
         });
         findings.removeIf(isOk);
     }

@@ -62,6 +62,9 @@ QString wire(const Node &node)
 
 QByteArray jsonOf(const Node &node, const QList<Node> &all)
 {
+    QByteArrayList advertised;
+    for (const QUrl &url : node.advertised)
+        advertised += Json::quoted(url.toString());
     return Json::object({
         {u"name"_s, Json::quoted(node.name)},
         {u"id"_s, Json::quoted(node.id)},
@@ -76,6 +79,7 @@ QByteArray jsonOf(const Node &node, const QList<Node> &all)
         {u"learner"_s, node.learner ? "true" : "false"},
         {u"latency"_s, node.reachable ? milliseconds(node).toLatin1() : "null"},
         {u"status"_s, Json::quoted(status(node, all))},
+        {u"advertised"_s, '[' + advertised.join(',') + ']'},
     });
 }
 
@@ -95,15 +99,27 @@ QByteArray MembersCommand::text(const QList<Node> &nodes) const
 {
     const InEnglish english;
     using Output = Options::Output;
-    Table table({u"NAME"_s, u"ID"_s, u"ENDPOINT"_s, u"VERSION"_s, u"WIRE"_s, u"LEADER"_s,
-                 u"LATENCY"_s, u"STATUS"_s});
+    QStringList headers{u"NAME"_s, u"ID"_s,     u"ENDPOINT"_s, u"VERSION"_s,
+                        u"WIRE"_s, u"LEADER"_s, u"LATENCY"_s,  u"STATUS"_s};
+    if (std::ranges::any_of(nodes, [](const Node &node) {
+            return !node.advertised.isEmpty() && !node.advertised.contains(node.endpoint);
+        }))
+        headers += u"ADVERTISED"_s;
+    Table table(headers);
     QByteArrayList objects;
     QByteArray names;
     for (const Node &node : nodes) {
         const QString endpoint = node.endpoint.toString();
-        table.add({node.name, node.id, endpoint, node.version, wire(node), role(node),
-                   node.reachable ? milliseconds(node) + u" ms"_s : QString(),
-                   status(node, nodes)});
+        const QStringList cells{node.name,
+                                node.id,
+                                endpoint,
+                                node.version,
+                                wire(node),
+                                role(node),
+                                node.reachable ? milliseconds(node) + u" ms"_s : QString(),
+                                status(node, nodes),
+                                QUrl::toStringList(node.advertised).join(u',')};
+        table.add(cells.first(headers.size()));
         objects += jsonOf(node, nodes);
         if (!endpoint.isEmpty())
             names += plainText(endpoint).toUtf8() + '\n';

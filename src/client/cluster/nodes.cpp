@@ -170,6 +170,10 @@ void Nodes::askNode(const QUrl &endpoint, bool asksFormerLeader)
             const bool isOther =
                 !answer.id.isEmpty() && !asked.id.isEmpty() && asked.id != answer.id;
             answer.name = !isOther ? asked.name : named == m_nodes.end() ? QString() : named->name;
+            if (!isOther) {
+                answer.advertised = asked.advertised;
+                answer.isAdvertisedUnreachable = asked.isAdvertisedUnreachable;
+            }
             answer.lastError = asked.lastError;
             answer.lastErrorAt = asked.lastErrorAt;
             if (asked.kind == Node::Kind::Foreign && asked.id == answer.id)
@@ -248,6 +252,7 @@ void Nodes::askNames()
                 continue;
             }
             known.name = member->name;
+            known.advertised = member->endpoints;
             if (known.kind == Node::Kind::Foreign)
                 known.kind = Node::Kind::Etcd;
         }
@@ -306,6 +311,8 @@ void Nodes::adopt(const QList<Member> &members)
                   if (done.at(i))
                       adopted.append(strangers.at(i));
               }
+              for (Node &node : m_nodes)
+                  node.isAdvertisedUnreachable = adopted.isEmpty();
               m_following = false;
               m_transport.pool().setMembers(adopted);
           });
