@@ -41,6 +41,7 @@
 #   leases-10k     10,000 leases with mixed TTLs, of which 50 stop: lease queries a second, against
 #                  100. Only if named: leases-election, leases-follower, leases-restricted and
 #                  leases-100k; see docs/leases.md
+#   status-follower  status on 4,000 leases through one follower, and with every member named
 #   idle-guest     five minutes of an idle session with 100 registrations on the reference cluster,
 #                  by etcd's metrics: failed gRPC calls, and traffic against 10 kB a second
 #   shared-store   windows and commands on an etcd with 300 MB of other programs' values, and on one
@@ -62,6 +63,7 @@ names=("$@")
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
     compare-20k
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
+    status-follower
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
     shared-store
 )
@@ -99,6 +101,10 @@ for name in "${names[@]}"; do
     compare-20k)
         build bench_compare
         build/ci/bin/bench_compare
+        ;;
+    status-follower)
+        build bench_status
+        build/ci/bin/bench_status
         ;;
     idle-guest)
         build bench_guest

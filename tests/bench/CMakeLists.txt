@@ -15,6 +15,10 @@ target_link_libraries(bench_hold PRIVATE measure testsupport)
 add_executable(bench_failover bench_failover.cpp)
 target_link_libraries(bench_failover PRIVATE measure testsupport)
 
+add_executable(bench_status bench_status.cpp)
+target_link_libraries(bench_status PRIVATE measure testsupport)
+add_dependencies(bench_status etcd-registry)
+
 add_executable(bench_guest bench_guest.cpp)
 target_link_libraries(bench_guest PRIVATE measure testsupport)
 

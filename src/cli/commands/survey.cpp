@@ -8,6 +8,7 @@
 #include "layout/titledlayout.h"
 #include "model/history/history.h"
 #include "model/rows/registrytitles.h"
+#include "model/session/settings.h"
 
 #include <algorithm>
 
@@ -109,6 +110,12 @@ Rows SurveyCommand::selectedRows() const
 
 void SurveyCommand::checkLeases(std::function<void()> next, RowTest needsCheck)
 {
+    // About a fifth of a core on etcd. Few queries are in flight, so slow responses lower the rate.
+    constexpr int oneShotBudget = 2000;
+    const Settings settings;
+    m_session.setLeaseBudget(settings.leaseBudget.isSet()
+                                 ? std::min(settings.leaseBudget.value(), Settings::maxLeaseBudget)
+                                 : oneShotBudget);
     m_afterLeases = std::move(next);
     m_needsCheck = std::move(needsCheck);
     m_fewestUnchecked = std::numeric_limits<qsizetype>::max();
@@ -163,6 +170,10 @@ void SurveyCommand::finishWithoutMatch(bool hasService)
 void SurveyCommand::reportNothingFound() const
 {
     const QString where = m_options.connection.toString();
+    if (m_session.status().error)
+        return complain(
+            tr("No matching service could be read from %1. Its current state is unknown.")
+                .arg(where));
     complain(m_options.name().isEmpty()
                  ? tr("No service is registered on %1.").arg(where)
                  : tr("No service named %1 is registered on %2.").arg(m_options.name(), where));

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: MIT
+#include "cli.h"
+#include "etcdcluster.h"
+#include "leasefleet.h"
+#include "measure.h"
+
+#include <QCoreApplication>
+#include <QElapsedTimer>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+/// No value: status did not find every service healthy.
+static std::optional<double> medianSeconds(const QString &connection)
+{
+    std::array<double, 3> runs{};
+    for (double &seconds : runs) {
+        QElapsedTimer timer;
+        timer.start();
+        if (Cli({u"-e"_s, connection, u"status"_s}).runAside().status() != 0)
+            return {};
+        seconds = double(timer.elapsed()) / 1000;
+    }
+    std::ranges::sort(runs);
+    return runs[1];
+}
+
+int main(int argc, char *argv[])
+{
+    constexpr double targetRatio = 4;
+    const QCoreApplication application(argc, argv);
+    const QTemporaryDir home;
+    qputenv("XDG_DATA_HOME", home.path().toUtf8());
+    qputenv("XDG_CONFIG_HOME", home.path().toUtf8());
+    EtcdCluster etcd({.members = 3, .v2 = false});
+    if (!etcd.start())
+        return fail(etcd.error());
+    LeaseFleet fleet(etcd, 4000, {60s});
+    if (!fleet.start())
+        return fail(u"The instances were not registered."_s);
+
+    const QUrl follower = etcd.endpoints().at((etcd.waitForLeader() + 1) % 3);
+    const auto direct = medianSeconds(etcd.connectionString());
+    const auto indirect = medianSeconds(follower.toString() + u"?refresh=false"_s);
+    if (!direct || !indirect)
+        return fail(u"status did not report a healthy cluster."_s);
+    Line(u"status-follower"_s)
+        .value(*indirect / *direct, "times", u"target"_s, targetRatio)
+        .add("all_members_s", *direct, 2)
+        .add("follower_s", *indirect, 2)
+        .print();
+    return *indirect <= targetRatio * *direct ? 0 : 1;
+}
