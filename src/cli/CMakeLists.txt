@@ -21,8 +21,8 @@ etcd_registry_library(cli
         commands/probecommand.cpp commands/probecommand.h
         commands/profilelist.cpp commands/profilelist.h
         commands/runcommand.cpp commands/runcommand.h
+        commands/scope.cpp commands/scope.h
         commands/statuscommand.cpp commands/statuscommand.h
-        commands/storechoice.cpp commands/storechoice.h
         commands/survey.cpp commands/survey.h
         commands/transfer.cpp commands/transfer.h
         commands/transfercommands.cpp commands/transfercommands.h

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "base/continuation.h"
 #include "cli/commands/dispatch.h"
-#include "cli/commands/storechoice.h"
+#include "cli/commands/scope.h"
 #include "cli/output/output.h"
 #include "model/base/translation.h"
 #include "model/session/storedlanguage.h"
@@ -56,6 +56,9 @@ int main(int argc, char *argv[])
     if (options.mayUseV2)
         isOnlyInV2(options.connection, &context) | EtcdRegistry::then(&context, start);
     else
-        start(false);
+        withScope(options, &context) | EtcdRegistry::then(&context, [&](const Options &scoped) {
+            options = scoped;
+            start(false);
+        });
     return QCoreApplication::exec();
 }

@@ -62,6 +62,7 @@ etcd_registry_tests(integration
         goodguest
         leasechecks
         clistatus
+        clifindings
         docs
         cliedit
         drains

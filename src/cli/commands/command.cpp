@@ -2,6 +2,8 @@
 #include "cli/commands/command.h"
 
 #include "base/continuation.h"
+#include "base/ready.h"
+#include "cli/commands/scope.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
@@ -132,7 +134,32 @@ QFuture<void> Command::warnAbout(const QList<Service> &services)
                       complain(warning);
               });
     }
+    if (m_options.command == "join"_L1 && m_options.scope != Options::Scope::Named
+        && !m_options.dryRun)
+        checks += warnIfOnlyNative();
     return whenAll(checks, this);
+}
+
+/// Runs beside the registration, so the native registry may have this service already.
+QFuture<void> Command::warnIfOnlyNative()
+{
+    return findOtherRegistries(m_options.connection, 2s, this)
+           | then(this, [this](const OtherRegistries &others) {
+                 const auto warn = [this, found = others.found](const Result<Snapshot> &native) {
+                     const auto isOurs = [this](const Instance &each) {
+                         return each.service == m_options.name();
+                     };
+                     if (!found.isEmpty() && native
+                         && std::ranges::all_of(native->instances, isOurs))
+                         complain(
+                             tr("No other service in this cluster uses the native format. Clients "
+                                "of %1 will not see this instance: use %2 to register it for them.")
+                                 .arg(found.first().title, found.first().options()));
+                 };
+                 return (others.found.isEmpty() ? ready(Result<Snapshot>(Snapshot()))
+                                                : m_registry.list())
+                        | then(this, warn);
+             });
 }
 
 void Command::fail(const Error &error)

@@ -46,6 +46,8 @@ protected:
     Registry m_registry;
 
 private:
+    QFuture<void> warnIfOnlyNative();
+
     bool m_isPartial = false; ///< see Snapshot::isPartial
     bool m_toldLeaderless = false;
     bool m_isEnding = false;

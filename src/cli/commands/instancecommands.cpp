@@ -4,6 +4,7 @@
 #include "base/continuation.h"
 #include "base/plaintext.h"
 #include "base/ready.h"
+#include "cli/commands/scope.h"
 #include "cli/commands/survey.h"
 #include "cli/output/listtext.h"
 #include "cli/output/output.h"
@@ -56,7 +57,7 @@ void ListCommand::start()
               else if (output->isEmpty())
                   finishEmpty(output->broken());
               else
-                  mentionsOtherStore() ? finishBeside(output->keys(), Done) : finish(Done);
+                  finishListing(output->keys());
           });
 }
 
@@ -77,8 +78,15 @@ void ListCommand::printTable()
               tellBroken(snapshot->instances);
               if (!print(text(instances, m_options, Options::Output::Table)))
                   return finish(Failed);
-              mentionsOtherStore() ? finishBeside(keysOf(snapshot->instances), Done) : finish(Done);
+              finishListing(keysOf(snapshot->instances));
           });
+}
+
+void ListCommand::finishListing(const QSet<QString> &shownKeys)
+{
+    reportSkipped(m_options, this) | then(this, [this, shownKeys] {
+        mentionsOtherStore() ? finishBeside(shownKeys, Done) : finish(Done);
+    });
 }
 
 /// Only a terminal gets the note about the other store, so that scripts need not wait for it.
@@ -173,17 +181,40 @@ void LookupCommand::lookUpAgain()
 
 // ---- leave
 
+Registry &LeaveCommand::registryOf(RegistryId id)
+{
+    return m_options.otherRegistries.contains(id)
+               ? m_registry.beside(connectionFor(id, m_options.connection))
+               : m_registry;
+}
+
+QFuture<Result<Snapshot>> LeaveCommand::listCovered()
+{
+    QList<QFuture<Result<Snapshot>>> listings{m_registry.list(m_options.name())};
+    for (const RegistryId id : m_options.otherRegistries)
+        listings += registryOf(id).list(m_options.name());
+    return whenAll(listings, this) | then(this, [](const QList<Result<Snapshot>> &snapshots) {
+               Snapshot all;
+               for (const Result<Snapshot> &each : snapshots) {
+                   if (!each)
+                       return each;
+                   all.instances += each->instances;
+               }
+               return Result<Snapshot>(all);
+           });
+}
+
 void LeaveCommand::start()
 {
-    m_registry.list(m_options.name()) | then(this, [this](const Result<Snapshot> &snapshot) {
+    listCovered() | then(this, [this](const Result<Snapshot> &snapshot) {
         if (!snapshot)
             return fail(snapshot.error());
         // The listing also has names with the same slug, and namespaces below this one.
         QList<Instance> instances = snapshot->instances;
-        QString nameSpace = m_options.connection.nameSpace;
-        if (const auto *about = descriptionOf(m_options.connection); about && nameSpace.isEmpty())
-            nameSpace = about->usualParts.value(u"namespace"_s);
-        instances.removeIf([&](const Instance &instance) {
+        instances.removeIf([this](const Instance &instance) {
+            QString nameSpace = m_options.connection.nameSpace;
+            if (const auto *about = descriptionOf(instance.registry); about && nameSpace.isEmpty())
+                nameSpace = about->usualParts.value(u"namespace"_s);
             return (instance.nameSpace != nameSpace
                     && instance.nameSpace != m_options.connection.nameSpace)
                    || (!m_options.name().isEmpty() && !hasExactName(instance, m_options.name()));
@@ -192,11 +223,14 @@ void LeaveCommand::start()
         instances.removeIf(
             [this](const Instance &instance) { return !hasUrl(instance, m_options); });
         if (instances.isEmpty())
-            finishEmpty(withAnyUrl);
-        else if (const Result<void> writable = checkWritable(m_options.connection); !writable)
-            fail(writable.error());
-        else if (m_options.yes || confirm(instances))
-            leave(std::move(instances));
+            return finishEmpty(withAnyUrl);
+        for (const Instance &each : std::as_const(instances)) {
+            if (const auto writable = checkWritable(registryOf(each.registry).connection());
+                !writable)
+                return fail(writable.error());
+        }
+        if (m_options.yes || confirm(instances))
+            reportSkipped(m_options, this) | then(this, [this, instances] { leave(instances); });
         else
             finish(Declined);
     });
@@ -204,9 +238,12 @@ void LeaveCommand::start()
 
 bool LeaveCommand::confirm(const QList<Instance> &instances) const
 {
-    for (const Instance &instance : instances)
-        complain(u"  %1  %2"_s.arg(instance.service, instance.url));
-    complain(deleteConsequence(instances.constFirst().registry));
+    for (auto each = instances.cbegin(); each != instances.cend(); ++each) {
+        const QString line = u"  %1  %2"_s.arg(each->service, each->url);
+        complain(m_options.otherRegistries.isEmpty() ? line : u"%1  %2"_s.arg(line, each->key));
+        if (each + 1 == instances.cend() || (each + 1)->registry != each->registry)
+            complain(deleteConsequence(each->registry));
+    }
     const QString question = instances.size() == 1
                                  ? tr("Deregister 1 instance on %1 by deleting its key?")
                                  : tr("Deregister %n instances on %1 by deleting their keys?",
@@ -232,7 +269,8 @@ void LeaveCommand::leaveNext()
 {
     const qsizetype at = m_next++;
     ++m_pending;
-    m_registry.remove(m_instances[at]) | then(this, [this, at](const Result<bool> &removed) {
+    Registry &registry = registryOf(m_instances[at].registry);
+    registry.remove(m_instances[at]) | then(this, [this, at](const Result<bool> &removed) {
         --m_pending;
         if (removed)
             m_isGone[at] = true;
@@ -274,7 +312,7 @@ void LeaveCommand::lookForOwners()
         || m_since.hasExpired(
             (std::min(m_options.connection.heartbeat, usualBeat) + pause).count()))
         return finish(Done);
-    m_registry.list(m_options.name()) | then(this, [this, pause](const Result<Snapshot> &snapshot) {
+    listCovered() | then(this, [this, pause](const Result<Snapshot> &snapshot) {
         if (!snapshot) // the deletions themselves succeeded
             return finish(Done);
         const QString after = QLocale().toString(double(m_since.elapsed()) / 1000, 'f', 1);

@@ -17,6 +17,7 @@ public:
 
 private:
     void printTable();
+    void finishListing(const QSet<QString> &shownKeys);
     bool mentionsOtherStore() const;
     QFuture<Result<Snapshot>> withDrainedAddresses(const Result<Snapshot> &snapshot);
 };
@@ -50,6 +51,8 @@ public:
     void start() override;
 
 private:
+    Registry &registryOf(RegistryId id);
+    QFuture<Result<Snapshot>> listCovered();
     bool confirm(const QList<Instance> &instances) const;
     void leave(QList<Instance> instances);
     void leaveNext();

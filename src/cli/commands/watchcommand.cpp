@@ -5,6 +5,7 @@
 #include "base/json.h"
 #include "base/plaintext.h"
 #include "cli/commands/historycommands.h"
+#include "cli/commands/scope.h"
 #include "cli/output/eventoutput.h"
 #include "cli/output/output.h"
 #include "cli/output/table.h"
@@ -12,6 +13,7 @@
 #include "layout/semantics.h"
 #include "model/base/translation.h"
 #include "model/history/history.h"
+#include "model/rows/instancestate.h"
 #include "process/terminationsignals.h"
 
 #include <QDateTime>
@@ -100,7 +102,8 @@ bool WatchCommand::isWanted(const Instance &instance) const
 
 void WatchCommand::begin(RegistryId registry, const QList<PackedLiveInstance> &instances)
 {
-    m_begun = true;
+    if (!std::exchange(m_begun, true))
+        reportSkipped(m_options, this);
     if (m_options.verbose) {
         const QString prefix =
             layoutOf(registry).prefix(m_options.connection.nameSpace, m_options.name());
@@ -169,9 +172,10 @@ void WatchCommand::tellLate()
     qsizetype unchecked = 0;
     for (auto live = m_instances.cbegin(); live != m_instances.cend(); ++live) {
         const InstanceId &id = live.key();
-        const auto due = beatDue(*live);
+        const InstanceState state = stateOf(
+            *live, BootClock::now(), lookedAt(*live->instance, m_looked.value(id.registry)), false);
         unchecked += live->isUnchecked;
-        if (!due || lookedAt(*live->instance, m_looked.value(id.registry)) < *due) {
+        if (state != InstanceState::Late && state != InstanceState::Expiring) {
             m_late.remove(id);
         } else if (!m_late.contains(id)) {
             m_late.insert(id);

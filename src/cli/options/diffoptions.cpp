@@ -84,7 +84,10 @@ private:
         if (!connection)
             return connection.error();
         // Without the options, which are mostly paths of certificates.
-        const QString address = connection->toString().section(u'?', 0, 0);
+        QString address = connection->toString().section(u'?', 0, 0);
+        if (connection->layout != "native"_L1)
+            address +=
+                u" (%1)"_s.arg(u"%1 %2"_s.arg(connection->layout, connection->root).trimmed());
         return DiffSide{.connection = *connection, .title = options.profile.value_or(address)};
     }
 

@@ -327,6 +327,12 @@ private:
                            "services/."));
         if (const Result<void> known = checkLayout(connection); !known)
             return fail(known.error().detail);
+        if (connection.layout == "native"_L1 && !connection.isNativeOnly
+            && connection.nameSpace.isEmpty() && !m_parser.isSet(u"layout"_s)) {
+            const bool isScript = !isTerminal(stdout) || m_parser.isSet(u"output"_s)
+                                  || m_parser.isSet(u"json"_s) || m_parser.isSet(u"yes"_s);
+            m_result.scope = isScript ? Options::Scope::Native : Options::Scope::Detected;
+        }
         const QStringList readers{u"copy-as"_s, u"doctor"_s, u"export"_s, u"list"_s,
                                   u"lookup"_s,  u"status"_s, u"watch"_s};
         const LayoutDescription *description = descriptionOf(connection);

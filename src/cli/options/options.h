@@ -33,11 +33,19 @@ enum ExitStatus : int {
 struct Options
 {
     enum class Output { Default, Names, Table, Json, JsonLines };
+    /// Which registries list, lookup, watch, leave and doctor cover.
+    enum class Scope {
+        Named,    ///< the user gave a layout or a namespace
+        Native,   ///< for scripts; other registries are reported as skipped
+        Detected, ///< on a terminal
+    };
 
     QString command;       ///< a name in commandTable()
     QStringList arguments; ///< what follows the command
     QStringList program;   ///< join: the program to run, and its arguments
     ConnectionString connection;
+    Scope scope = Scope::Named;
+    QList<RegistryId> otherRegistries; ///< leave: those that it covers besides the connection's
     Output output = Output::Default;
     bool forShells = false; ///< Output::Names: each ends with a NUL, not with a line break
     bool color = false;     ///< whether standard output is coloured

@@ -206,7 +206,7 @@ QList<CommandInfo> CommandTable::commands()
         {u"doctor"_s, u""_s, tr("diagnose registry, cluster and connection problems"),
          tr("Prints one line per finding. No data is changed: write access is tested with writes "
             "that cannot succeed.\n"
-            "Examines one registry and names the others; --layout all examines them all.\n"
+            "In a pipe, examines only the native registry, unless that is empty.\n"
             "The exit status is 0 if no problem is found, 1 if there are warnings or errors, and 3 "
             "if no node is reachable."),
          0, 0, QStringList{u"verbose"_s} + output},
