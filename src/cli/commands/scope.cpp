@@ -51,21 +51,25 @@ QFuture<Options> withScope(Options options, QObject *context)
                   : command == "doctor"_L1 && options.scope == Options::Scope::Native;
     if (!needsSearch)
         return ready(options);
-    return findOtherRegistries(options.connection,
-                               command == "leave"_L1 ? options.connection.deadline : 3s, context)
+    return findOtherRegistries(options.connection, coversAll ? options.connection.deadline : 3s,
+                               context)
            | then(context, [options, coversAll](const OtherRegistries &others) mutable {
                  for (const FoundRegistry &each : others.found)
                      options.otherRegistries += each.id();
+                 if (coversAll && others.hasFailed)
+                     complain(Command::tr("Other registries could not be detected."));
                  if (options.command != "leave"_L1)
-                     options.allLayouts = coversAll ? others.hasFailed || !others.found.isEmpty()
-                                                    : others.isNativeEmpty;
+                     options.allLayouts =
+                         coversAll ? !others.found.isEmpty() : others.isNativeEmpty;
                  return options;
              });
 }
 
 QFuture<void> reportSkipped(const Options &options, QObject *context)
 {
-    const bool skips = options.scope == Options::Scope::Native && !options.detectsRegistries();
+    const bool isLookup = options.command == "list"_L1 && !options.name().isEmpty();
+    const bool skips =
+        !isLookup && options.scope == Options::Scope::Native && !options.detectsRegistries();
     const auto limit = options.command == "watch"_L1 ? 1min : 2s; // the others wait for it
     return (skips ? findOtherRegistries(options.connection, limit, context)
                   : ready(OtherRegistries()))
