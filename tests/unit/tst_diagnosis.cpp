@@ -307,7 +307,7 @@ void TestDiagnosis::findsFaults_data()
     document("another host:port",
              R"("host":"10.0.0.1:81","url":"http://10.0.0.1:80","hostname":"10.0.0.1")");
     document("a bare IPv6 address",
-             R"("host":"fe80::1:80","url":"http://fe80::1:80","hostname":"fe80::1")");
+             R"("host":"fd00::1:80","url":"http://fd00::1:80","hostname":"fd00::1")");
     const auto login = *nativeLayout().encode(
         {.name = u"db"_s,
          .nameSpace = u"shop"_s,
@@ -317,7 +317,7 @@ void TestDiagnosis::findsFaults_data()
     });
     with("an IPv6 address", Check::Host, entry(u"db"_s, u"[::1]"_s));
     row("an IPv6 address elsewhere", {},
-        [](Observations &seen) { seen.registry = registry({entry(u"db"_s, u"[fe80::1]"_s)}); });
+        [](Observations &seen) { seen.registry = registry({entry(u"db"_s, u"[fd00::1]"_s)}); });
     Entry garbled = entry(u"db"_s);
     garbled.key.replace(u"db"_s, QString(QChar(0xDCFF))); // see GatewayJson::keyFrom()
     row("a key that is not UTF-8", {Check::Document},
