@@ -8,6 +8,7 @@
 #include "gui/widgets/documentview.h"
 #include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/factsview.h"
+#include "gui/widgets/scrollview.h"
 #include "gui/widgets/signlabel.h"
 #include "gui/widgets/writeguards.h"
 #include "model/history/history.h"
@@ -99,8 +100,10 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
     layout->setSpacing(Measures::smallGap());
     layout->addLayout(top);
     layout->addWidget(m_state);
-    layout->addLayout(buttons); // not beside the sentence, which would be cut in a small window
-    layout->addWidget(m_facts, 100);
+    layout->addLayout(buttons);    // not beside the sentence, which would be cut in a small window
+    auto *facts = new QVBoxLayout; // unlike the view, a layout asks for at least its minimum height
+    facts->addWidget(m_facts);
+    layout->addLayout(facts, 100);
     layout->addLayout(hour);
     layout->addStretch(1);
     // The facts are no higher than they need to be, so that the strip comes right below them. Where
@@ -116,7 +119,13 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
     m_document->setPlaceholder(tr("No document."));
     m_splitter->setHandleWidth(1);
     m_splitter->setChildrenCollapsible(false);
-    m_splitter->addWidget(right);
+    // The facts shrink first. If that is not enough, everything scrolls rather than being cut.
+    m_facts->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_facts->setMinimumHeight(2 * fontMetrics().height());
+    auto *scroll = new ScrollView(right, 0);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    right->setBackgroundRole(QPalette::Base);
+    m_splitter->addWidget(scroll);
     m_splitter->addWidget(m_document);
     m_splitter->setSizes({1100, 900});
     auto *outer = new QVBoxLayout(this);

@@ -15,10 +15,11 @@ NoticeBar::NoticeBar(QWidget *parent, std::optional<InstanceState> sign)
     : QFrame(parent)
     , m_message(new SignLabel)
     , m_next(new QPushButton)
-    , m_dismiss(new QPushButton(tr("&Got it")))
+    , m_dismiss(new QPushButton(tr("Got it")))
 {
     setObjectName(u"notice"_s);
     m_message->setSign(sign);
+    m_dismiss->setShortcut(QKeySequence(u"Alt+Shift+G"_s)); // Alt+G opens the Go menu
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(Measures::wideGap(), Measures::smallGap(), Measures::cellPadding(),
                                Measures::smallGap());
