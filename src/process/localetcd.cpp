@@ -145,6 +145,8 @@ void LocalEtcd::startGuard()
         if (!variable.startsWith("ETCD"_L1)) // etcd would take them for options
             environment.insert(variable, system.value(variable));
     }
+    // The data need not survive a crash. Not a flag, because 3.4 omits this one from its help.
+    environment.insert(u"ETCD_UNSAFE_NO_FSYNC"_s, u"true"_s);
     // Without this variable etcd 3.4 refuses to run on arm64
     environment.insert(u"ETCD_UNSUPPORTED_ARCH"_s, QSysInfo::currentCpuArchitecture());
 
@@ -197,8 +199,6 @@ QStringList LocalEtcd::arguments() const
     }
     if (m_help.contains("--logger "))
         list += {u"--logger"_s, u"zap"_s};
-    if (m_help.contains("--unsafe-no-fsync")) // the data need not survive a crash
-        list += u"--unsafe-no-fsync"_s;
     if (m_help.contains("--bcrypt-cost")) // its passwords protect nothing
         list += {u"--bcrypt-cost"_s, u"4"_s};
     if (servesV2())

@@ -72,7 +72,11 @@ bool EtcdCluster::startMembers()
         options.v2 = m_options.v2 && cluster.size() != m_options.memberWithoutV2;
         options.name = u"node%1"_s.arg(cluster.size() + 1);
         options.program = m_options.program;
-        options.arguments = m_options.arguments;
+        // A single node then elects itself sooner, and grants leases of 1 s. Several nodes keep the
+        // defaults, or a busy machine would cause elections.
+        if (m_options.members == 1)
+            options.arguments = {u"--heartbeat-interval=30"_s, u"--election-timeout=300"_s};
+        options.arguments += m_options.arguments;
         options.clientPort = LocalEtcd::freePort();
         options.peerPort = LocalEtcd::freePort();
         const QString peer = u"http://127.0.0.1:%1"_s.arg(
@@ -420,6 +424,7 @@ EtcdCluster::Reply EtcdCluster::request(Api api, const QByteArray &method, const
     QNetworkRequest request(url);
     request.setTransferTimeout(int(timeout.count()));
     request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false); // adds 44 ms per call
+    request.setRawHeader("Accept-Encoding", "identity"); // polling compressed metrics is expensive
     const bool form = api == Api::V2 && !body.startsWith('{');
     request.setHeader(QNetworkRequest::ContentTypeHeader,
                       form ? u"application/x-www-form-urlencoded"_s : u"application/json"_s);

@@ -14,6 +14,9 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
 
+/// So that the gateway reads a request at once: it stops reading when it starts to respond.
+constexpr qsizetype renewalsPerRequest = 16;
+
 LeaseKeeper::LeaseKeeper(QList<QUrl> nodes, const QSslConfiguration &tls, const QString &user,
                          const QString &password)
     : m_tls(tls)
@@ -46,44 +49,54 @@ void LeaseKeeper::run()
     QNetworkAccessManager network;
     network.setProxy(QNetworkProxy::NoProxy);
     while (!isInterruptionRequested()) {
-        const std::optional<qint64> lease = mostOverdue();
-        if (!lease || !renew(network, *lease))
-            msleep(50);
+        const QList<qint64> leases = mostOverdue();
+        if (leases.isEmpty() || !renew(network, leases) || leases.size() < renewalsPerRequest)
+            msleep(100);
     }
 }
 
-std::optional<qint64> LeaseKeeper::mostOverdue() const
+QList<qint64> LeaseKeeper::mostOverdue() const
 {
     const QMutexLocker lock(&m_mutex);
-    const auto next = std::ranges::min_element(m_leases, {}, &Schedule::due);
-    return next != m_leases.end() && next->due.hasExpired() ? std::optional(next.key())
-                                                            : std::nullopt;
+    const QDeadlineTimer now = QDeadlineTimer::current();
+    QMultiMap<QDeadlineTimer, qint64> overdue;
+    for (auto each = m_leases.cbegin(); each != m_leases.cend(); ++each) {
+        if (each->due <= now)
+            overdue.insert(each->due, each.key());
+    }
+    return overdue.values().mid(0, renewalsPerRequest);
 }
 
 /// After a failure the next call authenticates again, on the next node.
-bool LeaseKeeper::renew(QNetworkAccessManager &network, qint64 lease)
+bool LeaseKeeper::renew(QNetworkAccessManager &network, const QList<qint64> &leases)
 {
     const bool needsToken = !m_credentials["name"_L1].toString().isEmpty();
     if (needsToken && m_token.isEmpty())
-        m_token = post(network, u"/v3/auth/authenticate"_s, m_credentials)
+        m_token = QJsonDocument::fromJson(post(network, u"/v3/auth/authenticate"_s,
+                                               QJsonDocument(m_credentials).toJson()))
+                      .object()
                       .value("token"_L1)
                       .toString()
                       .toUtf8();
-    const QJsonObject renewal{{u"ID"_s, QString::number(lease)}};
+    QByteArray renewals;
+    for (const qint64 lease : leases)
+        renewals += R"({"ID":")" + QByteArray::number(lease) + "\"}";
     if ((needsToken && m_token.isEmpty())
-        || !post(network, u"/v3/lease/keepalive"_s, renewal).contains("result"_L1)) {
+        || post(network, u"/v3/lease/keepalive"_s, renewals).count("\"result\"") < leases.size()) {
         m_token.clear();
         m_nodes.append(m_nodes.takeFirst());
         return false;
     }
     const QMutexLocker lock(&m_mutex);
-    if (const auto kept = m_leases.find(lease); kept != m_leases.end())
-        kept->due = QDeadlineTimer(kept->interval);
+    for (const qint64 lease : leases) {
+        if (const auto kept = m_leases.find(lease); kept != m_leases.end())
+            kept->due = QDeadlineTimer(kept->interval);
+    }
     return true;
 }
 
-QJsonObject LeaseKeeper::post(QNetworkAccessManager &network, const QString &path,
-                              const QJsonObject &body) const
+QByteArray LeaseKeeper::post(QNetworkAccessManager &network, const QString &path,
+                             const QByteArray &body) const
 {
     QNetworkRequest request(m_nodes.first().resolved(QUrl(path)));
     request.setSslConfiguration(m_tls);
@@ -92,14 +105,11 @@ QJsonObject LeaseKeeper::post(QNetworkAccessManager &network, const QString &pat
     request.setTransferTimeout(1000);
     if (!m_token.isEmpty())
         request.setRawHeader("Authorization", m_token);
-    const std::unique_ptr<QNetworkReply> reply(
-        network.post(request, QJsonDocument(body).toJson(QJsonDocument::Compact)));
+    const std::unique_ptr<QNetworkReply> reply(network.post(request, body));
     QEventLoop loop;
     connect(reply.get(), &QNetworkReply::finished, &loop, &QEventLoop::quit);
     loop.exec();
-    return reply->error() == QNetworkReply::NoError
-               ? QJsonDocument::fromJson(reply->readLine()).object()
-               : QJsonObject();
+    return reply->error() == QNetworkReply::NoError ? reply->readAll() : QByteArray();
 }
 
 } // namespace EtcdRegistry

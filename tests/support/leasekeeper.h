@@ -10,7 +10,6 @@
 #include <QUrl>
 
 #include <chrono>
-#include <optional>
 
 class QNetworkAccessManager;
 
@@ -37,10 +36,10 @@ private:
     };
 
     void run() override;
-    std::optional<qint64> mostOverdue() const;
-    bool renew(QNetworkAccessManager &network, qint64 lease);
-    QJsonObject post(QNetworkAccessManager &network, const QString &path,
-                     const QJsonObject &body) const;
+    QList<qint64> mostOverdue() const;
+    bool renew(QNetworkAccessManager &network, const QList<qint64> &leases);
+    QByteArray post(QNetworkAccessManager &network, const QString &path,
+                    const QByteArray &body) const;
 
     const QSslConfiguration m_tls;
     const QJsonObject m_credentials;
