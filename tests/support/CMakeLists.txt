@@ -3,23 +3,24 @@ add_library(testsupport STATIC
     certificates.cpp certificates.h
     fakeserver.cpp fakeserver.h
     hanglimit.h
+    isolatedtest.cpp isolatedtest.h
     loadrecords.cpp
     paths.cpp paths.h
     seededrandom.h
     timedout.h
+    volume.h
     waiting.h
 )
 etcd_registry_platform_sources(testsupport system testclock)
 target_include_directories(testsupport PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(testsupport PUBLIC
     EtcdRegistry::Demo EtcdRegistry::Model EtcdRegistry::Scenario Qt6::Test)
-if(WIN32)
+if(WIN32) # for advanceBootClock()
     set(clock _ZNSt6chrono3_V212steady_clock3nowEv)
-else()
-    set(clock clock_gettime)
+    target_link_options(testsupport INTERFACE LINKER:--wrap=${clock},--undefined=__wrap_${clock})
+else() # every reading of the time goes through it
+    set_source_files_properties(testclock_unix.cpp PROPERTIES COMPILE_OPTIONS -O1)
 endif()
-# For advanceBootClock()
-target_link_options(testsupport INTERFACE LINKER:--wrap=${clock},--undefined=__wrap_${clock})
 set_target_properties(testsupport PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 # The only source that names the checkout, and so the only one that ccache compiles in each clone
 set_source_files_properties(paths.cpp PROPERTIES COMPILE_DEFINITIONS

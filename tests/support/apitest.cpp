@@ -25,6 +25,7 @@ void ApiTest::onlyV2()
 
 void ApiTest::init()
 {
+    IsolatedTest::init();
     static const bool hasV2 = [] {
         QProcess etcd;
         etcd.setProcessChannelMode(QProcess::MergedChannels);

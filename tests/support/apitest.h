@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QObject>
+#include "isolatedtest.h"
 
 namespace EtcdRegistry {
 
 /// Base of tests that go through both APIs. etcd has no v2 any more from 3.6 on: with such a one,
 /// the rows that have "v2" in their names are skipped.
-class ApiTest : public QObject
+class ApiTest : public IsolatedTest
 {
     Q_OBJECT
 

@@ -5,11 +5,11 @@
 
 namespace EtcdRegistry {
 
-/// Its seed is printed. With the same one in the variable SEED all happens in the same order.
+/// Its seed is 1, or the value of the environment variable SEED, and is printed.
 inline QRandomGenerator seededRandom()
 {
-    const quint32 seed = qEnvironmentVariableIsSet("SEED") ? qEnvironmentVariable("SEED").toUInt()
-                                                           : QRandomGenerator::global()->generate();
+    const quint32 seed =
+        qEnvironmentVariableIsSet("SEED") ? qEnvironmentVariable("SEED").toUInt() : 1;
     qInfo("SEED=%u", seed);
     return QRandomGenerator(seed);
 }

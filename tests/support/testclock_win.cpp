@@ -2,11 +2,20 @@
 #ifdef _WIN32
 #include "testclock.h"
 
+#include <QTest>
+
 #include <atomic>
 
 using std::chrono::steady_clock;
 
 static std::atomic<std::chrono::seconds::rep> bootClockOffset{0};
+
+void EtcdRegistry::advanceClock(std::chrono::milliseconds time)
+{
+    QTest::qWait(int(time.count()));
+}
+
+void EtcdRegistry::simulateTime() {}
 
 void EtcdRegistry::advanceBootClock(std::chrono::seconds time)
 {

@@ -14,6 +14,10 @@ using Main = int (*)(int argc, char **argv);
 /// Returns true, to initialise a static variable.
 bool add(const char *file, Main main);
 
+/// Runs the test functions, except those that TEST_EXCEPT lists, separated by commas. Arguments
+/// such as "function:row" add single rows of those again.
+int exec(QObject &test, int argc, char **argv);
+
 struct NoApplication
 {
     NoApplication(int &, char **) {}
@@ -27,7 +31,7 @@ int run(int argc, char **argv)
     const Application application(argc, argv);
     QCoreApplication::setAttribute(Qt::AA_Use96Dpi);
     Test test;
-    return QTest::qExec(&test, argc, argv);
+    return exec(test, argc, argv);
 }
 
 } // namespace EtcdRegistry::TestMain
