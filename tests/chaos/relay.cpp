@@ -2,6 +2,7 @@
 #include "relay.h"
 
 #include "process/localetcd.h"
+#include "seededrandom.h"
 
 #include <QByteArray>
 #include <QRandomGenerator>
@@ -344,8 +345,10 @@ bool Relay::Loop::read(Link &link, Direction &direction)
         return true;
     }
     Clock::time_point due = std::max(Clock::now(), link.accepted + m_roundTrip) + m_roundTrip / 2;
-    if (m_mode == Mode::Slow)
-        due += std::chrono::milliseconds(QRandomGenerator::global()->bounded(300, 701));
+    if (m_mode == Mode::Slow) {
+        thread_local QRandomGenerator random = seededRandom();
+        due += std::chrono::milliseconds(random.bounded(300, 701));
+    }
     if (!direction.chunks.empty()) // nothing overtakes
         due = std::max(due, direction.chunks.back().due);
     direction.ended = size == 0;

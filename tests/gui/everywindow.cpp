@@ -2,7 +2,9 @@
 #include "everywindow.h"
 
 #include "await.h"
+#include "demo/demosession.h"
 #include "gui/browser/browser.h"
+#include "gui/browser/detailspanel.h"
 #include "gui/browser/filterfield.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/joindialog.h"
@@ -35,6 +37,7 @@
 #include "model/session/session.h"
 #include "model/session/settings.h"
 #include "paths.h"
+#include "plainhttp.h"
 #include "process/etcdpackage.h"
 #include "process/localetcd.h"
 #include "waiting.h"
@@ -202,6 +205,21 @@ void compareNameSpace(MainWindow &window)
         qFatal("nothing was compared");
 }
 
+/// The details of an instance in a fixed state, below a notice that takes some of their room.
+Step details(const char *name, InstanceState state)
+{
+    return {name, [state](MainWindow &window) {
+                auto *panel = window.findChild<DetailsPanel *>();
+                window.session()->disconnect(panel); // or it would restore the real state
+                Row row = window.findChild<InstancePanel *>()->currentRow().value();
+                row.state = state;
+                row.reach = Reach::Unreachable; // the longest sentence
+                panel->setRow(row);
+                window.tabs()->currentPage()->findChild<NoticeBar *>()->show(
+                    DetailsPanel::tr("Showing last known value."), {}, {});
+            }};
+}
+
 /// What there is before a connection.
 const QList<Step> &firstSteps()
 {
@@ -333,6 +351,16 @@ const QList<Step> &laterSteps()
              waitUntilVisible(window, u"pastBanner"_s);
          }},
         action("instances-again", "showInstancesAction"),
+        {"details-selected", selectKratos},
+        details("details-alive", InstanceState::Alive),
+        details("details-paused", InstanceState::Paused),
+        details("details-nottl", InstanceState::NoTtl),
+        details("details-late", InstanceState::Late),
+        details("details-expiring", InstanceState::Expiring),
+        details("details-broken", InstanceState::Broken),
+        details("details-drained", InstanceState::Drained),
+        details("details-unchecked", InstanceState::Unchecked),
+        details("details-down", InstanceState::Down),
         action("registries", "registriesAction", true),
         {"compare", compareNameSpace},
         action("scenario", "editScenarioAction"),
@@ -410,10 +438,30 @@ bool EveryWindow::start()
     qputenv("XDG_CONFIG_HOME", m_folder.path().toLocal8Bit());
     Profiles profiles;
     profiles.save({.name = u"Shop EU"_s, .folder = u"Shop"_s, .connection = u"10.0.0.1:2379"_s});
-    QObject::connect(&m_demo, &DemoSession::ready, &m_demo,
-                     [this](const QString &connection) { m_connection = connection; });
-    m_demo.start();
-    return eventually([this] { return !m_connection.isEmpty(); });
+
+    DemoSession demo({.nodes = 1});
+    QSignalSpy ready(&demo, &DemoSession::ready);
+    demo.start();
+    if (!ready.wait(hangLimit) || !m_etcd.start())
+        return false;
+    m_connection = m_etcd.connectionString(u"?timeout=20000&deadline=40000"_s);
+    const QUrl source(ready.constFirst().constFirst().toString());
+    const QJsonArray keys =
+        QJsonDocument::fromJson(
+            PlainHttp(source)
+                .ask({"POST", "/v3/kv/range", R"({"key":"AA==","range_end":"AA=="})"})
+                .body)["kvs"_L1]
+            .toArray();
+    for (const auto &each : keys) {
+        QJsonObject put{{u"key"_s, each["key"_L1]}, {u"value"_s, each["value"_L1]}};
+        if (each["lease"_L1].isString()) {
+            put.insert(u"lease"_s, each["lease"_L1]);
+            m_etcd.post(u"/v3/lease/grant"_s, {{u"ID"_s, each["lease"_L1]}, {u"TTL"_s, 7200}});
+        }
+        if (m_etcd.post(u"/v3/kv/put"_s, put).status != 200)
+            return false;
+    }
+    return !keys.isEmpty();
 }
 
 void EveryWindow::apply(const Look &look)
@@ -470,8 +518,11 @@ void EveryWindow::visit(const Look &look, const Visit &visit)
     if (!connected.wait(hangLimit))
         qFatal("no connection");
     const auto join = [&](const QString &name, int port) {
-        return Service{
-            .name = name, .nameSpace = u"shop"_s, .hostname = u"10.0.0.5"_s, .port = port};
+        return Service{.name = name,
+                       .nameSpace = u"shop"_s,
+                       .hostname = u"10.0.0.5"_s,
+                       .port = port,
+                       .ttl = std::chrono::hours(2)};
     };
     window.session()->join({join(u"orders"_s, 8080), join(u"orders"_s, 8081)}, {},
                            Session::Upkeep::Heartbeats, Consent::Production);

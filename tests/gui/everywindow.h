@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "demo/demosession.h"
+#include "etcdcluster.h"
 #include "gui/settings/pseudolanguage.h"
 
 #include <QFont>
@@ -35,7 +35,8 @@ public:
     EveryWindow();
     ~EveryWindow(); ///< the program looks as before
 
-    /// Starts a demo cluster; false: it can't be started.
+    /// Starts an etcd with a copy of the demo's instances, none of which can become late; false: it
+    /// can't be started.
     bool start();
     /// Shows them one by one, the main window several times in different states.
     void visit(const Look &look, const Visit &visit);
@@ -44,7 +45,7 @@ private:
     void apply(const Look &look);
 
     QTemporaryDir m_folder;
-    DemoSession m_demo;
+    EtcdCluster m_etcd{{.v2 = false}};
     QString m_connection;
     PseudoLanguage m_pseudo;
     QFont m_font;

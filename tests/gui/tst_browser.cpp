@@ -21,6 +21,8 @@
 #include "model/session/settings.h"
 
 #include "../unit/modelfixture.h"
+#include "isolatedtest.h"
+#include "testclock.h"
 #include "testmain.h"
 #include "waiting.h"
 #include "widgets.h"
@@ -104,7 +106,7 @@ public Q_SLOTS:
 } // namespace
 
 /// The browser of a session that never starts: its rows are made up.
-class TestBrowser : public QObject
+class TestBrowser : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -174,6 +176,7 @@ private:
 
 void TestBrowser::init()
 {
+    IsolatedTest::init();
     m_folder = std::make_unique<QTemporaryDir>();
     m_settings = std::make_unique<Settings>(m_folder->filePath(u"settings"_s));
     startWithInstances(*m_settings);
@@ -297,7 +300,7 @@ void TestBrowser::holdsStillUnderThePointer()
     };
     Q_EMIT m_table->hovered(true);
     beat(0);
-    QTest::qWait(1200);
+    advanceClock(1200ms);
     QCOMPARE(first(), u"services/a/x/1"_s);
     Q_EMIT m_table->hovered(false);
     QCOMPARE(first(), u"services/a/x/2"_s);
@@ -305,7 +308,7 @@ void TestBrowser::holdsStillUnderThePointer()
     m_table->setCurrentIndex(m_table->model()->index(0, 0)); // chosen: it does not jump either
     beat(1);
     beat(1);
-    QTest::qWait(1200);
+    advanceClock(1200ms);
     QCOMPARE(first(), u"services/a/x/2"_s);
     m_table->clearSelection();
     QCOMPARE(first(), u"services/a/x/1"_s);

@@ -4,6 +4,7 @@
 #include "gui/history/historyview.h"
 #include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/tableview.h"
+#include "isolatedtest.h"
 #include "layout/nativelayout.h"
 #include "model/history/history.h"
 #include "paths.h"
@@ -26,7 +27,7 @@ using namespace Qt::StringLiterals;
 
 namespace CompareWindowTests {
 
-class TestCompareWindow : public QObject
+class TestCompareWindow : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

@@ -17,6 +17,7 @@
 #include "gui/widgets/tableview.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/pagetabs.h"
+#include "isolatedtest.h"
 #include "layout/nativelayout.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
@@ -44,7 +45,7 @@ namespace ConnectionsTests {
 
 /// Saved connections, from the first page to a cluster that wants a password, is in production or
 /// is only for reading.
-class TestConnections : public QObject
+class TestConnections : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -95,6 +96,7 @@ void TestConnections::initTestCase()
 
 void TestConnections::init()
 {
+    IsolatedTest::init();
     QFile::remove(Profiles::defaultFile());
     m_settings = std::make_unique<Settings>(m_folder.filePath(u"settings.ini"_s));
     startWithInstances(*m_settings);

@@ -5,6 +5,7 @@
 #include "gui/demo/missingetcd.h"
 #include "gui/page/sessionpage.h"
 #include "gui/widgets/noticebar.h"
+#include "isolatedtest.h"
 #include "model/session/session.h"
 #include "testmain.h"
 #include "waiting.h"
@@ -25,7 +26,7 @@ using Light = EffectButton::Light;
 using enum DemoWindow::Place;
 
 /// What a presenter does in a demo session. Each button is in tst_demobuttons.
-class TestDemoPanel : public QObject
+class TestDemoPanel : public IsolatedTest
 {
     Q_OBJECT
 

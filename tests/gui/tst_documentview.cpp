@@ -4,6 +4,7 @@
 #include "gui/widgets/documentview.h"
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/fieldmessage.h"
+#include "isolatedtest.h"
 #include "testmain.h"
 #include "waiting.h"
 
@@ -18,7 +19,7 @@ using namespace Qt::StringLiterals;
 
 namespace DocumentViewTests {
 
-class TestDocumentView : public QObject
+class TestDocumentView : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

@@ -9,6 +9,7 @@
 #include "gui/edit/probedialog.h"
 #include "gui/overview/summaryview.h"
 #include "gui/widgets/fieldmessage.h"
+#include "isolatedtest.h"
 #include "model/session/sessionedits.h"
 #include "process/freeport.h"
 #include "referencecluster.h"
@@ -27,12 +28,16 @@ using namespace Qt::StringLiterals;
 namespace EditWindowTests {
 
 /// Editing, draining and undoing in the window, on the reference cluster.
-class TestEditWindow : public QObject
+class TestEditWindow : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase() { QVERIFY2(m_cluster.start(), qPrintable(m_cluster.error())); }
-    void init() { m_window = std::make_unique<TestWindow>(); }
+    void init()
+    {
+        IsolatedTest::init();
+        m_window = std::make_unique<TestWindow>();
+    }
     void cleanup() { m_window.reset(); }
 
     void editsThroughAConflict();

@@ -167,13 +167,13 @@ QString withoutData(QString text)
     return text;
 }
 
-/// Tells all of it, where a failing test would cut it.
-bool isNothing(QStringList found)
+/// The findings as a failure message. Qt Test cuts a long one, so each is also logged.
+QByteArray report(QStringList found)
 {
     found.removeDuplicates();
     for (const QString &each : std::as_const(found))
         qWarning("%s", qPrintable(each));
-    return found.isEmpty();
+    return found.join(u'\n').toUtf8();
 }
 
 } // namespace
@@ -200,7 +200,15 @@ private Q_SLOTS:
     void isEveryWindow();
 
 private:
+    /// What one visit in the default look has found, for all functions that check this look.
+    struct Survey
+    {
+        QStringList restless, unheard, unreached, sharedMnemonics, classes;
+    };
+    const Survey &survey();
+
     EveryWindow m_windows;
+    std::optional<Survey> m_survey;
 };
 
 void TestEveryWindow::pseudoLanguageKeepsCode_data()
@@ -244,7 +252,7 @@ void TestEveryWindow::changesWithTheLanguage()
                 found.append(u"%1: no keyboard has the mnemonic of %2"_s.arg(name, button->text()));
         }
     });
-    QVERIFY(isNothing(found));
+    QVERIFY2(found.isEmpty(), report(found));
 }
 
 void TestEveryWindow::hasRoom_data()
@@ -334,11 +342,11 @@ void TestEveryWindow::hasRoom()
         if (window.width() > room.width() || window.height() > room.height())
             found.append(u"%1 needs %2x%3"_s.arg(name).arg(window.width()).arg(window.height()));
     });
-    QVERIFY(isNothing(found));
+    QVERIFY2(found.isEmpty(), report(found));
 }
 
 /// A widget whose painting asks for another repaint keeps a core busy for as long as it is shown.
-void TestEveryWindow::comesToRest()
+static void addRestless(QStringList &found, const QString &name, QWidget &window)
 {
     struct PaintCounter : QObject
     {
@@ -352,20 +360,21 @@ void TestEveryWindow::comesToRest()
         }
     };
     constexpr int turns = 60;
-    QStringList found;
-    m_windows.visit({}, [&](const QString &name, QWidget &window) {
-        PaintCounter counter;
-        for (QWidget *each : widgetsIn(window))
-            each->installEventFilter(&counter);
-        window.update();
-        for (int turn = 0; turn < turns; ++turn)
-            QCoreApplication::sendPostedEvents(); // no timers, so no animations
-        for (const auto &[widget, counts] : counter.paints.asKeyValueRange()) {
-            if (std::ranges::max(counts) >= turns / 3) // such a repaint takes two turns
-                found.append(u"%1: %2"_s.arg(name, widget));
-        }
-    });
-    QVERIFY(isNothing(found));
+    PaintCounter counter;
+    for (QWidget *each : widgetsIn(window))
+        each->installEventFilter(&counter);
+    window.update();
+    for (int turn = 0; turn < turns; ++turn)
+        QCoreApplication::sendPostedEvents(); // no timers, so no animations
+    for (const auto &[widget, counts] : counter.paints.asKeyValueRange()) {
+        if (std::ranges::max(counts) >= turns / 3) // such a repaint takes two turns
+            found.append(u"%1: %2"_s.arg(name, widget));
+    }
+}
+
+void TestEveryWindow::comesToRest()
+{
+    QVERIFY2(survey().restless.isEmpty(), report(survey().restless));
 }
 
 namespace {
@@ -400,86 +409,103 @@ void addNameless(QStringList &found, const QString &name, QAccessibleInterface &
 } // namespace
 
 /// Each control has a name, and each row of a table says what it is about.
+static void addUnheard(QStringList &found, const QString &name, QWidget &window)
+{
+    addNameless(found, name, *QAccessible::queryAccessibleInterface(&window));
+    for (const TableView *table : window.findChildren<TableView *>()) {
+        const QModelIndex first = table->model()->index(0, 0);
+        if (table->isVisible() && first.isValid()
+            && first.data(Qt::AccessibleDescriptionRole).toString().count(u',') < 2)
+            found.append(u"%1: a row of %2"_s.arg(name, table->accessibleName()));
+    }
+}
+
 void TestEveryWindow::canBeHeard()
 {
-    QStringList found;
-    m_windows.visit({}, [&](const QString &name, QWidget &window) {
-        addNameless(found, name, *QAccessible::queryAccessibleInterface(&window));
-        for (const TableView *table : window.findChildren<TableView *>()) {
-            const QModelIndex first = table->model()->index(0, 0);
-            if (table->isVisible() && first.isValid()
-                && first.data(Qt::AccessibleDescriptionRole).toString().count(u',') < 2)
-                found.append(u"%1: a row of %2"_s.arg(name, table->accessibleName()));
-        }
-    });
-    QVERIFY(isNothing(found));
+    QVERIFY2(survey().unheard.isEmpty(), report(survey().unheard));
+}
+
+static void addUnreached(QStringList &found, const QString &name, QWidget &window)
+{
+    constexpr int most = 80; // controls in a window
+    window.activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(&window));
+    QSet<const QWidget *> reached;
+    for (int i = 0; i < most; ++i) {
+        QWidget *focus = QApplication::focusWidget();
+        reached.insert(focus);
+        QTest::keyClick(focus ? focus : &window, Qt::Key_Tab);
+    }
+    for (const QWidget *each : widgetsIn(window)) {
+        const bool isControl =
+            (each->focusPolicy() & Qt::TabFocus) || qobject_cast<const QAbstractButton *>(each);
+        const auto *button = qobject_cast<const QAbstractButton *>(each);
+        const bool isReachedByArrows = button && button->group() && !button->isChecked();
+        const bool isPartOfControl = each->focusProxy() || each->objectName().startsWith("qt_"_L1)
+                                     || each->objectName() == "closeTab"_L1
+                                     || qobject_cast<const QTabBar *>(each->parentWidget())
+                                     || qobject_cast<const QLineEdit *>(each->parentWidget());
+        if (isControl && !isPartOfControl && !isReachedByArrows && each->isVisible()
+            && each->isEnabled() && !reached.contains(each))
+            found.append(u"%1: %2"_s.arg(name, nameOf(*each)));
+    }
 }
 
 void TestEveryWindow::tabReachesEveryControl()
 {
-    constexpr int most = 80; // controls in a window
-    QStringList found;
-    m_windows.visit({}, [&](const QString &name, QWidget &window) {
-        window.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&window));
-        QSet<const QWidget *> reached;
-        for (int i = 0; i < most; ++i) {
-            QWidget *focus = QApplication::focusWidget();
-            reached.insert(focus);
-            QTest::keyClick(focus ? focus : &window, Qt::Key_Tab);
-        }
-        for (const QWidget *each : widgetsIn(window)) {
-            const bool isControl =
-                (each->focusPolicy() & Qt::TabFocus) || qobject_cast<const QAbstractButton *>(each);
-            const auto *button = qobject_cast<const QAbstractButton *>(each);
-            const bool isReachedByArrows = button && button->group() && !button->isChecked();
-            const bool isPartOfControl = each->focusProxy()
-                                         || each->objectName().startsWith("qt_"_L1)
-                                         || each->objectName() == "closeTab"_L1
-                                         || qobject_cast<const QTabBar *>(each->parentWidget())
-                                         || qobject_cast<const QLineEdit *>(each->parentWidget());
-            if (isControl && !isPartOfControl && !isReachedByArrows && each->isVisible()
-                && each->isEnabled() && !reached.contains(each))
-                found.append(u"%1: %2"_s.arg(name, nameOf(*each)));
-        }
-    });
-    QVERIFY(isNothing(found));
+    QVERIFY2(survey().unreached.isEmpty(), report(survey().unreached));
 }
 
 /// Alt and a letter do one thing in a window, and a letter does in a menu.
+static void addSharedMnemonics(QStringList &found, const QString &name, QWidget &window)
+{
+    QHash<QString, QString> taken; // by place and key
+    const auto take = [&](const QString &place, const QString &text) {
+        const QString key = QKeySequence::mnemonic(text).toString();
+        if (key.isEmpty())
+            return;
+        const QString before = taken.value(place + key);
+        if (!before.isEmpty() && before != text)
+            found.append(u"%1: %2 of %3 and %4"_s.arg(name, key, before, text));
+        taken.insert(place + key, text);
+    };
+    for (QWidget *each : widgetsIn(window)) {
+        const auto *label = qobject_cast<QLabel *>(each);
+        if (const auto *tabs = qobject_cast<QTabBar *>(each); tabs && each->isVisible()) {
+            for (int tab = 0; tab < tabs->count(); ++tab)
+                take({}, tabs->tabText(tab));
+        } else if (each->isVisible()
+                   && (qobject_cast<QAbstractButton *>(each) || (label && label->buddy()))) {
+            take({}, each->property("text").toString());
+        }
+    }
+    for (const QMenu *menu : window.findChildren<QMenu *>()) {
+        if (menu->parentWidget() == window.findChild<QMenuBar *>()
+            && menu->menuAction()->isVisible())
+            take({}, menu->title());
+        for (const QAction *action : menu->actions())
+            take(QString::number(quintptr(menu), 16) + u' ', action->text());
+    }
+}
+
 void TestEveryWindow::sharesNoMnemonic()
 {
-    QStringList found;
-    m_windows.visit({}, [&](const QString &name, QWidget &window) {
-        QHash<QString, QString> taken; // by place and key
-        const auto take = [&](const QString &place, const QString &text) {
-            const QString key = QKeySequence::mnemonic(text).toString();
-            if (key.isEmpty())
-                return;
-            const QString before = taken.value(place + key);
-            if (!before.isEmpty() && before != text)
-                found.append(u"%1: %2 of %3 and %4"_s.arg(name, key, before, text));
-            taken.insert(place + key, text);
-        };
-        for (QWidget *each : widgetsIn(window)) {
-            const auto *label = qobject_cast<QLabel *>(each);
-            if (const auto *tabs = qobject_cast<QTabBar *>(each); tabs && each->isVisible()) {
-                for (int tab = 0; tab < tabs->count(); ++tab)
-                    take({}, tabs->tabText(tab));
-            } else if (each->isVisible()
-                       && (qobject_cast<QAbstractButton *>(each) || (label && label->buddy()))) {
-                take({}, each->property("text").toString());
-            }
-        }
-        for (const QMenu *menu : window.findChildren<QMenu *>()) {
-            if (menu->parentWidget() == window.findChild<QMenuBar *>()
-                && menu->menuAction()->isVisible())
-                take({}, menu->title());
-            for (const QAction *action : menu->actions())
-                take(QString::number(quintptr(menu), 16) + u' ', action->text());
-        }
-    });
-    QVERIFY(isNothing(found));
+    QVERIFY2(survey().sharedMnemonics.isEmpty(), report(survey().sharedMnemonics));
+}
+
+const TestEveryWindow::Survey &TestEveryWindow::survey()
+{
+    if (!m_survey) {
+        m_survey = Survey();
+        m_windows.visit({}, [this](const QString &name, QWidget &window) {
+            m_survey->classes += QString::fromLatin1(window.metaObject()->className());
+            addRestless(m_survey->restless, name, window);
+            addUnheard(m_survey->unheard, name, window);
+            addSharedMnemonics(m_survey->sharedMnemonics, name, window);
+            addUnreached(m_survey->unreached, name, window);
+        });
+    }
+    return *m_survey;
 }
 
 /// A dialog that the list lacks is one that nobody has looked at.
@@ -497,10 +523,9 @@ void TestEveryWindow::isEveryWindow()
             missing.append(u"EtcdRegistry::"_s + match.captured(1));
     }
     QVERIFY(missing.size() > 10);
-    m_windows.visit({}, [&](const QString &, const QWidget &window) {
-        missing.removeAll(QString::fromLatin1(window.metaObject()->className()));
-    });
-    QCOMPARE(missing, QStringList());
+    for (const QString &shown : survey().classes)
+        missing.removeAll(shown);
+    QVERIFY2(missing.isEmpty(), report(missing));
 }
 
 QTEST_MAIN(TestEveryWindow)

@@ -7,6 +7,7 @@
 #include "gui/history/momentpanel.h"
 #include "gui/history/timelineview.h"
 #include "historyrecords.h"
+#include "isolatedtest.h"
 #include "rawkeys.h"
 #include "testmain.h"
 #include "testwindow.h"
@@ -36,7 +37,7 @@ QStringList lastColumnOf(const QTreeView *view)
 }
 
 /// The History view, for an incident that nobody watched.
-class TestHistoryView : public QObject
+class TestHistoryView : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

@@ -11,6 +11,7 @@
 #include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/noticebar.h"
 #include "hostiletexts.h"
+#include "isolatedtest.h"
 #include "model/items/instancemodel.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
@@ -68,7 +69,7 @@ QLabel *shownTip()
 
 /// Text of a registry in windows: it is never rendered, never breaks a line, and what is drawn of
 /// it is bounded, whatever it is.
-class TestHostileWindow : public QObject
+class TestHostileWindow : public IsolatedTest
 {
     Q_OBJECT
 

@@ -4,6 +4,7 @@
 #include "gui/style/theme.h"
 #include "gui/widgets/documentview.h"
 #include "gui/widgets/fieldmessage.h"
+#include "isolatedtest.h"
 #include "layout/nativelayout.h"
 #include "testmain.h"
 #include "waiting.h"
@@ -22,7 +23,7 @@ using namespace std::chrono_literals;
 
 namespace JoinDialogTests {
 
-class TestJoinDialog : public QObject
+class TestJoinDialog : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

@@ -8,6 +8,7 @@
 #include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/signlabel.h"
 #include "gui/widgets/tableview.h"
+#include "isolatedtest.h"
 #include "model/journal/journalmodel.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
@@ -93,7 +94,7 @@ struct Fixture
 
 } // namespace
 
-class TestJournalPanel : public QObject
+class TestJournalPanel : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

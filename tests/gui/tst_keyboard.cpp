@@ -10,6 +10,7 @@
 #include "model/session/settings.h"
 
 #include "etcdcluster.h"
+#include "isolatedtest.h"
 #include "testmain.h"
 #include "waiting.h"
 
@@ -28,7 +29,7 @@ using namespace Qt::StringLiterals;
 namespace KeyboardTests {
 
 /// A day with the window and without a mouse. Every key goes to where the focus is.
-class TestKeyboard : public QObject
+class TestKeyboard : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

@@ -7,6 +7,7 @@
 #include "gui/keys/newkeydialog.h"
 #include "gui/keys/removaldialog.h"
 #include "gui/widgets/tableview.h"
+#include "isolatedtest.h"
 #include "rawkeys.h"
 #include "referencecluster.h"
 #include "testmain.h"
@@ -20,7 +21,7 @@ using namespace Qt::StringLiterals;
 namespace KeysViewTests {
 
 /// The Keys and Leases views in the main window.
-class TestKeysView : public QObject
+class TestKeysView : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

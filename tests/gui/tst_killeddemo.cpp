@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "isolatedtest.h"
 #include "paths.h"
 #include "seededrandom.h"
 #include "testmain.h"
@@ -15,7 +16,7 @@ using namespace Qt::StringLiterals;
 namespace KilledDemoTests {
 
 /// A demo leaves nothing behind, whenever the program is killed.
-class TestKilledDemo : public QObject
+class TestKilledDemo : public IsolatedTest
 {
     Q_OBJECT
 

@@ -2,6 +2,7 @@
 #include "gui/app/leaveandexit.h"
 #include "gui/style/theme.h"
 #include "gui/style/zoom.h"
+#include "isolatedtest.h"
 #include "model/session/session.h"
 #include "testmain.h"
 
@@ -34,12 +35,13 @@ public:
     QEvent::Type trigger = QEvent::None;
 };
 
-class TestLifetimes : public QObject
+class TestLifetimes : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:
     void init()
     {
+        IsolatedTest::init();
         Theme::apply(*qApp, Theme::Scheme::Light);
         Theme::zoom(*qApp, 100);
     }

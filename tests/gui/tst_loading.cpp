@@ -6,6 +6,7 @@
 #include "gui/page/loadingview.h"
 #include "gui/widgets/signlabel.h"
 #include "gui/widgets/tableview.h"
+#include "isolatedtest.h"
 #include "model/session/alerts.h"
 #include "testmain.h"
 #include "testwindow.h"
@@ -87,7 +88,7 @@ private:
 };
 
 /// The window while the first listing of a large registry is under way.
-class TestLoading : public QObject
+class TestLoading : public IsolatedTest
 {
     Q_OBJECT
 

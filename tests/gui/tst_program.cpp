@@ -2,6 +2,7 @@
 #include "await.h"
 #include "conditions.h"
 #include "etcdcluster.h"
+#include "isolatedtest.h"
 #include "paths.h"
 #include "referencecluster.h"
 #include "registry.h"
@@ -24,7 +25,7 @@ using namespace Qt::StringLiterals;
 namespace ProgramTests {
 
 /// The program as a process, from its options to its end.
-class TestProgram : public QObject
+class TestProgram : public IsolatedTest
 {
     Q_OBJECT
 

@@ -4,6 +4,7 @@
 #include "gui/style/theme.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/window/mainwindow.h"
+#include "isolatedtest.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
 #include "testmain.h"
@@ -25,7 +26,7 @@ using namespace Qt::StringLiterals;
 namespace RecordingsTests {
 
 /// The menu Demo of the window, in a demo session.
-class TestRecordings : public QObject
+class TestRecordings : public IsolatedTest
 {
     Q_OBJECT
 

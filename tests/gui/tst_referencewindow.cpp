@@ -7,6 +7,7 @@
 #include "gui/style/theme.h"
 #include "gui/widgets/tableview.h"
 #include "gui/window/mainwindow.h"
+#include "isolatedtest.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
 #include "referencecluster.h"
@@ -24,7 +25,7 @@ using namespace Qt::StringLiterals;
 namespace ReferenceWindowTests {
 
 /// The main job in the window, against the reference cluster.
-class TestReferenceWindow : public QObject
+class TestReferenceWindow : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

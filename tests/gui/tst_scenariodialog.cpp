@@ -4,6 +4,7 @@
 #include "gui/scenario/scenarioeditor.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/fieldmessage.h"
+#include "isolatedtest.h"
 #include "testmain.h"
 #include "waiting.h"
 #include "widgets.h"
@@ -20,7 +21,7 @@ using namespace Qt::StringLiterals;
 
 namespace ScenarioDialogTests {
 
-class TestScenarioDialog : public QObject
+class TestScenarioDialog : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -64,6 +65,7 @@ void TestScenarioDialog::initTestCase()
 
 void TestScenarioDialog::init()
 {
+    IsolatedTest::init();
     QFile file(m_path);
     QVERIFY(file.open(QIODevice::WriteOnly) && file.write(web) == web.size());
     m_dialog = std::make_unique<ScenarioDialog>(*ConnectionString::parse(u"127.0.0.1"_s));

@@ -8,6 +8,7 @@
 #include "gui/style/theme.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/statusline.h"
+#include "isolatedtest.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
 #include "scenario/scenario.h"
@@ -30,7 +31,7 @@ using namespace Qt::StringLiterals;
 namespace ScenariosTests {
 
 /// The menu Scenario of the window, on a real etcd.
-class TestScenarios : public QObject
+class TestScenarios : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -80,6 +81,7 @@ void TestScenarios::initTestCase()
 
 void TestScenarios::init()
 {
+    IsolatedTest::init();
     m_window = std::make_unique<MainWindow>(*m_settings);
     m_window->show();
     QSignalSpy connected(m_window.get(), &MainWindow::connected);

@@ -10,6 +10,7 @@
 #include "gui/page/sessionpage.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/tableview.h"
+#include "isolatedtest.h"
 #include "model/session/batch.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
@@ -28,7 +29,7 @@ using namespace Qt::StringLiterals;
 namespace SessionPageTests {
 
 /// Two connections in one program: each page works, fails and ends for itself.
-class TestSessionPage : public QObject
+class TestSessionPage : public IsolatedTest
 {
     Q_OBJECT
 

@@ -16,6 +16,7 @@
 #include "model/base/timetext.h"
 #include "model/session/settings.h"
 
+#include "isolatedtest.h"
 #include "testmain.h"
 #include "waiting.h"
 #include "widgets.h"
@@ -41,7 +42,7 @@ using namespace Qt::StringLiterals;
 namespace SettingsTests {
 
 /// The settings dialog, and what the settings do to the window.
-class TestSettings : public QObject
+class TestSettings : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -104,6 +105,7 @@ private:
 
 void TestSettings::init()
 {
+    IsolatedTest::init();
     m_folder = std::make_unique<QTemporaryDir>();
     restart();
 }

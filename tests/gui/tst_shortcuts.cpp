@@ -6,6 +6,7 @@
 #include "gui/window/mainwindow.h"
 #include "model/session/settings.h"
 
+#include "isolatedtest.h"
 #include "testmain.h"
 #include "waiting.h"
 #include "widgets.h"
@@ -24,7 +25,7 @@ using namespace Qt::StringLiterals;
 namespace ShortcutsTests {
 
 /// The dialog that changes keyboard shortcuts, without a mouse.
-class TestShortcuts : public QObject
+class TestShortcuts : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -84,6 +85,7 @@ private:
 
 void TestShortcuts::init()
 {
+    IsolatedTest::init();
     m_folder = std::make_unique<QTemporaryDir>();
     restart();
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "hanglimit.h"
+#include "isolatedtest.h"
 #include "paths.h"
 #include "process/utf8locale.h"
 #include "testmain.h"
@@ -18,7 +19,7 @@ using namespace Qt::StringLiterals;
 namespace StartTests {
 
 /// Both programs as they start where there is next to nothing: no display, no UTF-8.
-class TestStart : public QObject
+class TestStart : public IsolatedTest
 {
     Q_OBJECT
 

@@ -4,6 +4,7 @@
 #include "gui/style/theme.h"
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/fieldmessage.h"
+#include "isolatedtest.h"
 #include "testmain.h"
 #include "waiting.h"
 #include "widgets.h"
@@ -41,7 +42,7 @@ QString shownTexts(const QWidget &window)
 
 } // namespace
 
-class TestStartPage : public QObject
+class TestStartPage : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

@@ -13,6 +13,7 @@
 #include "gui/settings/appearance.h"
 #include "gui/window/clustertabbar.h"
 #include "gui/window/notifier.h"
+#include "isolatedtest.h"
 #include "layout/layouts.h"
 #include "layout/nativelayout.h"
 #include "model/connections/profiles.h"
@@ -51,7 +52,7 @@ public Q_SLOTS:
     }
 };
 
-class TestTabs : public QObject
+class TestTabs : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

@@ -3,6 +3,7 @@
 #include "gui/style/icons.h"
 #include "gui/style/painting.h"
 #include "gui/style/theme.h"
+#include "isolatedtest.h"
 #include "testmain.h"
 
 #include <QApplication>
@@ -38,7 +39,7 @@ constexpr auto allStates = statesBySeverity;
 
 } // namespace
 
-class TestTheme : public QObject
+class TestTheme : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

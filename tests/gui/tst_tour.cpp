@@ -6,6 +6,7 @@
 #include "gui/tour/tourbubble.h"
 #include "gui/tour/tourpointer.h"
 #include "gui/window/mainwindow.h"
+#include "isolatedtest.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
 #include "testmain.h"
@@ -170,7 +171,7 @@ QString misplaced(const MainWindow &main, const Tour &tour)
 } // namespace
 
 /// Somebody who never saw the program learns it by doing what the tour says.
-class TestTour : public QObject
+class TestTour : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

@@ -8,6 +8,7 @@
 #include "gui/wall/walltile.h"
 #include "gui/window/mainwindow.h"
 #include "hostiletexts.h"
+#include "isolatedtest.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
 #include "testmain.h"
@@ -59,7 +60,7 @@ QStringList textsIn(const QWidget &widget)
 } // namespace
 
 /// Presentation mode, on a real cluster.
-class TestWall : public QObject
+class TestWall : public IsolatedTest
 {
     Q_OBJECT
 
@@ -100,6 +101,7 @@ void TestWall::initTestCase()
 
 void TestWall::init()
 {
+    IsolatedTest::init();
     m_settings = std::make_unique<Settings>(m_folder.filePath(u"settings.ini"_s));
     m_settings->masked.set(false);
     m_nameSpace = QString::fromLatin1(QTest::currentTestFunction()).toLower()

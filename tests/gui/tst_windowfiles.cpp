@@ -9,6 +9,7 @@
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
 #include "gui/window/mainwindow.h"
+#include "isolatedtest.h"
 #include "model/base/savefile.h"
 #include "model/journal/journalentry.h"
 #include "model/session/session.h"
@@ -33,7 +34,7 @@ using namespace Qt::StringLiterals;
 namespace WindowFilesTests {
 
 /// What the window does with its files, including those of the first release.
-class TestWindowFiles : public QObject
+class TestWindowFiles : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -59,6 +60,7 @@ private:
 
 void TestWindowFiles::init()
 {
+    IsolatedTest::init();
     m_folder.emplace();
 }
 

@@ -12,6 +12,7 @@
 #include "gui/widgets/tableview.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/pagetabs.h"
+#include "isolatedtest.h"
 #include "layout/layouts.h"
 #include "model/base/savefile.h"
 #include "model/connections/profiles.h"
@@ -39,7 +40,7 @@ using namespace Qt::StringLiterals;
 namespace WindowGuardsTests {
 
 /// Production and read-only follow the cluster, from the moment they are saved.
-class TestWindowGuards : public QObject
+class TestWindowGuards : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -106,6 +107,7 @@ void TestWindowGuards::initTestCase()
 
 void TestWindowGuards::init()
 {
+    IsolatedTest::init();
     m_folder.emplace();
     qputenv("XDG_CONFIG_HOME", m_folder->path().toLocal8Bit());
     m_settings = std::make_unique<Settings>(m_folder->filePath(u"settings"_s));

@@ -3,6 +3,7 @@
 
 #include "base/connectionstring.h"
 #include "gui/browser/instancepanel.h"
+#include "gui/widgets/mnemonic.h"
 #include "model/session/settings.h"
 
 #include <QLineEdit>
@@ -19,12 +20,6 @@ Widget *child(const QWidget &parent, const QString &name)
     if (!widget)
         qFatal("no %s", qPrintable(name));
     return widget;
-}
-
-inline QString withoutMnemonic(QString text)
-{
-    static const QRegularExpression mnemonic(QStringLiteral("&(.)"));
-    return text.replace(mnemonic, QStringLiteral("\\1"));
 }
 
 /// With its mnemonic or without.

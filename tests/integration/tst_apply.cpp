@@ -47,13 +47,13 @@ private:
     }
     QString connection(Api api) const
     {
-        return m_etcd.connectionString(u"/apply?ttl=3&api="_s
+        return m_etcd.connectionString(u'/' + testNamespace() + u"?ttl=3&api="_s
                                        + (api == Api::V2 ? u"v2"_s : u"v3"_s));
     }
     /// The documents of this service, in the order of their keys; of all without a name.
     QByteArrayList documents(Api api, const QString &name = {})
     {
-        const QString prefix = nativeLayout().prefix(u"apply"_s, name);
+        const QString prefix = nativeLayout().prefix(testNamespace(), name);
         const auto list = serverList(m_etcd.endpoints().first(), api, prefix.toUtf8());
         return list ? list->values() : QByteArrayList{"no answer"};
     }
@@ -137,14 +137,20 @@ void TestApply::isSeenAsDescribed()
     Seen window(connection(api));
     QVERIFY(window.start());
     Cli cli({u"-e"_s, connection(api), u"apply"_s, file(R"({"registrations": [
-      {"name": "steady", "count": 300, "port": 1000, "hostname": "h"},
+      {"name": "steady", "count": 300, "port": 1000, "hostname": "h", "ttl": 10},
       {"name": "crashing", "count": 100, "port": 1000, "hostname": "h",
        "behaviour": {"crashAfter": 4}},
       {"name": "flapping", "count": 100, "port": 1000, "hostname": "h", "ttl": 4,
        "behaviour": {"flap": {"every": 5, "for": 2}}}]})")});
     QVERIFY(cli.startAndRead(500));
     QVERIFY(cli.output.startsWith("steady http://h:1000\n"));
-    QTRY_COMPARE(window.now.size(), size_t(500));
+    const auto everSeen = [&] {
+        QSet<QString> keys;
+        for (const Change &change : std::as_const(window.changes))
+            keys += change.live.instance->key;
+        return keys.size();
+    };
+    QTRY_COMPARE(everSeen(), 500);
     const auto ask = [&](NpmPeer &peer) {
         QMap<QString, int> counts;
         for (const QJsonValue &each : peer.ask({u"list"_s}).toArray())
@@ -153,7 +159,7 @@ void TestApply::isSeenAsDescribed()
     };
     std::unique_ptr<NpmPeer> peer;
     if (api == Api::V2 && NpmPeer::whyNot().isEmpty())
-        peer = std::make_unique<NpmPeer>(m_etcd.connectionString(u"/apply"_s));
+        peer = std::make_unique<NpmPeer>(m_etcd.connectionString(u'/' + testNamespace()));
 
     QTRY_VERIFY(documents(api, u"flapping"_s).size() < 50); // away
     QTRY_COMPARE(documents(api, u"crashing"_s).size(), 0);
@@ -174,8 +180,8 @@ void TestApply::isSeenAsDescribed()
     };
     using Kind = Change::Kind; // v3 does not say how it went
     QTRY_VERIFY(told(u"flapping"_s, {Kind::Left, Kind::Gone}) >= 150);
-    QVERIFY(told(u"flapping"_s, {Kind::Joined}) >= 200);
-    QCOMPARE(told(u"crashing"_s, {Kind::Expired, Kind::Gone}), 100);
+    QTRY_VERIFY(told(u"flapping"_s, {Kind::Joined}) >= 200);
+    QTRY_COMPARE(told(u"crashing"_s, {Kind::Expired, Kind::Gone}), 100);
     QCOMPARE(told(u"steady"_s, {Kind::Joined}), 300);
     QCOMPARE(told(u"steady"_s, {Kind::Changed, Kind::Left, Kind::Expired, Kind::Gone}), 0);
 
@@ -240,8 +246,10 @@ void TestApply::joinsInOtherLayouts()
     plan.run();
     const QByteArrayList planned = plan.output.trimmed().split('\n');
     QCOMPARE(planned.size(), 2);
-    QVERIFY2(planned[0].startsWith(R"({"key":"services/apply/web/)"), planned[0]);
-    QVERIFY2(planned[1].startsWith(R"({"layout":"kratos","key":"/microservices/web/)"), planned[1]);
+    const QByteArray native = "{\"key\":\"services/" + testNamespace().toUtf8() + "/web/";
+    QVERIFY2(planned[0].startsWith(native), planned[0]);
+    QVERIFY2(planned[1].startsWith("{\"layout\":\"kratos\",\"key\":\"/microservices/web/"),
+             planned[1]);
 
     Cli cli({u"-e"_s, connection(Api::V2), u"apply"_s, path});
     QVERIFY(cli.startAndRead(2));

@@ -5,6 +5,7 @@
 #include "cluster/members.h"
 #include "etcd/callsv3.h"
 #include "etcdcluster.h"
+#include "isolatedtest.h"
 #include "registry.h"
 #include "testmain.h"
 
@@ -18,7 +19,7 @@ using namespace std::chrono_literals;
 namespace AuthenticatedNodesTests {
 
 /// Current versions of etcd require authentication for the member list and for a node's status.
-class TestAuthenticatedNodes : public QObject
+class TestAuthenticatedNodes : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

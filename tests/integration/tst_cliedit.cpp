@@ -3,6 +3,7 @@
 // clazy:excludeall=lambda-in-connect
 #include "cli.h"
 #include "files.h"
+#include "isolatedtest.h"
 #include "leasekeeper.h"
 #include "model/base/savefile.h"
 #include "model/connections/profiles.h"
@@ -13,6 +14,7 @@
 #include "referencecluster.h"
 #include "seededrandom.h"
 #include "testmain.h"
+#include "volume.h"
 #include "waiting.h"
 
 #include <QDirIterator>
@@ -28,7 +30,7 @@ using namespace Qt::StringLiterals;
 namespace CliEditTests {
 
 /// The commands edit, weight, drain, undrain and probe.
-class TestCliEdit : public QObject
+class TestCliEdit : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -270,7 +272,8 @@ void TestCliEdit::survivesRandomKills()
 {
     QFETCH(QString, key);
     QFETCH(QByteArray, fields);
-    constexpr int minKills = 12, minKillsInWrite = 4, maxMicrosecondsInWrite = 3000;
+    const int minKills = volume(4, 12), minKillsInWrite = volume(1, 4);
+    constexpr int maxMicrosecondsInWrite = 3000;
     m_ownData.emplace();
     QRandomGenerator random = seededRandom();
     const QByteArray padding(10'000, 'x'); // makes the write last

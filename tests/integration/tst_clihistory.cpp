@@ -3,6 +3,7 @@
 #include "cli.h"
 #include "files.h"
 #include "historyrecords.h"
+#include "isolatedtest.h"
 #include "model/base/savefile.h"
 #include "model/session/settings.h"
 #include "rawkeys.h"
@@ -33,13 +34,13 @@ struct Outcome
 };
 
 /// `history`, `list --at` and `watch --record`.
-class TestCliHistory : public QObject
+class TestCliHistory : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:
     void init()
     {
-        QDir(Settings::defaultJournalFolder()).removeRecursively();
+        IsolatedTest::init();
         m_etcd = std::make_unique<EtcdCluster>(EtcdCluster::Options{.v2 = false});
         QVERIFY2(m_etcd->start(), qPrintable(m_etcd->error()));
         for (const Layout::Record &each : {m_web, record(u"db"_s, u"b"_s)}) // revisions 2 and 3

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "cli.h"
+#include "isolatedtest.h"
 #include "model/connections/profiles.h"
 #include "referencecluster.h"
 #include "testmain.h"
@@ -25,7 +26,7 @@ bool hasChinese(const QByteArray &text)
 } // namespace
 
 /// What people read is translated, and what scripts read is not.
-class TestCliLanguage : public QObject
+class TestCliLanguage : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli.h"
 #include "etcdcluster.h"
+#include "isolatedtest.h"
 #include "testmain.h"
 #include "waiting.h"
 
@@ -12,7 +13,7 @@ using namespace Qt::StringLiterals;
 namespace CliLayoutsTests {
 
 /// The command line on other frameworks' registries.
-class TestCliLayouts : public QObject
+class TestCliLayouts : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

@@ -57,7 +57,9 @@ private Q_SLOTS:
     void putBack()
     {
         m_show->demo.perform(u"put-back"_s);
-        QTRY_COMPARE(count(u"platform/auth"_s), 2);
+        QTRY_VERIFY(std::ranges::any_of(m_show->seen->changes, [](const Change &change) {
+            return isGone(change.kind) && change.live.instance->service == "auth"_L1;
+        }));
         QTRY_COMPARE(count(u"platform/auth"_s), 3);
     }
 
@@ -95,9 +97,11 @@ private Q_SLOTS:
     void allAtOnce()
     {
         const QList<DemoEffect> effects = m_show->demo.effects();
+        const QSignalSpy performed(&m_show->demo, &DemoSession::performed);
         for (const DemoEffect &effect : effects)
             m_show->demo.perform(effect.id);
-        QTest::qWait(3000);
+        QTRY_COMPARE(performed.size(), effects.size());
+        QTest::qWait(3000); // they unfold; cleanup() checks that all of it is undone
     }
 
     /// What is held meanwhile is still there in the end.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
 #include "demo/demosession.h"
+#include "isolatedtest.h"
 #include "testmain.h"
 #include "waiting.h"
 
@@ -60,7 +61,7 @@ struct Running
 
 } // namespace
 
-class TestDemoSession : public QObject
+class TestDemoSession : public IsolatedTest
 {
     Q_OBJECT
 

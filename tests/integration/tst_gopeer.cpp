@@ -3,6 +3,7 @@
 #include "cli.h"
 #include "conditions.h"
 #include "etcdcluster.h"
+#include "isolatedtest.h"
 #include "paths.h"
 #include "registry.h"
 #include "testmain.h"
@@ -21,7 +22,7 @@ namespace GoPeerTests {
 
 /// A service's instances as the Go programs see them that use etcd's own naming for gRPC, and
 /// theirs as we do.
-class TestGoPeer : public QObject
+class TestGoPeer : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

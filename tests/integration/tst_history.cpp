@@ -3,6 +3,7 @@
 #include "await.h"
 #include "fill.h"
 #include "historyrecords.h"
+#include "isolatedtest.h"
 #include "model/history/history.h"
 #include "model/rows/servicestate.h"
 #include "model/session/session.h"
@@ -93,7 +94,7 @@ KeyValues keysOf(const PastState &state)
 }
 
 /// Recording and backfill against real etcd.
-class TestHistory : public QObject
+class TestHistory : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

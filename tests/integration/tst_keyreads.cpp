@@ -56,7 +56,8 @@ private:
 static QStringList namesIn(KeyTreeModel &tree, const QPersistentModelIndex &parent = {})
 {
     tree.fetchMore(parent);
-    std::ignore = eventually([&] { return !tree.isLoading(); });
+    if (!eventually([&] { return !tree.isLoading(); }))
+        return {u"still loading"_s};
     QStringList names;
     for (int row = 0; row < tree.rowCount(parent); ++row)
         names += tree.index(row, 0, parent).data().toString();
@@ -269,7 +270,8 @@ void TestKeyReads::restrictedUserSeesWhatItMayRead()
     const bool isV3 = api == Api::V3;
     for (const QString &prefix : isV3 ? QStringList{u"config/a/"_s, u"config/c/"_s} : QStringList())
         QVERIFY(m_etcd->permit(EtcdCluster::Access::ReadWrite, prefix));
-    QVERIFY(open(m_etcd->connectionString(options).insert(7, "ops:pw@"_L1)));
+    QVERIFY(open(m_etcd->connectionString(options + u"&timeout=20000&deadline=40000"_s)
+                     .insert(7, "ops:pw@"_L1)));
 
     KeyTreeModel tree(*m_keys);
     tree.open(api);

@@ -87,7 +87,9 @@ void TestKeyWrites::editKeepsTheLeaseAndDetectsConflicts()
 
 void TestKeyWrites::binaryKeyWithALargeValue()
 {
-    QVERIFY(startEtcd() && openRow());
+    QFETCH(QString, options);
+    QVERIFY(startEtcd()
+            && open(m_etcd->connectionString(options + u"&timeout=20000&deadline=40000"_s)));
     const QByteArray bytes = "bin/\0\xff"_ba;
     const QString key = GatewayJson::keyFrom(bytes);
     QByteArray value = "\0\xfe\x80"_ba.repeated(500'000);

@@ -32,7 +32,7 @@ using Freshness = LiveStatus::Freshness;
 QString keyOf(const QString &name, int port)
 {
     return nativeLayout()
-        .encode({.name = name, .nameSpace = u"live"_s, .hostname = u"h"_s, .port = port})
+        .encode({.name = name, .nameSpace = testNamespace(), .hostname = u"h"_s, .port = port})
         ->key;
 }
 
@@ -40,7 +40,7 @@ QByteArray documentOf(const QString &name, int port, const QByteArray &document 
 {
     return nativeLayout()
         .encode({.name = name,
-                 .nameSpace = u"live"_s,
+                 .nameSpace = testNamespace(),
                  .document = document,
                  .hostname = u"h"_s,
                  .port = port})
@@ -56,6 +56,7 @@ class TestLive : public ApiTest
 
 private Q_SLOTS:
     void initTestCase();
+    void cleanup() { QTRY_VERIFY(QTest::currentTestFailed() || m_etcd.areAllHealthy()); }
     void tellsWhatHappens_data() { stores(); }
     void tellsWhatHappens();
     void aBeatIsNoChange_data() { onlyV2(); }
@@ -84,7 +85,7 @@ private Q_SLOTS:
 private:
     static QString suffix(Api api)
     {
-        return api == Api::V2 ? u"/live?api=v2"_s : u"/live?api=v3"_s;
+        return u"/%1?api=%2"_s.arg(testNamespace(), api == Api::V2 ? u"v2"_s : u"v3"_s);
     }
 
     EtcdCluster m_etcd{{.members = 3}};
@@ -156,7 +157,7 @@ void TestLive::asksWhatIsOnScreen()
 {
     Registry owner(*ConnectionString::parse(m_etcd.connectionString(suffix(Api::V3))));
     const auto joined = await(owner.join({.name = u"web"_s,
-                                          .nameSpace = u"live"_s,
+                                          .nameSpace = testNamespace(),
                                           .hostname = u"h"_s,
                                           .port = 1,
                                           .ttl = 6s,
@@ -180,7 +181,7 @@ void TestLive::seesSilentRefreshes()
 {
     Registry owner(*ConnectionString::parse(m_etcd.connectionString(suffix(Api::V2))));
     const auto joined = await(owner.join({.name = u"quiet"_s,
-                                          .nameSpace = u"live"_s,
+                                          .nameSpace = testNamespace(),
                                           .hostname = u"h"_s,
                                           .port = 1,
                                           .ttl = 4s,

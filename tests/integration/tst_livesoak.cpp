@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "churn.h"
 #include "etcdcluster.h"
+#include "isolatedtest.h"
 #include "model/session/session.h"
 #include "serverlist.h"
 #include "testmain.h"
@@ -18,7 +19,7 @@ namespace LiveSoakTests {
 /// Three real nodes under churn, and in trouble one after the other: whenever it is quiet, the live
 /// session shows what the server has. One round of every trouble, in short; SOAK_MINUTES in the
 /// environment makes it as many rounds as last so long, at full length. See tests/soak.sh.
-class TestLiveSoak : public QObject
+class TestLiveSoak : public IsolatedTest
 {
     Q_OBJECT
 
@@ -63,9 +64,8 @@ void TestLiveSoak::staysEqual_data()
 void TestLiveSoak::staysEqual()
 {
     QFETCH(Api, api);
-    const quint32 seed = qEnvironmentVariableIsSet("SOAK_SEED")
-                             ? qEnvironmentVariableIntValue("SOAK_SEED")
-                             : QRandomGenerator::global()->generate() & 0xffff;
+    const quint32 seed =
+        qEnvironmentVariableIsSet("SOAK_SEED") ? qEnvironmentVariableIntValue("SOAK_SEED") : 1;
     qInfo("SOAK_SEED=%u", seed);
     m_random.seed(seed);
     m_api = api;

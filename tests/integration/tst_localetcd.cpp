@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "etcdcluster.h"
+#include "isolatedtest.h"
 #include "paths.h"
 #include "testmain.h"
 #include "waiting.h"
@@ -29,7 +30,7 @@ const QString key = u"services/shop/web/1"_s;
 
 } // namespace
 
-class TestLocalEtcd : public QObject
+class TestLocalEtcd : public IsolatedTest
 {
     Q_OBJECT
 

@@ -3,6 +3,7 @@
 #include "cli.h"
 #include "etcdcluster.h"
 #include "fill.h"
+#include "isolatedtest.h"
 #include "layout/layouts.h"
 #include "live/livecluster.h"
 #include "plainhttp.h"
@@ -21,7 +22,7 @@ using namespace Qt::StringLiterals;
 namespace LongListingTests {
 
 /// Registries that take several pages: three by gRPC and seven through the gateway.
-class TestLongListing : public QObject
+class TestLongListing : public IsolatedTest
 {
     Q_OBJECT
 

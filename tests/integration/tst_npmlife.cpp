@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "etcdcluster.h"
+#include "isolatedtest.h"
 #include "model/session/session.h"
 #include "peer.h"
 #include "testmain.h"
@@ -16,7 +17,7 @@ namespace NpmLifeTests {
 
 /// A registration of the npm package in the window's rows: as long as it beats it is one quiet row,
 /// and when it crashes it goes late, then expires, when its beat and its TTL say so.
-class TestNpmLife : public QObject
+class TestNpmLife : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:

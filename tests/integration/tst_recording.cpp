@@ -4,6 +4,7 @@
 #include "await.h"
 #include "demo/demosession.h"
 #include "demo/recording.h"
+#include "isolatedtest.h"
 #include "testmain.h"
 #include "waiting.h"
 
@@ -18,7 +19,7 @@ using namespace std::chrono_literals;
 namespace RecordingTests {
 
 /// A demo on real nodes is recorded, and played again.
-class TestRecording : public QObject
+class TestRecording : public IsolatedTest
 {
     Q_OBJECT
 

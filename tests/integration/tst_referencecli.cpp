@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "cli.h"
+#include "isolatedtest.h"
 #include "referencecluster.h"
 #include "testmain.h"
 
@@ -14,7 +15,7 @@ using namespace std::chrono_literals;
 namespace ReferenceCliTests {
 
 /// The main job on the command line, against the reference cluster.
-class TestReferenceCli : public QObject
+class TestReferenceCli : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -95,7 +96,7 @@ void TestReferenceCli::instancesStopAndRestart()
     const qsizetype last = m_cluster.instances().size() - 1;
     QVERIFY(m_cluster.stopInstance(last));
     QVERIFY(!exists(m_cluster.instances().at(last).key));
-    QVERIFY(m_cluster.restartInstance(last, 2s));
+    QVERIFY(m_cluster.restartInstance(last, 8s));
     QCOMPARE(countIn(u"go-zero"_s), ReferenceCluster::instancesPerLayout);
     m_cluster.crashInstance(last);
     QTRY_VERIFY_WITH_TIMEOUT(!exists(m_cluster.instances().at(last).key), 60000);

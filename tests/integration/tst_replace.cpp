@@ -7,11 +7,13 @@
 #include "etcdcluster.h"
 #include "registry.h"
 #include "testmain.h"
+#include "volume.h"
 #include "waiting.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QNetworkReply>
+#include <QPointer>
 #include <QTcpServer>
 #include <QTcpSocket>
 
@@ -55,8 +57,10 @@ public:
                 QMetaObject::invokeMethod(
                     client,
                     [this, client] {
-                        beforeClosing();
-                        client->abort();
+                        const QPointer alive(client);
+                        beforeClosing(); // runs the event loop
+                        if (alive)
+                            alive->abort();
                     },
                     Qt::QueuedConnection);
             });
@@ -96,10 +100,8 @@ private:
     static ConnectionString connectionTo(quint16 port)
     {
         QFETCH(QString, options);
-        return ConnectionString::parse(u"127.0.0.1:%1/%2/%3%4&deadline=60000"_s.arg(
-                                           QString::number(port),
-                                           QLatin1StringView(QTest::currentTestFunction()),
-                                           QLatin1StringView(QTest::currentDataTag()), options))
+        return ConnectionString::parse(u"127.0.0.1:%1/%2%3&timeout=20000&deadline=60000"_s.arg(
+                                           QString::number(port), testNamespace(), options))
             .value();
     }
     quint16 port() const { return quint16(m_etcd.endpoints().constFirst().port()); }
@@ -140,7 +142,7 @@ private:
 /// Each edit appends its number to what it has seen, so overwriting an unseen value loses one.
 void TestReplace::racesWithoutLosingAnEdit()
 {
-    constexpr int editors = 21, edits = 200;
+    const int editors = volume(5, 21), edits = volume(20, 200);
     Registry registry(connectionTo(port()));
     const Instance first = added(registry);
     QVERIFY(first.hasTtl);

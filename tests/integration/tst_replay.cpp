@@ -6,7 +6,7 @@
 #include "doctor/watchtrial.h"
 #include "grpcproxy.h"
 #include "historyrecords.h"
-#include "model/session/settings.h"
+#include "isolatedtest.h"
 #include "plainhttp.h"
 #include "rawkeys.h"
 #include "referencecluster.h"
@@ -52,15 +52,13 @@ bool hasGrpc()
 }
 
 /// Reading etcd's past over a slow link, and everything through its gRPC proxy.
-class TestReplay : public QObject
+class TestReplay : public IsolatedTest
 {
     Q_OBJECT
 
     const QString m_patient = u"?timeout=20000&deadline=40000"_s;
 
 private Q_SLOTS:
-    void init() { QDir(Settings::defaultJournalFolder()).removeRecursively(); }
-
     void hasEveryEventOfACrashLoop_data()
     {
         QTest::addColumn<QString>("path");

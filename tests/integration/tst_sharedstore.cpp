@@ -5,6 +5,7 @@
 #include "conditions.h"
 #include "fill.h"
 #include "historyrecords.h"
+#include "isolatedtest.h"
 #include "model/history/history.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
@@ -27,7 +28,7 @@ namespace SharedStoreTests {
 using HistoryRecords::record;
 
 /// What we cost an etcd that mostly holds other programs' data.
-class TestSharedStore : public QObject
+class TestSharedStore : public IsolatedTest
 {
     Q_OBJECT
 
@@ -62,7 +63,7 @@ class TestSharedStore : public QObject
 private Q_SLOTS:
     void init()
     {
-        QDir(Settings::defaultJournalFolder()).removeRecursively();
+        IsolatedTest::init();
         m_etcd = std::make_unique<EtcdCluster>(EtcdCluster::Options{.v2 = false});
         QVERIFY2(m_etcd->start(), qPrintable(m_etcd->error()));
     }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "isolatedtest.h"
 #include "paths.h"
 #include "referencecluster.h"
 #include "testmain.h"
@@ -28,7 +29,7 @@ struct Case
 
 /// Runs the programs against the reference cluster, four at a time, with freed memory poisoned.
 /// Each case runs once, unless tests/stress.sh sets the variables that it describes.
-class TestStress : public QObject
+class TestStress : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -187,9 +188,27 @@ void TestStress::command()
         cases.append({{}, arguments, {0}});
     cases.append({{}, u"profiles"_s, {1}});
     runAll("etcd-registry", cases, qEnvironmentVariableIntValue("STRESS_RUNS"));
-    // No such race may have lost a previous value.
-    runAll("etcd-registry",
-           {{m_found, u"-e CONNECTION undrain catalog --layout kratos --yes"_s, {0}}}, 1);
+
+    // Alone, each edit must succeed and reach etcd.
+    const auto runAlone = [this](const QString &edit) {
+        runAll("etcd-registry",
+               {{m_found, u"-e CONNECTION %1 --layout kratos --yes"_s.arg(edit), {0}}}, 1);
+    };
+    const auto countWith = [this](const QString &service, const QByteArray &text) {
+        return int(std::ranges::count_if(m_cluster.instances(), [&](const auto &each) {
+            return each.layout == "kratos"_L1 && each.service == service
+                   && m_cluster.etcd().get(Api::V3, each.key).value_or("").contains(text);
+        }));
+    };
+    constexpr int all = ReferenceCluster::instancesPerService;
+    runAlone(u"undrain catalog"_s);
+    QCOMPARE(countWith(u"catalog"_s, "grpc://"), all); // no race has lost a previous value
+    runAlone(u"drain catalog"_s);
+    QCOMPARE(countWith(u"catalog"_s, "\"grpc://"), 0);
+    runAlone(u"edit cart --field version=final"_s);
+    QCOMPARE(countWith(u"cart"_s, "\"final\""), all);
+    runAlone(u"weight mail 77"_s);
+    QCOMPARE(countWith(u"mail"_s, "\"77\""), all);
 }
 
 void TestStress::window()

@@ -6,6 +6,7 @@
 #include "conditions.h"
 #include "etcdcluster.h"
 #include "grpcproxy.h"
+#include "isolatedtest.h"
 #include "nginx.h"
 #include "plainhttp.h"
 #include "process/freeport.h"
@@ -26,7 +27,7 @@ namespace WiresTests {
 
 /// Real hosts that speak gRPC alone, or the JSON gateway alone: a connection takes the way that
 /// works, and says which one that is.
-class TestWires : public QObject
+class TestWires : public IsolatedTest
 {
     Q_OBJECT
 

@@ -75,6 +75,7 @@ etcd_registry_tests(unit
         platform
         packedinstance
         paging
+        clock
     ${grpc}
 )
 

@@ -3,6 +3,7 @@
 #include "base/json.h"
 
 #include "layout/nativelayout.h"
+#include "volume.h"
 
 using namespace Qt::StringLiterals;
 
@@ -86,9 +87,9 @@ QList<HostileText> made()
         {"number", u"1e999"_s},
         {"stacked", u"Z"_s + QString(500, QChar(0x0301))},
         {"right to left", u"שלום/عالم"_s},
-        {"long", QString(1 << 20, u'x')},
-        {"long and wide", QString(1 << 19, QChar(0x8f66))},
-        {"lines", u"x\n"_s.repeated(100000)},
+        {"long", QString(volume(1 << 16, 1 << 20), u'x')},
+        {"long and wide", QString(volume(1 << 15, 1 << 19), QChar(0x8f66))},
+        {"lines", u"x\n"_s.repeated(volume(10'000, 100'000))},
     };
     for (char32_t plane = 0; plane <= 16; ++plane) {
         QString text;

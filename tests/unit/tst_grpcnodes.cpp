@@ -7,6 +7,7 @@
 #include "http/grpc.h"
 #include "http/transport.h"
 #include "http2server.h"
+#include "testclock.h"
 #include "testmain.h"
 
 #include <QTest>
@@ -22,6 +23,9 @@ using Kind = Http2Server::Answer::Kind;
 class TestGrpcNodes : public QObject
 {
     Q_OBJECT
+
+public:
+    static void initMain() { simulateTime(); }
 
 private Q_SLOTS:
     void sharesAConnection();

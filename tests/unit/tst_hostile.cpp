@@ -3,6 +3,7 @@
 #include "http/attempt.h"
 #include "http/http1exchange.h"
 #include "http/route.h"
+#include "testclock.h"
 #include "testmain.h"
 #include "waiting.h"
 
@@ -80,6 +81,9 @@ bool forgetPeak()
 class TestHostile : public QObject
 {
     Q_OBJECT
+
+public:
+    static void initMain() { simulateTime(); }
 
 private Q_SLOTS:
     void answers_data();

@@ -312,6 +312,8 @@ void TestHostileShells::copiesJavaScript()
     const QList<CopyFormat> formats = copyFormats();
     const auto found = std::ranges::find(formats, u"javascript"_s, &CopyFormat::name);
     const QString node = QStandardPaths::findExecutable(u"node"_s);
+    QString script = u"require=()=>()=>({join:(n,d)=>console.log(JSON.stringify([n,d]))});\n"_s;
+    QList<HostileText> names;
     for (const auto &[tag, text] : hostileTexts()) {
         if (text.size() > 10000)
             continue;
@@ -320,19 +322,24 @@ void TestHostileShells::copiesJavaScript()
         const QString code = found->text(instance, *ConnectionString::parse(u"127.0.0.1:1"_s));
         QVERIFY2(harmIn(code, true).isEmpty() && !code.contains(u'<'), tag);
         QCOMPARE(code.isEmpty(), !instance.key.isValidUtf16());
-        if (node.isEmpty() || code.isEmpty())
+        if (code.isEmpty())
             continue;
-        const QString stub =
-            u"require=()=>()=>({join:(n,d)=>console.log(JSON.stringify([n,d]))});"_s;
-        QProcess process;
-        process.start(node, {u"-e"_s, stub
-                                          + QString(code)
-                                                .remove(u"const registry = "_s)
-                                                .replace(u")\n\nregistry.join"_s, u").join"_s)});
-        QVERIFY(process.waitForFinished());
-        QCOMPARE(process.exitCode(), 0);
-        const QByteArray told = process.readAllStandardOutput().trimmed();
-        QVERIFY2(told.startsWith('[' + Json::quoted(instance.service)), tag + told);
+        script += QString(code)
+                      .remove(u"const registry = "_s)
+                      .replace(u")\n\nregistry.join"_s, u").join"_s)
+                  + u"\n;"_s;
+        names.append({tag, instance.service});
+    }
+    if (node.isEmpty())
+        QSKIP("node is not installed");
+    write(path(u"script.js"_s), script.toUtf8());
+    QProcess process;
+    process.start(node, {path(u"script.js"_s)});
+    QVERIFY(process.waitForFinished());
+    QVERIFY2(process.exitCode() == 0, process.readAllStandardError());
+    for (const auto &[tag, name] : std::as_const(names)) {
+        const QByteArray told = process.readLine();
+        QVERIFY2(told.startsWith('[' + Json::quoted(name)), tag + told);
         QVERIFY2(told.contains("__proto__"), tag + told);
     }
 }

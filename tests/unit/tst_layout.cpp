@@ -106,7 +106,7 @@ private Q_SLOTS:
     void decode();
     void decodeKeepsWhatEtcdSays();
     void decodeTimes();
-    void decodeIsQuick();
+    void decodesWhatItEncodes();
 };
 
 void TestLayout::slug_data()
@@ -367,7 +367,7 @@ void TestLayout::decodeTimes()
     QVERIFY(instance.expires == observed + 8s);
 }
 
-void TestLayout::decodeIsQuick()
+void TestLayout::decodesWhatItEncodes()
 {
     Service service;
     service.name = u"orders"_s;
@@ -376,11 +376,10 @@ void TestLayout::decodeIsQuick()
     service.document = R"({"version":"1.2.3","zone":"eu-1","tags":["a","b"],"weight":10})";
     const auto record = nativeLayout().encode(service);
     const auto from = entry(record->key, record->value);
-    QBENCHMARK
-    {
-        for (int i = 0; i < 1000; ++i)
-            QCOMPARE(nativeLayout().decode(from, Api::V3, {}).problem, Instance::Problem::None);
-    }
+    const Instance decoded = nativeLayout().decode(from, Api::V3, {});
+    QCOMPARE(decoded.problem, Instance::Problem::None);
+    QCOMPARE(decoded.service, service.name);
+    QCOMPARE(decoded.document, record->value);
 }
 
 QTEST_GUILESS_MAIN(TestLayout)

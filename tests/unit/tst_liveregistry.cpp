@@ -22,6 +22,9 @@ class TestLiveRegistry : public QObject
 {
     Q_OBJECT
 
+public:
+    static void initMain() { simulateTime(); }
+
 private Q_SLOTS:
     void followsV3();
     void followsV2();

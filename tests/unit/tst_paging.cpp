@@ -9,6 +9,7 @@
 #include "live/instanceindex.h"
 #include "seededrandom.h"
 #include "testmain.h"
+#include "volume.h"
 
 #include <QTest>
 
@@ -156,7 +157,7 @@ private Q_SLOTS:
     {
         QRandomGenerator random = seededRandom();
         const QByteArray alphabet = "\0\1/ab\xfe\xff"_ba;
-        for (int round = 0; round < 500; ++round) {
+        for (int round = 0; round < volume(50, 500); ++round) {
             QByteArrayList keys{"a"};
             for (int i = random.bounded(300); i > 0; --i) {
                 QByteArray key = keys[random.bounded(keys.size())].left(random.bounded(14));

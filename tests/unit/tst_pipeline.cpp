@@ -3,6 +3,7 @@
 #include "fakeserver.h"
 #include "http/pipeline.h"
 #include "http/transport.h"
+#include "testclock.h"
 #include "testmain.h"
 #include "timedout.h"
 #include "waiting.h"
@@ -25,6 +26,9 @@ using Then = FakeServer::Then;
 class TestPipeline : public QObject
 {
     Q_OBJECT
+
+public:
+    static void initMain() { simulateTime(); }
 
 private Q_SLOTS:
     void readsAnswersInAnyChunks_data();

@@ -139,14 +139,17 @@ private Q_SLOTS:
         QVERIFY(hour(live(began, true, u"new"_s), began + 90min, false).contains(u"absent"));
     }
 
+    /// Heartbeats must not use up the limited number of histories.
     void isCheapForBeats()
     {
-        const QList<Change> beats(
-            2000, {.kind = Change::Kind::Renewed, .live = live(began, true), .at = began});
-        QBENCHMARK
-        {
-            m_presence->record(beats);
+        for (int i = 0; i < 20'001; ++i) {
+            m_presence->record(
+                changes(Change::Kind::Renewed, live(began, true, QString::number(i)), began));
         }
+        const LiveInstance late = live(began, true);
+        m_presence->recordLate(late, began + 1min);
+        const QString steps = hour(late, began + 2min);
+        QVERIFY2(steps.endsWith("late"_L1), qPrintable(steps));
     }
 
 private:

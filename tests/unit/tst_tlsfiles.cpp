@@ -2,6 +2,7 @@
 #include "certificates.h"
 #include "http/route.h"
 #include "http/tlsfiles.h"
+#include "testclock.h"
 #include "testmain.h"
 #include "waiting.h"
 
@@ -181,7 +182,7 @@ void TestTlsFiles::renewed()
     const QSslCertificate former = shown();
     QVERIFY(!former.isNull());
     replace(u"rsa.pem"_s, u"now.pem"_s);
-    QTest::qWait(1100); // the files are looked at each second
+    advanceClock(std::chrono::milliseconds(1100)); // the files are looked at each second
     QCOMPARE(shown(), former);
     replace(u"rsa.key"_s, u"now.key"_s);
     QTRY_VERIFY(shown() != former);

@@ -4,6 +4,7 @@
 #include "etcd/etcderror.h"
 #include "fakeserver.h"
 #include "http/transport.h"
+#include "testclock.h"
 #include "testmain.h"
 
 #include <QTest>
@@ -41,6 +42,9 @@ struct Client
 class TestTokens : public QObject
 {
     Q_OBJECT
+public:
+    static void initMain() { simulateTime(); }
+
 private Q_SLOTS:
     void renewsAnOutdatedToken_data();
     void renewsAnOutdatedToken();

@@ -29,6 +29,9 @@ class TestTransport : public QObject
 {
     Q_OBJECT
 
+public:
+    static void initMain() { simulateTime(); }
+
 private Q_SLOTS:
     void movesOn_data();
     void movesOn();

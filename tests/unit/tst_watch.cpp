@@ -5,6 +5,7 @@
 #include "fakeserver.h"
 #include "http/stream.h"
 #include "http/transport.h"
+#include "testclock.h"
 #include "testmain.h"
 #include "waiting.h"
 
@@ -26,6 +27,9 @@ using Then = FakeServer::Then;
 class TestWatch : public QObject
 {
     Q_OBJECT
+
+public:
+    static void initMain() { simulateTime(); }
 
 private Q_SLOTS:
     void v3_data();
