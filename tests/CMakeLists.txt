@@ -3,6 +3,9 @@
 set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 
 link_libraries(EtcdRegistry::Options)
+# The dev preset optimises only the product
+set(product_debug_flags "${CMAKE_CXX_FLAGS_DEBUG}")
+string(REPLACE " -O1" "" CMAKE_CXX_FLAGS_DEBUG "${CMAKE_CXX_FLAGS_DEBUG}")
 if(ETCD_REGISTRY_SANITIZE OR NOT CMAKE_BUILD_TYPE STREQUAL Debug)
     set(unoptimized -O0 -Wp,-U_FORTIFY_SOURCE) # optimising tests takes longer than running them
 endif()
@@ -11,6 +14,35 @@ target_compile_options(testoptions INTERFACE ${unoptimized})
 target_link_libraries(testoptions INTERFACE Qt6::Network Qt6::Test)
 etcd_registry_precompile(tests HEADERS ${core_headers} <QProcess> <QSignalSpy> <QTest>
     LIBRARIES testoptions)
+
+include(tiers.cmake)
+
+# The ctest entries of a class: tst_NAME, and tst_NAME_long if tiers.cmake splits it.
+function(etcd_registry_add_class program test label)
+    cmake_parse_arguments(ARG "WHOLE" "" "MOVED;KEPT;SCALED" ${long_${test}})
+    if(test IN_LIST computing_tests AND NOT WIN32)
+        set(program nice $<TARGET_FILE:${program}>)
+    endif()
+    add_test(NAME ${test} COMMAND ${program} ${test} ${ARG_KEPT})
+    etcd_registry_schedule(${test} ${label})
+    if(ARG_WHOLE)
+        set_property(TEST ${test} APPEND PROPERTY LABELS long)
+    elseif(ARG_MOVED OR ARG_SCALED)
+        list(JOIN ARG_MOVED , except)
+        set_property(TEST ${test} PROPERTY ENVIRONMENT TEST_REDUCED_VOLUME=1 TEST_EXCEPT=${except})
+        add_test(NAME ${test}_long COMMAND ${program} ${test} ${ARG_MOVED} ${ARG_SCALED})
+        etcd_registry_schedule(${test}_long ${label} long)
+    endif()
+endfunction()
+
+# etcd_registry_schedule(TEST labels...)
+function(etcd_registry_schedule test)
+    # The timeout only ends a test that hangs: a busy machine is no reason to fail.
+    set_tests_properties(${test} PROPERTIES LABELS "${ARGN}" TIMEOUT 900)
+    if(";${test_seconds}" MATCHES ";${test}=([0-9]+)")
+        set_tests_properties(${test} PROPERTIES COST ${CMAKE_MATCH_1})
+    endif()
+endfunction()
 
 # etcd_registry_tests(LABEL PRECOMPILED name CLASSES names [SOURCES files] [LIBRARIES libraries]):
 # the program LABEL_tests with the test class of each tst_NAME.cpp, and a ctest entry tst_NAME for
@@ -25,18 +57,18 @@ function(etcd_registry_tests label)
     target_precompile_headers(${program} REUSE_FROM pch-${ARG_PRECOMPILED})
     set_target_properties(${program} PROPERTIES UNITY_BUILD_BATCH_SIZE 15)
     foreach(test IN LISTS tests)
-        add_test(NAME ${test} COMMAND ${program} ${test})
-        # The timeout only ends a test that hangs: a busy machine is no reason to fail.
-        set_tests_properties(${test} PROPERTIES LABELS ${label} TIMEOUT 900)
+        etcd_registry_add_class(${program} ${test} ${label})
     endforeach()
 endfunction()
 
 # etcd_registry_label(LABEL names...): a further label for the tests tst_NAME that exist
 function(etcd_registry_label label)
     foreach(name IN LISTS ARGN)
-        if(TEST tst_${name})
-            set_property(TEST tst_${name} APPEND PROPERTY LABELS ${label})
-        endif()
+        foreach(test tst_${name} tst_${name}_long)
+            if(TEST ${test})
+                set_property(TEST ${test} APPEND PROPERTY LABELS ${label})
+            endif()
+        endforeach()
     endforeach()
 endfunction()
 

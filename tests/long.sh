@@ -6,6 +6,10 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
+export SEED=${SEED-$RANDOM} # other runs use a fixed seed
+export SOAK_SEED=$SEED
+echo "SEED=$SEED"
+
 steps=(sanitizers fuzz stress etcds chaos packages windows tools chinese minimal trixie)
 
 step_sanitizers() {
@@ -73,6 +77,6 @@ for step; do
 done
 phase
 [ -z "$failed" ] || {
-    echo "To repeat what failed: tests/long.sh$failed" >&2
+    echo "To repeat what failed: SEED=$SEED tests/long.sh$failed" >&2
     exit 1
 }

@@ -8,7 +8,8 @@ cd "$(dirname "$0")/.."
 
 preset=${1-dev}
 shift || true
-[ $# -gt 0 ] || set -- -LE peers # these need tests/peers.sh: tests/long.sh runs them
+first_tier=$(($# == 0))
+((!first_tier)) || set -- -LE 'long|peers' # the peers need tests/peers.sh: tests/long.sh runs them
 
 installer/setup.sh --tests
 [ "$preset" != asan ] || installer/setup.sh --sanitizers
@@ -30,4 +31,8 @@ etcd=${ETCD_BINARY:-etcd}
 echo "Tests with $(command -v "$etcd" || echo "no etcd: $etcd"), $("$etcd" --version | head -n 1)"
 # Poisons freed memory, in glibc and jemalloc: the sanitizers cannot see a bad access inside Qt.
 export MALLOC_PERTURB_=165 GLIBC_TUNABLES=glibc.malloc.tcache_count=0 MALLOC_CONF=junk:true
-ctest --preset "$preset" "$@"
+status=0
+ctest --preset "$preset" "$@" || status=$?
+((!first_tier)) ||
+    echo "The chaos, soak and volume tests were left out. To run them: tests/run.sh $preset -L long"
+exit $status

@@ -16,6 +16,7 @@
 # What is judged is in the last lines: memory, descriptors and connections in the last half of the
 # time (memory after half an hour's warming up, so only if there is an hour).
 set -euo pipefail
+export SOAK_SEED=${SOAK_SEED-$RANDOM}
 cd "$(dirname "$0")/.."
 
 mode=view
@@ -35,6 +36,6 @@ view)
     ;;
 hold)
     cmake --build --preset ci --target soak >/dev/null
-    build/ci/bin/soak --seconds $((${1-60} * 60)) --seed "${SOAK_SEED-$RANDOM}"
+    build/ci/bin/soak --seconds $((${1-60} * 60)) --seed "$SOAK_SEED"
     ;;
 esac

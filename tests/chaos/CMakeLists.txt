@@ -31,11 +31,11 @@ add_dependencies(chaos_tests etcd-registry)
 # expired and revoke them. On a quiet machine all are back within 1 s, which tests/chaos.sh holds
 # it to.
 add_test(NAME tst_chaos COMMAND chaos --seed 8 --back 3)
-set_tests_properties(tst_chaos PROPERTIES LABELS chaos TIMEOUT 400
+set_tests_properties(tst_chaos PROPERTIES LABELS "chaos;long" TIMEOUT 400
     RUN_SERIAL ON) # it judges how soon registrations are back
 
 add_test(NAME tst_networkchaos COMMAND chaos --network --seed 1 --seconds 90)
-set_tests_properties(tst_networkchaos PROPERTIES LABELS chaos TIMEOUT 400 RUN_SERIAL ON)
+set_tests_properties(tst_networkchaos PROPERTIES LABELS "chaos;long" TIMEOUT 400 RUN_SERIAL ON)
 
 # Not by default: build the target soak, then ctest -C soak -L soak
 add_test(NAME tst_soak CONFIGURATIONS soak COMMAND soak --seconds 90)

@@ -52,10 +52,7 @@ etcd_registry_tests(gui
 target_include_directories(gui_tests PRIVATE ../unit)
 add_dependencies(gui_tests etcd-registry etcd-registry-browser)
 
-etcd_registry_label(slow demobuttons killeddemo tour)
 etcd_registry_label(debian start)
-# The longest start first
-set_tests_properties(tst_demobuttons tst_mainwindow tst_tour PROPERTIES COST 200)
 
 add_executable(pictures EXCLUDE_FROM_ALL pictures.cpp everywindow.cpp) # see tests/pictures.sh
 target_link_libraries(pictures PRIVATE EtcdRegistry::Gui testsupport)

@@ -82,8 +82,6 @@ if(ETCD_REGISTRY_SANITIZE)
 endif()
 add_dependencies(integration_tests documentation etcd-registry localetcdholder)
 
-etcd_registry_label(slow demoeffects demonodes demooutages failover installed livesoak nodechanges
-    rotation)
 etcd_registry_label(peers gopeer) # it needs what tests/peers.sh installs
 etcd_registry_label(debian installed)
 # tests/lateretcds.sh repeats these with each later etcd
@@ -91,7 +89,4 @@ etcd_registry_label(etcds
     authchanges cli doctor drains goodguest history holding holdingfaults keyreads keywrites live liveproof members
     registry replace replay restore secure sharedstore wires wrongnodes)
 
-# The longest start first
-set_tests_properties(tst_cli tst_demoeffects tst_demonodes tst_demooutages tst_failover tst_holding
-    tst_holdingfaults tst_live tst_livesoak tst_registries tst_secure PROPERTIES COST 200)
 set_tests_properties(tst_holding PROPERTIES PROCESSORS 2) # thousands of heartbeats

@@ -35,13 +35,13 @@ void deduceTtl(LiveInstance &live, Instance &instance, const Continuation &how)
     }
     const auto own = *instance.expires + instance.cutShort;
     const bool bounded = before && written && how.looked > Instance::Clock::time_point();
-    const auto most = bounded ? std::optional(own - how.looked + 1s) : std::nullopt;
+    const auto most = bounded ? own - how.looked + 1s : Instance::Clock::duration::max();
     const bool agrees = before && before->ttl && before->document == instance.document
-                        && seen <= *before->ttl && (!written || !most || *before->ttl <= *most);
+                        && seen <= *before->ttl && (!written || *before->ttl <= most);
     // With each beat the lower bound is less certain, as the owner may have lowered the TTL.
     const milliseconds sure = written ? live.ttlAtLeast * 9 / 10 : live.ttlAtLeast;
     live.ttlAtLeast = std::max<milliseconds>(seen, std::chrono::ceil<std::chrono::seconds>(sure));
-    if (most && live.ttlAtLeast > *most)
+    if (live.ttlAtLeast > most)
         live.ttlAtLeast = seen;
     if (agrees) {
         instance.ttl = before->ttl;
