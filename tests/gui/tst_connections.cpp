@@ -503,10 +503,11 @@ void TestConnections::asksForWhatItShows()
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
     dialog.askForName();
     auto *field = dialog.findChild<QLineEdit *>();
+    static const QRegularExpression mnemonic(u"&(.)"_s); // "&&" is shown as "&"
     QString question;
     for (const QLabel *label : dialog.findChildren<QLabel *>()) {
         if (label->buddy() == field)
-            question = withoutMnemonic(label->text());
+            question = label->text().replace(mnemonic, u"\\1"_s);
     }
     field->setText(question.section(u'"', 1, -2)); // between the quotes
     QVERIFY2(button(dialog, u"Deregister 2 instances"_s)->isEnabled(), qPrintable(question));

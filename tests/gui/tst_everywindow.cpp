@@ -234,7 +234,11 @@ void TestEveryWindow::pseudoLanguageKeepsCode()
 static void addPlain(QStringList &found, const QString &name, QWidget &window)
 {
     static const QRegularExpression words(u"[A-Za-z]{2,}"_s);
+    static QSet<QString> checked; // most texts are in every scene
     for (const Text &each : textsIn(window)) {
+        if (checked.contains(each.text))
+            continue;
+        checked.insert(each.text);
         const bool isPlain = withoutData(each.text).contains(words);
         if (isPlain || isGlued(each.text))
             found.append(

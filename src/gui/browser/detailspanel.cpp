@@ -15,7 +15,6 @@
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
 
-#include <QAbstractTextDocumentLayout>
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QToolButton>
@@ -103,14 +102,8 @@ DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *
     layout->addLayout(buttons);    // not beside the sentence, which would be cut in a small window
     auto *facts = new QVBoxLayout; // unlike the view, a layout asks for at least its minimum height
     facts->addWidget(m_facts);
-    layout->addLayout(facts, 100);
+    layout->addLayout(facts, 1);
     layout->addLayout(hour);
-    layout->addStretch(1);
-    // The facts are no higher than they need to be, so that the strip comes right below them. Where
-    // room is short, they scroll.
-    connect(m_facts->document()->documentLayout(),
-            &QAbstractTextDocumentLayout::documentSizeChanged, m_facts,
-            [this](const QSizeF &size) { m_facts->setMaximumHeight(m_facts->heightFor(size)); });
 
     setFocusProxy(close);
     m_document->setAccessibleName(tr("Document"));
