@@ -31,7 +31,7 @@ set(CMAKE_AUTOUIC OFF) # only src/gui has forms
 etcd_registry_precompile(core HEADERS ${core_headers} LIBRARIES Qt6::Network)
 
 include(GNUInstallDirs)
-foreach(room client doctor scenario process model demo cli)
+foreach(room client scenario process model doctor demo cli)
     add_subdirectory(src/${room})
 endforeach()
 if(ETCD_REGISTRY_GUI)

@@ -239,6 +239,120 @@
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::Cause</name>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 个</translation>
+    </message>
+    <message>
+        <source>%1 times in %2</source>
+        <translation>%2内 %1 次</translation>
+    </message>
+    <message>
+        <source>%1 times</source>
+        <translation>%1 次</translation>
+    </message>
+    <message>
+        <source>%1, all %2</source>
+        <translation>%1，均为 %2</translation>
+    </message>
+    <message>
+        <source>All %1 instances on %2</source>
+        <translation>%2 上的全部 %1 个实例</translation>
+    </message>
+    <message>
+        <source>All %1 instances in %2</source>
+        <translation>%2 中的全部 %1 个实例</translation>
+    </message>
+    <message>
+        <source>All %1 instances with %2</source>
+        <translation>%2 的全部 %1 个实例</translation>
+    </message>
+    <message>
+        <source>%1 of the %2 instances in etcd</source>
+        <translation>etcd 的 %2 个实例中有 %1 个</translation>
+    </message>
+    <message>
+        <source>After etcd lost quorum, %1 instances</source>
+        <translation>etcd 失去法定人数后，%1 个实例</translation>
+    </message>
+    <message>
+        <source>%1 are late</source>
+        <translation>%1心跳延迟</translation>
+    </message>
+    <message>
+        <source>%1 are late or gone</source>
+        <translation>%1心跳延迟或已消失</translation>
+    </message>
+    <message>
+        <source>%1 expired</source>
+        <translation>%1已过期</translation>
+    </message>
+    <message>
+        <source>%1 left or expired</source>
+        <translation>%1已注销或过期</translation>
+    </message>
+    <message>
+        <source>%1 within %2</source>
+        <translation>%1（%2内）</translation>
+    </message>
+    <message>
+        <source>%1 is restarting: %2.</source>
+        <translation>%1 正在反复重启：%2。</translation>
+    </message>
+    <message>
+        <source>%1, at %2</source>
+        <translation>%1，时间为 %2</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 不可用</translation>
+    </message>
+    <message>
+        <source>%1 are down</source>
+        <translation>%1 不可用</translation>
+    </message>
+    <message>
+        <source>%1 services are degraded</source>
+        <translation>%1 个服务降级</translation>
+    </message>
+    <message>
+        <source>%1 is degraded</source>
+        <translation>%1 降级</translation>
+    </message>
+    <message>
+        <source>%1 are degraded</source>
+        <translation>%1 降级</translation>
+    </message>
+    <message>
+        <source>%1. %2.</source>
+        <translation>%1。%2。</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <translation>；</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::CauseBar</name>
+    <message>
+        <source>Dismiss</source>
+        <translation>忽略</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>查看</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::Chip</name>
     <message>
         <source>%1 %2</source>
@@ -306,6 +420,14 @@
     <message>
         <source>Nothing found in the keys that you may read. Name a namespace that your roles allow, or ask for read access to the whole registry.</source>
         <translation>在你有权读取的键中未找到任何内容。请指定你的角色允许的命名空间，或申请整个注册中心的读权限。</translation>
+    </message>
+    <message>
+        <source>No other service in this cluster uses the native format. Clients of %1 will not see this instance: use %2 to register it for them.</source>
+        <translation>此集群中没有其他服务使用原生格式。%1 的客户端看不到此实例：请使用 %2 为其注册。</translation>
+    </message>
+    <message>
+        <source>Skipped %1. Use %2 to select that registry.</source>
+        <translation>已跳过 %1。使用 %2 可选择该注册中心。</translation>
     </message>
 </context>
 <context>
@@ -379,6 +501,10 @@
         <source>No problems found, but some checks could not run. Use -v to list them.</source>
         <translation>未发现问题，但部分检查无法执行。使用 -v 可列出这些检查。</translation>
     </message>
+    <message>
+        <source>No service is down, restarting or missing instances.</source>
+        <translation>没有服务不可用、反复重启或缺少实例。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::EditCommand</name>
@@ -441,6 +567,33 @@
     <message>
         <source>Waiting up to %1 s for a heartbeat that shows that the owner is still running...</source>
         <translation>正在等待心跳以确认注册方仍在运行，最多等待 %1 秒...</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::ExpectCommand</name>
+    <message>
+        <source>No service named %1 has a loss or an outage to dismiss. Run status to see the services.</source>
+        <translation>名为 %1 的服务没有可忽略的实例丢失或故障。请运行 status 查看服务。</translation>
+    </message>
+    <message>
+        <source>%1 could mean %2. Select one with --layout, --root or a namespace.</source>
+        <translation>%1 可能指 %2。请用 --layout、--root 或命名空间选择一个。</translation>
+    </message>
+    <message>
+        <source>Dismissed the losses of %1.</source>
+        <translation>已忽略 %1 的实例丢失。</translation>
+    </message>
+    <message>
+        <source>%1 may be absent.</source>
+        <translation>%1 可以不存在。</translation>
+    </message>
+    <message>
+        <source>%1 is expected to have at least %2.</source>
+        <translation>%1 应至少有 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has no minimum and is not optional.</source>
+        <translation>%1 没有最少实例数，也不是可选服务。</translation>
     </message>
 </context>
 <context>
@@ -703,6 +856,10 @@
         <source>No service named %1 is registered on %2.</source>
         <translation>%2 上没有注册名为 %1 的服务。</translation>
     </message>
+    <message>
+        <source>No matching service could be read from %1. Its current state is unknown.</source>
+        <translation>未能从 %1 读取到匹配的服务。其当前状态未知。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::WatchCommand</name>
@@ -862,6 +1019,10 @@
     <message>
         <source>Check the nodes and the connection settings.</source>
         <translation>请检查节点和连接设置。</translation>
+    </message>
+    <message>
+        <source>Earlier losses are still being read.</source>
+        <translation>仍在读取此前的实例丢失记录。</translation>
     </message>
 </context>
 <context>
@@ -1235,6 +1396,14 @@
         <source>There is no file %1. For a cluster, write now, profile:NAME or http://HOST:PORT; for a moment, rev:N or a time such as 18:02.</source>
         <translation>文件 %1 不存在。若指的是集群，请写 now、profile:NAME 或 http://HOST:PORT；若指的是时刻，请写 rev:N 或 18:02 这样的时间。</translation>
     </message>
+    <message>
+        <source>expect needs exactly one of --min N, --optional and --clear.</source>
+        <translation>expect 需要且只能指定 --min N、--optional 和 --clear 中的一个。</translation>
+    </message>
+    <message>
+        <source>--min must be a whole number from 1 to %1. Use --optional for a service that may be absent.</source>
+        <translation>--min 必须是 1 到 %1 的整数。对可以不存在的服务请使用 --optional。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::CommandTable</name>
@@ -1375,14 +1544,6 @@ JSON 字段：time、event、namespace、name、url、key 和 document。变更�
     <message>
         <source>diagnose registry, cluster and connection problems</source>
         <translation>诊断注册中心、集群和连接的问题</translation>
-    </message>
-    <message>
-        <source>Prints one line per finding. No data is changed: write access is tested with writes that cannot succeed.
-Examines one registry and names the others; --layout all examines them all.
-The exit status is 0 if no problem is found, 1 if there are warnings or errors, and 3 if no node is reachable.</source>
-        <translation>每条诊断结果输出一行。不会更改任何数据：写权限通过不可能成功的写入来测试。
-只检查一个注册中心，并列出其他注册中心的名称；--layout all 会检查全部。
-未发现问题时退出状态为 0，有警告或错误时为 1，没有可达节点时为 3。</translation>
     </message>
     <message>
         <source>export instances as JSON lines</source>
@@ -1685,16 +1846,6 @@ JSON 字段：layout、namespace、name、differences、a、b、fields 和 insta
         <translation>未找到任何内容、确认被拒绝、--until 的事件未发生、status、doctor 或 probe 报告了问题，或 diff 发现了差异。</translation>
     </message>
     <message>
-        <source>Covers all detected registries, unless a layout or a namespace is given. A service is down if no instance is in traffic. It is degraded if instances are late or broken, or fewer than the minimum set in etcd-registry-browser. It is unknown if some leases could not be checked.
-A service without instances is included only if etcd-registry-browser, history or watch --record has recorded it as down. Run history first to find such services, or pass NAME to check for one.
-The exit status is 0 if all services are healthy. It is 1 if a service is not healthy, none is found or the search for registries was incomplete, and 3 if the cluster can&apos;t be read.
-JSON fields: layout, namespace, name, state, instances, late (including expiring), unchecked, broken, drained and versions (a count per version).</source>
-        <translation>除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。没有实例接收流量的服务为不可用（down）。有实例心跳延迟或损坏，或实例数低于 etcd-registry-browser 中设置的最小值时为降级（degraded）。部分租约无法检查时为未知（unknown）。
-没有实例的服务只有在 etcd-registry-browser、history 或 watch --record 已将其记录为不可用时才会列出。请先运行 history 以发现这类服务，或传入 NAME 检查指定服务。
-所有服务都健康时退出状态为 0。有服务不健康、未找到服务或注册中心查找不完整时为 1，无法读取集群时为 3。
-JSON 字段：layout、namespace、name、state、instances、late（含即将过期）、unchecked、broken、drained 和 versions（各版本的数量）。</translation>
-    </message>
-    <message>
         <source>First adds to the history what happened since the last recording, as far as etcd can replay it without delaying writes. Then prints one line per event, the oldest first, from all detected registries. Gaps are reported on stderr. The exit status is 1 if there is no event.
 JSON fields: those of watch, and revision. etcd stores no times, so time is null for an event that was not observed; earliest and latest then give its bounds, if known. Inside a gap, the revision of a departure is null too.</source>
         <translation>先在不延迟 etcd 写入的限度内，把自上次记录以来的事件补入历史记录，然后按从旧到新的顺序，为所有检测到的注册中心的每个事件输出一行。缺口在 stderr 上报告。没有事件时退出状态为 1。
@@ -1717,6 +1868,52 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
     <message>
         <source>Replay all events that etcd still has. This can block its writes for seconds. Prints an estimate first, and on a terminal asks for confirmation.</source>
         <translation>重放 etcd 仍保留的全部事件。这可能使其写入阻塞数秒。会先输出估算值，在终端上还会请求确认。</translation>
+    </message>
+    <message>
+        <source>Covers all detected registries, unless a layout or a namespace is given. A service is down if no instance is in traffic. It is degraded if it has lost instances, is restarting, has late or broken instances, or has fewer than expected. It is unknown if some leases could not be checked.
+It finds earlier losses in the stored history and in etcd&apos;s past revisions, and writes nothing. What they have in common, such as a host, is printed on stderr.
+The exit status is 0 if all services are healthy. It is 1 if a service is not healthy, none is found or the search for registries was incomplete, and 3 if the cluster can&apos;t be read.
+JSON fields: layout, namespace, name, state, instances, late (including expiring), unchecked, broken, drained, versions (a count per version), root, expected and reasons (an array).</source>
+        <translation>除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。没有实例接收流量的服务为 down。丢失实例、反复重启、有心跳延迟或损坏的实例，或实例少于预期的服务为 degraded。部分租约无法检查时为 unknown。
+此命令从已保存的历史和 etcd 的历史修订版本中查找此前丢失的实例，不写入任何内容。它们的共同点（例如主机）输出到 stderr。
+所有服务都健康时退出状态为 0。有服务不健康、未找到服务或注册中心搜索不完整时为 1，无法读取集群时为 3。
+JSON 字段：layout、namespace、name、state、instances、late（含 expiring）、unchecked、broken、drained、versions（各版本的数量）、root、expected 和 reasons（数组）。</translation>
+    </message>
+    <message>
+        <source>accept a service&apos;s losses, or that it is gone</source>
+        <translation>忽略服务的实例丢失或消失</translation>
+    </message>
+    <message>
+        <source>Ends the alarm for the instances that it has lost so far, here and in the window. Later losses count again. An absent service also loses its minimum. Nothing is written to etcd. The exit status is 1 if there is nothing to dismiss.</source>
+        <translation>在命令行和窗口中结束对目前已丢失实例的告警。之后的丢失会重新计入。不存在的服务还会被移除最少实例数。不会写入 etcd。没有可忽略的内容时退出状态为 1。</translation>
+    </message>
+    <message>
+        <source>set a service&apos;s minimum, or mark it as optional</source>
+        <translation>设置服务的最少实例数，或将其标记为可选</translation>
+    </message>
+    <message>
+        <source>The choice is stored on this machine, and applies to status, doctor and the window. Nothing is written to etcd.</source>
+        <translation>该设置保存在本机，适用于 status、doctor 和窗口。不会写入 etcd。</translation>
+    </message>
+    <message>
+        <source>Prints one line per finding. No data is changed: write access is tested with writes that cannot succeed.
+In a pipe, examines only the native registry, unless that is empty.
+The exit status is 0 if no problem is found, 1 if there are warnings or errors, and 3 if no node is reachable.</source>
+        <translation>每条诊断结果输出一行。不会更改任何数据：写权限通过不可能成功的写入来测试。
+在管道中仅检查原生注册中心，除非它为空。
+未发现问题时退出状态为 0，有警告或错误时为 1，没有可达节点时为 3。</translation>
+    </message>
+    <message>
+        <source>The service is degraded below N instances in traffic. At or above N, losses raise no alarm.</source>
+        <translation>接收流量的实例少于 N 个时服务降级。达到 N 个时，实例丢失不会触发告警。</translation>
+    </message>
+    <message>
+        <source>The service may be absent, as a scheduled job is.</source>
+        <translation>该服务可以不存在，例如定时任务。</translation>
+    </message>
+    <message>
+        <source>Remove the minimum and the mark as optional.</source>
+        <translation>移除最少实例数和可选标记。</translation>
     </message>
 </context>
 <context>
@@ -4212,8 +4409,16 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>不可用的服务</translation>
     </message>
     <message>
-        <source>Services missing instances</source>
-        <translation>实例不足的服务</translation>
+        <source>Services degraded</source>
+        <translation>降级的服务</translation>
+    </message>
+    <message>
+        <source>Services restarting</source>
+        <translation>反复重启的服务</translation>
+    </message>
+    <message>
+        <source>Causes</source>
+        <translation>原因</translation>
     </message>
 </context>
 <context>
@@ -4252,6 +4457,65 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1: %2 instances of %3 services</source>
         <translation>%1：%3 个服务的 %2 个实例</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::HealthFindings</name>
+    <message>
+        <source>Set a weight above 0.</source>
+        <translation>请设置大于 0 的权重。</translation>
+    </message>
+    <message>
+        <source>Check that its processes run, are not drained, and register a valid document and address.</source>
+        <translation>请检查其进程是否在运行、未被摘流，且注册了有效的文档和地址。</translation>
+    </message>
+    <message>
+        <source>Check why no member can take the leader key.</source>
+        <translation>请检查为何没有成员能获取 Leader 键。</translation>
+    </message>
+    <message>
+        <source>Check the service&apos;s processes and hosts. Dismiss it if it was retired, or mark it as optional if it is a job.</source>
+        <translation>请检查该服务的进程和主机。如果已下线，请忽略；如果是任务，请标记为可选。</translation>
+    </message>
+    <message>
+        <source>Start more instances, or lower the minimum.</source>
+        <translation>请启动更多实例，或降低最少实例数。</translation>
+    </message>
+    <message>
+        <source>Start replacements, or dismiss the loss if it was intended.</source>
+        <translation>请启动替代实例；如果是有意缩减，请忽略。</translation>
+    </message>
+    <message>
+        <source>Went down %1. It had %2.</source>
+        <translation>变为不可用的时间：%1。此前有 %2。</translation>
+    </message>
+    <message>
+        <source>Stopped cleanly at %1. It had %2.</source>
+        <translation>于 %1 正常停止。此前有 %2。</translation>
+    </message>
+    <message>
+        <source>Down since %1. It had %2.</source>
+        <translation>自 %1 起不可用。此前有 %2。</translation>
+    </message>
+    <message>
+        <source>Check the host and its connection to etcd.</source>
+        <translation>请检查该主机及其与 etcd 的连接。</translation>
+    </message>
+    <message>
+        <source>Check this network, or the Kubernetes node that has this range.</source>
+        <translation>请检查该网络，或使用该网段的 Kubernetes 节点。</translation>
+    </message>
+    <message>
+        <source>Check what the instances with this value depend on.</source>
+        <translation>请检查具有该值的实例的共同依赖。</translation>
+    </message>
+    <message>
+        <source>Check etcd&apos;s log and network for that time. Restart the processes that did not register again.</source>
+        <translation>请检查当时的 etcd 日志和网络，并重启未重新注册的进程。</translation>
+    </message>
+    <message>
+        <source>Check its log for crashes, and that its heartbeat interval is shorter than its TTL.</source>
+        <translation>请检查其日志中是否有崩溃，以及心跳间隔是否短于 TTL。</translation>
     </message>
 </context>
 <context>
@@ -4365,6 +4629,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>A full replay makes etcd scan about %1 for each registry, and again for every 1,000 events. Each scan blocks all writes, for several seconds per gigabyte, so leases of healthy instances can expire.</source>
         <translation>完整重放会使 etcd 为每个注册中心扫描约 %1 的数据，且每 1,000 个事件再扫描一次。每次扫描都会阻塞所有写入，每 GB 需要数秒，因此健康实例的租约可能过期。</translation>
+    </message>
+    <message>
+        <source>%1 is too large for its past to be read.</source>
+        <translation>%1 过大，无法读取其历史。</translation>
     </message>
 </context>
 <context>
@@ -4905,6 +5173,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Deregistered or expired.</source>
         <translation>已注销或已过期。</translation>
     </message>
+    <message>
+        <source>expired %1 ago</source>
+        <translation>已于 %1 前过期</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::InstanceFilter</name>
@@ -5343,6 +5615,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1 not checked</source>
         <translation>%1 个未检查</translation>
+    </message>
+    <message>
+        <source>Replaced: this key will expire, but a newer one has its address.</source>
+        <translation>已被替代：此键将过期，但已有更新的键使用其地址。</translation>
+    </message>
+    <message>
+        <source>its lease expired %1 ago; etcd has not removed it.</source>
+        <translation>其租约已于 %1 前过期；etcd 尚未将其删除。</translation>
     </message>
 </context>
 <context>
@@ -6975,6 +7255,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Used by</source>
         <translation>使用方</translation>
     </message>
+    <message>
+        <source>%L1 without keys</source>
+        <translation>%L1 个没有键</translation>
+    </message>
+    <message>
+        <source>expired %1 ago</source>
+        <translation>已于 %1 前过期</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::LeasesView</name>
@@ -8410,6 +8698,22 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Disable response buffering (nginx: proxy_buffering off), or connect to etcd directly. If there is no proxy, raise timeout= and deadline=.</source>
         <translation>请关闭响应缓冲（nginx：proxy_buffering off），或直接连接 etcd。若没有代理，请调大 timeout= 和 deadline=。</translation>
     </message>
+    <message>
+        <source>Member %1 advertises %2, where it does not respond. Clients that sync their endpoints, such as go-zero, will fail from here.</source>
+        <translation>成员 %1 通告的地址是 %2，但在该地址无响应。会同步端点的客户端（如 go-zero）从此处连接将失败。</translation>
+    </message>
+    <message>
+        <source>Unless you connect through a forwarded port or a balancer, correct --advertise-client-urls.</source>
+        <translation>如果不是通过转发端口或负载均衡器连接，请更正 --advertise-client-urls。</translation>
+    </message>
+    <message>
+        <source>The members&apos; data differ: this one is at revision %1 and %2 is at revision %3, which replication lag does not explain.</source>
+        <translation>成员的数据不一致：此成员的修订版本为 %1，而 %2 为 %3，复制延迟无法解释这一差异。</translation>
+    </message>
+    <message>
+        <source>Confirm it with etcdctl endpoint hashkv --cluster, then replace the member that has the wrong data.</source>
+        <translation>请用 etcdctl endpoint hashkv --cluster 确认，然后替换数据有误的成员。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::NodeModel</name>
@@ -8687,6 +8991,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1. No desktop notification was shown: check that a notification service is running.</source>
         <translation>%1。未能显示桌面通知：请确认通知服务正在运行。</translation>
+    </message>
+    <message>
+        <source>Incident on %1</source>
+        <translation>%1 发生故障</translation>
     </message>
 </context>
 <context>
@@ -9010,30 +9318,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Not checked</source>
         <translation>未检查</translation>
-    </message>
-    <message>
-        <source>Down since %1. It had %2.</source>
-        <translation>自 %1 起不可用。此前有 %2。</translation>
-    </message>
-    <message>
-        <source>No instance can receive traffic.</source>
-        <translation>没有实例能接收流量。</translation>
-    </message>
-    <message>
-        <source>Check the service&apos;s processes and hosts. If it was retired, dismiss it in Services.</source>
-        <translation>请检查该服务的进程和主机。若它已下线，请在“服务”页中忽略它。</translation>
-    </message>
-    <message>
-        <source>Check the journal for expired instances, and start replacements.</source>
-        <translation>请在事件日志中查找过期的实例，并启动替代实例。</translation>
-    </message>
-    <message>
-        <source>Went down %1. It had %2.</source>
-        <translation>变为不可用的时间：%1。此前有 %2。</translation>
-    </message>
-    <message>
-        <source>Set a weight above 0.</source>
-        <translation>请设置大于 0 的权重。</translation>
     </message>
 </context>
 <context>
@@ -9770,6 +10054,46 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>If a drain left it behind, undrain the service. Otherwise delete it with etcdctl.</source>
         <translation>如果它是摘流遗留的，请对该服务恢复流量；否则请用 etcdctl 删除。</translation>
+    </message>
+    <message>
+        <source>The key does not match the key pattern of %1, so it is not listed as an instance.</source>
+        <translation>该键不符合 %1 的键模式，因此未列为实例。</translation>
+    </message>
+    <message>
+        <source>Check the name, host and port that the service registers, or delete the key.</source>
+        <translation>请检查服务注册的名称、主机和端口，或删除该键。</translation>
+    </message>
+    <message>
+        <source>About %1 leases have no keys.</source>
+        <translation>约有 %1 个租约没有键。</translation>
+    </message>
+    <message>
+        <source>Look for a client that requests a new lease for each write, and does not revoke the previous one.</source>
+        <translation>请查找每次写入都申请新租约且不撤销旧租约的客户端。</translation>
+    </message>
+    <message>
+        <source>%1 takes the address from: %2.</source>
+        <translation>%1 的地址取自：%2。</translation>
+    </message>
+    <message>
+        <source>The host is a link-local address, which is unreachable from other networks.</source>
+        <translation>主机是链路本地地址，从其他网络无法访问。</translation>
+    </message>
+    <message>
+        <source>Unlike other instances, the host is in Docker&apos;s default bridge network, 172.17.0.0/16, which other hosts usually cannot reach.</source>
+        <translation>与其他实例不同，该主机位于 Docker 的默认桥接网络 172.17.0.0/16 中，其他主机通常无法访问。</translation>
+    </message>
+    <message>
+        <source>The address has no host, or has port 0, so clients cannot connect to it.</source>
+        <translation>地址没有主机或端口为 0，客户端无法连接。</translation>
+    </message>
+    <message>
+        <source>The same address is registered under three or more keys.</source>
+        <translation>同一地址注册在三个或更多键下。</translation>
+    </message>
+    <message>
+        <source>Check whether a process keeps registering again, or several processes register one address.</source>
+        <translation>请检查是否有进程反复注册，或多个进程注册了同一地址。</translation>
     </message>
 </context>
 <context>
@@ -10588,6 +10912,10 @@ If fewer instances receive traffic, the service is degraded.</source>
         <source>&amp;Set minimum</source>
         <translation>设置最小值(&amp;S)</translation>
     </message>
+    <message>
+        <source>Op&amp;tional: may be absent</source>
+        <translation>可选：可以不存在(&amp;T)</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ServiceModel</name>
@@ -10626,10 +10954,6 @@ If fewer instances receive traffic, the service is degraded.</source>
         <translation>不可用 %1</translation>
     </message>
     <message>
-        <source>%1 up, %2 lost</source>
-        <translation>%1 个在线，%2 个丢失</translation>
-    </message>
-    <message>
         <source>%1 up, minimum %2</source>
         <translation>%1 个在线，最少需 %2 个</translation>
     </message>
@@ -10650,12 +10974,52 @@ If fewer instances receive traffic, the service is degraded.</source>
         <translation>不可用，但运行中的客户端可能仍在调用</translation>
     </message>
     <message>
-        <source>Weights add up to 0 or less</source>
-        <translation>权重之和小于或等于 0</translation>
+        <source>%L1 up, was %L2</source>
+        <translation>%L1 个在线，原有 %L2 个</translation>
     </message>
     <message>
-        <source>No weight</source>
-        <translation>无权重</translation>
+        <source>Finished</source>
+        <translation>已结束</translation>
+    </message>
+    <message>
+        <source>Rollout at %L1 of %L2 for %3</source>
+        <translation>发布停在 %L1/%L2 已有 %3</translation>
+    </message>
+    <message>
+        <source>Down, weights add up to 0 or less</source>
+        <translation>不可用，权重之和不大于 0</translation>
+    </message>
+    <message>
+        <source>Down, not registered</source>
+        <translation>不可用，未注册</translation>
+    </message>
+    <message>
+        <source>Down, no usable instance</source>
+        <translation>不可用，没有可用实例</translation>
+    </message>
+    <message>
+        <source>Stopped %1 ago, was %2</source>
+        <translation>%1前停止，原有 %2 个</translation>
+    </message>
+    <message>
+        <source>Restarting, %L1 times</source>
+        <translation>反复重启，%L1 次</translation>
+    </message>
+    <message>
+        <source>Restarting</source>
+        <translation>反复重启</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>无 Leader</translation>
+    </message>
+    <message>
+        <source>Lost: %1 and %2 more.</source>
+        <translation>已丢失：%1 及另外 %2 个。</translation>
+    </message>
+    <message>
+        <source>Lost: %1.</source>
+        <translation>已丢失：%1。</translation>
     </message>
 </context>
 <context>
@@ -10698,6 +11062,14 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>The request timed out.</source>
         <translation>请求超时。</translation>
+    </message>
+    <message>
+        <source>Earlier losses may be missing. %1</source>
+        <translation>此前的实例丢失可能未被发现。%1</translation>
+    </message>
+    <message>
+        <source>Registries that have no keys now may be missing. %1</source>
+        <translation>当前没有键的注册中心可能未被发现。%1</translation>
     </message>
 </context>
 <context>
@@ -11487,10 +11859,6 @@ Production clusters always require confirmation.</source>
         <translation>%1（%2内）</translation>
     </message>
     <message>
-        <source>%1, all on %2</source>
-        <translation>%1，均位于 %2</translation>
-    </message>
-    <message>
         <source>%1; %2 went down</source>
         <translation>%1；%2 变为不可用</translation>
     </message>
@@ -11513,6 +11881,10 @@ Production clusters always require confirmation.</source>
     <message>
         <source>%1 went down and came back</source>
         <translation>%1 变为不可用，随后恢复</translation>
+    </message>
+    <message>
+        <source>%1 restarted %2</source>
+        <translation>%1 重启了 %2</translation>
     </message>
 </context>
 <context>
@@ -11580,14 +11952,6 @@ Production clusters always require confirmation.</source>
         <translation>正在接收流量的实例。虚线表示未观察的时段。</translation>
     </message>
     <message>
-        <source>When an instance last joined, changed, left or expired while this app was connected.</source>
-        <translation>本应用连接期间，最近一次有实例注册、变更、注销或过期的时间。</translation>
-    </message>
-    <message>
-        <source>Instances that expired in the last hour and have not returned to this host, and the last instances of down services.</source>
-        <translation>最近一小时内过期且未回到此主机的实例，以及不可用服务最后的实例。</translation>
-    </message>
-    <message>
         <source>Host</source>
         <translation>主机</translation>
     </message>
@@ -11638,6 +12002,14 @@ Production clusters always require confirmation.</source>
     <message>
         <source>Went down %1</source>
         <translation>变为不可用：%1</translation>
+    </message>
+    <message>
+        <source>When an instance last joined, changed, left or expired.</source>
+        <translation>实例最近一次注册、变更、注销或过期的时间。</translation>
+    </message>
+    <message>
+        <source>Instances that were lost on this host and have not been replaced.</source>
+        <translation>在此主机上丢失且尚未被替代的实例。</translation>
     </message>
 </context>
 <context>

@@ -10,6 +10,7 @@ etcd_registry_library(cli
         commands/dispatch.cpp commands/dispatch.h
         commands/doctorcommand.cpp commands/doctorcommand.h
         commands/editcommand.cpp commands/editcommand.h
+        commands/expectcommand.cpp commands/expectcommand.h
         commands/exportatcommand.cpp commands/exportatcommand.h
         commands/historycommands.cpp commands/historycommands.h
         commands/importservices.cpp commands/importservices.h
@@ -41,6 +42,7 @@ etcd_registry_library(cli
         usage/completion.cpp
         usage/help.cpp usage/help.h
         usage/manual.cpp
+        usage/optiontable.cpp usage/tabletexts.h
         usage/unknowncommand.cpp usage/unknowncommand.h
 )
 

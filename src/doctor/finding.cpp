@@ -57,7 +57,11 @@ QString titleOf(Finding::Check check)
     case Finding::Check::Down:
         return FindingText::tr("Services down");
     case Finding::Check::Degraded:
-        return FindingText::tr("Services missing instances");
+        return FindingText::tr("Services degraded");
+    case Finding::Check::Restarting:
+        return FindingText::tr("Services restarting");
+    case Finding::Check::Cause:
+        return FindingText::tr("Causes");
     }
     Q_UNREACHABLE();
 }

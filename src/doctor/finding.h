@@ -36,8 +36,10 @@ public:
         Host,       ///< the addresses of instances can be reached from other machines
         Lease,      ///< every lease is renewed in time
         Registries, ///< all of the cluster's registries were examined
-        Down,       ///< every service has an instance in traffic (window only)
-        Degraded,   ///< no service has lost instances or is below its minimum (window only)
+        Down,       ///< every service has an instance in traffic
+        Degraded,   ///< no service has lost instances or is below its minimum
+        Restarting, ///< no service is in a crash loop
+        Cause,      ///< no losses have a host, subnet, field or etcd in common
     };
     Q_ENUM(Check)
     enum class Severity {
@@ -55,7 +57,9 @@ public:
     QString advice;              ///< what to do about it; empty if `what` makes that clear
     PackedInstances instances{}; ///< that are affected
     QString nameSpace{};
-    QString service{}; ///< of these instances; empty if they have several
+    QString service{};      ///< of these instances; empty if they have several
+    QString causeKind{};    ///< see Cause::kindWord(); empty: it is no cause
+    QStringList services{}; ///< that a cause affects
 
     bool operator==(const Finding &) const = default;
 };

@@ -9,6 +9,7 @@ etcd_registry_library(model
         base/documentdifference.cpp base/documentdifference.h
         base/durationtext.cpp base/durationtext.h
         base/fuzzymatch.cpp base/fuzzymatch.h
+        base/healthclock.h
         base/linediff.cpp base/linediff.h
         base/markdown.cpp base/markdown.h
         base/mergesorted.h
@@ -43,6 +44,12 @@ etcd_registry_library(model
         facts/detectionnotes.cpp facts/detectionnotes.h
         facts/instancefacts.cpp facts/instancefacts.h
         facts/statustext.cpp facts/statustext.h
+        health/causes.cpp health/causes.h
+        health/healthmonitor.cpp health/healthmonitor.h
+        health/processes.cpp health/processes.h
+        health/review.cpp health/review.h
+        health/rowkeeper.cpp health/rowkeeper.h
+        health/rules.h
         history/backfill.cpp history/backfill.h
         history/database.cpp history/database.h
         history/feed.cpp history/feed.h
@@ -56,6 +63,8 @@ etcd_registry_library(model
         history/journalfiles.cpp history/journalfiles.h
         history/journaltable.cpp history/journaltable.h
         history/moment.cpp history/moment.h
+        history/pastdetection.cpp history/pastdetection.h
+        history/pastreader.cpp history/pastreader.h
         history/recorder.cpp history/recorder.h
         history/report.cpp history/report.h
         history/retention.cpp history/retention.h
@@ -90,19 +99,18 @@ etcd_registry_library(model
         rows/arrangement.cpp rows/arrangement.h
         rows/comparerows.cpp rows/comparerows.h
         rows/countdown.h
-        rows/hostlosses.cpp rows/hostlosses.h
         rows/instancecolumn.h
         rows/instancefilter.cpp rows/instancefilter.h
         rows/instancestate.cpp rows/instancestate.h
+        rows/past.cpp rows/past.h
         rows/registrytitles.cpp rows/registrytitles.h
         rows/row.cpp rows/row.h
-        rows/rowkeeper.cpp rows/rowkeeper.h
         rows/rowoverlay.cpp rows/rowoverlay.h
         rows/serviceid.cpp rows/serviceid.h
         rows/servicestate.cpp rows/servicestate.h
         rows/servicestats.cpp rows/servicestats.h
-        rows/servicetracker.cpp rows/servicetracker.h
         rows/summary.cpp rows/summary.h
+        rows/verdict.cpp rows/verdict.h
         rows/weburls.cpp rows/weburls.h
         session/alerts.cpp session/alerts.h
         session/batch.cpp session/batch.h
@@ -112,6 +120,7 @@ etcd_registry_library(model
         session/servicefile.cpp session/servicefile.h
         session/session.cpp session/session.h
         session/sessionedits.cpp session/sessionedits.h
+        session/sessionpast.cpp
         session/sessionwrites.cpp
         session/settings.cpp session/settings.h
         session/settingsfile.h

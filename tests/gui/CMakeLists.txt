@@ -37,6 +37,7 @@ etcd_registry_tests(gui
         startpage
         theme
         tour
+        verdict
         wall
         referencewindow
         windowfiles

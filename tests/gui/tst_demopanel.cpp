@@ -57,7 +57,7 @@ private Q_SLOTS:
         QTRY_COMPARE(demo.effect(u"leave"_s)->light(), Light::Seen);
         QCOMPARE(demo.effect(u"crash"_s)->light(), Light::Waiting); // it takes its time
         QVERIFY(shows(demo, Tree, u"payments: 3 instances · 1 expiring"_s));
-        QVERIFY(shows(demo, Tree, u"payments: 2 up, 1 lost"_s));
+        QVERIFY(shows(demo, Tree, u"payments: 2 up, was 3"_s));
         QTRY_COMPARE(demo.effect(u"crash"_s)->light(), Light::Seen);
 
         demo.press(u"no-majority"_s);

@@ -63,7 +63,7 @@ void TestOverview::answersWithoutAClick()
     }
     QVERIFY(cluster.restartInstance(cart, 15s));
     cluster.crashInstance(cart);
-    QTRY_COMPARE(cell(overview, 1, Summary::Status), u"Degraded: 9 up, 1 lost"_s);
+    QTRY_COMPARE(cell(overview, 1, Summary::Status), u"Degraded: 9 up, was 10"_s);
     QCOMPARE(cell(overview, 1, Summary::Name), u"cart"_s);
     QCOMPARE(cell(overview, 0, Summary::Name), u"payment"_s);
     QCOMPARE(cell(overview, 0, Summary::Registry), u"Kratos"_s);

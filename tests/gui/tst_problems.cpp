@@ -105,7 +105,7 @@ void TestProblems::incidentOnTheReferenceCluster()
     const QString broken = u"/microservices/cart/broken"_s;
     QVERIFY(cluster.etcd().put(Api::V3, broken, "<b>"));
     TRY_SHOWS(view, u"Late heartbeats (1)");
-    TRY_SHOWS(view, u"9 up, 1 lost");
+    TRY_SHOWS(view, u"9 up, was 10");
     TRY_SHOWS(view, u"Services down (1)");
     auto *table = child<TableView>(view, u"problems"_s);
     QCOMPARE(rowWith(*table, u"Services down"_s).row(), 0);

@@ -21,9 +21,11 @@ constexpr std::array<QLatin1StringView, ReferenceCluster::servicesPerLayout> ref
 /// Sets key and value as the instance's framework does, without the layouts under test.
 static void encodeAsItsFramework(ReferenceCluster::Instance &instance)
 {
-    const QString address = u"127.0.0.1:%1"_s.arg(instance.port);
+    const QString address = instance.host + u':' + QString::number(instance.port);
     const QString url = "http://"_L1 + address;
-    const QString zone = instance.port % 2 == 0 ? u"eu-1"_s : u"eu-2"_s;
+    const QString zone = !instance.zone.isEmpty() ? instance.zone
+                         : instance.port % 2 == 0 ? u"eu-1"_s
+                                                  : u"eu-2"_s;
     if (instance.layout == "go-zero"_L1) {
         instance.key = instance.service + u'/' + QString::number(instance.lease);
         instance.value = address.toUtf8();
@@ -41,7 +43,7 @@ static void encodeAsItsFramework(ReferenceCluster::Instance &instance)
             QString(instance.service + u'-' + url).toUtf8(), QCryptographicHash::Sha1);
         instance.key = u"services/%1/%2"_s.arg(instance.service, QString::fromLatin1(hash.toHex()));
         document.insert("zone"_L1, zone);
-        document.insert("hostname"_L1, u"127.0.0.1"_s);
+        document.insert("hostname"_L1, instance.host);
         document.insert("port"_L1, instance.port);
         document.insert("host"_L1, address);
         document.insert("url"_L1, url);
@@ -60,13 +62,13 @@ ReferenceCluster::ReferenceCluster(const EtcdClusterOptions::PeerRoute &peerRout
 
 ReferenceCluster::~ReferenceCluster() = default;
 
-bool ReferenceCluster::start()
+bool ReferenceCluster::start(const std::function<void(Instance &)> &place)
 {
     if (!m_etcd.start())
         m_error = m_etcd.error();
     else if (!createUser())
         m_error = u"Could not enable authentication on the reference cluster"_s;
-    else if (!populate())
+    else if (!populate(place))
         m_error = u"Could not write the keys of the reference cluster"_s;
     return m_error.isEmpty();
 }
@@ -81,7 +83,7 @@ bool ReferenceCluster::createUser()
               });
 }
 
-bool ReferenceCluster::populate()
+bool ReferenceCluster::populate(const std::function<void(Instance &)> &place)
 {
     m_keeper = std::make_unique<LeaseKeeper>(
         m_etcd.endpoints(), m_etcd.certificates().clientConfiguration(), user, password);
@@ -91,6 +93,8 @@ bool ReferenceCluster::populate()
         for (const QLatin1StringView service : referenceServices) {
             for (int i = 0; i < instancesPerService; ++i) {
                 m_instances.append({.layout = layout, .service = service + suffix, .port = port++});
+                if (place)
+                    place(m_instances.last());
                 if (!restartInstance(m_instances.size() - 1))
                     return false;
             }

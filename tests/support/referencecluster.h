@@ -30,17 +30,20 @@ public:
     {
         QString layout;
         QString service;
-        int port = 0;  ///< on 127.0.0.1, unique; nothing listens there
+        int port = 0;  ///< unique; nothing listens there
         QString key{}; ///< go-zero: changes with the lease
         QByteArray value{};
         qint64 lease = 0;
+        QString host = QStringLiteral("127.0.0.1");
+        QString zone{}; ///< empty: one of two, by its port
     };
 
     explicit ReferenceCluster(const EtcdClusterOptions::PeerRoute &peerRoute = {});
     ~ReferenceCluster();
 
     /// False: see error(). Use: QVERIFY2(cluster.start(), qPrintable(cluster.error()))
-    bool start();
+    /// `place` can give each instance another host and zone.
+    bool start(const std::function<void(Instance &)> &place = {});
     QString error() const { return m_error; }
 
     /// The nodes and their certificates, and access to the keys as root.
@@ -61,7 +64,7 @@ public:
 
 private:
     bool createUser();
-    bool populate();
+    bool populate(const std::function<void(Instance &)> &place);
 
     EtcdCluster m_etcd;
     std::unique_ptr<LeaseKeeper> m_keeper;

@@ -8,6 +8,7 @@ etcd_registry_tests(unit
     PRECOMPILED tests
     LIBRARIES EtcdRegistry::CommandLine
     SOURCES hostile.h hostileanswers.cpp hostileoperations.cpp hostiletexts.cpp hostiletexts.h
+        simulatedfleet.cpp simulatedfleet.h
     CLASSES
         captures
         compare
@@ -66,7 +67,8 @@ etcd_registry_tests(unit
         storedfiles
         semantics
         leaseschedule
-        servicetracker
+        health
+        simulation
         summary
         nestedfields
         commandtable

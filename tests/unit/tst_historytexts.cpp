@@ -111,11 +111,9 @@ private Q_SLOTS:
         for (const Layout::Record &each : std::as_const(lost))
             story.happen(expired, each, 1400ms);
         story.happen(expired, record(u"cart"_s, u"b"_s), 1min);
-        QCOMPARE(
-            story.summaries(),
-            (QStringList{
-                u"3 instances of 3 services expired within 3 s, all on 10.4.2.7; pay went down"_s,
-                u"1 instance of cart expired; cart went down"_s}));
+        QCOMPARE(story.summaries(),
+                 (QStringList{u"All 3 instances on 10.4.2.7 expired within 3 s; pay went down"_s,
+                              u"1 instance of cart expired; cart went down"_s}));
         const Timeline timeline =
             story.store
                 .read([](Database &database) { return readTimeline(database, {source()}, {}, {}); })

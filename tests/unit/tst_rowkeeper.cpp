@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "layout/snapshot.h"
-#include "model/rows/rowkeeper.h"
+#include "model/health/rowkeeper.h"
 #include "testmain.h"
 #include "waiting.h"
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "model/health/healthmonitor.h"
 #include "model/items/summarymodel.h"
 #include "modelfixture.h"
 #include "testmain.h"
@@ -21,7 +22,6 @@ class TestSummary : public QObject
 private Q_SLOTS:
     void followsRandomChanges();
     void chartsOnlyWhatWasObserved();
-    void forgetsLosses();
 };
 
 static SummaryRequest requestFor(const RowsUpdate &update)
@@ -40,7 +40,8 @@ void TestSummary::followsRandomChanges()
         paths.append(u"n/s%1/%2"_s.arg(i % 8).arg(i));
     const Rows all = makeRows(paths);
     QRandomGenerator random(1);
-    ServiceStatsTracker tracker;
+    HealthMonitor monitor;
+    monitor.setListed(all.first().instance->registry, true);
     SummaryModel model(Summary::Kind::Service);
     const QAbstractItemModelTester tester(&model);
     Rows before;
@@ -60,21 +61,20 @@ void TestSummary::followsRandomChanges()
         }
         const QPersistentModelIndex selected = model.index(0, Summary::Name);
         const QString name = selected.data().toString();
-        const RowsUpdate update = updateOf(std::exchange(before, rows), rows);
-        tracker.apply(update, {});
+        const RowsUpdate update = monitor.update(std::exchange(before, rows), rows, {});
         SummaryRequest request = requestFor(update);
         request.keepsOrder = round % 3 == 1;
-        model.apply(summarize(request, tracker.stats(), model.rows()), {});
+        model.apply(summarize(request, model.rows()), {});
 
         QCOMPARE(model.rowCount(), expected.size());
-        QCOMPARE(tracker.stats().size(), expected.size());
+        QCOMPARE(update.services.size(), expected.size());
         QCOMPARE(selected.data().toString(), expected.contains(name) ? name : QString());
         for (const Summary &row : model.rows())
-            QCOMPARE(row.stats.versions, expected.value(row.totals.service));
+            QCOMPARE(row.totals.stats.versions, expected.value(row.totals.service));
         const auto rank = [](const Summary &row) {
             return std::pair(100 * row.totals.counts[InstanceState::Late]
                                  / row.totals.counts.total(),
-                             row.stats.versions.size());
+                             row.totals.stats.versions.size());
         };
         QVERIFY(request.keepsOrder ? selected.row() <= 0
                                    : std::ranges::is_sorted(model.rows(), std::greater(), rank));
@@ -85,37 +85,21 @@ void TestSummary::chartsOnlyWhatWasObserved()
 {
     const Instance::Clock::time_point start(minuteOf(Instance::Clock::now()) + 1min);
     const Rows all = makeRows({u"n/s/1"_s, u"n/s/2"_s, u"n/s/3"_s});
-    ServiceStatsTracker tracker;
+    HealthMonitor monitor;
+    monitor.setListed(all.first().instance->registry, true);
     RowsUpdate update;
     for (const auto &[time, count] : {std::pair(0s, 3), {70s, 1}, {80s, 3}, {250s, 2}}) {
-        update = updateOf(update.rows, all.first(count));
-        tracker.apply(update, start + time);
+        const EpochMs now = QDateTime::currentMSecsSinceEpoch() - since(start + time).count();
+        monitor.record({Change::Kind::Changed, all.first()}, {0, now, now});
+        update = monitor.update(update.rows, all.first(count), {now, start + time});
     }
     SummaryModel model(Summary::Kind::Service);
-    model.apply(summarize(requestFor(update), tracker.stats(), {}), {});
+    model.apply(summarize(requestFor(update), {}), {});
     for (const auto minute : {0min, 1min, 2min, 3min, 4min, 6min})
         model.setNow(start + minute, minute == 3min);
     QCOMPARE(model.lastHour(0).mid(52), (QList{-1, 3, 1, 3, -1, 2, -1, 2}));
     QCOMPARE(model.index(0, Summary::LastChange).data().toString(), u"1 min ago"_s);
-    QCOMPARE(model.rows().first().stats.lastHour(start + 2h), QList<int>(60, 2));
-}
-
-void TestSummary::forgetsLosses()
-{
-    const Row row = makeRows({u"n/s/1"_s}).constFirst();
-    const auto now = Instance::Clock::now();
-    HostLosses losses;
-    const auto after = [&](Change::Kind kind) {
-        losses.record({.kind = kind, .live = row, .at = now});
-        return losses.recent(now).size();
-    };
-    QCOMPARE(after(Change::Kind::Left), 0);
-    QCOMPARE(after(Change::Kind::Expired), 1);
-    QCOMPARE(losses.recent(now + 61min).size(), 0);
-    QCOMPARE(after(Change::Kind::Joined), 0);
-    QCOMPARE(after(Change::Kind::Gone), 1);
-    losses.dismiss(ServiceId::of(*row.instance));
-    QCOMPARE(losses.recent(now).size(), 0);
+    QCOMPARE(model.rows().first().totals.stats.lastHour(start + 2h), QList<int>(60, 2));
 }
 
 QTEST_GUILESS_MAIN(TestSummary)

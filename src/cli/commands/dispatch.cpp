@@ -6,6 +6,7 @@
 #include "cli/commands/diffcommand.h"
 #include "cli/commands/doctorcommand.h"
 #include "cli/commands/editcommand.h"
+#include "cli/commands/expectcommand.h"
 #include "cli/commands/exportatcommand.h"
 #include "cli/commands/historycommands.h"
 #include "cli/commands/importservices.h"
@@ -76,6 +77,7 @@ std::unique_ptr<Command> makeCommand(const Options &options)
         {u"weight"_s, makeAs<EditCommand>},     {u"drain"_s, makeAs<EditCommand>},
         {u"undrain"_s, makeAs<EditCommand>},    {u"probe"_s, makeAs<ProbeCommand>},
         {u"history"_s, makeAs<HistoryCommand>}, {u"diff"_s, makeAs<DiffCommand>},
+        {u"dismiss"_s, makeAs<ExpectCommand>},  {u"expect"_s, makeAs<ExpectCommand>},
     };
     static decltype(makers) forAllLayouts{{u"export"_s, makeAs<ExportAllCommand>},
                                           {u"list"_s, makeAs<ListAllCommand>},

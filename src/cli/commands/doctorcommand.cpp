@@ -4,9 +4,11 @@
 #include "base/continuation.h"
 #include "base/json.h"
 #include "base/plaintext.h"
+#include "cli/commands/historycommands.h"
 #include "cli/output/output.h"
 #include "cli/output/table.h"
 #include "cluster/detection.h"
+#include "doctor/healthfindings.h"
 #include "doctor/registrychecks.h"
 #include "layout/layouts.h"
 #include "model/rows/registrytitles.h"
@@ -44,19 +46,24 @@ QString colored(Severity severity, bool color)
 
 QByteArray jsonOf(const Finding &finding)
 {
-    return Json::object({
+    Json::Fields fields{
         {u"check"_s, Json::quoted(nameOf(finding.check))},
         {u"severity"_s, Json::quoted(nameOf(finding.severity))},
         {u"what"_s, Json::quoted(finding.what)},
         {u"where"_s, Json::quoted(finding.where)},
         {u"advice"_s, Json::quoted(finding.advice)},
-    });
+    };
+    if (!finding.causeKind.isEmpty())
+        fields += Json::Fields{{u"kind"_s, Json::quoted(finding.causeKind)},
+                               {u"services"_s, jsonStrings(finding.services)}};
+    return Json::object(fields);
 }
 
 } // namespace
 
 void DoctorCommand::start()
 {
+    readPast(m_session);
     if (m_options.allLayouts)
         SurveyCommand::start();
     else
@@ -94,7 +101,8 @@ void DoctorCommand::surveyed()
         findUnexamined();
     }
     checkLeases([this] {
-        judgeLeases();
+        reportLeases();
+        reportServices();
         partDone();
     });
 }
@@ -154,15 +162,15 @@ void DoctorCommand::findUnexamined()
     detection->start();
 }
 
-void DoctorCommand::judgeLeases()
+void DoctorCommand::reportLeases()
 {
     std::map<ServiceId, PackedInstances> late;
     int leased = 0, unchecked = 0;
     const Rows rows = selectedRows();
     for (const Row &row : rows) {
-        if (row.instance->lease == 0)
+        if (row.instance->cutShort.count() > 0) // the check Ttl reports that
             continue;
-        ++leased;
+        leased += row.instance->lease != 0 ? 1 : 0;
         unchecked += row.isUnchecked;
         if (row.state == InstanceState::Late || row.state == InstanceState::Expiring)
             late[ServiceId::of(*row.instance)].append(row.instance);
@@ -177,12 +185,43 @@ void DoctorCommand::judgeLeases()
             Finding{Finding::Check::Lease, Severity::Ok, tr("No heartbeat is late."), where, {}};
 }
 
+void DoctorCommand::reportServices()
+{
+    const auto isWanted = [this](const ServiceId &id) { return isSelected(id, m_options); };
+    Findings found;
+    for (const Cause &cause : m_session.update()->causes) {
+        if (std::ranges::any_of(cause.down + cause.degraded, isWanted))
+            found += causeFinding(cause);
+    }
+    for (const ServiceCounts &service : m_session.services()) {
+        if (const std::optional<Finding> finding = serviceFinding(service);
+            finding && isWanted(service.id()))
+            found += *finding;
+    }
+    const QString where = m_options.connection.toString();
+    // With all layouts, the check Registries has reported the session's errors.
+    const QStringList errors = m_options.allLayouts ? QStringList() : m_session.errors();
+    if (const QString gaps = (errors + QStringList{m_session.pastWarning()}).join(u' ').trimmed();
+        !gaps.isEmpty())
+        found += Finding{Finding::Check::Down, Severity::Unknown, gaps, where, {}};
+    else if (found.isEmpty() && !m_session.status().error)
+        found += Finding{Finding::Check::Down,
+                         Severity::Ok,
+                         tr("No service is down, restarting or missing instances."),
+                         where,
+                         {}};
+    m_report.findings += found;
+}
+
 void DoctorCommand::partDone()
 {
     if (--m_openParts > 0)
         return;
     Findings findings = m_report.findings;
     std::ranges::stable_sort(findings, {}, &Finding::check);
+    std::ranges::stable_sort(findings, {}, [](const Finding &each) {
+        return std::pair(each.check != Finding::Check::Cause, each.causeKind.isEmpty());
+    });
     // An Unknown finding says that a check could not tell, not that something is wrong.
     const auto isOk = [](const Finding &finding) { return finding.severity <= Severity::Unknown; };
     const bool isHealthy = std::ranges::all_of(findings, isOk);

@@ -19,7 +19,8 @@ private:
     void surveyFailed(const Error &error) override;
     void examine(const QList<ConnectionString> &registries);
     void findUnexamined();
-    void judgeLeases();
+    void reportLeases();
+    void reportServices();
     void partDone();
     static QByteArray wellText(bool isSeen); ///< isSeen: each check could tell
     QByteArray text(const Findings &findings) const;

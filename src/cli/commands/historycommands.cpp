@@ -5,14 +5,11 @@
 #include "cli/output/eventoutput.h"
 #include "cli/output/output.h"
 #include "cli/output/table.h"
-#include "cluster/detectionv3.h"
-#include "etcd/etcderror.h"
 #include "layout/semantics.h"
 #include "model/base/translation.h"
 #include "model/history/history.h"
 #include "model/session/settings.h"
 #include "process/terminal.h"
-#include "registryaccess.h"
 
 using namespace Qt::StringLiterals;
 
@@ -46,6 +43,12 @@ void readHistory(Session &session)
     session.history().setOptions(options);
 }
 
+void readPast(Session &session, ServiceFile::Access services)
+{
+    session.storeServicesIn(ServiceFile::defaultFolder(), services);
+    session.history().setOptions({.folder = Settings().historyOptions().folder, .isScratch = true});
+}
+
 HistoryCommand::HistoryCommand(const Options &options)
     : SurveyCommand(options)
 {
@@ -63,8 +66,9 @@ void HistoryCommand::surveyed()
         && !askYesOrNo(tr("Replay all past events of %1?").arg(m_options.connection.toString())))
         return readSpan();
     history.replayAll();
-    connect(&history, &History::statusChanged, this, [this, &history] {
-        if (history.isSettled() && history.disconnect(this))
+    auto *waiter = new QObject(this);
+    connect(&m_session, &Session::freshnessChanged, waiter, [this, waiter] {
+        if (m_session.knowsPast() && m_session.disconnect(waiter))
             readSpan();
     });
 }
@@ -154,25 +158,17 @@ ListAtCommand::ListAtCommand(const Options &options)
 /// A registry whose keys were all deleted since can be found only at that revision.
 void ListAtCommand::detectPastRegistries()
 {
-    m_detection = std::make_shared<DetectionV3>(
-        RegistryAccess::connectionTo(m_registry, m_session.registries().own()));
-    m_detection->look(m_options.moment.revision)
-        | then(this, [this](const Result<Detection::Found> &found) {
-              if (found) {
-                  for (const FoundRegistry &each : found->registries)
-                      m_session.registries().offer(each.id());
-              } else if (!isFutureRevision(found.error())) {
-                  complain(tr("Registries that have no keys now may be missing. Select one with "
-                              "--layout."));
-              }
-              surveyAgain();
-          });
+    m_session.detectAt(m_options.moment.revision) | then(this, [this](const Result<void> &found) {
+        if (!found)
+            complain(
+                tr("Registries that have no keys now may be missing. Select one with --layout."));
+        surveyAgain();
+    });
 }
 
 void ListAtCommand::surveyed()
 {
-    if (!m_detection && m_options.allLayouts && m_options.moment.revision > 0
-        && m_options.connection.api != Api::V2)
+    if (m_options.moment.revision > 0 && !std::exchange(m_hasDetected, true))
         return detectPastRegistries();
     m_session.history().stateAt(m_options.moment)
         | then(this, [this](const Result<PastState> &state) {

@@ -4,7 +4,6 @@
 #include "cli/commands/survey.h"
 
 namespace EtcdRegistry {
-class DetectionV3;
 struct HistoryEvent;
 struct HistorySpan;
 struct PastState;
@@ -15,6 +14,8 @@ namespace EtcdRegistry::Cli {
 // These apply the window's history settings. Call one of them before Session::start().
 void recordHistory(Session &session); ///< says on stderr if the settings keep it off the disk
 void readHistory(Session &session);   ///< it writes nothing
+/// For the verdict: reads the history and etcd's past, and adds nothing to the history's file.
+void readPast(Session &session, ServiceFile::Access services = ServiceFile::Access::ReadOnly);
 
 /// The command `history [NAME] [--since TIME]`.
 class HistoryCommand : public SurveyCommand
@@ -45,7 +46,7 @@ private:
     void detectPastRegistries();
     virtual QByteArray output(const QList<Instance> &instances) const;
 
-    std::shared_ptr<DetectionV3> m_detection;
+    bool m_hasDetected = false;
 };
 
 } // namespace EtcdRegistry::Cli

@@ -3,10 +3,10 @@
 
 #include "base/json.h"
 #include "base/plaintext.h"
+#include "cli/commands/historycommands.h"
 #include "cli/output/output.h"
 #include "cli/output/table.h"
 #include "layout/layouts.h"
-#include "layout/semantics.h"
 #include "model/base/translation.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
@@ -39,6 +39,9 @@ QByteArray ServiceStatus::json() const
     Json::Fields counted;
     for (auto each = versions.cbegin(); each != versions.cend(); ++each)
         counted.append({each.key(), QByteArray::number(*each)});
+    const LayoutDescription *layout = descriptionOf(service.registry);
+    const QString root =
+        layout && service.registry.root().isEmpty() ? layout->root : service.registry.root();
     return Json::object(
         {{u"layout"_s, Json::quoted(service.registry.layout())},
          {u"namespace"_s, Json::quoted(service.nameSpace)},
@@ -49,7 +52,10 @@ QByteArray ServiceStatus::json() const
          {u"unchecked"_s, QByteArray::number(service.counts[InstanceState::Unchecked])},
          {u"broken"_s, QByteArray::number(service.counts[InstanceState::Broken])},
          {u"drained"_s, QByteArray::number(drained)},
-         {u"versions"_s, Json::object(counted)}});
+         {u"versions"_s, Json::object(counted)},
+         {u"root"_s, Json::quoted(root)},
+         {u"expected"_s, QByteArray::number(service.expected)},
+         {u"reasons"_s, jsonStrings(reasonWords(service.reasons))}});
 }
 
 QString ServiceStatus::versionsText() const
@@ -65,7 +71,8 @@ QString ServiceStatus::versionsText() const
 QString ServiceStatus::details() const
 {
     const InEnglish english;
-    return (shortageTexts(service).mid(0, 1) + stateCountTexts(service.counts)).join(u", "_s);
+    return (shortageTexts(service).mid(0, 1) + stateCountTexts(service.counts) + noteTexts(service))
+        .join(u", "_s);
 }
 
 } // namespace
@@ -73,7 +80,7 @@ QString ServiceStatus::details() const
 StatusCommand::StatusCommand(const Options &options)
     : SurveyCommand(options)
 {
-    m_session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::ReadOnly);
+    readPast(m_session);
 }
 
 void StatusCommand::surveyed()
@@ -87,16 +94,22 @@ void StatusCommand::report()
     auto row = m_session.rows().begin();
     for (const ServiceCounts &service : m_session.services()) {
         const auto first = std::exchange(row, row + service.counts.total());
-        if (!isSelected(service.id(), m_options))
+        if (!isSelected(service.id(), m_options)
+            || (service.isFinished && m_options.name().isEmpty()))
             continue;
         ServiceStatus &status = all.emplace_back(ServiceStatus{service, stateOf(service)});
-        if (m_session.status().error)
-            status.state = std::max(status.state, ServiceState::Unknown);
-        for (auto each = first; each != row; ++each) {
-            status.drained += each->instance->isDrained;
-            if (const QString version = versionOf(*each->instance); !version.isEmpty())
-                ++status.versions[version];
+        if (service.isFinished) { // whoever names a service expects it
+            status.state = ServiceState::Down;
+            status.service.reasons = Reason::Absent;
         }
+        if (m_session.status().error) {
+            status.state = std::max(status.state, ServiceState::Unknown);
+            status.service.reasons |= Reason::Stale;
+        }
+        status.drained = int(
+            std::count_if(first, row, [](const Row &each) { return each.instance->isDrained; }));
+        status.versions = service.stats.versions;
+        status.versions.remove({});
     }
     std::ranges::stable_sort(all, std::greater(), &ServiceStatus::state);
 
@@ -116,6 +129,11 @@ void StatusCommand::report()
     if ((!all.empty() || m_options.output == Options::Output::Json)
         && !print(listed(table, objects, serviceNames, m_options)))
         return finish(Failed);
+    for (const Cause &cause : m_session.update()->causes) {
+        if (std::ranges::any_of(cause.down + cause.degraded,
+                                [this](const ServiceId &id) { return isSelected(id, m_options); }))
+            complain(cause.text());
+    }
     bool isWhole = reportGaps();
     // With a layout, the result does not depend on finding other registries.
     if (!descriptionOf(m_options.connection) && !m_session.registries().gaps().isEmpty()) {

@@ -89,7 +89,7 @@ void SurveyCommand::awaitListing()
     const History &history = m_session.history();
     // During an outage nothing can be added to the history, but what is stored can be read.
     const bool isHistoryReady =
-        !history.isEnabled() || history.isSettled()
+        !history.isEnabled() || (history.isSettled() && m_session.knowsPast())
         || (status.error && (history.isOpen() || m_historyLimit.hasExpired()));
     if (status.freshness == Session::Freshness::Connecting && status.error) {
         m_isListed = true;
@@ -147,7 +147,12 @@ void SurveyCommand::awaitLeases()
 
 bool SurveyCommand::reportGaps() const
 {
-    QStringList errors = m_session.errors() + m_session.history().problems();
+    QStringList errors = m_session.errors();
+    if (!m_session.history().isScratch()) {
+        errors += m_session.pastProblems();
+    } else if (const QString warning = m_session.pastWarning(); !warning.isEmpty()) {
+        complain(warning);
+    }
     if (const auto &error = m_session.status().error)
         errors.append(tr("The results may be out of date. %1").arg(error->message()));
     const QStringList lines =

@@ -163,7 +163,7 @@ private:
         }
         if (m_result.writeOnly && (!m_result.program.isEmpty() || m_result.arguments.size() > 1))
             return fail(tr("--write-only and --no-ttl can't be used with a command."));
-        if (!readEdit() || !readMoment(u"at"_s) || !readMoment(u"since"_s))
+        if (!readEdit() || !readExpectation() || !readMoment(u"at"_s) || !readMoment(u"since"_s))
             return false;
         return command->name == "join"_L1 ? readProgram()
                : command->name == "leave"_L1
@@ -171,6 +171,24 @@ private:
                    : m_result.program.isEmpty()
                          || fail(tr("%1 does not run a command: remove the arguments after --.")
                                      .arg(words[0]));
+    }
+
+    bool readExpectation()
+    {
+        if (m_result.command != "expect"_L1)
+            return true;
+        const QStringList choices{u"min"_s, u"optional"_s, u"clear"_s};
+        if (std::ranges::count_if(choices,
+                                  [this](const QString &each) { return m_parser.isSet(each); })
+            != 1)
+            return fail(tr("expect needs exactly one of --min N, --optional and --clear."));
+        const int minimum = value(u"min"_s).toInt();
+        if (m_parser.isSet(u"min"_s) && (minimum < 1 || minimum > Expectation::maxMinimum))
+            return fail(tr("--min must be a whole number from 1 to %1. Use --optional for a "
+                           "service that may be absent.")
+                            .arg(Expectation::maxMinimum));
+        m_result.expectation = Expectation{minimum, m_parser.isSet(u"optional"_s)};
+        return true;
     }
 
     bool readMoment(const QString &option)
@@ -423,7 +441,7 @@ bool Options::isEdit() const
 bool Options::detectsRegistries() const
 {
     return isEdit() || command == "status"_L1 || command == "probe"_L1 || command == "history"_L1
-           || records;
+           || records || command == "dismiss"_L1 || command == "expect"_L1;
 }
 
 Message usageError(const QString &reason, const QString &command)

@@ -6,6 +6,7 @@
 #include "layout/service.h"
 #include "model/edit/editplan.h"
 #include "model/history/moment.h"
+#include "model/rows/past.h"
 #include "scenario/scenario.h"
 
 #include <QStringList>
@@ -74,7 +75,8 @@ struct Options
     QByteArray importText;   ///< import: the file, which prepareCommand() turns into services
     Service importPreset;
     DiffRequest diff;
-    Scenario scenario;    ///< apply: what is to be registered, and its behaviour
+    std::optional<Expectation> expectation; ///< expect
+    Scenario scenario;                      ///< apply: what is to be registered, and its behaviour
     QStringList warnings; ///< for standard error, in addition to those of the connection
 
     QString name() const { return arguments.value(0); } ///< name of the service; empty: none given

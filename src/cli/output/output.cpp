@@ -374,4 +374,12 @@ void complain(const QString &text)
     writeError(clear + plainText(text).toUtf8() + '\n');
 }
 
+QByteArray jsonStrings(const QStringList &texts)
+{
+    QByteArrayList quoted;
+    for (const QString &text : texts)
+        quoted += Json::quoted(text);
+    return '[' + quoted.join(',') + ']';
+}
+
 } // namespace EtcdRegistry::Cli

@@ -65,4 +65,6 @@ bool askYesOrNo(const QString &question); ///< the default is no
 /// Writes one line to standard error.
 void complain(const QString &text);
 
+QByteArray jsonStrings(const QStringList &texts); ///< an array on one line
+
 } // namespace EtcdRegistry::Cli

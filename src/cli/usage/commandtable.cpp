@@ -3,6 +3,7 @@
 
 #include "base/connectionoptions.h"
 #include "base/sentence.h"
+#include "cli/usage/tabletexts.h"
 #include "model/base/translation.h"
 #include "model/join/copyas.h"
 
@@ -15,14 +16,6 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {
 namespace {
-
-struct CommandTable
-{
-    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::CommandTable)
-public:
-    static QList<CommandInfo> commands();
-    static QList<OptionInfo> options();
-};
 
 /// Makes a table once per language: the manual page is English, but the parser has used the tables
 /// before it finds that command.
@@ -133,18 +126,35 @@ QList<CommandInfo> CommandTable::commands()
          1, 1, QStringList{u"url"_s, u"path"_s} + output},
         {u"status"_s, u"[NAME]"_s, tr("show the state of each service, worst first"),
          tr("Covers all detected registries, unless a layout or a namespace is given. A service is "
-            "down if no instance is in traffic. It is degraded if instances are late or broken, or "
-            "fewer than the minimum set in etcd-registry-browser. It is unknown if some leases "
-            "could not be checked.\n"
-            "A service without instances is included only if etcd-registry-browser, history or "
-            "watch --record has recorded it as down. Run history first to find such services, or "
-            "pass NAME to check for one.\n"
+            "down if no instance is in traffic. It is degraded if it has lost instances, is "
+            "restarting, has late or broken instances, or has fewer than expected. It is unknown "
+            "if some leases could not be checked.\n"
+            "It finds earlier losses in the stored history and in etcd's past revisions, and "
+            "writes nothing. What they have in common, such as a host, is printed on stderr.\n"
             "The exit status is 0 if all services are healthy. It is 1 if a service is not "
             "healthy, none is found or the search for registries was incomplete, and 3 if the "
             "cluster can't be read.\n"
             "JSON fields: layout, namespace, name, state, instances, late (including expiring), "
-            "unchecked, broken, drained and versions (a count per version)."),
+            "unchecked, broken, drained, versions (a count per version), root, expected and "
+            "reasons (an array)."),
          0, 1, output},
+        {u"dismiss"_s,
+         u"NAME"_s,
+         tr("accept a service's losses, or that it is gone"),
+         tr("Ends the alarm for the instances that it has lost so far, here and in the window. "
+            "Later losses count again. An absent service also loses its minimum. Nothing is "
+            "written to etcd. The exit status is 1 if there is nothing to dismiss."),
+         1,
+         1,
+         {}},
+        {u"expect"_s,
+         u"NAME"_s,
+         tr("set a service's minimum, or mark it as optional"),
+         tr("The choice is stored on this machine, and applies to status, doctor and the window. "
+            "Nothing is written to etcd."),
+         1,
+         1,
+         {u"min"_s, u"optional"_s, u"clear"_s}},
         {u"list"_s, u"[NAME]"_s, tr("list registered instances"),
          tr("Prints the service name of each instance in or under the connection's namespace. NAME "
             "selects one service. On a terminal, prints a table with URLs and, for up to 1,000 "
@@ -278,160 +288,6 @@ QList<CommandInfo> CommandTable::commands()
 
 // Options of the npm package's command have the same names and letters here: so -h is --hostname,
 // not --help.
-QList<OptionInfo> CommandTable::options()
-{
-    QList<OptionInfo> table{
-        {u"etcd"_s, u"e"_s, u"CONNECTION"_s,
-         tr("Connection string (default: ETCD_REGISTRY, then ETCDCTL_ENDPOINTS, then "
-            "127.0.0.1:4001).")},
-        {u"profile"_s, {}, u"NAME"_s, tr("Use a saved connection (see profiles).")},
-        {.name = u"password-file"_s,
-         .value = u"FILE"_s,
-         .text = tr("Read the password from the first line of FILE."),
-         .file = true},
-        {u"layout"_s,
-         {},
-         u"NAME"_s,
-         tr("Registry layout: native (default) or a framework's (see layouts). With all, the "
-            "commands status, list, lookup, watch, export and doctor cover every detected "
-            "registry.")},
-        {u"root"_s, {}, u"PREFIX"_s, tr("Key prefix of the registry (default: the layout's).")},
-        {u"color"_s,
-         {},
-         u"WHEN"_s,
-         tr("Coloured output: auto (default; on a terminal, unless NO_COLOR is set), always or "
-            "never."),
-         {u"auto"_s, u"always"_s, u"never"_s},
-         u"auto"_s},
-        {u"help"_s, {}, {}, tr("Show help.")},
-        {u"version"_s, {}, {}, tr("Print the version.")},
-        {u"port"_s,
-         u"p"_s,
-         u"PORT"_s,
-         tr("Port of the instance (default: none; with COMMAND, a free port)."),
-         {},
-         u"0"_s},
-        {u"hostname"_s, u"h"_s, u"HOST"_s,
-         tr("Host of the instance (default: this machine's address).")},
-        {.name = u"count"_s,
-         .value = u"N"_s,
-         .text = tr("Register N instances on consecutive ports."),
-         .preset = u"1"_s,
-         .textFor = {{u"lookup"_s,
-                      tr("Look up N times and show how often each instance was chosen.")}}},
-        {u"field"_s,
-         {},
-         u"KEY=TEXT"_s,
-         tr("Add a field to the document; may be repeated. Use KEY:=JSON for non-string values. "
-            "metadata.zone=eu sets a nested field if the layout declares that object."),
-         {},
-         {},
-         false,
-         {{u"edit"_s,
-           tr("Set the field at a dotted path; may be repeated. A number or boolean keeps "
-              "its type. Use KEY:=JSON for any other type.")}}},
-        {u"doc"_s,
-         {},
-         u"FILE"_s,
-         tr("Read the document, a JSON object, from FILE (- for stdin)."),
-         {},
-         {},
-         true},
-        {u"let-go"_s,
-         {},
-         {},
-         tr("Do not re-register if another client deletes or overwrites the key. In v3, an edit "
-            "that keeps the lease is never reverted.")},
-        {u"no-take-over"_s,
-         {},
-         {},
-         tr("Fail if the key exists with a different document (default: overwrite it and warn).")},
-        {u"wait"_s,
-         u"w"_s,
-         u"MS"_s,
-         tr("Delay between deregistering and sending SIGTERM to COMMAND, in milliseconds or with a "
-            "unit (default: 2000)."),
-         {},
-         u"2000"_s},
-        {u"slack"_s,
-         u"s"_s,
-         u"MS"_s,
-         tr("Delay between SIGTERM and SIGKILL, in milliseconds or with a unit (default: 5000)."),
-         {},
-         u"5000"_s},
-        {u"check"_s,
-         {},
-         {},
-         tr("Deregister while COMMAND refuses connections, and re-register when it recovers.")},
-        {u"write-only"_s, {}, {}, tr("Write the keys once and exit. They expire after their TTL.")},
-        {u"no-ttl"_s, {}, {}, tr("Like --write-only, but the keys stay until they are deleted.")},
-        {.name = u"dry-run"_s,
-         .text = tr("Show the changes without writing them."),
-         .textFor = {{u"apply"_s,
-                      tr("Print the planned keys in export format without writing them.")}}},
-        {u"path"_s,
-         {},
-         u"PATH"_s,
-         tr("Send an HTTP GET for PATH; a status below 400 counts as reachable.")},
-        {u"url"_s, {}, u"URL"_s, tr("Select only instances with this URL.")},
-        {u"yes"_s, {}, {}, tr("Do not ask for confirmation.")},
-        {.name = u"verbose"_s,
-         .letter = u"v"_s,
-         .text = tr("Print full documents as trees."),
-         .textFor = {{u"join"_s, tr("Print the full document as a tree. With COMMAND, report "
-                                    "registration on stderr instead.")},
-                     {u"watch"_s, tr("Report on stderr when the watch starts.")},
-                     {u"doctor"_s, tr("Also list the checks that passed or could not run.")}}},
-        {u"output"_s,
-         {},
-         u"FORMAT"_s,
-         tr("Output format: table, json, jsonl (one value per line), names, or names0 "
-            "(NUL-terminated; omits unprintable names)."),
-         {u"table"_s, u"json"_s, u"jsonl"_s, u"names"_s, u"names0"_s}},
-        {u"for"_s,
-         {},
-         u"TIME"_s,
-         tr("Exit after TIME, such as 500ms, 30s, 1h30m or 1d (default unit: seconds).")},
-        {u"at"_s,
-         {},
-         u"TIME"_s,
-         tr("Read a past moment: an age (90m), a time (18:02, 2026-01-31T18:02) or a revision "
-            "(rev:1234).")},
-        {u"since"_s,
-         {},
-         u"TIME"_s,
-         tr("Print only events that may have happened after an age (90m), a time (18:02, "
-            "2026-01-31T18:02) or a revision (rev:1234).")},
-        {u"full"_s,
-         {},
-         {},
-         tr("Replay all events that etcd still has. This can block its writes for seconds. Prints "
-            "an estimate first, and on a terminal asks for confirmation.")},
-        {u"record"_s,
-         {},
-         {},
-         tr("Watch all detected registries, and keep their history as the window does.")},
-        {u"until"_s,
-         {},
-         u"EVENT"_s,
-         tr("Exit when EVENT occurs: joined, changed, left, expired, late or gone."),
-         {u"joined"_s, u"changed"_s, u"left"_s, u"expired"_s, u"late"_s, u"gone"_s}},
-        {u"addresses"_s,
-         {},
-         u"MODE"_s,
-         tr("Whether addresses and IDs count: include or ignore (default: include only if both "
-            "sides are the same cluster and namespace)."),
-         {u"include"_s, u"ignore"_s}},
-        {u"namespace"_s,
-         {},
-         u"NAME"_s,
-         tr("Compare only this namespace. Give it twice for a namespace of A and one of B.")},
-        {u"ignore"_s, {}, u"FIELD"_s, tr("Ignore the field at this dotted path; may be repeated.")},
-        {u"json"_s, {}, {}, tr("Same as --output json.")},
-    };
-    return table;
-}
-
 const QList<CommandInfo> &commandTable()
 {
     return inCurrentLanguage(&CommandTable::commands);

@@ -172,8 +172,7 @@ std::optional<Baseline> LiveCluster::baseline(RegistryId registry) const
         return std::nullopt;
     Baseline baseline{.revision = sync.revision(),
                       .prefix = sync.scope().prefix(),
-                      .isPartial = sync.scope().isPartial(),
-                      .firstRevision = sync.firstRevision()};
+                      .isPartial = sync.scope().isPartial()};
     baseline.instances.reserve(sync.table().size());
     for (const PackedLiveInstance &live : sync.table().instances())
         baseline.instances.append(live.instance);

@@ -218,7 +218,7 @@ void LiveSync::listed(const Result<Listing> &listing, milliseconds sinceLast)
 void LiveSync::begin(const Listing &listing, FirstListing *decoded)
 {
     m_report.heard(listing.observed);
-    m_firstRevision = m_observed = listing.revision;
+    m_observed = listing.revision;
     m_table.begin(
         listing, m_connection.cluster().api, layoutOf(m_connection.text()),
         [this](const QList<PackedLiveInstance> &all) { Q_EMIT began(all); }, decoded);

@@ -41,9 +41,8 @@ public:
     LiveTable &table() { return m_table; }
     const LiveReport &report() const { return m_report; }
     KeyScope &scope() { return m_scope; }
-    qint64 revision() const { return m_observed; }           ///< of the last Observation
-    qint64 firstRevision() const { return m_firstRevision; } ///< of the first listing
-    bool isCurrent() const;                                  ///< see Observation
+    qint64 revision() const { return m_observed; } ///< of the last Observation
+    bool isCurrent() const;                        ///< see Observation
 
 Q_SIGNALS:
     void loading(const EtcdRegistry::LoadProgress &progress); ///< see LiveCluster
@@ -105,7 +104,6 @@ private:
     LiveReport m_report;
 
     QString m_fallbackService;
-    qint64 m_firstRevision = 0;
     qint64 m_observed = 0;
     qint64 m_latestEvent = 0;
     /// Whether the cluster was out of sight since the last listing. It may have been restored from

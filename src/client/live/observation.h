@@ -14,6 +14,9 @@ struct Observation
         Reset,   ///< the store was replaced, or other keys are followed: `from` means nothing
     };
 
+    /// Observations come once a second. After a longer pause, as in a suspend, times are not known.
+    static constexpr qint64 maxPauseMs = 6000;
+
     Source source = Source::Events;
     qint64 from = 0;
     qint64 revision = 0;
@@ -29,7 +32,6 @@ struct Baseline
     PackedInstances instances{}; ///< in no particular order
     QString prefix{};            ///< of the keys that are followed
     bool isPartial = false;      ///< the user may read only some of them
-    qint64 firstRevision = 0;    ///< from which on the registry has been followed
 };
 
 } // namespace EtcdRegistry

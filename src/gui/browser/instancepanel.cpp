@@ -8,6 +8,7 @@
 #include "gui/browser/instancetimes.h"
 #include "gui/browser/otherstorenotice.h"
 #include "gui/browser/scopeheading.h"
+#include "gui/overview/causebar.h"
 #include "gui/overview/summaryview.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/emptystate.h"
@@ -95,6 +96,18 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     top->addWidget(m_heading, 1);
     top->addWidget(m_modes);
     layout->addLayout(top);
+    auto *causes = new CauseBar(session);
+    layout->addWidget(causes);
+    // Not above instances, whose rows must not move under the pointer
+    const auto placeCauses = [this, causes] { causes->setVisible(!showsInstances()); };
+    connect(&m_model, &InstanceModel::arranged, causes, placeCauses);
+    connect(m_modes, &ViewSwitch::currentChanged, causes, placeCauses);
+    connect(causes, &CauseBar::opened, this, [this](const Cause &cause) {
+        const QList<ServiceId> services = cause.down + cause.degraded;
+        Q_EMIT scopeRequested(services.size() == 1 ? Scope::of(services.first()) : Scope());
+        if (services.size() > 1)
+            setMode(Mode::Hosts);
+    });
     layout->addWidget(m_content, 1);
     for (QWidget *page : std::initializer_list<QWidget *>{
              m_table, m_overview, m_hosts, m_nothingJoined, m_nothingMatches, m_nothingLeft})
@@ -211,7 +224,6 @@ bool InstancePanel::showsInstances() const
 
 void InstancePanel::showRows(const RowsUpdatePtr &update)
 {
-    m_overview->record(update);
     m_model.apply(*update, m_model.now());
     m_times->show();
 }
@@ -305,7 +317,7 @@ void InstancePanel::summarize()
     } else if (showsInstances() && hasRows) {
         m_stack->setCurrentWidget(m_table);
     } else if (!showsInstances() && mode() == Mode::Hosts
-               && (hasRows || !m_session.losses().recent(m_session.now()).isEmpty())) {
+               && (hasRows || std::ranges::any_of(m_model.services(), &ServiceCounts::lost))) {
         m_stack->setCurrentWidget(m_hosts);
     } else if (!showsInstances() && mode() == Mode::Services
                && (hasRows || std::ranges::any_of(m_model.services(), hasNoRows))) {
@@ -341,7 +353,7 @@ void InstancePanel::summarize()
 void InstancePanel::showOutage()
 {
     const ServiceCounts *service = serviceInScope(m_model);
-    if (!service || stateOf(*service) != ServiceState::Down)
+    if (!service || service->counts.downServices + service->counts.shortServices == 0)
         return m_outage->setState({});
     QString text = withFullStop(shortageText(*service));
     if (service->wentDown)
@@ -353,6 +365,9 @@ void InstancePanel::showOutage()
                 + tr("The last instance stopped receiving traffic on %1 at %2.")
                       .arg(shownTime(service->downSince).date().toString(Qt::ISODate),
                            clockText(service->downSince));
+    else if (!service->missing.isEmpty())
+        text += u' ' + lostAddressesText(*service);
+    m_outage->setSign(signOf(stateOf(*service)));
     m_outage->setNextStep(canDismiss(*service) ? tr("Dismiss") : QString(),
                           [this, id = service->id()] { m_session.dismiss(id); });
     m_outage->setState(text);

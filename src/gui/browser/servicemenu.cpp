@@ -26,10 +26,17 @@ ServiceMenu::ServiceMenu(Session &session, ServiceTree &tree)
     , m_leave(tree.addAction(tr("Deregister a&ll shown..."), this, &ServiceMenu::leaveRequested))
     , m_dismiss(tree.addAction(tr("&Dismiss alerts"), this, &ServiceMenu::dismiss))
     , m_minimum(tree.addAction(tr("Set &minimum instances..."), this, &ServiceMenu::askForMinimum))
+    , m_optional(tree.addAction(tr("Op&tional: may be absent"), this,
+                                [this](bool isOptional) {
+                                    m_session.expect(m_tree.scope().serviceId(),
+                                                     {.isOptional = isOptional});
+                                }))
     , m_hide(tree.addAction(tr("&Hide this registry"), this, [this] {
         m_session.registries().setShown(m_tree.scope().registry, false);
     }))
 {
+    m_optional->setObjectName(u"optionalService"_s);
+    m_optional->setCheckable(true);
     m_leave->setShortcut(Qt::Key_Delete);
     m_leave->setShortcutContext(Qt::WidgetShortcut);
     tree.setContextMenuPolicy(Qt::ActionsContextMenu);
@@ -73,6 +80,10 @@ void ServiceMenu::updateActions()
         return canDismiss(each) && scope.contains(each.id());
     }));
     m_minimum->setEnabled(!scope.service.isNull() && !scope.registry.isNull());
+    m_optional->setEnabled(m_minimum->isEnabled());
+    const ServiceCounts *service =
+        m_minimum->isEnabled() ? findService(m_session.services(), scope.serviceId()) : nullptr;
+    m_optional->setChecked(service && service->expectation.isOptional);
     m_hide->setVisible(!scope.registry.isNull() && m_session.registries().shown().size() > 1);
 }
 
@@ -86,7 +97,7 @@ void ServiceMenu::dismiss()
 
 void ServiceMenu::askForMinimum()
 {
-    constexpr int maxMinimum = 1'000'000, maxNameLength = 40;
+    constexpr int maxNameLength = 40;
     const ServiceId id = m_tree.scope().serviceId();
     const ServiceCounts *service = findService(m_session.services(), id);
     auto *dialog = new QInputDialog(&m_tree);
@@ -96,11 +107,11 @@ void ServiceMenu::askForMinimum()
                             "the service is degraded.")
                              .arg(plainText(id.name, maxNameLength).replace(u'&', u"&&"_s)));
     dialog->findChild<QLabel *>()->setTextFormat(Qt::PlainText);
-    dialog->setIntRange(0, maxMinimum);
-    dialog->setIntValue(service ? service->minimum : 0);
+    dialog->setIntRange(0, Expectation::maxMinimum);
+    dialog->setIntValue(service ? service->expectation.minimum : 0);
     dialog->setOkButtonText(tr("&Set minimum"));
     connect(dialog, &QInputDialog::intValueSelected, this,
-            [this, id](int minimum) { m_session.setMinimum(id, minimum); });
+            [this, id](int minimum) { m_session.expect(id, {minimum}); });
     dialog->open();
 }
 

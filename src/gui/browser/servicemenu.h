@@ -36,6 +36,7 @@ private:
     QAction *m_leave;
     QAction *m_dismiss;
     QAction *m_minimum;
+    QAction *m_optional;
     QAction *m_hide;
 };
 

@@ -267,7 +267,7 @@ void DemoPanel::dismissRemoved()
     if (m_resetEcho.hasExpired())
         return;
     for (const ServiceCounts &service : m_session.services()) {
-        if (service.counts.total() == 0 || service.lost > 0)
+        if (service.counts.total() == 0 || service.lost > 0 || service.restarts > 0)
             m_session.dismiss(service.id());
     }
 }

@@ -77,7 +77,8 @@ void SummaryView::hideEmptyColumns()
         const ServiceCounts &first = m_model.rows().first().totals;
         hasGroups |=
             row.totals.registry != first.registry || row.totals.nameSpace != first.nameSpace;
-        hasVersions |= !row.stats.versions.isEmpty() && !row.stats.versions.lastKey().isEmpty();
+        hasVersions |=
+            !row.totals.stats.versions.isEmpty() && !row.totals.stats.versions.lastKey().isEmpty();
     }
     if (const std::pair filled(hasGroups, hasVersions);
         std::exchange(m_filledColumns, filled) == filled)
@@ -86,14 +87,6 @@ void SummaryView::hideEmptyColumns()
     setColumnHidden(Summary::Registry, !hasGroups);
     setColumnHidden(Summary::Versions, !hasVersions);
     m_fitter->fit();
-}
-
-void SummaryView::record(const RowsUpdatePtr &update)
-{
-    m_worker.run([this, update, now = Instance::Clock::now()] {
-        m_stats.apply(*update, now);
-        return true;
-    });
 }
 
 void SummaryView::tick()
@@ -110,15 +103,10 @@ void SummaryView::tick()
     for (int row = first; row >= 0 && row <= last; ++row) {
         const Summary &summary = m_model.rows().at(row);
         const bool isAll = chartsMove || summary.totals.downSince.isValid();
-        if (isAll || summary.stats.lastChange)
+        if (isAll || summary.totals.stats.lastChange.isExact())
             updateCells(m_model.index(row, isAll ? 0 : Summary::LastChange),
                         m_model.index(row, Summary::LastChange));
     }
-    // Losses leave the last hour without an update.
-    if (m_model.kind() == Summary::Kind::Host
-        && std::ranges::any_of(m_model.rows(),
-                               [](const Summary &row) { return row.totals.lost > 0; }))
-        invalidate();
 }
 
 void SummaryView::invalidate()
@@ -145,10 +133,8 @@ void SummaryView::refresh()
                            .sortColumn = Summary::Column(header()->sortIndicatorSection()),
                            .sortOrder = header()->sortIndicatorOrder(),
                            .keepsOrder = m_pointing.isActive() && m_session.isComplete()};
-    if (request.kind == Summary::Kind::Host)
-        request.losses = m_session.losses().recent(m_session.now());
-    m_worker.run([this, request = std::move(request), previous = m_model.rows()] {
-        return summarize(request, m_stats.stats(), previous);
+    m_worker.run([request = std::move(request), previous = m_model.rows()] {
+        return summarize(request, previous);
     }) | then(this, [this](const SummaryTable &table) {
         m_isWorking = false;
         m_throttle.start(table.rows.size() > 100 ? 200ms : 0ms);

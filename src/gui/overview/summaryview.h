@@ -23,8 +23,6 @@ public:
     SummaryView(Summary::Kind kind, const Session &session, const InstanceModel &instances);
 
     const SummaryModel &summaries() const { return m_model; }
-    /// Feeds versions and the last hour; call it with each update that the model is given.
-    void record(const RowsUpdatePtr &update);
 
 Q_SIGNALS:
     void opened(const EtcdRegistry::ServiceCounts &totals); ///< of the row that the user opened
@@ -52,7 +50,6 @@ private:
     QTimer m_pointing; ///< runs until the pointer has left or come to rest
     QDeadlineTimer m_nextRepaint;
     std::chrono::minutes m_paintedMinute{};
-    ServiceStatsTracker m_stats; ///< used by the worker only
     Workers m_worker{1};
 };
 

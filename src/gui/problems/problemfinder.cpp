@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "gui/problems/problemfinder.h"
 
+#include "doctor/healthfindings.h"
 #include "layout/layouts.h"
-#include "model/base/timetext.h"
 #include "model/rows/registrytitles.h"
-#include "model/rows/servicestate.h"
 
 #include <algorithm>
 #include <array>
@@ -70,7 +69,12 @@ int Problem::group() const
     const int base = -perSeverity * int(finding.severity);
     if (finding.severity == Finding::Severity::Unknown)
         return base;
-    constexpr std::array urgent{Leader, Read, Down, Alarm, Degraded, Lease};
+    // Without quorum or a connection, even the causes are out of date.
+    if (finding.check == Leader || finding.check == Read || finding.check == Cause
+        || finding.check == Restarting)
+        return -10 * perSeverity + 4 * (finding.check == Cause ? int(Down) : int(finding.check))
+               - int(finding.severity);
+    constexpr std::array urgent{Down, Alarm, Degraded, Lease};
     const auto rank = std::ranges::find(urgent, finding.check) - urgent.begin();
     return base + int(rank) + (rank == std::ssize(urgent) ? int(finding.check) : 0);
 }
@@ -85,7 +89,7 @@ std::vector<Problem> ProblemFinder::find(const Input &input)
     if (input.rows) {
         m_inRows.clear();
         checkInstances(*input.rows, input.connection);
-        checkServices(input.rows->services);
+        checkServices(*input.rows);
     }
     std::vector<Problem> all = m_inRows;
     for (const Finding &finding : input.cluster)
@@ -150,38 +154,18 @@ void ProblemFinder::checkInstances(const RowsUpdate &update, const ConnectionStr
     }
 }
 
-void ProblemFinder::checkServices(const QList<ServiceCounts> &services)
+void ProblemFinder::checkServices(const RowsUpdate &update)
 {
-    const RegistryTitles titles(services);
-    for (const ServiceCounts &service : services) {
-        Finding finding{.nameSpace = service.nameSpace, .service = service.service};
-        if (service.counts.downServices > 0) {
-            finding.check = Finding::Check::Down;
-            finding.severity = Finding::Severity::Error;
-            finding.what =
-                service.wentDown
-                    ? tr("Went down %1. It had %2.")
-                          .arg(service.wentDown->text(dateTimeText), instancesText(service.lost))
-                : service.downSince.isValid()
-                    ? tr("Down since %1. It had %2.")
-                          .arg(shownTime(service.downSince).toString(u"yyyy-MM-dd hh:mm:ss"_s),
-                               instancesText(service.lost))
-                    : tr("No instance can receive traffic.");
-            finding.advice = tr("Check the service's processes and hosts. If it was retired, "
-                                "dismiss it in Services.");
-        } else if (service.counts.shortServices > 0) {
-            finding.check = Finding::Check::Degraded;
-            finding.severity = Finding::Severity::Warning;
-            finding.what = shortageText(service);
-            finding.advice =
-                service.lacksWeight
-                    ? tr("Set a weight above 0.")
-                    : tr("Check the journal for expired instances, and start replacements.");
-        } else {
-            continue;
-        }
-        m_inRows.push_back(problemOf(finding, service.registry, titles));
-        m_inRows.back().service = service.id();
+    const RegistryTitles titles(update.services);
+    for (const ServiceCounts &service : update.services) {
+        if (const std::optional<Finding> finding = serviceFinding(service))
+            m_inRows.emplace_back(problemOf(*finding, service.registry, titles)).service =
+                service.id();
+    }
+    for (const Cause &cause : update.causes) {
+        const ServiceId worst = (cause.down + cause.degraded).constFirst();
+        m_inRows.emplace_back(problemOf(causeFinding(cause), worst.registry, titles)).service =
+            worst;
     }
 }
 

@@ -47,7 +47,7 @@ public:
 
 private:
     void checkInstances(const RowsUpdate &update, const ConnectionString &connection);
-    void checkServices(const QList<ServiceCounts> &services);
+    void checkServices(const RowsUpdate &update);
 
     QHash<RegistryId, AddressCheck> m_addressChecks;
     std::vector<Problem> m_inRows;

@@ -38,7 +38,7 @@ void ProblemMonitor::setActive(bool active)
 void ProblemMonitor::noteUpdate(const RowsUpdatePtr &update)
 {
     m_haveRowsChanged = m_haveRowsChanged || !update->added.empty() || !update->changed.empty()
-                        || update->services != m_services;
+                        || update->services != m_services || update->causes != m_causes;
     if (m_haveRowsChanged)
         schedule();
 }
@@ -65,6 +65,7 @@ void ProblemMonitor::run()
     else if (input.cluster == m_cluster && input.contested == m_contested)
         return;
     m_services = m_session.services();
+    m_causes = m_session.update()->causes;
     m_cluster = input.cluster;
     m_contested = input.contested;
     m_isBusy = true;

@@ -48,7 +48,7 @@ QString tileText(const ServiceCounts &service)
         return text(InstanceState::Unchecked, WallText::tr("%1 of %2 not checked"));
     if (counts[InstanceState::Drained])
         return text(InstanceState::Drained, WallText::tr("%1 of %2 drained"));
-    return instancesText(counts.total());
+    return service.isFinished ? noteTexts(service).constFirst() : instancesText(counts.total());
 }
 
 QString newsText(const JournalEntry &entry, const QDateTime &now)

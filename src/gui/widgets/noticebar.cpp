@@ -72,4 +72,9 @@ void NoticeBar::showState()
     setVisible(!m_state.isEmpty());
 }
 
+void NoticeBar::setSign(InstanceState sign)
+{
+    m_message->setSign(sign);
+}
+
 } // namespace EtcdRegistry

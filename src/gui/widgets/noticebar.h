@@ -30,6 +30,7 @@ public:
     /// of show() covers it.
     void setState(const QString &state);
     void show(const QString &message, const QString &nextStep, std::function<void()> action);
+    void setSign(InstanceState sign);
     void dismiss() { showState(); } ///< the notice of the last show() is out of date
 
 private:

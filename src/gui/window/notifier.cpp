@@ -22,7 +22,7 @@ Notifier::Notifier(QObject *parent)
 
 void Notifier::add(const QString &cluster, const Alert &alert)
 {
-    m_burst[{plainLine(cluster), alert.service}] = alert.kind;
+    m_burst[{plainLine(cluster), alert.service}] = alert;
     m_gap.start(burstGap);
     if (!m_delay.isActive())
         m_delay.start(delay);
@@ -33,8 +33,9 @@ QStringList Notifier::lines() const
 {
     constexpr qsizetype maxNames = 5, maxNameLength = 60;
     std::map<std::pair<Alert::Kind, QString>, QStringList> groups;
-    for (const auto &[subject, kind] : m_burst)
-        groups[{kind, subject.first}].append(plainText(subject.second, maxNameLength));
+    for (const auto &[subject, alert] : m_burst)
+        groups[{alert.kind, subject.first}].append(
+            alert.cause.isEmpty() ? plainText(subject.second, maxNameLength) : alert.cause);
     QStringList lines;
     for (const auto &[group, services] : groups) {
         const QString &cluster = group.second;
@@ -47,6 +48,9 @@ QStringList Notifier::lines() const
             break;
         case Alert::Kind::Unreachable:
             lines.append(tr("Connection to %1 lost").arg(cluster));
+            break;
+        case Alert::Kind::Cause:
+            lines += QStringList{tr("Incident on %1").arg(cluster)} + services.mid(0, maxNames);
             break;
         case Alert::Kind::ServiceDown:
             lines.append(tr("Down on %1: %2").arg(cluster, names));

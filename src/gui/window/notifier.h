@@ -30,7 +30,7 @@ private:
     QStringList lines() const;
     void post();
 
-    std::map<std::pair<QString, QString>, Alert::Kind> m_burst; ///< by cluster and service
+    std::map<std::pair<QString, QString>, Alert> m_burst; ///< by cluster and service
     uint m_notification = 0; ///< the desktop's ID for this burst; 0: none yet
     QTimer m_delay;
     QTimer m_gap;

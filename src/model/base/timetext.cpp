@@ -54,4 +54,11 @@ QString TimeBounds::text(QString (*format)(const QDateTime &)) const
     return QCoreApplication::translate("EtcdRegistry::TimeBounds", "at an unknown time");
 }
 
+QDateTime storedTime(qint64 ms)
+{
+    // Later Qt versions deprecate the Qt::UTC argument, and Qt 6.4 lacks its replacement.
+    static const QDateTime epoch = QDateTime::fromMSecsSinceEpoch(0).toUTC();
+    return ms == 0 ? QDateTime() : epoch.addMSecs(ms);
+}
+
 } // namespace EtcdRegistry

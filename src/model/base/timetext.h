@@ -6,6 +6,8 @@
 /// How the window tells points in time: all of them local, or all of them in UTC. Any thread.
 namespace EtcdRegistry {
 
+QDateTime storedTime(qint64 ms); ///< from ms since the epoch; invalid for 0
+
 void showTimesInUtc(bool utc);
 
 /// The same point in time, local or in UTC, for a text that is made of it.

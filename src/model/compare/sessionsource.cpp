@@ -102,14 +102,24 @@ using SideRead = Result<CompareSide>;
 
 /// A source that calls `read` with the session and the workers once the session is listed.
 template <typename Read>
-CompareSource sourceOfSession(Session &session, bool needsHistory, Read read)
+CompareSource sourceOfSession(Session &session, const Moment &moment, Read read)
 {
-    return [session = QPointer<Session>(&session), needsHistory, read](Workers &workers) {
+    return [session = QPointer<Session>(&session), moment, read](Workers &workers) {
         const Error closed{.code = Error::Code::InvalidArgument,
                            .detail = SessionSourceText::tr("The connection was closed.")};
         if (!session)
             return ready(SideRead(closed));
-        return whenListed(*session, needsHistory)
+        const auto detect = [session, moment](const Result<void> &listed) {
+            if (!listed || !session || moment.revision == 0 || moment.era != 0)
+                return ready(listed);
+            // A compacted revision fails here, and is then looked up in the history.
+            return session->detectAt(moment.revision)
+                   | then(session.data(), [session](const Result<void> &found) {
+                         return found || !found.error().retryable() ? whenListed(*session, true)
+                                                                    : ready(found);
+                     });
+        };
+        return whenListed(*session, !moment.isNull()) | then(&workers, detect)
                | then(&workers, [session, closed, read, &workers](const Result<void> &listed) {
                      return listed && session ? read(*session, workers)
                                               : ready(SideRead(listed ? closed : listed.error()));
@@ -121,7 +131,7 @@ CompareSource sourceOfSession(Session &session, bool needsHistory, Read read)
 
 CompareSource liveSource(Session &session, const QString &title)
 {
-    return sourceOfSession(session, false, [title](const Session &listed, Workers &workers) {
+    return sourceOfSession(session, {}, [title](const Session &listed, Workers &workers) {
         CompareSide side = placeOf(listed, title);
         side.gaps += stalenessOf(listed);
         return workers.run([side, rows = listed.rows()]() mutable {
@@ -138,7 +148,7 @@ CompareSource liveSource(Session &session, const QString &title)
 CompareSource pastSource(Session &session, const QString &title, const Moment &moment)
 {
     const QString pastTitle = SessionSourceText::tr("%1 at %2").arg(title, moment.toString());
-    return sourceOfSession(session, true,
+    return sourceOfSession(session, moment,
                            [pastTitle, moment](const Session &listed, Workers &workers) {
                                const auto complete = [side = placeOf(listed, pastTitle)](
                                                          const Result<PastState> &state) {

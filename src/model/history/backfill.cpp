@@ -75,7 +75,7 @@ void Backfill::choose(const Gaps &gaps, const Backlog &backlog)
     const qint64 bytes = backlog.bytesAfter(all.from);
     m_isFull = m_approvedBytes > 0 && bytes <= m_approvedBytes;
     if (m_isFull)
-        return fill(m_fullReplay.emplace(all), 0, backlog);
+        return fill(all, 0, backlog);
     m_skippedBytes = bytes;
     Q_EMIT finished({});
 }

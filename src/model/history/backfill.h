@@ -25,8 +25,6 @@ public:
     void start();
     /// After finished(): the backlog of a full replay; 0: it would add nothing.
     qint64 skippedBytes() const { return m_skippedBytes; }
-    /// After finished(): what a full replay has read, if there was one.
-    std::optional<RevisionGap> fullReplay() const { return m_fullReplay; }
 
 Q_SIGNALS:
     void progressed();
@@ -62,7 +60,6 @@ private:
     qint64 m_approvedBytes;
     qint64 m_skippedBytes = 0;
     bool m_isFull = false; ///< the current replay is the approved one
-    std::optional<RevisionGap> m_fullReplay;
     qint64 m_locatedAt = 0;
     std::unique_ptr<GapSampler> m_sampler;
     QFuture<Outcome> m_writing; ///< the previous page, while the next one is read

@@ -30,13 +30,6 @@ static Feed loadFeed(Database &database, const HistorySource &source, qint64 era
     return feed;
 }
 
-QDateTime storedTime(qint64 ms)
-{
-    // Later Qt versions deprecate the Qt::UTC argument, and Qt 6.4 lacks its replacement.
-    static const QDateTime epoch = QDateTime::fromMSecsSinceEpoch(0).toUTC();
-    return ms == 0 ? QDateTime() : epoch.addMSecs(ms);
-}
-
 Feed Feed::current(Database &database, const HistorySource &source)
 {
     return loadFeed(

@@ -79,6 +79,4 @@ struct Feed
     TimeBounds timeOf(qint64 revision) const; ///< of an event that has no time of its own
 };
 
-QDateTime storedTime(qint64 ms); ///< invalid for 0
-
 } // namespace EtcdRegistry

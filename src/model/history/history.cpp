@@ -94,11 +94,6 @@ private:
                     history->m_statuses.insert(registry, status);
                     Q_EMIT history->statusChanged();
                 });
-        connect(recorder.get(), &Recorder::outagesFound, history,
-                [history](const QList<PastOutage> &outages) {
-                    if (history->m_isOnDisk)
-                        Q_EMIT history->outagesFound(outages);
-                });
         return recorder;
     }
 
@@ -140,7 +135,7 @@ void History::close(const std::function<void()> &done)
 
 void History::record()
 {
-    if (m_options && m_options->mode == Database::Mode::ReadWrite)
+    if (isRecording())
         QMetaObject::invokeMethod(m_liveSide, [side = m_liveSide, registries = m_isPartial.keys()] {
             side->record(registries);
         });
@@ -207,7 +202,9 @@ QStringList History::problems() const
     const RegistryTitles titles(m_isPartial.keys());
     for (auto status = m_statuses.cbegin(); status != m_statuses.cend(); ++status) {
         const QString title = titles.registry(status.key());
-        if (status->state == RecorderStatus::State::TooLarge)
+        if (status->state == RecorderStatus::State::TooLarge && isScratch())
+            problems.append(tr("%1 is too large for its past to be read.").arg(title));
+        else if (status->state == RecorderStatus::State::TooLarge)
             problems.append(m_isOnDisk ? tr("%1 is not recorded: its instances do not fit into the "
                                             "history. Raise the maximum size in the settings.")
                                              .arg(title)
@@ -336,8 +333,23 @@ QFuture<Result<PastState>> History::stateAt(const Moment &moment)
            });
 }
 
-QFuture<Result<HistorySpan>> History::span(const HistoryQuery &query)
+QFuture<Result<RecentPast>> History::recentPast()
 {
+    return read([store = &m_store](Database &, const QList<HistorySource> &sources) {
+        return store->recentPast(sources);
+    });
+}
+
+void History::setCauses(const QList<Cause> &causes)
+{
+    if (!std::ranges::equal(std::exchange(m_causes, causes), causes, {}, &Cause::text,
+                            &Cause::text))
+        Q_EMIT eventsWritten();
+}
+
+QFuture<Result<HistorySpan>> History::span(HistoryQuery query)
+{
+    query.causes = m_causes;
     return read([query](Database &database, const QList<HistorySource> &sources) {
         return HistoryReader(database, sources).span(query);
     });

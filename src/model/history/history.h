@@ -25,6 +25,8 @@ public:
     void setOptions(const HistoryOptions &options);
     void setOwner(const HistoryOwner &owner);
     bool isEnabled() const { return m_options.has_value(); }
+    bool isRecording() const { return m_options && m_options->mode == Database::Mode::ReadWrite; }
+    bool isScratch() const { return m_options && m_options->isScratch; }
     bool isOnDisk() const { return m_isOnDisk; }
     /// The registries that queries cover, and whether the user may read only some of their keys.
     void setRegistries(const QMap<RegistryId, bool> &isPartial);
@@ -41,7 +43,9 @@ public:
 
     /// A revision of the current era is read from etcd if it is not compacted.
     QFuture<Result<PastState>> stateAt(const Moment &moment);
-    QFuture<Result<HistorySpan>> span(const HistoryQuery &query);
+    QFuture<Result<HistorySpan>> span(HistoryQuery query);
+    QFuture<Result<RecentPast>> recentPast();
+    void setCauses(const QList<Cause> &causes); ///< the current ones, which head the summaries
     QFuture<Result<Timeline>> timeline(const QDateTime &since, const ServiceTest &isWanted = {});
     QFuture<std::optional<Instance>> lastVersion(const InstanceId &id);
 
@@ -50,8 +54,6 @@ Q_SIGNALS:
     void eventsWritten();
     /// Those that had instances in an earlier session. They may have no keys now to be found by.
     void registriesFound(const QList<EtcdRegistry::RegistryId> &registries);
-    /// Only with a history on disk, which reports each of them once.
-    void outagesFound(const QList<EtcdRegistry::PastOutage> &outages);
 
 private:
     class LiveSide;
@@ -71,6 +73,7 @@ private:
     std::optional<HistoryOwner> m_owner;
     QMap<RegistryId, bool> m_isPartial;
     QMap<RegistryId, RecorderStatus> m_statuses;
+    QList<Cause> m_causes;
     bool m_isOpen = false;
     bool m_isOnDisk = false;
     QString m_error;

@@ -37,7 +37,7 @@ struct HistoryGap
 /// Events that belong together, in one sentence.
 struct HistorySummary
 {
-    enum class Kind { Loss, Rollout };
+    enum class Kind { Loss, Rollout, Cause }; ///< Cause: of a current alarm
 
     Kind kind = Kind::Loss;
     bool isTrouble = false;
@@ -63,13 +63,6 @@ struct PastState
     /// A sentence for each registry whose instances are missing, as they are not known.
     QStringList unknown{};
     QList<RegistryId> known{}; ///< the other registries
-};
-
-/// Instances that went while nobody was watching, and were the last of their service.
-struct PastOutage
-{
-    QList<InstancePtr> instances{}; ///< the latest first
-    TimeBounds when{};
 };
 
 QString eventText(const HistoryEvent &event); ///< "10.0.0.1:80 expired"; a plain line

@@ -71,17 +71,18 @@ HistoryEvent beginningEvent(const Feed &feed, const Database::Cursor &row)
     return event;
 }
 
-HistoryEvent endingEvent(const Feed &feed, const Database::Cursor &row)
+QList<Instance> storedState(Database &database, const Feed &feed, qint64 revision)
 {
-    const auto ending = Ending(row.integer(5));
-    return {.kind = ending == Ending::Left      ? Change::Kind::Left
-                    : ending == Ending::Expired ? Change::Kind::Expired
-                                                : Change::Kind::Gone,
-            .instance = storedInstance(feed, storedEntry(row)),
-            .era = feed.era,
-            .revision = row.integer(7),
-            .isRevisionExact = ending != Ending::Vanished,
-            .when = storedBounds(feed, row.integer(7), row.integer(6))};
+    QList<Entry> entries;
+    auto row = database.query(
+        ENTRY_COLUMNS
+        " FROM versions INDEXED BY versions_by_end WHERE feed = ? AND until > ? AND revision <= ?",
+        {feed.id, revision, revision});
+    while (row.next()) {
+        if (Entry entry = storedEntry(row); entry.key.startsWith(feed.source.prefix))
+            entries.append(std::move(entry));
+    }
+    return layoutOf(feed.source.registry).decodeAll(entries, feed.source.registry.api(), {});
 }
 
 /// By revision within an era, and by time between eras, as those of v2 and v3 run side by side.
@@ -168,6 +169,19 @@ QString nearestRevisions(const Feed &feed, qint64 low, qint64 high)
 
 } // namespace
 
+HistoryEvent storedEnding(const Feed &feed, const Database::Cursor &row)
+{
+    const auto ending = Ending(row.integer(5));
+    return {.kind = ending == Ending::Left      ? Change::Kind::Left
+                    : ending == Ending::Expired ? Change::Kind::Expired
+                                                : Change::Kind::Gone,
+            .instance = storedInstance(feed, storedEntry(row)),
+            .era = feed.era,
+            .revision = row.integer(7),
+            .isRevisionExact = ending != Ending::Vanished,
+            .when = storedBounds(feed, row.integer(7), row.integer(6))};
+}
+
 HistoryReader::HistoryReader(Database &database, const QList<HistorySource> &sources)
     : m_database(database)
     , m_sources(sources)
@@ -209,12 +223,12 @@ QList<HistoryEvent> HistoryReader::events(const Feed &feed, qint64 from, qint64 
     };
     if (!query.isWanted || wanted.size() > fewServices) {
         read(BEGINNINGS " WHERE feed = ?" BEGAN_BETWEEN, feed.id, beginningEvent);
-        read(ENDINGS " WHERE feed = ?" ENDED_BETWEEN, feed.id, endingEvent);
+        read(ENDINGS " WHERE feed = ?" ENDED_BETWEEN, feed.id, storedEnding);
         return events;
     }
     for (auto service = wanted.keyBegin(); service != wanted.keyEnd(); ++service) {
         read(BEGINNINGS " WHERE service = ?" BEGAN_BETWEEN, *service, beginningEvent);
-        read(ENDINGS " WHERE service = ?" ENDED_BETWEEN, *service, endingEvent);
+        read(ENDINGS " WHERE service = ?" ENDED_BETWEEN, *service, storedEnding);
     }
     return events;
 }
@@ -253,7 +267,12 @@ HistorySpan HistoryReader::span(const HistoryQuery &query) const
     });
     if (query.withSummaries)
         span.summaries = summarize(
-            span.events, [this](const HistoryEvent &event) { return serviceAfter(event); });
+            span.events, {[this](const HistoryEvent &event) { return serviceAfter(event); },
+                          [&] {
+                              return query.isWanted ? std::nullopt
+                                                    : std::optional(clusterAfter(span.events));
+                          },
+                          query.causes});
     return span;
 }
 
@@ -310,15 +329,7 @@ PastState HistoryReader::stateAt(const Moment &moment) const
         }
         const auto [feed, revision] = *place;
         state.known += source.registry;
-        QList<Entry> entries;
-        auto row = m_database.query(ENTRY_COLUMNS " FROM versions INDEXED BY versions_by_end WHERE "
-                                                  "feed = ? AND until > ? AND revision <= ?",
-                                    {feed->id, revision, revision});
-        while (row.next()) {
-            if (Entry entry = storedEntry(row); entry.key.startsWith(source.prefix))
-                entries.append(std::move(entry));
-        }
-        state.instances += layoutOf(source.registry).decodeAll(entries, source.registry.api(), {});
+        state.instances += storedState(m_database, *feed, revision);
     }
     if (m_sources.size() > 1)
         std::ranges::stable_sort(state.instances, clusterLess<Instance, Instance>);
@@ -359,38 +370,18 @@ QList<Instance> HistoryReader::serviceAfter(const HistoryEvent &event) const
     return missing.isEmpty() ? instances : QList<Instance>();
 }
 
-QList<PastOutage> HistoryReader::outages(qint64 from, qint64 to) const
+QList<Instance> HistoryReader::clusterAfter(const QList<HistoryEvent> &events) const
 {
-    constexpr int maxOutages = 5000;
-    QList<PastOutage> outages;
+    QHash<qint64, qint64> lastRevisions; // by era
+    for (const HistoryEvent &event : events)
+        lastRevisions.insert(event.era, event.revision);
+    QList<Instance> instances;
     for (const Feed &feed : m_feeds) {
-        if (!feed.isCurrent)
-            continue;
-        const QHash<qint64, ServiceId> ours = services(feed);
-        auto service =
-            m_database.query("SELECT service, max(until) AS last FROM versions INDEXED BY "
-                             "versions_by_end WHERE feed = ? AND until > ?"
-                             " GROUP BY service HAVING last <= ? ORDER BY last DESC LIMIT ?",
-                             {feed.id, from, to, maxOutages});
-        while (service.next()) {
-            if (!ours.contains(service.integer(0)))
-                continue;
-            // Those that it had when the last one joined
-            const qint64 joined = m_database.integer(
-                "SELECT max(created) FROM versions WHERE service = ?", {service.integer(0)});
-            PastOutage outage;
-            for (auto row = m_database.query(ENDINGS " WHERE service = ?" ENDED_BETWEEN,
-                                             {service.integer(0), std::max(from, joined), openEnd});
-                 row.next();) {
-                const HistoryEvent event = endingEvent(feed, row);
-                outage.when = outage.instances.isEmpty() ? event.when : outage.when;
-                outage.instances.append(event.instance);
-            }
-            if (!outage.instances.isEmpty())
-                outages.append(outage);
-        }
+        const qint64 revision = lastRevisions.value(feed.era, feed.lastRevision());
+        if (feed.isCurrent)
+            instances += storedState(m_database, feed, revision);
     }
-    return outages;
+    return instances;
 }
 
 #undef ENTRY_COLUMNS

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "model/history/historyevent.h"
-#include "model/rows/serviceid.h"
+#include "model/rows/verdict.h"
 
 namespace EtcdRegistry {
 
@@ -15,7 +15,11 @@ struct HistoryQuery
     ServiceTest isWanted{};
     qsizetype maxEvents = 20'000; ///< the latest ones are kept
     bool withSummaries = true;
+    QList<Cause> causes{}; ///< the current ones, which History supplies
 };
+
+/// From the columns key, value, created, revision, lease, ending, ended and until of a version.
+HistoryEvent storedEnding(const Feed &feed, const Database::Cursor &row);
 
 /// Reads the history of some sources, within one transaction.
 class HistoryReader
@@ -31,11 +35,9 @@ public:
     HistorySpan span(const HistoryQuery &query) const;
     PastState stateAt(const Moment &moment) const;
     QList<Instance> serviceAfter(const HistoryEvent &event) const; ///< the instances of its service
-    /// The services that lost their last instance after revision `from` of the current era, up to
-    /// `to`.
-    QList<PastOutage> outages(qint64 from, qint64 to) const;
 
 private:
+    QList<Instance> clusterAfter(const QList<HistoryEvent> &events) const;
     QList<HistoryEvent> events(const Feed &feed, qint64 from, qint64 to,
                                const HistoryQuery &query) const;
     /// No value: it is not known. Then `why` gets a sentence.

@@ -2,6 +2,7 @@
 #include "model/history/historystore.h"
 
 #include "model/history/historyfile.h"
+#include "model/history/pastreader.h"
 #include "model/history/retention.h"
 
 #include <QDir>
@@ -51,8 +52,9 @@ void HistoryStore::connectDatabase()
             ? QString()
             : findHistoryFile(m_options.folder, m_owner.clusterId, m_owner.addresses);
     const bool isAbsent = m_options.mode == Mode::ReadOnly && QFileInfo(path).size() == 0;
-    auto database = isAbsent ? openHistory({}, Mode::ReadWrite, {})
-                             : openHistory(path, m_options.mode, m_owner.addresses);
+    auto database = isAbsent || m_options.isScratch
+                        ? openHistory({}, Mode::ReadWrite, {})
+                        : openHistory(path, m_options.mode, m_owner.addresses);
     m_openError = database ? QString() : database.error().detail;
     if (!database) {
         m_retryTimer.start(30s);
@@ -63,6 +65,8 @@ void HistoryStore::connectDatabase()
     setError({});
     m_database = database ? *database : std::make_shared<Database>(QString(), Mode::ReadOnly);
     m_journal.rolledBack();
+    if (m_options.isScratch && QFileInfo(path).size() > 0)
+        continueFrom(path);
     const bool isOnDisk = !m_database->path().isEmpty();
     if (isOnDisk && m_options.mode == Mode::ReadWrite) {
         for (const QString &name : std::as_const(m_owner.journalFiles)) {
@@ -78,13 +82,46 @@ void HistoryStore::connectDatabase()
     std::ignore = inSnapshot([&] {
         auto row = m_database->query(
             "SELECT registry FROM feeds WHERE era IN (SELECT max(id) FROM eras GROUP BY api)"
-            " AND EXISTS (SELECT 1 FROM versions WHERE feed = feeds.id AND until = ?)",
-            {openEnd});
+            " AND EXISTS (SELECT 1 FROM versions WHERE feed = feeds.id)");
         while (row.next())
             registries.append(RegistryId::fromString(row.text(0)));
     });
     registries.removeAll(RegistryId());
     Q_EMIT opened(registries, isOnDisk);
+}
+
+void HistoryStore::continueFrom(const QString &path)
+{
+    const auto original = openHistory(path, Database::Mode::ReadOnly, {});
+    const Result<void> copied = !original ? original.error() : m_database->write([&] {
+        if (const Result<void> read =
+                (*original)->read([&] { copyLastState(**original, *m_database); });
+            !read)
+            m_database->abort(read.error().detail);
+    });
+    m_original = copied ? *original : nullptr;
+    if (!copied)
+        m_openError = copied.error().detail;
+    setError({});
+}
+
+RecentPast HistoryStore::recentPast(const QList<HistorySource> &sources)
+{
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    RecentPast past = readRecentPast(*m_database, sources, now);
+    if (!m_original)
+        return past;
+    const QList<RegistryPast> added = past.registries;
+    if (const Result<void> read =
+            m_original->read([&] { past = readRecentPast(*m_original, sources, now); });
+        !read)
+        m_database->abort(read.error().detail);
+    // Unless the cluster was restored since
+    past.registries.removeIf([&](const RegistryPast &each) {
+        return std::ranges::count(added, each.era, &RegistryPast::era) == 0;
+    });
+    past.registries += added;
+    return past;
 }
 
 void HistoryStore::loadEntries()
@@ -101,7 +138,7 @@ void HistoryStore::loadEntries()
 qint64 HistoryStore::maxBytes() const
 {
     if (m_database->path().isEmpty())
-        return std::min(m_options.maxBytes, maxBytesInMemory);
+        return std::min(m_options.maxBytes, (m_options.isScratch ? 4 : 1) * maxBytesInMemory);
     return m_options.maxBytes - std::min(m_options.maxBytes / 8, maxLogBytes);
 }
 

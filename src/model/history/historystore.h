@@ -3,6 +3,7 @@
 
 #include "model/history/feedwriter.h"
 #include "model/history/journaltable.h"
+#include "model/rows/past.h"
 
 #include <QFuture>
 #include <QObject>
@@ -22,6 +23,8 @@ struct HistoryOptions
     qint64 maxBytes = defaultMaxBytes;
     int maxDays = 0; ///< 0: no limit
     Database::Mode mode = Database::Mode::ReadWrite;
+    /// It only reads the file in `folder`, and records in memory from where that ends.
+    bool isScratch = false;
 
     bool operator==(const HistoryOptions &) const = default;
 };
@@ -79,14 +82,17 @@ public:
         return value;
     }
 
+    RecentPast recentPast(const QList<HistorySource> &sources); ///< call it within read()
+
 Q_SIGNALS:
-    /// Another database is in use. `registries` had instances when they were last recorded.
+    /// Another database is in use. `registries` had instances at some time.
     void opened(const QList<EtcdRegistry::RegistryId> &registries, bool isOnDisk);
     void entriesLoaded(const QList<EtcdRegistry::JournalEntry> &entries); ///< the last ones, once
     void errorChanged(const QString &error); ///< in the user's language; empty: it works again
 
 private:
     void connectDatabase();
+    void continueFrom(const QString &path);
     Result<void> inSnapshot(const std::function<void()> &work);
     bool transact(const std::function<void()> &work);
     void applyLimits();
@@ -97,6 +103,7 @@ private:
     HistoryOptions m_options;
     HistoryOwner m_owner;
     std::shared_ptr<Database> m_database;
+    std::shared_ptr<Database> m_original; ///< of a scratch history; may be null
     JournalTable m_journal;
     QList<JournalEntry> m_unwritten;
     bool m_hasLoaded = false;

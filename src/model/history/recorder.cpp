@@ -4,7 +4,6 @@
 #include "etcd/etcderror.h"
 #include "layout/layouts.h"
 #include "live/livecluster.h"
-#include "model/history/historyreader.h"
 
 namespace EtcdRegistry {
 
@@ -14,8 +13,6 @@ using namespace std::chrono_literals;
 constexpr auto changesFlushDelay = 200ms;
 constexpr auto idleFlushDelay = 5s;
 constexpr auto recorderRetryDelay = 10s;
-/// Observations come once a second. After a longer pause, as in a suspend, times are not known.
-constexpr qint64 maxObservationPauseMs = 6000;
 /// If the disk is this far behind, a new baseline and a backfill need less memory.
 constexpr qsizetype maxWaitingChanges = 500'000;
 
@@ -80,7 +77,6 @@ void Recorder::takeBaseline()
     m_source.prefix = m_baseline->prefix;
     m_source.viewer = viewerOf(m_user, m_baseline->isPartial);
     m_instances = m_baseline->instances.size();
-    m_followedFrom = m_baseline->firstRevision;
     m_baselineTime = m_observedAt = QDateTime::currentMSecsSinceEpoch();
     if (m_isStoreOpen)
         probe();
@@ -106,7 +102,6 @@ void Recorder::probe()
 /// A restored cluster reuses revisions, so it is asked whether it remembers our last one as we do.
 QFuture<Result<qint64>> Recorder::restoredEra(const HistoryProbe &probe)
 {
-    m_knownUntil = m_knownUntil.value_or(probe.revision);
     m_prober = probe.revision > 0 ? m_live.replay(m_source.registry) : nullptr;
     if (!m_prober)
         return ready(Result<qint64>(0));
@@ -130,8 +125,6 @@ QFuture<Result<qint64>> Recorder::restoredEra(const HistoryProbe &probe)
 void Recorder::writeBaseline(const Baseline &baseline, qint64 time, qint64 restoredEra)
 {
     m_phase = Phase::Writing;
-    if (restoredEra != 0)
-        m_knownUntil = 0;
     m_isFlushing = true;
     const GapReason gap =
         m_source.registry.api() == Api::V2 ? GapReason::NotReplayable : GapReason::Pending;
@@ -166,7 +159,7 @@ void Recorder::observe(const Observation &observation)
     step.isListing = observation.source == Observation::Source::Listing && step.to > step.from;
     step.ended = observation.isCurrent ? now : 0;
     if (observation.isCurrent && !step.isListing && m_observedAt <= now
-        && now - m_observedAt < maxObservationPauseMs)
+        && now - m_observedAt < Observation::maxPauseMs)
         step.began = m_observedAt;
     m_observedAt = step.ended;
     for (const Change &change : observation.changes) {
@@ -244,25 +237,11 @@ void Recorder::endBackfill(const QString &error)
 {
     const RecorderStatus status{RecorderStatus::State::Recording, error,
                                 m_backfill ? m_backfill->skippedBytes() : 0};
-    const std::optional<RevisionGap> full = m_backfill ? m_backfill->fullReplay() : std::nullopt;
     m_backfill.reset();
     m_hasGap |= !error.isEmpty();
     m_nextBackfill = QDeadlineTimer(error.isEmpty() ? 0s : 6 * recorderRetryDelay);
     Q_EMIT written();
-    if (m_hasReportedOutages && !full)
-        return setStatus(status);
-    const RevisionGap unseen = full.value_or(RevisionGap{m_knownUntil.value_or(0), m_followedFrom});
-    m_store.run([source = m_source, unseen](HistoryStore &store) {
-        return store.read([&](Database &database) {
-            return HistoryReader(database, {source}).outages(unseen.from, unseen.to);
-        });
-    }) | then(m_attempt.get(), [this, status](const Result<QList<PastOutage>> &outages) {
-        m_hasReportedOutages = status.error.isEmpty();
-        if (outages && !outages->isEmpty())
-            Q_EMIT outagesFound(*outages);
-        if (!m_backfill)
-            setStatus(status);
-    });
+    setStatus(status);
 }
 
 void Recorder::setStatus(const RecorderStatus &status)

@@ -44,9 +44,6 @@ public:
 Q_SIGNALS:
     void statusChanged(const EtcdRegistry::RecorderStatus &status);
     void written(); ///< events, not only the passing of time
-    /// Once, and after a full replay: services that went down since the last session, and are still
-    /// without instances.
-    void outagesFound(const QList<EtcdRegistry::PastOutage> &outages);
 
 private:
     using Outcome = HistoryStore::Outcome;
@@ -72,7 +69,6 @@ private:
     std::unique_ptr<Backfill> m_backfill;
     std::optional<Baseline> m_baseline; ///< until it is written
     qint64 m_baselineTime = 0;
-    qint64 m_followedFrom = 0;
     qsizetype m_instances = 0;
     QList<HistoryStep> m_steps;
     qsizetype m_waitingChanges = 0;
@@ -80,8 +76,6 @@ private:
     bool m_isStoreOpen = false;
     bool m_isFlushing = false;
     bool m_hasGap = false;
-    bool m_hasReportedOutages = false;
-    std::optional<qint64> m_knownUntil; ///< the last revision of earlier sessions
     QDeadlineTimer m_nextBaseline;
     QDeadlineTimer m_nextBackfill;
     QTimer m_flushTimer;

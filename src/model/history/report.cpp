@@ -91,7 +91,10 @@ QList<HistoryLine> HistoryLine::summariesOf(const HistorySpan &span)
         return each.second.m_kind == Kind::Note && !span.notes[each.second.m_index].key.isEmpty();
     });
     for (qsizetype i = 0; i < span.summaries.size(); ++i)
-        lines.append({span.summaries[i].firstEvent, {span, Kind::Summary, i}});
+        lines.append({span.summaries[i].kind == HistorySummary::Kind::Cause
+                          ? -1
+                          : span.summaries[i].firstEvent,
+                      {span, Kind::Summary, i}});
     return inPlaceOrder(std::move(lines));
 }
 

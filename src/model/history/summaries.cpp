@@ -4,6 +4,7 @@
 #include "base/plaintext.h"
 #include "layout/semantics.h"
 #include "model/base/durationtext.h"
+#include "model/health/causes.h"
 #include "model/rows/registrytitles.h"
 
 #include <QCoreApplication>
@@ -33,18 +34,19 @@ using EventIndexes = QList<qsizetype>;
 class Summarizer
 {
 public:
-    Summarizer(const QList<HistoryEvent> &events, const ServiceAfter &serviceAfter)
+    Summarizer(const QList<HistoryEvent> &events, const SummaryContext &context)
         : m_events(events)
-        , m_serviceAfter(serviceAfter)
+        , m_context(context)
     {}
 
     QList<HistorySummary> run()
     {
+        const QList<HistorySummary> current = currentCauses();
         findSurvived();
         findRollouts();
         findLosses();
         std::ranges::sort(m_summaries, {}, &HistorySummary::firstEvent);
-        return m_summaries.last(std::min(m_summaries.size(), maxSummaries));
+        return current + m_summaries.last(std::min(m_summaries.size(), maxSummaries));
     }
 
 private:
@@ -93,7 +95,8 @@ private:
 
     bool wasLastInstance(qsizetype departure) const
     {
-        return !m_survived.contains(departure) && m_serviceAfter(m_events[departure]).isEmpty();
+        return !m_survived.contains(departure)
+               && m_context.serviceAfter(m_events[departure]).isEmpty();
     }
 
     void findRollouts()
@@ -106,8 +109,128 @@ private:
                 m_nextJoins.insert(indexes.last(), i);
             indexes.append(i);
         }
-        for (const EventIndexes &indexes : std::as_const(byService))
+        for (const EventIndexes &indexes : std::as_const(byService)) {
+            findLoops(indexes);
             findRollouts(indexes);
+        }
+    }
+
+    QList<HistorySummary> currentCauses()
+    {
+        QList<HistorySummary> summaries;
+        for (const Cause &cause : m_context.causes) {
+            QSet<std::pair<qint64, QString>> departures;
+            for (const Lifetime &each : cause.members)
+                departures.insert({each.ended.revision, each.instance->key()});
+            qsizetype first = -1;
+            for (qsizetype i = m_events.size() - 1; i >= 0; --i) {
+                if (departures.contains({m_events[i].revision, m_events[i].instance->key}))
+                    first = *m_explained.insert(i);
+            }
+            if (first >= 0)
+                summaries.append(
+                    {HistorySummary::Kind::Cause, true, cause.text(), cause.when(), first});
+        }
+        return summaries;
+    }
+
+    void findLoops(const EventIndexes &indexes)
+    {
+        Processes processes;
+        QList<EventIndexes> eventsOf;
+        QHash<QString, qsizetype> running;
+        for (const qsizetype i : indexes) {
+            const HistoryEvent &event = m_events[i];
+            if (!running.contains(event.instance->key)) {
+                running.insert(event.instance->key, eventsOf.size());
+                eventsOf.emplaceBack();
+                processes.push_back({{event.instance}});
+            }
+            const qsizetype index = isGone(event.kind) ? running.take(event.instance->key)
+                                                       : running[event.instance->key];
+            Process &process = processes[index];
+            eventsOf[index] += i;
+            if (event.kind == Change::Kind::Joined) {
+                process.began = Stamp::of(event.revision, event.when);
+            } else if (isGone(event.kind)) {
+                process.ended = Stamp::of(event.revision, event.when);
+                process.exit = exitOf(event.kind, *PackedInstancePtr(event.instance));
+            }
+        }
+        const int restarts = traceProcesses(processes, 0, nullptr).restarts;
+        EventIndexes loop;
+        for (qsizetype i = 0; i < eventsOf.size(); ++i) {
+            const Process &process = processes[i];
+            if (process.isLooping && (process.replacedAt != 0 || process.exit == Exit::Running))
+                loop += eventsOf[i];
+            else if (process.hasFailed() && !process.isSuperseded)
+                m_departures.insert(eventsOf[i].last(), process);
+        }
+        std::ranges::sort(loop);
+        if (restarts > 0
+            && std::ranges::none_of(loop, [this](qsizetype i) { return m_explained.contains(i); }))
+            add(HistorySummary::Kind::Loss, true,
+                SummariesText::tr("%1 restarted %2")
+                    .arg(nameOf(*m_events[loop.first()].instance),
+                         restartCause(processes, restarts).evidence()),
+                loop);
+        m_explained += QSet(loop.cbegin(), loop.cend());
+    }
+
+    /// The causes of a group of departures, as they looked just after it. Call it for the latest
+    /// group first.
+    QList<Cause> causesOf(const EventIndexes &group)
+    {
+        Processes lost;
+        for (const qsizetype i : group) {
+            if (m_departures.contains(i)) {
+                Process &process = lost.emplace_back(m_departures[i]);
+                if (process.replacedAt > m_events[group.last()].revision)
+                    process.replacedAt = 0;
+            }
+        }
+        if (lost.size() < HealthRules::minCauseServices)
+            return {};
+        if (m_stateIndex < 0) {
+            m_stateIndex = m_events.size() - 1;
+            if (const std::optional<QList<Instance>> instances = m_context.clusterAfter()) {
+                m_state.emplace();
+                for (const Instance &each : *instances)
+                    m_state->insert(each.id(), PackedInstancePtr(each));
+            }
+        }
+        if (!m_state)
+            return {};
+        for (; m_stateIndex > group.last(); --m_stateIndex) {
+            if (const HistoryEvent &event = m_events[m_stateIndex]; isGone(event.kind))
+                m_state->insert(event.instance->id(), event.instance);
+            else if (event.kind == Change::Kind::Joined)
+                m_state->remove(event.instance->id());
+        }
+        Fleet fleet;
+        for (const Process &each : lost)
+            fleet.troubled.push_back(&each);
+        for (const PackedInstancePtr &each : std::as_const(*m_state)) {
+            if (each->hasTtl || !each->mayBePermanent)
+                fleet.healthy.push_back(each.get());
+        }
+        return explain(fleet).causes;
+    }
+
+    void addLosses(EventIndexes group)
+    {
+        for (const QList<Cause> causes = causesOf(group); const Cause &cause : causes) {
+            QSet<const PackedInstance *> members;
+            for (const Lifetime &each : cause.members)
+                members.insert(each.instance.get());
+            const auto own = std::stable_partition(group.begin(), group.end(), [&](qsizetype i) {
+                return !members.contains(m_departures.value(i).instance.get());
+            });
+            addLoss({own, group.end()}, cause.evidence());
+            group.resize(own - group.begin());
+        }
+        if (!group.isEmpty())
+            addLoss(group, {});
     }
 
     /// A rollout is a run in which one version arrives and others depart, in either order.
@@ -121,7 +244,7 @@ private:
                                      : event.before     ? versionOf(*event.before)
                                                         : QString();
             const QString arrived = isGone(event.kind) ? QString() : version;
-            if (arrived == departed)
+            if (arrived == departed || m_explained.contains(i))
                 continue;
             if (arrived.isEmpty() && departed == rollout.version) {
                 rollout.stopped.append(i);
@@ -164,7 +287,7 @@ private:
         if (rollout.version.isEmpty() || rollout.former.isEmpty())
             return;
         const HistoryEvent &last = m_events[rollout.events.last()];
-        const QList<Instance> after = m_serviceAfter(last);
+        const QList<Instance> after = m_context.serviceAfter(last);
         const auto updated = std::ranges::count(after, rollout.version, versionOf<Instance>);
         const QString name = nameOf(*last.instance);
         QString from = plainLine(rollout.former.join(u", "_s));
@@ -211,6 +334,8 @@ private:
         bool isInterrupted = true;
         for (qsizetype i = 0; i < m_events.size(); ++i) {
             const HistoryEvent &event = m_events[i];
+            if (m_explained.contains(i))
+                continue;
             // Without times, only the order tells that departures belong together.
             if (!isGone(event.kind) || m_replaced.contains(i)) {
                 isInterrupted |= !event.when.isExact() && event.kind != Change::Kind::Changed;
@@ -227,18 +352,16 @@ private:
              i >= std::max<qsizetype>(groups.size() - maxExamined, 0)
              && m_summaries.size() < enough;
              --i)
-            addLoss(groups.at(i));
+            addLosses(groups.at(i));
     }
 
-    void addLoss(const EventIndexes &group)
+    void addLoss(const EventIndexes &group, const QString &cause)
     {
         constexpr qsizetype maxChecked = 100;
         std::map<ServiceId, qsizetype> lastOfService;
-        QSet<QString> hosts;
         QSet<Change::Kind> kinds;
         for (const qsizetype i : group) {
             lastOfService[ServiceId::of(*m_events[i].instance)] = i;
-            hosts.insert(m_events[i].instance->hostname);
             kinds.insert(m_events[i].kind);
         }
         EventIndexes down;
@@ -265,8 +388,8 @@ private:
                            .arg(subject);
         if (const auto length = lengthOf(group); length && group.size() > 1)
             text = SummariesText::tr("%1 within %2").arg(text, wholeDurationText(*length));
-        if (hosts.size() == 1 && group.size() > 1 && !first.hostname.isEmpty())
-            text = SummariesText::tr("%1, all on %2").arg(text, plainLine(first.hostname));
+        if (!cause.isEmpty())
+            text = cause;
         if (!down.isEmpty())
             text = SummariesText::tr("%1; %2 went down").arg(text, servicesText(down));
         if (!recovered.isEmpty())
@@ -297,7 +420,11 @@ private:
     }
 
     const QList<HistoryEvent> &m_events;
-    const ServiceAfter &m_serviceAfter;
+    const SummaryContext &m_context;
+    QHash<qsizetype, Process> m_departures;
+    QSet<qsizetype> m_explained; ///< events of crash loops and current causes
+    std::optional<QHash<InstanceId, PackedInstancePtr>> m_state; ///< after the event m_stateIndex
+    qsizetype m_stateIndex = -1;
     QSet<qsizetype> m_replaced; ///< departures that a rollout explains
     QSet<qsizetype> m_survived; ///< departures after which their service still had an instance
     QHash<qsizetype, qsizetype> m_nextJoins; ///< by departure, if that is its service's next event
@@ -306,9 +433,9 @@ private:
 
 } // namespace
 
-QList<HistorySummary> summarize(const QList<HistoryEvent> &events, const ServiceAfter &serviceAfter)
+QList<HistorySummary> summarize(const QList<HistoryEvent> &events, const SummaryContext &context)
 {
-    return Summarizer(events, serviceAfter).run();
+    return Summarizer(events, context).run();
 }
 
 } // namespace EtcdRegistry

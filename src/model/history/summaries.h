@@ -2,15 +2,21 @@
 #pragma once
 
 #include "model/history/historyevent.h"
+#include "model/rows/verdict.h"
 
 namespace EtcdRegistry {
 
-/// Returns the instances that an event's service had just after it.
-using ServiceAfter = std::function<QList<Instance>(const HistoryEvent &)>;
+struct SummaryContext
+{
+    /// Returns the instances that an event's service had just after it.
+    std::function<QList<Instance>(const HistoryEvent &)> serviceAfter;
+    /// Returns all instances after the last event; no value: the events cover only some services.
+    std::function<std::optional<QList<Instance>>()> clusterAfter;
+    QList<Cause> causes; ///< of the current alarms
+};
 
-/// Finds rollouts, and instances that went together, in events that are in order. Returns the
-/// latest 100, the oldest first. Pure; any thread.
-QList<HistorySummary> summarize(const QList<HistoryEvent> &events,
-                                const ServiceAfter &serviceAfter);
+/// Finds crash loops, rollouts and instances that went together, in events that are in order.
+/// Returns the current causes, then the latest 100 others, the oldest first. Pure; any thread.
+QList<HistorySummary> summarize(const QList<HistoryEvent> &events, const SummaryContext &context);
 
 } // namespace EtcdRegistry

@@ -41,6 +41,13 @@ SummaryModel::SummaryModel(Summary::Kind kind)
 void SummaryModel::apply(const SummaryTable &table, const RegistryTitles &titles)
 {
     m_titles = titles;
+    for (const Summary &row : table.rows) {
+        if (const auto &samples = row.totals.stats.samples;
+            !samples.isEmpty() && samples.first().minute < minuteOf(m_start)) {
+            m_start = Instance::Clock::time_point(samples.first().minute);
+            Q_EMIT headerDataChanged(Qt::Horizontal, Summary::LastHour, Summary::LastHour);
+        }
+    }
     // Rows come and go at the end, with one move between: each range costs a view a layout.
     const int count = int(table.rows.size());
     std::vector<int> places = table.newIndexes;
@@ -112,7 +119,7 @@ InstanceState SummaryModel::sign(int row) const
 
 QList<SummaryModel::VersionShare> SummaryModel::versions(int row) const
 {
-    const QMap<QString, int> &counts = m_rows.at(row).stats.versions;
+    const QMap<QString, int> &counts = m_rows.at(row).totals.stats.versions;
     if (counts.size() == 1)
         return {{plainLine(counts.firstKey()), counts.first()}};
     if (counts.size() > maxNamesPerCell)
@@ -130,7 +137,7 @@ QList<SummaryModel::VersionShare> SummaryModel::versions(int row) const
 
 QList<int> SummaryModel::lastHour(int row) const
 {
-    QList<int> counts = m_rows.at(row).stats.lastHour(m_now);
+    QList<int> counts = m_rows.at(row).totals.stats.lastHour(m_now);
     for (const std::chrono::minutes minute : m_silentMinutes)
         counts[counts.size() - 1 - (minuteOf(m_now) - minute).count()] = -1;
     return counts;
@@ -158,7 +165,7 @@ QString SummaryModel::lastHourText(int row) const
 QString SummaryModel::statusText(const Summary &summary) const
 {
     const ServiceCounts &totals = summary.totals;
-    QStringList parts = stateCountTexts(totals.counts);
+    QStringList parts = stateCountTexts(totals.counts) + noteTexts(totals);
     if (m_kind == Summary::Kind::Host && stateOf(totals) == ServiceState::Down)
         parts.prepend(tr("No instances, was %L1").arg(totals.lost));
     else if (const QString shortage = shortageText(totals); !shortage.isEmpty())
@@ -200,9 +207,12 @@ QString SummaryModel::text(int row, int column) const
     case Summary::Services:
         return countedNames(summary.services);
     case Summary::LastChange:
-        if (const auto changed = summary.stats.lastChange)
-            return tr("%1 ago").arg(
-                wholeDurationText(std::chrono::floor<std::chrono::seconds>(m_now - *changed)));
+        if (const Stamp &changed = totals.stats.lastChange; changed.isExact())
+            return tr("%1 ago").arg(wholeDurationText(
+                1ms * (QDateTime::currentMSecsSinceEpoch() - changed.latest) - since(m_now)));
+        if (const Stamp &changed = totals.stats.lastChange;
+            changed.earliest != 0 || (changed.latest != 0 && totals.lost > 0))
+            return TimeBounds{.latest = storedTime(changed.latest)}.text();
         if (totals.wentDown)
             return TimeBounds{.latest = totals.downSince}.text();
         if (totals.downSince.isValid())
@@ -244,7 +254,8 @@ QVariant SummaryModel::data(const QModelIndex &index, int role) const
                      clockText(totals.downSince));
         if (index.column() == Summary::Name && m_kind == Summary::Kind::Service)
             return plainTip(m_titles.service(totals.id()));
-        if (index.column() == Summary::Versions || index.column() == Summary::LastHour)
+        if (index.column() == Summary::Status || index.column() == Summary::Versions
+            || index.column() == Summary::LastHour)
             return plainTip(text(row, index.column()));
         return {};
     case Qt::AccessibleDescriptionRole:
@@ -266,11 +277,9 @@ QVariant SummaryModel::headerData(int section, Qt::Orientation orientation, int 
     if (role == Qt::ToolTipRole && section == Summary::LastHour)
         return tr("Instances receiving traffic. A dotted line marks time that was not observed.");
     if (role == Qt::ToolTipRole && section == Summary::LastChange)
-        return tr(
-            "When an instance last joined, changed, left or expired while this app was connected.");
+        return tr("When an instance last joined, changed, left or expired.");
     if (role == Qt::ToolTipRole && section == Summary::Lost)
-        return tr("Instances that expired in the last hour and have not returned to this host, and "
-                  "the last instances of down services.");
+        return tr("Instances that were lost on this host and have not been replaced.");
     if (role != Qt::DisplayRole)
         return {};
     return QStringList{QString(),

@@ -49,7 +49,7 @@ private:
     const Summary::Kind m_kind;
     QList<Summary> m_rows;
     RegistryTitles m_titles;
-    const Instance::Clock::time_point m_start = Instance::Clock::now();
+    Instance::Clock::time_point m_start = Instance::Clock::now();
     Instance::Clock::time_point m_now = m_start;
     bool m_isSilent = false;
     QList<std::chrono::minutes> m_silentMinutes;

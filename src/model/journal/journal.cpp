@@ -218,9 +218,12 @@ void Journal::watchFlapping(const Change &change, const JournalEntry &entry)
     };
     if (change.at - m_rejoinsPruned > 1min)
         forget();
-    auto found = m_rejoins.find(change.live.instance->id());
+    // By address, as most frameworks take a new key at each start.
+    const std::pair process(ServiceId::of(*change.live.instance),
+                            addressText(*change.live.instance));
+    auto found = m_rejoins.find(process);
     if (isGone(change.kind) && found == m_rejoins.end() && m_rejoins.size() < mostRejoins)
-        found = m_rejoins.insert(change.live.instance->id(), {});
+        found = m_rejoins.insert(process, {});
     if (found == m_rejoins.end())
         return;
     if (change.at - found->last > flappingTime)

@@ -5,6 +5,7 @@
 #include "holding/registration.h"
 #include "live/liveregistry.h"
 #include "model/journal/journalentry.h"
+#include "model/rows/serviceid.h"
 
 #include <QHash>
 #include <QObject>
@@ -70,7 +71,7 @@ private:
     QHash<InstanceId, Clock::time_point>
         m_ours; ///< until when a key counts as ours; held: for ever
     QHash<InstanceId, Clock::time_point> m_removed; ///< when this window deleted keys of others
-    QHash<InstanceId, Rejoins> m_rejoins;
+    QHash<std::pair<ServiceId, QString>, Rejoins> m_rejoins;
     Clock::time_point m_rejoinsPruned;
     QHash<QUrl, Node> m_nodes;
     QUrl m_leader;

@@ -169,6 +169,9 @@ static QString registrationSentence(const Row &row, Instance::Clock::time_point 
     if (row.state == InstanceState::Down)
         return sentence(
             InstanceStateText::tr("no longer registered. Showing its last known value."));
+    if (row.isReplaced)
+        return InstanceStateText::tr(
+            "Replaced: this key will expire, but a newer one has its address.");
     if (row.state == InstanceState::Drained)
         return sentence(InstanceStateText::tr("it gets no traffic (%1).")
                             .arg(plainText(drainReason(instance), 100)));

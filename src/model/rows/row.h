@@ -5,6 +5,8 @@
 #include "model/base/timetext.h"
 #include "model/rows/instancestate.h"
 #include "model/rows/serviceid.h"
+#include "model/rows/servicestats.h"
+#include "model/rows/verdict.h"
 
 #include <QList>
 
@@ -24,6 +26,7 @@ struct Row : PackedLiveInstance
     InstanceState state = InstanceState::Alive;
     bool ours = false; ///< held by this client
     Reach reach = Reach::Unknown;
+    bool isReplaced = false; ///< its lease is running out, but a newer key has its address
 
     bool operator==(const Row &) const = default;
 };
@@ -38,7 +41,7 @@ struct StateCounts
 {
     std::array<int, statesBySeverity.size()> of{};
     int downServices = 0;
-    int shortServices = 0; ///< not down, but they have lost instances or are below their minimum
+    int shortServices = 0; ///< degraded for a reason that the states of their instances lack
 
     int operator[](InstanceState state) const { return of[size_t(state)]; }
     void add(InstanceState state) { ++of[size_t(state)]; }
@@ -57,21 +60,27 @@ struct StateCounts
 using Trouble = std::pair<int, int>;
 Trouble troubleOf(const StateCounts &counts);
 
-/// A service and the states of its instances. ServiceTracker fills in what rows do not show.
+/// A service and the states of its instances. HealthMonitor fills in what rows do not show.
 struct ServiceCounts
 {
     QString nameSpace;
     QString service;
     StateCounts counts;
     RegistryId registry;
-    int inTraffic = 0;
-    /// Instances that expired recently and were not replaced. If it is down: how many it had.
-    int lost = 0;
-    int minimum = 0;     ///< set by the user; 0: none
+    int inTraffic = 0;   ///< processes: keys with one address count once
+    int lost = 0;        ///< and not replaced. If it is down: how many it had
     QDateTime downSince; ///< invalid: it is not down, or the time is not known
     /// Set if nothing was watching when it went down; downSince is only when that was noticed.
     std::optional<TimeBounds> wentDown{};
     bool lacksWeight = false; ///< see lacksWeight()
+    bool isFinished = false;  ///< it is absent, and that is no outage
+    bool isRolloutStalled = false;
+    Reasons reasons{};
+    int expected = 0; ///< the user's minimum, else the registered and lost processes
+    int restarts = 0; ///< in its current crash loops
+    Expectation expectation{};
+    QList<Lifetime> missing{}; ///< the departures behind `lost`, except old ones
+    ServiceStats stats{};
 
     ServiceId id() const { return {registry, nameSpace, service}; }
     bool operator==(const ServiceCounts &) const = default;
@@ -90,6 +99,8 @@ struct RowsUpdate
     std::vector<int> changed;
     QList<ServiceCounts> services; ///< in the order of the rows
     StateCounts counts;
+    QList<Cause> causes;      ///< the worst first
+    QList<ServiceId> dormant; ///< optional services that are absent, and no longer shown
 };
 using RowsUpdatePtr = std::shared_ptr<const RowsUpdate>;
 

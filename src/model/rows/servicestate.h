@@ -7,9 +7,10 @@ namespace EtcdRegistry {
 
 /// The worst last.
 enum class ServiceState {
+    Finished, ///< see ServiceCounts::isFinished
     Healthy,
     Unknown,  ///< nothing is known to be wrong, but not all is checked, or it may be restarting
-    Degraded, ///< late, broken or recently expired instances, or fewer than its minimum
+    Degraded, ///< see Reason
     Down,     ///< no instance is in traffic
 };
 
@@ -17,7 +18,13 @@ ServiceState stateOf(const ServiceCounts &service);
 InstanceState signOf(ServiceState state); ///< the instance state whose sign and colour it has
 QString stateWord(ServiceState state);    ///< for scripts, in every language: "healthy", ...
 
-/// What the states of its instances do not show: "Down for 4 min, was 3", "3 up, 1 lost" or "2 up,
+QStringList reasonWords(Reasons reasons); ///< for scripts: "lost", "below-minimum", ...
+
+/// Facts that raise no alarm: "8 up, was 9", "Rollout at 3 of 10 for 20 min".
+QStringList noteTexts(const ServiceCounts &service,
+                      const QDateTime &now = QDateTime::currentDateTimeUtc());
+
+/// What the states of its instances do not show: "Down for 4 min, was 3", "3 up, was 4" or "2 up,
 /// minimum 3". Empty: nothing.
 QString shortageText(const ServiceCounts &service,
                      const QDateTime &now = QDateTime::currentDateTimeUtc());
@@ -28,7 +35,9 @@ QStringList shortageTexts(const ServiceCounts &service,
 /// shortageText() and countsText() as one line.
 QString serviceSummary(const ServiceCounts &service);
 
-/// Whether ServiceTracker::dismiss() has anything to forget.
+QString lostAddressesText(const ServiceCounts &service); ///< "Lost: 10.0.0.1:80."; empty: none
+
+/// Whether HealthMonitor::dismiss() has anything to forget.
 bool canDismiss(const ServiceCounts &service);
 
 /// Null: there is none. `services` is sorted by ID, as in a RowsUpdate.

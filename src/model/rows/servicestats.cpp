@@ -2,7 +2,6 @@
 #include "model/rows/servicestats.h"
 
 #include "layout/semantics.h"
-#include "model/rows/servicestate.h"
 
 using namespace std::chrono_literals;
 
@@ -30,65 +29,62 @@ QList<int> ServiceStats::lastHour(Instance::Clock::time_point now) const
     return counts;
 }
 
-static void addCountSample(QList<CountSample> &samples, int count, std::chrono::minutes minute)
+void ServiceStats::addSample(int count, std::chrono::minutes minute)
 {
     const int previous = samples.isEmpty() ? count : samples.constLast().last;
     if (!samples.isEmpty() && previous == count)
         return;
     if (samples.isEmpty() || samples.constLast().minute != minute)
         samples.append({minute, previous, previous});
-    samples.last() = {minute, std::min(samples.constLast().minimum, count), count};
+    samples.last() = {minute, previous < 0 ? count : std::min(samples.constLast().minimum, count),
+                      count};
     while (samples.size() > 1 && samples.at(1).minute <= minute - ServiceStats::window)
         samples.removeFirst();
 }
 
-static bool changesInstances(const RowsUpdate &update)
+void ServiceStats::countVersion(const PackedInstance &instance, int delta)
 {
-    return !update.added.empty() || !update.changed.empty()
-           || std::ssize(update.newIndexes) != update.rows.size();
+    const QString version = versionOf(instance);
+    const bool isUnreadable = version.isEmpty() && instance.problem != Instance::Problem::None;
+    if (!isUnreadable && (versions[version] += delta) == 0)
+        versions.remove(version);
 }
 
-void ServiceStatsTracker::count(const Row &row, int delta, Instance::Clock::time_point changed)
+void ServiceStats::addPast(const ServicePast &past,
+                           const QList<std::pair<EpochMs, EpochMs>> &observed,
+                           const HealthClock &clock)
 {
-    if (row.state == InstanceState::Down)
-        return;
-    ServiceStats &stats = m_stats[ServiceId::of(*row.instance)];
-    const QString version = versionOf(*row.instance);
-    const bool isUnreadable = version.isEmpty() && row.instance->problem != Instance::Problem::None;
-    if (!isUnreadable && (stats.versions[version] += delta) == 0)
-        stats.versions.remove(version);
-    if (changed > stats.lastChange.value_or(Instance::Clock::time_point()))
-        stats.lastChange = changed;
-}
-
-void ServiceStatsTracker::apply(const RowsUpdate &update, Instance::Clock::time_point now)
-{
-    if (!m_rows.isEmpty() && !changesInstances(update)) {
-        m_rows = update.rows; // releases the instances that lease checks have replaced
-        return;
-    }
-    auto nextChanged = update.changed.cbegin();
-    for (qsizetype i = 0; i < m_rows.size(); ++i) {
-        const int index = update.newIndexes[size_t(i)];
-        if (index < 0) {
-            count(m_rows.at(i), -1, now);
-        } else if (nextChanged != update.changed.cend() && *nextChanged == index) {
-            ++nextChanged;
-            const Row &row = update.rows.at(index);
-            count(m_rows.at(i), -1, row.state == InstanceState::Down ? now : row.changed);
-            count(row, 1, row.changed);
+    const auto minuteAt = [&](EpochMs time) { return minuteOf(clock.bootTime(time)); };
+    std::multimap<EpochMs, int, std::greater<>> steps;
+    for (const Stamp &start : past.starts)
+        steps.emplace(start.latest, 1);
+    for (const Lifetime &each : past.departures)
+        steps.insert({{each.began.latest, 1}, {each.ended.latest, -1}});
+    if (samples.isEmpty())
+        addSample(0, minuteAt(clock.now));
+    int count = samples.constLast().last;
+    auto step = steps.cbegin();
+    QList<CountSample> earlier;
+    for (auto minute = minuteAt(clock.now); minute > minuteAt(clock.now) - window; --minute) {
+        CountSample sample{minute, count, count};
+        for (; step != steps.cend() && step->first != 0 && minuteAt(step->first) >= minute;
+             ++step) {
+            count -= step->second;
+            sample.minimum = std::max(std::min(sample.minimum, count), 0);
         }
+        if (minute >= samples.constFirst().minute)
+            continue;
+        const auto covers = [&](const auto &span) {
+            return minuteAt(span.first) <= minute && minute <= minuteAt(span.second);
+        };
+        earlier.prepend(std::ranges::any_of(observed, covers) ? sample
+                                                              : CountSample{minute, -1, -1});
     }
-    for (const int index : update.added)
-        count(update.rows.at(index), 1, update.rows.at(index).changed);
-    m_rows = update.rows;
-
-    for (const ServiceCounts &service : update.services)
-        addCountSample(m_stats[service.id()].samples, service.inTraffic, minuteOf(now));
-    if (m_stats.size() > update.services.size())
-        m_stats.removeIf([&](QHash<ServiceId, ServiceStats>::iterator each) {
-            return !findService(update.services, each.key());
-        });
+    int previous = -1;
+    earlier.removeIf([&](const CountSample &each) {
+        return std::exchange(previous, each.last) == each.last && each.minimum == each.last;
+    });
+    samples = earlier + samples;
 }
 
 } // namespace EtcdRegistry

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/rows/row.h"
+#include "model/rows/past.h"
 
 #include <QHash>
 #include <QMap>
@@ -13,7 +13,9 @@ struct CountSample
 {
     std::chrono::minutes minute{}; ///< on Instance::Clock
     int minimum = 0;
-    int last = 0;
+    int last = 0; ///< -1: not observed
+
+    bool operator==(const CountSample &) const = default;
 };
 
 /// What is known about a service beyond its current counts. A cheap value; any thread.
@@ -23,31 +25,20 @@ struct ServiceStats
 
     QMap<QString, int> versions; ///< registered instances by version, which may be empty
     QList<CountSample> samples;  ///< the oldest first
-    /// When an instance last joined, changed or went; no value: not while we were connected.
-    std::optional<Instance::Clock::time_point> lastChange;
+    Stamp lastChange;            ///< when an instance last joined, changed or went
 
+    void countVersion(const PackedInstance &instance, int delta);
+    void addSample(int count, std::chrono::minutes minute);
+    /// Adds the `observed` minutes before the first sample, counting back from the last one.
+    void addPast(const ServicePast &past, const QList<std::pair<EpochMs, EpochMs>> &observed,
+                 const HealthClock &clock);
     /// One count per minute up to `now`: the lowest, so that short dips show, but the current count
     /// for the current minute. -1: not observed.
     QList<int> lastHour(Instance::Clock::time_point now) const;
+
+    bool operator==(const ServiceStats &) const = default;
 };
 
 std::chrono::minutes minuteOf(Instance::Clock::time_point time);
-
-/// Keeps ServiceStats up to date, reading only the documents that have changed. Pure logic; one
-/// thread at a time.
-class ServiceStatsTracker
-{
-public:
-    /// Each update must follow the previous one.
-    void apply(const RowsUpdate &update, Instance::Clock::time_point now);
-
-    const QHash<ServiceId, ServiceStats> &stats() const { return m_stats; }
-
-private:
-    void count(const Row &row, int delta, Instance::Clock::time_point changed);
-
-    Rows m_rows;
-    QHash<ServiceId, ServiceStats> m_stats;
-};
 
 } // namespace EtcdRegistry

@@ -21,8 +21,7 @@ bool acceptsAbsent(const SummaryRequest &request, const InstancePtr &instance)
            && request.filter.matches({LiveInstance{.instance = instance}, InstanceState::Down});
 }
 
-QList<Summary> serviceSummaries(const SummaryRequest &request,
-                                const QHash<ServiceId, ServiceStats> &stats)
+QList<Summary> serviceSummaries(const SummaryRequest &request)
 {
     std::vector<bool> isShown(size_t(request.rows.size()));
     for (const int index : request.shown)
@@ -43,7 +42,7 @@ QList<Summary> serviceSummaries(const SummaryRequest &request,
             }
         }
         if (isWanted)
-            summaries.append({service, stats.value(service.id()), matching});
+            summaries.append({service, matching});
     }
     return summaries;
 }
@@ -56,37 +55,50 @@ QList<Summary> hostSummaries(const SummaryRequest &request)
         const Row &row = request.rows.at(index);
         hosts[row.instance->hostname()].matching += row.state != InstanceState::Down;
     }
-    for (const HostLosses::Loss &loss : request.losses) {
-        if (acceptsAbsent(request, loss.instance))
-            hosts[loss.instance->hostname];
+    for (const ServiceCounts &service : request.services) {
+        for (const Lifetime &each : service.missing) {
+            if (each.hasFailed() && acceptsAbsent(request, each.instance))
+                hosts[each.instance->hostname()];
+        }
     }
-    QSet<InstanceId> lost;
-    const auto count = [&](const PackedInstance &instance, InstanceState state,
-                           Instance::Clock::time_point changed) {
+    const HealthClock clock;
+    const auto hostOf = [&](const PackedInstance &instance, const Stamp &changed) -> Summary * {
         const auto host = hosts.find(instance.hostname());
         if (host == hosts.end())
-            return;
-        if (changed > host->stats.lastChange.value_or(Instance::Clock::time_point()))
-            host->stats.lastChange = changed;
-        if (state != InstanceState::Down) {
-            host->totals.counts.add(state);
-            host->totals.inTraffic += isInTraffic(instance);
-            ++host->services[instance.service];
-        } else if (!lost.contains(instance.id())) {
-            lost.insert(instance.id());
-            ++host->totals.lost;
-            ++host->lostServices[instance.service];
-        }
+            return nullptr;
+        host->totals.stats.lastChange =
+            std::ranges::max(host->totals.stats.lastChange, changed, {}, &Stamp::latest);
+        return &*host;
     };
-    for (const Row &row : request.rows)
-        count(*row.instance, row.state, row.changed);
-    for (const HostLosses::Loss &loss : request.losses)
-        count(*PackedInstancePtr(loss.instance), InstanceState::Down, loss.time);
+    for (const Row &row : request.rows) {
+        const EpochMs changed = row.changed == Instance::Clock::time_point()
+                                    ? 0
+                                    : clock.now - since(row.changed).count();
+        if (Summary *host = hostOf(*row.instance, {0, changed, changed});
+            host && row.state != InstanceState::Down) {
+            host->totals.counts.add(row.state);
+            host->totals.inTraffic += isInTraffic(*row.instance) ? 1 : 0;
+            ++host->services[row.instance->service];
+        }
+    }
+    for (const ServiceCounts &service : request.services) {
+        for (const Lifetime &each : service.missing) {
+            if (Summary *host = hostOf(*each.instance, each.ended); host && each.hasFailed()) {
+                ++host->totals.lost;
+                ++host->lostServices[service.service];
+                host->totals.reasons |= service.reasons & Reason::Lost;
+            }
+        }
+    }
+    hosts.removeIf([](QHash<QString, Summary>::iterator host) {
+        return host->totals.counts.total() == 0 && !host->totals.reasons;
+    });
     for (auto host = hosts.begin(); host != hosts.end(); ++host) {
         ServiceCounts &totals = host->totals;
         totals.service = host.key();
         totals.counts.downServices = totals.counts.total() == 0;
-        totals.counts.shortServices = totals.counts.total() > 0 && totals.lost > 0;
+        totals.counts.shortServices =
+            totals.counts.total() > 0 && totals.reasons.testFlag(Reason::Lost);
     }
     return hosts.values();
 }
@@ -96,11 +108,12 @@ qint64 urgencyOf(const Summary &summary)
 {
     using enum InstanceState;
     const ServiceCounts &totals = summary.totals;
-    const qint64 missing = std::max(totals.lost, totals.minimum - totals.inTraffic);
+    const qint64 missing = std::max(totals.lost, totals.expectation.minimum - totals.inTraffic);
     const qint64 affected =
         missing + totals.counts[Late] + totals.counts[Expiring] + totals.counts[Broken];
     const qint64 percent = 100 * affected / std::max<qint64>(missing + totals.counts.total(), 1);
-    const int oddity = summary.stats.versions.size() > 1 ? 2 : int(totals.counts.worst() != Alive);
+    const int oddity =
+        summary.totals.stats.versions.size() > 1 ? 2 : int(totals.counts.worst() != Alive);
     return (qint64(stateOf(totals)) * 101 + percent) * 3 + oddity;
 }
 
@@ -114,15 +127,13 @@ qint64 summarySortKey(const Summary &summary, Summary::Column column)
     case Summary::LastHour:
         return summary.totals.counts.total();
     case Summary::Versions:
-        return -summary.stats.versions.size();
+        return -summary.totals.stats.versions.size();
     case Summary::Services:
         return -summary.services.size();
     case Summary::Lost:
         return -summary.totals.lost;
     case Summary::LastChange:
-        return -summary.stats.lastChange.value_or(Instance::Clock::time_point())
-                    .time_since_epoch()
-                    .count();
+        return -summary.totals.stats.lastChange.latest;
     default:
         return -urgencyOf(summary);
     }
@@ -151,11 +162,10 @@ void sortSummaries(std::vector<int> &order, const QList<Summary> &rows,
 
 } // namespace
 
-SummaryTable summarize(const SummaryRequest &request, const QHash<ServiceId, ServiceStats> &stats,
-                       const QList<Summary> &previous)
+SummaryTable summarize(const SummaryRequest &request, const QList<Summary> &previous)
 {
-    QList<Summary> rows = request.kind == Summary::Kind::Service ? serviceSummaries(request, stats)
-                                                                 : hostSummaries(request);
+    QList<Summary> rows =
+        request.kind == Summary::Kind::Service ? serviceSummaries(request) : hostSummaries(request);
     const int none = int(previous.size());
     QHash<ServiceId, int> previousIndexes;
     for (int i = 0; i < none; ++i)

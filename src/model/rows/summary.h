@@ -2,7 +2,6 @@
 #pragma once
 
 #include "model/rows/arrangement.h"
-#include "model/rows/hostlosses.h"
 #include "model/rows/servicestats.h"
 
 #include <vector>
@@ -29,7 +28,6 @@ struct Summary
 
     /// For a host, `service` is its name, and it counts as down if it has lost all its instances.
     ServiceCounts totals;
-    ServiceStats stats;              ///< for a host, only `lastChange`
     int matching = 0;                ///< registered instances that pass the filters
     QMap<QString, int> services;     ///< of a host: its instances by service name
     QMap<QString, int> lostServices; ///< the same for those that it has lost
@@ -45,7 +43,6 @@ struct SummaryRequest
     InstanceFilter filter;
     std::optional<InstanceState> state;
     std::vector<int> shown; ///< indexes of the rows that scope, filter and state let through
-    QList<HostLosses::Loss> losses;
     Summary::Column sortColumn = Summary::Status; ///< ascending is worst first
     Qt::SortOrder sortOrder = Qt::AscendingOrder;
     bool keepsOrder = false; ///< rows keep their previous places, and new ones come last
@@ -58,7 +55,6 @@ struct SummaryTable
 };
 
 /// Takes time linear in the number of instances, so call it outside the GUI thread. Pure.
-SummaryTable summarize(const SummaryRequest &request, const QHash<ServiceId, ServiceStats> &stats,
-                       const QList<Summary> &previous);
+SummaryTable summarize(const SummaryRequest &request, const QList<Summary> &previous);
 
 } // namespace EtcdRegistry

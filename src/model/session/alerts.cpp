@@ -49,9 +49,33 @@ void Alerts::raise(Alert::Kind kind, const ServiceId &service)
         Q_EMIT raised({kind, plainLine(servicePath(service))});
 }
 
-void Alerts::checkServices(const QList<ServiceCounts> &services)
+void Alerts::checkCauses(const QList<Cause> &causes)
 {
-    const QList<ServiceCounts> before = std::exchange(m_services, services);
+    const QSet<QString> known = std::exchange(m_causes, {});
+    for (const Cause &cause : causes) {
+        const QList<ServiceId> services = cause.down + cause.degraded;
+        const bool isLoop = cause.kind == Cause::Kind::Restarts;
+        const QString identity = u'\n' + (isLoop ? alertChoice(services.first()) : cause.where);
+        const auto isNew = [this](const Lifetime &each) {
+            return each.ended.earliest >= m_started;
+        };
+        // Late processes may recover yet.
+        const bool isCertain = isLoop || std::ranges::all_of(cause.members, &Lifetime::hasFailed);
+        if (!known.contains(identity) && (!isCertain || std::ranges::none_of(cause.members, isNew)))
+            continue;
+        m_causes.insert(identity);
+        if (!known.contains(identity)
+            && (isEnabled() || std::ranges::any_of(services, [this](const ServiceId &id) {
+                    return isEnabled(id);
+                })))
+            Q_EMIT raised({Alert::Kind::Cause, identity, cause.text()});
+    }
+}
+
+void Alerts::checkServices(const RowsUpdatePtr &update)
+{
+    checkCauses(update->causes);
+    const QList<ServiceCounts> before = std::exchange(m_services, update->services);
     if (m_choices.isEmpty())
         return;
     const auto compare = [this](const QList<ServiceCounts> &down, const QList<ServiceCounts> &up,
@@ -59,7 +83,8 @@ void Alerts::checkServices(const QList<ServiceCounts> &services)
         for (const ServiceCounts &service : down) {
             const ServiceCounts *other =
                 service.counts.downServices > 0 ? findService(up, service.id()) : nullptr;
-            if (other && other->counts.downServices == 0)
+            if (other && other->counts.downServices == 0
+                && (!other->isFinished || kind == Alert::Kind::ServiceDown))
                 raise(kind, service.id());
         }
     };

@@ -17,6 +17,7 @@ struct Alert
     enum class Kind {
         QuorumLost,
         Unreachable,
+        Cause,
         ServiceDown,
         RegistrationLost,
         ServiceRecovered,
@@ -25,6 +26,7 @@ struct Alert
 
     Kind kind = Kind::ServiceDown;
     QString service; ///< a plain line; empty: the alert is about the cluster
+    QString cause{}; ///< see Cause::text(); `service` then identifies the cause
 
     bool operator==(const Alert &) const = default;
 };
@@ -48,7 +50,8 @@ Q_SIGNALS:
     void choicesChanged();
 
 private:
-    void checkServices(const QList<ServiceCounts> &services);
+    void checkServices(const RowsUpdatePtr &update);
+    void checkCauses(const QList<Cause> &causes);
     void checkCluster();
     void checkRegistrations(const QList<Registration> &registrations);
     void raise(Alert::Kind kind, const ServiceId &service);
@@ -57,6 +60,8 @@ private:
     QStringList m_choices;
     QList<ServiceCounts> m_services; ///< of the previous update
     Alert::Kind m_clusterState = Alert::Kind::ClusterRecovered;
+    QSet<QString> m_causes; ///< that were raised, and still hold
+    const EpochMs m_started = QDateTime::currentMSecsSinceEpoch();
     QSet<qint64> m_lostRegistrations;
 };
 

@@ -6,6 +6,7 @@
 #include "model/base/savefile.h"
 
 #include <QDir>
+#include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonObject>
 #include <QStandardPaths>
@@ -57,7 +58,10 @@ QByteArray storedServicesJson(const StoredServices &stored)
     QJsonArray services;
     for (const auto &[id, fields] : stored.services) {
         QJsonObject entry = fields;
-        if (!entry.contains("down"_L1) && !entry.contains("minimum"_L1))
+        const std::array contents{"down"_L1, "missing"_L1, "minimum"_L1, "optional"_L1,
+                                  "dismissed"_L1};
+        if (std::ranges::none_of(contents,
+                                 [&](QLatin1StringView name) { return entry.contains(name); }))
             continue;
         entry.insert("registry"_L1, id.registry.toString());
         entry.insert("namespace"_L1, id.nameSpace);
@@ -67,39 +71,72 @@ QByteArray storedServicesJson(const StoredServices &stored)
     return clusterFileJson(ServiceFile::formatVersion, stored.addresses, "services"_L1, services);
 }
 
-/// Undefined, which removes the field, if there is no outage.
-QJsonValue outageJson(const Outage &outage)
+constexpr std::array exitWords{"running"_L1, "left"_L1, "expired"_L1, "gone"_L1};
+
+/// Undefined removes a field.
+QJsonValue valueIf(bool isSet, const QJsonValue &value)
 {
-    if (!outage.since.isValid())
-        return QJsonValue::Undefined;
-    QJsonArray instances;
-    qsizetype bytes = 0;
-    for (const InstancePtr &each : outage.instances) {
-        if (bytes > maxBytesPerOutage)
-            break;
-        bytes += each->document.size();
-        instances.append(QJsonObject{{u"key"_s, each->key},
-                                     {u"value"_s, QString::fromLatin1(each->document.toBase64())},
-                                     {u"createRevision"_s, each->createRevision},
-                                     {u"modRevision"_s, each->modRevision},
-                                     {u"lease"_s, QString::number(each->lease)},
-                                     {u"hasTtl"_s, each->hasTtl}});
-    }
-    QJsonObject json{{u"since"_s, outage.since.toString(Qt::ISODateWithMs)},
-                     {u"was"_s, outage.was},
-                     {u"instances"_s, instances}};
-    if (outage.unobserved)
-        json.insert("after"_L1, outage.unobserved->earliest.toString(Qt::ISODateWithMs));
-    return json;
+    return isSet ? value : QJsonValue(QJsonValue::Undefined);
 }
 
-Outage outageFromJson(const ServiceId &id, const QJsonObject &json)
+QJsonValue shortageJson(const Shortage &shortage)
 {
-    Outage outage{.since = QDateTime::fromString(json["since"_L1].toString(), Qt::ISODateWithMs),
-                  .was = json["was"_L1].toInt()};
-    if (const QJsonValue after = json["after"_L1]; after.isString())
-        outage.unobserved =
-            TimeBounds{QDateTime::fromString(after.toString(), Qt::ISODateWithMs), outage.since};
+    const auto stampJson = [](const Stamp &stamp) {
+        return QJsonArray{stamp.revision, stamp.earliest, stamp.latest};
+    };
+    QJsonArray instances;
+    qsizetype bytes = 0;
+    for (auto each = shortage.departures.rbegin();
+         each != shortage.departures.rend() && bytes <= maxBytesPerOutage; ++each) {
+        const PackedInstance &instance = *each->instance;
+        bytes += instance.documentView().size();
+        instances.prepend(
+            QJsonObject{{u"key"_s, instance.key()},
+                        {u"value"_s, QString::fromLatin1(instance.document().toBase64())},
+                        {u"createRevision"_s, instance.createRevision},
+                        {u"modRevision"_s, instance.modRevision},
+                        {u"lease"_s, QString::number(instance.lease)},
+                        {u"hasTtl"_s, instance.hasTtl},
+                        {u"ttl"_s, inMs(instance.ttl.value_or(0ms))},
+                        {u"began"_s, stampJson(each->began)},
+                        {u"ended"_s, stampJson(each->ended)},
+                        {u"exit"_s, exitWords.at(size_t(each->exit))},
+                        {u"missingAt"_s, each->missingAt}});
+    }
+    return valueIf(!instances.isEmpty(),
+                   QJsonObject{{u"was"_s, shortage.expected}, {u"instances"_s, instances}});
+}
+
+/// Damaged numbers must not overflow the arithmetic on them.
+qint64 storedNumber(const QJsonValue &value)
+{
+    return std::clamp<qint64>(value.toInteger(), -1, qint64(1) << 53);
+}
+
+/// Version 1 has one time for all instances, and not the revisions at which they went.
+void completeFormerOutage(Shortage &shortage, const QJsonObject &json)
+{
+    const auto timeOf = [&](QLatin1StringView name) {
+        return QDateTime::fromString(json[name].toString(), Qt::ISODateWithMs);
+    };
+    qint64 revision = 0;
+    for (const Lifetime &each : std::as_const(shortage.departures))
+        revision = std::max(revision, each.instance->modRevision + 1);
+    for (Lifetime &each : shortage.departures) {
+        each.began.revision = each.instance->createRevision;
+        each.ended =
+            Stamp::of(revision, {timeOf(json.contains("after"_L1) ? "after"_L1 : "since"_L1),
+                                 timeOf("since"_L1)});
+        each.missingAt = revision;
+    }
+}
+
+Shortage shortageFromJson(const ServiceId &id, const QJsonObject &json)
+{
+    const auto stampOf = [](const QJsonValue &stamp) {
+        return Stamp{storedNumber(stamp[0]), storedNumber(stamp[1]), storedNumber(stamp[2])};
+    };
+    Shortage shortage{.expected = json["was"_L1].toInt()};
     const QJsonArray instances = json["instances"_L1].toArray();
     for (const auto &each : instances) {
         const QJsonObject fields = each.toObject();
@@ -114,9 +151,30 @@ Outage outageFromJson(const ServiceId &id, const QJsonObject &json)
         instance.registry = id.registry;
         instance.nameSpace = id.nameSpace;
         instance.service = id.name;
-        outage.instances.append(std::make_shared<const Instance>(std::move(instance)));
+        if (const qint64 ttl = storedNumber(fields["ttl"_L1]); ttl > 0)
+            instance.ttl = 1ms * ttl;
+        const auto *const exit =
+            std::find(&exitWords[1], &exitWords.back(), fields["exit"_L1].toString());
+        shortage.departures.append({PackedInstancePtr(instance), stampOf(fields["began"_L1]),
+                                    stampOf(fields["ended"_L1]), Exit(exit - exitWords.data()), 0,
+                                    storedNumber(fields["missingAt"_L1])});
     }
-    return outage;
+    if (json.contains("since"_L1))
+        completeFormerOutage(shortage, json);
+    return shortage;
+}
+
+/// Returns the entries that differ, with a default value for those that are gone.
+template <typename Value>
+std::map<ServiceId, Value> replaceEntries(std::map<ServiceId, Value> &known,
+                                          const std::map<ServiceId, Value> &current)
+{
+    std::map<ServiceId, Value> changes = current;
+    for (const auto &entry : known)
+        changes.try_emplace(entry.first);
+    std::erase_if(changes, [&](const auto &entry) { return known[entry.first] == entry.second; });
+    known = current;
+    return changes;
 }
 
 } // namespace
@@ -125,7 +183,16 @@ ServiceFile::ServiceFile(QString folder, Access access)
     : m_folder(std::move(folder))
     , m_access(access)
     , m_timer(this)
+    , m_pollTimer(this)
 {
+    connect(&m_pollTimer, &QTimer::timeout, this, [this] {
+        // Saving replaces the file, which changes its folder.
+        const QDateTime changed = QFileInfo(m_folder).lastModified();
+        if (std::exchange(m_folderChanged, changed) == changed)
+            return;
+        if (const ServiceRecords changes = load(false); !changes.isEmpty())
+            Q_EMIT loaded(changes);
+    });
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &ServiceFile::flush);
 }
@@ -146,31 +213,45 @@ void ServiceFile::open(const ClusterIdentity &cluster, const ConnectionString &c
     flush();
     m_clusterId = cluster.id;
     m_addresses = cluster.addressesVia(connection);
-    ServiceRecords records;
-    const Result<StoredServices> stored =
-        readStoredServices(findClusterFile(m_folder, *m_clusterId, m_addresses));
-    setError(stored ? QString() : stored.error().detail);
-    if (stored) {
-        for (const auto &[id, entry] : stored->services) {
-            if (const Outage outage = outageFromJson(id, entry["down"_L1].toObject());
-                outage.since.isValid())
-                records.outages[id] = outage;
-            if (const int minimum = entry["minimum"_L1].toInt(); minimum > 0)
-                records.minimums[id] = minimum;
-        }
-    }
-    Q_EMIT loaded(records);
+    m_loaded = {};
+    Q_EMIT loaded(load(true));
+    m_pollTimer.start(1s);
+}
+
+ServiceRecords ServiceFile::load(bool withShortages)
+{
     flush();
+    const Result<StoredServices> stored =
+        readStoredServices(findClusterFile(m_folder, m_clusterId.value_or(0), m_addresses));
+    if (m_unsaved.isEmpty())
+        setError(stored ? QString() : stored.error().detail);
+    if (!stored)
+        return {};
+    ServiceRecords records;
+    for (const auto &[id, entry] : stored->services) {
+        const QJsonObject missing = entry["missing"_L1].toObject(entry["down"_L1].toObject());
+        if (withShortages && !missing.isEmpty())
+            records.shortages[id] = shortageFromJson(id, missing);
+        records.expectations[id] = {std::max(entry["minimum"_L1].toInt(), 0),
+                                    entry["optional"_L1].toBool()};
+        const QJsonValue dismissed = entry["dismissed"_L1];
+        const QStringList keys = dismissed["keys"_L1].toVariant().toStringList();
+        records.dismissals[id] = {dismissed["revision"_L1].toInteger(), {keys.begin(), keys.end()}};
+    }
+    return {records.shortages, replaceEntries(m_loaded.expectations, records.expectations),
+            replaceEntries(m_loaded.dismissals, records.dismissals)};
 }
 
 void ServiceFile::store(const ServiceRecords &changes)
 {
     if (m_access == Access::ReadOnly)
         return;
-    for (const auto &[id, outage] : changes.outages)
-        m_unsaved.outages[id] = outage;
-    for (const auto &[id, minimum] : changes.minimums)
-        m_unsaved.minimums[id] = minimum;
+    for (const auto &[id, shortage] : changes.shortages)
+        m_unsaved.shortages[id] = shortage;
+    for (const auto &[id, expectation] : changes.expectations)
+        m_unsaved.expectations[id] = expectation;
+    for (const auto &[id, dismissal] : changes.dismissals)
+        m_unsaved.dismissals[id] = dismissal;
     if (!m_timer.isActive())
         m_timer.start(500ms);
 }
@@ -186,12 +267,21 @@ void ServiceFile::flush()
             return current.error().detail;
         StoredServices stored = *current;
         stored.addresses += m_addresses;
-        for (const auto &[id, outage] : m_unsaved.outages)
-            stored.services[id].insert("down"_L1, outageJson(outage));
-        for (const auto &[id, minimum] : m_unsaved.minimums)
-            stored.services[id].insert("minimum"_L1, minimum > 0
-                                                         ? QJsonValue(minimum)
-                                                         : QJsonValue(QJsonValue::Undefined));
+        for (const auto &[id, shortage] : m_unsaved.shortages) {
+            stored.services[id].remove("down"_L1);
+            stored.services[id].insert("missing"_L1, shortageJson(shortage));
+        }
+        for (const auto &[id, expectation] : m_unsaved.expectations) {
+            stored.services[id].insert("minimum"_L1,
+                                       valueIf(expectation.minimum > 0, expectation.minimum));
+            stored.services[id].insert("optional"_L1, valueIf(expectation.isOptional, true));
+        }
+        for (const auto &[id, dismissal] : m_unsaved.dismissals) {
+            const QJsonObject json{
+                {u"revision"_s, dismissal.revision},
+                {u"keys"_s, QJsonArray::fromStringList(dismissal.fingerprints.values())}};
+            stored.services[id].insert("dismissed"_L1, valueIf(dismissal.revision > 0, json));
+        }
         return saveFile(path, storedServicesJson(stored));
     }));
     if (m_error.isEmpty())

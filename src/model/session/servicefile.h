@@ -1,23 +1,24 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/rows/servicetracker.h"
+#include "model/rows/past.h"
 #include "model/session/clusteridentity.h"
 
 #include <QTimer>
 
 namespace EtcdRegistry {
 
-/// Stores a cluster's down services and minimums in a JSON file, which windows and the command line
-/// share. A file belongs to a cluster if the ID and one address match, as IDs are not unique. A
-/// damaged or newer file is reported and never overwritten. Waits for the disk: give it a thread.
+/// Stores a cluster's losses, dismissals and expectations in a JSON file, which windows and the
+/// command line share. A file belongs to a cluster if the ID and one address match, as IDs are not
+/// unique. A damaged or newer file is reported and never overwritten. Waits for the disk: give it a
+/// thread.
 class ServiceFile : public QObject
 {
     Q_OBJECT
 public:
     enum class Access { ReadOnly, ReadWrite };
 
-    static constexpr int formatVersion = 1;
+    static constexpr int formatVersion = 2;
 
     ServiceFile(QString folder, Access access);
     ~ServiceFile() override; ///< writes the waiting changes
@@ -29,12 +30,15 @@ public:
     /// Merges the changes into the file a moment later, but not before open().
     void store(const ServiceRecords &changes);
     void flush();
+    const QString &error() const { return m_error; }
 
 Q_SIGNALS:
+    /// Also later, with the expectations and dismissals that have changed in the file.
     void loaded(const EtcdRegistry::ServiceRecords &records);
     void errorChanged(const QString &error); ///< in the user's language; empty: it works again
 
 private:
+    ServiceRecords load(bool withShortages);
     void setError(const QString &error);
 
     const QString m_folder;
@@ -43,7 +47,10 @@ private:
     QSet<QString> m_addresses;
     ServiceRecords m_unsaved;
     QString m_error;
+    ServiceRecords m_loaded;
+    QDateTime m_folderChanged;
     QTimer m_timer;
+    QTimer m_pollTimer;
 };
 
 } // namespace EtcdRegistry

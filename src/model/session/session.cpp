@@ -5,10 +5,11 @@
 #include "layout/layouts.h"
 #include "layout/titledlayout.h"
 #include "live/livecluster.h"
+#include "model/health/rowkeeper.h"
 #include "model/history/history.h"
 #include "model/history/journalfiles.h"
+#include "model/history/pastdetection.h"
 #include "model/journal/journal.h"
-#include "model/rows/rowkeeper.h"
 #include "model/session/sessionedits.h"
 #include "model/session/storedname.h"
 
@@ -94,8 +95,7 @@ void Session::startLiveThread()
                 m_keeper->setStatus(status, registry);
             });
     connect(&m_registries, &RegistryList::hidden, m_keeper, &RowKeeper::hide);
-    connect(&m_registries, &RegistryList::hidden, this,
-            [this](RegistryId registry) { m_losses.hide(registry); });
+    connect(m_live, &LiveCluster::observed, m_keeper, &RowKeeper::observe);
     connect(&m_registries, &RegistryList::changed, this, &Session::updateStatus);
     connect(&m_registries, &RegistryList::choicesChanged, this, [this] { setPaused(false); });
     connect(m_keeper, &RowKeeper::updated, this, &Session::apply);
@@ -167,24 +167,10 @@ void Session::connectHistory()
                     m_registries.offer(registry);
                 updateStatus();
             });
-    connect(m_history.get(), &History::outagesFound, this, &Session::adoptOutages);
-}
-
-/// Our test registrations cause no outage, although they mostly go after the window has closed.
-void Session::adoptOutages(QList<PastOutage> outages)
-{
-    QSet<QString> ours;
-    for (const JournalEntry &entry : m_journalModel.entries()) {
-        if (entry.ours)
-            ours.insert(entry.key);
-    }
-    for (PastOutage &outage : outages)
-        outage.instances.removeIf(
-            [&ours](const InstancePtr &each) { return ours.contains(each->key); });
-    QMetaObject::invokeMethod(m_keeper, [this, outages] {
-        for (const PastOutage &outage : outages)
-            m_keeper->adopt(outage.instances, outage.when);
-    });
+    connect(m_history.get(), &History::statusChanged, this, &Session::loadPast);
+    connect(this, &Session::freshnessChanged, this, &Session::loadPast);
+    connect(this, &Session::servicesAssessed, this,
+            [this](const RowsUpdatePtr &update) { m_history->setCauses(update->causes); });
 }
 
 Session::~Session()
@@ -283,41 +269,6 @@ void Session::identifyCluster()
     });
 }
 
-void Session::restore(ServiceRecords records)
-{
-    // A service outside the connection's namespace is not listed, and would seem down.
-    const auto isOutside = [this](const auto &entry) {
-        const QString &scope = connection().nameSpace;
-        return entry.first.registry == m_registries.own() && !scope.isEmpty()
-               && !isBelow(entry.first.nameSpace, scope);
-    };
-    std::erase_if(records.outages, isOutside);
-    std::erase_if(records.minimums, isOutside);
-    // A registry whose services are all down has no keys by which it could be detected.
-    for (const auto &entry : records.outages)
-        m_registries.offer(entry.first.registry);
-    for (const auto &entry : records.minimums)
-        m_registries.offer(entry.first.registry);
-    QMetaObject::invokeMethod(m_keeper, [this, records] {
-        m_keeper->restore(records);
-        QMetaObject::invokeMethod(this, [this] { // after the update that has them
-            m_stored = Stored::Loaded;
-            Q_EMIT freshnessChanged();
-        });
-    });
-}
-
-void Session::dismiss(const ServiceId &service)
-{
-    m_losses.dismiss(service);
-    QMetaObject::invokeMethod(m_keeper, [this, service] { m_keeper->dismiss(service); });
-}
-
-void Session::setMinimum(const ServiceId &service, int minimum)
-{
-    QMetaObject::invokeMethod(m_keeper, [=, this] { m_keeper->setMinimum(service, minimum); });
-}
-
 bool Session::isComplete() const
 {
     return m_registries.isComplete() && (m_stored == Stored::Unused || m_stored == Stored::Loaded);
@@ -400,7 +351,7 @@ void Session::apply(const RowsUpdatePtr &update)
 {
     m_update = update;
     Q_EMIT updated(update);
-    Q_EMIT servicesAssessed(update->services);
+    Q_EMIT servicesAssessed(update);
     // The timer fires after all that this update makes the window do, painting included.
     QTimer::singleShot(0, this, [this] { QMetaObject::invokeMethod(m_keeper, &RowKeeper::taken); });
 }
@@ -409,8 +360,6 @@ void Session::remember(const QList<Change> &changes)
 {
     m_edits->notice(changes);
     for (const Change &change : changes) {
-        if (isNews(change.kind) && !m_ours.contains(change.live.instance->id()))
-            m_losses.record(change);
         if (!isGone(change.kind))
             continue;
         if (m_gone.size() >= mostGone)

@@ -5,7 +5,6 @@
 #include "model/edit/writeguard.h"
 #include "model/journal/journalmodel.h"
 #include "model/journal/presence.h"
-#include "model/rows/hostlosses.h"
 #include "model/rows/row.h"
 #include "model/session/registrylist.h"
 #include "model/session/servicefile.h"
@@ -23,9 +22,9 @@ class Batch;
 class History;
 class HistoryStore;
 class Journal;
+class PastDetection;
 class RowKeeper;
 class SessionEdits;
-struct PastOutage;
 
 /// An open connection to a cluster: the registry client, which holds our own registrations, and a
 /// LiveCluster in a thread of its own, whose rows are kept here. When no node answers, the rows
@@ -54,8 +53,16 @@ public:
     /// Loads down services and minimums from a folder and, unless read-only, keeps them there.
     /// Edits and drains are stored below it in any case. Call it before start().
     void storeServicesIn(const QString &folder, ServiceFile::Access access);
-    void dismiss(const ServiceId &service); ///< see ServiceTracker
-    void setMinimum(const ServiceId &service, int minimum);
+    void dismiss(const ServiceId &service, const QList<Lifetime> &only = {}); ///< see HealthMonitor
+    void expect(const ServiceId &service, const Expectation &expectation);
+    /// Writes what these two have changed now. The result is an error in sentences, or empty.
+    QFuture<QString> saveServices();
+    /// Also shows the registries that had keys at a v3 revision; see PastDetection::run().
+    QFuture<Result<void>> detectAt(qint64 revision);
+    /// Whether services() reflect the recent past, as far as it could be read.
+    bool knowsPast() const;
+    QStringList pastProblems() const; ///< a sentence for each part that could not
+    QString pastWarning() const;      ///< what those mean for the verdict; empty: there are none
     /// Whether rows() and services() cover all registries and what was stored, except for errors().
     bool isComplete() const;
     /// Sentences about what is missing or out of date although the session is live.
@@ -81,8 +88,6 @@ public:
 
     /// How the instance went last; no value: it has not gone, or too long ago.
     std::optional<Change::Kind> howItWent(const InstanceId &id) const;
-    const HostLosses &losses() const { return m_losses; } ///< without our own registrations
-
     /// If nothing is registered here: sentences that say where else something is.
     const QString &elsewhere() const { return m_elsewhere; }
 
@@ -148,7 +153,7 @@ Q_SIGNALS:
     void updated(const EtcdRegistry::RowsUpdatePtr &update); ///< rows have changed
     void ticked();                                           ///< only now() has changed
     /// The current state of the services, also while the view is paused.
-    void servicesAssessed(const QList<EtcdRegistry::ServiceCounts> &services);
+    void servicesAssessed(const EtcdRegistry::RowsUpdatePtr &update);
     void freshnessChanged();            ///< or the registries, isComplete() or errors()
     void silenceChanged(bool isSilent); ///< see isSilent()
     void registrationsChanged();
@@ -160,7 +165,7 @@ private:
 
     void startLiveThread();
     void connectHistory();
-    void adoptOutages(QList<PastOutage> outages);
+    void loadPast();
     void tick();
     RegistryId registryOf(const Service &service) const;
     QList<Registration> withRegistries(QList<Registration> registrations) const;
@@ -194,7 +199,11 @@ private:
     RowsUpdatePtr m_update = std::make_shared<const RowsUpdate>();
     LiveStatus m_status;
     QHash<InstanceId, Change::Kind> m_gone; ///< how keys went last; some may be back
-    HostLosses m_losses;
+    Stored m_past = Stored::Waiting;
+    Stored m_pastRegistries = Stored::Waiting;
+    int m_pastReads = 0;
+    QString m_pastError;
+    std::vector<std::unique_ptr<PastDetection>> m_detections;
     QString m_elsewhere;
     bool m_lookedElsewhere = false;
     QHash<InstanceId, qint64> m_ours;

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "layout/nativelayout.h"
 #include "model/base/savefile.h"
+#include "model/health/healthmonitor.h"
 #include "model/rows/servicestate.h"
 #include "model/session/servicefile.h"
 #include "model/session/settings.h"
+#include "paths.h"
 #include "testmain.h"
 
 #include <QCryptographicHash>
@@ -14,7 +16,7 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 
-namespace ServiceTrackerTests {
+namespace HealthTests {
 
 static ServiceId web()
 {
@@ -23,12 +25,16 @@ static ServiceId web()
 
 /// Plays a story about one service. Each word is a letter and a number: instance n joins (j), is
 /// joined by us (o), leaves (l), expires (x), is gone (g), is drained (d) or undrained (u); n
-/// seconds pass (t); the minimum is n (m); the user dismisses the service (k).
+/// seconds pass (t); the minimum is n (m); the user dismisses the service (k) or makes it optional
+/// (p); instance n is late (s); n revisions pass (r); we watch or not (w). 1, 11 and 21 have one
+/// address.
 struct Story
 {
-    ServiceTracker tracker;
+    HealthMonitor tracker;
     std::map<int, Row> instances;
     RowsUpdate update;
+    qint64 revision = 1;
+    bool isWatched = true;
     QDateTime now = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
 
     explicit Story(const QString &words)
@@ -46,17 +52,26 @@ struct Story
             if (letter == 't')
                 now = now.addSecs(n);
             else if (letter == 'm')
-                tracker.setMinimum(web(), n);
+                tracker.expect(web(), {n});
+            else if (letter == 'p')
+                tracker.expect(web(), {.isOptional = true});
+            else if (letter == 'w')
+                isWatched = n == 1;
+            else if (letter == 'r')
+                revision += n;
+            else if (letter == 's')
+                instances[n].state = InstanceState::Late;
             else if (letter == 'k')
-                tracker.dismiss(web(), update.registered);
+                tracker.dismiss(web());
             else
                 change(letter, n);
             Rows rows;
             for (const auto &[number, row] : instances)
                 rows.append(row);
             std::ranges::sort(rows, {}, [](const Row &row) { return row.instance->key(); });
-            if (rows != update.registered || tracker.isUpdateDue(now))
-                update = tracker.update(update.rows, rows, now);
+            if (isWatched
+                && (rows != update.registered || tracker.isUpdateDue(now.toMSecsSinceEpoch())))
+                update = tracker.update(update.rows, rows, {now.toMSecsSinceEpoch()});
         }
     }
 
@@ -66,20 +81,30 @@ struct Story
         const QMap<char, Change::Kind> kinds{
             {'l', Left}, {'x', Expired}, {'g', Gone}, {'d', Changed}, {'u', Changed}};
         Row &row = instances[n];
+        ++revision;
         Change change{.kind = kinds.value(letter, Joined)};
         if (!isGone(change.kind)) {
             const auto [key, value] =
                 nativeLayout().encode({.name = u"web"_s, .hostname = u"h"_s, .port = n}).value();
             Instance instance = nativeLayout().decode(
-                {.key = key, .value = value, .lease = (1LL << 62) + n, .hasTtl = true}, Api::V3,
-                {});
+                {.key = key,
+                 .value = value,
+                 .createRevision = row.instance ? row.instance->createRevision : revision,
+                 .modRevision = revision,
+                 .lease = (1LL << 62) + n,
+                 .hasTtl = true},
+                Api::V3, {});
+            if (n > 10)
+                instance.url = u"http://h:%1"_s.arg(n % 10);
             instance.isDrained = letter == 'd';
             change.before = std::exchange(row.instance, std::make_shared<const Instance>(instance));
+            row.state = letter == 'd' ? InstanceState::Drained : InstanceState::Alive;
             row.ours = letter == 'o';
         }
         change.live.instance = row.instance;
         if (!row.ours)
-            tracker.record(change, now);
+            tracker.record(change, {revision, isWatched ? now.toMSecsSinceEpoch() : 0,
+                                    now.toMSecsSinceEpoch()});
         if (isGone(change.kind))
             instances.erase(n);
     }
@@ -102,7 +127,7 @@ static ServiceRecords openFile(ServiceFile &file, const QString &address, quint6
     return loaded.takeFirst().constFirst().value<ServiceRecords>();
 }
 
-class TestServiceTracker : public QObject
+class TestHealth : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -119,27 +144,52 @@ private Q_SLOTS:
         row("all crash", "j1 j2 j3 x1 t3 x2 t4 x3 t240", "down: Down for 4 min, was 3", 3);
         row("stays down", "j1 x1 t1200", "down: Down for 20 min, was 1", 1);
         row("cause unknown", "j1 j2 g1 g2", "down: Down for 0 s, was 2", 2);
-        row("one crashes", "j1 j2 j3 j4 x2 t299", "degraded: 3 up, 1 lost");
-        row("a loss ages", "j1 j2 x2 t300", "healthy");
+        row("one crashes", "j1 j2 j3 j4 x2 t899", "degraded: 3 up, was 4");
+        row("a loss ages", "j1 j2 j3 x2 t900", "healthy");
         row("a loss is replaced", "j1 j2 x2 j3", "healthy");
-        row("recovers in part", "j1 j2 x1 x2 j3", "degraded: 1 up, 1 lost");
+        row("recovers in part", "j1 j2 x1 x2 j3", "degraded: 1 up, was 2");
         row("recovers", "j1 j2 x1 x2 j2 j1", "healthy");
         row("dismissed", "j1 m1 x1 k0", "absent");
         row("rolling update", "j1 j2 j3 l1 j4 l2", "healthy");
         row("scale-down", "j1 j2 j3 l3 l2", "healthy");
         row("crash after a scale-down", "j1 j2 j3 l3 t5 x1 x2", "down: Down for 0 s, was 2", 2);
-        row("may be restarting", "j1 l1 t9", "unknown");
-        row("restarted", "j1 l1 t9 j2 t9", "healthy");
-        row("all stop", "j1 j2 l1 l2 t10", "down: Down for 10 s, was 2", 2);
+        row("may be restarting", "j1 t700 l1 t9", "unknown");
+        row("restarted", "j1 t700 l1 t9 j2 t9", "healthy");
+        row("all stop", "j1 j2 t700 l1 l2 t10", "down: Stopped 10 s ago, was 2", 2);
         row("test registration", "o1 x1 t60", "absent");
         row("a test hides no outage", "j1 x1 o2 t30 l2 t30", "down: Down for 1 min, was 1", 1);
-        row("all drained", "j1 j2 d1 d2 t20", "down: Down for 20 s, was 2");
+        row("all drained", "j1 j2 d1 d2 t20", "down: Down, no traffic");
         row("drained from the start", "d1", "down: Down, no traffic");
-        row("drained, then gone", "j1 d1 t20 l1", "down: Down for 20 s, was 1", 1);
+        row("drained, then gone", "j1 t700 d1 l1 t20", "down: Stopped 20 s ago, was 1", 1);
         row("undrained", "j1 j2 d1 d2 u1", "healthy");
         row("below the minimum", "j1 j2 m2 l2", "degraded: 1 up, minimum 2");
         row("minimum removed", "j1 m2 m0", "healthy");
-        row("absent with a minimum", "m1", "down: Down, no traffic");
+        row("absent with a minimum", "m1", "down: Down, not registered");
+        row("half are lost", "j1 j2 x2 t80000", "degraded: 1 up, was 2");
+        row("a day later", "j1 j2 x2 t86400", "healthy");
+        row("down for days", "j1 x1 t172800 t1", "down: Down for 2 d, was 1", 1);
+        row("a minimum replaces the count", "j1 j2 m1 x2", "healthy");
+        row("a loss after a dismissal", "j1 j2 j3 x1 k0 x2", "degraded: 1 up, was 2");
+        row("job", "j1 t20 l1 t60", "finished");
+        row("job, an hour later", "j1 t20 l1 t3600", "absent");
+        row("frequent job", "j1 t20 l1 t9 j1 t20 l1 t9 j1 t20 l1 t9 j1", "healthy");
+        row("optional", "j1 p0 t700 x1 t60", "finished");
+        row("quick restart", "j1 j2 t60 j11 s1", "healthy");
+        row("quick restart, expired", "j1 j2 t60 j11 t9 x1", "healthy");
+        row("replaced before the expiry", "j1 j2 t60 j3 t9 x1", "healthy");
+        row("scaled up long before", "j1 j2 t60 j3 t60 x1", "degraded: 2 up, was 3");
+        row("crash loop", "j1 t9 j11 x1 t9 j21 x11 t9 j31", "degraded: Restarting, 3 times");
+        row("interval above the TTL", "j1 t2 x1 t2 j1 t2 x1 t2 j1 t2 x1 t2 j1",
+            "degraded: Restarting, 3 times");
+        row("loop of new pods", "j1 t40 x1 j2 t40 x2 j3 t40 x3 j4",
+            "degraded: Restarting, 3 times");
+        row("a loop ends", "j1 x1 j1 x1 j1 x1 j1 t600", "healthy");
+        row("unseen fall", "w0 j1 j2 j3 j4 j5 g1 g2 g3 g4 w1", "degraded: 1 up, was 5");
+        row("unseen small loss", "w0 j1 j2 j3 g1 w1", "healthy");
+        row("unseen surge", "w0 j1 r50 j2 g1 w1", "healthy");
+        row("unseen deployments", "w0 j1 g1 j1 g1 j1 g1 j1 w1", "healthy");
+        row("unseen loop", "w0 j1 j11 g1 j21 g11 j31 w1", "degraded: Restarting, 3 times");
+        row("unseen scheduled job", "w0 j1 g1 r9 j2 g2 r9 j3 g3 w1", "finished");
     }
 
     void judges()
@@ -151,10 +201,57 @@ private Q_SLOTS:
         QCOMPARE(played.update.counts.total(), int(played.instances.size()));
     }
 
+    void keepsALossBesideALongLoop()
+    {
+        Story story(u"j1 j2 j3 j4 x3 x4"_s);
+        for (int i = 0; i < 1100; ++i) {
+            story.change('x', 1);
+            story.change('j', 1);
+        }
+        story.play(u"t1 t1000"_s);
+        QCOMPARE(story.outcome(), u"degraded: 2 up, was 4"_s);
+    }
+
+    void startsTheChartFromTheHistory()
+    {
+        Story story(u"j1"_s);
+        const HealthClock clock{story.now.toMSecsSinceEpoch()};
+        const auto ago = [&](int minutes) {
+            return clock.now - inMs(std::chrono::minutes(minutes));
+        };
+        const Lifetime gone{
+            Story(u"j2"_s).update.rows.at(0).instance, {1}, {3, ago(4), ago(4)}, Exit::Expired};
+        ServiceStats stats;
+        stats.addSample(1, minuteOf(clock.bootNow));
+        stats.addPast({{gone}}, {{ago(6), ago(3)}}, clock);
+        QCOMPARE(stats.lastHour(clock.bootNow).last(8), (QList{-1, 2, 2, 1, 1, -1, -1, 1}));
+    }
+
+    void opensTheFileOfRelease100()
+    {
+        const QTemporaryDir folder;
+        QVERIFY(QFile::copy(sourcePath("tests/unit/data/services-1.0.0.json"),
+                            folder.filePath(u"7-x.json"_s)));
+        for (int round = 0; round < 2; ++round) { // the second one reads the current format
+            ServiceFile file(folder.path(), ServiceFile::Access::ReadWrite);
+            const ServiceRecords records = openFile(file, u"127.0.0.1:47587"_s);
+            HealthMonitor monitor;
+            monitor.setListed({Api::V3, u"kratos"_s}, true);
+            monitor.restore(records);
+            const QList<ServiceCounts> services = monitor.update({}, {}, {}).services;
+            QCOMPARE(services.size(), 3);
+            QCOMPARE(services[0].downSince.toString(Qt::ISODate), u"2026-12-27T04:33:32Z"_s);
+            QVERIFY(!services[0].wentDown && services[1].wentDown);
+            QCOMPARE((QList{services[0].lost, services[1].lost, services[2].expected}),
+                     (QList{1, 3, 3}));
+            file.store(records);
+        }
+    }
+
     void followsServicesIntoOtherKeys()
     {
         const RegistryId moleculer(Api::V3, u"moleculer"_s);
-        ServiceTracker tracker;
+        HealthMonitor tracker;
         tracker.setListed(moleculer, true);
         QDateTime now = QDateTime::currentDateTimeUtc();
         InstancePtr node;
@@ -163,9 +260,10 @@ private Q_SLOTS:
                 node, std::make_shared<const Instance>(Instance{
                           .service = services, .key = u"info/node-1"_s, .registry = moleculer}));
             tracker.record({before ? Change::Kind::Changed : Change::Kind::Joined, {node}, before},
-                           now);
-            now = now.addSecs(30);
-            return tracker.update({}, {Row{LiveInstance{node}}}, now).counts.downServices;
+                           Stamp::of(now.toSecsSinceEpoch(), {now, now}));
+            now = now.addSecs(900);
+            return tracker.update({}, {Row{LiveInstance{node}}}, {now.toMSecsSinceEpoch()})
+                .counts.downServices;
         };
         QCOMPARE(downAfter(u"node-1"_s), 0); // no services yet
         QCOMPARE(downAfter(u"math"_s), 0);
@@ -206,12 +304,12 @@ private Q_SLOTS:
         openFile(second, u"b:1"_s);
         first.store(before.tracker.takeChanges());
         openFile(first, u"a:1"_s);
-        second.store({.minimums = {{web(), 2}}}); // another window, which keeps the outage
+        second.store({.expectations = {{web(), {2}}}}); // another window, which keeps the outage
         second.flush();
 
         QVERIFY(openFile(first, u"a:1"_s, 8).isEmpty());
         QVERIFY(openFile(first, u"balancer:1"_s).isEmpty()); // may be a cluster deployed alike
-        Story after(u"t60"_s);
+        Story after(u"t60 r9"_s);
         after.tracker.restore(openFile(first, u"b:1"_s));
         after.play(u"t0"_s);
         QCOMPARE(after.outcome(), u"down: Down for 1 min, was 2"_s);
@@ -219,15 +317,16 @@ private Q_SLOTS:
 
         after.play(u"j3"_s);
         QCOMPARE(after.outcome(), u"degraded: 1 up, minimum 2"_s);
+        after.play(u"j4"_s);
         first.store(after.tracker.takeChanges());
-        QVERIFY(openFile(first, u"a:1"_s).outages.empty());
+        QVERIFY(openFile(first, u"a:1"_s).shortages.empty());
     }
 
     void keepsAFileThatItCannotRead_data()
     {
         QTest::addColumn<QByteArray>("content");
         QTest::newRow("cut off") << "{"_ba;
-        QTest::newRow("newer") << R"({"version": 2, "services": []})"_ba;
+        QTest::newRow("newer") << R"({"version": 3, "services": []})"_ba;
         QTest::newRow("no registry") << R"({"version": 1, "services": [{}]})"_ba;
     }
 
@@ -239,14 +338,14 @@ private Q_SLOTS:
         QCOMPARE(saveFile(stored.fileName(), content), QString());
         ServiceFile file(folder.path(), ServiceFile::Access::ReadWrite);
         QSignalSpy errors(&file, &ServiceFile::errorChanged);
-        file.store({.minimums = {{web(), 2}}});
+        file.store({.expectations = {{web(), {2}}}});
         openFile(file, u"a:1"_s);
         QVERIFY(errors.takeLast().constFirst().toString().contains(
             QDir::toNativeSeparators(stored.fileName())));
         QVERIFY(stored.open(QFile::ReadOnly));
         QCOMPARE(stored.readAll(), content);
         QVERIFY(stored.remove());
-        QCOMPARE(openFile(file, u"a:1"_s).minimums.size(), size_t(1)); // nothing was lost
+        QCOMPARE(openFile(file, u"a:1"_s).expectations.size(), size_t(1)); // nothing was lost
     }
 
     void remembersRegistries()
@@ -272,8 +371,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestServiceTracker)
+QTEST_GUILESS_MAIN(TestHealth)
 
-} // namespace ServiceTrackerTests
+} // namespace HealthTests
 
-#include "tst_servicetracker.moc"
+#include "tst_health.moc"

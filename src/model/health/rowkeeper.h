@@ -3,8 +3,9 @@
 
 #include "holding/registration.h"
 #include "live/liveregistry.h"
+#include "live/observation.h"
+#include "model/health/healthmonitor.h"
 #include "model/rows/rowoverlay.h"
-#include "model/rows/servicetracker.h"
 
 #include <QHash>
 #include <QObject>
@@ -42,11 +43,12 @@ public:
 
     void setOverlay(const RowOverlay &overlay); ///< delivered at once, unless paused
 
-    // See ServiceTracker.
+    // See HealthMonitor.
     void restore(const ServiceRecords &records);
-    void adopt(const QList<InstancePtr> &lastInstances, const TimeBounds &when);
-    void dismiss(const ServiceId &service);
-    void setMinimum(const ServiceId &service, int minimum);
+    void merge(const RecentPast &past);
+    void dismiss(const ServiceId &service, const QList<Lifetime> &only);
+    void expect(const ServiceId &service, const Expectation &expectation);
+    void observe(RegistryId registry, const Observation &observation);
 
     /// While paused, changes are collected and counted, and no updates are emitted.
     void setPaused(bool paused);
@@ -56,8 +58,8 @@ public:
 Q_SIGNALS:
     void updated(const EtcdRegistry::RowsUpdatePtr &update);
     void waiting(int changes); ///< while paused: instances that joined, left or changed
-    /// While paused: the services as an update would show them.
-    void assessed(const QList<EtcdRegistry::ServiceCounts> &services);
+    /// While paused: what an update would show.
+    void assessed(const EtcdRegistry::RowsUpdatePtr &update);
     void late(const EtcdRegistry::LiveInstance &live, EtcdRegistry::Instance::Clock::time_point at);
     void recordsChanged(const EtcdRegistry::ServiceRecords &changes);
 
@@ -89,7 +91,8 @@ private:
     Rows m_delivered; ///< as in the last update
     std::map<PackedInstancePtr, std::optional<Row>, Less>
         m_pending; ///< changed since; no value: gone
-    ServiceTracker m_services;
+    HealthMonitor m_services;
+    QHash<RegistryId, Stamp> m_lastCurrent; ///< when each was last known to be up to date
     RowOverlay m_overlay;
     QSet<InstanceId> m_waiting;                    ///< changed while paused
     QHash<InstanceId, Clock::time_point> m_ours;   ///< the time of its last beat

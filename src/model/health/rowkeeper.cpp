@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/rows/rowkeeper.h"
+#include "model/health/rowkeeper.h"
 
 #include <algorithm>
 
@@ -106,34 +106,53 @@ void RowKeeper::setOverlay(const RowOverlay &overlay)
         deliverNow();
 }
 
-void RowKeeper::adopt(const QList<InstancePtr> &lastInstances, const TimeBounds &when)
+void RowKeeper::merge(const RecentPast &past)
 {
-    m_services.adopt(lastInstances, when);
+    m_services.merge(past, {});
+    if (!m_paused)
+        deliverNow();
+}
+
+void RowKeeper::dismiss(const ServiceId &service, const QList<Lifetime> &only)
+{
+    m_services.dismiss(service, only);
     Q_EMIT recordsChanged(m_services.takeChanges());
     schedule();
 }
 
-void RowKeeper::dismiss(const ServiceId &service)
+void RowKeeper::expect(const ServiceId &service, const Expectation &expectation)
 {
-    m_services.dismiss(service, m_rows);
+    m_services.expect(service, expectation);
     Q_EMIT recordsChanged(m_services.takeChanges());
     schedule();
 }
 
-void RowKeeper::setMinimum(const ServiceId &service, int minimum)
+void RowKeeper::observe(RegistryId registry, const Observation &observation)
 {
-    m_services.setMinimum(service, minimum);
-    Q_EMIT recordsChanged(m_services.takeChanges());
-    schedule();
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    // After the changes that this observation reports, whichever signal comes first.
+    QMetaObject::invokeMethod(
+        this,
+        [=, this] {
+            if (observation.source == Observation::Source::Reset)
+                m_services.rewind(registry, observation.revision, HealthClock::never);
+            if (observation.isCurrent)
+                m_lastCurrent.insert(registry, {observation.revision, now, now});
+        },
+        Qt::QueuedConnection);
 }
 
 void RowKeeper::apply(const QList<Change> &changes)
 {
     const auto now = this->now();
-    const QDateTime wallTime = QDateTime::currentDateTimeUtc();
+    const EpochMs wallTime = QDateTime::currentMSecsSinceEpoch();
     for (const Change &change : changes) {
+        const Stamp seen = m_lastCurrent.value(change.live.instance->registry);
+        const bool isMissed = seen.latest != 0 && wallTime - seen.latest >= Observation::maxPauseMs;
         if (!isClaimed(change))
-            m_services.record(change, wallTime);
+            m_services.record(change,
+                              {change.revision, isMissed ? seen.latest : wallTime, wallTime},
+                              isMissed ? seen.revision : 0);
         if (m_paused && isNews(change.kind)) {
             m_waiting.insert(change.live.instance->id());
             m_isAssessed = false;
@@ -215,6 +234,11 @@ RowKeeper::Clock::time_point RowKeeper::now() const
 
 void RowKeeper::setStatus(const LiveStatus &status, RegistryId registry)
 {
+    const auto lacksLeader = [](const LiveStatus &each) {
+        return each.error && each.error->code == Error::Code::NoLeader;
+    };
+    if (lacksLeader(m_statuses.value(registry)) && !lacksLeader(status))
+        m_services.recordQuorumLoss(QDateTime::currentMSecsSinceEpoch());
     m_statuses.insert(registry, status);
     QSet<RegistryId> stale;
     bool isAnyLive = false;
@@ -359,7 +383,7 @@ void RowKeeper::taken()
 bool RowKeeper::hasNews() const
 {
     return !m_pending.empty() || m_isBehind
-           || m_services.isUpdateDue(QDateTime::currentDateTimeUtc());
+           || m_services.isUpdateDue(QDateTime::currentMSecsSinceEpoch());
 }
 
 void RowKeeper::schedule()
@@ -398,17 +422,16 @@ void RowKeeper::deliverNow()
 void RowKeeper::assess()
 {
     if (std::exchange(m_isAssessed, true)
-        && !m_services.isUpdateDue(QDateTime::currentDateTimeUtc()))
+        && !m_services.isUpdateDue(QDateTime::currentMSecsSinceEpoch()))
         return;
     m_isBehind = true;
-    Q_EMIT assessed(updateTo(merged())->services);
+    Q_EMIT assessed(updateTo(merged()));
 }
 
 RowsUpdatePtr RowKeeper::updateTo(const Rows &registered)
 {
     auto update = std::make_shared<const RowsUpdate>(
-        m_services.update(m_delivered, m_overlay.over(registered, m_services.listed()),
-                          QDateTime::currentDateTimeUtc()));
+        m_services.update(m_delivered, m_overlay.over(registered, m_services.listed()), {}));
     if (const ServiceRecords changes = m_services.takeChanges(); !changes.isEmpty())
         Q_EMIT recordsChanged(changes);
     return update;

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: MIT
+#include "cli/commands/expectcommand.h"
+
+#include "base/continuation.h"
+#include "base/plaintext.h"
+#include "cli/commands/historycommands.h"
+#include "cli/output/output.h"
+#include "model/rows/registrytitles.h"
+#include "model/rows/servicestate.h"
+
+namespace EtcdRegistry::Cli {
+
+ExpectCommand::ExpectCommand(const Options &options)
+    : SurveyCommand(options)
+{
+    readPast(m_session, ServiceFile::Access::ReadWrite);
+}
+
+QList<ServiceId> ExpectCommand::namedServices() const
+{
+    QList<ServiceId> named;
+    QList<ServiceId> possible; // for a service that is not known yet
+    for (const ServiceCounts &service : m_session.services()) {
+        if (isSelected(service.id(), m_options) && (m_options.expectation || canDismiss(service)))
+            named += service.id();
+        if (const ServiceId id{service.registry, service.nameSpace, m_options.name()};
+            !possible.contains(id))
+            possible += id;
+    }
+    if (!m_options.expectation)
+        return named;
+    for (const ServiceId &id : m_session.update()->dormant) {
+        if (isSelected(id, m_options))
+            named += id;
+    }
+    const ServiceId own{m_session.registries().own(), m_options.connection.nameSpace,
+                        m_options.name()};
+    if (possible.isEmpty() || (!m_session.registries().isAutomatic() && possible.contains(own)))
+        possible = {own};
+    if (named.size() > 1 && !m_session.registries().isAutomatic() && named.contains(own))
+        return {own};
+    return named.isEmpty() ? possible : named;
+}
+
+void ExpectCommand::surveyed()
+{
+    if (!reportGaps())
+        return finish(Failed);
+    const QList<ServiceId> services = namedServices();
+    if (services.isEmpty()) {
+        complain(tr("No service named %1 has a loss or an outage to dismiss. Run status to see the "
+                    "services.")
+                     .arg(m_options.name()));
+        return finish(NothingFound);
+    }
+    QStringList names;
+    for (const ServiceId &id : services)
+        names += RegistryTitles(m_session.services()).service(id);
+    if (services.size() > 1) {
+        complain(tr("%1 could mean %2. Select one with --layout, --root or a namespace.")
+                     .arg(m_options.name(), plainText(names.join(u", "), 300)));
+        return finish(WrongUsage);
+    }
+    if (!m_options.expectation) {
+        m_session.dismiss(services.first());
+        return save(tr("Dismissed the losses of %1.").arg(names.first()));
+    }
+    const Expectation expectation = *m_options.expectation;
+    m_session.expect(services.first(), expectation);
+    save(expectation.isOptional ? tr("%1 may be absent.").arg(names.first())
+         : expectation.minimum > 0
+             ? tr("%1 is expected to have at least %2.")
+                   .arg(names.first(), instancesText(expectation.minimum))
+             : tr("%1 has no minimum and is not optional.").arg(names.first()));
+}
+
+void ExpectCommand::save(const QString &confirmation)
+{
+    m_session.saveServices() | then(this, [this, confirmation](const QString &error) {
+        if (!error.isEmpty())
+            complain(error);
+        finish(error.isEmpty() && print(confirmation.toUtf8() + '\n') ? Done : Failed);
+    });
+}
+
+} // namespace EtcdRegistry::Cli

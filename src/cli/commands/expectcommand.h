@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cli/commands/survey.h"
+
+namespace EtcdRegistry::Cli {
+
+/// The commands `expect NAME` and `dismiss NAME`. They write the services file, and never to etcd.
+class ExpectCommand : public SurveyCommand
+{
+    Q_OBJECT
+
+public:
+    explicit ExpectCommand(const Options &options);
+
+private:
+    void surveyed() override;
+    QList<ServiceId> namedServices() const;
+    void save(const QString &confirmation);
+};
+
+} // namespace EtcdRegistry::Cli

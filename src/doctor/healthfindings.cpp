@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: MIT
+#include "doctor/healthfindings.h"
+
+#include "base/sentence.h"
+#include "model/rows/registrytitles.h"
+#include "model/rows/servicestate.h"
+
+#include <QCoreApplication>
+
+namespace EtcdRegistry {
+
+struct HealthFindingsText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::HealthFindings)
+};
+
+static QString serviceAdvice(const ServiceCounts &service)
+{
+    if (service.lacksWeight)
+        return HealthFindingsText::tr("Set a weight above 0.");
+    if (service.reasons.testFlag(Reason::Unusable))
+        return HealthFindingsText::tr("Check that its processes run, are not drained, and register "
+                                      "a valid document and address.");
+    if (service.reasons.testFlag(Reason::NoLeader))
+        return HealthFindingsText::tr("Check why no member can take the leader key.");
+    if (service.counts.downServices > 0)
+        return HealthFindingsText::tr("Check the service's processes and hosts. Dismiss it if it "
+                                      "was retired, or mark it as optional if it is a job.");
+    return service.expectation.minimum > 0
+               ? HealthFindingsText::tr("Start more instances, or lower the minimum.")
+               : HealthFindingsText::tr(
+                   "Start replacements, or dismiss the loss if it was intended.");
+}
+
+std::optional<Finding> serviceFinding(const ServiceCounts &service)
+{
+    const bool isDown = service.counts.downServices > 0;
+    if (!isDown
+        && !service.reasons.testAnyFlags({Reason::Lost, Reason::BelowMinimum, Reason::NoLeader}))
+        return std::nullopt;
+    ServiceCounts shortage = service;
+    shortage.reasons.setFlag(Reason::Restarting, false); // that is a finding of its own
+    const QString had = instancesText(service.lost);
+    const QString what =
+        service.wentDown ? HealthFindingsText::tr("Went down %1. It had %2.")
+                               .arg(service.wentDown->text(dateTimeText), had)
+        : service.reasons.testFlag(Reason::Stopped)
+            ? HealthFindingsText::tr("Stopped cleanly at %1. It had %2.")
+                  .arg(dateTimeText(service.downSince), had)
+        : service.downSince.isValid()
+            ? HealthFindingsText::tr("Down since %1. It had %2.")
+                  .arg(dateTimeText(service.downSince), had)
+            : QString(withFullStop(shortageText(shortage)) + u' ' + lostAddressesText(service))
+                  .trimmed();
+    return Finding{.check = isDown ? Finding::Check::Down : Finding::Check::Degraded,
+                   .severity = isDown ? Finding::Severity::Error : Finding::Severity::Warning,
+                   .what = what,
+                   .where = servicePath(service.id()),
+                   .advice = serviceAdvice(service),
+                   .nameSpace = service.nameSpace,
+                   .service = service.service};
+}
+
+Finding causeFinding(const Cause &cause)
+{
+    const QList<ServiceId> services = cause.down + cause.degraded;
+    Finding finding{.check = Finding::Check::Cause,
+                    .severity = cause.down.isEmpty() ? Finding::Severity::Warning
+                                                     : Finding::Severity::Error,
+                    .what = cause.text(),
+                    .where = cause.where,
+                    .causeKind = cause.kindWord()};
+    for (const ServiceId &id : services)
+        finding.services += id.name;
+    finding.services.removeDuplicates();
+    switch (cause.kind) {
+    case Cause::Kind::Host:
+        finding.advice = HealthFindingsText::tr("Check the host and its connection to etcd.");
+        break;
+    case Cause::Kind::Subnet:
+        finding.advice = HealthFindingsText::tr(
+            "Check this network, or the Kubernetes node that has this range.");
+        break;
+    case Cause::Kind::Field:
+        finding.advice =
+            HealthFindingsText::tr("Check what the instances with this value depend on.");
+        break;
+    case Cause::Kind::Etcd:
+        finding.advice =
+            HealthFindingsText::tr("Check etcd's log and network for that time. Restart the "
+                                   "processes that did not register again.");
+        break;
+    case Cause::Kind::Restarts:
+        finding.check = Finding::Check::Restarting;
+        finding.where = servicePath(services.value(0));
+        finding.nameSpace = services.value(0).nameSpace;
+        finding.service = services.value(0).name;
+        finding.advice = HealthFindingsText::tr(
+            "Check its log for crashes, and that its heartbeat interval is shorter than its TTL.");
+        break;
+    }
+    return finding;
+}
+
+} // namespace EtcdRegistry

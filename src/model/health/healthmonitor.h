@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/health/review.h"
+
+namespace EtcdRegistry {
+
+/// Keeps the record of a cluster's recent past, and judges its services. Every view and command
+/// presents this assessment. Pure logic: the caller supplies the time. One thread.
+class HealthMonitor
+{
+public:
+    static constexpr qsizetype maxLastInstances = 100;   ///< shown and stored for each service
+    static constexpr qsizetype maxAbsentServices = 5000; ///< beyond this the oldest are dropped
+
+    /// Only services of registries that are listed have a state.
+    void setListed(RegistryId registry, bool isListed);
+    const QSet<RegistryId> &listed() const { return m_listed; }
+    void invalidate() { m_isDirty = true; } ///< makes an update due
+
+    /// Not for our own test registrations. `lastSeen`: see Lifetime.
+    void record(const Change &change, const Stamp &when, qint64 lastSeen = 0);
+    void recordQuorumLoss(EpochMs time);
+    /// The registry was restored or rebuilt and is now at `revision`, so later ones are void.
+    void rewind(RegistryId registry, qint64 revision, EpochMs now);
+    void merge(const RecentPast &past, const HealthClock &clock);
+    void restore(const ServiceRecords &records);
+
+    /// Dismisses some departures of a service, by default all, and the minimum of an absent one.
+    void dismiss(const ServiceId &id, const QList<Lifetime> &only = {});
+    void expect(const ServiceId &id, const Expectation &expectation);
+
+    /// Returns updateOf() the registered rows and the last instances of down services, with the
+    /// verdict. `before`: the rows of the previous update.
+    RowsUpdate update(const Rows &before, const Rows &registered, HealthClock clock);
+    bool isUpdateDue(EpochMs now) const { return m_isDirty || now >= m_nextUpdate; }
+    ServiceRecords takeChanges() { return std::exchange(m_changes, {}); } ///< since the last call
+
+private:
+    struct Tracked
+    {
+        ServicePast past;
+        Expectation expectation;
+        Dismissal dismissal;
+        Shortage stored;
+        ServiceStats stats;
+        ServiceReview review;
+        bool isRestored = false; ///< and not reviewed since
+    };
+
+    Tracked &touch(const ServiceId &id);
+    void follow(const RowsUpdate &difference, const HealthClock &clock);
+    void review(const ServiceId &id, Tracked &service, const HealthClock &clock);
+    void explainLosses(const Rows &rows, HealthClock &clock);
+    void remember(Tracked &service, ServiceCounts &verdict, const HealthClock &clock);
+    QList<Cause> causesOf(const QList<ServiceCounts> &services) const;
+    void dropOldestAbsent();
+
+    std::map<ServiceId, Tracked> m_services;
+    QSet<RegistryId> m_listed;
+    QHash<RegistryId, qint64> m_firstRevisions;
+    QList<EpochMs> m_quorumLosses;
+    Rows m_rows; ///< registered, as of the last update
+    Explanation m_explanation;
+    EpochMs m_explainedAt = 0;
+    bool m_needsExplanation = false;
+    ServiceRecords m_changes;
+    EpochMs m_nextUpdate = HealthClock::never;
+    bool m_isDirty = false;
+};
+
+} // namespace EtcdRegistry

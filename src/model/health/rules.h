@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <chrono>
+
+namespace EtcdRegistry {
+
+/// The thresholds of the verdict, which docs/service-states.md explains.
+struct HealthRules
+{
+    static constexpr std::chrono::seconds restartGrace{10};   ///< after the last clean exit
+    static constexpr std::chrono::seconds together{30};       ///< plus the TTL
+    static constexpr std::chrono::seconds assumedTtl{30};     ///< if no instance shows one
+    static constexpr std::chrono::seconds minLifetime{2};     ///< closer starts are one deployment
+    static constexpr std::chrono::minutes shutdownWindow{1};  ///< clean exits that belong together
+    static constexpr std::chrono::minutes smallLossAlarm{15}; ///< then it is a note
+    static constexpr std::chrono::hours lossLifetime{24};     ///< unless the service is down
+    static constexpr std::chrono::minutes maxJobDuration{10};
+    static constexpr std::chrono::hours finishedShown{1};
+    static constexpr std::chrono::minutes restartWindow{10};
+    static constexpr std::chrono::minutes shortLife{2};
+    static constexpr std::chrono::minutes stalledRollout{15};
+    static constexpr int minRestarts = 3;
+    static constexpr int minCauseServices = 2;
+    static constexpr int minCauseProcesses = 3;
+    /// Without times, a count is the usual one if it lasted this many times as long as the higher
+    /// counts, which were at most this many times as high.
+    static constexpr int peakFactor = 3;
+};
+
+} // namespace EtcdRegistry

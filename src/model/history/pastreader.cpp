@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/pastreader.h"
+
+#include "etcd/gatewayjson.h"
+#include "layout/layouts.h"
+#include "model/health/rules.h"
+#include "model/history/historyreader.h"
+#include "model/history/journaltable.h"
+
+namespace EtcdRegistry {
+
+constexpr int maxPastKeys = 50'000;
+constexpr int maxPastKeysPerService = 1000; ///< so that a crash loop displaces no other loss
+
+static Stamp storedStamp(const Feed &feed, qint64 revision, EpochMs time)
+{
+    return time != 0 ? Stamp{revision, time, time} : Stamp::of(revision, feed.timeOf(revision));
+}
+
+static Stamp storedStart(Database &database, const Feed &feed, qint64 version)
+{
+    auto row =
+        database.query("SELECT first.created, first.began, first.beginning FROM versions last, "
+                       "versions first INDEXED BY versions_by_key WHERE last.id = ? AND first.hash "
+                       "= last.hash AND first.revision <= last.revision AND first.key = last.key "
+                       "AND first.beginning IN (0, 1, 4) ORDER BY first.revision DESC LIMIT 1",
+                       {version});
+    if (!row.next()
+        || (Beginning(row.integer(2)) == Beginning::Listed
+            && feed.source.registry.api() == Api::V2))
+        return {};
+    return storedStamp(feed, row.integer(0), row.integer(1));
+}
+
+static Lifetime storedDeparture(Database &database, const Feed &feed,
+                                const QList<RevisionGap> &gaps, qint64 version)
+{
+    auto row = database.query("SELECT key, value, created, revision, lease, ending, ended, until "
+                              "FROM versions WHERE id = ?",
+                              {version});
+    if (!row.next())
+        return {};
+    const HistoryEvent event = storedEnding(feed, row);
+    Lifetime gone{PackedInstancePtr(*event.instance), storedStart(database, feed, version),
+                  Stamp::of(event.revision, event.when)};
+    gone.exit = exitOf(event.kind, *gone.instance);
+    if (gone.instance->api == Api::V3)
+        gone.began.revision = gone.instance->createRevision;
+    for (const RevisionGap &gap : gaps) {
+        if (!event.isRevisionExact && gap.from < event.revision && event.revision <= gap.to)
+            gone.lastSeen = gap.from;
+    }
+    return gone;
+}
+
+static RegistryPast readRegistryPast(Database &database, const Feed &feed,
+                                     const QHash<qint64, ServiceId> &services, EpochMs since)
+{
+    const qint64 first = std::max(
+        {feed.boundsAt(database, {storedTime(since)}).low, feed.floor, feed.spans.first().first});
+    RegistryPast past{feed.source.registry, feed.era, first, feed.lastRevision()};
+    for (const CoveredSpan &span : feed.spans) {
+        if (span.began != 0 && span.ended > since)
+            past.observed.append({span.began, span.ended});
+    }
+    const QList<RevisionGap> gaps = feed.gaps();
+    for (auto row =
+             database.query("SELECT id, service FROM (SELECT id, service, until, row_number() OVER "
+                            "(PARTITION BY service ORDER BY until DESC) AS place FROM versions "
+                            "INDEXED BY versions_by_end WHERE feed = ? AND until > ? AND until < ? "
+                            "AND ending >= 3) WHERE place <= ? ORDER BY until DESC LIMIT ?",
+                            {feed.id, first, openEnd, maxPastKeysPerService, maxPastKeys});
+         row.next();) {
+        if (const Lifetime gone = storedDeparture(database, feed, gaps, row.integer(0));
+            gone.instance && services.contains(row.integer(1)))
+            past.services[services[row.integer(1)]].departures.prepend(gone);
+    }
+    // Before the first observation a start has no lower bound, and so adds nothing.
+    const auto observed =
+        std::ranges::find_if(feed.spans, [](const CoveredSpan &each) { return each.began != 0; });
+    for (auto row = database.query(
+             "SELECT id, service, key FROM versions INDEXED BY versions_by_end WHERE feed = ? AND "
+             "until = ? AND revision > ? ORDER BY revision DESC LIMIT ?",
+             {feed.id, openEnd,
+              observed == feed.spans.end() ? openEnd : std::max(first, observed->first),
+              maxPastKeys});
+         row.next();) {
+        if (services.contains(row.integer(1)))
+            past.services[services[row.integer(1)]].starts.insert(
+                GatewayJson::keyFrom(row.bytes(2)), storedStart(database, feed, row.integer(0)));
+    }
+    for (const auto &[service, id] : services.asKeyValueRange()) {
+        ServicePast &known = past.services[id];
+        if (auto row = database.query(
+                "SELECT revision, began FROM versions INDEXED BY versions_by_service WHERE service "
+                "= ? AND beginning != 3 ORDER BY revision DESC LIMIT 1",
+                {service});
+            row.next())
+            known.lastChange = storedStamp(feed, row.integer(0), row.integer(1));
+        if (!known.departures.isEmpty())
+            known.lastChange = std::ranges::max(
+                known.lastChange, known.departures.constLast().ended, {}, &Stamp::revision);
+    }
+    return past;
+}
+
+RecentPast readRecentPast(Database &database, const QList<HistorySource> &sources, EpochMs now)
+{
+    const EpochMs since = now - inMs(HealthRules::lossLifetime);
+    const HistoryReader reader(database, sources);
+    RecentPast past;
+    for (const Feed &feed : reader.feeds()) {
+        if (feed.isCurrent)
+            past.registries += readRegistryPast(database, feed, reader.services(feed), since);
+    }
+    for (const auto notes = JournalTable::notes(database, since, openEnd, maxPastKeysPerService);
+         const JournalEntry &note : notes) {
+        if (note.what == JournalEntry::What::Led)
+            past.quorumLosses += note.time.toMSecsSinceEpoch();
+    }
+    for (auto row = database.query("SELECT json FROM entries WHERE id > (SELECT max(id) FROM "
+                                   "entries) - ? AND instr(json, ?)",
+                                   {2 * maxPastKeys, QByteArray("\"ours\"")});
+         row.next();) {
+        if (const auto entry = JournalEntry::fromJson(row.bytes(0)); entry && entry->ours)
+            past.testKeys.insert({entry->registry, entry->key});
+    }
+    return past;
+}
+
+void copyLastState(Database &from, Database &to)
+{
+    for (auto row = from.query("SELECT id, api FROM eras"); row.next();)
+        to.run("INSERT INTO eras VALUES (?, ?)", {row.integer(0), row.integer(1)});
+    for (auto row = from.query("SELECT * FROM feeds"); row.next();)
+        to.run("INSERT INTO feeds VALUES (?, ?, ?, ?, ?)",
+               {row.integer(0), row.integer(1), row.text(2), notNull(row.text(3)), row.integer(4)});
+    for (auto row = from.query("SELECT * FROM spans"); row.next();)
+        to.run("INSERT INTO spans VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+               {row.integer(0), row.integer(1), notNull(row.text(2)), row.integer(3),
+                row.integer(4), row.integer(5), row.integer(6), row.integer(7)});
+    for (auto row = from.query("SELECT * FROM services"); row.next();)
+        to.run("INSERT INTO services VALUES (?, ?, ?, ?, ?)",
+               {row.integer(0), row.integer(1), notNull(row.text(2)), notNull(row.text(3)),
+                row.bytes(4)});
+    // With the last departure, by which a restored cluster is recognised.
+    for (auto row =
+             from.query("SELECT versions.* FROM feeds CROSS JOIN versions INDEXED BY "
+                        "versions_by_end WHERE feed = feeds.id AND until >= coalesce((SELECT "
+                        "max(until) FROM versions WHERE feed = feeds.id AND until < ?), 0)",
+                        {openEnd});
+         row.next();)
+        to.run("INSERT INTO versions VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+               {row.integer(0), row.integer(1), row.integer(2), row.integer(3), row.integer(4),
+                row.integer(5), row.integer(6), row.integer(7), row.integer(8), row.integer(9),
+                row.integer(10), row.integer(11), row.bytes(12), row.bytes(13)});
+}
+
+} // namespace EtcdRegistry

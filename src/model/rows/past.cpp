@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: MIT
+#include "model/rows/past.h"
+
+#include <QCryptographicHash>
+
+namespace EtcdRegistry {
+
+Stamp Stamp::of(qint64 revision, const TimeBounds &when)
+{
+    const auto msOf = [](const QDateTime &time) {
+        return time.isValid() ? time.toMSecsSinceEpoch() : 0;
+    };
+    return {revision, msOf(when.earliest), msOf(when.latest)};
+}
+
+TimeBounds Stamp::bounds() const
+{
+    return {storedTime(earliest), storedTime(latest)};
+}
+
+Exit exitOf(Change::Kind kind, const PackedInstance &instance)
+{
+    if (kind == Change::Kind::Expired && !instance.isDrained)
+        return Exit::Expired;
+    const bool canExpire = instance.hasTtl || instance.api == Api::V2; // its TTL is not stored
+    return kind == Change::Kind::Gone && !instance.isDrained && canExpire ? Exit::Unknown
+                                                                          : Exit::Clean;
+}
+
+QString Lifetime::fingerprint() const
+{
+    const QByteArray identity =
+        instance->key().toUtf8() + ' ' + QByteArray::number(instance->lease);
+    return QString::fromLatin1(
+        QCryptographicHash::hash(identity, QCryptographicHash::Sha1).first(6).toHex());
+}
+
+void ServicePast::merge(const ServicePast &other)
+{
+    QMultiHash<QString, qsizetype> byKey;
+    for (qsizetype i = 0; i < departures.size(); ++i)
+        byKey.insert(departures.at(i).instance->key(), i);
+    for (const Lifetime &added : other.departures) {
+        const auto [first, last] = std::as_const(byKey).equal_range(added.instance->key());
+        const auto same = std::find_if(first, last, [&](qsizetype i) {
+            const Lifetime &known = departures.at(i);
+            return known.began.revision < added.ended.revision
+                   && added.began.revision < known.ended.revision
+                   && (known.instance->api == Api::V2
+                       || known.instance->createRevision == added.instance->createRevision);
+        });
+        if (same == last) {
+            departures.append(added);
+            continue;
+        }
+        Lifetime &known = departures[*same];
+        if (!known.began.isExact() && added.began.latest != 0)
+            known.began = added.began;
+        if (!known.ended.isExact() && added.ended.isExact()) {
+            known.ended = added.ended;
+            known.exit = added.exit;
+        }
+        if (added.lastSeen == 0) {
+            known.ended.revision = added.ended.revision;
+            known.lastSeen = 0;
+        }
+        known.missingAt = std::max(known.missingAt, added.missingAt);
+    }
+    for (const auto &[key, start] : other.starts.asKeyValueRange()) {
+        if (Stamp &known = starts[key]; known.revision < start.revision)
+            known = start;
+    }
+    if (other.lastChange.revision > lastChange.revision)
+        lastChange = other.lastChange;
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: MIT
+#include "model/rows/verdict.h"
+
+#include "base/plaintext.h"
+#include "model/base/durationtext.h"
+
+#include <QCoreApplication>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+struct CauseText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Cause)
+};
+
+static QString causeServiceNames(const QList<ServiceId> &services)
+{
+    constexpr qsizetype maxNames = 5;
+    QStringList names;
+    for (const ServiceId &id : services.first(std::min(maxNames, services.size())))
+        names += plainLine(id.nameSpace.isEmpty() ? id.name : id.nameSpace + u'/' + id.name);
+    const QString text = names.join(CauseText::tr(", "));
+    return services.size() > maxNames ? CauseText::tr("%1 and %2 more")
+                                            .arg(text, QString::number(services.size() - maxNames))
+                                      : text;
+}
+
+/// The bounds of all departures, and whether each has a time.
+static std::pair<Stamp, bool> departureRange(const QList<Lifetime> &members)
+{
+    std::optional<Stamp> range;
+    bool isExact = true;
+    for (const Lifetime &each : members) {
+        if (each.exit == Exit::Running)
+            continue;
+        const Stamp known = range.value_or(each.ended);
+        range = Stamp{0, std::min(known.earliest, each.ended.earliest),
+                      std::max(known.latest, each.ended.latest)};
+        isExact &= each.ended.isExact();
+    }
+    return {range.value_or(Stamp()), range && isExact};
+}
+
+TimeBounds Cause::when() const
+{
+    const auto [range, isExact] = departureRange(members);
+    return Stamp{0, range.earliest, isExact ? range.earliest : range.latest}.bounds();
+}
+
+QString Cause::kindWord() const
+{
+    return std::array{"host"_L1, "subnet"_L1, "field"_L1, "etcd"_L1, "restarts"_L1}.at(
+        size_t(kind));
+}
+
+QString Cause::evidence() const
+{
+    const auto [range, isExact] = departureRange(members);
+    const QString length = wholeDurationText(std::max(
+        1s, std::chrono::ceil<std::chrono::seconds>(1ms * (range.latest - range.earliest))));
+    const QString place = plainLine(where);
+    if (kind == Kind::Restarts) {
+        const QString times = isExact ? CauseText::tr("%1 times in %2").arg(count).arg(length)
+                                      : CauseText::tr("%1 times").arg(count);
+        return place.isEmpty() ? times : CauseText::tr("%1, all %2").arg(times, place);
+    }
+    const QString size = QString::number(members.size());
+    const QString subject =
+        kind == Kind::Host     ? CauseText::tr("All %1 instances on %2").arg(size, place)
+        : kind == Kind::Subnet ? CauseText::tr("All %1 instances in %2").arg(size, place)
+        : kind == Kind::Field  ? CauseText::tr("All %1 instances with %2").arg(size, place)
+        : count > 0 ? CauseText::tr("%1 of the %2 instances in etcd").arg(size).arg(count)
+                    : CauseText::tr("After etcd lost quorum, %1 instances").arg(size);
+    const auto countOf = [this](Exit exit) {
+        return std::ranges::count(members, exit, &Lifetime::exit);
+    };
+    if (const auto late = countOf(Exit::Running); late > 0)
+        return (late == members.size() ? CauseText::tr("%1 are late")
+                                       : CauseText::tr("%1 are late or gone"))
+            .arg(subject);
+    const QString gone =
+        (countOf(Exit::Expired) == members.size() ? CauseText::tr("%1 expired")
+                                                  : CauseText::tr("%1 left or expired"))
+            .arg(subject);
+    return isExact ? CauseText::tr("%1 within %2").arg(gone, length) : gone;
+}
+
+QString Cause::text() const
+{
+    if (kind == Kind::Restarts)
+        return CauseText::tr("%1 is restarting: %2.")
+            .arg(causeServiceNames(down + degraded), evidence());
+    QString facts = evidence();
+    if (const TimeBounds time = when();
+        std::ranges::count(members, Exit::Running, &Lifetime::exit) == 0)
+        facts = (time.isExact() ? CauseText::tr("%1, at %2") : CauseText::tr("%1, %2"))
+                    .arg(facts, time.text());
+    QStringList effects;
+    if (!down.isEmpty())
+        effects += (down.size() == 1 ? CauseText::tr("%1 is down") : CauseText::tr("%1 are down"))
+                       .arg(causeServiceNames(down));
+    if (degraded.size() > 1 && kind != Kind::Etcd)
+        effects += CauseText::tr("%1 services are degraded").arg(degraded.size());
+    else if (!degraded.isEmpty())
+        effects += (degraded.size() == 1 ? CauseText::tr("%1 is degraded")
+                                         : CauseText::tr("%1 are degraded"))
+                       .arg(causeServiceNames(degraded));
+    return CauseText::tr("%1. %2.").arg(facts, effects.join(CauseText::tr("; ")));
+}
+
+} // namespace EtcdRegistry

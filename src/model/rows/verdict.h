@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/rows/past.h"
+
+#include <QFlags>
+
+namespace EtcdRegistry {
+
+/// Why a service is not healthy.
+enum class Reason : quint16 {
+    Lost = 0x1,
+    Stopped = 0x2,
+    Unusable = 0x4,
+    Absent = 0x8,
+    Restarting = 0x10,
+    Late = 0x20,
+    Broken = 0x40,
+    BelowMinimum = 0x80,
+    NoLeader = 0x100,
+    Unchecked = 0x200,
+    Stale = 0x400,
+};
+using Reasons = QFlags<Reason>;
+
+/// What several losses have in common. A value; any thread.
+struct Cause
+{
+    enum class Kind { Host, Subnet, Field, Etcd, Restarts }; ///< the narrowest first
+
+    Kind kind = Kind::Host;
+    /// "10.4.2.7", "10.244.3.0/24", "metadata.zone=eu-1b" or "etcd". For restarts: the version, if
+    /// only one is affected.
+    QString where{};
+    QList<Lifetime> members{}; ///< also those that are late, or were replaced since
+    int count = 0; ///< Etcd: of all processes; 0 after a loss of quorum. Restarts: of these
+    QList<ServiceId> down{};
+    QList<ServiceId> degraded{};
+
+    TimeBounds
+    when() const; ///< of the first departure, or the bounds of all; invalid: there is none
+    QString kindWord() const; ///< for scripts: "host", ...
+    // Plain lines in the user's language:
+    QString evidence() const; ///< "All 6 instances on 10.4.2.7 expired within 8 s"
+    QString text() const;     ///< sentences that add the time and the affected services
+
+    bool operator==(const Cause &) const = default;
+};
+
+} // namespace EtcdRegistry

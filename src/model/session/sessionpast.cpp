@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: MIT
+#include "model/session/session.h"
+
+#include "etcd/etcderror.h"
+#include "model/health/rowkeeper.h"
+#include "model/history/history.h"
+#include "model/history/pastdetection.h"
+#include "registryaccess.h"
+
+namespace EtcdRegistry {
+
+// How a session supplies the verdict with the past and with the user's choices.
+
+void Session::restore(ServiceRecords records)
+{
+    // A service outside the connection's namespace is not listed, and would seem down.
+    const auto isOutside = [this](const auto &entry) {
+        const QString &scope = connection().nameSpace;
+        return entry.first.registry == m_registries.own() && !scope.isEmpty()
+               && !isBelow(entry.first.nameSpace, scope);
+    };
+    std::erase_if(records.shortages, isOutside);
+    std::erase_if(records.expectations, isOutside);
+    // A registry whose services are all down has no keys by which it could be detected.
+    for (const auto &entry : records.shortages)
+        m_registries.offer(entry.first.registry);
+    for (const auto &entry : records.expectations)
+        m_registries.offer(entry.first.registry);
+    QMetaObject::invokeMethod(m_keeper, [this, records] {
+        m_keeper->restore(records);
+        QMetaObject::invokeMethod(this, [this] { // after the update that has them
+            m_stored = Stored::Loaded;
+            Q_EMIT freshnessChanged();
+        });
+    });
+}
+
+void Session::dismiss(const ServiceId &service, const QList<Lifetime> &only)
+{
+    QMetaObject::invokeMethod(m_keeper, [=, this] { m_keeper->dismiss(service, only); });
+}
+
+void Session::expect(const ServiceId &service, const Expectation &expectation)
+{
+    QMetaObject::invokeMethod(m_keeper, [=, this] { m_keeper->expect(service, expectation); });
+}
+
+QFuture<QString> Session::saveServices()
+{
+    const auto promise = std::make_shared<QPromise<QString>>();
+    promise->start();
+    QMetaObject::invokeMethod(m_keeper, [file = m_serviceFile, promise] { // behind the changes
+        QMetaObject::invokeMethod(file, [file, promise] {
+            file->flush();
+            promise->addResult(file->error());
+            promise->finish();
+        });
+    });
+    return promise->future();
+}
+
+QFuture<Result<void>> Session::detectAt(qint64 revision)
+{
+    if (!m_registries.isAutomatic() || connection().api == Api::V2)
+        return ready(Result<void>());
+    PastDetection *detection = m_detections
+                                   .emplace_back(std::make_unique<PastDetection>(
+                                       RegistryAccess::connectionTo(m_registry, {})))
+                                   .get();
+    return detection->run(revision) | then(this, [this, detection](const Result<void> &result) {
+               for (const RegistryId registry : detection->found())
+                   m_registries.offer(registry);
+               QTimer::singleShot(0, this, [this, detection] {
+                   std::erase_if(m_detections,
+                                 [detection](const auto &each) { return each.get() == detection; });
+               });
+               updateStatus();
+               return result || isFutureRevision(result.error()) ? Result<void>() : result;
+           });
+}
+
+bool Session::knowsPast() const
+{
+    return !m_history->isRecording() || m_past == Stored::Loaded;
+}
+
+QStringList Session::pastProblems() const
+{
+    QStringList problems = m_history->problems();
+    if (!m_pastError.isEmpty() && !problems.contains(m_pastError))
+        problems += m_pastError;
+    return problems;
+}
+
+QString Session::pastWarning() const
+{
+    const QString problems = pastProblems().join(u' ');
+    return problems.isEmpty() ? QString() : tr("Earlier losses may be missing. %1").arg(problems);
+}
+
+/// For all registries at once, as a cause can span them; and again after each backfill.
+void Session::loadPast()
+{
+    if (!m_history->isRecording())
+        return;
+    if (m_pastRegistries == Stored::Waiting && isComplete() && freshness() == Freshness::Live) {
+        m_pastRegistries = Stored::Loading;
+        detectAt(0) | then(this, [this](const Result<void> &detected) {
+            if (!detected && detected.error().retryable()) // else the present has the same limit
+                m_pastError = tr("Registries that have no keys now may be missing. %1")
+                                  .arg(detected.error().message());
+            m_pastRegistries = Stored::Loaded;
+            loadPast();
+        });
+    }
+    if (m_pastRegistries != Stored::Loaded || !isComplete() || !m_history->isSettled()) {
+        m_past = Stored::Waiting;
+        return;
+    }
+    if (m_past != Stored::Waiting)
+        return;
+    m_past = Stored::Loading;
+    m_history->recentPast()
+        | then(this, [this, read = ++m_pastReads](const Result<RecentPast> &past) {
+              if (!past)
+                  m_pastError = past.error().message();
+              QMetaObject::invokeMethod(m_keeper, [this, past, read] {
+                  m_keeper->merge(past ? *past : RecentPast());
+                  QMetaObject::invokeMethod(this, [this, read] { // after the update that has it
+                      if (m_past == Stored::Loading && read == m_pastReads)
+                          m_past = Stored::Loaded;
+                      Q_EMIT freshnessChanged();
+                  });
+              });
+          });
+}
+
+} // namespace EtcdRegistry
