@@ -429,6 +429,10 @@
         <source>Skipped %1. Use %2 to select that registry.</source>
         <translation>已跳过 %1。使用 %2 可选择该注册中心。</translation>
     </message>
+    <message>
+        <source>Other registries could not be detected.</source>
+        <translation>无法检测其他注册中心。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::CopyAsCommand</name>
@@ -1019,10 +1023,6 @@
     <message>
         <source>Check the nodes and the connection settings.</source>
         <translation>请检查节点和连接设置。</translation>
-    </message>
-    <message>
-        <source>Earlier losses are still being read.</source>
-        <translation>仍在读取此前的实例丢失记录。</translation>
     </message>
 </context>
 <context>
@@ -8952,8 +8952,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::NoticeBar</name>
     <message>
-        <source>&amp;Got it</source>
-        <translation>知道了(&amp;G)</translation>
+        <source>Got it</source>
+        <translation>知道了</translation>
     </message>
 </context>
 <context>
@@ -11070,6 +11070,10 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>Registries that have no keys now may be missing. %1</source>
         <translation>当前没有键的注册中心可能未被发现。%1</translation>
+    </message>
+    <message>
+        <source>The past has not been read yet.</source>
+        <translation>尚未读取历史。</translation>
     </message>
 </context>
 <context>

@@ -66,6 +66,7 @@ SurveyCommand::SurveyCommand(const Options &options)
 
 void SurveyCommand::start()
 {
+    m_totalLimit.setRemainingTime(1min);
     m_historyLimit.setRemainingTime(2 * m_options.connection.deadline);
     m_session.start();
 }
@@ -90,6 +91,7 @@ void SurveyCommand::awaitListing()
     // During an outage nothing can be added to the history, but what is stored can be read.
     const bool isHistoryReady =
         !history.isEnabled() || (history.isSettled() && m_session.knowsPast())
+        || (history.isScratch() && m_totalLimit.hasExpired())
         || (status.error && (history.isOpen() || m_historyLimit.hasExpired()));
     if (status.freshness == Session::Freshness::Connecting && status.error) {
         m_isListed = true;

@@ -55,8 +55,6 @@ QString whyNotCurrent(const Session &session)
             .arg(clockText(*since));
     if (session.freshness() != Session::Freshness::Live || !session.isComplete())
         return ClusterFindingsText::tr("Registries are still loading.");
-    if (!session.knowsPast())
-        return ClusterFindingsText::tr("Earlier losses are still being read.");
     return {};
 }
 
@@ -100,7 +98,8 @@ Findings clusterFindings(const Session &session)
         found += Finding{.check = Check::Registries, .severity = Severity::Error, .what = error};
     for (const QString &gap : session.registries().gaps())
         addUnknown(Check::Registries, gap);
-    addUnknown(Check::Down, session.pastWarning());
+    if (whyNotCurrent(session).isEmpty())
+        addUnknown(Check::Down, session.pastWarning());
     addUnknown(Check::Read, whyNotCurrent(session));
 
     const QString whole = seen.connection.toString();

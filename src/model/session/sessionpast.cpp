@@ -94,7 +94,8 @@ QStringList Session::pastProblems() const
 
 QString Session::pastWarning() const
 {
-    const QString problems = pastProblems().join(u' ');
+    const QString problems =
+        knowsPast() ? pastProblems().join(u' ') : tr("The past has not been read yet.");
     return problems.isEmpty() ? QString() : tr("Earlier losses may be missing. %1").arg(problems);
 }
 
