@@ -9,7 +9,6 @@ namespace EtcdRegistry::HoldingFixture {
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using State = Registration::State;
-using Cause = Registration::Cause;
 
 inline Service service(const QString &name, int port = 80)
 {
@@ -20,7 +19,7 @@ inline Service service(const QString &name, int port = 80)
 /// The states of the first registration, as they are told.
 struct States
 {
-    QList<std::pair<State, Cause>> told;
+    QList<std::pair<State, Registration::Cause>> told;
 
     explicit States(Registry &registry)
     {

@@ -110,14 +110,14 @@ void TestHolding::isTaken()
     QVERIFY(deleted ? m_etcd.remove(api, joined->key) : replace(api, joined->key));
     if (letGo) {
         QTRY_COMPARE(registry.registrations().size(), 0);
-        QCOMPARE(states.told.last(), std::pair(State::Left, Cause::KeyGone));
+        QCOMPARE(states.told.last(), std::pair(State::Left, Registration::Cause::KeyGone));
         QVERIFY(waitForTtl(m_etcd, api, 2s)); // nobody puts it again, or deletes what is there
         QCOMPARE(m_etcd.get(api, joined->key).has_value(), !deleted);
         m_etcd.remove(api, joined->key);
     } else {
         QTRY_COMPARE(states.told.last().first, State::Alive);
         QTRY_COMPARE(m_etcd.get(api, joined->key).value_or(QByteArray()), joined->document);
-        QVERIFY(states.told.contains(std::pair(State::Rejoining, Cause::KeyGone)));
+        QVERIFY(states.told.contains(std::pair(State::Rejoining, Registration::Cause::KeyGone)));
         QTRY_COMPARE(registry.registrations().constFirst().rejoins, 1);
         QVERIFY(waitForTtl(m_etcd, api, 2s));
         QVERIFY(m_etcd.get(api, joined->key).has_value());
@@ -156,7 +156,7 @@ void TestHolding::letsGoWhatIsTakenMeanwhile()
     const auto joined = await(registry.join(taken));
     QVERIFY(joined && revoke(joined->lease) && replace(Api::V3, joined->key));
     QTRY_COMPARE(registry.registrations().size(), 0);
-    QCOMPARE(states.told.last(), std::pair(State::Left, Cause::KeyGone));
+    QCOMPARE(states.told.last(), std::pair(State::Left, Registration::Cause::KeyGone));
     QCOMPARE(m_etcd.get(Api::V3, joined->key).value_or(QByteArray()), R"({"somebody":"else"})");
     QVERIFY(m_etcd.remove(Api::V3, joined->key));
 }

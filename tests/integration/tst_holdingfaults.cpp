@@ -75,7 +75,7 @@ void TestHoldingFaults::leavesTheLeaseOfAFormerLeader()
     QCOMPARE(registry.registrations().size(), keys.size());
     for (const Registration &registration : registry.registrations())
         QCOMPARE(registration.rejoins, 0);
-    QVERIFY(!states.told.contains(std::pair(State::Rejoining, Cause::LeaseGone)));
+    QVERIFY(!states.told.contains(std::pair(State::Rejoining, Registration::Cause::LeaseGone)));
     QTRY_COMPARE(states.told.last().first, State::Alive);
     QVERIFY(await(registry.leaveAll()));
     for (const QString &key : keys)
@@ -178,7 +178,7 @@ void TestHoldingFaults::holdsWithTheRightToWriteOnly()
 
     QVERIFY(waitForHeartbeats(registry, 4)); // twice its TTL
     QCOMPARE(states.told.last().first, State::Alive);
-    QVERIFY(!states.told.contains(std::pair(State::Late, Cause::BeatFailed)));
+    QVERIFY(!states.told.contains(std::pair(State::Late, Registration::Cause::BeatFailed)));
     for (const QString &key : keys)
         QVERIFY(etcd.get(Api::V3, key).has_value());
     QVERIFY(await(registry.leaveAll()));
@@ -315,8 +315,8 @@ void TestHoldingFaults::tellsEachTransition()
     }
     QCOMPARE(told, (QList{State::Joining, State::Alive, State::Late, State::Lost, State::Alive,
                           State::Paused, State::Late, State::Alive, State::Leaving, State::Left}));
-    QCOMPARE(states.told.at(2).second, Cause::BeatFailed);
-    QCOMPARE(states.told.at(3).second, Cause::Expired);
+    QCOMPARE(states.told.at(2).second, Registration::Cause::BeatFailed);
+    QCOMPARE(states.told.at(3).second, Registration::Cause::Expired);
 }
 
 QTEST_GUILESS_MAIN(TestHoldingFaults)
