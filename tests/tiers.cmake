@@ -35,7 +35,7 @@ set(long_tst_replay MOVED hasEveryEventOfACrashLoop)
 set(long_tst_restore MOVED survivorsKeepTheirLeases KEPT survivorsKeepTheirLeases:gateway)
 
 # These compute and have no deadlines. They run at a low priority, so as not to delay heartbeats.
-set(computing_tests tst_hostilemodels tst_hostiletexts)
+set(computing_tests tst_hostilemodels tst_hostiletexts tst_simulation)
 
 # Approximate seconds on two cores. ctest starts the longest first.
 set(test_seconds
@@ -57,4 +57,4 @@ set(test_seconds
     tst_releasedcommands=31 tst_replace=20 tst_replace_long=160 tst_replay=50 tst_replay_long=50
     tst_restore=120 tst_restore_long=60 tst_rotation=25 tst_run=77 tst_scenarios=14 tst_secrets=10
     tst_secure=99 tst_sharedstore=78 tst_stress=31 tst_tabs=89 tst_tour=70 tst_valuerules=23
-    tst_wall=15 tst_windowguards=25 tst_wires=42 tst_writeguard=29 tst_wrongnodes=91)
+    tst_verdict=70 tst_wall=15 tst_windowguards=25 tst_wires=42 tst_writeguard=29 tst_wrongnodes=91)

@@ -89,7 +89,8 @@ bool TestIncident::open(const QString &connection)
     m_window = std::make_unique<MainWindow>(*m_settings);
     m_window->show();
     m_window->connectTo(connection);
-    return eventually([this] { return m_window->session() && session().isComplete(); });
+    return eventually(
+        [this] { return m_window->session() && session().isComplete() && session().knowsPast(); });
 }
 
 QString TestIncident::stateOfService(const ServiceId &id) const
@@ -268,7 +269,8 @@ void TestIncident::remembersARegistryThatIsEmptyNow()
     QTRY_COMPARE(session().rows().size(), 0);
 
     QVERIFY(open(etcd.connectionString()));
-    QCOMPARE(stateOfService(payment()), u"down"_s);
+    QTRY_COMPARE(stateOfService(payment()), u"down"_s);
+    QCOMPARE(the<InstancePanel>().model().rowCount(), 1);
     QCOMPARE(the<InstancePanel>().model().row(0).instance->document(), QByteArray(paymentValue));
     button(the<InstancePanel>(), u"Dismiss"_s)->click();
     QVERIFY(open(etcd.connectionString()));

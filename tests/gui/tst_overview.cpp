@@ -67,7 +67,7 @@ void TestOverview::answersWithoutAClick()
     QCOMPARE(cell(overview, 1, Summary::Name), u"cart"_s);
     QCOMPARE(cell(overview, 0, Summary::Name), u"payment"_s);
     QCOMPARE(cell(overview, 0, Summary::Registry), u"Kratos"_s);
-    QVERIFY(cell(overview, 0, Summary::Status).startsWith(u"Down for "));
+    QVERIFY(cell(overview, 0, Summary::Status).endsWith(u", was 10"));
     QCOMPARE(overview.summaries().lastHour(0).constLast(), 0);
     QTRY_COMPARE(cell(overview, 2, Summary::Versions), u"v1.10.0 × 4, v1.4.2 × 6"_s);
     QCOMPARE(cell(overview, 3, Summary::LastChange), u"none seen"_s);

@@ -180,6 +180,7 @@ private Q_SLOTS:
                      .status(),
                  0);
         QTRY_VERIFY(!statesOf(session).contains(service.join(u' ')));
+        QVERIFY2(loops || line->text().contains(cause), qPrintable(line->text()));
         QTRY_COMPARE(statusOf(connection), statesOf(session));
     }
 

@@ -5,6 +5,7 @@
 #include "historyrecords.h"
 #include "isolatedtest.h"
 #include "model/base/savefile.h"
+#include "model/session/servicefile.h"
 #include "model/session/settings.h"
 #include "rawkeys.h"
 #include "testmain.h"
@@ -110,7 +111,9 @@ private Q_SLOTS:
     {
         Cli watch({u"-e"_s, m_etcd->connectionString(), u"watch"_s, u"--record"_s, u"--json"_s});
         watch.start();
-        QTRY_COMPARE(run({u"status"_s, u"web"_s}).output.count("Down"), 1); // after its backfill
+        // It stores the outage after its backfill.
+        QTRY_VERIFY(!QDir(ServiceFile::defaultFolder()).entryList({u"*.json"_s}).isEmpty());
+        QCOMPARE(run({u"status"_s, u"web"_s}).output.count("Down"), 1);
         QVERIFY(m_etcd->put(Api::V3, m_web.key, m_web.value));
         QTRY_VERIFY(watch.canReadLine());
         watch.terminate();

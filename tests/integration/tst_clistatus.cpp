@@ -156,15 +156,17 @@ void TestCliStatus::includesStoredOutages()
         for (int i = 0; i < ReferenceCluster::instancesPerService; ++i)
             QVERIFY(m_cluster.stopInstance(perLayout + i));
         QTRY_COMPARE(window.rows().size(), 3 * perLayout - ReferenceCluster::instancesPerService);
+        QTRY_COMPARE(window.counts().downServices, 1);
     }
     QCOMPARE(run(u"status"_s), 1);
     QVERIFY2(QString::fromUtf8(m_output)
                  .section(u'\n', 1, 1)
                  .contains(QRegularExpression(
-                     u"^down +kratos .*%1 +0 .*Down for .*, was 10"_s.arg(name))),
+                     u"^down +kratos .*%1 +0 .*(Down for|Stopped) .*, was 10"_s.arg(name))),
              m_output);
-    QVERIFY(m_cluster.restartInstance(perLayout));
-    QCOMPARE(run(u"status"_s), 0);
+    for (int i = 0; i < ReferenceCluster::instancesPerService; ++i)
+        QVERIFY(m_cluster.restartInstance(perLayout + i));
+    QVERIFY2(run(u"status"_s) == 0, m_output);
 }
 
 void TestCliStatus::watchesANewRegistry()

@@ -167,18 +167,23 @@ void TestDoctor::inTheRegistry_data()
     QTest::addColumn<QList<Layout::Record>>("records");
     QTest::addColumn<int>("seconds");
     for (const Api api : {Api::V2, Api::V3}) {
-        const QString nameSpace = api == Api::V2 ? u"sick-v2"_s : u"sick-v3"_s;
-        const Layout::Record good = record(nameSpace, u"web"_s);
-        const auto row = [&](const char *tag, const QString &check,
-                             const QList<Layout::Record> &records, int seconds = ttl) {
+        const auto row = [&](const char *tag, const QString &check, QList<Layout::Record> records,
+                             int seconds = ttl) {
+            // Its own namespace, as doctor would report the services of earlier rows as down
+            const QString nameSpace =
+                u"/sick-%1-%2/"_s.arg(int(api)).arg(QString::fromLatin1(tag).remove(u' '));
+            for (Layout::Record &each : records)
+                each.key.replace("/sick/"_L1, nameSpace);
             QTest::addRow("%s %s", api == Api::V2 ? "v2" : "v3", tag)
                 << api << check << records << seconds;
         };
+        const QString sick = u"sick"_s;
+        const Layout::Record good = record(sick, u"web"_s);
         row("zombie", u"ttl"_s, {good}, 0);
-        row("no object", u"document"_s, {{good.key, "[1]"}});
-        row("another key", u"document"_s, {{good.key, record(nameSpace, u"db"_s).value}});
-        row("one place", u"name"_s, {record(nameSpace, u"a b"_s), record(nameSpace, u"a.b"_s)});
-        row("loopback", u"host"_s, {good, record(nameSpace, u"db"_s, u"localhost"_s)});
+        row("no object", u"document down"_s, {{good.key, "[1]"}});
+        row("another key", u"document"_s, {{good.key, record(sick, u"db"_s).value}});
+        row("one place", u"name"_s, {record(sick, u"a b"_s), record(sick, u"a.b"_s)});
+        row("loopback", u"host"_s, {good, record(sick, u"db"_s, u"localhost"_s)});
     }
 }
 
@@ -190,7 +195,7 @@ void TestDoctor::inTheRegistry()
     QFETCH(int, seconds);
     for (const Layout::Record &one : records)
         QVERIFY(registered(m_cluster, api, one, seconds));
-    const QString nameSpace = api == Api::V2 ? u"/sick-v2"_s : u"/sick-v3"_s;
+    const QString nameSpace = u'/' + records.constFirst().key.section(u'/', 1, 1);
     const Visit visit(m_cluster.connectionString(nameSpace + option(api)));
     for (const Layout::Record &one : records)
         QVERIFY(m_cluster.remove(api, one.key));
@@ -479,7 +484,7 @@ void TestDoctor::proxyThatBuffers()
         QSKIP("nginx is not installed");
     const Visit visit(proxy.host() + (api == Api::V2 ? u"/shop-v2"_s : u"/shop-v3"_s)
                       + option(api));
-    QCOMPARE(visit.outcome, u"1 watch"_s);
+    QCOMPARE(visit.outcome.section(u"Earlier losses may be missing"_s, 0, 0), u"1 watch"_s);
     QVERIFY2(visit.cli.output.contains("proxy_buffering off"), visit.cli.output);
 }
 

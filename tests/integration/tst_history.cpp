@@ -139,16 +139,15 @@ private Q_SLOTS:
 
             const HistorySpan span = session.span();
             QCOMPARE(span.summaries.size(), 2);
-            QCOMPARE(
-                span.summaries[0].text,
-                u"10 instances of Kratos/payment left or expired, all on 127.0.0.1; Kratos/payment went down"_s);
+            QCOMPARE(span.summaries[0].text,
+                     u"10 instances of Kratos/payment left or expired; Kratos/payment went down"_s);
             QCOMPARE(span.summaries[1].text, u"checkout went from v1.41.3 to v1.42.0"_s);
             QVERIFY(span.gaps.isEmpty() && !span.events.last().when.isExact());
             session.dismiss(down.id());
         }
         Recording again(cluster.connectionString(), known);
         QVERIFY(again.settle());
-        drainEvents();
+        QTRY_VERIFY(again.knowsPast());
         QCOMPARE(again.downServices(), 0);
     }
 

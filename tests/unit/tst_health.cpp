@@ -183,6 +183,8 @@ private Q_SLOTS:
             "degraded: Restarting, 3 times");
         row("loop of new pods", "j1 t40 x1 j2 t40 x2 j3 t40 x3 j4",
             "degraded: Restarting, 3 times");
+        row("fast loop on new ports", "j1 t7 j2 t7 j3 x1 t7 j4 x2 t7 j5 x3",
+            "degraded: Restarting, 3 times");
         row("a loop ends", "j1 x1 j1 x1 j1 x1 j1 t600", "healthy");
         row("unseen fall", "w0 j1 j2 j3 j4 j5 g1 g2 g3 g4 w1", "degraded: 1 up, was 5");
         row("unseen small loss", "w0 j1 j2 j3 g1 w1", "healthy");

@@ -8,6 +8,8 @@
 #include "cli/output/table.h"
 #include "layout/layouts.h"
 #include "model/base/translation.h"
+#include "model/health/rules.h"
+#include "model/history/history.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
 
@@ -85,7 +87,16 @@ StatusCommand::StatusCommand(const Options &options)
 
 void StatusCommand::surveyed()
 {
-    checkLeases([this] { report(); });
+    const Moment since{QDateTime::currentDateTimeUtc().addMSecs(-inMs(HealthRules::lossLifetime))};
+    m_session.history().span({.from = since, .maxEvents = 0, .withSummaries = false})
+        | then(this, [this](const Result<HistorySpan> &span) {
+              for (const QList<HistoryGap> gaps = span ? span->gaps : QList<HistoryGap>();
+                   const HistoryGap &gap : gaps) {
+                  if (gap.revisions.from == 0 && gap.revisions.reason == GapReason::Compacted)
+                      complain(Session::tr("Earlier losses may be missing. %1").arg(gap.text()));
+              }
+              checkLeases([this] { report(); });
+          });
 }
 
 void StatusCommand::report()

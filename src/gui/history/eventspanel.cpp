@@ -29,7 +29,8 @@ public:
     {
         beginResetModel();
         m_span = span;
-        m_lines = {lines.crbegin(), lines.crend()};
+        m_lines = lines;
+        std::reverse(std::ranges::find_if_not(m_lines, &HistoryLine::isCause), m_lines.end());
         endResetModel();
     }
     const QList<HistoryLine> &lines() const { return m_lines; }

@@ -220,7 +220,7 @@ void TimelineView::paintSeries(QPainter &painter, const Timeline::Series &series
 {
     const QRect chart = chartRect();
     const int height = Measures::rowHeight();
-    const QColor error = Theme::color(Role::Error, palette());
+    const QColor error = Theme::color(series.wentDown ? Role::Error : Role::Dim, palette());
     const QRect name(Measures::cellPadding(), top, chart.left() - 2 * Measures::cellPadding(),
                      height);
     painter.setPen(series.wentDown ? error : Theme::color(Role::Text, palette()));

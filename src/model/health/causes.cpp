@@ -155,7 +155,7 @@ private:
     void addMassLoss(const ProcessGroup &burst)
     {
         ProcessGroup returned = burst;
-        std::erase_if(returned, needsCause);
+        std::erase_if(returned, [](const Process *each) { return each->replacedAt == 0; });
         const auto returning = countsByService(returned);
         QSet<const PackedInstance *> ignored;
         for (const Process *each : burst) {
@@ -289,8 +289,8 @@ private:
              {Cause::Kind::Host, Cause::Kind::Subnet, Cause::Kind::Field}) {
             std::map<Trait, ProcessGroup> places;
             for (const Process *each : m_fleet.troubled) {
-                const bool isEvidence = each->isLate || each->isOpenLoss()
-                                        || (each->exit == Exit::Expired && !each->isSuperseded);
+                const bool isEvidence =
+                    !each->isSuperseded && (each->replacedAt == 0 || each->exit == Exit::Expired);
                 if (!isEvidence || m_result.old.contains(each->instance.get()))
                     continue;
                 for (const Trait &trait : traitsOf(*each->instance, kind))

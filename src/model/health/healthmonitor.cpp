@@ -229,7 +229,7 @@ void HealthMonitor::explainLosses(const Rows &rows, HealthClock &clock)
     Fleet fleet{.quorumLosses = m_quorumLosses};
     for (const auto &[id, service] : m_services) {
         for (const Process &each : service.review.notable) {
-            if ((each.isLate || each.hasFailed()) && !each.isLooping && !each.isDismissed
+            if ((each.isLate || each.hasFailed()) && !each.isLooping
                 && (!service.review.trace.isJob || each.exit == Exit::Expired)
                 && m_listed.contains(id.registry))
                 fleet.troubled.push_back(&each);
@@ -254,7 +254,7 @@ void HealthMonitor::remember(Tracked &service, ServiceCounts &verdict, const Hea
     if (departures.isEmpty() && service.stored.departures.isEmpty())
         return;
     Shortage shortage{verdict.missing.last(std::min(verdict.missing.size(), maxLastInstances)),
-                      verdict.inTraffic + verdict.lost};
+                      verdict.inTraffic + int(verdict.missing.size())};
     if (std::ranges::equal(shortage.departures, service.stored.departures, {}, &Lifetime::instance,
                            &Lifetime::instance)) {
         if (verdict.downSince.isValid() && verdict.inTraffic == 0

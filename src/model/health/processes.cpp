@@ -90,9 +90,12 @@ private:
         m_newestAtEnd[index] = m_newest;
         if (!process.isOpenLoss())
             return;
-        if (process.missingAt == 0 && !m_spare.empty()
-            && followsLastSign(m_all[m_spare.rbegin()->second].began, process))
-            link(index, m_spare.rbegin()->second);
+        auto first = m_spare.end();
+        while (process.missingAt == 0 && first != m_spare.begin()
+               && followsLastSign(m_all[std::prev(first)->second].began, process))
+            --first;
+        if (first != m_spare.end())
+            link(index, first->second);
         else
             m_open.emplace(process.ended.revision, index);
     }
@@ -120,7 +123,7 @@ private:
         ++m_runs;
     }
 
-    void endRun(const Process &last)
+    void endRun(Process &last)
     {
         m_runEnd = &last;
         const bool isShort =
@@ -136,6 +139,7 @@ private:
             m_isJob = isShort && (last.exit == Exit::Clean || m_followsJob);
         else
             m_isJob = m_followsJob || recurs;
+        last.endsJob = m_isJob;
     }
 
     /// Without times a scale-down looks like a crash, so only a fall below the usual count is a
@@ -248,10 +252,16 @@ private:
                           && line.back()->began.latest - each->ended.latest
                                  < inMs(HealthRules::restartWindow)
                     : each->isSuperseded && hasStaleKey && each->exit != Exit::Clean;
-            if (!hasCrashed || versionOf(*each->instance) != versionOf(*head.instance))
+            // A short gap in the observation does not end a loop.
+            const bool isInGap =
+                !hasCrashed && !each->ended.isExact() && each->hasFailed()
+                && each->ended.latest - each->ended.earliest < inMs(HealthRules::restartWindow);
+            if ((!hasCrashed && !isInGap)
+                || versionOf(*each->instance) != versionOf(*head.instance))
                 break;
             hasDeadKey |= each->isLate || each->hasFailed();
-            inPlace += isInPlace && (each->exit == Exit::Running || isRecent(*each)) ? 1 : 0;
+            inPlace +=
+                hasCrashed && isInPlace && (each->exit == Exit::Running || isRecent(*each)) ? 1 : 0;
             young += diedYoung(*each) ? 1 : 0;
             line.push_back(each);
             if (each->ended.earliest - each->began.latest > inMs(HealthRules::restartWindow)

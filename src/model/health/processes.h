@@ -22,6 +22,7 @@ struct Process : Lifetime
     bool isSuperseded = false; ///< another key had its address when it ended, or has it now
     bool isSurplus = false;    ///< its loss looks like the end of a rollout or of a peak
     bool isLooping = false;    ///< it belongs to a crash loop
+    bool endsJob = false;      ///< see ProcessTrace::isJob
 
     bool isOpenLoss() const
     {

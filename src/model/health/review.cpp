@@ -77,9 +77,6 @@ bool judgeAbsence(ServiceCounts &service, const ServiceReview &review,
                              && clock.isWithin(last.ended.latest, HealthRules::finishedShown);
         return false;
     }
-    if (!hasCrashed && last.ended.isExact()
-        && clock.isWithin(last.ended.latest, HealthRules::restartGrace))
-        return true;
     // Those that left cleanly before a crash were scaled down or replaced.
     const qint64 since = hasCrashed ? service.missing.constFirst().ended.revision
                                     : std::ranges::max(review.notable, {}, [](const Process &each) {
@@ -92,6 +89,9 @@ bool judgeAbsence(ServiceCounts &service, const ServiceReview &review,
     }
     if (service.missing.isEmpty())
         service.missing.append(last);
+    if (!hasCrashed && last.ended.isExact()
+        && clock.isWithin(last.ended.latest, HealthRules::restartGrace))
+        return true;
     service.reasons |= hasCrashed || last.hasFailed() ? Reason::Lost : Reason::Stopped;
     service.downSince = storedTime(last.ended.latest);
     if (!last.ended.isExact())
@@ -215,7 +215,7 @@ bool judgeService(ServiceCounts &service, const ServiceReview &review,
                           && clock.isWithin(each.ended.latest, HealthRules::smallLossAlarm));
     }
     const bool mayRestart = !isUp && judgeAbsence(service, review, explanation, clock);
-    service.lost = int(service.missing.size()) + review.lifeless + old;
+    service.lost = mayRestart ? 0 : int(service.missing.size()) + review.lifeless + old;
     service.expected = minimum > 0 ? minimum : service.inTraffic + counts[Drained] + service.lost;
 
     reasons.setFlag(Reason::Unusable,

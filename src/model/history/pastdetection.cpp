@@ -5,7 +5,7 @@
 
 namespace EtcdRegistry {
 
-constexpr qint64 maxPastDetectionCost = 10'000;
+constexpr qint64 maxPastDetectionCost = 4000;
 constexpr qint64 countedKeysPerCost = 50;
 
 /// Dense at both ends, and the most useful first.

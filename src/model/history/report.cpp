@@ -151,6 +151,12 @@ QString HistoryLine::text() const
     return plainLine(m_span->notes[m_index].text());
 }
 
+bool HistoryLine::isCause() const
+{
+    return m_kind == Kind::Summary
+           && m_span->summaries[m_index].kind == HistorySummary::Kind::Cause;
+}
+
 bool HistoryLine::isTrouble() const
 {
     return (m_kind == Kind::Summary && m_span->summaries[m_index].isTrouble)

@@ -30,6 +30,7 @@ public:
     QString subject() const;
     QString text() const;
     bool isTrouble() const;
+    bool isCause() const; ///< of a current alarm; those come first
 
 private:
     const HistorySpan *m_span;

@@ -163,7 +163,9 @@ private:
             const Process &process = processes[i];
             if (process.isLooping && (process.replacedAt != 0 || process.exit == Exit::Running))
                 loop += eventsOf[i];
-            else if (process.hasFailed() && !process.isSuperseded)
+            else if (process.endsJob || (process.isSuperseded && process.exit != Exit::Running))
+                m_replaced.insert(eventsOf[i].last());
+            else if (process.hasFailed())
                 m_departures.insert(eventsOf[i].last(), process);
         }
         std::ranges::sort(loop);
@@ -425,7 +427,7 @@ private:
     QSet<qsizetype> m_explained; ///< events of crash loops and current causes
     std::optional<QHash<InstanceId, PackedInstancePtr>> m_state; ///< after the event m_stateIndex
     qsizetype m_stateIndex = -1;
-    QSet<qsizetype> m_replaced; ///< departures that a rollout explains
+    QSet<qsizetype> m_replaced; ///< departures that a rollout, a restart or a job explains
     QSet<qsizetype> m_survived; ///< departures after which their service still had an instance
     QHash<qsizetype, qsizetype> m_nextJoins; ///< by departure, if that is its service's next event
     QList<HistorySummary> m_summaries;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/timeline.h"
 
+#include "model/health/rules.h"
 #include "model/history/journaltable.h"
 
 #include <algorithm>
@@ -200,6 +201,7 @@ void addCounts(Timeline &timeline, Database &database, const Feed &feed,
     }
 
     QHash<qint64, Timeline::Series> deltas;
+    QSet<qint64> failed; // services with an exit that was not clean
     auto row = database.query("SELECT service, revision, until, ending FROM versions INDEXED BY "
                               "versions_by_end WHERE feed = ? AND until > ?",
                               {feed.id, start});
@@ -214,6 +216,8 @@ void addCounts(Timeline &timeline, Database &database, const Feed &feed,
         ++delta.counts[columnOf(revision)];
         --delta.counts[columnOf(until)];
         delta.hasLosses[columnOf(until)] |= Ending(row.integer(3)) >= Ending::Left;
+        if (Ending(row.integer(3)) > Ending::Left)
+            failed.insert(row.integer(0));
         delta.hasChanged |= revision > start || until != openEnd;
     }
     for (auto service = services.cbegin(); service != services.cend(); ++service) {
@@ -226,11 +230,17 @@ void addCounts(Timeline &timeline, Database &database, const Feed &feed,
                 .first->second;
         series.hasChanged |= delta->hasChanged;
         int count = 0;
+        QDateTime emptyAt;
         for (qsizetype i = 0; i < size; ++i) {
             count += delta->counts[i];
             series.counts[i] = isKnown[size_t(i)] ? count : series.counts[i];
             series.hasLosses[i] |= delta->hasLosses[i];
-            series.wentDown |= delta->hasLosses[i] && count == 0;
+            const TimeBounds &when = timeline.columns[i].when;
+            const bool isJob = !failed.contains(service.key()) && emptyAt.isValid()
+                               && emptyAt.msecsTo(when.latest) <= inMs(HealthRules::maxJobDuration);
+            series.wentDown |= delta->hasLosses[i] && count == 0 && !isJob;
+            if (count == 0)
+                emptyAt = when.earliest;
         }
     }
 }

@@ -57,9 +57,10 @@ void ServiceStats::addPast(const ServicePast &past,
     const auto minuteAt = [&](EpochMs time) { return minuteOf(clock.bootTime(time)); };
     std::multimap<EpochMs, int, std::greater<>> steps;
     for (const Stamp &start : past.starts)
-        steps.emplace(start.latest, 1);
+        steps.emplace(start.earliest, 1);
     for (const Lifetime &each : past.departures)
-        steps.insert({{each.began.latest, 1}, {each.ended.latest, -1}});
+        steps.insert(
+            {{each.began.earliest, 1}, {each.ended.earliest == 0 ? 0 : each.ended.latest, -1}});
     if (samples.isEmpty())
         addSample(0, minuteAt(clock.now));
     int count = samples.constLast().last;

@@ -58,7 +58,16 @@ QString Cause::kindWord() const
 
 QString Cause::evidence() const
 {
-    const auto [range, isExact] = departureRange(members);
+    auto [range, isExact] = departureRange(members);
+    if (kind == Kind::Restarts) { // a process registers again before its key expires
+        const auto startOf = [](const Lifetime &each) { return each.began.revision; };
+        const qint64 original = startOf(std::ranges::min(members, {}, startOf));
+        for (const Lifetime &each : members) {
+            if (each.began.isExact() && startOf(each) != original)
+                range = {0, std::min(range.earliest, each.began.latest),
+                         std::max(range.latest, each.began.latest)};
+        }
+    }
     const QString length = wholeDurationText(std::max(
         1s, std::chrono::ceil<std::chrono::seconds>(1ms * (range.latest - range.earliest))));
     const QString place = plainLine(where);
