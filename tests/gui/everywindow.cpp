@@ -45,6 +45,8 @@
 
 #include <QAction>
 #include <QApplication>
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <QKeySequenceEdit>
 #include <QMessageBox>
 #include <QPlainTextEdit>

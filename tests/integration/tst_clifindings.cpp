@@ -53,8 +53,8 @@ private:
     std::unique_ptr<EtcdCluster> m_etcd;
 };
 
-const QByteArray patroniMember = "{\"conn_url\":\"postgres://10.0.0.1:5432/"
-                                 "db\",\"api_url\":\"http://10.0.0.1\",\"state\":\"running\"}";
+constexpr auto patroniMember = "{\"conn_url\":\"postgres://10.0.0.1:5432/"
+                               "db\",\"api_url\":\"http://10.0.0.1\",\"state\":\"running\"}";
 
 QByteArray TestCliFindings::runOnTerminal(const QString &words, const QByteArray &input) const
 {

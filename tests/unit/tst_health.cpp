@@ -226,7 +226,7 @@ private Q_SLOTS:
         ServiceStats stats;
         stats.addSample(1, minuteOf(clock.bootNow));
         stats.addPast({{gone}}, {{ago(6), ago(3)}}, clock);
-        QCOMPARE(stats.lastHour(clock.bootNow).last(8), (QList{-1, 2, 2, 1, 1, -1, -1, 1}));
+        QCOMPARE(stats.lastHour(clock.bootNow).mid(52), (QList{-1, 2, 2, 1, 1, -1, -1, 1}));
     }
 
     void opensTheFileOfRelease100()

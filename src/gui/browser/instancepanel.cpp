@@ -97,7 +97,6 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     top->addWidget(m_modes);
     layout->addLayout(top);
     auto *causes = new CauseBar(session);
-    layout->addWidget(causes);
     // Not above instances, whose rows must not move under the pointer
     const auto placeCauses = [this, causes] { causes->setVisible(!showsInstances()); };
     connect(&m_model, &InstanceModel::arranged, causes, placeCauses);
@@ -113,6 +112,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
              m_table, m_overview, m_hosts, m_nothingJoined, m_nothingMatches, m_nothingLeft})
         m_stack->addWidget(page);
     layout->addWidget(m_outage); // below, so that no row moves when it appears
+    layout->insertWidget(1, causes);
     connect(&session, &Session::ticked, this, &InstancePanel::showOutage);
     auto *otherStore = new OtherStoreNotice(session);
     connect(otherStore, &OtherStoreNotice::storeRequested, this,
