@@ -315,10 +315,10 @@ private Q_SLOTS:
         connect(&etcd, &LocalEtcd::started, this, [&started] { started = true; });
         etcd.start();
         QTRY_VERIFY(started);
-        QCOMPARE(useFully(text), QString());
         Cli doctor({u"-e"_s, text, u"doctor"_s});
         doctor.run();
         QVERIFY2(doctor.status() == 0, doctor.output + doctor.error);
+        QCOMPARE(useFully(text), QString());
 
         Cli atHome({u"-e"_s, u"unix://~/%1?%2"_s.arg(name, options), u"members"_s});
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();

@@ -90,3 +90,6 @@ etcd_registry_label(etcds
     registry replace replay restore secure sharedstore wires wrongnodes)
 
 set_tests_properties(tst_holding PROPERTIES PROCESSORS 2) # thousands of heartbeats
+
+# It counts etcd's failed calls, to which timeouts beside the volume tests would add.
+set_tests_properties(tst_goodguest_long PROPERTIES RUN_SERIAL TRUE)

@@ -66,7 +66,7 @@ SurveyCommand::SurveyCommand(const Options &options)
 
 void SurveyCommand::start()
 {
-    m_totalLimit.setRemainingTime(1min);
+    m_totalLimit.setRemainingTime(30s);
     m_historyLimit.setRemainingTime(2 * m_options.connection.deadline);
     m_session.start();
 }
@@ -91,7 +91,7 @@ void SurveyCommand::awaitListing()
     // During an outage nothing can be added to the history, but what is stored can be read.
     const bool isHistoryReady =
         !history.isEnabled() || (history.isSettled() && m_session.knowsPast())
-        || (history.isScratch() && m_totalLimit.hasExpired())
+        || (history.isScratch() && (history.isOpen() ? m_totalLimit : m_historyLimit).hasExpired())
         || (status.error && (history.isOpen() || m_historyLimit.hasExpired()));
     if (status.freshness == Session::Freshness::Connecting && status.error) {
         m_isListed = true;

@@ -162,6 +162,15 @@ private:
             if (each->replacedAt != 0 || !returning.contains(ServiceId::of(*each->instance)))
                 ignored.insert(each->instance.get());
         }
+        const auto isWitness = [ignored](const Process *each) {
+            return needsCause(each) && !ignored.contains(each->instance.get());
+        };
+        for (const auto &[trait, group] : m_places) {
+            if (std::ranges::none_of(group, isWitness))
+                continue;
+            for (const Process *each : group)
+                ignored.remove(each->instance.get());
+        }
         addPlaces(ignored);
         add(Cause::Kind::Etcd, u"etcd"_s, burst, int(populationOf(burst)));
     }
