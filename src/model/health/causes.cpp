@@ -166,7 +166,9 @@ private:
             return needsCause(each) && !ignored.contains(each->instance.get());
         };
         for (const auto &[trait, group] : m_places) {
-            if (std::ranges::none_of(group, isWitness))
+            // One such process can be chance among many small places, but not in a large one.
+            constexpr size_t largeShare = 8;
+            if (group.size() * largeShare < burst.size() || std::ranges::none_of(group, isWitness))
                 continue;
             for (const Process *each : group)
                 ignored.remove(each->instance.get());
