@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// clazy:excludeall=lambda-in-connect
+// clazy:excludeall=lambda-in-connect,use-static-qregularexpression
 #include "cli.h"
 #include "gui/problems/problemfinder.h"
 #include "gui/style/theme.h"
@@ -16,6 +16,7 @@
 #include <QApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QJsonObject>
 #include <QLabel>
 #include <QTest>
 
@@ -39,7 +40,8 @@ static QJsonArray jsonOf(const QString &connection, const QString &words)
 static States statusOf(const QString &connection)
 {
     States states;
-    for (const QJsonArray all = jsonOf(connection, u"status"_s); const QJsonValue each : all) {
+    for (const QJsonArray all = jsonOf(connection, u"status"_s); const auto &value : all) {
+        const QJsonObject each = value.toObject();
         if (each[u"state"] != "healthy"_L1)
             states[each[u"layout"].toString() + u' ' + each[u"name"].toString()] =
                 each[u"state"].toString();
@@ -161,7 +163,8 @@ private Q_SLOTS:
         }
         QStringList inDoctor;
         const QJsonArray findings = jsonOf(connection, u"doctor --layout all"_s);
-        for (const QJsonValue each : findings) {
+        for (const auto &value : findings) {
+            const QJsonObject each = value.toObject();
             if (QStringList{u"down"_s, u"degraded"_s, u"restarting"_s, u"cause"_s}.contains(
                     each[u"check"].toString()))
                 inDoctor += each[u"where"].toString();
