@@ -37,7 +37,6 @@ etcd_registry_library(gui
         widgets/pagelayout.h
         widgets/rowdelegate.cpp widgets/rowdelegate.h
         widgets/scrollview.cpp widgets/scrollview.h
-        widgets/signdelegate.cpp widgets/signdelegate.h
         widgets/signlabel.cpp widgets/signlabel.h
         widgets/tableview.cpp widgets/tableview.h
         widgets/viewswitch.cpp widgets/viewswitch.h
@@ -158,7 +157,6 @@ etcd_registry_library(gui
         window/pagetabs.cpp window/pagetabs.h
         window/signsdialog.cpp window/signsdialog.h
         window/statusline.cpp window/statusline.h
-        window/toolbars.cpp window/toolbars.h
         app/commandline.cpp app/commandline.h
         app/leaveandexit.cpp app/leaveandexit.h
         app/savepicture.cpp app/savepicture.h

@@ -70,12 +70,14 @@ etcd_registry_library(model
         history/retention.cpp history/retention.h
         history/summaries.cpp history/summaries.h
         history/timeline.cpp history/timeline.h
+        items/columnmodel.h
         items/instanceexport.cpp items/instanceexport.h
         items/instancemodel.cpp items/instancemodel.h
         items/nodemodel.cpp items/nodemodel.h
         items/registrationmodel.cpp items/registrationmodel.h
         items/servicemodel.cpp items/servicemodel.h
         items/summarymodel.cpp items/summarymodel.h
+        items/tablemodel.cpp items/tablemodel.h
         join/copyas.cpp join/copyas.h
         join/joinlike.cpp join/joinlike.h
         join/joinplan.cpp join/joinplan.h

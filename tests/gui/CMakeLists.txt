@@ -44,6 +44,8 @@ etcd_registry_tests(gui
         windowguards
         incident
         problems
+        quiet
+        tables
         overview
         tabs
         editwindow

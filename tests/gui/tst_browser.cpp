@@ -479,7 +479,7 @@ void TestBrowser::remembersFieldColumns()
     m_browser->show();
     drainEvents();
     const auto *table = m_browser->instances()->table();
-    QCOMPARE(table->model()->columnCount(), InstanceModel::FixedColumns + 3);
+    QCOMPARE(table->model()->columnCount(), InstanceModel::FixedColumns + 4);
     QCOMPARE(table->columnWidth(weight), 177);
     QCOMPARE(table->columnWidth(InstanceModel::FixedColumns), 133);
     QCOMPARE(table->header()->sortIndicatorSection(), weight);
@@ -669,9 +669,9 @@ void TestBrowser::narrowsTheTree()
     m_browser->setScope({u"n1"_s, {}}); // whatever is chosen
     QCOMPARE(matching(0), 8);
     m_browser->setFilter({});
-    m_browser->setStateFilter(InstanceState::Broken);
+    m_browser->instances()->setStateFilter(InstanceState::Broken);
     QCOMPARE(matching(0), 0);
-    m_browser->setStateFilter(std::nullopt);
+    m_browser->instances()->setStateFilter(std::nullopt);
     QVERIFY(!matching(0).isValid());
 }
 
@@ -877,6 +877,8 @@ void TestBrowser::fitsTheTablesBelow()
     for (const QWidget *panel : std::initializer_list<QWidget *>{
              m_browser->findChild<NodesPanel *>(), m_browser->findChild<HeldPanel *>()}) {
         auto *tabs = m_browser->findChild<QTabWidget *>();
+        if (tabs->indexOf(panel) >= 0)
+            m_browser->setPage(Browser::Page::Services);
         tabs->setCurrentIndex(tabs->indexOf(panel));
         const auto *table = panel->findChild<TableView *>();
         for (const int width : {800, 900, 1024, 1200}) {
@@ -895,10 +897,7 @@ void TestBrowser::isPaleInSilence()
         row.state = InstanceState::Broken;
     show(rows);
     QVERIFY(settles());
-    StateChips chips;
-    StateCounts counts;
-    counts.add(InstanceState::Broken);
-    chips.setCounts(counts);
+    auto *chips = m_browser->findChild<StateChips *>();
     const auto isRed = [](QWidget *widget) {
         const QImage image = widget->grab().toImage();
         const QRgb red = Theme::color(InstanceState::Broken, widget->palette()).rgb();
@@ -910,13 +909,11 @@ void TestBrowser::isPaleInSilence()
         }
         return false;
     };
-    for (QWidget *widget : std::initializer_list<QWidget *>{m_table, m_tree, &chips}) {
+    for (QWidget *widget : std::initializer_list<QWidget *>{m_table, m_tree, chips}) {
         QTRY_VERIFY(isRed(widget));
         Q_EMIT m_session->silenceChanged(true);
-        chips.setPale(true);
         QTRY_VERIFY(!isRed(widget));
         Q_EMIT m_session->silenceChanged(false);
-        chips.setPale(false);
     }
 }
 

@@ -153,7 +153,8 @@ void TestIncident::seesACrashAndTheRecovery()
 
     QVERIFY(open(cluster.connectionString()));
     const auto chips = m_window->findChildren<Chip *>();
-    Chip *down = *std::ranges::find(chips, std::optional(InstanceState::Down), &Chip::state);
+    Chip *down =
+        *std::ranges::find(chips, StateFilter::value_type(InstanceState::Down), &Chip::state);
     QCOMPARE(down->accessibleName(), u"Down 1"_s);
     down->click();
     QCOMPARE(the<InstancePanel>().model().rowCount(), size);

@@ -201,11 +201,10 @@ void TestKeysView::readOnlyDisablesEveryWrite()
     window.trigger("showKeys");
     enter(window, "keyPrefix", u"key"_s);
     QTRY_COMPARE(valueIn(window), u"1"_s);
-    checkDisabled({"newKeyAction", "editKeyAction", "deleteKeysAction", "newKeyButton",
-                   "editKeyButton", "deleteKeysButton"});
+    checkDisabled({"newKeyAction", "editKeyAction", "deleteKeysAction"});
     click(window, "showLeaseButton");
     QTRY_VERIFY(part(window, "leaseKeys")->isVisible());
-    checkDisabled({"revokeLeaseAction", "revokeButton"});
+    checkDisabled({"revokeLeaseAction"});
 }
 
 void TestKeysView::linksInstanceKeyAndLease()
@@ -262,12 +261,12 @@ void TestKeysView::tabsInReadingOrder()
         return reached;
     };
     for (const auto &[action, list, controls] :
-         {std::tuple("showKeys", "keyTree", u"newKeyButton keyPrefix keySearch keyTree value"_s),
-          {"showLeases", "leases", u"revokeButton leaseSearch leases leaseKeys"_s}}) {
+         {std::tuple("showKeys", "keyTree", u"keyPrefix keySearch keyTree value"_s),
+          {"showLeases", "leases", u"leaseSearch leases leaseKeys"_s}}) {
         window.trigger(action);
         auto *view = part<QTreeView>(window, list);
         QCOMPARE(window->focusWidget(), view);
-        QStringList names = (u"clusterTabs "_s + controls + u" qt_tabwidget_tabbar"_s).split(u' ');
+        QStringList names = (u"clusterTabs "_s + controls).split(u' ');
         const QString last = controls.section(u' ', -1);
         QVERIFY(eventually([&] {
             view->setCurrentIndex(view->model()->index(0, 0));

@@ -490,7 +490,8 @@ void TestMainWindow::showsWhatIsOurs()
     QVERIFY(waitForRows(3));
 
     const auto chips = the<StateChips>()->findChildren<Chip *>();
-    Chip *broken = *std::ranges::find(chips, InstanceState::Broken, &Chip::state);
+    Chip *broken =
+        *std::ranges::find(chips, StateFilter::value_type(InstanceState::Broken), &Chip::state);
     QTest::mouseClick(broken, Qt::LeftButton);
     QCOMPARE(table()->model()->rowCount(),
              2); // those of others have keys that clients don't look for
@@ -611,7 +612,7 @@ void TestMainWindow::goesStaleAndRecovers()
     QVERIFY(!textIn(line).contains(u"Connected,"_s));
     QVERIFY2(textIn(line).contains(u"Last response from"_s), qPrintable(textIn(line)));
     QCOMPARE(table()->model()->rowCount(), 1);
-    QCOMPARE(textAt(0, InstanceModel::LivesOn), u"–"_s);
+    QCOMPARE(textAt(0, InstanceModel::LivesOn), QString());
     const auto *trouble = the<NoticeBar>(u"trouble"_s);
     QTRY_VERIFY(trouble->isVisible());
     drainEvents();
@@ -902,7 +903,9 @@ void TestMainWindow::namesEveryControl()
                 missing += what + u"name"_s;
             const bool isInMenu =
                 name.endsWith(u"Tab") || each->parent()->inherits("EtcdRegistry::ViewSwitch");
-            if (button && button->shortcut().isEmpty() && !isInMenu)
+            const QAction *action = each->actions().value(0);
+            const bool hasActionKey = action && !action->shortcut().isEmpty();
+            if (button && button->shortcut().isEmpty() && !hasActionKey && !isInMenu)
                 missing += what + u"key of "_s + button->text();
         }
     };

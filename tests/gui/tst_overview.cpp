@@ -68,9 +68,9 @@ void TestOverview::answersWithoutAClick()
     QCOMPARE(cell(overview, 0, Summary::Name), u"payment"_s);
     QCOMPARE(cell(overview, 0, Summary::Registry), u"Kratos"_s);
     QVERIFY(cell(overview, 0, Summary::Status).endsWith(u", was 10"));
-    QCOMPARE(overview.summaries().lastHour(0).constLast(), 0);
+    QCOMPARE(overview.summaries().lastHour(overview.summaries().at(0)).constLast(), 0);
     QTRY_COMPARE(cell(overview, 2, Summary::Versions), u"v1.10.0 × 4, v1.4.2 × 6"_s);
-    QCOMPARE(cell(overview, 3, Summary::LastChange), u"none seen"_s);
+    QCOMPARE(cell(overview, 3, Summary::LastChange), QString());
 
     clickRow(overview, 2);
     QCOMPARE(panel.model().scope().service, u"orders"_s);
@@ -137,11 +137,17 @@ void TestOverview::showsWhatRanOnADeadHost()
     QCOMPARE(cell(hosts, 0, Summary::Lost), u"api, web"_s);
     QTRY_COMPARE(cell(hosts, 1, Summary::Name), u"10.0.0.1"_s);
     clickRow(hosts, 0);
-    QTRY_COMPARE(window->session()->journal().filter(), JournalFilter(u"10.0.0.7"_s));
+    QCOMPARE(window->findChild<QLineEdit *>(u"filter"_s)->text(), u"host:\"10.0.0.7\""_s);
+    const InstanceModel &instances = window.page().browser()->instances()->model();
+    QTRY_COMPARE(instances.rowCount(), 2);
+    QCOMPARE(instances.row(0).state, InstanceState::Down);
+    window.trigger("showHosts");
+    QTRY_COMPARE(instances.rowCount(), 6);
+    QTRY_COMPARE(hosts.model()->rowCount(), 3);
     clickRow(hosts, 1);
     QTRY_COMPARE(window.page().browser()->instances()->model().rowCount(), 2);
     window.trigger("showServices");
-    QTRY_COMPARE(window.page().browser()->instances()->model().rowCount(), 4);
+    QTRY_COMPARE(window.page().browser()->instances()->model().rowCount(), 6);
 
     // The one unnamed namespace takes no level of the tree.
     const auto *tree = window->findChild<ServiceTree *>();

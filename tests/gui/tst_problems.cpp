@@ -266,7 +266,7 @@ void TestProblems::listsMembersBehindForwardedPort()
     TRY_SHOWS(nodes, u"1 of 3 reachable from here");
     QCOMPARE(textOf(nodes).count(u"Not reachable from here"), 2);
     QTRY_COMPARE(textOf(nodes).count(u"Follower"), 2);
-    QCOMPARE(nodes.countText(), u"1"_s); // no failure
+    QVERIFY(!textOf(nodes).contains(u"Unreachable")); // no failure
 }
 
 void TestProblems::warnsBeforeTheQuota()

@@ -217,7 +217,7 @@ void TestTabs::reopensInParallel()
     QCOMPARE(window->tabs()->count(), 3);
     QTRY_VERIFY(label(window, 2).isReadOnly && label(window, 2).isProduction);
     QCOMPARE(label(window, 2).name, production.name);
-    QCOMPARE(label(window, 2).color, u"red"_s);
+    QCOMPARE(label(window, 2).color, u"purple"_s);
     QVERIFY(label(window, 0).health.sign != InstanceState::Alive);
     QVERIFY(label(window, 1).health.text.startsWith(u"No saved connection"));
     QCOMPARE(window->tabs()->bar()->currentIndex(), 1);

@@ -133,7 +133,7 @@ void TestHostileModels::isShown()
     registration.document = instance.document;
     registration.lastError = Error{.endpoint = text, .detail = text};
     RegistrationModel registrations;
-    registrations.setRegistrations({registration});
+    registrations.setRows({registration});
     QCOMPARE(harmInModel(registrations), QString());
 
     NodeModel nodes;

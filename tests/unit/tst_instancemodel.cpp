@@ -111,11 +111,11 @@ void TestInstanceModel::claimsNothingThatIsNotKnown()
     Shown shown;
     InstanceModel &model = shown.model;
     shown.show(rows, start);
-    QCOMPARE(textAt(model, 0, InstanceModel::LivesOn), u"–"_s);
-    QCOMPARE(textAt(model, 0, InstanceModel::LastBeat), u"–"_s);
+    QCOMPARE(textAt(model, 0, InstanceModel::LivesOn), QString());
+    QCOMPARE(textAt(model, 0, InstanceModel::LastBeat), QString());
     QVERIFY(!model.index(0, 0).data(InstanceModel::LifeRole).isValid());
     QCOMPARE(textAt(model, 1, InstanceModel::LivesOn), u"never"_s);
-    QCOMPARE(textAt(model, 1, InstanceModel::LastBeat), u"–"_s);
+    QCOMPARE(textAt(model, 1, InstanceModel::LastBeat), QString());
 }
 
 void TestInstanceModel::sorts_data()
@@ -233,14 +233,14 @@ void TestInstanceModel::addsFields()
     ModelWatch watch(model);
     shown.show(makeRows({u"a/x/1"_s}, start), start);
     model.setFields({u"zone"_s, u"nothing"_s});
-    QCOMPARE(model.columnCount(), InstanceModel::FixedColumns + 2);
+    QCOMPARE(model.registryColumn(), InstanceModel::FixedColumns + 2);
     QCOMPARE(textAt(model, 0, InstanceModel::FixedColumns), u"z1"_s);
     QCOMPARE(textAt(model, 0, InstanceModel::FixedColumns + 1), QString());
     QCOMPARE(model.headerData(InstanceModel::FixedColumns, Qt::Horizontal, Qt::DisplayRole),
              u"zone"_s);
     model.sort(InstanceModel::FixedColumns, Qt::AscendingOrder);
     model.setFields({});
-    QCOMPARE(model.columnCount(), int(InstanceModel::FixedColumns));
+    QCOMPARE(model.registryColumn(), int(InstanceModel::FixedColumns));
     QCOMPARE(watch.resets, 0);
 }
 

@@ -71,14 +71,14 @@ void TestSessionModels::listsRegistrations()
     RegistrationModel model;
     ModelWatch watch(model);
     QList<Registration> held{registration(1), registration(2), registration(5)};
-    model.setRegistrations(held);
+    model.setRows(held);
     const QPersistentModelIndex five = model.index(2, 0);
     QCOMPARE(model.index(0, RegistrationModel::Url).data().toString(), u"http://h"_s);
-    QCOMPARE(model.index(0, RegistrationModel::LastBeat).data().toString(), u"–"_s);
+    QCOMPARE(model.index(0, RegistrationModel::LastBeat).data().toString(), QString());
     held.removeAt(1);
     held[0].state = Registration::State::Paused;
     held.append(registration(6));
-    model.setRegistrations(held);
+    model.setRows(held);
     QCOMPARE(model.rowCount(), 3);
     QCOMPARE(five.row(), 1);
     QCOMPARE(model.index(0, RegistrationModel::State).data().toString(), u"Paused"_s);
@@ -126,7 +126,7 @@ void TestSessionModels::listsNodes()
     model.setNodes({c});
     QCOMPARE(model.index(0, NodeModel::Database).data().toString(), u"5 MiB / 2.0 GiB (assumed)"_s);
     QCOMPARE(model.index(0, NodeModel::Leader).data().toString(), u"Learner"_s);
-    QCOMPARE(model.index(0, 0).data(NodeModel::NodeStateRole).toInt(), int(NodeModel::InTrouble));
+    QCOMPARE(model.index(0, 0).data(NodeModel::SignRole).toInt(), int(InstanceState::Late));
     QVERIFY(model.index(0, NodeModel::LastError).data().toString().contains(u"NOSPACE"_s));
 }
 

@@ -97,9 +97,14 @@ void TestSummary::chartsOnlyWhatWasObserved()
     model.apply(summarize(requestFor(update), {}), {});
     for (const auto minute : {0min, 1min, 2min, 3min, 4min, 6min})
         model.setNow(start + minute, minute == 3min);
-    QCOMPARE(model.lastHour(0).mid(52), (QList{-1, 3, 1, 3, -1, 2, -1, 2}));
+    QCOMPARE(model.lastHour(model.at(0)).mid(52), (QList{-1, 3, 1, 3, -1, 2, -1, 2}));
     QCOMPARE(model.index(0, Summary::LastChange).data().toString(), u"1 min ago"_s);
     QCOMPARE(model.rows().first().totals.stats.lastHour(start + 2h), QList<int>(60, 2));
+
+    QCOMPARE(model.sign(0), InstanceState::Alive);
+    model.setNow(start + 6min, false, false); // the past may yet show a loss
+    QCOMPARE(model.sign(0), InstanceState::Unchecked);
+    QCOMPARE(model.index(0, Summary::Status).data().toString(), u"Checking..."_s);
 }
 
 QTEST_GUILESS_MAIN(TestSummary)

@@ -19,26 +19,20 @@ namespace {
 
 constexpr auto suffix = "Action"_L1;
 
-/// What the page must have for an action to be enabled. An action that is not listed needs nothing.
+/// Actions that work without a connection.
+constexpr std::array windowActions{
+    "connect"_L1,     "demo"_L1,       "compare"_L1,    "disconnect"_L1,  "settings"_L1,
+    "quit"_L1,        "find"_L1,       "worstFirst"_L1, "flash"_L1,       "schemeSystem"_L1,
+    "schemeLight"_L1, "schemeDark"_L1, "nextTab"_L1,    "previousTab"_L1, "tour"_L1,
+    "signs"_L1,       "shortcuts"_L1,  "about"_L1};
+
+/// What the page must have for an action to be enabled. Other actions need only an open page.
 constexpr std::pair<QLatin1StringView, SessionPage::Offer> needs[]{
-    {"registries"_L1, SessionPage::Offer::Page},
     {"saveConnection"_L1, SessionPage::Offer::Unsaved},
-    {"notify"_L1, SessionPage::Offer::Page},
-    {"showServices"_L1, SessionPage::Offer::Page},
-    {"showInstances"_L1, SessionPage::Offer::Page},
-    {"showHosts"_L1, SessionPage::Offer::Page},
-    {"showProblems"_L1, SessionPage::Offer::Page},
-    {"showNodes"_L1, SessionPage::Offer::Page},
-    {"showKeys"_L1, SessionPage::Offer::Page},
-    {"showLeases"_L1, SessionPage::Offer::Page},
-    {"showHistory"_L1, SessionPage::Offer::Page},
-    {"newKey"_L1, SessionPage::Offer::Page},
-    {"searchKeys"_L1, SessionPage::Offer::Page},
     {"showKey"_L1, SessionPage::Offer::Registered},
     {"editKey"_L1, SessionPage::Offer::Key},
     {"deleteKeys"_L1, SessionPage::Offer::KeyOrPrefix},
     {"revokeLease"_L1, SessionPage::Offer::Lease},
-    {"join"_L1, SessionPage::Offer::Page},
     {"joinLike"_L1, SessionPage::Offer::Selection},
     {"inspect"_L1, SessionPage::Offer::Selection},
     {"leave"_L1, SessionPage::Offer::Registered},
@@ -54,10 +48,7 @@ constexpr std::pair<QLatin1StringView, SessionPage::Offer> needs[]{
     {"copyDocument"_L1, SessionPage::Offer::Selection},
     {"copyRows"_L1, SessionPage::Offer::Selection},
     {"copyAs"_L1, SessionPage::Offer::Document},
-    {"export"_L1, SessionPage::Offer::Page},
     {"openUrl"_L1, SessionPage::Offer::WebUrl},
-    {"openScenario"_L1, SessionPage::Offer::Page},
-    {"editScenario"_L1, SessionPage::Offer::Page},
     {"stopScenario"_L1, SessionPage::Offer::RunningScenario},
     {"saveHeld"_L1, SessionPage::Offer::Registration},
     {"recordDemo"_L1, SessionPage::Offer::Demo},
@@ -66,19 +57,7 @@ constexpr std::pair<QLatin1StringView, SessionPage::Offer> needs[]{
     {"playDemoTwice"_L1, SessionPage::Offer::Demo},
     {"playDemoTenfold"_L1, SessionPage::Offer::Demo},
     {"stopDemo"_L1, SessionPage::Offer::Playing},
-    {"refresh"_L1, SessionPage::Offer::Page},
-    {"pause"_L1, SessionPage::Offer::Page},
-    {"journal"_L1, SessionPage::Offer::Page},
     {"demoPanel"_L1, SessionPage::Offer::Demo},
-    {"present"_L1, SessionPage::Offer::Page},
-    {"back"_L1, SessionPage::Offer::Page},
-    {"forward"_L1, SessionPage::Offer::Page},
-    {"widen"_L1, SessionPage::Offer::Page},
-    {"nextPane"_L1, SessionPage::Offer::Page},
-    {"previousPane"_L1, SessionPage::Offer::Page},
-    {"filter"_L1, SessionPage::Offer::Page},
-    {"showHeld"_L1, SessionPage::Offer::Page},
-    {"clearFilter"_L1, SessionPage::Offer::Page},
 };
 
 constexpr auto actionIcons = std::to_array<std::pair<QLatin1StringView, QLatin1StringView>>({
@@ -116,6 +95,12 @@ constexpr auto actionIcons = std::to_array<std::pair<QLatin1StringView, QLatin1S
     {"showLeases"_L1, "leases"_L1},
     {"showHistory"_L1, "history"_L1},
     {"tour"_L1, "help"_L1},
+    {"newKey"_L1, "add"_L1},
+    {"editKey"_L1, "edit"_L1},
+    {"deleteKeys"_L1, "leave"_L1},
+    {"revokeLease"_L1, "leave"_L1},
+    {"exportView"_L1, "export"_L1},
+    {"compare"_L1, "duplicate"_L1},
 });
 
 /// Why an action that changes the cluster is disabled; empty for all others.
@@ -178,9 +163,12 @@ QString idOf(const QAction *action)
 
 SessionPage::Offer needOf(const QAction *action)
 {
-    const auto need = std::ranges::find(needs, idOf(action),
-                                        [](const auto &each) { return QString(each.first); });
-    return need == std::end(needs) ? SessionPage::Offer::None : need->second;
+    const QString id = idOf(action);
+    if (std::count(windowActions.begin(), windowActions.end(), id) > 0)
+        return SessionPage::Offer::None;
+    const auto need =
+        std::ranges::find_if(needs, [&](const auto &each) { return each.first == id; });
+    return need == std::end(needs) ? SessionPage::Offer::Page : need->second;
 }
 
 } // namespace
@@ -198,7 +186,7 @@ Actions::Actions(QWidget *window, Settings &settings)
         // Qt makes both from the text by removing "&", which leaves "(J)" of a Chinese mnemonic.
         const QString derived = QAction(action->text()).iconText();
         if (action->iconText() == derived)
-            action->setIconText(nameOf(*action));
+            action->setIconText(withoutMnemonic(action->text()));
         m_toolTips.insert(action,
                           action->toolTip() == derived ? nameOf(*action) : action->toolTip());
         const QString id = idOf(action);

@@ -29,6 +29,11 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
+void PageActions::on(QLatin1StringView id, auto slot)
+{
+    connect(m_actions[id], &QAction::triggered, this, std::move(slot));
+}
+
 PageActions::PageActions(const Actions &actions, Settings &settings, QObject *parent)
     : QObject(parent)
     , m_actions(actions)
@@ -98,8 +103,7 @@ void PageActions::attach(SessionPage *page)
     table->addAction(m_actions["edit"_L1]);
     table->addActions(traffic);
     SummaryView *hosts = page->browser()->instances()->hosts();
-    hosts->setContextMenuPolicy(Qt::ActionsContextMenu);
-    hosts->addActions(traffic);
+    hosts->insertActions(hosts->copyAction(), traffic);
     auto *separator = new QAction(table);
     separator->setSeparator(true);
     table->addActions({separator, m_actions["copyUrl"_L1], m_actions["copyKey"_L1],
@@ -113,19 +117,17 @@ void PageActions::setUpInstanceActions()
 {
     m_actions["inspect"_L1]->setIconText(tr("I&nspect"));
     m_actions["pause"_L1]->setIconText(tr("&Pause view")); // constant, so that no button moves
-    connect(m_actions["join"_L1], &QAction::triggered, this, [this] {
+    on("join"_L1, [this] {
         m_page->commands()->join(m_page->browser()->joinTemplate(),
                                  m_page->browser()->joinRegistry());
     });
-    connect(m_actions["joinLike"_L1], &QAction::triggered, this, [this] {
+    on("joinLike"_L1, [this] {
         if (const QList<Row> rows = m_page->selectedRows(); !rows.isEmpty())
             m_page->commands()->joinLike(*rows.first().instance);
     });
-    connect(m_actions["inspect"_L1], &QAction::triggered, this,
-            [this] { m_page->commands()->inspect(m_page->selectedRows()); });
-    connect(m_actions["beat"_L1], &QAction::triggered, this,
-            [this] { m_page->session()->toggleBeats(selectedIds()); });
-    connect(m_actions["leave"_L1], &QAction::triggered, this, [this] {
+    on("inspect"_L1, [this] { m_page->commands()->inspect(m_page->selectedRows()); });
+    on("beat"_L1, [this] { m_page->session()->toggleBeats(selectedIds()); });
+    on("leave"_L1, [this] {
         QList<Instance> instances;
         for (const Row &row : m_page->selectedRows()) {
             if (row.state != InstanceState::Down)
@@ -133,11 +135,10 @@ void PageActions::setUpInstanceActions()
         }
         m_page->commands()->leave(instances);
     });
-    connect(m_actions["copyUrl"_L1], &QAction::triggered, this, [this] { copy(&urlToCopy); });
-    connect(m_actions["copyKey"_L1], &QAction::triggered, this, [this] { copy(&keyToCopy); });
-    connect(m_actions["copyDocument"_L1], &QAction::triggered, this,
-            [this] { copy(&documentToCopy); });
-    connect(m_actions["copyRows"_L1], &QAction::triggered, this, [this] {
+    on("copyUrl"_L1, [this] { copy(&urlToCopy); });
+    on("copyKey"_L1, [this] { copy(&keyToCopy); });
+    on("copyDocument"_L1, [this] { copy(&documentToCopy); });
+    on("copyRows"_L1, [this] {
         QGuiApplication::clipboard()->setText(m_page->browser()->instances()->selectedText());
     });
     const QList<CopyFormat> formats = copyFormats();
@@ -145,12 +146,11 @@ void PageActions::setUpInstanceActions()
         connect(m_actions.menu("copyAs"_L1)->addAction(format.label), &QAction::triggered, this,
                 [this, format] { m_page->commands()->copyAs(format, m_page->selectedRows()); });
     }
-    connect(m_actions["export"_L1], &QAction::triggered, this, [this] {
+    on("export"_L1, [this] {
         const InstancePanel *instances = m_page->browser()->instances();
         m_page->commands()->exportTable(instances->shown(), exportName(instances->model().scope()));
     });
-    connect(m_actions["openUrl"_L1], &QAction::triggered, this,
-            [this] { m_page->commands()->openUrls(m_page->selectedRows()); });
+    on("openUrl"_L1, [this] { m_page->commands()->openUrls(m_page->selectedRows()); });
 }
 
 void PageActions::setUpEditActions()
@@ -159,15 +159,15 @@ void PageActions::setUpEditActions()
     for (const auto &[id, action] :
          {std::pair("edit"_L1, Action::Edit), std::pair("weight"_L1, Action::Weight),
           std::pair("drain"_L1, Action::Drain), std::pair("undrain"_L1, Action::Undrain)}) {
-        connect(m_actions[id], &QAction::triggered, this, [this, action = action] {
+        on(id, [this, action = action] {
             m_page->commands()->edits()->run(action, instancesOf(m_page->targetRows()));
         });
     }
-    connect(m_actions["undo"_L1], &QAction::triggered, this, [this] {
+    on("undo"_L1, [this] {
         if (const std::optional<Edit> edit = m_page->session()->edits().lastEdit())
             m_page->commands()->edits()->undo(*edit);
     });
-    connect(m_actions["probe"_L1], &QAction::triggered, this, [this] {
+    on("probe"_L1, [this] {
         // The demo's addresses are made up, and may be somebody's real machines.
         m_page->commands()->edits()->probe(instancesOf(m_page->targetRows()),
                                            m_page->isDemo() ? ProbeDialog::Scope::Loopback
@@ -177,42 +177,32 @@ void PageActions::setUpEditActions()
 
 void PageActions::setUpScenarioActions()
 {
-    connect(m_actions["openScenario"_L1], &QAction::triggered, this,
-            [this] { m_page->scenarios()->openAndRun(); });
-    connect(m_actions["editScenario"_L1], &QAction::triggered, this,
-            [this] { m_page->scenarios()->edit(); });
-    connect(m_actions["stopScenario"_L1], &QAction::triggered, this,
-            [this] { m_page->scenarios()->stop(); });
-    connect(m_actions["saveHeld"_L1], &QAction::triggered, this,
-            [this] { m_page->scenarios()->saveHeld(); });
+    on("openScenario"_L1, [this] { m_page->scenarios()->openAndRun(); });
+    on("editScenario"_L1, [this] { m_page->scenarios()->edit(); });
+    on("stopScenario"_L1, [this] { m_page->scenarios()->stop(); });
+    on("saveHeld"_L1, [this] { m_page->scenarios()->saveHeld(); });
 }
 
 void PageActions::setUpDemoActions()
 {
-    connect(m_actions["demoPanel"_L1], &QAction::triggered, this,
-            [this](bool isShown) { m_page->demoPanel()->setVisible(isShown); });
-    connect(m_actions["recordDemo"_L1], &QAction::triggered, this,
-            [this] { m_page->recordings()->record(); });
-    connect(m_actions["saveDemo"_L1], &QAction::triggered, this,
-            [this] { m_page->recordings()->save(); });
+    on("demoPanel"_L1, [this](bool isShown) { m_page->demoPanel()->setVisible(isShown); });
+    on("recordDemo"_L1, [this] { m_page->recordings()->record(); });
+    on("saveDemo"_L1, [this] { m_page->recordings()->save(); });
     for (const auto &[action, pace] :
          {std::pair(m_actions["playDemo"_L1], 1), std::pair(m_actions["playDemoTwice"_L1], 2),
           std::pair(m_actions["playDemoTenfold"_L1], 10)})
         connect(action, &QAction::triggered, this,
                 [this, pace = pace] { m_page->recordings()->play(pace); });
-    connect(m_actions["stopDemo"_L1], &QAction::triggered, this,
-            [this] { m_page->recordings()->stop(); });
+    on("stopDemo"_L1, [this] { m_page->recordings()->stop(); });
 }
 
 void PageActions::setUpViewActions()
 {
-    connect(m_actions["refresh"_L1], &QAction::triggered, this,
-            [this] { m_page->session()->refresh(); });
-    connect(m_actions["pause"_L1], &QAction::triggered, this,
-            [this](bool paused) { m_page->session()->setPaused(paused); });
-    connect(m_actions["journal"_L1], &QAction::triggered, this,
-            [this] { m_page->browser()->showJournal(); });
-    connect(m_actions["present"_L1], &QAction::triggered, this, [this] {
+    on("refresh"_L1, [this] { m_page->session()->refresh(); });
+    on("pause"_L1, [this](bool paused) { m_page->session()->setPaused(paused); });
+    on("exportView"_L1, [this] { m_page->browser()->exportPage(); });
+    on("journal"_L1, [this] { m_page->browser()->showJournal(); });
+    on("present"_L1, [this] {
         if (auto *shown = m_page->browser()->findChild<Wall *>()) {
             shown->close();
             return;
@@ -224,22 +214,15 @@ void PageActions::setUpViewActions()
             ->setShortcuts(m_actions["present"_L1]->shortcuts());
         wall->present();
     });
-    connect(m_actions["back"_L1], &QAction::triggered, this,
-            [this] { m_page->browser()->travel(-1); });
-    connect(m_actions["forward"_L1], &QAction::triggered, this,
-            [this] { m_page->browser()->travel(1); });
-    connect(m_actions["widen"_L1], &QAction::triggered, this,
-            [this] { m_page->browser()->widenScope(); });
-    connect(m_actions["nextPane"_L1], &QAction::triggered, this,
-            [this] { m_page->browser()->changePane(1); });
-    connect(m_actions["previousPane"_L1], &QAction::triggered, this,
-            [this] { m_page->browser()->changePane(-1); });
-    connect(m_actions["filter"_L1], &QAction::triggered, this, [this] { m_page->focusFilter(); });
-    connect(m_actions["showHeld"_L1], &QAction::triggered, this, [this] { m_page->showHeld(); });
-    connect(m_actions["clearFilter"_L1], &QAction::triggered, this,
-            [this] { m_page->clearFilter(); });
-    connect(m_actions["notify"_L1], &QAction::triggered, this,
-            [this](bool enabled) { m_page->alerts()->setEnabled(enabled); });
+    on("back"_L1, [this] { m_page->browser()->travel(-1); });
+    on("forward"_L1, [this] { m_page->browser()->travel(1); });
+    on("widen"_L1, [this] { m_page->browser()->widenScope(); });
+    on("nextPane"_L1, [this] { m_page->browser()->changePane(1); });
+    on("previousPane"_L1, [this] { m_page->browser()->changePane(-1); });
+    on("filter"_L1, [this] { m_page->focusFilter(); });
+    on("showHeld"_L1, [this] { m_page->showHeld(); });
+    on("clearFilter"_L1, [this] { m_page->clearFilter(); });
+    on("notify"_L1, [this](bool enabled) { m_page->alerts()->setEnabled(enabled); });
     const auto bind = [this](QAction *action, Setting<bool> &setting) {
         action->setChecked(setting.value());
         connect(action, &QAction::toggled, this, [&setting](bool on) { setting.set(on); });
@@ -252,7 +235,7 @@ void PageActions::setUpPageSwitches()
 {
     const auto switchTo = [this](QLatin1StringView id, Browser::Page page,
                                  std::optional<InstancePanel::Mode> mode = {}) {
-        connect(m_actions[id], &QAction::triggered, this, [this, page, mode] {
+        on(id, [this, page, mode] {
             Browser *browser = m_page->browser();
             browser->setPage(page);
             if (mode) {

@@ -27,6 +27,7 @@ public:
     void update(); ///< the texts and check marks that depend on the current page
 
 private:
+    void on(QLatin1StringView id, auto slot);
     void setUpInstanceActions();
     void setUpEditActions();
     void setUpScenarioActions();

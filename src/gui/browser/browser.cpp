@@ -107,10 +107,6 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     connect(m_instances, &InstancePanel::clearFilterRequested, this,
             &Browser::clearFilterRequested);
     connect(m_instances, &InstancePanel::scopeRequested, this, &Browser::setScope);
-    connect(m_instances, &InstancePanel::journalRequested, this, [this](const QString &host) {
-        m_journal->search(host);
-        showJournal();
-    });
     connect(m_journal, &JournalPanel::chosen, this, &Browser::chooseInstance);
     connect(m_held, &HeldPanel::joinRequested, this, &Browser::joinRequested);
     connect(m_held, &HeldPanel::leaveRequested, this, &Browser::leaveRequested);
@@ -196,10 +192,13 @@ void Browser::setUpTreeMenu()
                 const QModelIndex index = overview->indexAt(position);
                 if (!index.isValid())
                     return;
-                setScope(Scope::of(overview->summaries().rows().at(index.row()).totals.id()));
+                // The scope changes next, which hides the overview but keeps its rows.
+                setScope(Scope::of(overview->summaries().at(index.row()).totals.id()));
                 auto *menu = new QMenu(this);
                 menu->setAttribute(Qt::WA_DeleteOnClose);
                 menu->addActions(m_tree->actions());
+                menu->addSeparator();
+                menu->addActions(overview->actions());
                 menu->popup(overview->viewport()->mapToGlobal(position));
             });
     connect(m_serviceMenu, &ServiceMenu::joinRequested, this, &Browser::joinRequested);
@@ -413,6 +412,7 @@ void Browser::chooseInstance(const QString &key, const QString &nameSpace, const
 
 void Browser::showJournal()
 {
+    setPage(Page::Services);
     m_panels->showTabs();
     m_tabs->setCurrentWidget(m_journal);
     m_journal->setFocus(Qt::ShortcutFocusReason);
@@ -421,11 +421,6 @@ void Browser::showJournal()
 void Browser::setFilter(const InstanceFilter &filter)
 {
     m_instances->setFilter(filter);
-}
-
-void Browser::setStateFilter(std::optional<InstanceState> state)
-{
-    m_instances->setStateFilter(state);
 }
 
 RegistryId Browser::joinRegistry() const

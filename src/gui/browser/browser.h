@@ -29,8 +29,8 @@ class Session;
 class ViewSwitch;
 
 /// Shows a session on several pages: the services, with tree, table and details; the problems; the
-/// history; the keys; the leases; and the nodes. The journal and our registrations are below each.
-/// The settings keep its layout.
+/// history; the keys; the leases; and the nodes. The journal and our registrations are below the
+/// services. The settings keep its layout.
 class Browser : public QWidget
 {
     Q_OBJECT
@@ -64,6 +64,7 @@ public:
     Page page() const;
     void setPage(Page page);
     void focusPage();
+    void exportPage(); ///< the history, or the main table of Problems, Leases or Nodes
 
     void setScope(const Scope &scope); ///< and shows the services page
     void choose(const Scope &scope);   ///< and the first instance in it
@@ -75,7 +76,6 @@ public:
     /// Gives the keyboard to the next pane, or with -1 to the one before.
     void changePane(int step);
     void setFilter(const InstanceFilter &filter);
-    void setStateFilter(std::optional<InstanceState> state);
     void showJournal();
     void showNodes();
     Service joinTemplate() const; ///< with the name and namespace of the chosen service

@@ -8,12 +8,17 @@
 #include "gui/history/historyview.h"
 #include "gui/keys/keypages.h"
 #include "gui/problems/problemsview.h"
+#include "gui/style/fonts.h"
 #include "gui/style/icons.h"
+#include "gui/widgets/tableview.h"
 #include "gui/widgets/viewswitch.h"
 #include "model/session/session.h"
 
 #include <QAbstractButton>
+#include <QLabel>
 #include <QStackedWidget>
+#include <QStyle>
+#include <QVBoxLayout>
 
 #include <array>
 
@@ -33,27 +38,33 @@ static int railIndexOf(Browser::Page page)
 void Browser::setUpRail()
 {
     m_rail->add(u"servicesPage"_s, tr("Services"), Theme::icon("services"_L1));
-    m_rail->add(u"problemsPage"_s, {}, Theme::icon("problems"_L1));
+    m_rail->add(u"problemsPage"_s, tr("Problems"), Theme::icon("problems"_L1));
     m_rail->add(u"historyPage"_s, tr("History"), Theme::icon("history"_L1));
     m_rail->add(u"keysPage"_s, tr("Keys"), Theme::icon("keys"_L1));
     m_rail->add(u"leasesPage"_s, tr("Leases"), Theme::icon("leases"_L1));
-    m_rail->add(u"nodesPage"_s, {}, Theme::icon("nodes"_L1));
+    m_rail->add(u"nodesPage"_s, tr("Nodes"), Theme::icon("nodes"_L1));
     connect(m_rail, &ViewSwitch::currentChanged, this, [this] {
         if (page() == Page::History)
             historyView();
         m_panels->pages()->setCurrentIndex(int(page()));
         Q_EMIT selectionChanged();
     });
-    const auto showCounts = [this] {
-        const int count = m_problems->count(); // 0 may mean unknown, so it is not shown
-        m_rail->button(railIndexOf(Page::Problems))
-            ->setText(tr("Problems") + u'\n' + (count > 0 ? QLocale().toString(count) : QString()));
-        m_rail->button(railIndexOf(Page::Nodes))
-            ->setText(tr("Nodes") + u'\n' + m_nodes->countText());
-    };
-    showCounts();
-    connect(m_problems, &ProblemsView::countChanged, this, showCounts);
-    connect(m_nodes, &NodesPanel::countChanged, this, showCounts);
+    QAbstractButton *problems = m_rail->button(railIndexOf(Page::Problems));
+    auto *badge = new QLabel;
+    badge->setFont(Theme::smallFont(font()));
+    badge->setIndent(0);
+    badge->hide();
+    auto *corner = new QVBoxLayout(problems);
+    corner->setContentsMargins({});
+    corner->addWidget(badge, 0, Qt::AlignTop | Qt::AlignRight);
+    connect(m_problems, &ProblemsView::countChanged, badge, [this, problems, badge] {
+        const int count = m_problems->count();
+        badge->setText(count > 99 ? u"99+"_s : QString::number(count));
+        badge->setVisible(count > 0);
+        badge->setProperty("error", m_problems->errorCount() > 0);
+        badge->style()->polish(badge); // for the style sheet to see the property
+        problems->setAccessibleDescription(count > 0 ? badge->text() : QString());
+    });
     connect(m_problems, &ProblemsView::nodesRequested, this, &Browser::showNodes);
     connect(m_problems, &ProblemsView::instancesRequested, this, &Browser::showInstances);
     connect(m_problems, &ProblemsView::serviceRequested, this, [this](const ServiceId &id) {
@@ -103,6 +114,15 @@ void Browser::focusPage()
 {
     (page() == Page::Services ? m_instances->content() : m_panels->pages()->currentWidget())
         ->setFocus();
+}
+
+void Browser::exportPage()
+{
+    if (page() == Page::History)
+        historyView().chooseFile();
+    else if (auto *table = m_panels->pages()->currentWidget()->findChild<TableView *>(
+                 page() == Page::Leases ? u"leases"_s : QString()))
+        table->exportRows();
 }
 
 void Browser::setScope(const Scope &scope)

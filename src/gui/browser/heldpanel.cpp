@@ -2,10 +2,8 @@
 #include "gui/browser/heldpanel.h"
 
 #include "gui/style/measures.h"
-#include "gui/widgets/columnfitter.h"
 #include "gui/widgets/emptystate.h"
 #include "gui/widgets/pagelayout.h"
-#include "gui/widgets/signdelegate.h"
 #include "gui/widgets/tableview.h"
 #include "gui/widgets/writeguards.h"
 #include "model/session/session.h"
@@ -16,32 +14,9 @@
 
 #include <algorithm>
 
+using namespace Qt::StringLiterals;
+
 namespace EtcdRegistry {
-
-namespace {
-
-std::optional<InstanceState> signOfRegistration(const QModelIndex &index)
-{
-    switch (Registration::State(index.data(RegistrationModel::StateRole).toInt())) {
-    case Registration::State::Alive:
-        return InstanceState::Alive;
-    case Registration::State::Late:
-        return InstanceState::Late;
-    case Registration::State::Lost:
-    case Registration::State::Rejoining:
-    case Registration::State::Failed:
-        return InstanceState::Broken;
-    case Registration::State::Paused:
-        return InstanceState::Paused;
-    case Registration::State::Joining:
-    case Registration::State::Leaving:
-    case Registration::State::Left:
-        break;
-    }
-    return std::nullopt;
-}
-
-} // namespace
 
 HeldPanel::HeldPanel(Session &session, QWidget *parent)
     : QWidget(parent)
@@ -56,24 +31,11 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
 {
     setAutoFillBackground(true);
     setBackgroundRole(QPalette::Base);
-    m_table->setModel(&m_model);
-    m_table->setAccessibleName(tr("My registrations"));
-    m_table->setItemDelegate(
-        new SignDelegate(RegistrationModel::State, signOfRegistration, m_table));
-    m_table->setColumnWidths({20, 18, 15, 27, 13, 14, 10, 10, 16});
-    new ColumnFitter(*m_table,
-                     {{RegistrationModel::LastBeat, 11},
-                      {RegistrationModel::State, 14},
-                      {RegistrationModel::NameSpace, 11},
-                      {RegistrationModel::Service, 12},
-                      {RegistrationModel::Url, 22}},
-                     {RegistrationModel::Sent, RegistrationModel::Ttl, RegistrationModel::Missed,
-                      RegistrationModel::LastBeat, RegistrationModel::NameSpace});
     m_leave->setToolTip(tr("Deregister the selected instances by deleting their keys"));
     m_leaveAction->setShortcut(Qt::Key_Delete);
     m_leaveAction->setShortcutContext(Qt::WidgetShortcut);
     m_table->addActions({m_beatAction, m_leaveAction});
-    m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
+    m_table->setTable(m_model, u"registrations"_s, tr("My registrations"));
     connect(m_beatAction, &QAction::triggered, m_beat, &QPushButton::click);
     connect(m_leaveAction, &QAction::triggered, m_leave, &QPushButton::click);
 
@@ -113,7 +75,7 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
         QList<Instance> instances;
         const QModelIndexList rows = m_table->selectionModel()->selectedRows();
         for (const QModelIndex &index : rows)
-            instances.append(m_session.instanceOf(m_model.registration(index.row())));
+            instances.append(m_session.instanceOf(m_model.at(index.row())));
         Q_EMIT leaveRequested(instances);
     });
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
@@ -131,7 +93,7 @@ void HeldPanel::setJoinRefusal(const QString &reason)
 
 void HeldPanel::showRegistrations()
 {
-    m_model.setRegistrations(m_session.registrations());
+    m_model.setRows(m_session.registrations());
     m_stack->setCurrentIndex(m_model.rowCount() > 0 ? 1 : 0);
     updateButtons();
     Q_EMIT countChanged();
@@ -147,7 +109,7 @@ QList<InstanceId> HeldPanel::selectedIds() const
     QList<InstanceId> ids;
     const QModelIndexList rows = m_table->selectionModel()->selectedRows();
     for (const QModelIndex &index : rows)
-        ids.append(idOf(m_model.registration(index.row())));
+        ids.append(idOf(m_model.at(index.row())));
     return ids;
 }
 

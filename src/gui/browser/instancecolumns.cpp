@@ -42,26 +42,28 @@ InstanceColumns::InstanceColumns(TableView &table, InstanceModel &model, QObject
     , m_model(model)
     , m_fitter(
           *new ColumnFitter(table,
-                            {{InstanceModel::LivesOn, 15},
-                             {InstanceModel::Url, 29},
+                            {{InstanceModel::Url, 29},
                              {InstanceModel::LastBeat, 11},
-                             {InstanceModel::UpFor, 11},
-                             {InstanceModel::LivesOn, 11}, // without its bar
+                             {InstanceModel::UpFor, 13},
+                             {InstanceModel::LivesOn, 14}, // without its bar
                              {InstanceModel::Host, 14},
-                             {InstanceModel::Service, 24}},
+                             {InstanceModel::Service, serviceFormat.minWidth}},
                             {InstanceModel::Store, InstanceModel::UpFor, InstanceModel::LastBeat,
                              InstanceModel::FixedColumns + 3, InstanceModel::FixedColumns + 2,
                              InstanceModel::FixedColumns + 1, InstanceModel::FixedColumns}))
 {
     table.setSortingEnabled(true); // before the widths, as its arrow needs room
-    table.setColumnWidths({5, 31, 19, 9, 34, 14, 23, 13, 8});
+    table.setColumnWidths({5, serviceFormat.width, 19, 9, 34, 14, 23, 13, 8, 19});
+    m_fitter.growWithContents(InstanceModel::Service);
     table.header()->setSectionResizeMode(InstanceModel::State, QHeaderView::Fixed);
     table.sortByColumn(InstanceModel::Service, Qt::AscendingOrder);
     table.header()->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(table.header(), &QWidget::customContextMenuRequested, this, &InstanceColumns::showMenu);
     connect(&model, &InstanceModel::arranged, this, [this] {
-        if (m_nextSample.hasExpired()
-            || m_sampledRegistries != m_model.titles().registries().size())
+        if (m_hasGroups != hasGroups())
+            update();
+        else if (m_nextSample.hasExpired()
+                 || m_sampledRegistries != m_model.titles().registries().size())
             showDefaultFields();
     });
 }
@@ -73,7 +75,20 @@ void InstanceColumns::update()
     for (int column = 0; column < InstanceModel::FixedColumns; ++column)
         m_table.setColumnHidden(column, m_hidden.contains(column));
     m_table.setColumnHidden(InstanceModel::Service, !m_model.scope().service.isNull());
+    m_hasGroups = hasGroups();
+    m_table.setColumnHidden(m_model.registryColumn(), !m_hasGroups);
+    QHeaderView &header = *m_table.header();
+    const int place = header.visualIndex(m_model.registryColumn());
+    header.moveSection(place, std::min(place, header.visualIndex(InstanceModel::Service) + 1));
     m_fitter.fit();
+}
+
+/// Whether the scope has several registries or namespaces.
+bool InstanceColumns::hasGroups() const
+{
+    const QList<ServiceCounts> &all = m_model.services();
+    return !m_model.scope().nameSpace && !all.isEmpty()
+           && Scope::of(all.first().id()).group() != Scope::of(all.last().id()).group();
 }
 
 void InstanceColumns::toggle(int column)
@@ -132,7 +147,7 @@ std::vector<int> InstanceColumns::wanted() const
                                   ? !m_model.scope().service.isNull()
                                   : column < InstanceModel::FixedColumns && m_hidden.bits != 0
                                         && m_hidden.contains(column);
-        if (!isHidden)
+        if (column == m_model.registryColumn() ? m_hasGroups : !isHidden)
             columns.push_back(column);
     }
     if (m_fieldSource == FieldSource::Layouts) // scripts rely on the places of the fixed columns
@@ -198,6 +213,7 @@ void InstanceColumns::showFields(const QStringList &fields)
     header.setStretchLastSection(false); // fit() turns it on again
     const QStringList known = m_model.fields();
     m_model.setFields(fields);
+    m_fitter.keepLongest(m_model.registryColumn());
     for (int i = 0; i < m_model.fields().size(); ++i) {
         if (!known.contains(m_model.fields().at(i))) // Qt's default width ignores the zoom
             header.resizeSection(InstanceModel::FixedColumns + i, Measures::characters(17));

@@ -57,12 +57,14 @@ private:
 
     void showFields(const QStringList &fields);
     void showDefaultFields();
+    bool hasGroups() const;
     void showMenu(const QPoint &position);
 
     TableView &m_table;
     InstanceModel &m_model;
     ColumnFitter &m_fitter;
     HiddenColumns m_hidden;
+    bool m_hasGroups = false;
     FieldSource m_fieldSource = FieldSource::Layouts;
     qsizetype m_sampledRegistries = 0;
     QDeadlineTimer m_nextSample;

@@ -8,6 +8,7 @@
 #include "gui/browser/instancetimes.h"
 #include "gui/browser/otherstorenotice.h"
 #include "gui/browser/scopeheading.h"
+#include "gui/browser/statechips.h"
 #include "gui/overview/causebar.h"
 #include "gui/overview/summaryview.h"
 #include "gui/style/measures.h"
@@ -23,7 +24,6 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QPushButton>
-#include <QRegularExpression>
 #include <QScrollBar>
 
 namespace EtcdRegistry {
@@ -47,6 +47,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
     , m_heading(new ScopeHeading(m_model))
+    , m_chips(new StateChips(m_model))
     , m_modes(new ViewSwitch(Qt::Horizontal))
     , m_content(new QWidget)
     , m_stack(new PageLayout(m_content))
@@ -94,7 +95,11 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     auto *top = new QHBoxLayout;
     top->setContentsMargins(0, 0, Measures::gap(), 0);
     top->addWidget(m_heading, 1);
+    top->addWidget(m_chips);
+    top->addStretch();
     top->addWidget(m_modes);
+    connect(&session, &Session::silenceChanged, m_chips, &StateChips::setPale);
+    m_chips->setPale(session.isSilent());
     layout->addLayout(top);
     auto *causes = new CauseBar(session);
     // Not above instances, whose rows must not move under the pointer
@@ -166,12 +171,9 @@ void InstancePanel::setUpSummaries()
         Q_EMIT scopeRequested(Scope::of(service.id()));
     });
     connect(m_hosts, &SummaryView::opened, this, [this](const ServiceCounts &host) {
-        if (host.counts.total() == 0)
-            return Q_EMIT journalRequested(host.service);
-        const QString name = QRegularExpression::escape(host.service);
-        const bool isIpv6 = host.service.contains(u':');
         setMode(Mode::Instances);
-        m_hostFilter = u"host:/^%1(:\\d+)?$/"_s.arg(isIpv6 ? u"\\[?%1]?"_s.arg(name) : name);
+        m_hostFilter =
+            host.service.isEmpty() ? u"!host:/^[^:]/"_s : u"host:\"%1\""_s.arg(host.service);
         Q_EMIT filterRequested(m_hostFilter);
     });
 }
@@ -197,7 +199,7 @@ Rows InstancePanel::targetRows() const
     const QModelIndexList selected = view->selectionModel()->selectedRows();
     QSet<ServiceId> names;
     for (const QModelIndex &index : selected)
-        names.insert(view->summaries().rows().at(index.row()).totals.id());
+        names.insert(view->summaries().at(index.row()).totals.id());
     if (names.isEmpty())
         return {};
     std::ranges::copy_if(m_session.rows(), std::back_inserter(rows), [&](const Row &row) {
@@ -292,7 +294,7 @@ void InstancePanel::setFilter(const InstanceFilter &filter)
     }
 }
 
-void InstancePanel::setStateFilter(std::optional<InstanceState> state)
+void InstancePanel::setStateFilter(StateFilter state)
 {
     m_model.setStateFilter(state);
 }
@@ -301,6 +303,8 @@ void InstancePanel::summarize()
 {
     const StateCounts counts = m_model.scopeCounts();
     m_modes->setVisible(m_model.scope().service.isNull());
+    m_chips->refresh(width() - m_modes->sizeHint().width()
+                     - Measures::characters(m_modes->isHidden() ? 36 : 20));
     const QString givenUp = m_model.arrangement().filter().fault();
     if (!showsInstances()
         || !givenUp.isEmpty()) { // actions must not apply to rows that are out of sight
@@ -418,6 +422,7 @@ InstanceTable InstancePanel::shown() const
                         .columns = m_columns->wanted(),
                         .fields = m_model.fields(),
                         .now = m_model.now()};
+    std::erase(table.columns, m_model.registryColumn()); // files have it with the service
     table.rows.reserve(m_model.rowCount());
     for (int row = 0; row < m_model.rowCount(); ++row) {
         if (!m_model.isGone(row))

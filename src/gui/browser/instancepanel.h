@@ -18,6 +18,7 @@ class InstanceTimes;
 class NoticeBar;
 class ScopeHeading;
 class Session;
+class StateChips;
 class SummaryView;
 class TableView;
 class ViewSwitch;
@@ -58,7 +59,7 @@ public:
     void setScope(const Scope &scope);
     void setFilter(const InstanceFilter &filter);
     void setFilterFault(const QString &fault); ///< see FilterField::faultChanged()
-    void setStateFilter(std::optional<InstanceState> state);
+    void setStateFilter(StateFilter state);
 
 Q_SIGNALS:
     void selectionChanged();
@@ -68,10 +69,9 @@ Q_SIGNALS:
     void clearFilterRequested();
     void scopeRequested(const EtcdRegistry::Scope &scope);
     void filterRequested(const QString &filter);
-    void journalRequested(const QString &host); ///< which has no instances to show
 
 protected:
-    void resizeEvent(QResizeEvent *) override { visibleRowsChanged(); }
+    void resizeEvent(QResizeEvent *) override { summarize(); }
     void showEvent(QShowEvent *) override { visibleRowsChanged(); }
     void hideEvent(QHideEvent *) override { visibleRowsChanged(); }
 
@@ -93,6 +93,7 @@ private:
     QString m_filterFault;
     QString m_hostFilter;
     ScopeHeading *m_heading;
+    StateChips *m_chips;
     ViewSwitch *m_modes;
     QWidget *m_content;
     QStackedLayout *m_stack;

@@ -5,14 +5,11 @@
 #include "gui/journal/journaldelegate.h"
 #include "gui/problems/titleline.h"
 #include "gui/style/measures.h"
-#include "gui/widgets/columnfitter.h"
 #include "gui/widgets/factsview.h"
-#include "gui/widgets/signdelegate.h"
 #include "gui/widgets/tableview.h"
 #include "model/base/timetext.h"
 #include "model/session/session.h"
 
-#include <QAbstractTextDocumentLayout>
 #include <QAction>
 #include <QClipboard>
 #include <QGuiApplication>
@@ -20,27 +17,12 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
-#include <numeric>
 
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-std::optional<InstanceState> signOfNode(const QModelIndex &index)
-{
-    switch (index.data(NodeModel::NodeStateRole).toInt()) {
-    case NodeModel::Answers:
-        return InstanceState::Alive;
-    case NodeModel::InTrouble:
-        return InstanceState::Late;
-    case NodeModel::Fails:
-        return InstanceState::Broken;
-    default:
-        return std::nullopt;
-    }
-}
 
 bool isFailover(const JournalEntry &entry)
 {
@@ -114,9 +96,6 @@ NodesPanel::NodesPanel(Session &session, QWidget *parent)
     layout->addWidget(m_failoversTable, 1);
 
     m_facts->setAccessibleName(tr("Alarms, client certificate and errors"));
-    connect(m_facts->document()->documentLayout(),
-            &QAbstractTextDocumentLayout::documentSizeChanged, m_facts,
-            [view = m_facts](QSizeF size) { view->setMaximumHeight(view->heightFor(size)); });
     setUpNodes();
     setUpFailovers();
     connect(&session, &Session::nodesChanged, this, &NodesPanel::showNodes);
@@ -125,33 +104,13 @@ NodesPanel::NodesPanel(Session &session, QWidget *parent)
 
 void NodesPanel::setUpNodes()
 {
-    TableView *table = m_table;
-    table->setModel(&m_model);
-    table->setObjectName(u"nodes"_s);
-    table->setAccessibleName(tr("Nodes"));
-    setFocusProxy(table);
-    table->setItemDelegate(new SignDelegate(NodeModel::Endpoint, signOfNode, table));
-    table->setColumnWidths({0, 0, 0, 11, 0, 0, 0, 0, 0});
-    table->hideColumn(NodeModel::LastError); // too long for a cell: see nodeFacts()
-    m_fitter = new ColumnFitter(*table, {{NodeModel::Name, 12}, {NodeModel::Endpoint, 34}},
-                                {NodeModel::Latency, NodeModel::Name, NodeModel::Version,
-                                 NodeModel::RaftLag, NodeModel::Certificate, NodeModel::Database});
-    auto *copyEndpoint = new QAction(tr("Copy &endpoint"), table);
-    auto *copyRows = new QAction(tr("Copy &rows"), table);
-    copyRows->setShortcut(QKeySequence::Copy);
-    copyRows->setShortcutContext(Qt::WidgetShortcut);
-    table->addActions({copyEndpoint, copyRows});
-    table->setContextMenuPolicy(Qt::ActionsContextMenu);
-    const auto copy = [table](const std::vector<int> &columns) {
-        if (const QString text = table->selectedText(columns); !text.isEmpty())
+    m_table->addAction(tr("Copy &endpoint"), this, [this] {
+        if (const QString text = m_table->selectedText({NodeModel::Endpoint}); !text.isEmpty())
             QGuiApplication::clipboard()->setText(text);
-    };
-    connect(copyEndpoint, &QAction::triggered, table, [copy] { copy({NodeModel::Endpoint}); });
-    connect(copyRows, &QAction::triggered, table, [copy] {
-        std::vector<int> all(NodeModel::ColumnCount); // including hidden ones
-        std::iota(all.begin(), all.end(), 0);
-        copy(all);
     });
+    m_table->setTable(m_model, u"nodes"_s, tr("Nodes"));
+    m_table->hideColumn(NodeModel::LastError); // too long for a cell: see nodeFacts()
+    setFocusProxy(m_table);
 }
 
 void NodesPanel::setUpFailovers()
@@ -162,6 +121,7 @@ void NodesPanel::setUpFailovers()
     m_failoversTable->setItemDelegate(new JournalDelegate(m_failoversTable));
     m_failoversTable->setHeaderHidden(true);
     m_failoversTable->hideColumn(JournalModel::Subject);
+    m_failoversTable->hideColumn(JournalModel::Registry);
     m_failoversTable->header()->setSectionResizeMode(JournalModel::Time,
                                                      QHeaderView::ResizeToContents);
     const JournalModel &journal = m_session.journal();
@@ -208,7 +168,6 @@ void NodesPanel::showNodes()
         surveyMembers();
         showDetails();
     }
-    Q_EMIT countChanged();
 }
 
 /// A survey queries every advertised address, so it is repeated only when another member responds
@@ -257,27 +216,13 @@ void NodesPanel::showDetails()
                          "balancer, and their advertised addresses are not reachable from here.")});
     }
     m_facts->setFacts(facts);
+    // An estimate: the real height depends on the scroll bar, which depends on the height.
+    qsizetype lines = 0;
+    for (const Fact &fact : std::as_const(facts))
+        lines += 1 + fact.second.size() / 100;
+    m_facts->setMaximumHeight(int(lines) * Measures::units(24));
     m_table->setMaximumHeight(Measures::headerHeight() + m_model.rowCount() * Measures::rowHeight()
                               + Measures::gap());
-    // Columns only grow, so that they do not move with each poll.
-    m_fitter->widen();
-    for (int column = 0; column < NodeModel::Certificate; ++column) {
-        const int before = m_table->columnWidth(column);
-        m_table->resizeColumnToContents(column);
-        m_table->setColumnWidth(column, std::max(before, m_table->columnWidth(column)));
-    }
-    m_fitter->fit();
-}
-
-QString NodesPanel::countText() const
-{
-    const int all = int(m_session.nodes().size()); // the model's other rows come last
-    int failing = 0;
-    for (int row = 0; row < all; ++row)
-        failing += m_model.index(row, 0).data(NodeModel::NodeStateRole) == NodeModel::Fails;
-    return failing > 0 ? tr("%1 of %2").arg(all - failing).arg(all)
-           : all > 0   ? QString::number(all)
-                       : QString();
 }
 
 } // namespace EtcdRegistry

@@ -8,7 +8,6 @@
 
 namespace EtcdRegistry {
 
-class ColumnFitter;
 class FactsView;
 class Session;
 class TableView;
@@ -20,12 +19,6 @@ class NodesPanel : public QWidget
     Q_OBJECT
 public:
     explicit NodesPanel(Session &session, QWidget *parent = nullptr);
-
-    /// How many there are, and how many of them answer: "3", "2 of 3"; empty: none is known.
-    QString countText() const;
-
-Q_SIGNALS:
-    void countChanged();
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -47,7 +40,6 @@ private:
     JournalModel m_failovers{100};
     TitleLine *m_title;
     TableView *m_table;
-    ColumnFitter *m_fitter = nullptr;
     FactsView *m_facts;
     TitleLine *m_failoversTitle;
     TableView *m_failoversTable;

@@ -82,7 +82,7 @@ void Panels::setPanels(QWidget *services, QWidget *instances, QWidget *details,
     m_below->addWidget(m_tabs);
     setStretchFactor(1, 1);
     m_below->setStretchFactor(0, 1);
-    setSizes({Measures::units(230), Measures::units(980)});
+    setSizes({Measures::units(200), Measures::units(1010)});
     m_below->setSizes({Measures::units(400), Measures::units(136)});
     m_side->setSizes({Measures::units(1500), Measures::units(800)}); // as proportions
 }
@@ -93,7 +93,7 @@ void Panels::arrange()
     if (QSplitter *splitter = areTabsAside ? this : m_below; splitter->indexOf(m_tabs) < 0)
         splitter->addWidget(m_tabs);
     m_services->setVisible(m_servicesShown->isChecked() && m_pages->currentWidget() == m_side);
-    m_tabs->setVisible(m_tabsShown->isChecked());
+    m_tabs->setVisible(m_tabsShown->isChecked() && m_pages->currentWidget() == m_side);
     placeDetails();
     fold(m_isLow && !areTabsAside);
 }

@@ -22,7 +22,7 @@ public:
     QTabWidget *tabs() const { return m_tabs; }
     void setPanels(QWidget *services, QWidget *instances, QWidget *details,
                    const QWidgetList &otherPages);
-    QStackedWidget *pages() const { return m_pages; } ///< only the first has the tree beside it
+    QStackedWidget *pages() const { return m_pages; } ///< only the first has the tree and the tabs
     void setDetailsEmpty(bool isEmpty);               ///< empty details take no room
     void showTabs();                                  ///< even if they were hidden
 

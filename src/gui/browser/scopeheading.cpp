@@ -42,19 +42,11 @@ QString ScopeHeading::countsLine() const
     const StateCounts counts = m_model.scopeCounts();
     QStringList parts;
     if (scope.service.isNull()) {
-        int services = 0, degraded = 0;
-        for (const ServiceCounts &each : m_model.services()) {
-            if (!scope.nameSpace || scope.contains(each.id())) {
-                ++services;
-                degraded += stateOf(each) == ServiceState::Degraded;
-            }
-        }
+        const int services = int(std::ranges::count_if(m_model.services(), [&](const auto &each) {
+            return !scope.nameSpace || scope.contains(each.id());
+        }));
         parts.append(services == 1 ? tr("1 service") : tr("%Ln services", nullptr, services));
-        if (counts.downServices > 0)
-            parts.append(tr("%Ln down", nullptr, counts.downServices));
-        if (degraded > 0)
-            parts.append(tr("%Ln degraded", nullptr, degraded));
-        parts.append(countsText({counts.of}));
+        parts.append(instancesText(counts.total()));
     } else {
         const ServiceCounts *service = findService(m_model.services(), scope.serviceId());
         parts.append(service && counts.downServices == 0 ? serviceSummary(*service)
@@ -62,14 +54,14 @@ QString ScopeHeading::countsLine() const
     }
     if (m_model.arrangement().isFiltering())
         parts.append(tr("filtering…"));
-    else if (m_model.rowCount() < counts.rows())
+    else if (m_model.rowCount() < counts.rows() && !m_model.arrangement().filter().isEmpty())
         parts.append(tr("%Ln shown", nullptr, m_model.rowCount()));
     return parts.join(u" · ");
 }
 
 /// Says where the user is, all but the last part of which lead back there, and then these counts.
-/// What has no room is elided.
-QString ScopeHeading::markup(const QString &counts, double room) const
+/// What has no room is elided. The width that is used is subtracted from `room`.
+QString ScopeHeading::markup(const QString &counts, double &room) const
 {
     const QString here = u"<b>%1</b>"_s, between = u"%1"_s,
                   back = u"<a href='%1' style='text-decoration:none'>%2</a>"_s,
@@ -110,10 +102,14 @@ QString ScopeHeading::markup(const QString &counts, double room) const
 void ScopeHeading::refresh()
 {
     const QString counts = countsLine();
-    const QString heading = markup(counts, contentsRect().width());
+    double room = QWIDGETSIZE_MAX;
+    const QString whole = markup(counts, room);
+    setMaximumWidth(int(QWIDGETSIZE_MAX - room) + 3 * Measures::wideGap()); // the chips follow it
+    room = contentsRect().width();
+    const QString heading = markup(counts, room);
     if (heading != text()) // the same text would be laid out again
         setText(heading);
-    const bool isCut = heading != markup(counts, QWIDGETSIZE_MAX);
+    const bool isCut = heading != whole;
     setToolTip(isCut ? plainTip(scopeName() + u'\n' + counts) : QString());
     setFocusPolicy(m_model.scope().nameSpace ? Qt::StrongFocus : Qt::NoFocus);
 }

@@ -24,7 +24,7 @@ protected:
 
 private:
     QString countsLine() const;
-    QString markup(const QString &counts, double room) const;
+    QString markup(const QString &counts, double &room) const;
 
     const InstanceModel &m_model;
 };

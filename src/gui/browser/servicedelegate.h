@@ -6,7 +6,7 @@
 namespace EtcdRegistry {
 
 /// Paints the rows of the service tree: the name at the left; at the right the number of instances,
-/// and before it the signs and numbers of those in trouble. New services have a coloured ground.
+/// and before it the sign of the worst state. New services have a coloured ground.
 class ServiceDelegate : public RowDelegate
 {
     Q_OBJECT

@@ -3,6 +3,7 @@
 
 #include "gui/browser/servicedelegate.h"
 #include "gui/style/measures.h"
+#include "gui/style/painting.h"
 #include "gui/widgets/newbutton.h"
 #include "layout/titledlayout.h"
 
@@ -37,14 +38,13 @@ ServiceTree::ServiceTree(QWidget *parent)
     m_aging.setInterval(linger);
     connect(&m_aging, &QTimer::timeout, this,
             [this] { showServices(m_held, viewport()->underMouse()); });
-    connect(&m_clock, &QTimer::timeout, this, [this] { viewport()->update(); });
     m_pause.setSingleShot(true);
     m_pause.setInterval(1s);
     connect(&m_pause, &QTimer::timeout, this, [this] {
         if (!viewport()->underMouse())
             release();
     });
-    connect(&m_model, &QAbstractItemModel::rowsInserted, this, &ServiceTree::expandNew);
+    connect(&m_model, &QAbstractItemModel::rowsInserted, this, &ServiceTree::revealNew);
     const auto nameOf = [this](const QModelIndex &index) {
         return m_model.scopeOf(index).serviceId();
     };
@@ -74,11 +74,6 @@ void ServiceTree::setServices(const QList<ServiceCounts> &services,
     m_model.setLinger(isUrgent ? 0s : linger);
     showServices(m_held, viewport()->underMouse() && !isUrgent);
     setScope(m_scope); // it may be resolved now
-    const auto counts = m_model.index(0, 0).data(ServiceModel::CountsRole).value<StateCounts>();
-    if (counts.downServices + counts.shortServices == 0)
-        m_clock.stop();
-    else if (!m_clock.isActive())
-        m_clock.start(1s);
 }
 
 void ServiceTree::setWorstFirst(bool worstFirst)
@@ -191,13 +186,20 @@ void ServiceTree::rowsAboutToBeRemoved(const QModelIndex &parent, int start, int
     QTreeView::rowsAboutToBeRemoved(parent, start, end);
 }
 
-void ServiceTree::expandNew(const QModelIndex &parent, int first, int last)
+void ServiceTree::revealNew(const QModelIndex &parent, int first, int last)
 {
-    if (!parent.isValid()) {
-        for (int row = first; row <= last; ++row) {
-            const QModelIndex index = m_model.index(row, 0);
+    constexpr int maxMeasured = 200, maxNameLength = 24;
+    for (int row = first; row <= last; ++row) {
+        const QModelIndex index = m_model.index(row, 0, parent);
+        if (!parent.isValid()) {
             if (const Scope scope = m_model.scopeOf(index); scope.nameSpace)
                 setExpanded(index, !m_collapsed.contains(scope.serviceId()));
+            revealNew(index, 0, std::min(m_model.rowCount(index), maxMeasured) - 1);
+        } else if (row - first < maxMeasured && parent.row() < maxMeasured) {
+            // The name, and room for indentation, sign, count and scroll bar.
+            const double name =
+                Theme::textWidth(font(), index.data().toString().left(maxNameLength));
+            setMinimumWidth(std::max(minimumWidth(), int(name) + Measures::units(104)));
         }
     }
 }

@@ -52,7 +52,7 @@ private:
     void release();
     Scope resolved(const Scope &scope) const;
     void selectScope();
-    void expandNew(const QModelIndex &parent, int first, int last);
+    void revealNew(const QModelIndex &parent, int first, int last);
 
     ServiceModel m_model;
     ServiceDelegate *m_delegate;
@@ -60,7 +60,6 @@ private:
     std::vector<int> m_matching;
     NewButton *m_newButton;
     QTimer m_aging;      ///< runs while there is news that has to grow old
-    QTimer m_clock;      ///< repaints the shortages, whose changes the model does not signal
     QTimer m_pause;      ///< runs for a second after the services were sorted
     bool m_held = false; ///< the services still have to be sorted
     Scope m_scope;

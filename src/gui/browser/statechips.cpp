@@ -3,7 +3,9 @@
 
 #include "gui/style/measures.h"
 #include "gui/widgets/chip.h"
+#include "model/items/instancemodel.h"
 
+#include <QAction>
 #include <QHBoxLayout>
 
 #include <algorithm>
@@ -12,56 +14,49 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-StateChips::StateChips(QWidget *parent)
-    : QWidget(parent)
+StateChips::StateChips(InstanceModel &model)
+    : m_model(model)
 {
+    setMinimumWidth(1); // chips must not widen the window
     auto *layout = new QHBoxLayout(this);
-    layout->setContentsMargins(Measures::gap(), 0, Measures::gap(), 0);
+    layout->setContentsMargins(0, 0, Measures::gap(), 0);
     layout->setSpacing(Measures::narrowGap());
-    using State = std::optional<InstanceState>;
-    for (const State &state : {State(), State(InstanceState::Late), State(InstanceState::Expiring),
-                               State(InstanceState::NoTtl), State(InstanceState::Broken),
-                               State(InstanceState::Down), State(InstanceState::Unchecked)}) {
-        auto *chip = new Chip(state, this);
+    addAction(QString(), QKeySequence(u"Alt+1"_s), this, [&model] { model.setStateFilter({}); });
+    using enum InstanceState;
+    const QList<std::pair<StateFilter::value_type, int>> states{
+        {Down, 6},    {ServiceState::Degraded, 8},
+        {Broken, 5},  {Expiring, 3},
+        {Late, 2},    {NoTtl, 4},
+        {Drained, 9}, {Unchecked, 7}};
+    for (const auto &[state, digit] : states) {
+        Chip *chip = m_chips.emplaceBack(new Chip(state, this));
         layout->addWidget(chip);
-        m_group.addButton(chip);
-        m_chips.append(chip);
-        chip->setShortcut(QKeySequence(u"Alt+%1"_s.arg(m_chips.size())));
-        connect(chip, &Chip::clicked, this, [this, state] {
-            choose(state == m_chosen ? State() : state);
-            Q_EMIT chosenByUser(m_chosen);
+        chip->addAction(
+            addAction(QString(), QKeySequence(u"Alt+%1"_s.arg(digit)), chip, &Chip::click));
+        connect(chip, &Chip::clicked, this, [&model, chip](bool isChecked) {
+            model.setStateFilter(isChecked ? chip->state() : StateFilter());
         });
     }
-    choose(std::nullopt);
 }
 
-void StateChips::setCounts(const StateCounts &counts)
+void StateChips::refresh(int width)
 {
+    const StateCounts counts = m_model.scopeCounts();
+    const auto isDegraded = [this](const ServiceCounts &each) {
+        return stateOf(each) == ServiceState::Degraded && m_model.scope().contains(each.id());
+    };
     for (Chip *chip : std::as_const(m_chips)) {
-        const auto state = chip->state();
-        chip->setCount(!state                         ? counts.total()
-                       : state == InstanceState::Down ? counts.downServices
-                                                      : counts[*state]);
-        if (!chip->wasAlwaysZero())
-            chip->show();
-    }
-}
-
-void StateChips::fit(int width)
-{
-    int needed = 2 * Measures::gap();
-    for (const Chip *chip : std::as_const(m_chips))
-        needed += chip->widthFor(false) + Measures::narrowGap();
-    using enum InstanceState;
-    for (const std::optional<InstanceState> state :
-         {NoTtl, Broken, Unchecked, Expiring, Late, Down}) {
-        Chip *chip = *std::ranges::find(m_chips, state, &Chip::state);
-        chip->setCompact(needed > width);
-        needed -= chip->widthFor(false) - chip->sizeHint().width();
+        const auto *state = std::get_if<InstanceState>(&chip->state());
+        chip->setCount(!state ? int(std::ranges::count_if(m_model.services(), isDegraded))
+                       : *state == InstanceState::Down ? counts.downServices
+                                                       : counts[*state]);
+        chip->setChecked(chip->state() == m_model.arrangement().stateFilter());
+        chip->setVisible(chip->count() > 0 || chip->isChecked());
+        width -= chip->isHidden() ? 0 : chip->widthFor(true) + Measures::narrowGap();
     }
     for (Chip *chip : std::as_const(m_chips)) {
-        if (chip->state() == NoTtl || chip->state() == Broken)
-            chip->setHidden(needed > width && chip->wasAlwaysZero() && !chip->isChecked());
+        width -= chip->isHidden() ? 0 : chip->widthFor(false) - chip->widthFor(true);
+        chip->setCompact(width < 0);
     }
 }
 
@@ -69,21 +64,6 @@ void StateChips::setPale(bool pale)
 {
     for (Chip *chip : std::as_const(m_chips))
         chip->setPale(pale);
-}
-
-bool StateChips::has(InstanceState state) const
-{
-    return std::ranges::any_of(m_chips,
-                               [state](const Chip *chip) { return chip->state() == state; });
-}
-
-void StateChips::choose(std::optional<InstanceState> state)
-{
-    m_chosen = state;
-    for (Chip *chip : std::as_const(m_chips)) {
-        if (chip->state() == state)
-            chip->setChecked(true);
-    }
 }
 
 } // namespace EtcdRegistry

@@ -1,37 +1,27 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/rows/row.h"
-
-#include <QButtonGroup>
 #include <QWidget>
 
 namespace EtcdRegistry {
 
 class Chip;
+class InstanceModel;
 
-/// Filters the instances by state: one chip for each state that needs attention, and one for all.
-/// Exactly one chip is chosen; a click on it leads back to all.
+/// Shows and sets the state filter of a model, which must outlive it. A chip is visible while its
+/// state occurs in the scope or is selected; its shortcut always works.
 class StateChips : public QWidget
 {
     Q_OBJECT
 public:
-    explicit StateChips(QWidget *parent = nullptr);
+    explicit StateChips(InstanceModel &model);
 
-    void setCounts(const StateCounts &counts);
-    void fit(int width);     ///< in pixels; the least important chips lose their names first
+    void refresh(int width); ///< in pixels; the least important chips lose their names first
     void setPale(bool pale); ///< see Chip::setPale()
-    bool has(InstanceState state) const;
-    void choose(std::optional<InstanceState> state);
-    std::optional<InstanceState> chosen() const { return m_chosen; }
-
-Q_SIGNALS:
-    void chosenByUser(std::optional<EtcdRegistry::InstanceState> state);
 
 private:
-    QButtonGroup m_group;
+    const InstanceModel &m_model;
     QList<Chip *> m_chips;
-    std::optional<InstanceState> m_chosen;
 };
 
 } // namespace EtcdRegistry

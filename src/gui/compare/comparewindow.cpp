@@ -205,8 +205,16 @@ void CompareWindow::showComparison(const Comparison &comparison)
 {
     m_comparison = comparison;
     m_ignoresAddresses->setChecked(!comparison.includesAddresses);
-    m_summary->setText(tr("%1 Compared at %2.")
-                           .arg(summaryText(comparison), clockText(QDateTime::currentDateTime())));
+    QString summary = summaryText(comparison);
+    const auto routine = std::ranges::count_if(comparison.services, &ServiceDifference::isRoutine);
+    if (routine > 0 && comparison.isComplete())
+        summary = tr("Services that differ in presence, version or fields: %1 of %2. Only in count "
+                     "or instances: %3.")
+                      .arg(comparison.services.size() - routine)
+                      .arg(comparison.services.size() + comparison.equalServices)
+                      .arg(routine);
+    m_summary->setText(
+        tr("%1 Compared at %2.").arg(summary, clockText(QDateTime::currentDateTime())));
     m_summary->setSign(comparison.isEqual()      ? InstanceState::Alive
                        : comparison.isComplete() ? InstanceState::Late
                                                  : InstanceState::Unchecked);

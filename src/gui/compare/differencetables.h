@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/compare/comparison.h"
+#include "model/compare/comparisontext.h"
+#include "model/items/columnmodel.h"
 
 #include <QSplitter>
 
 namespace EtcdRegistry {
 
-class DifferenceModel;
 class TableView;
 
 /// The services that differ, and below them the differences of the selected one.
@@ -21,12 +21,12 @@ public:
     void setComparison(const Comparison &comparison);
 
 private:
+    static QList<ColumnModel<ServiceDifference>::ColumnSpec> serviceColumns();
     void showService(int row);
 
-    Comparison m_comparison;
     ServiceId m_selected;
-    DifferenceModel *m_serviceModel;
-    DifferenceModel *m_lineModel;
+    ColumnModel<ServiceDifference> m_serviceModel;
+    ColumnModel<DifferenceLine> m_lineModel;
     TableView *m_services;
     TableView *m_lines;
 };

@@ -6,11 +6,9 @@
 #include "gui/widgets/documentview.h"
 #include "gui/widgets/emptystate.h"
 #include "gui/widgets/pagelayout.h"
-#include "gui/widgets/signdelegate.h"
 #include "gui/widgets/tableview.h"
+#include "model/rows/registrytitles.h"
 
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QSplitter>
 #include <QVBoxLayout>
 
@@ -18,100 +16,51 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-class HistoryLinesModel : public QAbstractTableModel
+static QList<ColumnModel<HistoryLine>::ColumnSpec> historyColumns(EventsPanel::Content content)
 {
-public:
-    enum Column { Time, Revision, Subject, Text, ColumnCount };
-
-    using QAbstractTableModel::QAbstractTableModel;
-
-    void setLines(const std::shared_ptr<const HistorySpan> &span, const QList<HistoryLine> &lines)
-    {
-        beginResetModel();
-        m_span = span;
-        m_lines = lines;
-        std::reverse(std::ranges::find_if_not(m_lines, &HistoryLine::isCause), m_lines.end());
-        endResetModel();
-    }
-    const QList<HistoryLine> &lines() const { return m_lines; }
-
-    int rowCount(const QModelIndex &parent) const override
-    {
-        return parent.isValid() ? 0 : int(m_lines.size());
-    }
-    int columnCount(const QModelIndex &parent) const override
-    {
-        return parent.isValid() ? 0 : ColumnCount;
-    }
-
-    QVariant data(const QModelIndex &index, int role) const override
-    {
-        if (!index.isValid())
-            return {};
-        const HistoryLine &line = m_lines.at(index.row());
-        if (role == Qt::AccessibleDescriptionRole)
-            return QStringList{line.when().text(), line.subject(), line.text()}.join(u", "_s);
-        if (role != Qt::DisplayRole)
-            return {};
-        switch (index.column()) {
-        case Time:
-            return line.when().text();
-        case Revision:
-            return line.revision();
-        case Subject:
-            return line.subject();
-        default:
-            return line.text();
-        }
-    }
-
-    QVariant headerData(int section, Qt::Orientation, int role) const override
-    {
-        const QStringList titles{EventsPanel::tr("Time"), EventsPanel::tr("Revision"),
-                                 EventsPanel::tr("Service"), EventsPanel::tr("What happened")};
-        return role == Qt::DisplayRole ? titles.value(section) : QVariant();
-    }
-
-    std::optional<InstanceState> signOf(const QModelIndex &index) const
-    {
-        const HistoryLine &line = m_lines.at(index.row());
+    using Line = const HistoryLine &;
+    const auto service = [](Line line) {
+        return line.event() ? line.event()->instance->service : line.subject();
+    };
+    const auto registry = [](Line line) {
+        return line.event() ? registryPath(ServiceId::of(*line.event()->instance)) : QString();
+    };
+    const auto sign = [](Line line) -> std::optional<InstanceState> {
         if (line.kind() == HistoryLine::Kind::Gap)
             return InstanceState::Unchecked;
+        if (line.isOutage())
+            return InstanceState::Down;
         return line.isTrouble() ? std::optional(InstanceState::Late) : std::nullopt;
-    }
-
-private:
-    std::shared_ptr<const HistorySpan> m_span; ///< the lines refer to it
-    QList<HistoryLine> m_lines;
-};
+    };
+    QList<ColumnModel<HistoryLine>::ColumnSpec> columns{
+        {EventsPanel::tr("Time"), [](Line line) { return line.when().text(); },
+         ColumnFormat::fitted(19, 36),
+         [](Line line) { return line.when().latest.toMSecsSinceEpoch(); }},
+        {EventsPanel::tr("Revision"), &HistoryLine::revision, ColumnFormat::number(14, 1),
+         [](Line line) { return line.event() ? line.event()->revision : 0; }},
+        {EventsPanel::tr("Service"), service, serviceFormat},
+        {EventsPanel::tr("Registry"), registry, registryFormat},
+        {.title = EventsPanel::tr("What happened"),
+         .text = &HistoryLine::text,
+         .format = {40, 30},
+         .sign = sign}};
+    if (content == EventsPanel::Content::Summaries)
+        return {columns.first(), columns.last()};
+    return columns;
+}
 
 EventsPanel::EventsPanel(Content content, QWidget *parent)
     : QWidget(parent)
     , m_content(content)
-    , m_model(new HistoryLinesModel(this))
+    , m_model(historyColumns(content))
     , m_table(new TableView)
     , m_empty(new EmptyState)
     , m_document(new DocumentView)
     , m_diff(new DiffView)
 {
     const bool hasSummaries = content == Content::Summaries;
-    m_table->setObjectName(hasSummaries ? u"historySummaries"_s : u"historyEvents"_s);
-    m_table->setAccessibleName(hasSummaries ? tr("Summary") : tr("Events"));
-    m_table->setModel(m_model);
-    m_table->setItemDelegate(new SignDelegate(
-        HistoryLinesModel::Text,
-        [this](const QModelIndex &index) { return m_model->signOf(index); }, m_table));
-    m_table->setColumnWidths({12, 11, 22});
-    m_table->setColumnHidden(HistoryLinesModel::Revision, hasSummaries);
-    m_table->setColumnHidden(HistoryLinesModel::Subject, hasSummaries);
-    m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
-    m_table
-        ->addAction(tr("Copy"), QKeySequence::Copy, this,
-                    [this] {
-                        QGuiApplication::clipboard()->setText(
-                            m_table->selectedText(m_table->visibleColumns()));
-                    })
-        ->setShortcutContext(Qt::WidgetShortcut);
+    m_table->setTable(m_model, hasSummaries ? u"historySummaries"_s : u"historyEvents"_s,
+                      hasSummaries ? tr("Summary") : tr("Events"));
     m_document->setAccessibleName(tr("Document at that time"));
     m_diff->setAccessibleName(tr("Changes to the document"));
 
@@ -141,22 +90,13 @@ EventsPanel::EventsPanel(Content content, QWidget *parent)
 
 void EventsPanel::setSpan(const std::shared_ptr<const HistorySpan> &span)
 {
-    m_model->setLines(span, m_content == Content::Summaries ? HistoryLine::summariesOf(*span)
-                                                            : HistoryLine::eventsOf(*span));
+    QList<HistoryLine> lines = m_content == Content::Summaries ? HistoryLine::summariesOf(*span)
+                                                               : HistoryLine::eventsOf(*span);
+    std::reverse(std::ranges::find_if_not(lines, &HistoryLine::isCause), lines.end());
+    m_model.setRows(lines);
+    m_span = span;
     m_lists->setCurrentIndex(count() > 0 ? 1 : 0);
     m_splitter->widget(1)->hide();
-    // Times range from "18:02:10" to two dates with "between".
-    int width = Measures::characters(10);
-    TimeBounds previous;
-    for (const HistoryLine &line : m_model->lines()) {
-        const TimeBounds when = line.when();
-        if (const bool isAlike = when.isExact() && previous.isExact()
-                                 && when.latest.date() == previous.latest.date();
-            !isAlike && when != previous)
-            width = std::max(width, fontMetrics().horizontalAdvance(when.text()));
-        previous = when;
-    }
-    m_table->setColumnWidth(HistoryLinesModel::Time, width + 3 * Measures::cellPadding());
 }
 
 void EventsPanel::setPlaceholder(const QString &title, const QString &hint)
@@ -166,23 +106,20 @@ void EventsPanel::setPlaceholder(const QString &title, const QString &hint)
 
 int EventsPanel::count() const
 {
-    return int(m_model->lines().size());
+    return m_model.rowCount();
 }
 
 const HistoryEvent *EventsPanel::selectedEvent() const
 {
     const QModelIndex current = m_table->currentIndex();
-    return m_table->selectionModel()->isSelected(current)
-               ? m_model->lines().at(current.row()).event()
-               : nullptr;
+    return m_table->selectionModel()->isSelected(current) ? m_model.at(current.row()).event()
+                                                          : nullptr;
 }
 
 void EventsPanel::select(const HistoryEvent *event)
 {
-    const QList<HistoryLine> &lines = m_model->lines();
-    if (const auto found = std::ranges::find(lines, event, &HistoryLine::event);
-        event && found != lines.end()) {
-        m_table->setCurrentIndex(m_model->index(int(found - lines.begin()), 0));
+    if (const int row = m_model.find(event, &HistoryLine::event); event && row >= 0) {
+        m_table->setCurrentIndex(m_model.index(row, 0));
         m_table->scrollTo(m_table->currentIndex(), QAbstractItemView::PositionAtCenter);
     } else {
         m_table->clearSelection();

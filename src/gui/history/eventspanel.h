@@ -2,6 +2,7 @@
 #pragma once
 
 #include "model/history/report.h"
+#include "model/items/columnmodel.h"
 
 #include <QWidget>
 
@@ -14,7 +15,6 @@ namespace EtcdRegistry {
 class DiffView;
 class DocumentView;
 class EmptyState;
-class HistoryLinesModel;
 class PageLayout;
 class TableView;
 
@@ -41,7 +41,8 @@ private:
     void showDetails();
 
     const Content m_content;
-    HistoryLinesModel *m_model;
+    std::shared_ptr<const HistorySpan> m_span; ///< the lines refer to it
+    ColumnModel<HistoryLine> m_model;
     TableView *m_table;
     EmptyState *m_empty;
     DocumentView *m_document;

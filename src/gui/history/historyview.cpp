@@ -38,7 +38,6 @@ HistoryView::HistoryView(History &history, std::function<QString()> clusterName,
     , m_period(new QComboBox)
     , m_search(makeSearchField(u"historySearch"_s, tr("Filter the history by service"),
                                tr("Filter by service")))
-    , m_export(makeSmallButton(u"exportHistoryButton"_s, tr("Export...")))
     , m_timeline(new TimelineView)
     , m_switch(new ViewSwitch(Qt::Horizontal))
     , m_selection(new ElidedLabel)
@@ -75,7 +74,6 @@ void HistoryView::setUpLayout()
     heading->addWidget(m_title, 2);
     heading->addWidget(m_period);
     heading->addWidget(m_search, 1);
-    heading->addWidget(m_export);
 
     auto *lower = new QWidget;
     auto *lowerLayout = new QVBoxLayout(lower);
@@ -102,7 +100,7 @@ void HistoryView::setUpLayout()
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(m_timeline);
     splitter->addWidget(lower);
-    splitter->setSizes({Measures::units(900), Measures::units(1100)}); // as proportions
+    splitter->setSizes({Measures::units(1120), Measures::units(880)}); // as proportions
     layout->addWidget(splitter, 1);
     layout->addWidget(m_notice);
 }
@@ -121,7 +119,6 @@ void HistoryView::setUpControls()
     addPeriod(tr("Last 7 days"), std::chrono::days(7));
     addPeriod(tr("Everything"), 0s);
     m_selection->setTextFormat(Qt::PlainText);
-    m_export->setToolTip(tr("Export the selected span as Markdown, for an incident report"));
 
     connect(m_period, &QComboBox::currentIndexChanged, this, &HistoryView::reload);
     connect(m_search, &QLineEdit::textChanged, this, [this] {
@@ -135,10 +132,6 @@ void HistoryView::setUpControls()
             action->trigger(); // which takes momentToCompare()
     });
     connect(m_clear, &QPushButton::clicked, this, &HistoryView::reload);
-    connect(m_export, &QPushButton::clicked, this, [this] {
-        chooseExport(this, tr("Export history"), {tr("Markdown (*.md)")}, u"incident"_s,
-                     [this](const QString &path) { exportTo(path); });
-    });
     connect(m_timeline, &TimelineView::selectionChanged, this, &HistoryView::applySelection);
     connect(m_timeline, &TimelineView::serviceActivated, this,
             [this](const ServiceId &service) { m_search->setText(servicePath(service)); });
@@ -368,7 +361,6 @@ void HistoryView::showStatus()
                              : tr("Click the timeline for a moment, or drag for a span."));
     m_compare->setVisible(hasSelection());
     m_clear->setVisible(hasSelection());
-    m_export->setEnabled(m_events->count() > 0);
     const bool isKnown = !isLoading && problems.isEmpty();
     const QString unknown = isLoading ? tr("Loading...") : tr("Events may be missing");
     m_summaries->setPlaceholder(isKnown ? tr("No rollout, loss or election") : unknown,
@@ -393,6 +385,12 @@ void HistoryView::confirmFullReplay()
     box->open();
 }
 
+void HistoryView::chooseFile()
+{
+    chooseExport(this, tr("Export history"), {tr("Markdown (*.md)")}, u"incident"_s,
+                 [this](const QString &path) { exportTo(path); });
+}
+
 void HistoryView::exportTo(const QString &path)
 {
     const auto save = [this, path, cluster = m_clusterName(),
@@ -406,7 +404,7 @@ void HistoryView::exportTo(const QString &path)
         if (error.isEmpty())
             Q_EMIT done(tr("Exported the history to %1.").arg(QDir::toNativeSeparators(path)));
         else
-            m_notice->show(error, tr("Export..."), [this] { m_export->click(); });
+            m_notice->show(error, tr("Export..."), [this] { chooseFile(); });
     });
 }
 

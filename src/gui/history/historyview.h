@@ -44,6 +44,7 @@ public:
     /// That of the selected event, else the end of the selection or of the timeline.
     Moment moment() const;
     Moment momentToCompare() const; ///< the same, but just before a selected departure or summary
+    void chooseFile();              ///< for exportTo()
     void exportTo(const QString &path); ///< the selected span, as Markdown
 
 Q_SIGNALS:
@@ -72,7 +73,6 @@ private:
     TitleLine *m_title;
     QComboBox *m_period;
     QLineEdit *m_search;
-    QPushButton *m_export;
     TimelineView *m_timeline;
     ViewSwitch *m_switch;
     ElidedLabel *m_selection;

@@ -21,7 +21,7 @@ using namespace Qt::StringLiterals;
 class PastInstancesModel : public QAbstractItemModel
 {
 public:
-    enum Column { Name, Version, ColumnCount };
+    enum Column { Name, Registry, Version, ColumnCount };
 
     using QAbstractItemModel::QAbstractItemModel;
     using QObject::parent;
@@ -31,16 +31,12 @@ public:
         beginResetModel();
         m_instances = std::move(instances);
         m_firsts.clear();
-        QList<RegistryId> registries;
         for (qsizetype i = 0; i < m_instances.size(); ++i) {
             if (i > 0 && ServiceId::of(m_instances.at(i)) == ServiceId::of(m_instances.at(i - 1)))
                 continue;
             m_firsts.append(i);
-            if (!registries.contains(m_instances.at(i).registry))
-                registries.append(m_instances.at(i).registry);
         }
         m_firsts.append(m_instances.size());
-        m_titles = RegistryTitles(registries);
         endResetModel();
     }
 
@@ -77,10 +73,12 @@ public:
     {
         if (role != Qt::DisplayRole || !index.isValid())
             return {};
+        if (index.column() == Registry)
+            return instanceAt(index) ? QString() : registryPath(serviceAt(index.row()));
         if (const Instance *instance = instanceAt(index))
             return index.column() == Name ? instanceLabel(*instance)
                                           : plainLine(versionOf(*instance));
-        return index.column() == Name ? m_titles.service(serviceAt(index.row()))
+        return index.column() == Name ? plainLine(serviceAt(index.row()).name)
                                       : instancesText(rowCount(index.siblingAtColumn(0)));
     }
 
@@ -88,13 +86,14 @@ public:
     {
         if (role != Qt::DisplayRole)
             return {};
-        return section == Name ? MomentPanel::tr("Name") : MomentPanel::tr("Details");
+        return QStringList{MomentPanel::tr("Service"), MomentPanel::tr("Registry"),
+                           MomentPanel::tr("Details")}
+            .value(section);
     }
 
 private:
     QList<Instance> m_instances;
     QList<qsizetype> m_firsts{0}; ///< the index of each service's first instance, then the end
-    RegistryTitles m_titles;
 };
 
 MomentPanel::MomentPanel(QWidget *parent)
@@ -113,7 +112,8 @@ MomentPanel::MomentPanel(QWidget *parent)
     m_tree->setAllColumnsShowFocus(true);
     m_tree->setItemDelegate(new RowDelegate(m_tree));
     m_tree->setModel(m_model);
-    m_tree->setColumnWidth(PastInstancesModel::Name, Measures::characters(34));
+    m_tree->setColumnWidth(PastInstancesModel::Name, Measures::characters(42));
+    m_tree->setColumnWidth(PastInstancesModel::Registry, Measures::characters(22));
     m_document->setObjectName(u"pastDocument"_s);
     m_document->setAccessibleName(tr("Document at that time"));
     auto *splitter = new QSplitter;
@@ -121,7 +121,7 @@ MomentPanel::MomentPanel(QWidget *parent)
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(m_tree);
     splitter->addWidget(m_document);
-    splitter->setSizes({Measures::units(1000), Measures::units(1000)}); // as proportions
+    splitter->setSizes({Measures::units(1300), Measures::units(700)}); // as proportions
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(0);

@@ -16,6 +16,11 @@ namespace EtcdRegistry {
 
 using Theme::Role;
 
+static int seriesHeight()
+{
+    return Measures::units(20);
+}
+
 static QColor translucent(QColor color, float alpha)
 {
     color.setAlphaF(alpha);
@@ -47,8 +52,13 @@ void TimelineView::setTimeline(Timeline timeline)
 {
     m_timeline = std::move(timeline);
     QSet<RegistryId> registries;
-    for (const Timeline::Series &series : std::as_const(m_timeline.series))
+    m_nameWidth = 80; // enough for short names, which are not measured
+    for (const Timeline::Series &series : std::as_const(m_timeline.series)) {
         registries.insert(series.service.registry);
+        if (const QString &name = series.service.name; name.size() > 8)
+            m_nameWidth =
+                std::max(m_nameWidth, Theme::textWidth(font(), name.left(32)) / Measures::unit());
+    }
     m_titles = RegistryTitles(registries.values());
     m_anchor = m_cursor = -1;
     m_isDragging = false;
@@ -66,14 +76,13 @@ void TimelineView::select(qsizetype anchor, qsizetype cursor)
 
 QSize TimelineView::minimumSizeHint() const
 {
-    return {Measures::characters(40), 4 * Measures::rowHeight()};
+    return {Measures::characters(40), 4 * seriesHeight()};
 }
 
 QRect TimelineView::chartRect() const
 {
-    const int names = std::min(Measures::characters(28), viewport()->width() / 3);
-    return viewport()->rect().adjusted(names, 2 * Measures::rowHeight(), -Measures::characters(7),
-                                       0);
+    const int names = Measures::units(m_nameWidth) + Measures::characters(22);
+    return viewport()->rect().adjusted(names, 2 * seriesHeight(), -Measures::characters(7), 0);
 }
 
 double TimelineView::xOf(qsizetype column) const
@@ -95,13 +104,13 @@ qsizetype TimelineView::columnAt(int x) const
 const Timeline::Series *TimelineView::seriesAt(int y) const
 {
     const int top = chartRect().top();
-    const qsizetype row = verticalScrollBar()->value() + (y - top) / Measures::rowHeight();
+    const qsizetype row = verticalScrollBar()->value() + (y - top) / seriesHeight();
     return y >= top && row < m_timeline.series.size() ? &m_timeline.series[row] : nullptr;
 }
 
 void TimelineView::updateScrollBar()
 {
-    const int visible = std::max(chartRect().height() / Measures::rowHeight(), 1);
+    const int visible = std::max(chartRect().height() / seriesHeight(), 1);
     verticalScrollBar()->setRange(0, std::max(int(m_timeline.series.size()) - visible, 0));
     verticalScrollBar()->setPageStep(visible);
 }
@@ -125,13 +134,12 @@ void TimelineView::paintEvent(QPaintEvent *)
     paintStretches(painter);
     paintAxis(painter);
     paintMarkers(painter);
-    for (int top = chart.top(); top <= chart.bottom() && seriesAt(top);
-         top += Measures::rowHeight())
+    for (int top = chart.top(); top <= chart.bottom() && seriesAt(top); top += seriesHeight())
         paintSeries(painter, *seriesAt(top), top);
     const QColor accent = Theme::color(Role::Accent, palette());
     if (hasSelection()) {
         const auto [first, last] = selection();
-        const QRectF span(QPointF(xOf(first), Measures::rowHeight()),
+        const QRectF span(QPointF(xOf(first), seriesHeight()),
                           QPointF(xOf(last + 1), chart.bottom()));
         painter.fillRect(span, translucent(accent, 0.2F));
         painter.setPen(QPen(accent, Measures::hairGap()));
@@ -144,7 +152,7 @@ void TimelineView::paintEvent(QPaintEvent *)
 void TimelineView::paintStretches(QPainter &painter) const
 {
     const QColor dim = Theme::color(Role::Dim, palette());
-    const int top = Measures::rowHeight();
+    const int top = seriesHeight();
     for (qsizetype i = 0; i < m_timeline.columns.size(); ++i) {
         const Timeline::Column &column = m_timeline.columns[i];
         const QRect area(QPoint(qRound(xOf(i)), top),
@@ -162,7 +170,7 @@ void TimelineView::paintAxis(QPainter &painter) const
     painter.setPen(Theme::color(Role::Dim, palette()));
     const QFontMetrics metrics = painter.fontMetrics();
     const QList<Timeline::Column> &columns = m_timeline.columns;
-    const int height = Measures::rowHeight();
+    const int height = seriesHeight();
     for (qsizetype first = 0, end = 0; first < columns.size(); first = end) {
         end = stretchEnd(columns, first);
         const QRectF room(QPointF(xOf(first), 0), QPointF(xOf(end), height));
@@ -177,26 +185,25 @@ void TimelineView::paintAxis(QPainter &painter) const
             }
             continue;
         }
-        double free = room.left();
-        QString previous;
-        for (qsizetype i = first; i < end; ++i) {
-            const QString label = recentTimeText(columns[i].when.latest);
-            const double right = xOf(i) + metrics.horizontalAdvance(label) + Measures::gap();
-            if (xOf(i) < free || label == previous
-                || right > (end == columns.size() ? viewport()->width() : room.right()))
-                continue;
-            painter.drawLine(QPointF(xOf(i), height / 4.0), QPointF(xOf(i), height));
-            painter.drawText(QRectF(QPointF(xOf(i), 0), QPointF(right, height)), Qt::AlignCenter,
-                             label);
-            previous = label;
-            free = right + 3 * Measures::wideGap();
+        // A column's time is that of its end.
+        const QDateTime from = columns[first].when.latest, to = columns[end - 1].when.latest;
+        const double width = room.right() - xOf(first + 1);
+        for (const auto ticks = roundTimes(from, to, int(width) / Measures::characters(14));
+             const auto &[time, label] : ticks) {
+            const double x =
+                xOf(first + 1) + width * double(from.msecsTo(time)) / double(from.msecsTo(to));
+            const QRectF box(x, 0, metrics.horizontalAdvance(label) + Measures::gap(), height);
+            if (box.right() > (end == columns.size() ? viewport()->width() : room.right()))
+                break;
+            painter.drawLine(QPointF(x, height / 4.0), QPointF(x, height));
+            painter.drawText(box, Qt::AlignCenter, label);
         }
     }
 }
 
 void TimelineView::paintMarkers(QPainter &painter) const
 {
-    const int height = Measures::rowHeight();
+    const int height = seriesHeight();
     const QRect name(Measures::cellPadding(), height,
                      chartRect().left() - 2 * Measures::cellPadding(), height);
     painter.drawText(name, Qt::AlignVCenter,
@@ -219,14 +226,16 @@ void TimelineView::paintMarkers(QPainter &painter) const
 void TimelineView::paintSeries(QPainter &painter, const Timeline::Series &series, int top) const
 {
     const QRect chart = chartRect();
-    const int height = Measures::rowHeight();
+    const int height = seriesHeight();
     const QColor error = Theme::color(series.wentDown ? Role::Error : Role::Dim, palette());
-    const QRect name(Measures::cellPadding(), top, chart.left() - 2 * Measures::cellPadding(),
-                     height);
+    const QRect name(Measures::cellPadding(), top, Measures::units(m_nameWidth + 1), height);
+    const QRect registry(name.right() + Measures::wideGap(), top, Measures::characters(18), height);
+    painter.setPen(Theme::color(Role::Dim, palette()));
+    painter.drawText(registry, Qt::AlignVCenter,
+                     Theme::elided(painter, registryPath(series.service), registry.width()));
     painter.setPen(series.wentDown ? error : Theme::color(Role::Text, palette()));
     painter.drawText(name, Qt::AlignVCenter,
-                     painter.fontMetrics().elidedText(m_titles.service(series.service),
-                                                      Qt::ElideMiddle, name.width()));
+                     Theme::elided(painter, plainLine(series.service.name), name.width()));
     const int shown = series.counts[hasSelection() ? m_cursor : series.counts.size() - 1];
     painter.setPen(shown == 0 ? error : Theme::color(Role::Text, palette()));
     Theme::drawFigures(painter,

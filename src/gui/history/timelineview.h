@@ -55,6 +55,7 @@ private:
 
     Timeline m_timeline;
     RegistryTitles m_titles;
+    double m_nameWidth = 0; ///< in units
     qsizetype m_anchor = -1;
     qsizetype m_cursor = -1;
     bool m_isDragging = false;

@@ -44,6 +44,8 @@ void JournalDelegate::paintCell(QPainter &painter, const QRect &rect,
             painter.setPen(kindColor(index, option.palette));
         painter.drawText(rect, Qt::AlignVCenter, index.data().toString());
         return;
+    case JournalModel::Registry:
+        return paintText(painter, rect, option, index, Theme::Role::Dim);
     default:
         return paintText(painter, rect, option, index);
     }

@@ -5,6 +5,7 @@
 #include "gui/journal/journaldelegate.h"
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
+#include "gui/widgets/columnfitter.h"
 #include "gui/widgets/emptystate.h"
 #include "gui/widgets/exportdialog.h"
 #include "gui/widgets/fieldmessage.h"
@@ -134,9 +135,11 @@ void JournalPanel::setUpTable()
     m_table->setModel(&m_model);
     m_table->setItemDelegate(new JournalDelegate(m_table));
     m_table->setHeaderHidden(true);
-    m_table->setColumnWidths({16, 14, 32});
-    m_table->header()->setStretchLastSection(false); // else it would not get narrower
-    m_table->header()->setSectionResizeMode(JournalModel::Text, QHeaderView::Stretch);
+    new ColumnFitter(*m_table, {ColumnFormat::fitted(15),
+                                ColumnFormat::fitted(12),
+                                serviceFormat,
+                                registryFormat,
+                                {40, 36}});
     m_table->setObjectName(u"journal"_s);
     m_table->setAccessibleName(tr("Journal"));
     m_table->setAccessibleDescription(tr("Event history, newest first"));
@@ -234,11 +237,6 @@ void JournalPanel::inserted(int first, int last)
     if (atTop)
         bar->setValue(count * m_table->visualRect(m_model.index(0, 0)).height());
     countNew(bar->value() == 0 ? 0 : m_newCount + count); // at 0 all rows are visible
-}
-
-void JournalPanel::search(const QString &text)
-{
-    m_text->setText(text);
 }
 
 void JournalPanel::showNewest()

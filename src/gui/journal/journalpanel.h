@@ -33,9 +33,8 @@ public:
     /// where they take no room from the entries.
     QWidget *tools() const { return m_tools; }
     TableView *table() const { return m_table; }
-    void takeTools();                 ///< shows them above the entries
-    void showNewest();                ///< and follows new entries again
-    void search(const QString &text); ///< as if it had been typed into the filter
+    void takeTools();  ///< shows them above the entries
+    void showNewest(); ///< and follows new entries again
 
     /// Writes the entries that pass the filter, in the format that the file's suffix names. Returns
     /// at once; the panel later says whether the file was written.

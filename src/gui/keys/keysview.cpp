@@ -34,9 +34,6 @@ KeysView::KeysView(ClusterKeys &keys, KeyCommands &commands, QWidget *parent)
     , m_model(keys)
     , m_search(keys)
     , m_history(keys)
-    , m_create(makeSmallButton(u"newKeyButton"_s, tr("New key...")))
-    , m_edit(makeSmallButton(u"editKeyButton"_s, tr("Edit...")))
-    , m_delete(makeSmallButton(u"deleteKeysButton"_s, tr("Delete...")))
     , m_stores(new ViewSwitch(Qt::Horizontal))
     , m_prefix(makeSearchField(u"keyPrefix"_s, tr("Key prefix"), tr("Go to a prefix")))
     , m_query(makeSearchField(u"keySearch"_s, tr("Search keys"), tr("Search all keys (Enter)")))
@@ -53,9 +50,6 @@ KeysView::KeysView(ClusterKeys &keys, KeyCommands &commands, QWidget *parent)
     setUpContextMenu();
     m_notice->setNextStep(tr("Try again"), [this] { isSearching() ? search() : refresh(); });
 
-    connect(m_create, &QPushButton::clicked, this, &KeysView::create);
-    connect(m_edit, &QPushButton::clicked, this, &KeysView::edit);
-    connect(m_delete, &QPushButton::clicked, this, &KeysView::remove);
     connect(m_stores, &ViewSwitch::currentChanged, this, [this] {
         openTree();
         search();
@@ -106,8 +100,7 @@ void KeysView::setUpLayout()
     auto *details = new KeyDetails(m_keys, m_history);
     connect(details, &KeyDetails::instanceRequested, this, &KeysView::instanceRequested);
     connect(details, &KeyDetails::leaseRequested, this, &KeysView::leaseRequested);
-    setParts({.buttons = {m_create, m_edit, m_delete},
-              .controls = {m_stores, m_prefix, m_query, m_inValues, m_progress, m_cancel},
+    setParts({.controls = {m_stores, m_prefix, m_query, m_inValues, m_progress, m_cancel},
               .lists = {m_tree, m_matches},
               .details = details});
     m_stores->setVisible(m_apis.size() > 1);
@@ -117,23 +110,24 @@ void KeysView::setUpContextMenu()
 {
     QWidget *lists = m_lists->parentWidget();
     lists->setContextMenuPolicy(Qt::ActionsContextMenu);
-    const auto add = [&](const QString &text, const QKeySequence &keys) {
-        QAction *action = lists->addAction(text, keys);
+    const auto add = [&](const QString &text, const QKeySequence &keys, auto slot) {
+        QAction *action = lists->addAction(text, keys, this, slot);
         action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
         return action;
     };
-    QAction *copy = add(tr("Copy key"), QKeySequence::Copy);
-    connect(copy, &QAction::triggered, this, [this] {
+    add(tr("Copy key"), QKeySequence::Copy, [this] {
         QGuiApplication::clipboard()->setText(keyText(selectedKey() + selectedPrefix()));
     });
-    for (const auto &[button, key] :
-         {std::pair(m_create, Qt::Key_Insert), std::pair(m_edit, Qt::Key_F2),
-          std::pair(m_delete, Qt::Key_Delete)}) {
-        QAction *action = add(button->text(), key);
-        connect(action, &QAction::triggered, button, &QPushButton::click);
-        connect(this, &KeysView::selectionChanged, action,
-                [action, button = button] { action->setEnabled(button->isEnabled()); });
-    }
+    QAction *create = add(tr("New key..."), Qt::Key_Insert, &KeysView::create);
+    QAction *edit = add(tr("Edit..."), Qt::Key_F2, &KeysView::edit);
+    QAction *remove = add(tr("Delete..."), Qt::Key_Delete, &KeysView::remove);
+    connect(this, &KeysView::selectionChanged, lists, [=, this] {
+        create->setEnabled(canCreate().isEnabled());
+        edit->setEnabled(canEdit().isEnabled());
+        remove->setEnabled(canDelete().isEnabled());
+    });
+    m_matches->copyAction()->setShortcut({});
+    m_matches->insertActions(m_matches->copyAction(), lists->actions());
 }
 
 Api KeysView::api() const
@@ -150,7 +144,7 @@ QString KeysView::selectedKey() const
 {
     if (isSearching()) {
         const QModelIndex index = m_matches->selectionModel()->selectedRows().value(0);
-        return m_search.matches().items().value(index.row()).key;
+        return index.isValid() ? m_search.matches().at(index.row()).key : QString();
     }
     const QModelIndex index = m_tree->selectionModel()->selectedRows().value(0);
     return m_model.kind(index) == KeyTreeModel::Kind::Key ? m_model.key(index) : QString();
@@ -236,9 +230,6 @@ void KeysView::showState()
     m_progress->setMaximum(m_search.total() > 0 ? 100 : 0);
     m_progress->setValue(int(100 * m_search.searched() / std::max<qint64>(m_search.total(), 1)));
     setDetailsVisible(!m_history.key().isEmpty());
-    showAvailability(m_create, canCreate());
-    showAvailability(m_edit, canEdit());
-    showAvailability(m_delete, canDelete());
     Q_EMIT selectionChanged();
 }
 

@@ -62,9 +62,6 @@ private:
     KeyTreeModel m_model;
     KeySearch m_search;
     KeyHistory m_history;
-    QPushButton *m_create;
-    QPushButton *m_edit;
-    QPushButton *m_delete;
     ViewSwitch *m_stores;
     QLineEdit *m_prefix;
     QLineEdit *m_query;

@@ -9,7 +9,6 @@
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/pagelayout.h"
-#include "gui/widgets/signdelegate.h"
 #include "gui/widgets/tableview.h"
 #include "model/base/durationtext.h"
 #include "model/base/timetext.h"
@@ -37,7 +36,6 @@ LeasesView::LeasesView(ClusterKeys &keys, KeyCommands &commands, int queriesPerS
     , m_model(keys, queriesPerSecond)
     , m_query(makeSearchField(u"leaseSearch"_s, tr("Search leases"),
                               tr("Search by hexadecimal or decimal ID, key or service")))
-    , m_revoke(makeSmallButton(u"revokeButton"_s, tr("Revoke...")))
     , m_table(new TableView)
     , m_empty(new EmptyState)
     , m_facts(makeFittedFacts(tr("Lease details")))
@@ -46,15 +44,11 @@ LeasesView::LeasesView(ClusterKeys &keys, KeyCommands &commands, int queriesPerS
     , m_keyTable(makeKeyTable(m_attached, u"leaseKeys"_s, tr("Attached keys")))
 {
     setUpTable();
-    setParts({.buttons = {m_revoke},
-              .controls = {m_query},
-              .lists = {m_table, m_empty},
-              .details = createDetails()});
+    setParts({.controls = {m_query}, .lists = {m_table, m_empty}, .details = createDetails()});
     m_query->setEnabled(m_hasLeases);
     m_notice->setNextStep(tr("Try again"), [this] { refresh(); });
 
     connect(m_query, &QLineEdit::textChanged, &m_model, &LeaseModel::setFilter);
-    connect(m_revoke, &QPushButton::clicked, this, &LeasesView::revoke);
     connect(&m_model, &LeaseModel::updated, this, &LeasesView::showState);
     connect(&m_model, &LeaseModel::updated, this, &LeasesView::readVisible, Qt::QueuedConnection);
     connect(&keys.session(), &Session::guardsChanged, this, &LeasesView::showDetails);
@@ -63,23 +57,19 @@ LeasesView::LeasesView(ClusterKeys &keys, KeyCommands &commands, int queriesPerS
 
 void LeasesView::setUpTable()
 {
-    m_table->setObjectName(u"leases"_s);
-    m_table->setAccessibleName(tr("Leases"));
-    m_table->setModel(&m_model);
+    m_table->setTable(m_model, u"leases"_s, tr("Leases"));
+    m_table->copyAction()->setShortcut({});
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_table->setItemDelegate(new SignDelegate(-1, {}, m_table));
-    m_table->setColumnWidths({23, 14, 12, 8, 12});
-    m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     QAction *copy = m_table->addAction(tr("Copy ID"), QKeySequence::Copy, this, [this] {
         if (const qint64 id = selectedLease())
             QGuiApplication::clipboard()->setText(leaseIdText(id));
     });
     QAction *revoke =
-        m_table->addAction(m_revoke->text(), Qt::Key_Delete, m_revoke, &QPushButton::click);
+        m_table->addAction(tr("Revoke..."), Qt::Key_Delete, this, &LeasesView::revoke);
     for (QAction *action : {copy, revoke})
         action->setShortcutContext(Qt::WidgetShortcut);
     connect(this, &LeasesView::selectionChanged, revoke,
-            [this, revoke] { revoke->setEnabled(m_revoke->isEnabled()); });
+            [this, revoke] { revoke->setEnabled(canRevoke().isEnabled()); });
     connect(m_table, &TableView::hovered, &m_model, &LeaseModel::setFrozen);
     connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this,
             &LeasesView::readVisible);
@@ -122,7 +112,7 @@ qint64 LeasesView::selectedLease() const
 QString LeasesView::selectedKey() const
 {
     const QModelIndex index = m_keyTable->selectionModel()->selectedRows().value(0);
-    return m_attached.items().value(std::max(index.row(), 0)).key;
+    return m_attached.rowCount() > 0 ? m_attached.at(std::max(index.row(), 0)).key : QString();
 }
 
 void LeasesView::readVisible()
@@ -191,7 +181,6 @@ void LeasesView::showDetails()
     m_attached.setItems(m_model.attachedKeys(id));
     setDetailsVisible(id != 0);
     showLinks();
-    showAvailability(m_revoke, canRevoke());
     Q_EMIT selectionChanged();
 }
 

@@ -52,7 +52,6 @@ private:
     LeaseModel m_model;
     KeyListModel m_attached;
     QLineEdit *m_query;
-    QPushButton *m_revoke;
     TableView *m_table;
     EmptyState *m_empty;
     FactsView *m_facts;

@@ -42,11 +42,6 @@ ListPage::ListPage(const QString &title, QWidget *parent)
 
 void ListPage::setParts(const Parts &parts)
 {
-    QBoxLayout *heading = makeControlRow();
-    heading->setContentsMargins(0, 0, Measures::cellPadding(), 0);
-    heading->addWidget(m_title, 1);
-    for (QWidget *button : parts.buttons)
-        heading->addWidget(button);
     QBoxLayout *controls = makeControlRow();
     for (QWidget *control : parts.controls)
         controls->addWidget(control, qobject_cast<QLineEdit *>(control) ? 1 : 0);
@@ -65,7 +60,7 @@ void ListPage::setParts(const Parts &parts)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(0);
-    layout->addLayout(heading);
+    layout->addWidget(m_title);
     layout->addLayout(controls);
     layout->addWidget(splitter, 1);
     layout->addWidget(m_notice);

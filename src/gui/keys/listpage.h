@@ -9,7 +9,7 @@ class NoticeBar;
 class PageLayout;
 class TitleLine;
 
-/// The frame of the Keys and Leases views: a title with buttons, a row of controls, one of several
+/// The frame of the Keys and Leases views: a title, a row of controls, one of several
 /// lists with details beside it, and a notice. Tab visits them in that order; setFocus() goes to
 /// the current list.
 class ListPage : public QWidget
@@ -21,7 +21,6 @@ public:
 protected:
     struct Parts
     {
-        QList<QWidget *> buttons;
         QList<QWidget *> controls; ///< text fields share the spare width
         QList<QWidget *> lists;
         QWidget *details = nullptr;

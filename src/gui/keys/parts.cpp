@@ -7,12 +7,10 @@
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/rowdelegate.h"
 #include "gui/widgets/tableview.h"
-#include "gui/widgets/writeguards.h"
 #include "model/keys/keylistmodel.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QBoxLayout>
-#include <QHeaderView>
 #include <QLineEdit>
 #include <QPainter>
 #include <QPushButton>
@@ -47,12 +45,6 @@ protected:
 
 } // namespace
 
-void showAvailability(QPushButton *button, const Availability &availability)
-{
-    showRefusal(button, availability.refusal);
-    button->setEnabled(availability.hasTarget && availability.refusal.isEmpty());
-}
-
 QPushButton *makeSmallButton(const QString &objectName, const QString &text)
 {
     auto *button = new QPushButton(text);
@@ -82,14 +74,9 @@ QBoxLayout *makeControlRow()
 TableView *makeKeyTable(KeyListModel &model, const QString &objectName, const QString &name)
 {
     auto *table = new TableView;
-    table->setObjectName(objectName);
-    table->setAccessibleName(name);
-    table->setModel(&model);
+    table->setTable(model, objectName, name);
     table->setSelectionMode(QAbstractItemView::SingleSelection);
     table->setItemDelegate(new KeyListDelegate(table));
-    table->setColumnWidths({0, 24});
-    table->header()->setStretchLastSection(false);
-    table->header()->setSectionResizeMode(KeyListModel::Key, QHeaderView::Stretch);
     return table;
 }
 

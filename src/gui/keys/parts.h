@@ -19,8 +19,9 @@ struct Availability
 {
     bool hasTarget = false; ///< something is selected that it applies to
     QString refusal{};      ///< why it is not allowed; empty: it is
+
+    bool isEnabled() const { return hasTarget && refusal.isEmpty(); }
 };
-void showAvailability(QPushButton *button, const Availability &availability);
 
 QPushButton *makeSmallButton(const QString &objectName, const QString &text);
 QLineEdit *makeSearchField(const QString &objectName, const QString &name, const QString &hint);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "gui/overview/summarydelegate.h"
 
-#include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
 #include "model/items/summarymodel.h"
@@ -12,37 +11,20 @@
 
 namespace EtcdRegistry {
 
-/// Each version gets room for its label, and a share of the rest. False: the labels do not fit.
-static bool paintVersionMix(QPainter &painter, const QRect &rect, const QPalette &palette,
+/// A bar below the text, with a segment for each version in proportion to its instances.
+static void paintVersionMix(QPainter &painter, const QRect &rect, const QPalette &palette,
                             const QList<SummaryModel::VersionShare> &shares)
 {
-    const QFont font = Theme::smallFont(painter.font());
-    const int gap = Measures::hairGap(), padding = Measures::narrowGap();
-    const auto minWidth = [&](const QString &label) {
-        return QFontMetrics(font).horizontalAdvance(label) + 2 * padding;
-    };
-    int spare = rect.width() + gap, total = 0;
-    for (const auto &share : shares) {
-        spare -= minWidth(share.label) + gap;
+    int total = 0;
+    for (const auto &share : shares)
         total += share.count;
-    }
-    if (spare < 0 || total == 0)
-        return false;
-    painter.setFont(font);
-    painter.setRenderHint(QPainter::Antialiasing);
-    QRectF bar = rect.adjusted(0, gap + 1, 0, -gap - 1);
+    QRectF bar(rect.left(), rect.bottom() - Measures::narrowGap(), 0, Measures::lifeBarHeight());
+    QColor ink = Theme::color(Theme::Role::Accent, palette);
     for (const auto &share : shares) {
-        using enum Theme::Role;
-        const bool isHighest = &share == &shares.first();
-        bar.setWidth(minWidth(share.label) + double(spare) * share.count / total);
-        painter.setPen(Qt::NoPen);
-        painter.setBrush(Theme::color(isHighest ? Accent : Line, palette));
-        painter.drawRoundedRect(bar, Measures::cornerRadius(), Measures::cornerRadius());
-        painter.setPen(Theme::color(isHighest ? Base : Text, palette));
-        painter.drawText(bar.adjusted(padding, 0, 0, 0), Qt::AlignVCenter, share.label);
-        bar.moveLeft(bar.right() + gap);
+        bar.setWidth(double(rect.width() - shares.size()) * share.count / total);
+        painter.fillRect(bar, std::exchange(ink, palette.color(QPalette::Dark)));
+        bar.moveLeft(bar.right() + 1);
     }
-    return true;
 }
 
 static void paintCountChart(QPainter &painter, const QRect &cell, const QList<int> &counts,
@@ -103,14 +85,15 @@ void SummaryDelegate::paintCell(QPainter &painter, const QRect &rect,
         return painter.drawText(rect, Qt::AlignVCenter,
                                 Theme::elided(painter, index.data().toString(), rect.width()));
     case Summary::Versions:
-        if (const auto shares = m_model.versions(index.row()); shares.size() < 2)
-            paintText(painter, rect, option, index, Theme::Role::Dim);
-        else if (!paintVersionMix(painter, rect, option.palette, shares))
-            paintText(painter, rect, option, index, Theme::Role::Accent);
-        return;
+        if (const auto shares = SummaryModel::versions(m_model.at(index.row()));
+            shares.size() > 1) {
+            paintVersionMix(painter, rect, option.palette, shares);
+            return paintText(painter, rect.translated(0, -Measures::hairGap()), option, index);
+        }
+        return paintText(painter, rect, option, index, Theme::Role::Dim);
     case Summary::LastHour:
         return paintCountChart(painter, rect,
-                               m_model.lastHour(index.row())
+                               m_model.lastHour(m_model.at(index.row()))
                                    .mid(ServiceStats::window.count() - m_model.chartMinutes()),
                                ink, option.palette.color(QPalette::Dark));
     default:

@@ -21,13 +21,18 @@ SummaryView::SummaryView(Summary::Kind kind, const Session &session, const Insta
     , m_instances(instances)
     , m_model(kind)
 {
-    setObjectName(kind == Summary::Kind::Host ? u"hosts"_s : u"overview"_s);
-    setAccessibleName(kind == Summary::Kind::Host ? tr("Hosts") : tr("Services"));
-    TableView::setModel(&m_model);
+    const bool showsHosts = kind == Summary::Kind::Host;
+    m_fitter = &setTable(m_model, showsHosts ? u"hosts"_s : u"overview"_s,
+                         showsHosts ? tr("Hosts") : tr("Services"));
     setSelectionMode(SingleSelection);
     auto *delegate = new SummaryDelegate(m_model, this);
     setItemDelegate(delegate);
-    setUpColumns();
+    header()->setSortIndicatorClearable(false);
+    header()->setSortIndicator(Summary::Status, Qt::AscendingOrder);
+    header()->setSectionResizeMode(Summary::State, QHeaderView::Fixed);
+    setColumnHidden(Summary::LastHour, showsHosts);
+    setColumnHidden(Summary::Services, !showsHosts);
+    hideEmptyColumns();
 
     m_throttle.setSingleShot(true);
     m_pointing.setSingleShot(true);
@@ -41,58 +46,35 @@ SummaryView::SummaryView(Summary::Kind kind, const Session &session, const Insta
     connect(header(), &QHeaderView::sortIndicatorChanged, this, &SummaryView::invalidate);
     connect(&session, &Session::ticked, this, &SummaryView::tick);
     connect(&session, &Session::silenceChanged, delegate, &RowDelegate::setPale);
-    connect(this, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {
-        Q_EMIT opened(m_model.rows().at(index.row()).totals);
-    });
-}
-
-void SummaryView::setUpColumns()
-{
-    using enum Summary::Column;
-    setSortingEnabled(true);
-    header()->setSortIndicator(Status, Qt::AscendingOrder);
-    setColumnWidths({5, 25, 24, 13, 38, 34, 22, 40, 50, 19});
-    header()->setSectionResizeMode(State, QHeaderView::Fixed);
-    const bool showsHosts = m_model.kind() == Summary::Kind::Host;
-    setColumnHidden(LastHour, showsHosts);
-    setColumnHidden(Lost, !showsHosts);
-    setColumnHidden(Services, !showsHosts);
-    m_fitter = new ColumnFitter(*this,
-                                {{LastHour, 15},
-                                 {Services, 34},
-                                 {Lost, 22},
-                                 {Name, 18},
-                                 {Registry, 16},
-                                 {Versions, 28},
-                                 {Status, 27},
-                                 {LastChange, 19}},
-                                {LastChange, LastHour, Registry, Instances});
-    hideEmptyColumns();
+    connect(this, &QAbstractItemView::clicked, this,
+            [this](const QModelIndex &index) { Q_EMIT opened(m_model.at(index.row()).totals); });
 }
 
 void SummaryView::hideEmptyColumns()
 {
-    bool hasGroups = false, hasVersions = false;
+    bool hasGroups = false, hasVersions = false, hasLosses = false;
     for (const Summary &row : m_model.rows()) {
         const ServiceCounts &first = m_model.rows().first().totals;
         hasGroups |=
             row.totals.registry != first.registry || row.totals.nameSpace != first.nameSpace;
+        hasLosses |= !row.lostServices.isEmpty();
         hasVersions |=
             !row.totals.stats.versions.isEmpty() && !row.totals.stats.versions.lastKey().isEmpty();
     }
-    if (const std::pair filled(hasGroups, hasVersions);
+    if (const std::tuple filled(hasGroups, hasVersions, hasLosses);
         std::exchange(m_filledColumns, filled) == filled)
         return;
     m_fitter->widen();
     setColumnHidden(Summary::Registry, !hasGroups);
     setColumnHidden(Summary::Versions, !hasVersions);
+    setColumnHidden(Summary::Lost, !hasLosses);
     m_fitter->fit();
 }
 
 void SummaryView::tick()
 {
     m_model.setNow(m_session.isPaused() ? m_model.now() : Instance::Clock::now(),
-                   m_session.isSilent());
+                   m_session.isSilent(), m_session.knowsPast());
     if (!isVisible() || !m_nextRepaint.hasExpired())
         return;
     m_nextRepaint.setRemainingTime(900ms);
@@ -101,7 +83,7 @@ void SummaryView::tick()
     const bool chartsMove = std::exchange(m_paintedMinute, minute) != minute;
     const auto [first, last] = visibleRows();
     for (int row = first; row >= 0 && row <= last; ++row) {
-        const Summary &summary = m_model.rows().at(row);
+        const Summary &summary = m_model.at(row);
         const bool isAll = chartsMove || summary.totals.downSince.isValid();
         if (isAll || summary.totals.stats.lastChange.isExact())
             updateCells(m_model.index(row, isAll ? 0 : Summary::LastChange),
@@ -139,6 +121,7 @@ void SummaryView::refresh()
         m_isWorking = false;
         m_throttle.start(table.rows.size() > 100 ? 200ms : 0ms);
         const bool isAtTop = verticalScrollBar()->value() == 0;
+        tick();
         m_model.apply(table, m_instances.titles());
         if (isAtTop) { // a new outage matters more than the place of the selected row
             executeDelayedItemsLayout();

@@ -33,7 +33,6 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void setUpColumns();
     void hideEmptyColumns();
     void tick();
     void invalidate();
@@ -43,7 +42,7 @@ private:
     const InstanceModel &m_instances;
     SummaryModel m_model;
     ColumnFitter *m_fitter = nullptr;
-    std::optional<std::pair<bool, bool>> m_filledColumns; ///< registry and versions
+    std::optional<std::tuple<bool, bool, bool>> m_filledColumns; ///< registry, versions, lost
     bool m_isStale = true;
     bool m_isWorking = false;
     QTimer m_throttle;

@@ -4,12 +4,10 @@
 #include "base/plaintext.h"
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
-#include "gui/widgets/rowdelegate.h"
 #include "gui/widgets/signlabel.h"
 #include "gui/widgets/tableview.h"
 #include "model/rows/rowoverlay.h"
 
-#include <QAbstractTableModel>
 #include <QBoxLayout>
 #include <QFrame>
 #include <QProgressBar>
@@ -19,76 +17,18 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-class PreviewModel : public QAbstractTableModel
-{
-public:
-    enum Column { NameSpace, Service, Address, Columns };
-
-    using QAbstractTableModel::QAbstractTableModel;
-
-    void setInstances(const QList<InstancePtr> &instances)
-    {
-        if (instances == m_instances)
-            return;
-        beginResetModel();
-        m_instances = instances;
-        endResetModel();
-    }
-
-    bool hasNameSpaces() const
-    {
-        return std::ranges::any_of(
-            m_instances, [](const InstancePtr &each) { return !each->nameSpace.isEmpty(); });
-    }
-
-    int rowCount(const QModelIndex &parent = {}) const override
-    {
-        return parent.isValid() ? 0 : int(m_instances.size());
-    }
-
-    int columnCount(const QModelIndex &parent = {}) const override
-    {
-        return parent.isValid() ? 0 : Columns;
-    }
-
-    QVariant data(const QModelIndex &index, int role) const override
-    {
-        if (role != Qt::DisplayRole)
-            return {};
-        const Instance &instance = *m_instances.at(index.row());
-        return index.column() == Address
-                   ? addressText(instance)
-                   : plainLine(index.column() == Service ? instance.service : instance.nameSpace);
-    }
-
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override
-    {
-        if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
-            return {};
-        return section == NameSpace ? LoadingView::tr("Namespace")
-               : section == Service ? LoadingView::tr("Service")
-                                    : LoadingView::tr("Address");
-    }
-
-private:
-    QList<InstancePtr> m_instances;
-};
-
 LoadingView::LoadingView(QWidget *parent)
     : QWidget(parent)
-    , m_model(new PreviewModel(this))
+    , m_model({{tr("Service"), &Instance::service, serviceFormat},
+               {tr("Namespace"), &Instance::nameSpace, registryFormat},
+               {tr("Address"), [](const InstancePtr &each) { return addressText(*each); }}},
+              &Instance::key)
     , m_table(new TableView)
     , m_message(new SignLabel)
     , m_progress(new QProgressBar)
     , m_cancel(new QPushButton(tr("Cancel")))
 {
-    m_table->setObjectName(u"preview"_s);
-    m_table->setAccessibleName(tr("First instances"));
-    m_table->setModel(m_model);
-    m_table->setSortingEnabled(false);
-    m_table->setItemDelegate(new RowDelegate(m_table));
-    m_table->setSelectionMode(QAbstractItemView::NoSelection);
-    m_table->setColumnWidths({24, 36, 48});
+    m_table->setTable(m_model, u"preview"_s, tr("First instances"));
     m_message->setSign(InstanceState::Unchecked);
     m_progress->setAccessibleName(tr("Loading progress"));
     m_progress->setTextVisible(false);
@@ -137,8 +77,9 @@ void LoadingView::refresh()
         all.total += each.total;
         all.preview += each.preview;
     }
-    m_model->setInstances(all.preview);
-    m_table->setColumnHidden(PreviewModel::NameSpace, !m_model->hasNameSpaces());
+    m_model.setRows(all.preview);
+    m_table->setColumnHidden(
+        1, std::ranges::all_of(all.preview, &QString::isEmpty, &Instance::nameSpace));
     // A full bar would look finished, and the total is a lower bound.
     m_progress->setRange(0, int(std::max(all.total, all.received + 1)));
     m_progress->setValue(int(all.received));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "live/loadprogress.h"
+#include "model/items/columnmodel.h"
 
 #include <QMap>
 #include <QWidget>
@@ -11,7 +12,6 @@ class QPushButton;
 
 namespace EtcdRegistry {
 
-class PreviewModel;
 class SignLabel;
 class TableView;
 
@@ -36,7 +36,7 @@ private:
     void refresh();
 
     QMap<RegistryId, LoadProgress> m_registries;
-    PreviewModel *m_model;
+    ColumnModel<InstancePtr> m_model;
     TableView *m_table;
     SignLabel *m_message;
     QProgressBar *m_progress;

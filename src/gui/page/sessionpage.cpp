@@ -8,7 +8,6 @@
 #include "gui/browser/filterfield.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/servicemenu.h"
-#include "gui/browser/statechips.h"
 #include "gui/demo/demopanel.h"
 #include "gui/edit/editcommands.h"
 #include "gui/history/historyview.h"
@@ -17,7 +16,6 @@
 #include "gui/page/recordings.h"
 #include "gui/page/secretprompter.h"
 #include "gui/scenario/scenarios.h"
-#include "gui/style/colors.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
@@ -33,7 +31,6 @@
 
 #include <QBoxLayout>
 #include <QDialog>
-#include <QPainter>
 
 #include <algorithm>
 
@@ -78,18 +75,14 @@ SessionPage::~SessionPage()
 
 void SessionPage::setUpTools()
 {
-    m_chips = new StateChips;
     m_filter = new FilterField;
     m_tools->hide();
     auto *row = new QHBoxLayout(m_tools);
     row->setContentsMargins({});
     row->addStretch();
-    row->addWidget(m_chips);
     m_filter->setMinimumWidth(Measures::characters(23));
     m_filter->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     row->addWidget(m_filter);
-    connect(m_chips, &StateChips::chosenByUser, this,
-            [this](std::optional<InstanceState> state) { m_browser->setStateFilter(state); });
     connect(m_filter, &FilterField::resultsWanted, this,
             [this] { m_browser->instances()->enter(); });
     connect(m_filter, &FilterField::faultChanged, this, [this](const QString &fault) {
@@ -137,18 +130,6 @@ void SessionPage::nameIt()
         m_title = tr("%1 (read-only)").arg(m_title);
     if (isProduction())
         m_title = tr("%1 (production)").arg(m_title);
-}
-
-/// Paints the frame by which a cluster in production is recognised.
-void SessionPage::paintEvent(QPaintEvent *event)
-{
-    QWidget::paintEvent(event);
-    if (!isProduction())
-        return;
-    QPainter painter(this);
-    const int width = 2 * layout()->contentsMargins().left(); // half of it is outside
-    painter.setPen(QPen(Theme::color(Theme::Role::Error, palette()), width));
-    painter.drawRect(rect());
 }
 
 void SessionPage::openDemo(const DemoOptions &options)
@@ -297,9 +278,6 @@ void SessionPage::showGuards()
 {
     nameIt();
     m_commands->setClusterName(m_title);
-    const int frame = isProduction() ? Measures::hairGap() + 1 : 0;
-    layout()->setContentsMargins(frame, frame, frame, frame);
-    update();
     Q_EMIT titleChanged();
     Q_EMIT offersChanged();
 }
@@ -350,32 +328,20 @@ void SessionPage::makeBrowser()
     connect(m_browser, &Browser::clearFilterRequested, this, &SessionPage::clearFilter);
     connect(m_browser, &Browser::selectionChanged, this, &SessionPage::offersChanged);
     connect(m_commands, &Commands::joined, m_browser, &Browser::chooseJoined);
-    const InstanceModel &instances = m_browser->instances()->model();
-    const auto showCounts = [this, &instances] { m_chips->setCounts(instances.scopeCounts()); };
-    connect(&instances, &InstanceModel::arranged, m_chips, showCounts);
-    showCounts();
-    const auto showTools = [this] { // they would seem to count and filter problems or nodes
-        m_chips->setVisible(m_browser->page() == Browser::Page::Services);
-        m_filter->setVisible(!m_chips->isHidden());
+    const auto showTools = [this] { // it would seem to filter problems or nodes
+        m_filter->setVisible(m_browser->page() == Browser::Page::Services);
     };
     connect(m_browser, &Browser::selectionChanged, this, showTools);
     showTools();
-    connect(m_session.get(), &Session::silenceChanged, m_chips, &StateChips::setPale);
-    m_chips->setPale(m_session->isSilent());
 }
 
 void SessionPage::restoreFilter()
 {
     const ViewSettings view = m_settings.view(viewName());
     m_filter->setText(view.filter.value());
-    if (const int state = view.state.value(); m_chips->has(InstanceState(state)))
-        chooseState(InstanceState(state));
-}
-
-void SessionPage::chooseState(std::optional<InstanceState> state)
-{
-    m_chips->choose(state);
-    m_browser->setStateFilter(state);
+    if (const int state = view.state.value();
+        state >= int(InstanceState::NoTtl) && state <= int(InstanceState::Down))
+        m_browser->instances()->setStateFilter(InstanceState(state));
 }
 
 void SessionPage::saveView()
@@ -384,7 +350,8 @@ void SessionPage::saveView()
         return;
     ViewSettings view = m_settings.view(viewName());
     view.filter.set(m_filter->text());
-    const auto state = m_chips->chosen();
+    const StateFilter filter = m_browser->instances()->model().arrangement().stateFilter();
+    const auto *state = filter ? std::get_if<InstanceState>(&*filter) : nullptr;
     view.state.set(state ? int(*state) : -1);
     m_browser->saveView();
 }
@@ -437,11 +404,6 @@ QString SessionPage::identity() const
     return isDemo() || !m_session ? m_title : m_connection.toString();
 }
 
-void SessionPage::fitTools(int width)
-{
-    m_chips->fit(width - m_filter->minimumWidth() - 3 * Measures::wideGap());
-}
-
 void SessionPage::focusFilter()
 {
     if (m_browser->keyPages().focusSearch())
@@ -457,14 +419,14 @@ void SessionPage::showHeld()
 {
     m_browser->setScope({});
     m_browser->instances()->setMode(InstancePanel::Mode::Instances);
-    chooseState(std::nullopt);
+    m_browser->instances()->setStateFilter(std::nullopt);
     m_filter->setText(u"held:yes"_s);
 }
 
 void SessionPage::clearFilter()
 {
     m_filter->clear();
-    chooseState(std::nullopt);
+    m_browser->instances()->setStateFilter(std::nullopt);
 }
 
 } // namespace EtcdRegistry

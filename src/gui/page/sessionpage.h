@@ -29,7 +29,6 @@ class Scenarios;
 class SecretPrompter;
 class Session;
 class Settings;
-class StateChips;
 struct DemoOptions;
 
 /// The page of one connection, from the first attempt to connect on. It owns the session, the demo
@@ -141,15 +140,11 @@ public:
     Alerts *alerts() const { return m_alerts; }
     Recordings *recordings() const { return m_recordings; } ///< null unless it is a demo
 
-    /// The state chips and the filter field, for the window's tool bar; deleted with the page.
+    /// The filter field, for the window's tool bar; deleted with the page.
     QWidget *tools() const { return m_tools; }
-    void fitTools(int width); ///< that they may take, in pixels
     void focusFilter();
     void showHeld(); ///< only that, in all services
     void clearFilter();
-
-protected:
-    void paintEvent(QPaintEvent *event) override;
 
 Q_SIGNALS:
     void waiting(const QString &what); ///< for what, in the user's language; until listed()
@@ -180,7 +175,6 @@ private:
     void showGuards();
     void makeBrowser();
     void restoreFilter();
-    void chooseState(std::optional<InstanceState> state);
     void followLoading();
     void showLoading();
     void tellPaused();
@@ -210,7 +204,6 @@ private:
     NoticeBar *m_paused;
     NoticeBar *m_guardNotice;
     QWidget *m_tools;
-    StateChips *m_chips = nullptr;
     FilterField *m_filter = nullptr;
     Browser *m_browser = nullptr;
     Commands *m_commands = nullptr;

@@ -18,10 +18,12 @@ namespace {
 Problem problemOf(Finding finding, RegistryId registry = {}, const RegistryTitles &titles = {})
 {
     Problem problem;
-    if (!finding.service.isEmpty())
-        problem.subject = titles.service({registry, finding.nameSpace, finding.service});
-    else
-        problem.subject = finding.where.isEmpty() ? ProblemFinder::tr("Cluster") : finding.where;
+    problem.subject = finding.where.isEmpty() ? ProblemFinder::tr("Cluster") : finding.where;
+    if (!finding.service.isEmpty()) {
+        problem.subject = finding.service;
+        problem.registry = finding.nameSpace.isEmpty() ? titles.registry(registry)
+                                                       : titles.group(registry, finding.nameSpace);
+    }
     // Counts and times change `what`, but each rule has its own constant advice.
     problem.identity = QStringList{registry.toString(), finding.nameSpace,
                                    finding.service.isEmpty() ? finding.where : finding.service,

@@ -16,6 +16,7 @@ struct Problem
 {
     Finding finding;
     QString subject{};                  ///< the service or node; of a heading: the title
+    QString registry{};                 ///< and namespace, of a service
     std::optional<ServiceId> service{}; ///< if it is about a service as a whole
     int groupSize = 0;                  ///< only headings have one
     QString identity{};                 ///< unique in its group, and stable while the problem lasts

@@ -9,6 +9,22 @@
 
 namespace EtcdRegistry {
 
+static QString problemText(const Problem &line)
+{
+    return line.isHeading() ? line.finding.advice : line.finding.what;
+}
+
+ProblemModel::ProblemModel(QObject *parent)
+    : ColumnModel(
+        {{tr("Affected"), subjectOf, ColumnFormat::fitted(30, 46)},
+         {tr("Registry"), &Problem::registry, registryFormat},
+         {tr("Problem"), problemText, ColumnFormat{60, 50}}},
+        [](const Problem &line) -> QString {
+            return QString::number(line.group()) + u' ' + line.identity;
+        },
+        parent)
+{}
+
 void ProblemModel::setProblems(const std::vector<Problem> &problems)
 {
     m_all = problems;
@@ -17,17 +33,11 @@ void ProblemModel::setProblems(const std::vector<Problem> &problems)
 
 void ProblemModel::merge()
 {
-    std::vector<Problem> wanted;
+    QList<Problem> wanted;
     std::ranges::copy_if(m_all, std::back_inserter(wanted), [this](const Problem &each) {
         return each.isHeading() || !m_collapsed.contains(each.group());
     });
-    const auto update = [this](int row, Problem with) {
-        m_shown[row] = std::move(with);
-        return false; // one signal for all: a view lays itself out again for each
-    };
-    mergeSorted(m_shown, std::move(wanted), std::less(), update, steps());
-    if (!m_shown.empty())
-        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+    setRows(wanted);
 }
 
 int ProblemModel::count(Finding::Severity severity) const
@@ -54,48 +64,33 @@ void ProblemModel::setCollapsed(int row, bool collapsed)
     merge();
 }
 
-int ProblemModel::rowCount(const QModelIndex &parent) const
+TableModel::SortKey ProblemModel::sortKey(int item, int column) const
 {
-    return parent.isValid() ? 0 : int(m_shown.size());
+    const Problem &line = items().at(item);
+    return {2 * line.group() + int(!line.isHeading()), 0, ColumnModel::sortKey(item, column).text};
 }
 
-int ProblemModel::columnCount(const QModelIndex &parent) const
+QString ProblemModel::spokenRow(int row) const
 {
-    return parent.isValid() ? 0 : ColumnCount;
+    const Problem &line = problem(row);
+    QStringList parts{ColumnModel::spokenRow(row)};
+    if (line.finding.severity != Finding::Severity::Unknown)
+        parts.prepend(line.finding.severity == Finding::Severity::Error ? tr("Error")
+                                                                        : tr("Warning"));
+    if (line.isHeading())
+        parts += isCollapsed(row) ? tr("collapsed") : tr("expanded");
+    return parts.join(u", ");
 }
 
-QVariant ProblemModel::data(const QModelIndex &index, int role) const
+QString ProblemModel::subjectOf(const Problem &line)
 {
-    if (!checkIndex(index, CheckIndexOption::IndexIsValid))
-        return {};
-    const Problem &line = problem(index.row());
-    if (role == Qt::AccessibleDescriptionRole) {
-        QStringList parts{spokenRow(index.row())};
-        if (line.finding.severity != Finding::Severity::Unknown)
-            parts.prepend(line.finding.severity == Finding::Severity::Error ? tr("Error")
-                                                                            : tr("Warning"));
-        if (line.isHeading())
-            parts += isCollapsed(index.row()) ? tr("collapsed") : tr("expanded");
-        return parts.join(u", ");
-    }
-    if (role != Qt::DisplayRole)
-        return {};
-    if (index.column() == Text)
-        return plainLine(line.isHeading() ? line.finding.advice : line.finding.what);
     if (!line.isHeading())
-        return plainLine(line.subject);
+        return line.subject;
     const QString size = QLocale().toString(line.groupSize);
     return line.groupSize > ProblemFinder::maxPerGroup
                ? tr("%1 (first %2 of %3)")
                      .arg(line.subject, QLocale().toString(ProblemFinder::maxPerGroup), size)
                : tr("%1 (%2)").arg(line.subject, size);
-}
-
-QVariant ProblemModel::headerData(int section, Qt::Orientation orientation, int role) const
-{
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
-        return {};
-    return section == Subject ? tr("Affected") : tr("Problem");
 }
 
 } // namespace EtcdRegistry

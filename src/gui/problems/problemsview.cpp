@@ -14,7 +14,6 @@
 
 #include <QApplication>
 #include <QBoxLayout>
-#include <QClipboard>
 #include <QKeyEvent>
 #include <QPainter>
 #include <QPushButton>
@@ -50,7 +49,7 @@ protected:
         const Problem &problem = m_model.problem(index.row());
         if (problem.isHeading() && !isSelected(option))
             painter.fillRect(option.rect, Theme::color(Theme::Role::Window, option.palette));
-        if (index.column() == ProblemModel::Text)
+        if (index.column() != ProblemModel::Subject)
             return paintText(painter, rect, option, index,
                              problem.isHeading() ? Theme::Role::Dim : Theme::Role::Text);
         if (problem.isHeading()) {
@@ -107,11 +106,11 @@ ProblemsView::ProblemsView(Session &session, QWidget *parent)
     m_pages->addWidget(createList());
 
     connect(m_monitor, &ProblemMonitor::found, this, [this](const std::vector<Problem> &problems) {
-        const int before = count();
+        const std::pair before(count(), errorCount());
         m_model->setProblems(problems);
         showSummary();
         showDetails();
-        if (count() != before)
+        if (std::pair(count(), errorCount()) != before)
             Q_EMIT countChanged();
     });
     showPending();
@@ -120,12 +119,9 @@ ProblemsView::ProblemsView(Session &session, QWidget *parent)
 
 QWidget *ProblemsView::createList()
 {
-    m_table->setObjectName(u"problems"_s);
-    m_table->setAccessibleName(tr("Problems"));
-    m_table->setModel(m_model);
+    m_table->setTable(*m_model, u"problems"_s, tr("Problems"));
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setItemDelegate(new ProblemDelegate(*m_model, m_table));
-    m_table->setColumnWidths({46});
     m_table->installEventFilter(this);
     m_details->setAccessibleName(tr("Problem details"));
     m_details->setFixedHeight(Measures::units(76));
@@ -162,6 +158,11 @@ QWidget *ProblemsView::createList()
 int ProblemsView::count() const
 {
     return m_model->count(Finding::Severity::Error) + m_model->count(Finding::Severity::Warning);
+}
+
+int ProblemsView::errorCount() const
+{
+    return m_model->count(Finding::Severity::Error);
 }
 
 void ProblemsView::setActive(bool active)
@@ -243,8 +244,7 @@ bool ProblemsView::eventFilter(QObject *watched, QEvent *event)
     const auto *press = static_cast<QKeyEvent *>(event);
     const int key = press->modifiers() & ~Qt::KeypadModifier ? 0 : press->key();
     const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
-    const bool isCopy = press->matches(QKeySequence::Copy);
-    if (!isEnter && !isCopy && key != Qt::Key_Left && key != Qt::Key_Right)
+    if (!isEnter && key != Qt::Key_Left && key != Qt::Key_Right)
         return false;
     event->accept(); // the window has shortcuts with the same keys
     if (!isPress)
@@ -252,8 +252,6 @@ bool ProblemsView::eventFilter(QObject *watched, QEvent *event)
     const int row = m_table->currentIndex().row();
     if (isEnter)
         activate(m_table->currentIndex());
-    else if (isCopy)
-        QGuiApplication::clipboard()->setText(m_table->selectedText(m_table->visibleColumns()));
     else if (m_model->problem(row).isHeading())
         m_model->setCollapsed(row, key == Qt::Key_Left);
     else if (key == Qt::Key_Left)

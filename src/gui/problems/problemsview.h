@@ -27,6 +27,7 @@ public:
     explicit ProblemsView(Session &session, QWidget *parent = nullptr);
 
     int count() const; ///< errors and warnings; what could not be checked does not count
+    int errorCount() const;
     /// False while the cluster's tab is hidden: nothing is evaluated, and count() keeps its value.
     void setActive(bool active);
 

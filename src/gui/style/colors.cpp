@@ -38,6 +38,10 @@ constexpr Shade shadeOf(Role role)
         return {0xffcf222e, 0xfff9544c};
     case Role::ErrorBase:
         return {0xfffff0ef, 0xff341a1e};
+    case Role::Production:
+        return {0xff6639ba, 0xffb083f0};
+    case Role::ProductionBase:
+        return {0xffebe2fb, 0xff30264a};
     case Role::JsonKey:
         return {0xff0550ae, 0xff6cb6ff};
     case Role::JsonString:
@@ -168,9 +172,9 @@ QColor identityColor(const QString &text, const QPalette &palette)
         hues, [&](const Hue &hue) { return text == QLatin1StringView(hue.keyword); });
     const quint8 hash =
         quint8(QCryptographicHash::hash(text.toUtf8(), QCryptographicHash::Md5).front());
-    // An automatic colour is never red, which stands for production.
+    // An automatic colour is between green and blue: the others mean trouble or production.
     const float hue =
-        chosen == hues.end() ? 0.1F + 0.75F * float(hash) / 256 : float(chosen->degrees) / 360.f;
+        chosen == hues.end() ? 0.25F + 0.42F * float(hash) / 256 : float(chosen->degrees) / 360.f;
     return QColor::fromHslF(hue, 0.6f, isDark(palette) ? 0.6f : 0.35f);
 }
 

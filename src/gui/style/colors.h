@@ -21,6 +21,8 @@ enum class Role {
     Selection,
     Error,
     ErrorBase, ///< the ground of something that is down
+    Production,
+    ProductionBase,
     JsonKey,
     JsonString,
     JsonNumber,

@@ -2,6 +2,7 @@
 #include "gui/style/measures.h"
 
 #include <QApplication>
+#include <QFontInfo>
 #include <QFontMetricsF>
 #include <QFormLayout>
 #include <QHeaderView>
@@ -88,7 +89,7 @@ void fitForm(QLayout &layout, const Scale &scale)
 
 double unit()
 {
-    return QFontMetrics(QApplication::font()).height() / 14.0;
+    return QFontInfo(QApplication::font()).pixelSize() / 12.0;
 }
 
 double scaleOf(const QFont &font)
@@ -103,7 +104,7 @@ int units(double count)
 
 int characters(int count)
 {
-    return qRound(count * QFontMetricsF(QApplication::font()).averageCharWidth());
+    return units(count * 6.08); // the average of DejaVu Sans, which is wider than most fonts
 }
 
 void setCompact(bool compact)

@@ -9,12 +9,12 @@ class QWidget;
 
 /// The sizes of things in the window, in pixels. All lengths are defined here, apart from those of
 /// the forms and the style sheet, which are stated in units(). They follow from the application's
-/// font, so that a larger font makes everything larger and nothing is cut off: heights and gaps
-/// from the height of a line, the widths of texts from the width of a character. Widgets call these
+/// font, so that a larger font makes everything larger and nothing is cut off. Only its size
+/// counts: a CJK font reports higher lines and characters twice as wide. Widgets call these
 /// functions when they are made or painted, in the GUI thread.
 namespace EtcdRegistry::Measures {
 
-/// A fourteenth of the height of a line: one pixel with DejaVu Sans of 9 pt at 96 dpi.
+/// A twelfth of the font's size: one pixel with 9 pt at 96 dpi.
 double unit();
 int units(double count);
 double scaleOf(const QFont &font); ///< how much larger it is than the application's

@@ -88,7 +88,10 @@ QToolButton[small="true"] { padding: 0; }
 #clusterTabs::tab:selected, #clusterTabs::tab:hover { background: $window; }
 #clusterTabs::tab:selected:focus { border-color: $accent; }
 #clusterTabs > QToolButton { background: $window; padding: 0; }
-QLabel[badge="production"] { background: $error; color: $base; border-radius: 3u; padding: 1u 4u; font-weight: 600; }
+QToolBar[production="true"] { background: $tint; border-bottom-color: $production; }
+        #rail QLabel { background: $warning; color: $base; border-radius: 6u; padding: 0 3u; font-weight: 600; }
+        #rail QLabel[error="true"] { background: $error; }
+        QLabel[badge="production"] { background: $production; color: $base; border-radius: 3u; padding: 1u 4u; font-weight: 600; }
 QLabel[badge="readOnly"] { background: $base; color: $text; border: 1px solid $dim; border-radius: 3u; padding: 0 3u; }
 QAbstractScrollArea::corner { background: $base; border: 0; }
 QScrollBar { background: transparent; border: 0; }
@@ -105,7 +108,10 @@ QScrollBar::add-page, QScrollBar::sub-page { background: transparent; }
         text.replace(match.capturedStart(), match.capturedLength(),
                      QString::number(pixels) + u"px"_s);
     }
-    const std::array<std::pair<QLatin1StringView, QColor>, 11> colors{{
+    const std::array<std::pair<QLatin1StringView, QColor>, 14> colors{{
+        {"$production"_L1, color(Role::Production, palette)},
+        {"$tint"_L1, color(Role::ProductionBase, palette)},
+        {"$warning"_L1, color(InstanceState::Late, palette)},
         {"$window"_L1, color(Role::Window, palette)},
         {"$base"_L1, color(Role::Base, palette)},
         {"$text"_L1, color(Role::Text, palette)},

@@ -94,12 +94,13 @@ void WallTile::paintEvent(QPaintEvent *)
                 largeMetrics.height());
     const auto text = [&](const QString &text, const QColor &color, Qt::Alignment alignment = {}) {
         painter.save();
-        // Below the name, a line shrinks by up to a third before it is cut.
-        if (const double share = line.width() / (metrics.horizontalAdvance(text) + 1);
-            share < 1 && painter.font().weight() != large.weight()) {
-            QFont smaller = font();
+        // A line shrinks before it is cut; the name, whose font is larger, shrinks further.
+        if (const double share = line.width() / (Theme::textWidth(painter.font(), text) + 1);
+            share < 1) {
+            QFont smaller = painter.font();
+            const double least = smaller.weight() == large.weight() ? 0.4 : 0.67;
             smaller.setPixelSize(
-                int(QFontInfo(smaller).pixelSize() * std::max(share * 0.97, 0.67)));
+                int(QFontInfo(smaller).pixelSize() * std::max(share * 0.97, least)));
             painter.setFont(smaller);
         }
         painter.setPen(color);

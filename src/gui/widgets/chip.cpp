@@ -8,12 +8,13 @@
 
 #include <QLocale>
 #include <QPainter>
+#include <QtMath>
 
 #include <utility>
 
 namespace EtcdRegistry {
 
-Chip::Chip(std::optional<InstanceState> state, QWidget *parent)
+Chip::Chip(StateFilter::value_type state, QWidget *parent)
     : QAbstractButton(parent)
     , m_state(state)
 {
@@ -23,20 +24,29 @@ Chip::Chip(std::optional<InstanceState> state, QWidget *parent)
     setFont(Theme::smallFont(font()));
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     setAttribute(Qt::WA_Hover);
+    setToolTip(tr("Show only services that are degraded"));
+    if (const auto *own = std::get_if<InstanceState>(&state)) {
+        m_sign = *own;
+        m_name = stateName(m_sign);
+        setToolTip(m_sign == InstanceState::Down
+                       ? tr("Show only services that are down, with their last instances")
+                       : tr("Show only instances in this state: %1. %2")
+                             .arg(m_name, stateMeaning(m_sign)));
+    }
     setCount(0);
 }
 
 void Chip::setCount(int count)
 {
     m_count = count;
-    m_largest = std::max(m_largest, count);
-    updateText();
+    setText(textFor(m_compact));
+    setAccessibleName(textFor(false));
 }
 
 void Chip::setCompact(bool compact)
 {
-    if (std::exchange(m_compact, compact) != compact)
-        updateText();
+    m_compact = compact;
+    setText(textFor(compact));
 }
 
 void Chip::setPale(bool pale)
@@ -45,35 +55,16 @@ void Chip::setPale(bool pale)
         update();
 }
 
-QString Chip::textFor(int count, bool compact) const
+QString Chip::textFor(bool compact) const
 {
-    const QString number = QLocale().toString(count);
-    return compact && m_state ? number
-                              : tr("%1 %2").arg(m_state ? stateName(*m_state) : tr("All"), number);
-}
-
-void Chip::updateText()
-{
-    const QString name = m_state ? stateName(*m_state) : tr("All");
-    const QKeySequence key = shortcut(); // setText() clears the shortcut
-    setText(textFor(m_count, m_compact));
-    setShortcut(key);
-    setAccessibleName(tr("%1 %2").arg(name, QLocale().toString(m_count)));
-    setToolTip(
-        m_state == InstanceState::Down
-            ? tr("Show only services that are down, with their last instances")
-        : m_state
-            ? tr("Show only instances in this state: %1. %2").arg(name, stateMeaning(*m_state))
-            : tr("Show instances in all states"));
-    updateGeometry();
+    const QString number = QLocale().toString(m_count);
+    return compact ? number : tr("%1 %2").arg(m_name, number);
 }
 
 int Chip::widthFor(bool compact) const
 {
-    // Where there is room, a few more instances in a state do not make the chips move.
-    const int largest = compact ? m_largest : std::max(m_largest, 99);
-    return qRound(Theme::textWidth(font(), textFor(largest, compact))) + 2 * Measures::chipPadding()
-           + (m_state ? Measures::signWidth() + Measures::narrowGap() : 0);
+    return qCeil(Theme::textWidth(font(), textFor(compact))) + 2 * Measures::chipPadding()
+           + Measures::signWidth() + Measures::narrowGap();
 }
 
 QSize Chip::sizeHint() const
@@ -96,14 +87,10 @@ void Chip::paintEvent(QPaintEvent *)
 
     const int padding = Measures::chipPadding(), sign = Measures::signWidth();
     QRect label = rect().adjusted(padding, 0, -padding, 0);
-    if (m_state) {
-        painter.setOpacity(m_count || m_isPale ? 1 : 0.75); // fainter would be less than 3 to 1
-        Theme::paintState(painter, QRectF(label.left(), 0, sign - 1, height()), *m_state,
-                          Theme::pale(palette(), m_isPale));
-        painter.setOpacity(1);
-        label.setLeft(label.left() + sign + Measures::narrowGap());
-    }
-    painter.setPen(role(isLit || (m_count && !m_isPale) ? Role::Text : Role::Dim));
+    Theme::paintState(painter, QRectF(label.left(), 0, sign - 1, height()), m_sign,
+                      Theme::pale(palette(), m_isPale));
+    label.setLeft(label.left() + sign + Measures::narrowGap());
+    painter.setPen(role(isLit || !m_isPale ? Role::Text : Role::Dim));
     painter.drawText(label, Qt::AlignVCenter, text());
 }
 

@@ -7,6 +7,7 @@
 #include <QHash>
 #include <QHeaderView>
 #include <QResizeEvent>
+#include <QScrollBar>
 
 #include <algorithm>
 #include <cmath>
@@ -25,6 +26,51 @@ ColumnFitter::ColumnFitter(TableView &table, std::vector<Yielding> yielding, std
     , m_going(std::move(going))
 {
     table.viewport()->installEventFilter(this);
+    table.header()->setResizeContentsPrecision(50);
+    m_growing.setSingleShot(true);
+    connect(&m_growing, &QTimer::timeout, this, &ColumnFitter::grow);
+    const auto later = [this] { m_growing.start(); };
+    connect(table.model(), &QAbstractItemModel::rowsInserted, this, later);
+    connect(table.model(), &QAbstractItemModel::rowsRemoved, this, later);
+    connect(table.model(), &QAbstractItemModel::layoutChanged, this, later);
+    connect(table.model(), &QAbstractItemModel::dataChanged, this, later);
+    connect(table.verticalScrollBar(), &QScrollBar::valueChanged, this, later);
+}
+
+ColumnFitter::ColumnFitter(TableView &table, const QList<ColumnFormat> &formats)
+    : ColumnFitter(table, {}, {})
+{
+    table.header()->setStretchLastSection(false); // fit() turns it on again
+    for (int column = int(formats.size()) - 1; column >= 0; --column) {
+        const ColumnFormat &format = formats[column];
+        table.setColumnWidth(column, std::max(Measures::characters(format.width),
+                                              table.header()->sectionSizeHint(column)));
+        if (format.minWidth > 0)
+            m_yielding.push_back({column, format.minWidth});
+        if (format.dropOrder > 0)
+            m_going.push_back(column);
+        if (format.grows)
+            growWithContents(column);
+    }
+    std::ranges::stable_sort(m_going, {}, [&](int column) { return formats[column].dropOrder; });
+}
+
+/// Columns do not shrink again, so that they do not move with each update.
+void ColumnFitter::grow()
+{
+    const QAbstractItemView &view = m_table; // QTreeView hides sizeHintForColumn()
+    for (auto &[column, widest] : m_contents) {
+        if (!view.isVisible() || m_table.isColumnHidden(column))
+            continue;
+        const int width = std::min(view.sizeHintForColumn(column), Measures::characters(70));
+        if (width / m_unit <= widest)
+            continue;
+        widest = width / m_unit;
+        widen();
+        m_table.header()->setStretchLastSection(false);
+        m_table.setColumnWidth(column, std::max(width, m_table.columnWidth(column)));
+        fit();
+    }
 }
 
 /// While the zoom changes, the columns still have their old widths. It ends with a LocaleChange.
@@ -40,6 +86,8 @@ bool ColumnFitter::eventFilter(QObject *watched, QEvent *event)
     if (event->type() == QEvent::LocaleChange
         || (event->type() == QEvent::Resize && m_unit == Measures::unit() && isWider()))
         fit();
+    if (event->type() == QEvent::Show || event->type() == QEvent::Resize)
+        m_growing.start();
     return QObject::eventFilter(watched, event);
 }
 

@@ -2,9 +2,12 @@
 #pragma once
 
 #include <QObject>
+#include <QTimer>
 
 #include <map>
 #include <vector>
+
+#include "model/items/tablemodel.h"
 
 namespace EtcdRegistry {
 
@@ -26,6 +29,10 @@ public:
 
     /// The first ones yield or go first. The first column of the table never goes.
     ColumnFitter(TableView &table, std::vector<Yielding> yielding, std::vector<int> going);
+    /// Also sets the widths. Columns yield from right to left. The table must have its model.
+    ColumnFitter(TableView &table, const QList<ColumnFormat> &formats);
+
+    void growWithContents(int column) { m_contents[column] = 0; }
 
     void fit(); ///< to be called when columns have come, gone, or changed their widths
     /// Makes the columns as the user wants them: to be called before they are changed or saved.
@@ -43,6 +50,7 @@ private:
         double width = 0;
     };
 
+    void grow();
     std::vector<Yielding> allYielding() const;
     int spare(const Yielding &yielding) const;
     int allSpare() const;
@@ -53,6 +61,8 @@ private:
     std::vector<int> m_going;
     std::vector<int> m_gone; ///< those of m_going that have no room now
     std::map<int, Narrowed> m_narrowed;
+    std::map<int, double> m_contents; ///< of growing columns: the widest so far, in units
+    QTimer m_growing;
 };
 
 } // namespace EtcdRegistry

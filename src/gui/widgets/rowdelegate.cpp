@@ -5,6 +5,7 @@
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
+#include "model/items/tablemodel.h"
 
 #include <QAbstractItemView>
 #include <QHelpEvent>
@@ -19,8 +20,9 @@ QSize RowDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelInde
 {
     const QString text = index.data().toString();
     // Rounded up, or a cell of this width would be elided.
-    const int width = qCeil(QFontMetricsF(option.font).horizontalAdvance(text));
-    return {width + 2 * Measures::cellPadding(), Measures::rowHeight()};
+    const int width = qCeil(Theme::textWidth(option.font, text));
+    const int sign = index.data(TableModel::SignRole).isValid() ? Measures::signColumn() : 0;
+    return {sign + width + 2 * Measures::cellPadding(), Measures::rowHeight()};
 }
 
 void RowDelegate::setPale(bool pale)
@@ -69,7 +71,15 @@ bool RowDelegate::isCut(const QStyleOptionViewItem &option, const QModelIndex &i
 void RowDelegate::paintCell(QPainter &painter, const QRect &rect,
                             const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
-    paintText(painter, rect, option, index);
+    if (index.data(TableModel::NumberRole).toBool())
+        return paintFigures(painter, rect, index);
+    const QVariant sign = index.data(TableModel::SignRole);
+    if (sign.isValid() && sign.toInt() >= 0)
+        Theme::paintState(painter,
+                          QRect(rect.topLeft(), QSize(Measures::signWidth(), rect.height())),
+                          InstanceState(sign.toInt()), option.palette);
+    paintText(painter, rect.adjusted(sign.isValid() ? Measures::signColumn() : 0, 0, 0, 0), option,
+              index);
 }
 
 void RowDelegate::paintText(QPainter &painter, const QRect &rect,

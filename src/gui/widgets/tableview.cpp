@@ -4,9 +4,18 @@
 #include "base/plaintext.h"
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
+#include "gui/widgets/columnfitter.h"
+#include "gui/widgets/exportdialog.h"
+#include "gui/widgets/rowdelegate.h"
+#include "model/base/savefile.h"
 
+#include <QAbstractButton>
+#include <QAction>
+#include <QClipboard>
 #include <QEvent>
+#include <QGuiApplication>
 #include <QHeaderView>
+#include <QMessageBox>
 #include <QScrollBar>
 
 #include <algorithm>
@@ -31,6 +40,73 @@ TableView::TableView(QWidget *parent)
     header()->setFixedHeight(Measures::headerHeight());
     // Qt's own would follow a larger font at once, and widen columns that are yet to grow with it.
     header()->setMinimumSectionSize(Measures::signColumn());
+}
+
+ColumnFitter &TableView::setTable(TableModel &table, const QString &id, const QString &name)
+{
+    setObjectName(id);
+    setAccessibleName(name);
+    TableView::setModel(&table);
+    setItemDelegate(new RowDelegate(this));
+    header()->setSortIndicator(-1, Qt::AscendingOrder);
+    header()->setSortIndicatorClearable(true);
+    setSortingEnabled(true);
+    connect(this, &TableView::hovered, &table, &TableModel::setHeld);
+
+    setContextMenuPolicy(Qt::ActionsContextMenu);
+    m_copy = addAction(tr("Copy ro&ws"), QKeySequence::Copy, this, [this] {
+        if (selectionModel()->hasSelection())
+            QGuiApplication::clipboard()->setText(selectedText(titledColumns()));
+    });
+    m_copy->setShortcutContext(Qt::WidgetShortcut);
+    addAction(tr("E&xport table..."), this, &TableView::exportRows);
+
+    QList<ColumnFormat> formats;
+    for (int column = 0; column < table.columnCount(); ++column)
+        formats.append(table.format(column));
+    return *new ColumnFitter(*this, formats);
+}
+
+std::vector<int> TableView::titledColumns() const
+{
+    std::vector<int> columns;
+    for (int place = 0; place < header()->count(); ++place) {
+        const int column = header()->logicalIndex(place);
+        if (!model()->headerData(column, Qt::Horizontal).toString().isEmpty())
+            columns.push_back(column);
+    }
+    return columns;
+}
+
+QStringList TableView::cellsOf(int row, const std::vector<int> &columns) const
+{
+    QStringList cells;
+    for (const int column : columns)
+        cells += row < 0 ? model()->headerData(column, Qt::Horizontal).toString()
+                         : model()->index(row, column).data().toString();
+    return cells;
+}
+
+void TableView::exportRows()
+{
+    const auto save = [this](const QString &path) {
+        const auto line = path.endsWith(u".tsv", Qt::CaseInsensitive) ? &tsvLine : &csvLine;
+        const std::vector<int> columns = titledColumns();
+        QByteArray text;
+        for (int row = -1; row < model()->rowCount(); ++row)
+            text += line(cellsOf(row, columns)).toUtf8();
+        if (const QString error = saveFile(path, text); !error.isEmpty()) {
+            auto *box = new QMessageBox(QMessageBox::NoIcon, tr("Export table"), error,
+                                        QMessageBox::Retry | QMessageBox::Cancel, this);
+            box->setAttribute(Qt::WA_DeleteOnClose);
+            box->setTextFormat(Qt::PlainText);
+            connect(box->button(QMessageBox::Retry), &QAbstractButton::clicked, this,
+                    &TableView::exportRows);
+            box->open();
+        }
+    };
+    chooseExport(this, tr("Export table"), {tr("CSV (*.csv)"), tr("TSV (*.tsv)")}, objectName(),
+                 save);
 }
 
 void TableView::setModel(QAbstractItemModel *model)
@@ -99,12 +175,8 @@ QString TableView::selectedText(const std::vector<int> &columns) const
     QModelIndexList rows = selectionModel()->selectedRows();
     std::ranges::sort(rows, {}, &QModelIndex::row);
     QString text;
-    for (const QModelIndex &row : std::as_const(rows)) {
-        QStringList cells;
-        for (const int column : columns)
-            cells.append(row.siblingAtColumn(column).data().toString());
-        text += tsvLine(cells);
-    }
+    for (const QModelIndex &row : std::as_const(rows))
+        text += tsvLine(cellsOf(row.row(), columns));
     return text.chopped(text.isEmpty() ? 0 : 1);
 }
 

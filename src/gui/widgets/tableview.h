@@ -8,6 +8,9 @@
 
 namespace EtcdRegistry {
 
+class ColumnFitter;
+class TableModel;
+
 /// A flat table in which whole rows are selected. It is a QTreeView, which unlike QTableView lays
 /// out many inserted and removed ranges at once.
 ///
@@ -20,6 +23,12 @@ class TableView : public QTreeView
     Q_OBJECT
 public:
     explicit TableView(QWidget *parent = nullptr);
+
+    /// Shows a ColumnModel: its columns sort and fit, and the context menu copies and exports.
+    /// Call it once. `id` is the object name and the name of exports; `name` is read out.
+    ColumnFitter &setTable(TableModel &table, const QString &id, const QString &name);
+    QAction *copyAction() const { return m_copy; } ///< null without setTable()
+    void exportRows();                             ///< asks for a file
 
     void setModel(QAbstractItemModel *model) override;
     void setColumnWidths(std::initializer_list<int> characters); ///< from the first column on
@@ -44,10 +53,13 @@ protected:
     void rowsAboutToBeRemoved(const QModelIndex &parent, int start, int end) override;
 
 private:
+    std::vector<int> titledColumns() const;
+    QStringList cellsOf(int row, const std::vector<int> &columns) const; ///< -1: the titles
     void rememberPlace();
     void rememberChosen();
     void chooseAgain();
 
+    QAction *m_copy = nullptr;
     QItemSelection m_chosen; ///< while columns change: the selected cells of the first column
     QPersistentModelIndex m_current; ///< while columns change: the current cell
     QList<std::pair<QPersistentModelIndex, int>> m_places; ///< visible rows and their tops

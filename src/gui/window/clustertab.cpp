@@ -195,7 +195,7 @@ TabLabel ClusterTab::label() const
             .address = m_page->identity(),
             .health = m_page->health(),
             .color = !profile.name.isEmpty() ? profile.colorKey()
-                     : isProduction          ? u"red"_s
+                     : isProduction          ? u"purple"_s
                                              : m_page->identity(),
             .isProduction = isProduction,
             .isReadOnly = m_page->session()->isReadOnly()};

@@ -26,7 +26,6 @@
 #include "gui/window/notifier.h"
 #include "gui/window/pagetabs.h"
 #include "gui/window/signsdialog.h"
-#include "gui/window/toolbars.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
 #include "ui_mainwindow.h"
@@ -36,6 +35,7 @@
 #include <QCloseEvent>
 #include <QComboBox>
 #include <QStackedWidget>
+#include <QStyle>
 #include <QToolButton>
 
 namespace EtcdRegistry {
@@ -109,8 +109,6 @@ void MainWindow::setUpToolBars()
     insertToolBarBreak(m_ui->toolBar);
 
     m_ui->toolBar->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    for (QAction *action : m_ui->toolBar->actions())
-        m_ui->toolBar->widgetForAction(action)->setFocusPolicy(Qt::TabFocus);
     m_pageTools = new QStackedWidget;
     m_ui->toolsBar->addWidget(m_pageTools);
 }
@@ -221,6 +219,7 @@ void MainWindow::setUpActions()
     on(m_ui->shortcutsAction, [this] { (new ShortcutsDialog(*m_actions, this))->open(); });
     on(m_ui->aboutAction, [this] { (new AboutBox(this))->open(); });
     m_ui->copyAsMenu->menuAction()->setObjectName("copyAsAction"_L1);
+    addActions(m_ui->paletteMenu->actions() + m_ui->schemeMenu->actions()); // for their shortcuts
     m_actions = new Actions(this, m_settings);
     m_pageActions = new PageActions(*m_actions, m_settings, this);
     setUpSchemes(*m_actions, m_settings);
@@ -239,6 +238,8 @@ void MainWindow::updateActions()
     m_ui->scenarioMenu->setToolTipsVisible(!refusals.connection.isEmpty());
     m_ui->statusLine->setScenarioRunning(offers.testFlag(SessionPage::Offer::RunningScenario));
     m_pageActions->update();
+    if (page)
+        showViewActions(*page);
 }
 
 void MainWindow::showPalette()
@@ -326,9 +327,45 @@ void MainWindow::fitWidth()
     // Each change of style resets these.
     m_tabs->bar()->parentWidget()->layout()->setContentsMargins({});
     setIconSize(Theme::iconSize().grownBy({Measures::hairGap(), 0, Measures::narrowGap(), 0}));
-    for (SessionPage *page : m_tabs->pages())
-        page->fitTools(width() - m_ui->toolBar->sizeHint().width());
-    fitToolBars(*this, *m_ui, *m_tabs->bar());
+    const bool breaks =
+        m_ui->toolBar->sizeHint().width() + m_ui->toolsBar->minimumSizeHint().width() > width();
+    if (breaks != toolBarBreak(m_ui->toolsBar))
+        breaks ? insertToolBarBreak(m_ui->toolsBar) : removeToolBarBreak(m_ui->toolsBar);
+}
+
+void MainWindow::showViewActions(const SessionPage &page)
+{
+    for (QToolBar *bar : {m_ui->toolBar, m_ui->toolsBar}) {
+        if (bar->property("production").toBool() == page.isProduction())
+            continue;
+        bar->setProperty("production", page.isProduction());
+        bar->style()->polish(bar); // for the style sheet to see the property
+        bar->update();
+    }
+    const Ui::MainWindow &ui = *m_ui;
+    using View = Browser::Page;
+    const QMap<View, QList<QAction *>> byView{
+        {View::Services,
+         {ui.joinAction, ui.editAction, ui.drainAction, ui.leaveAction, ui.inspectAction,
+          ui.pauseAction}},
+        {View::Problems, {ui.exportViewAction, ui.refreshAction, ui.pauseAction}},
+        {View::History, {ui.exportViewAction, ui.compareAction}},
+        {View::Keys, {ui.newKeyAction, ui.editKeyAction, ui.deleteKeysAction, ui.refreshAction}},
+        {View::Leases,
+         {ui.revokeLeaseAction, ui.exportViewAction, ui.refreshAction, ui.pauseAction}},
+        {View::Nodes, {ui.exportViewAction, ui.refreshAction}}};
+    const QList<QAction *> actions = byView[page.browser()->page()];
+    if (actions == ui.toolBar->actions())
+        return;
+    ui.exportViewAction->setVisible(actions.contains(ui.exportViewAction));
+    ui.toolBar->clear();
+    ui.toolBar->addActions(actions);
+    auto *before = findChild<QWidget *>(u"newTab"_s);
+    for (QAction *action : actions) {
+        QWidget *button = ui.toolBar->widgetForAction(action);
+        button->setFocusPolicy(Qt::TabFocus);
+        setTabOrder(std::exchange(before, button), button);
+    }
 }
 
 /// Lets Enter press the button that has the focus, as in dialogs. Replaces the Copy of all item

@@ -63,6 +63,7 @@ private:
     void setUpToolBars();
     void showSettingsError();
     void fitWidth();
+    void showViewActions(const SessionPage &page);
     void attach(SessionPage *page);
     void showCurrentPage();
     void showTitle();

@@ -4,6 +4,8 @@
 #include <QCoreApplication>
 #include <QLocale>
 
+#include <algorithm>
+#include <array>
 #include <atomic>
 
 namespace EtcdRegistry {
@@ -59,6 +61,42 @@ QDateTime storedTime(qint64 ms)
     // Later Qt versions deprecate the Qt::UTC argument, and Qt 6.4 lacks its replacement.
     static const QDateTime epoch = QDateTime::fromMSecsSinceEpoch(0).toUTC();
     return ms == 0 ? QDateTime() : epoch.addMSecs(ms);
+}
+
+QList<std::pair<QDateTime, QString>> roundTimes(const QDateTime &from, const QDateTime &to,
+                                                int maxSteps)
+{
+    if (maxSteps < 1 || from >= to)
+        return {};
+    constexpr int minute = 60, hour = 60 * minute, day = 24 * hour;
+    constexpr std::array steps{1,           2,           5,          10,         15,
+                               30,          minute,      2 * minute, 5 * minute, 10 * minute,
+                               15 * minute, 30 * minute, hour,       2 * hour,   3 * hour,
+                               6 * hour,    12 * hour};
+    const qint64 least = (from.msecsTo(to) - 1) / 1000 / maxSteps + 1;
+    const auto found = std::ranges::lower_bound(steps, least);
+    const int step = found == steps.end() ? day : *found;
+    const QDateTime start = shownTime(from);
+    const QDate today = shownTime(QDateTime::currentDateTime()).date();
+    QList<std::pair<QDateTime, QString>> ticks;
+    // By the clock of each day, so that ticks stay round when daylight saving time changes.
+    int second = start.time().msecsSinceStartOfDay() / 1000 / step * step;
+    for (QDate date = start.date();; date = date.addDays((least - 1) / day + 1), second = 0) {
+        for (; second < day; second += step) {
+            QDateTime time = start;
+            time.setDate(date);
+            time.setTime(QTime(0, 0).addSecs(second));
+            if (time.isValid() && time > to)
+                return ticks;
+            const bool hasDate =
+                second == 0 || (ticks.isEmpty() && date != today && step >= minute);
+            if (time.isValid() && time >= from)
+                ticks.append({time, time.toString(step == day     ? u"yyyy-MM-dd"
+                                                  : hasDate       ? u"MM-dd HH:mm"
+                                                  : step < minute ? u"HH:mm:ss"
+                                                                  : u"HH:mm")});
+        }
+    }
 }
 
 } // namespace EtcdRegistry

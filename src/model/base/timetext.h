@@ -17,6 +17,10 @@ QString clockText(const QDateTime &time);      ///< "13:20:41"
 QString dateTimeText(const QDateTime &time);   ///< "2026-01-31 13:20:41"
 QString recentTimeText(const QDateTime &time); ///< the same, without the date if it is today
 
+/// Labelled ticks for a time axis: round times that divide it into at most `maxSteps` steps.
+QList<std::pair<QDateTime, QString>> roundTimes(const QDateTime &from, const QDateTime &to,
+                                                int maxSteps);
+
 /// When something happened: at one time, or at an unknown time between two. A value.
 struct TimeBounds
 {

@@ -44,6 +44,15 @@ struct ServiceDifference
     QList<FieldDifference> fields{};       ///< without addresses and IDs; the version first
     QList<InstanceDifference> instances{}; ///< empty if addresses and IDs are ignored
 
+    /// Whether it differs only as scaling and restarts make it: in count, addresses and IDs.
+    bool isRoutine() const { return count[0] > 0 && count[1] > 0 && fields.isEmpty(); }
+    /// The lowest matters most: only on one side, versions, other fields, count, addresses.
+    int rank() const
+    {
+        if (isRoutine())
+            return count[0] != count[1] ? 3 : 4;
+        return fields.isEmpty() ? 0 : versionsDiffer ? 1 : 2;
+    }
     bool isEqual() const { return count[0] == count[1] && fields.isEmpty() && instances.isEmpty(); }
 };
 

@@ -19,14 +19,14 @@ struct Profile
 {
     QString name;   ///< unique, also in another folder
     QString folder; ///< that groups profiles; may be empty
-    QString color;  ///< "red", "blue"...; empty: red for production, else by the name
+    QString color;  ///< "red", "blue"...; empty: purple for production, else by the name
     Environment environment = Environment::Development;
     QString connection; ///< a connection string, without a password
 
     QString colorKey() const
     {
         return !color.isEmpty()                         ? color
-               : environment == Environment::Production ? QStringLiteral("red")
+               : environment == Environment::Production ? QStringLiteral("purple")
                                                         : name;
     }
 

@@ -14,6 +14,11 @@ constexpr qsizetype maxDepartures = 50'000; ///< that are closed, in all service
 constexpr qsizetype maxDeparturesPerService = 500;
 constexpr qsizetype minDeparturesPerService = 20;
 
+static bool showsLostInstances(const ServiceCounts &service)
+{
+    return service.downSince.isValid() || service.reasons.testFlag(Reason::Lost);
+}
+
 static Rows withLastInstances(const Rows &registered, const QList<ServiceCounts> &services)
 {
     const auto isBefore = [](const Row &a, const Row &b) {
@@ -21,7 +26,7 @@ static Rows withLastInstances(const Rows &registered, const QList<ServiceCounts>
     };
     Rows last;
     for (const ServiceCounts &service : services) {
-        if (!service.downSince.isValid())
+        if (!showsLostInstances(service))
             continue;
         for (const Lifetime &each : service.missing.last(
                  std::min(service.missing.size(), HealthMonitor::maxLastInstances))) {
@@ -408,7 +413,7 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
         update = updateOf(before, shown);
     for (ServiceCounts &service : services) {
         if (const ServiceCounts *shown =
-                service.downSince.isValid() ? findService(update.services, service.id()) : nullptr)
+                showsLostInstances(service) ? findService(update.services, service.id()) : nullptr)
             service.counts.of = shown->counts.of;
         update.counts.downServices += service.counts.downServices;
         update.counts.shortServices += service.counts.shortServices;

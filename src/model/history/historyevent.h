@@ -44,6 +44,7 @@ struct HistorySummary
     QString text{};
     TimeBounds when{};
     qsizetype firstEvent = 0; ///< an index into HistorySpan::events
+    bool isOutage = false;    ///< a service went down
 };
 
 /// What happened between two moments, the oldest first.

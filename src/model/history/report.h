@@ -30,6 +30,7 @@ public:
     QString subject() const;
     QString text() const;
     bool isTrouble() const;
+    bool isOutage() const { return m_kind == Kind::Summary && m_span->summaries[m_index].isOutage; }
     bool isCause() const; ///< of a current alarm; those come first
 
 private:

@@ -128,8 +128,8 @@ private:
                     first = *m_explained.insert(i);
             }
             if (first >= 0)
-                summaries.append(
-                    {HistorySummary::Kind::Cause, true, cause.text(), cause.when(), first});
+                summaries.append({HistorySummary::Kind::Cause, true, cause.text(), cause.when(),
+                                  first, !cause.down.isEmpty()});
         }
         return summaries;
     }
@@ -311,6 +311,7 @@ private:
         if (wasDown)
             text = SummariesText::tr("%1; %2").arg(text, recoveryText({*outage}));
         add(HistorySummary::Kind::Rollout, wasDown, text, rollout.events);
+        m_summaries.last().isOutage = wasDown;
         m_replaced += QSet(rollout.events.cbegin(), rollout.events.cend());
     }
 
@@ -397,6 +398,7 @@ private:
         if (!recovered.isEmpty())
             text = SummariesText::tr("%1; %2").arg(text, recoveryText(recovered));
         add(HistorySummary::Kind::Loss, kind != Change::Kind::Left || isOutage, text, group);
+        m_summaries.last().isOutage = isOutage;
     }
 
     QString servicesText(const EventIndexes &oneEach) const

@@ -74,7 +74,7 @@ void InstanceModel::setFilter(const InstanceFilter &filter)
     m_arrangement.setFilter(filter);
 }
 
-void InstanceModel::setStateFilter(std::optional<InstanceState> state)
+void InstanceModel::setStateFilter(StateFilter state)
 {
     dropGone();
     m_arrangement.setStateFilter(state);
@@ -246,9 +246,10 @@ void InstanceModel::tellChanged(const std::vector<int> &rows)
 
 void InstanceModel::sort(int column, Qt::SortOrder order)
 {
-    m_arrangement.setOrder({.column = column < 0 ? int(Service) : column,
-                            .order = order,
-                            .field = m_fields.value(column - FixedColumns)});
+    m_arrangement.setOrder(
+        {.column = column < 0 || column == registryColumn() ? int(Service) : column,
+         .order = order,
+         .field = m_fields.value(column - FixedColumns)});
 }
 
 int InstanceModel::find(const InstanceId &id) const
@@ -263,7 +264,7 @@ int InstanceModel::find(const InstanceId &id) const
 QModelIndex InstanceModel::index(int row, int column, const QModelIndex &parent) const
 {
     const bool isThere = !parent.isValid() && row >= 0 && row < int(m_order.size()) && column >= 0
-                         && column < FixedColumns + m_fields.size();
+                         && column <= registryColumn();
     return isThere ? createIndex(row, column) : QModelIndex();
 }
 
@@ -288,7 +289,7 @@ void InstanceModel::setFields(const QStringList &fields)
     for (const QString &field : fields) {
         if (m_fields.contains(field))
             continue;
-        beginInsertColumns({}, columnCount(), columnCount());
+        beginInsertColumns({}, registryColumn(), registryColumn());
         m_fields.append(field);
         endInsertColumns();
     }
@@ -303,7 +304,7 @@ int InstanceModel::rowCount(const QModelIndex &parent) const
 
 int InstanceModel::columnCount(const QModelIndex &parent) const
 {
-    return parent.isValid() ? 0 : FixedColumns + int(m_fields.size());
+    return parent.isValid() ? 0 : registryColumn() + 1;
 }
 
 QVariant InstanceModel::data(const QModelIndex &index, int role) const
@@ -369,7 +370,7 @@ QString InstanceModel::text(const Row &row, int column) const
     case State:
         return stateName(row.state);
     case Service:
-        return scope().nameSpace ? instance.service : m_titles.service(ServiceId::of(instance));
+        return instance.service;
     case Host:
         return instance.hostname();
     case Port:
@@ -378,7 +379,7 @@ QString InstanceModel::text(const Row &row, int column) const
         return instance.url().isEmpty() ? instance.host() : instance.url();
     case UpFor:
         if (row.state == InstanceState::Down)
-            return tr("–");
+            return {};
         return row.older ? tr("> %1").arg(since(row.firstSeen)) : since(row.firstSeen);
     case LivesOn:
         if (row.state == InstanceState::Down)
@@ -387,15 +388,16 @@ QString InstanceModel::text(const Row &row, int column) const
             return tr("never");
         return hasCountdown(row, m_now) && !m_silentSince
                    ? timeText(duration_cast<milliseconds>(*instance.expires - m_now))
-                   : tr("–");
+                   : QString();
     case LastBeat: {
         const auto beat = lastBeat(instance);
-        return beat && hasCountdown(row, m_now) && !m_silentSince ? since(*beat) : tr("–");
+        return beat && hasCountdown(row, m_now) && !m_silentSince ? since(*beat) : QString();
     }
     case Store:
         return instance.api == Api::V2 ? u"v2"_s : u"v3"_s;
     default:
-        return columnText(row, m_fields[column - FixedColumns]);
+        return column == registryColumn() ? m_titles.group(instance.registry, instance.nameSpace)
+                                          : columnText(row, m_fields[column - FixedColumns]);
     }
 }
 
@@ -442,28 +444,12 @@ QVariant InstanceModel::headerData(int section, Qt::Orientation orientation, int
         return meaningOf(section);
     if (role != Qt::DisplayRole)
         return {};
-    switch (section) {
-    case State:
-        return QString(); // its signs speak for themselves
-    case Service:
-        return tr("Service");
-    case Host:
-        return tr("Host");
-    case Port:
-        return tr("Port");
-    case Url:
-        return tr("Address");
-    case UpFor:
-        return tr("Seen for");
-    case LivesOn:
-        return tr("Expires in");
-    case LastBeat:
-        return tr("Last heartbeat");
-    case Store:
-        return tr("API");
-    default:
-        return plainLine(m_fields[section - FixedColumns]);
-    }
+    if (section == registryColumn())
+        return m_titles.registries().size() > 1 ? tr("Registry") : tr("Namespace");
+    const QStringList titles{QString(),        tr("Service"),        tr("Host"),
+                             tr("Port"),       tr("Address"),        tr("Seen for"),
+                             tr("Expires in"), tr("Last heartbeat"), tr("API")};
+    return plainLine((titles + m_fields).value(section));
 }
 
 } // namespace EtcdRegistry

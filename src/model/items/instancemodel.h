@@ -49,7 +49,7 @@ public:
     void setScope(const Scope &scope);
     const Scope &scope() const { return m_arrangement.scope(); }
     void setFilter(const InstanceFilter &filter);
-    void setStateFilter(std::optional<InstanceState> state);
+    void setStateFilter(StateFilter state);
     StateCounts scopeCounts() const { return m_arrangement.scopeCounts(); } ///< before the filters
     const QList<ServiceCounts> &services() const { return m_arrangement.services(); }
     const Rows &allRows() const { return m_arrangement.rows(); } ///< in the order of services()
@@ -60,6 +60,8 @@ public:
 
     void setFields(const QStringList &fields); ///< duplicates don't count; new fields go to the end
     const QStringList &fields() const { return m_fields; }
+    /// It follows the fields, because stored layouts refer to the other columns by index.
+    int registryColumn() const { return FixedColumns + int(m_fields.size()); }
     const RowOrder &order() const { return m_arrangement.order(); }
 
     /// While held, rows keep their places even if the values that they are sorted by change.

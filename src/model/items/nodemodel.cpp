@@ -34,32 +34,26 @@ QString nodeWarning(const Node &node)
     return expiresSoon(node.limits.serverCertificate) ? NodeModel::tr("Cert. expiring") : QString();
 }
 
-NodeModel::NodeState stateOf(const Node &node)
+std::optional<InstanceState> nodeSign(const Node &node)
 {
-    if (node.isOutOfReach)
-        return NodeModel::OutOfReach;
-    if (!node.asked)
-        return NodeModel::NotAsked;
+    if (node.isOutOfReach || !node.asked)
+        return std::nullopt;
     if (!node.reachable || node.kind != Node::Kind::Etcd)
-        return NodeModel::Fails;
-    return nodeWarning(node).isEmpty() ? NodeModel::Answers : NodeModel::InTrouble;
+        return InstanceState::Broken;
+    return nodeWarning(node).isEmpty() ? InstanceState::Alive : InstanceState::Late;
 }
 
 QString nodeStatus(const Node &node)
 {
-    switch (stateOf(node)) {
-    case NodeModel::NotAsked:
-        return NodeModel::tr("Checking...");
-    case NodeModel::Answers:
-        return node.unseen ? NodeModel::tr("Reachable") : NodeModel::tr("Healthy");
-    case NodeModel::InTrouble:
+    const std::optional<InstanceState> sign = nodeSign(node);
+    if (!sign)
+        return node.isOutOfReach ? NodeModel::tr("Not reachable from here")
+                                 : NodeModel::tr("Checking...");
+    if (sign == InstanceState::Broken)
+        return node.reachable ? NodeModel::tr("Other cluster") : NodeModel::tr("Unreachable");
+    if (sign == InstanceState::Late)
         return nodeWarning(node);
-    case NodeModel::OutOfReach:
-        return NodeModel::tr("Not reachable from here");
-    case NodeModel::Fails:
-        break;
-    }
-    return node.reachable ? NodeModel::tr("Other cluster") : NodeModel::tr("Unreachable");
+    return node.unseen ? NodeModel::tr("Reachable") : NodeModel::tr("Healthy");
 }
 
 QString databaseText(const Node &node)
@@ -80,164 +74,80 @@ QString databaseText(const Node &node)
              QLocale().toString(100 * double(node.databaseSize) / double(quota), 'f', 0));
 }
 
-int nodeAlignment(int column)
-{
-    const bool isNumber = column == NodeModel::Latency || column == NodeModel::RaftLag;
-    return int(Qt::AlignVCenter | (isNumber ? Qt::AlignRight : Qt::AlignLeft));
-}
-
 } // namespace
 
-void NodeModel::setNodes(const QList<Node> &nodes)
+QList<NodeModel::ColumnSpec> NodeModel::columns()
 {
-    std::vector<Node> wanted(nodes.begin(), nodes.end());
-    std::sort(wanted.begin(), wanted.end(), endpointLess);
-    const auto update = [this](int row, Node with) {
-        if (m_nodes[row] == with)
-            return false;
-        m_nodes[row] = std::move(with);
-        return true;
+    const auto ifReachable = [](auto text) {
+        return [text](const Node &node) {
+            return node.asked && node.reachable ? text(node) : QString();
+        };
     };
-    mergeSorted(m_nodes, std::move(wanted), endpointLess, update, steps());
-}
-
-int NodeModel::rowCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : int(m_nodes.size());
-}
-
-int NodeModel::columnCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QVariant NodeModel::data(const QModelIndex &index, int role) const
-{
-    if (!checkIndex(index, CheckIndexOption::IndexIsValid))
-        return {};
-    const Node &node = m_nodes[index.row()];
-    switch (role) {
-    case Qt::DisplayRole:
-        return plainLine(text(node, index.column()));
-    case Qt::TextAlignmentRole:
-        return nodeAlignment(index.column());
-    case Qt::ToolTipRole:
-        return index.column() == LastError ? plainTip(text(node, LastError))
-               : index.column() == Version ? plainTip(wireOf(node))
-                                           : QString();
-    case Qt::AccessibleDescriptionRole:
-        return spokenRow(index.row());
-    case NodeStateRole:
-        return stateOf(node);
-    default:
-        return {};
-    }
-}
-
-QString NodeModel::text(const Node &node, int column) const
-{
-    const bool answers = node.asked && node.reachable;
-    switch (column) {
-    case Endpoint:
-        return node.endpoint.toString();
-    case Name:
-        return node.name;
-    case Reachable:
-        return nodeStatus(node);
-    case Latency:
-        return answers ? tr("%1 ms").arg(
-                   QLocale().toString(double(node.latency.count()) / 1000, 'f', 1))
-                       : QString();
-    case Leader:
-        if (!answers && !node.isOutOfReach)
-            return {};
-        if (node.leader)
-            return tr("Leader");
-        if (node.learner)
-            return tr("Learner");
+    const auto endpoint = [](const Node &node) { return node.endpoint.toString(); };
+    const auto latency = [](const Node &node) {
+        return tr("%1 ms").arg(QLocale().toString(double(node.latency.count()) / 1000, 'f', 1));
+    };
+    const auto role = [](const Node &node) {
+        if (!(node.asked && node.reachable) && !node.isOutOfReach)
+            return QString();
+        if (node.leader || node.learner)
+            return node.leader ? tr("Leader") : tr("Learner");
         return node.hasLeader.has_value() || !node.leaderId.isEmpty() ? tr("Follower")
                                                                       : tr("Unknown");
-    case Version:
-        return node.version;
-    case Database:
-        return answers ? databaseText(node) : QString();
-    case RaftLag:
-        if (!answers)
-            return {};
+    };
+    const auto lag = [](const Node &node) {
         return node.raftLag ? QLocale().toString(*node.raftLag) : tr("Unknown");
-    case Certificate:
+    };
+    const auto certificate = [](const Node &node) {
         if (const QDateTime &until = node.limits.serverCertificate.until; until.isValid())
             return shownTime(until).date().toString(Qt::ISODate);
         return node.endpoint.scheme() == u"https" ? tr("Unknown") : tr("No TLS");
-    case LastError:
-        if (const QString condition = conditionOf(node); !condition.isEmpty())
-            return condition;
-        return node.lastError && !node.isOutOfReach
+    };
+    const auto error = [](const Node &node) {
+        const QString condition = conditionOf(node);
+        return condition.isEmpty() && node.lastError && !node.isOutOfReach
                    ? tr("%1  %2").arg(clockText(node.lastErrorAt), node.lastError->message())
-                   : QString();
-    default:
-        return {};
-    }
+                   : condition;
+    };
+    using Format = ColumnFormat;
+    return {{.title = tr("Endpoint"),
+             .text = endpoint,
+             .format = Format::fitted(24, 34),
+             .sign = nodeSign},
+            {tr("Name"), &Node::name, Format::fitted(11, 12, 2)},
+            {tr("Status"), nodeStatus, Format::fitted(15), nullptr,
+             tr("Result of the last status request from this app.")},
+            {tr("Latency"), ifReachable(latency), Format::number(12, 1),
+             [](const Node &node) { return node.latency.count(); },
+             tr("Round-trip time of the last request.")},
+            {tr("Role"), role, Format::fitted(12), nullptr,
+             tr("Writes go through the leader. A learner replicates them but does not vote.")},
+            {.title = tr("Version"),
+             .text = &Node::version,
+             .format = Format::fitted(12, 0, 3),
+             .toolTip = [](const Node &node) { return wireOf(node); }},
+            {tr("Database / quota"), ifReachable(databaseText), Format::fitted(28, 0, 6),
+             &Node::databaseSize,
+             tr("Size of the v3 database. etcd rejects writes above the quota. If the "
+                "node does not report its quota, the etcd default is assumed.")},
+            {tr("Raft lag"), ifReachable(lag), Format::number(13, 4),
+             [](const Node &node) { return node.raftLag.value_or(0); },
+             tr("Committed raft entries that the node has not applied yet (a lower bound).")},
+            {tr("Certificate expiry"), certificate, Format::fitted(21, 21, 5), nullptr,
+             tr("Expiry date of the server certificate.")},
+            {tr("Last error"), error}};
 }
 
-/// A sentence for a column whose title does not say enough.
-static QString meaningOf(int column)
-{
-    switch (column) {
-    case NodeModel::Reachable:
-        return NodeModel::tr("Result of the last status request from this app.");
-    case NodeModel::Latency:
-        return NodeModel::tr("Round-trip time of the last request.");
-    case NodeModel::Leader:
-        return NodeModel::tr(
-            "Writes go through the leader. A learner replicates them but does not vote.");
-    case NodeModel::Database:
-        return NodeModel::tr("Size of the v3 database. etcd rejects writes above the quota. If the "
-                             "node does not report its quota, the etcd default is assumed.");
-    case NodeModel::RaftLag:
-        return NodeModel::tr(
-            "Committed raft entries that the node has not applied yet (a lower bound).");
-    case NodeModel::Certificate:
-        return NodeModel::tr("Expiry date of the server certificate.");
-    default:
-        return {};
-    }
-}
+NodeModel::NodeModel()
+    : ColumnModel(columns(), [](const Node &node) {
+        return node.isOutOfReach ? node.id : node.endpoint.toString();
+    })
+{}
 
-QVariant NodeModel::headerData(int section, Qt::Orientation orientation, int role) const
+void NodeModel::setNodes(QList<Node> nodes)
 {
-    if (orientation != Qt::Horizontal)
-        return {};
-    if (role == Qt::TextAlignmentRole)
-        return nodeAlignment(section);
-    if (role == Qt::ToolTipRole)
-        return meaningOf(section);
-    if (role != Qt::DisplayRole)
-        return {};
-    switch (section) {
-    case Endpoint:
-        return tr("Endpoint");
-    case Name:
-        return tr("Name");
-    case Reachable:
-        return tr("Status");
-    case Latency:
-        return tr("Latency");
-    case Leader:
-        return tr("Role");
-    case Version:
-        return tr("Version");
-    case Database:
-        return tr("Database / quota");
-    case RaftLag:
-        return tr("Raft lag");
-    case Certificate:
-        return tr("Certificate expiry");
-    case LastError:
-        return tr("Last error");
-    default:
-        return {};
-    }
+    std::ranges::sort(nodes, endpointLess);
+    setRows(nodes);
 }
 
 } // namespace EtcdRegistry

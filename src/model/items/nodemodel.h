@@ -2,14 +2,12 @@
 #pragma once
 
 #include "cluster/nodes.h"
-#include "model/base/mergesorted.h"
-
-#include <QAbstractTableModel>
+#include "model/items/columnmodel.h"
 
 namespace EtcdRegistry {
 
 /// The nodes of the cluster, sorted by endpoint.
-class NodeModel : public MergingModel<QAbstractTableModel>
+class NodeModel : public ColumnModel<Node>
 {
     Q_OBJECT
 public:
@@ -26,23 +24,13 @@ public:
         LastError,
         ColumnCount
     };
-    enum Role { NodeStateRole = Qt::UserRole + 1 };
-    /// InTrouble: it reports troubles. OutOfReach: see Node::isOutOfReach.
-    enum NodeState { NotAsked, Answers, InTrouble, Fails, OutOfReach };
 
-    using MergingModel::MergingModel;
+    NodeModel();
 
-    void setNodes(const QList<Node> &nodes);
-
-    int rowCount(const QModelIndex &parent = {}) const override;
-    int columnCount(const QModelIndex &parent = {}) const override;
-    QVariant data(const QModelIndex &index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+    void setNodes(QList<Node> nodes);
 
 private:
-    QString text(const Node &node, int column) const;
-
-    std::vector<Node> m_nodes;
+    static QList<ColumnSpec> columns();
 };
 
 } // namespace EtcdRegistry

@@ -9,24 +9,22 @@ namespace EtcdRegistry {
 
 namespace {
 
-int alignmentOf(int column)
+std::optional<InstanceState> registrationSign(const Registration &registration)
 {
-    using Column = RegistrationModel::Column;
-    const bool number = column >= Column::LastBeat && column <= Column::Ttl;
-    return Qt::AlignVCenter | (number ? Qt::AlignRight : Qt::AlignLeft);
-}
-
-/// The value as a cell shows it: a text becomes a plain line, a number stays a number.
-QVariant shown(const QVariant &value)
-{
-    return value.typeId() == QMetaType::QString ? plainLine(value.toString()) : value;
-}
-
-QString sinceText(const QDateTime &time)
-{
-    return time.isValid() ? durationText(
-               std::chrono::milliseconds(time.msecsTo(QDateTime::currentDateTimeUtc())))
-                          : QStringLiteral("–");
+    switch (registration.state) {
+    case Registration::State::Alive:
+        return InstanceState::Alive;
+    case Registration::State::Late:
+        return InstanceState::Late;
+    case Registration::State::Lost:
+    case Registration::State::Rejoining:
+    case Registration::State::Failed:
+        return InstanceState::Broken;
+    case Registration::State::Paused:
+        return InstanceState::Paused;
+    default:
+        return std::nullopt;
+    }
 }
 
 /// Whether the registration is paused, and its TTL has run out since.
@@ -39,122 +37,53 @@ bool hasExpired(const Registration &registration)
 
 } // namespace
 
-RegistrationModel::RegistrationModel(const ConnectionString &connection, QObject *parent)
-    : MergingModel(parent)
-    , m_connection(connection)
-{}
-
-void RegistrationModel::setRegistrations(const QList<Registration> &registrations)
+QList<RegistrationModel::ColumnSpec> RegistrationModel::columns(const ConnectionString &connection)
 {
-    const auto less = [](const Registration &a, const Registration &b) { return a.id < b.id; };
-    const auto update = [this](int row, Registration with) {
-        if (m_registrations[row] == with)
-            return false;
-        m_registrations[row] = std::move(with);
-        return true;
+    using Item = const Registration &;
+    using Format = ColumnFormat;
+    const auto state = [](Item each) {
+        return hasExpired(each) ? tr("%1, expired").arg(stateName(each.state))
+                                : stateName(each.state);
     };
-    mergeSorted(m_registrations, std::vector(registrations.begin(), registrations.end()), less,
-                update, steps());
+    const auto url = [connection](Item each) {
+        return layoutOf(connectionFor(each.service, connection))
+            .decode({.key = each.key, .value = each.document}, Api::V3, {})
+            .url;
+    };
+    const auto age = [](Item each) {
+        return each.lastBeat.msecsTo(QDateTime::currentDateTimeUtc());
+    };
+    const auto lastBeat = [age](Item each) {
+        return each.lastBeat.isValid() ? durationText(std::chrono::milliseconds(age(each)))
+                                       : QString();
+    };
+    const auto cause = [](Item each) { return causeText(each); };
+    return {{.title = tr("State"),
+             .text = state,
+             .format = Format::fitted(14, 14),
+             .toolTip = cause,
+             .sign = registrationSign},
+            {tr("Service"), [](Item each) { return each.service.name; }, serviceFormat},
+            {tr("Namespace"), [](Item each) { return each.service.nameSpace; }, registryFormat},
+            {tr("URL"), url, Format::fitted(27, 22)},
+            {tr("Last heartbeat"), lastBeat, Format::number(19, 4), age},
+            {tr("Heartbeats"), [](Item each) { return QString::number(each.beatsSent); },
+             Format::number(16, 1)},
+            {tr("Missed"), [](Item each) { return QString::number(each.beatsMissed); },
+             Format::number(12, 3)},
+            {tr("TTL"), [](Item each) { return durationText(each.service.ttl); },
+             Format::number(10, 2), [](Item each) { return each.service.ttl.count(); }},
+            {tr("Reason"), cause, Format{16, 12, 10}}};
 }
+
+RegistrationModel::RegistrationModel(const ConnectionString &connection, QObject *parent)
+    : ColumnModel(columns(connection), &Registration::id, parent)
+{}
 
 void RegistrationModel::tick()
 {
-    if (!m_registrations.empty())
+    if (rowCount() > 0)
         Q_EMIT dataChanged(index(0, State), index(rowCount() - 1, LastBeat));
-}
-
-int RegistrationModel::rowCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : int(m_registrations.size());
-}
-
-int RegistrationModel::columnCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QVariant RegistrationModel::data(const QModelIndex &index, int role) const
-{
-    if (!checkIndex(index, CheckIndexOption::IndexIsValid))
-        return {};
-    const Registration &registration = m_registrations[index.row()];
-    switch (role) {
-    case Qt::DisplayRole:
-        return shown(text(registration, index.column()));
-    case Qt::TextAlignmentRole:
-        return alignmentOf(index.column());
-    case Qt::ToolTipRole:
-        return index.column() == State || index.column() == Cause
-                   ? plainTip(text(registration, Cause).toString())
-                   : QVariant();
-    case Qt::AccessibleDescriptionRole:
-        return spokenRow(index.row());
-    case StateRole:
-        return int(registration.state);
-    default:
-        return {};
-    }
-}
-
-QVariant RegistrationModel::text(const Registration &registration, int column) const
-{
-    switch (column) {
-    case State:
-        return hasExpired(registration) ? tr("%1, expired").arg(stateName(registration.state))
-                                        : stateName(registration.state);
-    case Service:
-        return registration.service.name;
-    case NameSpace:
-        return registration.service.nameSpace;
-    case Url:
-        return layoutOf(connectionFor(registration.service, m_connection))
-            .decode({.key = registration.key, .value = registration.document}, Api::V3, {})
-            .url;
-    case LastBeat:
-        return sinceText(registration.lastBeat);
-    case Sent:
-        return registration.beatsSent;
-    case Missed:
-        return registration.beatsMissed;
-    case Ttl:
-        return durationText(registration.service.ttl);
-    case Cause:
-        return causeText(registration);
-    default:
-        return {};
-    }
-}
-
-QVariant RegistrationModel::headerData(int section, Qt::Orientation orientation, int role) const
-{
-    if (orientation != Qt::Horizontal)
-        return {};
-    if (role == Qt::TextAlignmentRole)
-        return alignmentOf(section);
-    if (role != Qt::DisplayRole)
-        return {};
-    switch (section) {
-    case State:
-        return tr("State");
-    case Service:
-        return tr("Service");
-    case NameSpace:
-        return tr("Namespace");
-    case Url:
-        return tr("URL");
-    case LastBeat:
-        return tr("Last heartbeat");
-    case Sent:
-        return tr("Heartbeats");
-    case Missed:
-        return tr("Missed");
-    case Ttl:
-        return tr("TTL");
-    case Cause:
-        return tr("Reason");
-    default:
-        return {};
-    }
 }
 
 QString stateName(Registration::State state)

@@ -396,8 +396,6 @@ QVariant ServiceModel::data(const QModelIndex &index, int role) const
         return QVariant::fromValue(item.counts);
     case MatchingRole:
         return item.matching < 0 ? QVariant() : item.matching;
-    case ShortageRole:
-        return shortage ? shortageTexts(*shortage) : QStringList();
     case NewsRole:
         return QVariant::fromValue(item.news);
     default:

@@ -29,7 +29,6 @@ public:
         CountsRole,   ///< StateCounts
         MatchingRole, ///< int: the instances that pass the filters; invalid: there is no filter
         NewsRole,     ///< News
-        ShortageRole, ///< QStringList: shortageTexts() of a service
     };
     /// What has become of a service or a namespace lately.
     enum class News { None, Come, Gone };

@@ -35,7 +35,8 @@ static QString countedNames(const QMap<QString, int> &counts)
 }
 
 SummaryModel::SummaryModel(Summary::Kind kind)
-    : m_kind(kind)
+    : ColumnModel(columns(this, kind == Summary::Kind::Host))
+    , m_kind(kind)
 {}
 
 void SummaryModel::apply(const SummaryTable &table, const RegistryTitles &titles)
@@ -43,67 +44,33 @@ void SummaryModel::apply(const SummaryTable &table, const RegistryTitles &titles
     m_titles = titles;
     for (const Summary &row : table.rows) {
         if (const auto &samples = row.totals.stats.samples;
-            !samples.isEmpty() && samples.first().minute < minuteOf(m_start)) {
+            !samples.isEmpty() && samples.first().minute < minuteOf(m_start))
             m_start = Instance::Clock::time_point(samples.first().minute);
-            Q_EMIT headerDataChanged(Qt::Horizontal, Summary::LastHour, Summary::LastHour);
-        }
     }
-    // Rows come and go at the end, with one move between: each range costs a view a layout.
-    const int count = int(table.rows.size());
-    std::vector<int> places = table.newIndexes;
-    std::vector<bool> isKnown(size_t(count), false);
-    int total = count;
-    for (int &place : places) {
-        if (place < 0)
-            place = total++;
-        else
-            isKnown[size_t(place)] = true;
-    }
-    if (total > rowCount()) {
-        beginInsertRows({}, rowCount(), total - 1);
-        for (int row = 0; row < count; ++row) {
-            if (!isKnown[size_t(row)]) {
-                m_rows.append(table.rows.at(row));
-                places.push_back(row);
-            }
-        }
-        endInsertRows();
-    }
-    const bool moves = !std::ranges::is_sorted(places);
-    if (moves)
-        Q_EMIT layoutAboutToBeChanged({}, VerticalSortHint);
-    const QList<Summary> previous = std::exchange(m_rows, table.rows);
-    for (size_t row = 0; row < places.size(); ++row) {
-        if (places[row] >= count)
-            m_rows.append(previous.at(qsizetype(row)));
-    }
-    if (moves) {
-        const QModelIndexList from = persistentIndexList();
-        QModelIndexList to;
-        for (const QModelIndex &each : from)
-            to.append(index(places[size_t(each.row())], each.column()));
-        changePersistentIndexList(from, to);
-        Q_EMIT layoutChanged({}, VerticalSortHint);
-    }
-    if (total > count) {
-        beginRemoveRows({}, count, total - 1);
-        m_rows = table.rows;
-        endRemoveRows();
-    }
-    if (count > 0)
-        Q_EMIT dataChanged(index(0, 0), index(count - 1, Summary::ColumnCount - 1));
+    updateTitles();
+    setRows(table.rows, table.newIndexes);
 }
 
-void SummaryModel::setNow(Instance::Clock::time_point now, bool isSilent)
+void SummaryModel::updateTitles()
+{
+    if (m_kind == Summary::Kind::Host)
+        return;
+    setTitle(Summary::Registry,
+             m_titles.registries().size() > 1 ? tr("Registry") : tr("Namespace"));
+    setTitle(Summary::LastHour,
+             chartMinutes() < 60 ? tr("Last %1 min").arg(chartMinutes()) : tr("Last hour"));
+}
+
+void SummaryModel::setNow(Instance::Clock::time_point now, bool isSilent, bool knowsPast)
 {
     // Minutes without a call were slept through.
     const auto first = std::max(minuteOf(m_now) + 1min, minuteOf(now) - ServiceStats::window);
     for (auto minute = first; minute < minuteOf(now); ++minute)
         m_silentMinutes.append(minute);
-    const int minutes = chartMinutes();
     m_now = now;
-    if (minutes != chartMinutes())
-        Q_EMIT headerDataChanged(Qt::Horizontal, Summary::LastHour, Summary::LastHour);
+    updateTitles();
+    if (std::exchange(m_knowsPast, knowsPast) != knowsPast && rowCount() > 0)
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, Summary::Status));
     m_isSilent = isSilent;
     if (isSilent && !m_silentMinutes.endsWith(minuteOf(now)))
         m_silentMinutes.append(minuteOf(now));
@@ -114,17 +81,18 @@ void SummaryModel::setNow(Instance::Clock::time_point now, bool isSilent)
 
 InstanceState SummaryModel::sign(int row) const
 {
-    return m_isSilent ? InstanceState::Unchecked : signOf(stateOf(m_rows.at(row).totals));
+    const ServiceState state = stateOf(at(row).totals);
+    const bool isUnknown = m_isSilent || (state == ServiceState::Healthy && !m_knowsPast);
+    return signOf(isUnknown ? ServiceState::Unknown : state);
 }
 
-QList<SummaryModel::VersionShare> SummaryModel::versions(int row) const
+QList<SummaryModel::VersionShare> SummaryModel::versions(const Summary &summary)
 {
-    const QMap<QString, int> &counts = m_rows.at(row).totals.stats.versions;
+    const QMap<QString, int> &counts = summary.totals.stats.versions;
     if (counts.size() == 1)
         return {{plainLine(counts.firstKey()), counts.first()}};
     if (counts.size() > maxNamesPerCell)
-        return {{tr("%Ln versions", nullptr, int(counts.size())),
-                 m_rows.at(row).totals.counts.total()}};
+        return {{tr("%Ln versions", nullptr, int(counts.size())), summary.totals.counts.total()}};
     QStringList names = counts.keys();
     std::ranges::sort(names,
                       [](const QString &a, const QString &b) { return compareNames(a, b) > 0; });
@@ -135,9 +103,9 @@ QList<SummaryModel::VersionShare> SummaryModel::versions(int row) const
     return shares;
 }
 
-QList<int> SummaryModel::lastHour(int row) const
+QList<int> SummaryModel::lastHour(const Summary &summary) const
 {
-    QList<int> counts = m_rows.at(row).totals.stats.lastHour(m_now);
+    QList<int> counts = summary.totals.stats.lastHour(m_now);
     for (const std::chrono::minutes minute : m_silentMinutes)
         counts[counts.size() - 1 - (minuteOf(m_now) - minute).count()] = -1;
     return counts;
@@ -149,9 +117,9 @@ int SummaryModel::chartMinutes() const
     return observed < 5min ? 5 : observed < 20min ? 20 : 60;
 }
 
-QString SummaryModel::lastHourText(int row) const
+QString SummaryModel::lastHourText(const Summary &summary) const
 {
-    QList<int> counts = lastHour(row);
+    QList<int> counts = lastHour(summary);
     counts.removeAll(-1);
     if (counts.isEmpty())
         return tr("Not observed");
@@ -171,129 +139,89 @@ QString SummaryModel::statusText(const Summary &summary) const
     else if (const QString shortage = shortageText(totals); !shortage.isEmpty())
         parts.prepend(shortage);
     if (stateOf(totals) == ServiceState::Healthy)
-        parts.prepend(tr("Healthy"));
+        parts.prepend(m_knowsPast ? tr("Healthy") : tr("Checking..."));
     QString text = parts.isEmpty() ? tr("No instances") : parts.join(u" · ");
     if (stateOf(totals) == ServiceState::Degraded)
         text = tr("Degraded: %1").arg(text);
     return m_isSilent ? tr("Unknown (was: %1)").arg(text) : text;
 }
 
-QString SummaryModel::text(int row, int column) const
+QString SummaryModel::lastChangeText(const Summary &summary) const
 {
-    const Summary &summary = m_rows.at(row);
     const ServiceCounts &totals = summary.totals;
-    switch (column) {
-    case Summary::Name:
-        return totals.service.isEmpty() ? tr("(unknown)") : plainLine(totals.service);
-    case Summary::Registry:
-        return m_kind == Summary::Kind::Host ? QString()
-                                             : m_titles.group(totals.registry, totals.nameSpace);
-    case Summary::Instances:
-        return summary.matching < totals.counts.total()
-                   ? tr("%L1 of %L2").arg(summary.matching).arg(totals.counts.total())
-                   : QLocale().toString(summary.matching);
-    case Summary::Status:
-        return statusText(summary);
-    case Summary::Versions: {
+    if (const Stamp &changed = totals.stats.lastChange; changed.isExact())
+        return tr("%1 ago").arg(wholeDurationText(
+            1ms * (QDateTime::currentMSecsSinceEpoch() - changed.latest) - since(m_now)));
+    if (const Stamp &changed = totals.stats.lastChange;
+        changed.earliest != 0 || (changed.latest != 0 && totals.lost > 0))
+        return TimeBounds{.latest = storedTime(changed.latest)}.text();
+    if (totals.wentDown)
+        return TimeBounds{.latest = totals.downSince}.text();
+    if (totals.downSince.isValid())
+        return tr("%1 ago").arg(
+            wholeDurationText(1s * totals.downSince.secsTo(QDateTime::currentDateTimeUtc())));
+    return {};
+}
+
+QString SummaryModel::spokenRow(int row) const
+{
+    return QStringList{index(row, Summary::Name).data().toString(), statusText(at(row)),
+                       instancesText(at(row).totals.counts.total())}
+        .join(u", ");
+}
+
+QList<SummaryModel::ColumnSpec> SummaryModel::columns(const SummaryModel *model, bool areHosts)
+{
+    using Item = const Summary &;
+    const auto name = [](Item each) {
+        return each.totals.service.isEmpty() ? tr("(unknown)") : each.totals.service;
+    };
+    const auto path = [=](Item each) {
+        return areHosts ? QString() : model->m_titles.service(each.totals.id());
+    };
+    const auto registry = [model](Item each) {
+        return model->m_titles.group(each.totals.registry, each.totals.nameSpace);
+    };
+    const auto count = [](Item each) {
+        const int total = each.totals.counts.total();
+        return each.matching < total ? tr("%L1 of %L2").arg(each.matching).arg(total)
+                                     : QLocale().toString(each.matching);
+    };
+    const auto status = std::bind_front(&SummaryModel::statusText, model);
+    const auto downSince = [status](Item each) {
+        const QDateTime &time = each.totals.downSince;
+        if (each.totals.wentDown)
+            return tr("Went down %1").arg(each.totals.wentDown->text());
+        return time.isValid() ? tr("Down since %1").arg(dateTimeText(time)) : status(each);
+    };
+    const auto mix = [](Item each) {
         QStringList labels;
-        for (const VersionShare &share : versions(row))
+        for (const auto shares = versions(each); const VersionShare &share : shares)
             labels.append(share.label);
         return labels.join(u", ");
-    }
-    case Summary::LastHour:
-        return lastHourText(row);
-    case Summary::Lost:
-        return countedNames(summary.lostServices);
-    case Summary::Services:
-        return countedNames(summary.services);
-    case Summary::LastChange:
-        if (const Stamp &changed = totals.stats.lastChange; changed.isExact())
-            return tr("%1 ago").arg(wholeDurationText(
-                1ms * (QDateTime::currentMSecsSinceEpoch() - changed.latest) - since(m_now)));
-        if (const Stamp &changed = totals.stats.lastChange;
-            changed.earliest != 0 || (changed.latest != 0 && totals.lost > 0))
-            return TimeBounds{.latest = storedTime(changed.latest)}.text();
-        if (totals.wentDown)
-            return TimeBounds{.latest = totals.downSince}.text();
-        if (totals.downSince.isValid())
-            return tr("%1 ago").arg(
-                wholeDurationText(1s * totals.downSince.secsTo(QDateTime::currentDateTimeUtc())));
-        return tr("none seen");
-    default:
-        return {};
-    }
-}
-
-int SummaryModel::rowCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : int(m_rows.size());
-}
-
-int SummaryModel::columnCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : Summary::ColumnCount;
-}
-
-QVariant SummaryModel::data(const QModelIndex &index, int role) const
-{
-    if (!checkIndex(index, CheckIndexOption::IndexIsValid))
-        return {};
-    const int row = index.row();
-    const ServiceCounts &totals = m_rows.at(row).totals;
-    switch (role) {
-    case Qt::DisplayRole:
-        return text(row, index.column());
-    case Qt::TextAlignmentRole:
-        return headerData(index.column(), Qt::Horizontal, role);
-    case Qt::ToolTipRole:
-        if (index.column() == Summary::Status && totals.wentDown)
-            return tr("Went down %1").arg(totals.wentDown->text());
-        if (index.column() == Summary::Status && totals.downSince.isValid())
-            return tr("Down since %1 %2")
-                .arg(shownTime(totals.downSince).date().toString(Qt::ISODate),
-                     clockText(totals.downSince));
-        if (index.column() == Summary::Name && m_kind == Summary::Kind::Service)
-            return plainTip(m_titles.service(totals.id()));
-        if (index.column() == Summary::Status || index.column() == Summary::Versions
-            || index.column() == Summary::LastHour)
-            return plainTip(text(row, index.column()));
-        return {};
-    case Qt::AccessibleDescriptionRole:
-        return QStringList{text(row, Summary::Name), text(row, Summary::Status),
-                           instancesText(totals.counts.total())}
-            .join(u", ");
-    default:
-        return {};
-    }
-}
-
-QVariant SummaryModel::headerData(int section, Qt::Orientation orientation, int role) const
-{
-    if (orientation != Qt::Horizontal)
-        return {};
-    if (role == Qt::TextAlignmentRole)
-        return int(Qt::AlignVCenter
-                   | (section == Summary::Instances ? Qt::AlignRight : Qt::AlignLeft));
-    if (role == Qt::ToolTipRole && section == Summary::LastHour)
-        return tr("Instances receiving traffic. A dotted line marks time that was not observed.");
-    if (role == Qt::ToolTipRole && section == Summary::LastChange)
-        return tr("When an instance last joined, changed, left or expired.");
-    if (role == Qt::ToolTipRole && section == Summary::Lost)
-        return tr("Instances that were lost on this host and have not been replaced.");
-    if (role != Qt::DisplayRole)
-        return {};
-    return QStringList{QString(),
-                       m_kind == Summary::Kind::Host ? tr("Host") : tr("Service"),
-                       m_titles.registries().size() > 1 ? tr("Registry") : tr("Namespace"),
-                       tr("Instances"),
-                       tr("Status"),
-                       tr("Versions"),
-                       chartMinutes() < 60 ? tr("Last %1 min").arg(chartMinutes())
-                                           : tr("Last hour"),
-                       tr("Lost"),
-                       tr("Running"),
-                       tr("Last change")}
-        .value(section);
+    };
+    const auto chart = std::bind_front(&SummaryModel::lastHourText, model);
+    using Format = ColumnFormat;
+    return {{QString(), [](Item) { return QString(); }, Format{5}},
+            {.title = areHosts ? tr("Host") : tr("Service"),
+             .text = name,
+             .format = serviceFormat,
+             .toolTip = path},
+            {QString(), registry, registryFormat},
+            {tr("Instances"), count, Format::number(14, 4)},
+            {.title = tr("Status"), .text = status, .format = {38, 29}, .toolTip = downSince},
+            {areHosts ? QString() : tr("Versions"), mix, Format::fitted(14, 28, 3)},
+            {QString(), chart, Format{22, 16, 2}, nullptr,
+             tr("Instances receiving traffic. A dotted line marks time that was not observed."),
+             chart},
+            {areHosts ? tr("Lost") : QString(),
+             [](Item each) { return countedNames(each.lostServices); }, Format{40, 30, 5}, nullptr,
+             tr("Instances that were lost on this host and have not been replaced.")},
+            {areHosts ? tr("Running") : QString(),
+             [](Item each) { return countedNames(each.services); }, Format::fitted(40, 30, 3)},
+            {tr("Last change"), std::bind_front(&SummaryModel::lastChangeText, model),
+             Format{19, 19, 1}, nullptr,
+             tr("When an instance last joined, changed, left or expired.")}};
 }
 
 } // namespace EtcdRegistry

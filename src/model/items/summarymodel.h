@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/items/columnmodel.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/summary.h"
-
-#include <QAbstractTableModel>
 
 namespace EtcdRegistry {
 
 /// The overview as a table with the columns of Summary. It never resets. Texts that depend on the
 /// time change without a signal.
-class SummaryModel : public QAbstractTableModel
+class SummaryModel : public ColumnModel<Summary>
 {
     Q_OBJECT
 public:
@@ -23,35 +22,35 @@ public:
     explicit SummaryModel(Summary::Kind kind);
 
     Summary::Kind kind() const { return m_kind; }
-    const QList<Summary> &rows() const { return m_rows; }
+    const QList<Summary> &rows() const { return items(); }
     /// `table` must have been made with rows() as the previous ones.
     void apply(const SummaryTable &table, const RegistryTitles &titles);
     /// Call it at least once a minute. Minutes in which the cluster was silent are gaps in
-    /// lastHour().
-    void setNow(Instance::Clock::time_point now, bool isSilent);
+    /// lastHour(). No row is healthy until the past is known.
+    void setNow(Instance::Clock::time_point now, bool isSilent, bool knowsPast = true);
     Instance::Clock::time_point now() const { return m_now; }
 
     InstanceState sign(int row) const;
-    QList<VersionShare> versions(int row) const; ///< the highest first
-    QList<int> lastHour(int row) const;          ///< see ServiceStats::lastHour()
+    static QList<VersionShare> versions(const Summary &summary); ///< the highest first
+    QList<int> lastHour(const Summary &summary) const;           ///< see ServiceStats::lastHour()
     int chartMinutes() const; ///< fewer than 60 at first, when most of the hour would be empty
 
-    int rowCount(const QModelIndex &parent = {}) const override;
-    int columnCount(const QModelIndex &parent = {}) const override;
-    QVariant data(const QModelIndex &index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+    void sort(int, Qt::SortOrder) override {} ///< summarize() sorts, in another thread
 
 private:
-    QString text(int row, int column) const;
+    static QList<ColumnSpec> columns(const SummaryModel *model, bool areHosts);
+    QString spokenRow(int row) const override;
+    void updateTitles();
     QString statusText(const Summary &summary) const;
-    QString lastHourText(int row) const;
+    QString lastHourText(const Summary &summary) const;
+    QString lastChangeText(const Summary &summary) const;
 
     const Summary::Kind m_kind;
-    QList<Summary> m_rows;
     RegistryTitles m_titles;
     Instance::Clock::time_point m_start = Instance::Clock::now();
     Instance::Clock::time_point m_now = m_start;
     bool m_isSilent = false;
+    bool m_knowsPast = true;
     QList<std::chrono::minutes> m_silentMinutes;
 };
 

@@ -3,6 +3,7 @@
 
 #include "base/plaintext.h"
 #include "model/base/timetext.h"
+#include "model/rows/registrytitles.h"
 
 #include <QLocale>
 
@@ -209,7 +210,10 @@ QVariant JournalModel::data(const QModelIndex &index, int role) const
     case Kind:
         return kindName(entry.kind);
     case Subject:
-        return plainLine(subjectText(bounded(entry)));
+        return plainLine(entry.key.isEmpty() ? subjectText(entry) : entry.service);
+    case Registry:
+        return entry.key.isEmpty() ? QString()
+                                   : registryPath({entry.registry, entry.nameSpace, {}});
     case Text:
         return plainLine(bounded(entry).text());
     default:
@@ -228,6 +232,8 @@ QVariant JournalModel::headerData(int section, Qt::Orientation orientation, int 
         return tr("Kind");
     case Subject:
         return tr("Service");
+    case Registry:
+        return tr("Registry");
     case Text:
         return tr("Event");
     default:

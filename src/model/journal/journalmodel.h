@@ -50,7 +50,7 @@ class JournalModel : public MergingModel<QAbstractTableModel>
 {
     Q_OBJECT
 public:
-    enum Column { Time, Kind, Subject, Text, ColumnCount };
+    enum Column { Time, Kind, Subject, Registry, Text, ColumnCount };
     enum Role {
         KindRole = Qt::UserRole + 1, ///< int of JournalEntry::Kind
         TroubleRole,

@@ -4,56 +4,38 @@
 #include "base/plaintext.h"
 #include "model/keys/keytext.h"
 
+#include <numeric>
+
 namespace EtcdRegistry {
 
-void KeyListModel::setItems(const QList<Item> &items)
+KeyListModel::KeyListModel(QObject *parent)
+    : ColumnModel(
+        {{tr("Key"), [](const Item &each) { return keyLine(each.key); }, ColumnFormat{150, 24}},
+         {tr("Used by"), &Item::usedBy, ColumnFormat::fitted(16, 44)}},
+        &Item::key, parent)
+{}
+
+void KeyListModel::setItems(const QList<Item> &keys)
 {
-    if (items == m_items)
+    if (keys != items())
+        setRows(keys);
+}
+
+void KeyListModel::append(const QList<Item> &keys)
+{
+    if (keys.isEmpty())
         return;
-    beginResetModel();
-    m_items = items;
-    endResetModel();
+    std::vector<int> unmoved(items().size());
+    std::iota(unmoved.begin(), unmoved.end(), 0);
+    setRows(items() + keys, unmoved);
 }
 
-void KeyListModel::append(const QList<Item> &items)
+QString KeyListModel::spokenRow(int row) const
 {
-    if (items.isEmpty())
-        return;
-    beginInsertRows({}, rowCount(), rowCount() + int(items.size()) - 1);
-    m_items += items;
-    endInsertRows();
-}
-
-int KeyListModel::rowCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : int(m_items.size());
-}
-
-int KeyListModel::columnCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QVariant KeyListModel::data(const QModelIndex &index, int role) const
-{
-    if (!index.isValid())
-        return {};
-    const Item &item = m_items.at(index.row());
-    if (role == Qt::DisplayRole)
-        return index.column() == Key ? keyLine(item.key) : plainLine(item.usedBy);
-    if (role == Qt::AccessibleDescriptionRole) {
-        return tr("Key, %1, %2")
-            .arg(keyLine(item.key),
-                 item.usedBy.isEmpty() ? tr("no known owner") : plainLine(item.usedBy));
-    }
-    return {};
-}
-
-QVariant KeyListModel::headerData(int section, Qt::Orientation, int role) const
-{
-    if (role != Qt::DisplayRole)
-        return {};
-    return section == Key ? tr("Key") : tr("Used by");
+    const Item &item = at(row);
+    return tr("Key, %1, %2")
+        .arg(keyLine(item.key),
+             item.usedBy.isEmpty() ? tr("no known owner") : plainLine(item.usedBy));
 }
 
 } // namespace EtcdRegistry

@@ -1,37 +1,32 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QAbstractTableModel>
+#include "model/items/columnmodel.h"
 
 namespace EtcdRegistry {
 
+struct ListedKey
+{
+    QString key;
+    QString usedBy;
+    bool operator==(const ListedKey &) const = default;
+};
+
 /// A flat list of keys, each with the service or program that it belongs to.
-class KeyListModel : public QAbstractTableModel
+class KeyListModel : public ColumnModel<ListedKey>
 {
     Q_OBJECT
 public:
     enum Column { Key, UsedBy, ColumnCount };
-    struct Item
-    {
-        QString key;
-        QString usedBy;
+    using Item = ListedKey;
 
-        bool operator==(const Item &) const = default;
-    };
+    explicit KeyListModel(QObject *parent = nullptr);
 
-    using QAbstractTableModel::QAbstractTableModel;
-
-    const QList<Item> &items() const { return m_items; }
-    void setItems(const QList<Item> &items);
-    void append(const QList<Item> &items);
-
-    int rowCount(const QModelIndex &parent = {}) const override;
-    int columnCount(const QModelIndex &parent = {}) const override;
-    QVariant data(const QModelIndex &index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+    void setItems(const QList<Item> &keys);
+    void append(const QList<Item> &keys);
 
 private:
-    QList<Item> m_items;
+    QString spokenRow(int row) const override;
 };
 
 } // namespace EtcdRegistry

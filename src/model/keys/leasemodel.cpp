@@ -14,7 +14,8 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 LeaseModel::LeaseModel(ClusterKeys &keys, int queriesPerSecond)
-    : m_keys(keys)
+    : ColumnModel(columns(this), std::identity())
+    , m_keys(keys)
     , m_reader(keys, queriesPerSecond)
 {
     m_nextRound.setSingleShot(true);
@@ -103,8 +104,8 @@ void LeaseModel::readRows(int first, int last)
 {
     QList<qint64> unread;
     for (int row = std::max(first, 0); row <= last; ++row) {
-        if (m_leases.contains(m_rows.at(row)) && !details(m_rows.at(row)))
-            unread.append(m_rows.at(row));
+        if (m_leases.contains(at(row)) && !details(at(row)))
+            unread.append(at(row));
     }
     if (!unread.isEmpty() && !m_error)
         m_reader.readFirst(unread);
@@ -120,9 +121,9 @@ void LeaseModel::update()
 {
     m_updateTimer.stop();
     const auto isGone = [this](qint64 id) { return !m_leases.contains(id); };
-    if (!m_isFrozen || std::ranges::all_of(m_rows, isGone))
+    if (!m_isFrozen || std::ranges::all_of(items(), isGone))
         setRows(wantedRows());
-    if (!m_rows.isEmpty())
+    else
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
     Q_EMIT updated();
 }
@@ -154,35 +155,6 @@ QList<qint64> LeaseModel::wantedRows() const
     for (const auto &each : order)
         rows.append(std::get<2>(each));
     return rows;
-}
-
-/// Appends the new rows, moves all to their places with the old ones last, and removes these: three
-/// steps, however many rows change.
-void LeaseModel::setRows(const QList<qint64> &rows)
-{
-    if (rows == m_rows)
-        return;
-    QSet<qint64> old(m_rows.cbegin(), m_rows.cend());
-    QList<qint64> added;
-    for (const qint64 id : rows) {
-        if (!old.remove(id))
-            added.append(id);
-    }
-    if (!added.isEmpty()) {
-        beginInsertRows({}, rowCount(), rowCount() + int(added.size()) - 1);
-        m_rows += added;
-        endInsertRows();
-    }
-    Q_EMIT layoutAboutToBeChanged({}, VerticalSortHint);
-    const QList<qint64> before = std::exchange(m_rows, rows + old.values());
-    for (const QModelIndex &each : persistentIndexList())
-        changePersistentIndex(each, index(rowOf(before.at(each.row())), each.column()));
-    Q_EMIT layoutChanged({}, VerticalSortHint);
-    if (!old.isEmpty()) {
-        beginRemoveRows({}, int(rows.size()), rowCount() - 1);
-        m_rows.resize(rows.size());
-        endRemoveRows();
-    }
 }
 
 const LeaseDetails *LeaseModel::details(qint64 id) const
@@ -236,7 +208,7 @@ QString LeaseModel::summary() const
         return m_error ? QString() : tr("Loading...");
     const qsizetype count = m_leases.size();
     const QString all = count == 1 ? tr("1 lease") : tr("%L1 leases").arg(count);
-    QStringList parts{m_filter.isEmpty() ? all : tr("%L1 of %2").arg(m_rows.size()).arg(all)};
+    QStringList parts{m_filter.isEmpty() ? all : tr("%L1 of %2").arg(items().size()).arg(all)};
     const auto isKeyless = [](const Item &each) {
         return each.details && each.details->keys && each.details->keys->isEmpty();
     };
@@ -251,64 +223,44 @@ QString LeaseModel::summary() const
     return parts.join(u" · "_s);
 }
 
-int LeaseModel::rowCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : int(m_rows.size());
-}
-
-int LeaseModel::columnCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QString LeaseModel::text(qint64 id, int column) const
+QString LeaseModel::remainingText(qint64 id) const
 {
     const LeaseDetails *lease = details(id);
-    switch (column) {
-    case Id:
-        return leaseIdText(id);
-    case Remaining:
-        if (lease && lease->time.left.count() < 0)
-            return tr("expired %1 ago").arg(wholeDurationText(-lease->time.left));
-        return lease                   ? wholeDurationText(lease->time.left)
-               : m_leases.contains(id) ? tr("not checked")
-                                       : tr("gone");
-    case Ttl:
-        return lease ? wholeDurationText(lease->time.granted) : QString();
-    case Keys:
-        return lease && lease->keys ? QLocale().toString(lease->keys->size()) : QString();
-    default:
-        return usedBy(id);
-    }
+    if (!lease)
+        return m_leases.contains(id) ? tr("not checked") : tr("gone");
+    return lease->time.left.count() < 0
+               ? tr("expired %1 ago").arg(wholeDurationText(-lease->time.left))
+               : wholeDurationText(lease->time.left);
 }
 
-static bool isLeaseFigure(int column)
+QString LeaseModel::spokenRow(int row) const
 {
-    return column != LeaseModel::Id && column != LeaseModel::UsedBy;
+    const qint64 id = at(row);
+    return tr("Lease %1, remaining: %2, %3").arg(leaseIdText(id), remainingText(id), usedBy(id));
 }
 
-QVariant LeaseModel::data(const QModelIndex &index, int role) const
+QList<LeaseModel::ColumnSpec> LeaseModel::columns(const LeaseModel *model)
 {
-    if (!index.isValid())
-        return {};
-    const qint64 id = m_rows.at(index.row());
-    if (role == Qt::DisplayRole)
-        return text(id, index.column());
-    if (role == Qt::TextAlignmentRole && isLeaseFigure(index.column()))
-        return int(Qt::AlignRight | Qt::AlignVCenter);
-    if (role == Qt::AccessibleDescriptionRole)
-        return tr("Lease %1, remaining: %2, %3").arg(text(id, Id), text(id, Remaining), usedBy(id));
-    return {};
-}
-
-QVariant LeaseModel::headerData(int section, Qt::Orientation, int role) const
-{
-    if (role == Qt::TextAlignmentRole && isLeaseFigure(section))
-        return int(Qt::AlignRight | Qt::AlignVCenter);
-    if (role != Qt::DisplayRole)
-        return {};
-    return QStringList{tr("Lease"), tr("Remaining"), tr("TTL"), tr("Keys"), tr("Used by")}.value(
-        section);
+    using Lease = const LeaseDetails &;
+    const auto ifRead = [model](auto get) {
+        return [model, get](qint64 id) {
+            const LeaseDetails *lease = model->details(id);
+            return lease ? get(*lease) : decltype(get(*lease))();
+        };
+    };
+    const auto keys = [](Lease each) {
+        return each.keys ? QLocale().toString(each.keys->size()) : QString();
+    };
+    return {
+        {tr("Lease"), leaseIdText, ColumnFormat{23}, std::identity()},
+        {tr("Remaining"), std::bind_front(&LeaseModel::remainingText, model),
+         ColumnFormat{.width = 15, .grows = true, .isNumber = true},
+         ifRead([](Lease each) { return each.time.left.count(); })},
+        {tr("TTL"), ifRead([](Lease each) { return wholeDurationText(each.time.granted); }),
+         ColumnFormat::number(12, 2), ifRead([](Lease each) { return each.time.granted.count(); })},
+        {tr("Keys"), ifRead(keys), ColumnFormat::number(10, 1),
+         ifRead([](Lease each) { return each.keys ? each.keys->size() : 0; })},
+        {tr("Used by"), std::bind_front(&LeaseModel::usedBy, model), ColumnFormat::fitted(14, 38)}};
 }
 
 } // namespace EtcdRegistry

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/items/columnmodel.h"
 #include "model/keys/keylistmodel.h"
 #include "model/keys/leasereader.h"
 
@@ -11,7 +12,7 @@ namespace EtcdRegistry {
 
 /// The leases of a cluster, the shortest remaining time first. etcd reports no renewals, so each
 /// row shows what was left when it was read. While it is active it reads them again and again.
-class LeaseModel : public QAbstractTableModel
+class LeaseModel : public ColumnModel<qint64, qint64>
 {
     Q_OBJECT
 public:
@@ -26,19 +27,14 @@ public:
     void setFrozen(bool frozen);        ///< rows keep their places meanwhile
     void readRows(int first, int last); ///< before the others, if they were not read yet
 
-    qint64 idAt(int row) const { return m_rows.at(row); }
-    int rowOf(qint64 id) const { return int(m_rows.indexOf(id)); } ///< -1: none
-    const LeaseDetails *details(qint64 id) const;                  ///< null: not read yet, or gone
+    qint64 idAt(int row) const { return at(row); }
+    int rowOf(qint64 id) const { return find(id, std::identity()); } ///< -1: none
+    const LeaseDetails *details(qint64 id) const; ///< null: not read yet, or gone
     QList<KeyListModel::Item> attachedKeys(qint64 id) const;
     bool isReading() const { return m_reader.isRunning(); }
     bool isListed() const { return m_listedAt.isValid(); }
     const std::optional<Error> &error() const { return m_error; } ///< of the last round
     QString summary() const;
-
-    int rowCount(const QModelIndex &parent = {}) const override;
-    int columnCount(const QModelIndex &parent = {}) const override;
-    QVariant data(const QModelIndex &index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 Q_SIGNALS:
     void updated();
@@ -54,17 +50,17 @@ private:
     void finishRound(const std::optional<Error> &error);
     void scheduleUpdate();
     void update();
-    void setRows(const QList<qint64> &rows);
     QList<qint64> wantedRows() const;
     bool matches(qint64 id, const Item &item) const;
     QString usedBy(qint64 id) const;
-    QString text(qint64 id, int column) const;
+    QString remainingText(qint64 id) const;
+    QString spokenRow(int row) const override;
+    static QList<ColumnSpec> columns(const LeaseModel *model);
 
     ClusterKeys &m_keys;
     LeaseReader m_reader;
     QHash<qint64, Item> m_leases;
     QMultiHash<qint64, PackedInstancePtr> m_instances; ///< by lease
-    QList<qint64> m_rows;
     QString m_filter;
     QDateTime m_listedAt;
     QElapsedTimer m_round;

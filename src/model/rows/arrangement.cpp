@@ -95,7 +95,7 @@ void Arrangement::setScope(const Scope &scope)
     Q_EMIT changed();
 }
 
-void Arrangement::setStateFilter(std::optional<InstanceState> state)
+void Arrangement::setStateFilter(StateFilter state)
 {
     if (m_state == state)
         return;
@@ -122,24 +122,32 @@ std::pair<int, int> Arrangement::scopeRange() const
 }
 
 /// Whether the filters let row `i` through.
-bool Arrangement::passes(int i) const
+bool Arrangement::passes(int i, const ServiceCounts &service) const
 {
-    const auto isServiceDown = [this](const PackedInstance &instance) {
-        const ServiceCounts *service =
-            isInTraffic(instance) ? nullptr : findService(m_services, ServiceId::of(instance));
-        return service && service->counts.downServices > 0;
-    };
-    return (!m_state || m_rows[i].state == *m_state
-            || (m_state == InstanceState::Down && isServiceDown(*m_rows[i].instance)))
-           && (m_filter.isEmpty() || m_verdicts[i].passes);
+    if (!m_filter.isEmpty() && !m_verdicts[i].passes)
+        return false;
+    if (!m_state)
+        return true;
+    const auto *state = std::get_if<InstanceState>(&*m_state);
+    if (!state)
+        return m_state == StateFilter(stateOf(service));
+    const Row &row = m_rows[i];
+    return *state == InstanceState::Down
+               ? service.counts.downServices > 0
+                     && (row.state == *state || !isInTraffic(*row.instance))
+               : row.state == *state;
 }
 
 std::vector<int> Arrangement::shown() const
 {
     const auto [begin, end] = scopeRange();
     std::vector<char> wanted(m_rows.size());
-    for (int i = begin; i < end; ++i)
-        wanted[i] = passes(i);
+    int next = 0;
+    for (const ServiceCounts &service : m_services) {
+        const int first = std::exchange(next, next + service.counts.rows());
+        for (int i = std::max(first, begin); i < std::min(next, end); ++i)
+            wanted[i] = passes(i, service);
+    }
     std::vector<int> shown;
     shown.reserve(end - begin);
     for (int i : m_sorted) {
@@ -168,7 +176,7 @@ std::vector<int> Arrangement::matching() const
     for (const ServiceCounts &service : m_services) {
         int passing = 0;
         for (const int end = i + service.counts.rows(); i < end; ++i)
-            passing += m_rows[i].state != InstanceState::Down && passes(i);
+            passing += m_rows[i].state != InstanceState::Down && passes(i, service);
         matching.push_back(passing);
     }
     return matching;

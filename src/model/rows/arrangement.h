@@ -4,15 +4,20 @@
 #include "base/workers.h"
 #include "model/rows/comparerows.h"
 #include "model/rows/instancefilter.h"
+#include "model/rows/servicestate.h"
 
 #include <QObject>
 #include <QTimer>
 
 #include <optional>
 #include <stop_token>
+#include <variant>
 #include <vector>
 
 namespace EtcdRegistry {
+
+/// Selects instances by their own state, or by that of their service. No value: all.
+using StateFilter = std::optional<std::variant<InstanceState, ServiceState>>;
 
 /// Which part of the registry a table shows: all of it, a namespace's own services, or a service.
 struct Scope
@@ -52,9 +57,9 @@ public:
     void setScope(const Scope &scope);
     const Scope &scope() const { return m_scope; }
     void setFilter(const InstanceFilter &filter);
-    void setStateFilter(std::optional<InstanceState> state);
+    void setStateFilter(StateFilter state);
     const InstanceFilter &filter() const { return m_filter; }
-    std::optional<InstanceState> stateFilter() const { return m_state; }
+    StateFilter stateFilter() const { return m_state; }
     void setOrder(const RowOrder &order);
     const RowOrder &order() const { return m_order; }
     /// While held, rows keep their places even if the values that they are sorted by change;
@@ -92,7 +97,7 @@ private:
 
     bool isLarge() const;
     std::pair<int, int> scopeRange() const;
-    bool passes(int i) const;
+    bool passes(int i, const ServiceCounts &service) const;
     void move(const RowsUpdate &update);
     void judge(const std::vector<int> &rows);
     void judgeWaiting();
@@ -108,7 +113,7 @@ private:
     QList<ServiceCounts> m_services;
     Scope m_scope;
     InstanceFilter m_filter;
-    std::optional<InstanceState> m_state;
+    StateFilter m_state;
     RowOrder m_order;
     std::vector<int> m_sorted;       ///< indexes of all rows, in their order
     std::vector<Verdict> m_verdicts; ///< one for each row; empty if the filter is

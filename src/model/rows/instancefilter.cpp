@@ -285,6 +285,9 @@ bool InstanceFilter::matches(const Term &term, const Row &row)
         const QString text = fieldText(row, term.field);
         if (!text.isNull() && term.isIn(text))
             return true;
+        if (term.isWhole && term.field.compare("host"_L1, Qt::CaseInsensitive) == 0
+            && term.value.is(instance.hostname()))
+            return true;
     }
     if (!term.pattern.text().isEmpty()) {
         return term.field.isEmpty() && anyText(instance, [&](auto text) {

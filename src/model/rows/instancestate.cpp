@@ -146,7 +146,7 @@ QString stateMeaning(InstanceState state)
     case InstanceState::Unchecked:
         return InstanceStateText::tr("Its lease has not been checked recently, so it may be late.");
     case InstanceState::Down:
-        return InstanceStateText::tr("No instance of the service receives traffic.");
+        return InstanceStateText::tr("A lost instance, or a service with no instance in traffic.");
     }
     Q_UNREACHABLE();
 }

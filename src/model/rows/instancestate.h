@@ -24,7 +24,7 @@ enum class InstanceState {
     Broken,    ///< see Instance::Problem
     Drained,   ///< see Instance::isDrained
     Unchecked, ///< it is not known whether its lease is being renewed
-    Down,      ///< no longer registered: one of the last instances of a service that is down
+    Down,      ///< no longer registered: a down or degraded service has lost it
 };
 
 /// All states, the worst last.

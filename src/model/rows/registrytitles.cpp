@@ -32,6 +32,12 @@ QString servicePath(const ServiceId &id)
     return isNative(id.registry) ? path : RegistryTitles().registry(id.registry) + u'/' + path;
 }
 
+QString registryPath(const ServiceId &id)
+{
+    return id.nameSpace.isEmpty() ? RegistryTitles().registry(id.registry)
+                                  : plainLine(servicePath({id.registry, {}, id.nameSpace}));
+}
+
 RegistryTitles::RegistryTitles(QList<RegistryId> registries)
     : m_registries(std::move(registries))
 {}

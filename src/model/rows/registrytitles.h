@@ -9,6 +9,8 @@ bool isNative(RegistryId registry); ///< also true for a null ID
 
 /// "shop/orders" or "Kratos/payment", whatever other registries there are. Not a plain line yet.
 QString servicePath(const ServiceId &id);
+/// The same without the name: "shop", "Kratos" or "etcd-registry". A plain line.
+QString registryPath(const ServiceId &id);
 
 /// Names registries, namespaces and services for users, as briefly as the other registries allow.
 /// All results are plain lines. A value; any thread.

@@ -65,6 +65,8 @@ InstanceState StateCounts::worst() const
         return InstanceState::Down;
     InstanceState worst = InstanceState::Alive;
     for (const InstanceState state : statesBySeverity) {
+        if (state == InstanceState::Down && shortServices > 0)
+            continue; // the lost instances of a service that is still up
         if ((*this)[state] > 0 || (state == InstanceState::Late && shortServices > 0))
             worst = state;
     }

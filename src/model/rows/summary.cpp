@@ -17,7 +17,7 @@ namespace {
 bool acceptsAbsent(const SummaryRequest &request, const InstancePtr &instance)
 {
     return request.scope.contains(*instance)
-           && request.state.value_or(InstanceState::Down) == InstanceState::Down
+           && (!request.state || request.state == StateFilter(InstanceState::Down))
            && request.filter.matches({LiveInstance{.instance = instance}, InstanceState::Down});
 }
 

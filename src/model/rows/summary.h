@@ -41,7 +41,7 @@ struct SummaryRequest
     QList<ServiceCounts> services; ///< in the order of the rows
     Scope scope;
     InstanceFilter filter;
-    std::optional<InstanceState> state;
+    StateFilter state;
     std::vector<int> shown; ///< indexes of the rows that scope, filter and state let through
     Summary::Column sortColumn = Summary::Status; ///< ascending is worst first
     Qt::SortOrder sortOrder = Qt::AscendingOrder;

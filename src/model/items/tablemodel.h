@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QAbstractTableModel>
+
+#include <functional>
+#include <vector>
+
+namespace EtcdRegistry {
+
+/// How a view lays out a column. Widths are in characters.
+struct ColumnFormat
+{
+    int width = 12;
+    int minWidth = 0;   ///< in a narrow view; 0: it does not shrink
+    int dropOrder = 0;  ///< 1 is the first to be hidden in a narrow view; 0: never
+    bool grows = false; ///< to fit its contents
+    bool isNumber = false;
+
+    static constexpr ColumnFormat fitted(int width, int minWidth = 0, int dropOrder = 0)
+    {
+        return {width, minWidth, dropOrder, true};
+    }
+    static constexpr ColumnFormat number(int width, int dropOrder = 0)
+    {
+        return {.width = width, .dropOrder = dropOrder, .isNumber = true};
+    }
+};
+constexpr ColumnFormat serviceFormat{.width = 18, .minWidth = 40, .grows = true};
+constexpr ColumnFormat registryFormat{.width = 16, .minWidth = 16, .dropOrder = 9, .grows = true};
+
+/// The part of ColumnModel that does not depend on the row type. An "item" is an index into the
+/// unsorted rows. The model never resets, so views keep their selection and scroll position.
+class TableModel : public QAbstractTableModel
+{
+    Q_OBJECT
+public:
+    enum Role {
+        SignRole = Qt::UserRole + 100, ///< int of InstanceState; -1: room for a sign, but none
+        NumberRole,                    ///< bool
+    };
+    using QAbstractTableModel::QAbstractTableModel;
+
+    virtual ColumnFormat format(int column) const = 0;
+    /// While held, changed values do not sort the rows again.
+    void setHeld(bool isHeld);
+    int rowCount(const QModelIndex &parent = {}) const override;
+    void sort(int column, Qt::SortOrder order) override; ///< -1: the order of the items
+
+protected:
+    /// Groups stay in ascending order. Within one, rows sort by number and then by text.
+    struct SortKey
+    {
+        int group = 0;
+        qint64 number = 0;
+        QString text{};
+    };
+    virtual SortKey sortKey(int item, int column) const = 0;
+    virtual QString spokenRow(int row) const; ///< for screen readers
+
+    int itemAt(int row) const { return m_order.at(size_t(row)); }
+    int rowOfItem(qsizetype item) const; ///< -1: none
+    /// Calls `store`, which must replace the items with `count` new ones. `newItems` has the new
+    /// index of each present item, or -1 if it is removed.
+    void replaceItems(const std::vector<int> &newItems, qsizetype count,
+                      const std::function<void()> &store);
+
+private:
+    void reorder(std::vector<int> order);
+
+    std::vector<int> m_order; ///< the item of each row
+    int m_sortColumn = -1;
+    Qt::SortOrder m_sortOrder = Qt::AscendingOrder;
+    bool m_isHeld = false;
+};
+
+} // namespace EtcdRegistry
