@@ -38,6 +38,7 @@
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QStackedLayout>
+#include <QStandardItemModel>
 #include <QStandardPaths>
 #include <QTabWidget>
 #include <QTemporaryDir>
@@ -137,6 +138,7 @@ private Q_SLOTS:
     void goesFromPaneToPane();
     void hasPanelsWhereTheUserWants();
     void fitsItsColumns();
+    void restoresALayoutWithoutTheRegistryColumn();
     void widthsFollowTheZoom();
     void leavesItsHeading();
     void hasRoomForWhatIsAskedFor();
@@ -500,7 +502,8 @@ void TestBrowser::hidesColumns()
     m_table->setCurrentIndex(m_table->model()->index(0, InstanceModel::Port));
     for (int column = host; column < InstanceModel::FixedColumns; ++column)
         columns->toggle(column);
-    const std::vector<int> least{InstanceModel::State, InstanceModel::Service};
+    const std::vector<int> least{InstanceModel::State, InstanceModel::Service,
+                                 m_browser->instances()->model().registryColumn()};
     QCOMPARE(m_table->visibleColumns(), least);
     columns->setFields({u"zone"_s, u"weight"_s});
     columns->setFields({});
@@ -646,6 +649,7 @@ void TestBrowser::saysThatItIsFiltering()
         });
     };
     panel->setFilter(*InstanceFilter::parse(u"/absent/"_s));
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest); // the heading widens
     QVERIFY(says("filtering"_L1));
     QVERIFY(settles() && !says("filtering"_L1));
     panel->setFilter(*InstanceFilter::parse(u"/absent|s1/"_s));
@@ -865,7 +869,7 @@ void TestBrowser::hasRoomForWhatIsAskedFor()
     QCOMPARE(m_table->horizontalScrollBar()->maximum(), 0);
     m_table->selectAll();
     const QString line = m_browser->instances()->selectedText().section(u'\n', 0, 0);
-    QCOMPARE(line.count(u'\t') + 1, InstanceModel::FixedColumns);
+    QCOMPARE(line.count(u'\t') + 1, m_table->model()->columnCount());
 }
 
 void TestBrowser::fitsTheTablesBelow()
@@ -980,6 +984,29 @@ void TestBrowser::explainsItsWords()
     QVERIFY(tipOf(u"Heartbeats"_s).contains(u"TTL renewals"_s));
     QVERIFY(tipOf(u"Lease"_s).contains(u"share"_s));
     QCOMPARE(tipOf(u"external client"_s), QString());
+}
+
+void TestBrowser::restoresALayoutWithoutTheRegistryColumn()
+{
+    using enum InstanceColumn::Column;
+    QStandardItemModel former(0, FixedColumns + 1);
+    QTreeView saved;
+    saved.setModel(&former);
+    saved.header()->moveSection(FixedColumns, UpFor);
+    saved.setColumnWidth(FixedColumns, 133);
+    ViewSettings view = m_settings->view(u"former"_s);
+    view.instanceFields.set({u"zone"_s});
+    view.hiddenColumns.set(HiddenColumns().effective());
+    view.instanceColumns.set(saved.header()->saveState());
+    m_browser.reset();
+    m_browser = std::make_unique<Browser>(*m_session, *m_settings, u"former"_s);
+    m_browser->resize(1500, 700);
+    m_browser->show();
+    show(makeRows({u"a/x/1"_s, u"b/x/1"_s}));
+    const TableView *table = m_browser->instances()->table();
+    QTRY_COMPARE(table->visibleColumns(), (std::vector<int>{State, Service, FixedColumns + 1, Url,
+                                                            FixedColumns, UpFor, LivesOn}));
+    QCOMPARE(table->columnWidth(FixedColumns), 133);
 }
 
 void TestBrowser::copiesNodes()

@@ -113,25 +113,28 @@ void TestCompareWindow::comparesTwoTabs()
     QVERIFY(window.open(reference.connectionString(), {.name = u"prod"_s}));
     CompareWindow &compare = openCompare(window);
     QVERIFY(!compare.isModal());
-    QTRY_COMPARE(summary(compare), u"Services that differ: 3 of 18."_s);
+    const QString counts = u"Services that differ in presence, version or fields: 2 of 18. "
+                           "Only in count or instances: %1."_s;
+    QTRY_COMPARE(summary(compare), counts.arg(1));
     const QString services = u"differingServices"_s;
-    QCOMPARE(cells(compare, services, 0), u"go-zero/mail.rpc|only in A|10|0||"_s);
+    QCOMPARE(cells(compare, services, 0), u"mail.rpc|go-zero|only in A|10|0||"_s);
     QCOMPARE(cells(compare, services, 1),
-             u"Kratos/cart|versions, fields|10|10|v1.4.2 (10)|v1.5.0 (10)"_s);
-    QCOMPARE(cells(compare, services, 2), u"account|count|9|10|v1.4.2 (9)|v1.4.2 (10)"_s);
+             u"cart|Kratos|versions, fields|10|10|v1.4.2 (10)|v1.5.0 (10)"_s);
+    QCOMPARE(cells(compare, services, 2),
+             u"account|etcd-registry|count|9|10|v1.4.2 (9)|v1.4.2 (10)"_s);
     QTest::keyClick(child<TableView>(compare, services), Qt::Key_Down);
     QCOMPARE(cells(compare, u"differences"_s, 1),
              uR"(metadata.zone|"eu-2" (5), "eu-1" (5)|"us-1" (5), "eu-1" (5))"_s);
 
     child<QPushButton>(compare, u"swapButton"_s)->click();
     QTRY_VERIFY(compare.comparison());
-    QCOMPARE(cells(compare, services, 0), u"go-zero/mail.rpc|only in B|0|10||"_s);
+    QCOMPARE(cells(compare, services, 0), u"mail.rpc|go-zero|only in B|0|10||"_s);
     QVERIFY(cells(compare, u"differences"_s, 0).startsWith("version|\"v1.5.0\""_L1));
     child<QPushButton>(compare, u"copyButton"_s)->click();
     QVERIFY(QGuiApplication::clipboard()->text().startsWith("- A: staging\n- B: prod\n"_L1));
 
     child<QCheckBox>(compare, u"ignoresAddresses"_s)->click();
-    QTRY_COMPARE(summary(compare), u"Services that differ: 8 of 18."_s);
+    QTRY_COMPARE(summary(compare), counts.arg(6));
     const QTemporaryDir folder;
     const QString path = folder.filePath(u"result.json"_s);
     child<QPushButton>(compare, u"exportButton"_s)->click();
@@ -166,7 +169,7 @@ void TestCompareWindow::comparesNameSpacesAndFiles()
     enter(b, sourcePath("tests/compat/056c473/export.jsonl"));
     QTRY_COMPARE(summary(compare), u"Services that differ: 2 of 2."_s);
     QCOMPARE(cells(compare, u"differingServices"_s, 1),
-             u"orders|count, versions, fields|1|2|2 (1)|2.14.1 (2)"_s);
+             u"orders|etcd-registry|count, versions, fields|1|2|2 (1)|2.14.1 (2)"_s);
     enter(b, sourcePath("tests/compat/056c473/table.csv"));
     QTRY_VERIFY(child<QLabel>(b, u"sourceMessage"_s)->text().contains("line 1"_L1));
     QVERIFY(!compare.comparison());

@@ -154,10 +154,10 @@ QString withoutData(QString text)
         u"<[a-z/][^>]*>|&nbsp;|&|"                             // markup and mnemonics
         "\\w+://[^\\s<]+|[\\d.,:]+/[^\\s<]+|services(/\\S+)?|" // addresses and keys
         "https?$|^version=\\S+\\nweight=\\d+$|" // examples of what can be typed into a field
-        "version, |node\\d|held:yes|(service|namespace):|state, store, key, port|"
+        "version, |, version|node\\d|held:yes|(service|namespace):|state, store, key, port|"
         "etcd-registry|\\d (UTC|[KMG]iB)|" // the names of a format and of a time zone
         "metadata\\.(zone|weight)|^version$|eu-central-1\\w|-beta|-rc1|" // default columns
-        "^eu/|/microservices/\\S*|\\b[0-9a-f]{12,40}\\b|"                // keys and lease IDs
+        "^eu$|, eu,|/microservices/\\S*|\\b[0-9a-f]{12,40}\\b|"          // keys and lease IDs
         "^endpoints(?= \\[)|" // the field that a drain changes
         // Journal entries that an earlier visit recorded in its language
         "no\\sresponse\\swithin\\s\\d+\\sm?s|the HTTP/2 handshake timed out"_s);
@@ -484,7 +484,7 @@ static void addSharedMnemonics(QStringList &found, const QString &name, QWidget 
         }
     }
     for (const QMenu *menu : window.findChildren<QMenu *>()) {
-        if (menu->parentWidget() == window.findChild<QMenuBar *>()
+        if (menu->menuAction()->associatedObjects().contains(window.findChild<QMenuBar *>())
             && menu->menuAction()->isVisible())
             take({}, menu->title());
         for (const QAction *action : menu->actions())

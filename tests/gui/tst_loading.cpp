@@ -125,7 +125,7 @@ private Q_SLOTS:
         const auto *table = child<TableView>(*view, u"preview"_s);
         QVERIFY(table->isVisible());
         QCOMPARE(table->model()->rowCount(), LoadProgress::maxPreview);
-        QCOMPARE(table->model()->index(0, 1).data().toString(), u"service-00"_s);
+        QCOMPARE(table->model()->index(0, 0).data().toString(), u"service-00"_s);
         QCOMPARE(view->findChild<QProgressBar *>()->value(), firstPage);
         QCOMPARE(view->findChild<QProgressBar *>()->maximum(), keyCount);
 

@@ -89,6 +89,7 @@ private Q_SLOTS:
         m_window = std::make_unique<TestWindow>();
     }
 
+    void cleanup() { QCOMPARE(std::exchange(m_mismatches, {}).join(u'\n'), QString()); }
     void cleanupTestCase() { m_window.reset(); }
 
     void isQuietWhenHealthy()
@@ -125,7 +126,7 @@ private Q_SLOTS:
         for (qsizetype i = 0; i < m_cluster.instances().size(); ++i) {
             ReferenceCluster::Instance each = m_cluster.instances().at(i);
             if (each.host == "10.4.2.1"_L1) {
-                QVERIFY(m_cluster.restartInstance(i, 9s));
+                QVERIFY(m_cluster.stopInstance(i) && m_cluster.restartInstance(i, 9s));
                 victims += i;
             } else if (each.layout == "kratos"_L1 && each.service == "orders"_L1 && i % 10 < 2) {
                 QVERIFY(m_cluster.etcd().put(Api::V3, each.key,
@@ -200,6 +201,14 @@ private:
     {
         TestWindow &window = *m_window;
         Browser &browser = *window.page().browser();
+        window.trigger("showInstances");
+        TableView *instances = browser.instances()->table();
+        const QModelIndex afterLongName = instances->model()->index(
+            2 * ReferenceCluster::instancesPerLayout, InstanceModel::LivesOn);
+        drainEvents();
+        instances->scrollTo(afterLongName, QAbstractItemView::PositionAtCenter);
+        QTRY_VERIFY(
+            !afterLongName.siblingAtRow(afterLongName.row() + 1).data().toString().isEmpty());
         for (const auto &[action, table] : {std::pair("showInstances", u"instances"_s),
                                             {"showHosts", u"hosts"_s},
                                             {"showProblems", u"problems"_s},
@@ -217,6 +226,7 @@ private:
             auto *summaries = child<TableView>(browser, u"historySummaries"_s);
             QTRY_COMPARE(summaries->model()->index(0, 1).data(TableModel::SignRole).toInt(),
                          int(InstanceState::Down));
+            summaries->clearSelection();
             summaries->setCurrentIndex(summaries->model()->index(0, 0));
         }
         window.trigger("compare");
@@ -230,6 +240,8 @@ private:
         browser.historyView().setPage(HistoryView::Page::Summary);
 
         browser.choose({u"Kratos"_s, isIncident ? u"cart"_s : QString(longName)});
+        QTRY_VERIFY(
+            !instances->model()->index(1, InstanceModel::LivesOn).data().toString().isEmpty());
         check(u"journal"_s);
         window.trigger("showServices");
         check(u"overview"_s);
@@ -264,13 +276,15 @@ private:
                 columns += QDebug::toString(table->visibleColumns());
         }
         const auto known = m_columns.try_emplace({name, (*m_window)->width()}, columns).first;
-        QCOMPARE(columns, known->second);
+        if (columns != known->second)
+            m_mismatches += u"%1: %2, not %3"_s.arg(m_look, columns, known->second);
     }
 
     const QString m_folder = qEnvironmentVariable("QUIET_PICTURES");
     ReferenceCluster m_cluster;
     std::unique_ptr<TestWindow> m_window;
     QString m_look;
+    QStringList m_mismatches;
     std::map<std::pair<QString, int>, QString> m_columns; ///< by view and width, in the first look
 };
 

@@ -135,7 +135,8 @@ void TestReferenceWindow::mainJob()
     QVERIFY(cluster.restartInstance(first, std::chrono::seconds(8)));
     cluster.crashInstance(first);
     QTRY_COMPARE(rows(), usual + 1);
-    QTRY_COMPARE(rows(), usual);
+    QTRY_COMPARE(window.session()->counts()[InstanceState::Down], 1);
+    QCOMPARE(rows(), usual + 1); // the lost instance stays
     QTRY_COMPARE(nodesThatAre(&Node::reachable), 2);
     QTRY_COMPARE(nodesThatAre(&Node::leader), 1);
     QVERIFY(cluster.etcd().get(Api::V3, ours));
@@ -145,7 +146,7 @@ void TestReferenceWindow::mainJob()
     press(Qt::Key_Delete);
     if (const auto *confirmation = window.findChild<LeaveDialog *>())
         QVERIFY(clickButton(*confirmation, u"^(Leave|Deregister)"_s));
-    QTRY_COMPARE(rows(), usual - 1);
+    QTRY_COMPARE(rows(), usual);
     QVERIFY(!cluster.etcd().get(Api::V3, ours));
 }
 

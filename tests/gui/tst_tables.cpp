@@ -88,7 +88,7 @@ private Q_SLOTS:
         Q_EMIT table.hovered(false);
         QCOMPARE(firstColumn(model), u"n9 n10"_s);
 
-        table.resize(200, 300);
+        table.resize(130, 300);
         QTRY_VERIFY(table.isColumnHidden(1));
         table.selectAll();
         table.copyAction()->trigger();

@@ -144,10 +144,10 @@ private Q_SLOTS:
         row("all crash", "j1 j2 j3 x1 t3 x2 t4 x3 t240", "down: Down for 4 min, was 3", 3);
         row("stays down", "j1 x1 t1200", "down: Down for 20 min, was 1", 1);
         row("cause unknown", "j1 j2 g1 g2", "down: Down for 0 s, was 2", 2);
-        row("one crashes", "j1 j2 j3 j4 x2 t899", "degraded: 3 up, was 4");
+        row("one crashes", "j1 j2 j3 j4 x2 t899", "degraded: 3 up, was 4", 1);
         row("a loss ages", "j1 j2 j3 x2 t900", "healthy");
         row("a loss is replaced", "j1 j2 x2 j3", "healthy");
-        row("recovers in part", "j1 j2 x1 x2 j3", "degraded: 1 up, was 2");
+        row("recovers in part", "j1 j2 x1 x2 j3", "degraded: 1 up, was 2", 1);
         row("recovers", "j1 j2 x1 x2 j2 j1", "healthy");
         row("dismissed", "j1 m1 x1 k0", "absent");
         row("rolling update", "j1 j2 j3 l1 j4 l2", "healthy");
@@ -165,11 +165,11 @@ private Q_SLOTS:
         row("below the minimum", "j1 j2 m2 l2", "degraded: 1 up, minimum 2");
         row("minimum removed", "j1 m2 m0", "healthy");
         row("absent with a minimum", "m1", "down: Down, not registered");
-        row("half are lost", "j1 j2 x2 t80000", "degraded: 1 up, was 2");
+        row("half are lost", "j1 j2 x2 t80000", "degraded: 1 up, was 2", 1);
         row("a day later", "j1 j2 x2 t86400", "healthy");
         row("down for days", "j1 x1 t172800 t1", "down: Down for 2 d, was 1", 1);
         row("a minimum replaces the count", "j1 j2 m1 x2", "healthy");
-        row("a loss after a dismissal", "j1 j2 j3 x1 k0 x2", "degraded: 1 up, was 2");
+        row("a loss after a dismissal", "j1 j2 j3 x1 k0 x2", "degraded: 1 up, was 2", 1);
         row("job", "j1 t20 l1 t60", "finished");
         row("job, an hour later", "j1 t20 l1 t3600", "absent");
         row("frequent job", "j1 t20 l1 t9 j1 t20 l1 t9 j1 t20 l1 t9 j1", "healthy");
@@ -177,7 +177,7 @@ private Q_SLOTS:
         row("quick restart", "j1 j2 t60 j11 s1", "healthy");
         row("quick restart, expired", "j1 j2 t60 j11 t9 x1", "healthy");
         row("replaced before the expiry", "j1 j2 t60 j3 t9 x1", "healthy");
-        row("scaled up long before", "j1 j2 t60 j3 t60 x1", "degraded: 2 up, was 3");
+        row("scaled up long before", "j1 j2 t60 j3 t60 x1", "degraded: 2 up, was 3", 1);
         row("crash loop", "j1 t9 j11 x1 t9 j21 x11 t9 j31", "degraded: Restarting, 3 times");
         row("interval above the TTL", "j1 t2 x1 t2 j1 t2 x1 t2 j1 t2 x1 t2 j1",
             "degraded: Restarting, 3 times");
@@ -186,7 +186,7 @@ private Q_SLOTS:
         row("fast loop on new ports", "j1 t7 j2 t7 j3 x1 t7 j4 x2 t7 j5 x3",
             "degraded: Restarting, 3 times");
         row("a loop ends", "j1 x1 j1 x1 j1 x1 j1 t600", "healthy");
-        row("unseen fall", "w0 j1 j2 j3 j4 j5 g1 g2 g3 g4 w1", "degraded: 1 up, was 5");
+        row("unseen fall", "w0 j1 j2 j3 j4 j5 g1 g2 g3 g4 w1", "degraded: 1 up, was 5", 4);
         row("unseen small loss", "w0 j1 j2 j3 g1 w1", "healthy");
         row("unseen surge", "w0 j1 r50 j2 g1 w1", "healthy");
         row("unseen deployments", "w0 j1 g1 j1 g1 j1 g1 j1 w1", "healthy");

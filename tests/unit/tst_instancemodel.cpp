@@ -80,7 +80,8 @@ void TestInstanceModel::showsWhatIsKnown()
     InstanceModel &model = shown.model;
     const Rows rows = makeRows({u"a/x/7"_s}, start);
     shown.show(rows, start + 3s);
-    QCOMPARE(textAt(model, 0, InstanceModel::Service), u"a / x"_s);
+    QCOMPARE(textAt(model, 0, InstanceModel::Service), u"x"_s);
+    QCOMPARE(textAt(model, 0, model.registryColumn()), u"a"_s);
     QCOMPARE(textAt(model, 0, InstanceModel::Host), u"10.0.0.7"_s);
     QCOMPARE(textAt(model, 0, InstanceModel::Port), u"80"_s);
     QCOMPARE(textAt(model, 0, InstanceModel::Url), u"http://10.0.0.7:80"_s);

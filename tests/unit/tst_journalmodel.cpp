@@ -169,7 +169,8 @@ void TestJournalModel::showsWhatIsThere()
     QCOMPARE(text(1, JournalModel::Time),
              QLocale().toString(entry(2).time.toLocalTime(), u"d MMM HH:mm"_s));
     QCOMPARE(text(1, JournalModel::Kind), u"late"_s);
-    QCOMPARE(text(1, JournalModel::Subject), u"shop/orders"_s);
+    QCOMPARE(text(1, JournalModel::Subject), u"orders"_s);
+    QCOMPARE(text(1, JournalModel::Registry), u"shop"_s);
     QCOMPARE(text(1, JournalModel::Text), u"h2:80 missed a heartbeat"_s);
     QCOMPARE(text(0, JournalModel::Subject), u"cluster"_s);
     QVERIFY(model.index(0, 0).data(JournalModel::TroubleRole).toBool());

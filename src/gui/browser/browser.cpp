@@ -70,6 +70,7 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     m_panels->setPanels(m_tree, m_instances, m_details,
                         {m_problems, scrollable(m_nodes), m_keyPages->keysPage(),
                          m_keyPages->leasesPage(), m_historyPage});
+    connect(m_tree, &ServiceTree::widthNeeded, m_panels, &Panels::widenTree);
     setUpTabs();
     setUpTreeMenu();
     auto *layout = new QHBoxLayout(this);

@@ -53,7 +53,7 @@ InstanceColumns::InstanceColumns(TableView &table, InstanceModel &model, QObject
                              InstanceModel::FixedColumns + 1, InstanceModel::FixedColumns}))
 {
     table.setSortingEnabled(true); // before the widths, as its arrow needs room
-    table.setColumnWidths({5, serviceFormat.width, 19, 9, 34, 14, 23, 13, 8, 19});
+    table.setColumnWidths({5, serviceFormat.width, 19, 9, 34, 14, 23, 13, 8, 17});
     m_fitter.growWithContents(InstanceModel::Service);
     table.header()->setSectionResizeMode(InstanceModel::State, QHeaderView::Fixed);
     table.sortByColumn(InstanceModel::Service, Qt::AscendingOrder);
@@ -80,6 +80,11 @@ void InstanceColumns::update()
     QHeaderView &header = *m_table.header();
     const int place = header.visualIndex(m_model.registryColumn());
     header.moveSection(place, std::min(place, header.visualIndex(InstanceModel::Service) + 1));
+    // Qt forgets the width of a hidden column when others are inserted before it.
+    if (const int column = m_model.registryColumn(); m_hasGroups)
+        header.resizeSection(column,
+                             std::max({header.sectionSize(column), header.sectionSizeHint(column),
+                                       Measures::characters(17)}));
     m_fitter.fit();
 }
 
@@ -122,6 +127,7 @@ void InstanceColumns::restore(const ViewSettings &view)
                     : view.instanceFields.isSet() ? FieldSource::User
                                                   : FieldSource::LastView;
     m_model.setFields(view.instanceFields.value());
+    m_fitter.keepLongest(m_model.registryColumn());
     QHeaderView &header = *m_table.header();
     header.restoreState(view.instanceColumns.value());
     if (const double unit = view.columnUnit.value(); unit > 0 && unit != Measures::unit())

@@ -73,7 +73,7 @@ void Panels::setPanels(QWidget *services, QWidget *instances, QWidget *details,
 {
     m_services = services;
     m_details = details;
-    services->setMinimumWidth(Measures::characters(26)); // its names are to be read
+    widenTree(0);
     insertWidget(0, services);
     m_side->addWidget(instances);
     m_side->addWidget(details);
@@ -132,6 +132,13 @@ void Panels::fold(bool folded)
     m_tabs->setMaximumHeight(folded ? height : QWIDGETSIZE_MAX);
 }
 
+void Panels::widenTree(double units)
+{
+    m_treeWidth = std::max(m_treeWidth, units);
+    const int wanted = std::min(Measures::units(m_treeWidth), width() - Measures::units(620));
+    m_services->setMinimumWidth(std::max(wanted, Measures::characters(26)));
+}
+
 void Panels::showTabs()
 {
     if (!m_tabsShown->isChecked())
@@ -142,6 +149,7 @@ void Panels::showTabs()
 void Panels::resizeEvent(QResizeEvent *event)
 {
     QSplitter::resizeEvent(event);
+    widenTree(0);
     const bool isLow = height() < Measures::units(450);
     if (m_isLow == isLow)
         return;

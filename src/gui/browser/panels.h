@@ -24,6 +24,7 @@ public:
                    const QWidgetList &otherPages);
     QStackedWidget *pages() const { return m_pages; } ///< only the first has the tree and the tabs
     void setDetailsEmpty(bool isEmpty);               ///< empty details take no room
+    void widenTree(double units);                     ///< as far as the table can spare the room
     void showTabs();                                  ///< even if they were hidden
 
     void restore(const ViewSettings &view);
@@ -50,6 +51,7 @@ private:
     QAction *m_tabsShown;
     QAction *m_detailsBelow;
     QAction *m_tabsAside;
+    double m_treeWidth = 0; ///< in units
     bool m_isLow = false;
     bool m_areDetailsEmpty = true;
     bool m_isFolded = false;

@@ -6,6 +6,7 @@
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
 #include "model/items/servicemodel.h"
+#include "model/rows/servicestate.h"
 
 #include <QPainter>
 
@@ -47,8 +48,9 @@ void ServiceDelegate::paintCell(QPainter &painter, const QRect &rect,
         std::max(int(Theme::textWidth(painter.font(), count)), Measures::characters(3));
     const QRect name = rect.adjusted(0, 0, -countWidth - Measures::signColumn(), 0);
 
-    const InstanceState worst = counts.worst();
-    const bool isFinished = worst == InstanceState::Down && counts.downServices == 0;
+    const ServiceState state = stateOf(ServiceCounts{.counts = counts});
+    const InstanceState worst = state >= ServiceState::Degraded ? signOf(state) : counts.worst();
+    const bool isFinished = counts.total() == 0 && state != ServiceState::Down;
     if (worst != InstanceState::Alive && !isFinished
         && index.data(ServiceModel::NameSpaceRole).isValid())
         Theme::paintState(painter,

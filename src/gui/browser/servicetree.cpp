@@ -199,7 +199,7 @@ void ServiceTree::revealNew(const QModelIndex &parent, int first, int last)
             // The name, and room for indentation, sign, count and scroll bar.
             const double name =
                 Theme::textWidth(font(), index.data().toString().left(maxNameLength));
-            setMinimumWidth(std::max(minimumWidth(), int(name) + Measures::units(104)));
+            Q_EMIT widthNeeded(name / Measures::unit() + 104);
         }
     }
 }

@@ -39,6 +39,7 @@ public:
     void setScope(const Scope &scope);
 
 Q_SIGNALS:
+    void widthNeeded(double units); ///< for the name of a new service
     void scopeChanged(const EtcdRegistry::Scope &scope);
 
 protected:

@@ -51,6 +51,14 @@ static void paintCountChart(QPainter &painter, const QRect &cell, const QList<in
     }
 }
 
+/// Shortens a list by whole names: "cart, mail, …".
+static QString elidedList(const QPainter &painter, const QString &list, int width)
+{
+    const QString text = Theme::elided(painter, list, width);
+    const qsizetype comma = text.lastIndexOf(u", ");
+    return text == list || comma < 0 ? text : QString(text.left(comma + 2) + u'…');
+}
+
 SummaryDelegate::SummaryDelegate(const SummaryModel &model, QObject *parent)
     : RowDelegate(parent)
     , m_model(model)
@@ -74,12 +82,16 @@ void SummaryDelegate::paintCell(QPainter &painter, const QRect &rect,
     case Summary::State:
         return Theme::paintState(painter, rect, sign, option.palette);
     case Summary::Name:
-    case Summary::Services:
         return paintText(painter, rect, option, index);
     case Summary::Instances:
         return paintFigures(painter, rect, index);
-    case Summary::Status:
+    case Summary::Services:
     case Summary::Lost:
+        if (index.column() == Summary::Lost && !isSelected(option))
+            painter.setPen(ink);
+        return painter.drawText(rect, Qt::AlignVCenter,
+                                elidedList(painter, index.data().toString(), rect.width()));
+    case Summary::Status:
         if (!isSelected(option))
             painter.setPen(ink);
         return painter.drawText(rect, Qt::AlignVCenter,

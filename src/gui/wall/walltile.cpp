@@ -46,7 +46,7 @@ void WallTile::light()
 QSize WallTile::least(const QFont &font)
 {
     const double scale = Measures::scaleOf(font);
-    return {int(Measures::units(150) * scale), int(Measures::units(62) * scale)};
+    return {int(Measures::units(150) * scale), QFontMetrics(font).height() * 62 / 14};
 }
 
 QFont WallTile::nameFont() const

@@ -41,6 +41,8 @@ void ViewSwitch::add(const QString &id, const QString &text, const QIcon &icon)
                                              : Qt::ToolButtonTextUnderIcon);
     button->setFont(Theme::smallFont(font()));
     button->setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
+    if (!icon.isNull()) // the same width in every language
+        button->setMinimumWidth(Measures::units(64));
     button->setCheckable(true);
     button->setChecked(index == 0);
     m_buttons.addButton(button, index);

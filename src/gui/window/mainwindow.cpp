@@ -96,6 +96,7 @@ void MainWindow::showSettingsError()
 
 void MainWindow::setUpToolBars()
 {
+    setAnimated(false); // the tool bar changes with the view
     auto *tabsBar = new QToolBar(this);
     tabsBar->setObjectName(u"tabsBar"_s);
     tabsBar->setMovable(false);
@@ -360,6 +361,9 @@ void MainWindow::showViewActions(const SessionPage &page)
     ui.exportViewAction->setVisible(actions.contains(ui.exportViewAction));
     ui.toolBar->clear();
     ui.toolBar->addActions(actions);
+    // Resize it first: a bar that overflows for a moment keeps a half-hidden extension button.
+    ui.toolBar->updateGeometry();
+    layout()->activate();
     auto *before = findChild<QWidget *>(u"newTab"_s);
     for (QAction *action : actions) {
         QWidget *button = ui.toolBar->widgetForAction(action);
