@@ -42,6 +42,7 @@
 #                  100. Only if named: leases-election, leases-follower, leases-restricted and
 #                  leases-100k; see docs/leases.md
 #   status-follower  status on 4,000 leases through one follower, and with every member named
+#   undrain-1k     the CPU time of undrain for 1,000 instances, against 12 times that for 100
 #   idle-guest     five minutes of an idle session with 100 registrations on the reference cluster,
 #                  by etcd's metrics: failed gRPC calls, and traffic against 10 kB a second
 #   shared-store   windows and commands on an etcd with 300 MB of other programs' values, and on one
@@ -61,7 +62,7 @@ cd "$(dirname "$0")/.."
 names=("$@")
 [ $# -gt 0 ] || names=(
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
-    compare-20k
+    compare-20k undrain-1k
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
@@ -105,6 +106,10 @@ for name in "${names[@]}"; do
     status-follower)
         build bench_status
         build/ci/bin/bench_status
+        ;;
+    undrain-1k)
+        build bench_undrain
+        build/ci/bin/bench_undrain
         ;;
     idle-guest)
         build bench_guest

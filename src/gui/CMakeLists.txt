@@ -130,6 +130,7 @@ etcd_registry_library(gui
         connections/savedconnections.cpp connections/savedconnections.h
         connections/startpage.cpp connections/startpage.h
         connections/testdialog.cpp connections/testdialog.h
+        edit/confirmdialog.cpp edit/confirmdialog.h
         edit/diffview.cpp edit/diffview.h
         edit/editcommands.cpp edit/editcommands.h
         edit/editdialog.cpp edit/editdialog.h

@@ -38,6 +38,7 @@ etcd_registry_library(model
         edit/editsurvey.cpp edit/editsurvey.h
         edit/edittexts.cpp edit/edittexts.h
         edit/editwatch.cpp edit/editwatch.h
+        edit/ownchanges.cpp edit/ownchanges.h
         edit/probe.cpp edit/probe.h
         edit/writeguard.cpp edit/writeguard.h
         facts/connectionfacts.cpp facts/connectionfacts.h
@@ -143,6 +144,10 @@ elseif(ETCD_REGISTRY_KEYCHAIN)
     find_package(Qt6Keychain REQUIRED)
     target_sources(etcd-registry-model PRIVATE connections/keychain.cpp)
     target_link_libraries(etcd-registry-model PRIVATE ${QTKEYCHAIN_LIBRARIES})
+    if(NOT APPLE) # QtKeychain needs it too
+        find_package(Qt6 6.4 REQUIRED COMPONENTS DBus)
+        target_link_libraries(etcd-registry-model PRIVATE Qt6::DBus)
+    endif()
 else()
     target_sources(etcd-registry-model PRIVATE connections/keychain_none.cpp)
 endif()

@@ -48,6 +48,7 @@ etcd_registry_tests(gui
         tables
         overview
         tabs
+        confirmations
         editwindow
         historyview
         loading
@@ -59,3 +60,6 @@ etcd_registry_label(debian start)
 
 add_executable(pictures EXCLUDE_FROM_ALL pictures.cpp everywindow.cpp) # see tests/pictures.sh
 target_link_libraries(pictures PRIVATE EtcdRegistry::Gui testsupport)
+
+add_executable(docpictures EXCLUDE_FROM_ALL docpictures.cpp demowindow.cpp) # see CONTRIBUTING.md
+target_link_libraries(docpictures PRIVATE EtcdRegistry::Gui testsupport)

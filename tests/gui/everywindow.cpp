@@ -104,8 +104,9 @@ Step plan(const char *name, const char *id)
                 if (auto *weight =
                         window.findChild<PlanDialog *>()->findChild<QLineEdit *>(u"weight"_s))
                     weight->setText(u"50"_s);
-                if (!eventually(
-                        [&] { return child<QPushButton>(window, u"applyButton"_s)->isEnabled(); }))
+                if (!eventually([&] {
+                        return child<QPushButton>(window, u"confirmButton"_s)->isEnabled();
+                    }))
                     qFatal("nothing to do in %s", name);
             }};
 }
@@ -144,21 +145,20 @@ void showTab(const MainWindow &window, int tab)
 void leaveOthers(MainWindow &window)
 {
     QList<Instance> instances;
-    QHash<QString, QString> ifLeft;
+    QSet<QString> consequences;
     for (const LayoutDescription &layout : describedLayouts()) {
         const QString consequence = deleteConsequence({Api::V3, layout.name});
-        if (layout.ifLeft.isEmpty() || ifLeft.key(consequence).size() > 0)
+        if (layout.ifLeft.isEmpty() || consequences.contains(consequence))
             continue;
-        ifLeft.insert(layout.title, consequence);
+        consequences.insert(consequence);
         instances.append({.nameSpace = layout.title,
                           .service = u"orders"_s,
                           .key = u"/%1/orders/10.0.0.1:8080"_s.arg(layout.name),
                           .host = u"10.0.0.1:8080"_s,
-                          .hasTtl = true});
+                          .hasTtl = true,
+                          .registry = {Api::V3, layout.name}});
     }
-    (new LeaveDialog(instances, {}, u"ops: demo"_s, &window, [ifLeft](const Instance &instance) {
-        return ifLeft[instance.nameSpace];
-    }))->open();
+    (new LeaveDialog(instances, {}, u"ops: demo"_s, &window))->open();
 }
 
 /// Triggers an action of the Keys or Leases view as soon as it has something to act on.
@@ -369,8 +369,14 @@ const QList<Step> &laterSteps()
         {"password",
          [](MainWindow &window) {
              const QString question =
-                 SecretPrompter::tr("&Password for %1 on %2").arg(u"local"_s, u"Shop EU"_s);
-             (new SecretDialog(question, true, true, &window))->open();
+                 SecretPrompter::tr("%1 requires a user name and password.").arg(u"Shop EU"_s);
+             (new SecretDialog({.question = question,
+                                .user = u"local"_s,
+                                .isRetry = true,
+                                .saveOffer = SecretPrompter::tr(
+                                    "&Save the connection, with this secret in the keychain")},
+                               &window))
+                 ->open();
          }},
         {"test",
          [](MainWindow &window) {

@@ -19,6 +19,7 @@
 #include "gui/window/pagetabs.h"
 #include "isolatedtest.h"
 #include "layout/nativelayout.h"
+#include "model/connections/keychain.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
 #include "testmain.h"
@@ -27,6 +28,7 @@
 
 #include <QAction>
 #include <QApplication>
+#include <QCheckBox>
 #include <QComboBox>
 #include <QElapsedTimer>
 #include <QLabel>
@@ -60,6 +62,8 @@ private Q_SLOTS:
     void showsOtherRegistries();
     void showsRegistriesSideBySide();
     void asksForThePassword();
+    void signsIn_data();
+    void signsIn();
     void readOnlyChangesNothing();
     void production();
     void closesWhileKeysAreToBeDeleted_data();
@@ -79,7 +83,8 @@ private:
     QAction *action(const QString &name) const { return m_window->findChild<QAction *>(name); }
 
     QTemporaryDir m_folder;
-    EtcdCluster m_open, m_locked;
+    EtcdCluster m_open;
+    EtcdCluster m_locked{{.v2 = false}};
     std::unique_ptr<Settings> m_settings;
     std::unique_ptr<MainWindow> m_window;
 };
@@ -88,6 +93,8 @@ void TestConnections::initTestCase()
 {
     Theme::apply(*qApp, Theme::Scheme::Light);
     qputenv("XDG_CONFIG_HOME", m_folder.path().toLocal8Bit());
+    // There is no bus at this path, and so no keychain.
+    qputenv("DBUS_SESSION_BUS_ADDRESS", "unix:path=" + m_folder.filePath(u"bus"_s).toLocal8Bit());
     for (EtcdCluster *cluster : {&m_open, &m_locked})
         QVERIFY2(cluster->start(), qPrintable(cluster->error()));
     QVERIFY(m_locked.put(Api::V3, u"services/web/1"_s, "{}"));
@@ -372,7 +379,7 @@ void TestConnections::asksForThePassword()
     for (const QString &text : {u"wrong"_s, u"hunter2"_s}) {
         QPointer<SecretDialog> dialog;
         QTRY_VERIFY((dialog = the<SecretDialog>()));
-        QTest::keyClicks(dialog->findChild<QLineEdit *>(), text);
+        QTest::keyClicks(child(*dialog, u"secret"_s), text);
         QTest::mouseClick(button(*dialog, u"Connect"_s), Qt::LeftButton);
         QTRY_VERIFY(!dialog);
     }
@@ -381,6 +388,52 @@ void TestConnections::asksForThePassword()
     QTRY_COMPARE(the<InstancePanel>()->model().rowCount(), 1);
     the<SessionPage>()->browser()->setFilter(InstanceFilter::parse(u"nowhere"_s).value());
     QCOMPARE(the<InstancePanel>()->model().rowCount(), 0);
+}
+
+void TestConnections::signsIn_data()
+{
+    QTest::addColumn<bool>("isSaved");
+    QTest::newRow("typed address") << false;
+    QTest::newRow("saved without a user") << true;
+}
+
+void TestConnections::signsIn()
+{
+    QFETCH(bool, isSaved);
+    const QString address = m_locked.connectionString();
+    const Profile profile = isSaved ? Profile{.name = u"eu"_s,
+                                              .environment = Environment::Production,
+                                              .connection = address}
+                                    : Profile();
+    QVERIFY(!isSaved || Profiles().save(profile).isEmpty());
+    QSignalSpy failed(m_window.get(), &MainWindow::connectingFailed);
+    m_window->connectTo(address, profile);
+    QTRY_VERIFY(the<SecretDialog>());
+    QTest::keyClick(the<SecretDialog>(), Qt::Key_Escape);
+    QTRY_VERIFY(!the<SecretDialog>());
+    QVERIFY(failed.value(0).value(0).toString().endsWith(u"Connect again to sign in."));
+
+    m_window->connectTo(address, profile);
+    for (const QString &user : {u"opps"_s, u"ops"_s}) {
+        QPointer<SecretDialog> dialog;
+        QTRY_VERIFY((dialog = the<SecretDialog>()));
+        QCOMPARE(dialog->isRetry(), user == u"ops");
+        child(*dialog, {})->setText(user);
+        child(*dialog, u"secret"_s)->setText(u"hunter2"_s);
+        QCOMPARE(child(*dialog, u"secret"_s)->echoMode(), QLineEdit::Password);
+        child<QCheckBox>(*dialog, {})->setChecked(true);
+        QTest::keyClick(dialog, Qt::Key_Return);
+        QTRY_VERIFY(!dialog);
+    }
+    QTRY_VERIFY(m_window->session() && m_window->session()->rows().size() == 1);
+    const Profile saved = loadProfile(the<SessionPage>()->profile().name).value();
+    QVERIFY2(saved.connection.contains(u"//ops@"), qPrintable(saved.connection));
+    QCOMPARE(saved.environment, profile.environment);
+    QTRY_VERIFY(std::ranges::any_of(m_window->findChildren<QLabel *>(), [](const QLabel *label) {
+        return label->isVisible()
+               && label->text().contains(Keychain::isBuiltIn() ? u"No system keychain"_s
+                                                               : u"no keychain"_s);
+    }));
 }
 
 void TestConnections::select(int rows)

@@ -17,6 +17,7 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QPointer>
+#include <QScrollArea>
 #include <QSignalSpy>
 #include <QTcpServer>
 #include <QTest>
@@ -87,13 +88,13 @@ private Q_SLOTS:
         QTest::newRow("three")
             << 1 << 1 << 1 << u"Deregister 3 instances"_s
             << QStringList{
-                   u"An external client registered 1 of these instances. If that client is running, the instance reappears at the next heartbeat."_s,
-                   u"This app will stop sending heartbeats for the instances it registered."_s,
-                   u"Instances without a heartbeat will not re-register automatically."_s};
+                   u"web: An external client registered this instance. If that client is running, the instance reappears at the next heartbeat. (1 instance)"_s,
+                   u"web: This app will stop sending heartbeats for the instance. (1 instance)"_s,
+                   u"web: This instance has no heartbeat, so it will not re-register automatically. (1 instance)"_s};
         QTest::newRow("two of somebody")
             << 0 << 2 << 0 << u"Deregister 2 instances"_s
             << QStringList{
-                   u"External clients registered 2 of these instances. If those clients are running, the instances reappear at the next heartbeat."_s};
+                   u"web: An external client registered this instance. If that client is running, the instance reappears at the next heartbeat. (2 instances)"_s};
     }
     void leave()
     {
@@ -115,15 +116,15 @@ private Q_SLOTS:
         auto *dialog = new LeaveDialog(instances, ourKeys, u"R&D"_s);
         dialog->open();
         QStringList shown;
-        for (const auto *note : dialog->findChildren<FieldMessage *>())
+        for (const auto *note : dialog->findChild<QScrollArea *>()->findChildren<FieldMessage *>())
             shown.append(note->text());
         QCOMPARE(shown, notes);
         const auto *list = dialog->findChild<QTreeWidget *>();
         QCOMPARE(list->topLevelItemCount(), keys.size());
-        QCOMPARE(list->topLevelItem(0)->text(3), keys.first());
+        QCOMPARE(list->topLevelItem(0)->text(2), keys.first());
         QCOMPARE(list->topLevelItem(0)->text(0), u"shop/web"_s);
         QVERIFY(dialog->findChild<QLabel *>()->text().endsWith(u"deleted on R&D:"));
-        QVERIFY(button(*dialog, u"Cancel"_s)->isDefault());
+        QVERIFY(button(*dialog, buttonText)->isDefault());
 
         QSignalSpy requested(dialog, &LeaveDialog::leaveRequested);
         button(*dialog, buttonText)->click();
@@ -131,13 +132,15 @@ private Q_SLOTS:
         QVERIFY(!dialog->isVisible());
     }
 
-    void leaveIsNotTheDefault()
+    void heldEnterDoesNotConfirm()
     {
         auto *dialog = new LeaveDialog({instanceOf(u"web"_s, 80)}, {}, u"demo cluster"_s);
         dialog->open();
         QSignalSpy requested(dialog, &LeaveDialog::leaveRequested);
-        QTest::keyClick(dialog, Qt::Key_Return);
-        QVERIFY(!dialog->isVisible());
+        QKeyEvent repeated(QEvent::KeyPress, Qt::Key_Return, {}, {}, true);
+        QCoreApplication::sendEvent(dialog, &repeated);
+        QVERIFY(dialog->isVisible());
+        dialog->reject();
         QCOMPARE(requested.size(), 0);
     }
 

@@ -84,7 +84,7 @@ private:
     bool confirm() const
     {
         const QPointer dialog = child<PlanDialog>(window(), {});
-        auto *apply = child<QPushButton>(*dialog, u"applyButton"_s);
+        auto *apply = child<QPushButton>(*dialog, u"confirmButton"_s);
         if (!eventually([apply] { return apply->isEnabled(); }))
             return false;
         apply->click();
@@ -199,7 +199,7 @@ void TestEditWindow::drainsAHostInProduction()
         QTRY_VERIFY(selectHost());
         m_window->trigger(action);
         QTRY_VERIFY(shows(u"go-zero can't be drained"_s));
-        QVERIFY(!child<QPushButton>(window(), u"applyButton"_s)->isEnabled());
+        QVERIFY(!child<QPushButton>(window(), u"confirmButton"_s)->isEnabled());
         child(window(), u"nameField"_s)->setText(m_window->page().title());
         QVERIFY(confirm());
         QTRY_COMPARE(row(key).instance->isDrained, action == "drain"_ba);
@@ -222,7 +222,7 @@ void TestEditWindow::undoesFromTheJournal()
 
     QVERIFY(select(target.key));
     m_window->trigger("leave");
-    child<QPushButton>(window(), u"leaveButton"_s)->click();
+    child<QPushButton>(window(), u"confirmButton"_s)->click();
     QTRY_VERIFY(row(target.key).instance->key().isEmpty());
     QTRY_VERIFY(std::ranges::count(session().journal().entries(), JournalEntry::What::LeftHere,
                                    &JournalEntry::what)

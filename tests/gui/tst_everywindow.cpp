@@ -157,7 +157,7 @@ QString withoutData(QString text)
         "version, |, version|node\\d|held:yes|(service|namespace):|state, store, key, port|"
         "etcd-registry|\\d (UTC|[KMG]iB)|" // the names of a format and of a time zone
         "metadata\\.(zone|weight)|^version$|eu-central-1\\w|-beta|-rc1|" // default columns
-        "^eu$|, eu,|/microservices/\\S*|\\b[0-9a-f]{12,40}\\b|"          // keys and lease IDs
+        "^eu$|, eu,|(/microservices|geo)/\\S*|\\b[0-9a-f]{12,40}\\b|"    // keys and lease IDs
         "^endpoints(?= \\[)|" // the field that a drain changes
         // Journal entries that an earlier visit recorded in its language
         "no\\sresponse\\swithin\\s\\d+\\sm?s|the HTTP/2 handshake timed out"_s);
@@ -502,7 +502,8 @@ const TestEveryWindow::Survey &TestEveryWindow::survey()
     if (!m_survey) {
         m_survey = Survey();
         m_windows.visit({}, [this](const QString &name, QWidget &window) {
-            m_survey->classes += QString::fromLatin1(window.metaObject()->className());
+            for (const QMetaObject *type = window.metaObject(); type; type = type->superClass())
+                m_survey->classes += QString::fromLatin1(type->className());
             addRestless(m_survey->restless, name, window);
             addUnheard(m_survey->unheard, name, window);
             addSharedMnemonics(m_survey->sharedMnemonics, name, window);
@@ -516,7 +517,7 @@ const TestEveryWindow::Survey &TestEveryWindow::survey()
 void TestEveryWindow::isEveryWindow()
 {
     QStringList missing;
-    static const QRegularExpression dialog(u"class (\\w+) : public QDialog"_s);
+    static const QRegularExpression dialog(u"class (\\w+) : public (Q|Confirm)Dialog"_s);
     QDirIterator headers(sourcePath("src/gui"), {u"*.h"_s}, QDir::Files,
                          QDirIterator::Subdirectories);
     while (headers.hasNext()) {

@@ -176,11 +176,11 @@ void TestKeysView::productionNeedsTheCount()
     QTRY_COMPARE(view->model()->index(0, 0).data(), u"app/"_s);
     view->setCurrentIndex(view->model()->index(0, 0));
     window.trigger("deleteKeys");
-    QTRY_VERIFY(part(window, "typedCount")->isVisible());
+    QTRY_VERIFY(part(window, "nameField")->isVisible());
     QCOMPARE(part<QLabel>(window, "question")->text(),
              u"Delete the prefix app/ on prod (production)? It has 2 keys."_s);
     QVERIFY(!part(window, "confirmButton")->isEnabled());
-    part<QLineEdit>(window, "typedCount")->setText(u"2"_s);
+    part<QLineEdit>(window, "nameField")->setText(u"2"_s);
     click(window, "confirmButton");
     QTRY_COMPARE(view->model()->index(0, 0).data(), u"No keys"_s);
 }

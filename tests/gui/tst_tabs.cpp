@@ -243,7 +243,7 @@ void TestTabs::promptsInTheVisibleTabOnly()
     window.trigger("nextTab");
     auto *dialog = window->findChild<SecretDialog *>();
     QVERIFY(dialog);
-    QTest::keyClicks(child(*dialog, {}), u"secret"_s);
+    QTest::keyClicks(child(*dialog, u"secret"_s), u"secret"_s);
     QTest::keyClick(child(*dialog, {}), Qt::Key_Return);
     QTRY_COMPARE(window->sessions().size(), 2);
     QVERIFY(!window.settings().tabs.value().join(u' ').contains(u"secret"));

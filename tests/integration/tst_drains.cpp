@@ -7,6 +7,7 @@
 #include "waiting.h"
 
 #include <QDirIterator>
+#include <QJsonDocument>
 #include <QRegularExpression>
 #include <QVersionNumber>
 
@@ -26,6 +27,8 @@ private Q_SLOTS:
         QVERIFY2(m_cli->etcd.start(), qPrintable(m_cli->etcd.error()));
     }
     void cleanup() { m_cli.reset(); }
+    void namesOurChanges_data();
+    void namesOurChanges();
     void refusesWithoutSpace();
     void refusesWithoutRightsOnTheLease();
     void waitsForTheOwner_data();
@@ -58,6 +61,50 @@ int secondsLeft(EtcdCluster &etcd, qint64 lease)
         .value(u"TTL")
         .toString()
         .toInt();
+}
+
+void TestDrains::namesOurChanges_data()
+{
+    QTest::addColumn<QByteArray>("layout");
+    QTest::addColumn<QByteArray>("key");
+    QTest::addColumn<QByteArray>("value");
+    QTest::newRow("deletion") << "go-micro"_ba << QByteArray(microKey) << QByteArray(microValue);
+    QTest::newRow("edit") << "rpcx"_ba
+                          << "/rpcx_test/web/tcp@127.0.0.1:9"_ba
+                          << "group=a"_ba;
+    QTest::newRow("sibling") << "traefik"_ba
+                             << "traefik/http/services/web/loadbalancer/servers/0/url"_ba
+                             << "http://127.0.0.1:9"_ba;
+}
+
+void TestDrains::namesOurChanges()
+{
+    QFETCH(QByteArray, layout);
+    QFETCH(QByteArray, key);
+    QFETCH(QByteArray, value);
+    QVERIFY(m_cli->put(key, value));
+    const auto watch = m_cli->command("--layout " + layout + " watch -v --json");
+    QVERIFY(watch->startAndReadError());
+    const auto nextAction = [&watch] {
+        return eventually([&] { return watch->canReadLine(); })
+                   ? QJsonDocument::fromJson(watch->readLine())[u"action"].toString()
+                   : u"no event"_s;
+    };
+    QVERIFY2(m_cli->run("drain web --yes") == 0, m_cli->printed);
+    QCOMPARE(nextAction(), u"drained"_s);
+    QVERIFY2(m_cli->run("undrain web --yes") == 0, m_cli->printed);
+    QCOMPARE(nextAction(), u"restored"_s);
+    QVERIFY(m_cli->etcd.remove(Api::V3, QString::fromUtf8(key)));
+    QCOMPARE(nextAction(), QString());
+    QVERIFY(m_cli->put(key, value));
+    QCOMPARE(nextAction(), QString());
+
+    if (layout == "traefik") // the history has no sibling keys
+        return;
+    QCOMPARE(m_cli->run("history"), 0);
+    for (const char *text : {"(drained by this app)", "(restored by this app)",
+                             "web drained by this app", "web restored by this app"})
+        QVERIFY2(m_cli->printed.count(text) == 1, m_cli->printed);
 }
 
 void TestDrains::refusesWithoutSpace()

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
+#include "cli.h"
+#include "etcdcluster.h"
 #include "model/connections/keychain.h"
+#include "model/connections/profiles.h"
 #include "testmain.h"
 #include "waiting.h"
 
@@ -24,6 +27,7 @@ class TestKeychain : public QObject
 private Q_SLOTS:
     void saysThatThereIsNone();
     void keepsSecrets();
+    void saysThatItIsLocked();
     void cleanupTestCase();
 
 private:
@@ -36,7 +40,7 @@ private:
 /// First, as a process keeps its bus once it has one. This one starts no keychain by itself.
 void TestKeychain::saysThatThereIsNone()
 {
-    for (const char *folder : {"HOME", "XDG_RUNTIME_DIR", "XDG_DATA_HOME"})
+    for (const char *folder : {"HOME", "XDG_RUNTIME_DIR", "XDG_DATA_HOME", "XDG_CONFIG_HOME"})
         qputenv(folder, m_folder.path().toLocal8Bit());
     QFile config(m_folder.filePath(u"bus.conf"_s));
     QVERIFY(config.open(QFile::WriteOnly));
@@ -50,8 +54,10 @@ void TestKeychain::saysThatThereIsNone()
         QSKIP("There is no dbus-daemon");
     QVERIFY(m_bus.waitForReadyRead());
     qputenv("DBUS_SESSION_BUS_ADDRESS", m_bus.readLine().trimmed());
-    QVERIFY(await(Keychain::read(profile, Secret::Password)).isNull());
-    QVERIFY(!await(Keychain::write(profile, Secret::Password, u"tëst:p@ss/1%"_s)).isEmpty());
+    const QString problem = await(Keychain::write(profile, Secret::Password, u"tëst:p@ss/1%"_s));
+    QVERIFY2(problem.startsWith(u"No system keychain is available. Install"), qPrintable(problem));
+    const Result<QString> read = await(Keychain::read(profile, Secret::Password));
+    QCOMPARE(read ? QString() : read.error().detail, problem);
 }
 
 void TestKeychain::keepsSecrets()
@@ -65,14 +71,36 @@ void TestKeychain::keepsSecrets()
     const QString password = u"tëst:p@ss/1%"_s;
     QTRY_COMPARE(await(Keychain::write(profile, Secret::Password, password)), QString());
     QCOMPARE(await(Keychain::write(profile, Secret::Passphrase, u"another"_s)), QString());
-    QCOMPARE(await(Keychain::read(profile, Secret::Password)), password);
-    QCOMPARE(await(Keychain::read(profile, Secret::Passphrase)), u"another"_s);
-    QVERIFY(await(Keychain::read(u"another"_s, Secret::Password)).isNull());
+    QCOMPARE(await(Keychain::read(profile, Secret::Password)).value(), password);
+    QCOMPARE(await(Keychain::read(profile, Secret::Passphrase)).value(), u"another"_s);
+    QVERIFY(await(Keychain::read(u"another"_s, Secret::Password)).value().isNull());
 
     QCOMPARE(await(Keychain::write(profile, Secret::Password, {})), QString());
     QCOMPARE(await(Keychain::write(profile, Secret::Password, {})), QString()); // there is none
-    QVERIFY(await(Keychain::read(profile, Secret::Password)).isNull());
-    QCOMPARE(await(Keychain::read(profile, Secret::Passphrase)), u"another"_s);
+    QVERIFY(await(Keychain::read(profile, Secret::Password)).value().isNull());
+    QCOMPARE(await(Keychain::read(profile, Secret::Passphrase)).value(), u"another"_s);
+}
+
+void TestKeychain::saysThatItIsLocked()
+{
+    if (m_keychain.state() != QProcess::Running)
+        QSKIP("gnome-keyring is not installed");
+    EtcdCluster etcd({.v2 = false});
+    QVERIFY(etcd.start() && etcd.enableAuth(Api::V3, u"ops"_s, u"secret"_s));
+    QCOMPARE(
+        Profiles().save({.name = u"eu"_s,
+                         .connection = etcd.connectionString().replace(u"://"_s, u"://ops@"_s)}),
+        QString());
+    QCOMPARE(await(Keychain::write(u"eu"_s, Secret::Password, u"secret"_s)), QString());
+    m_keychain.terminate();
+    QVERIFY(m_keychain.waitForFinished());
+    m_keychain.start(u"gnome-keyring-daemon"_s, {u"--foreground"_s, u"--components=secrets"_s});
+
+    Cli cli({u"--profile"_s, u"eu"_s, u"list"_s});
+    QTRY_VERIFY2(cli.run().error.contains("keychain is locked. Unlock it"), cli.error);
+    QCOMPARE(cli.status(), 3);
+    QVERIFY2(cli.error.contains("--password-file") && !cli.error.contains("Check the user"),
+             cli.error);
 }
 
 void TestKeychain::cleanupTestCase()

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "hanglimit.h"
+#include "model/edit/editlog.h"
+#include "model/edit/editplan.h"
 #include "model/journal/journal.h"
 #include "testmain.h"
 
@@ -147,8 +149,12 @@ void TestJournal::tellsWhoseLeaveItWas()
 {
     Fixture fixture;
     const auto now = Clock::now();
-    const Change left = change(Change::Kind::Left, now + 100ms);
-    fixture.journal.expectLeave(left.live.instance->id());
+    Change left = change(Change::Kind::Left, now + 100ms);
+    left.revision = 2;
+    const auto log = std::make_shared<EditLog>();
+    QVERIFY(log->change(
+        [&](Edits &edits) { edits += newEdit(Edit::Action::Delete, *left.live.instance); }));
+    fixture.journal.setEditLog(log);
     fixture.journal.recordChanges({left, change(Change::Kind::Joined, now + 4500ms)});
     const QStringList texts = fixture.texts();
     QVERIFY2(texts.first().contains(u"deregistered manually from this app"_s),

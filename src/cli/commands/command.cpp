@@ -167,7 +167,12 @@ void Command::fail(const Error &error)
     if (std::exchange(m_isEnding, true))
         return;
     m_registry.explained(error) | then(this, [this, error](const Error &explained) {
-        complain(explained.message());
+        const ConnectionString &connection = m_options.connection;
+        const bool lacksPassword = error.code == Error::Code::LoginRefused
+                                   && !connection.user.isEmpty() && !connection.credentials;
+        complain(lacksPassword
+                     ? tr("%1 requires a password for %2.").arg(error.endpoint, connection.user)
+                     : explained.message());
         Q_EMIT finished(statusOf(error));
     });
 }

@@ -10,6 +10,7 @@
 #include "layout/editrules.h"
 #include "layout/layouts.h"
 #include "layout/servicenames.h"
+#include "live/livecluster.h"
 #include "model/base/linediff.h"
 #include "model/base/savefile.h"
 #include "model/base/valuetext.h"
@@ -247,6 +248,12 @@ void EditCommand::review(const EditPlan &plan)
 
 void EditCommand::apply(const EditPlan &plan)
 {
+    // Only awaitOwners() needs the live view, which would assess the service after every few
+    // writes.
+    if (const RegistryId registry = m_request.instances.constFirst().registry;
+        registry.api() == Api::V3)
+        QMetaObject::invokeMethod(
+            &m_session.live(), [live = &m_session.live(), registry] { live->unfollow(registry); });
     m_session.edits().editor().apply(plan, Consent::Production)
         | then(this, [this, shown = plan.warnings](const EditPlan &result) {
               for (const QString &warning : result.warnings) {

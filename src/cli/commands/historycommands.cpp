@@ -126,8 +126,8 @@ QByteArray HistoryCommand::lineOf(const HistoryEvent &event) const
     if (m_options.output == Output::Names)
         return plainText(instance.service).toUtf8() + '\n';
     if (m_options.output == Output::Json || m_options.output == Output::JsonLines) {
-        Json::Fields fields =
-            eventFields(eventWord(event.kind), instance, event.before.get(), m_options);
+        Json::Fields fields = eventFields(eventWord(event.kind), instance, event.before.get(),
+                                          event.ownChange, m_options);
         fields.prepend({u"time"_s, eventTimeJson(when.isExact() ? when.latest : QDateTime())});
         fields.append({u"revision"_s,
                        event.isRevisionExact ? QByteArray::number(event.revision) : "null"_ba});
@@ -141,7 +141,8 @@ QByteArray HistoryCommand::lineOf(const HistoryEvent &event) const
     const InEnglish english;
     QStringList columns{when.isExact() ? eventTimeText(when.latest) : when.text(dateTimeText),
                         (event.isRevisionExact ? u"rev:%1"_s : u"rev<=%1"_s).arg(event.revision)};
-    columns += eventColumns(eventWord(event.kind), instance, event.before.get(), m_options);
+    columns += eventColumns(eventWord(event.kind), instance, event.before.get(), event.ownChange,
+                            m_options);
     if (instance.url.isEmpty()) // as with an invalid value: only the key tells which one it is
         columns += instance.key;
     if (const QString version = versionOf(instance); !event.before && !version.isEmpty())

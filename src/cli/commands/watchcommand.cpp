@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/commands/watchcommand.h"
 
+#include "base/continuation.h"
 #include "base/duration.h"
 #include "base/json.h"
 #include "base/plaintext.h"
@@ -14,6 +15,8 @@
 #include "model/base/translation.h"
 #include "model/history/history.h"
 #include "model/rows/instancestate.h"
+#include "model/session/clusteridentity.h"
+#include "model/session/sessionedits.h"
 #include "process/terminationsignals.h"
 
 #include <QDateTime>
@@ -50,8 +53,10 @@ WatchCommand::WatchCommand(const Options &options)
             [this](RegistryId registry, const LiveEvent &event) {
                 if (registry == m_registries.shown().value(0)) // all report the same
                     tellEvent(event);
-                if (event.kind == LiveEvent::Kind::Replaced)
+                if (event.kind == LiveEvent::Kind::Replaced) {
                     tellVanished();
+                    openEditLog();
+                }
             });
     connect(&m_lateTimer, &QTimer::timeout, this, &WatchCommand::tellLate);
     m_reconnectTimer.setSingleShot(true);
@@ -102,8 +107,10 @@ bool WatchCommand::isWanted(const Instance &instance) const
 
 void WatchCommand::begin(RegistryId registry, const QList<PackedLiveInstance> &instances)
 {
-    if (!std::exchange(m_begun, true))
+    if (!std::exchange(m_begun, true)) {
         reportSkipped(m_options, this);
+        openEditLog();
+    }
     if (m_options.verbose) {
         const QString prefix =
             layoutOf(registry).prefix(m_options.connection.nameSpace, m_options.name());
@@ -121,6 +128,18 @@ void WatchCommand::begin(RegistryId registry, const QList<PackedLiveInstance> &i
     m_uncheckedNotice.setRemainingTime(uncheckedPatience);
     lookAtLeases();
     m_lateTimer.start(200ms);
+}
+
+void WatchCommand::openEditLog()
+{
+    m_registry.members() | then(this, [this](const Result<QList<Node>> &members) {
+        if (!members && members.error().retryable())
+            return QTimer::singleShot(5s, this, &WatchCommand::openEditLog);
+        const ClusterIdentity cluster = ClusterIdentity::of(members);
+        m_ownChanges = OwnChanges(
+            std::make_shared<EditLog>(SessionEdits::folderIn(ServiceFile::defaultFolder()),
+                                      cluster.id, cluster.addressesVia(m_options.connection)));
+    });
 }
 
 void WatchCommand::apply(const QList<Change> &changes)
@@ -141,7 +160,8 @@ void WatchCommand::apply(const QList<Change> &changes)
             m_forgotten.append(change.live.instance);
         if (!isNews(change.kind))
             continue;
-        other = true;
+        if (!std::exchange(other, true))
+            m_ownChanges.reload();
         tell(eventWord(change.kind), instance, &change);
     }
     if (other)
@@ -265,9 +285,10 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
     const QString time = QDateTime::currentDateTime().toString(Qt::ISODateWithMs);
     const Instance *before =
         change && change->kind == Change::Kind::Changed ? change->before.get() : nullptr;
+    const OwnChange ownChange = change ? m_ownChanges.match(*change) : OwnChange::None;
     QByteArray line;
     if (m_options.output == Output::Json || m_options.output == Output::JsonLines) {
-        Json::Fields fields = eventFields(event, instance, before, m_options);
+        Json::Fields fields = eventFields(event, instance, before, ownChange, m_options);
         fields.prepend({u"time"_s, Json::quoted(time)});
         if (change && change->away)
             fields.append({u"awayMs"_s, QByteArray::number(qint64(change->away->count()))});
@@ -278,7 +299,8 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
         return;
     } else {
         const InEnglish english;
-        QStringList parts = QStringList{time} + eventColumns(event, instance, before, m_options);
+        QStringList parts =
+            QStringList{time} + eventColumns(event, instance, before, ownChange, m_options);
         if (change && change->away)
             parts += tr("(back after %1 s)").arg(double(change->away->count()) / 1000, 0, 'f', 1);
         line = plainText(parts.join(u"  "_s)).toUtf8();

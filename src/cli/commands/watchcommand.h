@@ -3,6 +3,7 @@
 
 #include "cli/commands/command.h"
 #include "live/livecluster.h"
+#include "model/edit/ownchanges.h"
 #include "model/session/session.h"
 
 #include <QHash>
@@ -23,6 +24,7 @@ public:
 private:
     void begin(RegistryId registry, const QList<PackedLiveInstance> &instances);
     void apply(const QList<Change> &changes);
+    void openEditLog();
     void tellLate();
     void tellVanished();
     void tellStatus(const LiveStatus &status);
@@ -42,6 +44,7 @@ private:
     LiveCluster &m_live;
     std::unique_ptr<RegistryList> m_ownRegistries;
     RegistryList &m_registries;
+    OwnChanges m_ownChanges;
     QTimer m_lateTimer;
     QTimer m_reconnectTimer;                           ///< runs while the watch is being replaced
     QHash<InstanceId, PackedLiveInstance> m_instances; ///< those that the user asked for

@@ -2,6 +2,7 @@
 #include "cli/options/environment.h"
 
 #include "base/continuation.h"
+#include "base/plaintext.h"
 #include "base/readonlyspelling.h"
 #include "base/userfile.h"
 #include "http/tlsfiles.h"
@@ -14,6 +15,7 @@
 #include <QEventLoop>
 #include <QProcessEnvironment>
 #include <QRegularExpression>
+#include <QTextStream>
 
 using namespace Qt::StringLiterals;
 
@@ -95,11 +97,14 @@ QString kept(const std::optional<QString> &profile, Credentials::Secret secret)
 {
     if (!profile)
         return {};
-    const QFuture<QString> found = Keychain::read(*profile, secret);
+    const QFuture<Result<QString>> found = Keychain::read(*profile, secret);
     QEventLoop loop;
-    found | then(&loop, [&loop](const QString &) { loop.quit(); });
+    found | then(&loop, [&loop](const Result<QString> &) { loop.quit(); });
     loop.exec();
-    return found.result();
+    const Result<QString> text = found.result();
+    if (!text) // now, as it explains the prompt that follows
+        QTextStream(stderr) << plainText(text.error().detail) << '\n';
+    return text ? *text : QString();
 }
 
 /// The first line of the file.

@@ -38,7 +38,7 @@ QString eventWord(Change::Kind kind)
 }
 
 Json::Fields eventFields(const QString &event, const Instance &instance, const Instance *before,
-                         const Options &options)
+                         OwnChange ownChange, const Options &options)
 {
     Json::Fields fields{{u"event"_s, Json::quoted(event)},
                         {u"namespace"_s, Json::quoted(instance.nameSpace)},
@@ -50,12 +50,14 @@ Json::Fields eventFields(const QString &event, const Instance &instance, const I
         fields.insert(1, {u"layout"_s, Json::quoted(instance.registry.layout())});
     if (before)
         fields.append({u"before"_s, documentJson(*before)});
+    if (ownChange != OwnChange::None)
+        fields.append({u"action"_s, Json::quoted(ownChangeWord(ownChange))});
     const bool isDeleted = event == "left"_L1 || event == "expired"_L1 || event == "gone"_L1;
     return isDeleted ? fields : fields + permanenceFields(instance);
 }
 
 QStringList eventColumns(const QString &event, const Instance &instance, const Instance *before,
-                         const Options &options)
+                         OwnChange ownChange, const Options &options)
 {
     const QString path =
         servicePath({namesLayout(instance, options) ? instance.registry : RegistryId(),
@@ -63,6 +65,8 @@ QStringList eventColumns(const QString &event, const Instance &instance, const I
     QStringList columns{event.leftJustified(7), path, instance.url};
     if (before)
         columns += differenceText(instanceDifference(*before, instance));
+    if (ownChange != OwnChange::None)
+        columns += u"(%1 by this app)"_s.arg(ownChangeWord(ownChange));
     return columns;
 }
 

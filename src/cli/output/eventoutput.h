@@ -4,6 +4,7 @@
 #include "base/json.h"
 #include "cli/options/options.h"
 #include "live/liveinstance.h"
+#include "model/edit/ownchanges.h"
 
 namespace EtcdRegistry::Cli {
 
@@ -12,8 +13,8 @@ namespace EtcdRegistry::Cli {
 QString eventWord(Change::Kind kind); ///< empty if it is no news
 /// All fields after `time`.
 Json::Fields eventFields(const QString &event, const Instance &instance, const Instance *before,
-                         const Options &options);
+                         OwnChange ownChange, const Options &options);
 QStringList eventColumns(const QString &event, const Instance &instance, const Instance *before,
-                         const Options &options);
+                         OwnChange ownChange, const Options &options);
 
 } // namespace EtcdRegistry::Cli

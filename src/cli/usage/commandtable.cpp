@@ -180,7 +180,8 @@ QList<CommandInfo> CommandTable::commands()
             "joined. Text output omits changes that the layout declares as noise.\n"
             "JSON fields: time, event, namespace, name, url, key and document. A change adds "
             "before (the previous document), a returning instance adds awayMs (its absence in "
-            "milliseconds), and --layout all adds layout."),
+            "milliseconds), and --layout all adds layout. A change made from this machine adds "
+            "action: edited, drained, restored or deregistered."),
          0, 1, QStringList{u"for"_s, u"until"_s, u"record"_s, u"verbose"_s} + output},
         {u"history"_s, u"[NAME]"_s, tr("print past registry events"),
          tr("First adds to the history what happened since the last recording, as far as etcd can "

@@ -66,7 +66,7 @@ void Commands::setClusterName(const QString &name)
     m_edits->setClusterName(name);
 }
 
-void Commands::join(const Service &prefilled, RegistryId registry, int port)
+void Commands::join(Service prefilled, RegistryId registry, int port)
 {
     constexpr qsizetype mostEdited = 100'000; // layout time grows with the square of a line
     if (prefilled.document.size() > mostEdited || prefilled.name.size() > longestLine) {
@@ -85,6 +85,8 @@ void Commands::join(const Service &prefilled, RegistryId registry, int port)
     }
     dialog->setWindowTitle(tr("Join on %1").arg(m_clusterName));
     dialog->setRegistered(m_session.rows());
+    if (prefilled.hostname.isEmpty())
+        prefilled.hostname = m_hostname;
     dialog->setTemplate(prefilled, port);
     const auto guard = [this, dialog] { dialog->setProduction(m_session.guards().isProduction); };
     connect(&m_session, &Session::guardsChanged, dialog, guard);
@@ -200,10 +202,8 @@ void Commands::leave(const QList<Instance> &instances)
     const auto others = instances.size() - std::ranges::count_if(instances, isOurs);
     if (!isProduction && !m_settings.confirmLeaving.value())
         return others > 0 ? leaveSoon(instances, consent) : leaveNow(instances, consent);
-    const auto ifLeft = [](const Instance &instance) {
-        return isNative(instance.registry) ? QString() : deleteConsequence(instance.registry);
-    };
-    auto *dialog = new LeaveDialog(instances, ours, m_clusterName, m_window, ifLeft);
+
+    auto *dialog = new LeaveDialog(instances, ours, m_clusterName, m_window);
     if (isProduction && others > 1)
         dialog->askForName();
     connect(&m_session, &Session::guardsChanged, dialog,

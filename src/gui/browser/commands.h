@@ -36,10 +36,11 @@ public:
              NoticeBar *notice, QWidget *window);
 
     void setClusterName(const QString &name); ///< as users know it
+    void setDefaultHostname(const QString &hostname) { m_hostname = hostname; } ///< for join()
     EditCommands *edits() const { return m_edits; }
 
-    void join(const Service &prefilled, RegistryId registry = {}, int port = 0); ///< see JoinDialog
-    void joinLike(const Instance &instance);                                     ///< on a free port
+    void join(Service prefilled, RegistryId registry = {}, int port = 0); ///< see JoinDialog
+    void joinLike(const Instance &instance);                              ///< on a free port
     void inspect(const QList<Row> &rows);
     void copyAs(const CopyFormat &format, const QList<Row> &rows); ///< to the clipboard
     void openUrls(const QList<Row> &rows);                         ///< in a browser: see webUrls()
@@ -71,6 +72,7 @@ private:
     Session &m_session;
     const Settings &m_settings;
     QString m_clusterName;
+    QString m_hostname;
     NoticeBar *m_notice;
     QWidget *m_window;
     NoticeBar *m_undo; ///< of its own, so that no other notice takes the button away

@@ -272,9 +272,9 @@ void SavedConnections::keep(Credentials::Secret secret, const QString &text, con
 {
     const bool isRenamed = !formerName.isEmpty() && formerName != name;
     if (text.isNull() && isRenamed) {
-        Keychain::read(formerName, secret) | then(this, [=, this](const QString &kept) {
-            if (!kept.isNull())
-                keep(secret, kept, name, formerName);
+        Keychain::read(formerName, secret) | then(this, [=, this](const Result<QString> &kept) {
+            if (kept && !kept->isNull())
+                keep(secret, *kept, name, formerName);
         });
         return;
     }
@@ -282,9 +282,7 @@ void SavedConnections::keep(Credentials::Secret secret, const QString &text, con
         return;
     Keychain::write(name, secret, text) | then(this, [this](const QString &why) {
         if (!why.isEmpty())
-            tell(tr("Cannot save the secret in the keychain: %1. You will be prompted when you "
-                    "connect.")
-                     .arg(why));
+            tell(tr("The secret was not saved, so you will be prompted for it. %1").arg(why));
     });
     if (isRenamed)
         Keychain::write(formerName, secret, {});

@@ -139,10 +139,11 @@ void testConnection(ConnectionString connection, const QString &profile, QWidget
     const auto prompt = [dialog, known = secrets.get()](Credentials::Secret secret) {
         if (!*dialog)
             return;
-        const bool isPassword = secret == Credentials::Secret::Password;
-        auto *question = new SecretDialog(isPassword ? TestDialog::tr("&Password")
-                                                     : TestDialog::tr("Key &passphrase"),
-                                          false, false, *dialog);
+        auto *question =
+            new SecretDialog({.question = (*dialog)->windowTitle(),
+                              .isPassphrase = secret == Credentials::Secret::Passphrase,
+                              .warning = known->keychainProblem()},
+                             *dialog);
         QObject::connect(question, &SecretDialog::answered, known,
                          [known, secret](const QString &text) { known->answer(secret, text); });
         question->open();

@@ -46,11 +46,7 @@ void EditCommands::run(Edit::Action action, const QList<Instance> &instances)
 
 void EditCommands::undo(const Edit &edit)
 {
-    // An instance that was drained before the change is stored without its address.
-    const std::optional<Row> row = m_session.row(edit.instance);
-    confirm({.action = Edit::Action::Undo,
-             .instances = {row ? withAddressOf(edit.instance, *row->instance) : edit.instance},
-             .editId = edit.id});
+    confirm(m_session.edits().undoRequest(edit));
 }
 
 void EditCommands::probe(const QList<Instance> &instances, ProbeDialog::Scope scope)
@@ -61,17 +57,21 @@ void EditCommands::probe(const QList<Instance> &instances, ProbeDialog::Scope sc
 void EditCommands::confirm(const EditRequest &request)
 {
     auto *dialog = new PlanDialog(m_session, request, m_clusterName, m_window);
-    connect(dialog, &PlanDialog::applied, this,
-            [this, action = request.action](const EditPlan &result) { report(action, result); });
+    connect(dialog, &PlanDialog::warned, this, &EditCommands::warn);
+    connect(dialog, &QDialog::finished, this,
+            [this, dialog, action = request.action] { report(action, {dialog->plan().steps}); });
     dialog->open();
 }
 
 void EditCommands::report(Edit::Action action, const EditPlan &result)
 {
-    if (const int count = int(result.count(EditStep::Status::Done)); count > 0)
-        Q_EMIT done(doneText(action, count));
-    if (!result.warnings.isEmpty())
-        warn(result.warnings.join(u' '));
+    const int count = int(result.count(EditStep::Status::Done));
+    if (count == 0)
+        return;
+    const QString outcome = doneText(action, count, int(result.steps.size()));
+    Q_EMIT done(outcome);
+    if (const QStringList problems = result.warnings + obstacleTexts(result); !problems.isEmpty())
+        warn(outcome + u' ' + problems.join(u' '));
 }
 
 void EditCommands::edit(const Instance &instance)
@@ -91,14 +91,14 @@ void EditCommands::edit(const Instance &instance)
             [this, dialog, instance](const QByteArray &seen, const QByteArray &value) {
                 Instance known = instance;
                 known.document = seen;
-                save(dialog, {.instances = {known}, .value = value},
-                     m_session.guards().isProduction);
+                save(dialog, {.instances = {known}, .value = value});
             });
     dialog->open();
 }
 
-void EditCommands::save(EditDialog *dialog, const EditRequest &request, bool isProduction)
+void EditCommands::save(EditDialog *dialog, const EditRequest &request)
 {
+    const Consent consent = m_session.writeGuard().requiredConsent();
     const auto show = [this, dialog](const EditPlan &result) {
         const EditStep &step = result.steps.constFirst();
         if (step.status == EditStep::Status::Done || step.status == EditStep::Status::Unchanged)
@@ -113,9 +113,7 @@ void EditCommands::save(EditDialog *dialog, const EditRequest &request, bool isP
         | then(dialog, [=, this](const Result<EditPlan> &plan) {
               if (!plan)
                   return dialog->failed(plan.error().message());
-              m_session.edits().editor().apply(*plan, isProduction ? Consent::Production
-                                                                   : Consent::Ordinary)
-                  | then(dialog, show);
+              m_session.edits().editor().apply(*plan, consent) | then(dialog, show);
           });
 }
 

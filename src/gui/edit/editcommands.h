@@ -32,7 +32,7 @@ Q_SIGNALS:
 
 private:
     void edit(const Instance &instance);
-    void save(EditDialog *dialog, const EditRequest &request, bool isProduction);
+    void save(EditDialog *dialog, const EditRequest &request);
     void confirm(const EditRequest &request);
     void report(Edit::Action action, const EditPlan &result);
     void warn(const QString &message);

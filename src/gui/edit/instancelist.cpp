@@ -15,7 +15,7 @@ InstanceList::InstanceList(const QString &remarkTitle, const QList<Instance> &in
                            QWidget *parent)
     : QTreeWidget(parent)
 {
-    constexpr int minRows = 2, maxRows = 8, maxCharacters = 36;
+    constexpr int maxCharacters = 36;
     setHeaderLabels({tr("Service"), tr("Address"), remarkTitle});
     setAccessibleName(tr("Instances"));
     setRootIsDecorated(false);
@@ -23,10 +23,11 @@ InstanceList::InstanceList(const QString &remarkTitle, const QList<Instance> &in
     setSelectionMode(NoSelection);
     QList<QTreeWidgetItem *> items;
     for (const Instance &instance : instances) {
-        items += new QTreeWidgetItem(
-            {plainLine(servicePath(ServiceId::of(instance))), addressText(instance)});
-        for (const int column : {0, 1})
-            items.constLast()->setToolTip(column, plainTip(items.constLast()->text(column)));
+        items +=
+            new QTreeWidgetItem({plainLine(servicePath({{}, instance.nameSpace, instance.service})),
+                                 addressText(instance)});
+        items.constLast()->setToolTip(0, plainTip(plainLine(servicePath(ServiceId::of(instance)))));
+        items.constLast()->setToolTip(1, plainTip(addressText(instance)));
         items.constLast()->setSizeHint(2, {0, Measures::rowHeight()});
     }
     addTopLevelItems(items);
@@ -36,9 +37,13 @@ InstanceList::InstanceList(const QString &remarkTitle, const QList<Instance> &in
         setColumnWidth(column, std::min(columnWidth(column) + Measures::wideGap(),
                                         Measures::characters(maxCharacters)));
     }
-    setMinimumHeight(header()->sizeHint().height() + 2 * frameWidth()
-                     + Measures::rowHeight() * std::clamp(int(instances.size()), minRows, maxRows));
-    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+}
+
+QSize InstanceList::sizeHint() const
+{
+    constexpr int minRows = 2, maxRows = 12;
+    return {0, header()->sizeHint().height() + 2 * frameWidth()
+                   + Measures::rowHeight() * std::clamp(topLevelItemCount(), minRows, maxRows)};
 }
 
 void InstanceList::setRemark(qsizetype row, const QString &text, std::optional<InstanceState> sign)

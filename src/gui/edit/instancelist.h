@@ -18,6 +18,7 @@ public:
 
     /// `sign`: the state whose icon marks the row; no value: none.
     void setRemark(qsizetype row, const QString &text, std::optional<InstanceState> sign = {});
+    QSize sizeHint() const override;
 };
 
 } // namespace EtcdRegistry

@@ -1,24 +1,20 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "gui/edit/confirmdialog.h"
 #include "model/edit/editplan.h"
 
-#include <QDialog>
 #include <QTimer>
-
-class QLineEdit;
-class QPushButton;
 
 namespace EtcdRegistry {
 
-class FieldMessage;
 class InstanceList;
 class Session;
 
 /// Shows what setting a weight, draining, undraining or undoing would do to each instance, and does
-/// it once confirmed. It stays open if something fails. Show it with open(); it deletes itself when
-/// it closes. The session must outlive it.
-class PlanDialog : public QDialog
+/// it once confirmed. It stays open if something fails, and until it has seen the heartbeats
+/// that deleted instances need. The session must outlive it.
+class PlanDialog : public ConfirmDialog
 {
     Q_OBJECT
 public:
@@ -27,11 +23,10 @@ public:
 
     void reject() override; ///< not while it writes
 
-Q_SIGNALS:
-    void applied(const EtcdRegistry::EditPlan &result);
+    const EditPlan &plan() const { return m_plan; } ///< with what has been done so far
 
-protected:
-    bool event(QEvent *event) override;
+Q_SIGNALS:
+    void warned(const QString &message); ///< a change could not be stored for undoing
 
 private:
     enum class Stage { Reading, Ready, Writing };
@@ -40,24 +35,22 @@ private:
     void replan();
     void checkOwners();
     void showPlan();
-    void showButton();
+
     void write();
 
     Session &m_session;
     EditRequest m_request;
     const bool m_isProduction;
-    QString m_name; ///< to be typed in m_nameField
+    const QString m_clusterName;
+    QString m_error;
+    bool m_isFinishing = false; ///< confirmed, but some steps still await their owners
     std::optional<EditSurvey> m_survey;
     QTimer m_ownerTimer;
     EditPlan m_plan;
     Stage m_stage = Stage::Reading;
     QLineEdit *m_weight = nullptr;
-    QLineEdit *m_nameField = nullptr;
+
     InstanceList *m_list;
-    FieldMessage *m_notes;
-    FieldMessage *m_warnings;
-    FieldMessage *m_outcome;
-    QPushButton *m_apply = nullptr;
 };
 
 } // namespace EtcdRegistry

@@ -26,12 +26,7 @@ void KeyCommands::create(Api api, const QString &prefix)
 
 void KeyCommands::edit(Api api, const Entry &seen)
 {
-    struct Edit
-    {
-        Entry seen; ///< follows each conflict
-        Consent consent = Consent::Ordinary;
-    };
-    const auto edit = std::make_shared<Edit>(Edit{seen});
+    const auto current = std::make_shared<Entry>(seen); // follows each conflict
     const bool isNew = seen.modRevision == 0;
     auto *dialog =
         new EditDialog((isNew ? tr("New key on %1") : tr("Edit key on %1")).arg(m_clusterName()),
@@ -43,40 +38,39 @@ void KeyCommands::edit(Api api, const Entry &seen)
     else if (seen.hasTtl)
         dialog->setNote(api == Api::V2 ? tr("The key keeps its remaining TTL.")
                                        : tr("The key stays on its lease."));
-    dialog->setValidator([this, api, edit](const QByteArray &value) {
-        return m_keys.checkValue(api, edit->seen, value);
+    dialog->setValidator([this, api, current](const QByteArray &value) {
+        return m_keys.checkValue(api, *current, value);
     });
-    dialog->setAdviser([this, api, edit](const QByteArray &value) {
-        Entry written = edit->seen;
+    dialog->setAdviser([this, api, current](const QByteArray &value) {
+        Entry written = *current;
         written.value = value;
-        const auto instance = KeyOwners::instanceOf(edit->seen, m_keys.owners(api).of(written));
+        const auto instance = KeyOwners::instanceOf(*current, m_keys.owners(api).of(written));
         return instance ? editWarnings(*instance, value, m_keys.session().rows()).join(u' ')
                         : QString();
     });
-    const auto showGuards = [this, dialog, edit] {
-        const bool isProduction = m_keys.session().guards().isProduction;
-        edit->consent = isProduction ? Consent::Production : Consent::Ordinary;
-        dialog->setProduction(isProduction);
+    const auto showGuards = [this, dialog] {
+        dialog->setProduction(m_keys.session().guards().isProduction);
     };
     connect(&m_keys.session(), &Session::guardsChanged, dialog, showGuards);
     showGuards();
 
-    const auto answer = [this, dialog, edit](const Result<Swapped> &result) {
+    const auto answer = [this, dialog, current](const Result<Swapped> &result) {
         if (!result)
             return dialog->failed(result.error().message());
         if (result->outcome == Swapped::Outcome::Done) {
-            Q_EMIT done(tr("Saved %1.").arg(keyLine(edit->seen.key)));
+            Q_EMIT done(tr("Saved %1.").arg(keyLine(current->key)));
             return dialog->accept();
         }
         if (!result->current)
             return dialog->failed(tr("Nothing was saved, because the key has expired or was "
                                      "deleted. It is not created again."));
-        edit->seen = *result->current;
-        dialog->conflicted(edit->seen.value);
+        *current = *result->current;
+        dialog->conflicted(current->value);
     };
     connect(dialog, &EditDialog::saveRequested, this,
-            [this, dialog, api, edit, answer](const QByteArray &, const QByteArray &value) {
-                m_keys.write(api, edit->seen, value, edit->consent) | then(dialog, answer);
+            [this, dialog, api, current, answer](const QByteArray &, const QByteArray &value) {
+                m_keys.write(api, *current, value, m_keys.session().writeGuard().requiredConsent())
+                    | then(dialog, answer);
             });
     dialog->open();
 }

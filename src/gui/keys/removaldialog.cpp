@@ -2,18 +2,11 @@
 #include "gui/keys/removaldialog.h"
 
 #include "gui/keys/parts.h"
-#include "gui/style/measures.h"
-#include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/tableview.h"
 #include "model/keys/keytext.h"
 #include "model/session/session.h"
 
-#include <QDialogButtonBox>
-#include <QLineEdit>
 #include <QProgressBar>
-#include <QPushButton>
-#include <QStyle>
-#include <QVBoxLayout>
 
 namespace EtcdRegistry {
 
@@ -21,54 +14,27 @@ using namespace Qt::StringLiterals;
 
 RemovalDialog::RemovalDialog(ClusterKeys &keys, const Removal::Target &target,
                              const QString &clusterName, QWidget *parent)
-    : QDialog(parent)
+    : ConfirmDialog(target.kind == Removal::Kind::Lease ? tr("Revoke lease") : tr("Delete keys"),
+                    true, parent)
     , m_keys(keys)
     , m_removal(keys, target)
     , m_clusterName(clusterName)
-    , m_question(new QLabel)
     , m_progress(new QProgressBar)
-    , m_warnings(new FieldMessage(this))
-    , m_message(new FieldMessage(this))
-    , m_prompt(new QLabel)
-    , m_typed(new QLineEdit)
 {
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(target.kind == Removal::Kind::Lease ? tr("Revoke lease") : tr("Delete keys"));
-    m_question->setObjectName(u"question"_s);
-    m_question->setTextFormat(Qt::PlainText);
-    m_question->setWordWrap(true);
     m_progress->setAccessibleName(tr("Progress"));
     m_progress->setTextVisible(false);
-    m_message->setObjectName(u"outcome"_s);
-    m_typed->setObjectName(u"typedCount"_s);
-    m_prompt->setBuddy(m_typed);
+
     TableView *list = makeKeyTable(m_removal.keys(), u"removedKeys"_s, tr("Keys to be deleted"));
     list->setSelectionMode(QAbstractItemView::NoSelection);
 
-    auto *buttons = new QDialogButtonBox;
-    m_confirm = buttons->addButton(buttonText(), QDialogButtonBox::AcceptRole);
-    m_confirm->setObjectName(u"confirmButton"_s);
-    m_confirm->setProperty("destructive", true);
-    m_confirm->style()->polish(m_confirm); // for the style sheet to see the property
-    QPushButton *cancel = buttons->addButton(tr("&Cancel"), QDialogButtonBox::RejectRole);
-    cancel->setDefault(true);
-    auto *layout = new QVBoxLayout(this);
-    Measures::fitDialog(*layout);
-    layout->addWidget(m_question);
-    layout->addWidget(list, 1);
-    for (QWidget *each : std::initializer_list<QWidget *>{m_progress, m_warnings, m_message,
-                                                          m_prompt, m_typed, buttons})
-        layout->addWidget(each);
-    cancel->setFocus();
+    addPart(list, 1);
+    addPart(m_progress);
+    connect(this, &ConfirmDialog::confirmed, this,
+            [this] { m_removal.commit(m_keys.session().writeGuard().requiredConsent()); });
 
-    connect(buttons, &QDialogButtonBox::rejected, this, &RemovalDialog::reject);
-    connect(buttons, &QDialogButtonBox::accepted, this, [this] { m_removal.commit(m_consent); });
-    connect(m_typed, &QLineEdit::textChanged, this, &RemovalDialog::follow);
     connect(&m_removal, &Removal::changed, this, &RemovalDialog::follow);
     connect(&keys.session(), &Session::guardsChanged, this, &RemovalDialog::follow);
     follow();
-    const int height = target.kind == Removal::Kind::Key ? 260 : 420;
-    Measures::resizeOnScreen(*this, QSize(Measures::units(720), Measures::units(height)));
 }
 
 QString RemovalDialog::question() const
@@ -110,24 +76,26 @@ void RemovalDialog::follow()
     if (state == Done)
         return accept();
     const bool isProduction = m_keys.session().guards().isProduction;
-    m_consent = isProduction ? Consent::Production : Consent::Ordinary;
+
     const qint64 count = m_removal.count().value_or(0);
-    const bool mustType = isProduction && count > 1 && state == Ready;
+
     const QString refusal = m_keys.refusal();
 
-    m_question->setText(question());
     m_progress->setVisible(state == Checking || state == Removing);
     m_progress->setMaximum(m_removal.progress() > 0 ? 100 : 0);
     m_progress->setValue(int(100 * m_removal.progress() / std::max<qint64>(count, 1)));
-    m_warnings->say(FieldMessage::Kind::Warning,
-                    state == Refused ? QString() : m_removal.warnings().join(u' '));
-    m_message->say(FieldMessage::Kind::Error, refusal.isEmpty() ? m_removal.message() : refusal);
-    m_prompt->setText(tr("&Type \"%1\", the number of keys, to confirm:").arg(count));
-    m_prompt->setVisible(mustType);
-    m_typed->setVisible(mustType);
-    m_confirm->setText(buttonText());
-    m_confirm->setEnabled(state == Ready && refusal.isEmpty()
-                          && (!mustType || m_typed->text().trimmed() == QString::number(count)));
+    setContent({.question = question(),
+                .button = buttonText(),
+                .warnings = state == Refused ? QStringList()
+                                             : m_removal.warnings() << tr("This can't be undone."),
+                .error = refusal.isEmpty() ? m_removal.message() : refusal,
+                .required = isProduction && count > 0 && state == Ready ? QString::number(count)
+                                                                        : QString(),
+                .blocker = state == Checking   ? tr("Reading the keys...")
+                           : state == Removing ? tr("Deleting...")
+                           : state == Refused || !refusal.isEmpty()
+                               ? tr("Nothing can be changed. Escape closes.")
+                               : QString()});
 }
 
 void RemovalDialog::reject()

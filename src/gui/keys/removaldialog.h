@@ -1,23 +1,16 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "gui/edit/confirmdialog.h"
 #include "model/keys/removal.h"
 
-#include <QDialog>
-
-class QLabel;
-class QLineEdit;
 class QProgressBar;
-class QPushButton;
 
 namespace EtcdRegistry {
 
-class FieldMessage;
-
 /// Lists what a delete or a revoke would remove, and carries it out when the user confirms. In
-/// production, removing several keys requires typing their number. Show it with open(); it deletes
-/// itself when it closes.
-class RemovalDialog : public QDialog
+/// production, the user must type the number of keys, because this can't be undone.
+class RemovalDialog : public ConfirmDialog
 {
     Q_OBJECT
 public:
@@ -35,14 +28,8 @@ private:
     ClusterKeys &m_keys;
     Removal m_removal;
     const QString m_clusterName;
-    QLabel *m_question;
+
     QProgressBar *m_progress;
-    FieldMessage *m_warnings;
-    FieldMessage *m_message;
-    QLabel *m_prompt;
-    QLineEdit *m_typed;
-    QPushButton *m_confirm = nullptr;
-    Consent m_consent = Consent::Ordinary; ///< that the dialog asks for
 };
 
 } // namespace EtcdRegistry

@@ -6,53 +6,62 @@
 
 #include <QCheckBox>
 #include <QDialogButtonBox>
-#include <QLabel>
+#include <QFormLayout>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-SecretDialog::SecretDialog(const QString &question, bool isRefused, bool canKeep, QWidget *parent)
+SecretDialog::SecretDialog(const Prompt &prompt, QWidget *parent)
     : QDialog(parent)
-    , m_text(new QLineEdit)
-    , m_keep(new QCheckBox(tr("Save in the system &keychain")))
-    , m_isRetry(isRefused)
+    , m_isRetry(prompt.isRetry)
 {
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Connect"));
-    auto *label = new QLabel(question);
-    label->setTextFormat(Qt::PlainText);
-    label->setWordWrap(true);
-    m_text->setEchoMode(QLineEdit::Password);
-    label->setBuddy(m_text);
-    m_keep->setVisible(canKeep);
-    auto *refused = new FieldMessage(this);
-    refused->setBuddy(m_text);
-    if (isRefused)
-        refused->say(FieldMessage::Kind::Error, tr("Authentication failed. Try again."));
-
+    setWindowTitle(tr("Sign in"));
+    auto *question = new SignLabel;
+    question->setText(prompt.question);
+    auto *user = new QLineEdit(prompt.user.value_or(QString()));
+    auto *secret = new QLineEdit;
+    secret->setObjectName(u"secret"_s);
+    secret->setEchoMode(QLineEdit::Password);
+    auto *keep = new QCheckBox(prompt.saveOffer);
+    auto *message = new FieldMessage(this);
+    message->say(m_isRetry ? FieldMessage::Kind::Error : FieldMessage::Kind::Warning,
+                 m_isRetry ? tr("Authentication failed. Try again.") : prompt.warning);
     auto *buttons = new QDialogButtonBox;
     buttons->addButton(tr("&Cancel"), QDialogButtonBox::RejectRole);
     QPushButton *connectButton = buttons->addButton(tr("Co&nnect"), QDialogButtonBox::AcceptRole);
     connectButton->setProperty("primary", true);
     connectButton->setDefault(true);
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
+    const auto lacksUser = [user] { return !user->isHidden() && user->text().trimmed().isEmpty(); };
+    connect(buttons, &QDialogButtonBox::accepted, this, [=, this] {
+        if (lacksUser()) {
+            message->say(FieldMessage::Kind::Error, tr("Enter a user name."));
+            return user->setFocus();
+        }
+        focusWidget() == user && secret->text().isEmpty() ? secret->setFocus() : accept();
+    });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(this, &QDialog::finished, this, [this](int result) {
-        const QString typed = m_text->text();
-        Q_EMIT answered(result == Accepted ? typed.isNull() ? u""_s : typed : QString(),
-                        m_keep->isChecked());
+    connect(this, &QDialog::finished, this, [=, this](int result) {
+        const QString typed = secret->text().isNull() ? u""_s : secret->text();
+        Q_EMIT answered(result == Accepted ? typed : QString(), keep->isChecked(),
+                        user->text().trimmed());
     });
 
-    auto *layout = new QVBoxLayout(this);
-    Measures::fitDialog(*layout);
-    for (QWidget *part : std::initializer_list<QWidget *>{label, m_text, refused, m_keep, buttons})
-        layout->addWidget(part);
-    Measures::resizeOnScreen(*this, 56);
-    m_text->setFocus();
+    auto *form = new QFormLayout(this);
+    Measures::fitDialog(*form);
+    form->addRow(question);
+    form->addRow(tr("&User"), user);
+    form->addRow(prompt.isPassphrase ? tr("Key &passphrase") : tr("&Password"), secret);
+    for (QWidget *part : QWidgetList{message, keep, buttons})
+        form->addRow(part);
+    for (QWidget *part : QWidgetList{user, form->labelForField(user)})
+        part->setVisible(prompt.user.has_value());
+    keep->setVisible(!prompt.saveOffer.isEmpty());
+    Measures::resizeOnScreen(*this, 64);
+    (lacksUser() ? user : secret)->setFocus();
 }
 
 } // namespace EtcdRegistry

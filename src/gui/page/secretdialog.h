@@ -5,9 +5,6 @@
 
 #include <QDialog>
 
-class QCheckBox;
-class QLineEdit;
-
 namespace EtcdRegistry {
 
 /// Asks for a password or a passphrase. Show it with open(); it deletes itself when it closes.
@@ -15,17 +12,24 @@ class SecretDialog : public QDialog
 {
     Q_OBJECT
 public:
-    /// question: "&Password of ops on Shop EU". canKeep: the user may have it kept in the keychain.
-    SecretDialog(const QString &question, bool isRefused, bool canKeep, QWidget *parent);
+    struct Prompt
+    {
+        QString question;              ///< plain text
+        std::optional<QString> user{}; ///< to be edited; no value: only the secret is asked for
+        bool isPassphrase = false;
+        bool isRetry = false;
+        QString saveOffer{}; ///< the label of a check box; empty: none
+        QString warning{};
+    };
+
+    SecretDialog(const Prompt &prompt, QWidget *parent);
 
     bool isRetry() const { return m_isRetry; } ///< the previous secret was refused
 
 Q_SIGNALS:
-    void answered(const QString &text, bool keep); ///< text: null if the user cancels
+    void answered(const QString &text, bool keep, const QString &user); ///< null text: cancelled
 
 private:
-    QLineEdit *m_text;
-    QCheckBox *m_keep;
     bool m_isRetry;
 };
 

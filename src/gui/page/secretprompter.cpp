@@ -5,6 +5,7 @@
 #include "gui/page/secretdialog.h"
 #include "gui/page/sessionpage.h"
 #include "model/connections/keychain.h"
+#include "model/connections/profiles.h"
 #include "model/connections/sessionsecrets.h"
 
 namespace EtcdRegistry {
@@ -45,33 +46,50 @@ void SecretPrompter::prompt(Credentials::Secret secret)
     }
     const ConnectionString &connection = m_page.connection();
     const bool isPassword = secret == Credentials::Secret::Password;
-    const bool canKeep = !m_page.profile().name.isEmpty() && Keychain::isBuiltIn();
+    const QString offer = m_page.profile().name.isEmpty()
+                              ? tr("&Save the connection, with this secret in the keychain")
+                              : tr("Save in the system &keychain");
     const QString &file = connection.keyFile.isEmpty() ? connection.certFile : connection.keyFile;
-    const auto literal = [](QString name) { return name.replace(u'&', u"&&"_s); }; // no mnemonics
     auto *dialog = new SecretDialog(
-        isPassword
-            ? tr("&Password for %1 on %2").arg(literal(connection.user), literal(m_page.title()))
-            : tr("&Passphrase for %1").arg(literal(file)),
-        isPassword && m_isRefused, canKeep, m_page.window());
-    connect(dialog, &SecretDialog::answered, this, [this, secret](const QString &text, bool keep) {
+        {.question = isPassword ? tr("%1 requires a user name and password.").arg(m_page.title())
+                                : tr("The key in %1 is encrypted.").arg(file),
+         .user = isPassword ? std::optional(connection.user) : std::nullopt,
+         .isPassphrase = !isPassword,
+         .isRetry = isPassword && m_isRefused,
+         .saveOffer = Keychain::isBuiltIn() ? offer : QString(),
+         .warning = m_secrets->keychainProblem()},
+        m_page.window());
+    const auto take = [=, this](const QString &text, bool keep, const QString &typedUser) {
         if (keep && !text.isNull())
             m_toKeep.append({secret, text});
+        const QString user = text.isNull() ? m_page.connection().user : typedUser;
+        if (isPassword && (user.isEmpty() || user != m_page.connection().user)) {
+            m_secrets->answer(secret, {}); // ends the requests of the previous user
+            m_secrets->answer(secret, text);
+            return Q_EMIT userChanged(user);
+        }
         m_secrets->answer(secret, text);
-    });
+    };
+    connect(dialog, &SecretDialog::answered, this, take);
     connect(this, &QObject::destroyed, dialog, &QObject::deleteLater);
     dialog->open();
 }
 
 void SecretPrompter::accept()
 {
-    for (const auto &[secret, text] : std::exchange(m_toKeep, {})) {
-        Keychain::write(m_page.profile().name, secret, text)
-            | then(this, [this](const QString &why) {
-                  if (!why.isEmpty())
-                      Q_EMIT keychainFailed(
-                          tr("Cannot save the password in the keychain: %1.").arg(why));
-              });
-    }
+    if (m_toKeep.isEmpty())
+        return;
+    const auto report = [this](const QString &why) {
+        if (!why.isEmpty())
+            Q_EMIT keychainFailed(
+                tr("The secret was not saved, so you will be prompted for it. %1").arg(why));
+    };
+    const Result<Profile> saved = saveSignIn(m_page.profile(), m_page.connection(), m_page.name());
+    if (!saved)
+        return report(saved.error().detail);
+    m_page.setProfile(*saved);
+    for (const auto &[secret, text] : std::exchange(m_toKeep, {}))
+        Keychain::write(saved->name, secret, text) | then(this, report);
 }
 
 } // namespace EtcdRegistry

@@ -24,15 +24,17 @@ public:
     std::shared_ptr<Credentials> credentials() const;
     /// The cluster has refused the password. Returns whether another attempt prompts again.
     bool refusePassword();
-    void accept(); ///< the cluster has accepted the secrets
+    void prompt(Credentials::Secret secret); ///< a password prompt asks for the user too
+    void accept();                           ///< the cluster has accepted the secrets
 
 Q_SIGNALS:
     void keychainFailed(const QString &message);
+    /// The session must start again as this user. Empty: the connection has none, and none was
+    /// given.
+    void userChanged(const QString &user);
     void postponed(); ///< a prompt waits for the page's tab to be selected
 
 private:
-    void prompt(Credentials::Secret secret);
-
     SessionPage &m_page;
     std::shared_ptr<SessionSecrets> m_secrets;
     QList<std::pair<Credentials::Secret, QString>> m_toKeep;

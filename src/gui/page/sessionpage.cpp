@@ -106,7 +106,13 @@ void SessionPage::open(const ConnectionString &connection, const Profile &profil
     if (!complete.credentials || !complete.certFile.isEmpty()) {
         m_secrets = new SecretPrompter(*this, complete.credentials.get());
         connect(m_secrets, &SecretPrompter::keychainFailed, this,
-                [this](const QString &message) { m_notice->show(message, tr("&Dismiss"), [] {}); });
+                [this](const QString &message) { m_notice->show(message, {}, {}); });
+        connect(m_secrets, &SecretPrompter::userChanged, this, [this](const QString &user) {
+            m_connection.user = user;
+            user.isEmpty() ? Q_EMIT failed(
+                tr("%1 requires a user name and password. Connect again to sign in.").arg(name()))
+                           : startSession(m_connection);
+        });
         connect(m_secrets, &SecretPrompter::postponed, this, &SessionPage::signInNeeded);
         complete.credentials = m_secrets->credentials();
     }
@@ -192,10 +198,15 @@ void SessionPage::follow()
     if (m_state != State::Opening)
         return showLoading();
     const bool connecting = m_session->freshness() == Session::Freshness::Connecting;
-    if (connecting && m_session->status().error
-        && m_session->status().error->code == Error::Code::LoginRefused && m_secrets
-        && m_secrets->refusePassword())
-        return startSession(m_session->connection());
+    if (const std::optional<Error> &error = m_session->status().error;
+        connecting && error && m_secrets) {
+        if (error->code == Error::Code::LoginRefused && m_secrets->refusePassword())
+            return startSession(m_connection);
+        if (error->code == Error::Code::LoginRequired && m_connection.user.isEmpty()) {
+            m_session->disconnect(this); // or each retry would prompt
+            return m_secrets->prompt(Credentials::Secret::Password);
+        }
+    }
     if (connecting && m_session->status().error) {
         m_state = State::Failing;
         m_session->registry().explained(*m_session->status().error)
@@ -223,6 +234,7 @@ void SessionPage::makeCommands()
     m_commands = new Commands(*m_session, m_settings, m_title, m_notice, this);
     m_scenarios = new Scenarios(*m_session, m_notice, this);
     if (m_demo) {
+        m_commands->setDefaultHostname(u"127.0.0.1"_s); // like the sample services
         m_recordings = new Recordings(*m_demo, *m_session, m_notice, this);
         connect(m_recordings, &Recordings::changed, this, &SessionPage::offersChanged);
         connect(m_recordings, &Recordings::done, this, &SessionPage::done);
@@ -303,7 +315,7 @@ void SessionPage::makeBrowser()
         m_browser->addColumn(panel);
         connect(panel, &DemoPanel::serviceRequested, m_browser,
                 [this](const QString &nameSpace, const QString &service) {
-                    m_browser->setScope({nameSpace, service});
+                    m_browser->setScope(service.isEmpty() ? Scope() : Scope{nameSpace, service});
                 });
     }
     qobject_cast<QBoxLayout *>(layout())->insertWidget(layout()->indexOf(m_notice), m_browser, 1);

@@ -11,15 +11,15 @@ bool Keychain::isBuiltIn()
     return false;
 }
 
-QFuture<QString> Keychain::read(const QString &, Credentials::Secret)
+QFuture<Result<QString>> Keychain::read(const QString &, Credentials::Secret)
 {
-    return ready(QString());
+    return ready(Result<QString>(QString()));
 }
 
 QFuture<QString> Keychain::write(const QString &, Credentials::Secret, const QString &)
 {
     return ready(QCoreApplication::translate("EtcdRegistry::Keychain",
-                                             "this build has no keychain support"));
+                                             "This build has no keychain support."));
 }
 
 } // namespace EtcdRegistry

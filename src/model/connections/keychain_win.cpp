@@ -31,16 +31,16 @@ bool Keychain::isBuiltIn()
     return true;
 }
 
-QFuture<QString> Keychain::read(const QString &profile, Credentials::Secret secret)
+QFuture<Result<QString>> Keychain::read(const QString &profile, Credentials::Secret secret)
 {
     CREDENTIALW *found = nullptr;
     if (!CredReadW(targetName(profile, secret).c_str(), CRED_TYPE_GENERIC, 0, &found))
-        return ready(QString());
+        return ready(Result<QString>(QString()));
     QString text = u""_s; // not null, even if the secret is empty
     text.append(reinterpret_cast<const QChar *>(found->CredentialBlob),
                 qsizetype(found->CredentialBlobSize / sizeof(QChar)));
     CredFree(found);
-    return ready(text);
+    return ready(Result<QString>(text));
 }
 
 QFuture<QString> Keychain::write(const QString &profile, Credentials::Secret secret,

@@ -314,4 +314,29 @@ Result<Profile> loadProfile(const QString &name)
     return Error{.code = Error::Code::InvalidArgument, .detail = error};
 }
 
+Result<Profile> saveSignIn(Profile profile, const ConnectionString &connection,
+                           const QString &newName)
+{
+    Profiles profiles;
+    QString error = profiles.load();
+    const Profile before = profile;
+    if (profile.name.isEmpty()) {
+        profile.name = profiles.freeName(newName);
+        profile.connection = connection.toString();
+    } else if (const auto saved = ConnectionString::parse(profile.connection);
+               saved && saved->user != connection.user) {
+        ConnectionString changed = *saved; // the session may show another of its registries
+        changed.user = connection.user;
+        profile.connection = changed.toString();
+    } else {
+        return profile;
+    }
+    if (error.isEmpty())
+        error = before.name.isEmpty() ? profiles.save(profile)
+                                      : profiles.save(profile, before.name, before);
+    if (!error.isEmpty())
+        return Error{.code = Error::Code::InvalidArgument, .detail = error};
+    return profile;
+}
+
 } // namespace EtcdRegistry

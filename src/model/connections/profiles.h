@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "base/connectionstring.h"
 #include "base/result.h"
 #include "model/connections/profile.h"
 
@@ -51,5 +52,10 @@ private:
 
 /// Reads one saved connection from the default file. The error's detail is a sentence for the user.
 Result<Profile> loadProfile(const QString &name);
+
+/// Stores the user who has signed in, in the default file: in the saved connection `profile` or, if
+/// that has no name, in a new one that is named after `newName`. Errors as above.
+Result<Profile> saveSignIn(Profile profile, const ConnectionString &connection,
+                           const QString &newName);
 
 } // namespace EtcdRegistry

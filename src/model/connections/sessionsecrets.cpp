@@ -34,11 +34,12 @@ void SessionSecrets::find(Secret secret)
         Q_EMIT wanted(secret);
         return;
     }
-    Keychain::read(m_profile, secret) | then(this, [this, secret](const QString &text) {
-        if (text.isNull())
+    Keychain::read(m_profile, secret) | then(this, [this, secret](const Result<QString> &text) {
+        m_keychainProblem = text ? QString() : text.error().detail;
+        if (!text || text->isNull())
             Q_EMIT wanted(secret);
         else
-            answer(secret, text);
+            answer(secret, *text);
     });
 }
 

@@ -31,6 +31,8 @@ public:
     /// no use, as nobody was asked, or the same was refused before. It may be a right that is
     /// missing.
     bool refuse(Secret secret);
+    /// Why the keychain could not be read, in sentences; empty: it could, or was not tried.
+    const QString &keychainProblem() const { return m_keychainProblem; }
 
 Q_SIGNALS:
     void wanted(EtcdRegistry::Credentials::Secret secret); ///< the user has to be asked
@@ -47,6 +49,7 @@ private:
     Known &known(Secret secret) { return m_known[size_t(secret)]; }
 
     QString m_profile;
+    QString m_keychainProblem;
     std::array<Known, 2> m_known; ///< by Secret
 };
 

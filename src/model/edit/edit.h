@@ -20,7 +20,7 @@ struct Edit
         Overwritten, ///< by its owner or another client
     };
 
-    QString id;
+    QString id; ///< "ACTION/UUID", or only a UUID if it is an action of its own
     Action action = Action::Edit;
     State state = State::Pending;
     QDateTime time;
@@ -31,9 +31,11 @@ struct Edit
     QDateTime expires;     ///< when the key would have expired; invalid: never, or unknown
     bool isDrain = false;  ///< it takes the instance out of traffic, until it is undrained
     qint64 term = 0;       ///< v3: the raft term in which `expires` was read
-    qint64 revision = 0;   ///< of the store before a drain; 0: unknown
+    qint64 revision = 0;   ///< of the store before a drain or a restore; 0: unknown
     QStringList digests{}; ///< of all keys of its service at `revision`; empty: unknown
 
+    /// Shared by the edits that the user confirmed together.
+    QString actionId() const { return id.section(u'/', 0, 0); }
     bool isOpen() const { return state == State::Pending || state == State::Done; }
     bool isOpenDrain() const { return isDrain && isOpen(); }
     bool deletesInstance() const { return !after && key == instance.key; }

@@ -256,6 +256,7 @@ Result<void> EditLog::load(const QString &path)
 
 Result<Edits> EditLog::read()
 {
+    const QMutexLocker lock(&m_mutex);
     const bool isCurrent = m_loadedStamp.first.isValid() && stampOf(m_loadedPath) == m_loadedStamp;
     if (m_folder.isEmpty() || isCurrent)
         return m_edits;
@@ -265,6 +266,7 @@ Result<Edits> EditLog::read()
 
 Result<Edits> EditLog::change(const std::function<void(Edits &)> &change)
 {
+    const QMutexLocker lock(&m_mutex);
     if (m_folder.isEmpty()) {
         change(m_edits);
         pruneEdits(m_edits);

@@ -4,6 +4,7 @@
 #include "base/result.h"
 #include "model/edit/edit.h"
 
+#include <QMutex>
 #include <QSet>
 
 #include <functional>
@@ -12,7 +13,7 @@ namespace EtcdRegistry {
 
 /// Stores a cluster's edits in a JSON file, which windows and the command line share. Open drains
 /// are always kept; other edits up to the limits below. A damaged or newer file is reported and
-/// never overwritten. Waits for the disk; one thread at a time.
+/// never overwritten. Waits for the disk; thread-safe.
 class EditLog
 {
 public:
@@ -32,6 +33,7 @@ private:
     QString path() const;
     Result<void> load(const QString &path);
 
+    QMutex m_mutex;
     QString m_folder;
     quint64 m_clusterId = 0;
     QSet<QString> m_addresses;

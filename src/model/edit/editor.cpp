@@ -25,10 +25,28 @@ struct SurveyReplies
     QSet<InstanceId> wanted;
     QHash<InstanceId, Result<Listing>> listings;
     QHash<qint64, Result<LeaseTime>> leases;
+    std::optional<Error> outage; ///< no further requests are sent
 };
+
+using EditorRequests = QList<std::function<QFuture<void>()>>;
+
+/// Sends a few at a time, because each response costs the transport a scan of its queue.
+QFuture<void> sendInWaves(const EditorRequests &requests, QObject *context, qsizetype from = 0)
+{
+    constexpr qsizetype waveSize = 64;
+    QList<QFuture<void>> wave;
+    for (; from < requests.size() && wave.size() < waveSize; ++from)
+        wave += requests.at(from)();
+    if (from == requests.size())
+        return whenAll(wave, context);
+    return whenAll(wave, context)
+           | then(context, [=] { return sendInWaves(requests, context, from); });
+}
 
 Result<EditSurvey> surveyFrom(const SurveyReplies &replies)
 {
+    if (replies.outage)
+        return *replies.outage;
     EditSurvey survey = replies.survey;
     for (const auto &[keys, listing] : replies.listings.asKeyValueRange()) {
         if (!listing)
@@ -41,8 +59,10 @@ Result<EditSurvey> surveyFrom(const SurveyReplies &replies)
             survey.entries.insert({registry, entry.key}, entry);
         const QList<Instance> instances =
             layoutOf(registry).decodeAll(listing->entries, registry.api(), listing->observed);
-        for (const Instance &instance : instances)
+        for (const Instance &instance : instances) {
             survey.instances.insert(instance.id(), instance);
+            survey.byHost.insert(instance.host, instance.id());
+        }
     }
     for (const auto &[lease, time] : replies.leases.asKeyValueRange()) {
         if (time)
@@ -129,6 +149,7 @@ void Editor::setLog(std::shared_ptr<EditLog> log)
 {
     m_log = std::move(log);
     setEdits({});
+    Q_EMIT logReplaced();
 }
 
 QFuture<Result<void>> Editor::useLog(const std::function<Result<Edits>(EditLog &)> &use)
@@ -173,12 +194,24 @@ void Editor::setEdits(const Edits &edits)
     }
 }
 
-QFuture<Result<void>> Editor::recordDeletes(const QList<Instance> &instances)
+QFuture<Result<void>> Editor::record(const Edits &pending)
 {
-    Edits deletes;
-    for (const Instance &instance : instances)
-        deletes.append(newEdit(Edit::Action::Delete, instance));
-    return changeLog([deletes](Edits &edits) { edits += deletes; });
+    return changeLog([pending](Edits &edits) { edits += pending; });
+}
+
+void Editor::settle(const Edits &pending, qsizetype done, qsizetype uncertain)
+{
+    QHash<QString, qsizetype> positions;
+    for (const Edit &edit : pending)
+        positions.insert(edit.id, positions.size());
+    changeLog([=](Edits &edits) {
+        edits.removeIf(
+            [&](const Edit &edit) { return positions.value(edit.id, -1) >= done + uncertain; });
+        for (Edit &edit : edits) {
+            if (edit.state == Edit::State::Pending && positions.value(edit.id, done) < done)
+                edit.state = Edit::State::Done;
+        }
+    });
 }
 
 /// The log is read before etcd, so that a write which it calls done is in the listings.
@@ -191,12 +224,20 @@ QFuture<Result<EditSurvey>> Editor::survey(const QList<Instance> &instances)
             replies->survey.edits = m_edits;
         else
             replies->survey.logError = loaded.error().message();
-        QList<QFuture<void>> requests;
-        const auto collect = [&](auto *into, const auto &key, const auto &future) {
-            requests += future | then(this, [replies, into, key](const auto &result) {
-                            into->insert(key, result);
-                        });
+        EditorRequests requests;
+        const auto collect = [&](auto *into, const auto &key, const auto &send) {
+            requests += [this, replies, into, key, send] {
+                if (replies->outage)
+                    return sendInWaves({}, this);
+                return send() | then(this, [replies, into, key](const auto &result) {
+                           into->insert(key, result);
+                           if (!result && result.error().retryable() && !isCompacted(result.error())
+                               && !isFutureRevision(result.error()))
+                               replies->outage = result.error();
+                       });
+            };
         };
+        QSet<qint64> leases;
         QSet<InstanceId> services;
         for (const Instance &instance : instances) {
             replies->wanted.insert(instance.id());
@@ -204,20 +245,25 @@ QFuture<Result<EditSurvey>> Editor::survey(const QList<Instance> &instances)
         }
         for (const InstanceId &keys : std::as_const(services)) {
             Connection &target = RegistryAccess::connectionTo(m_registry, keys.registry);
-            collect(&replies->listings, keys, target.withStore<Listing>([&target, keys] {
-                return target.store().list(keys.key);
-            }));
+            collect(&replies->listings, keys, [&target, keys] {
+                return target.withStore<Listing>(
+                    [&target, keys] { return target.store().list(keys.key); });
+            });
         }
         for (const Edit &edit : std::as_const(replies->survey.edits)) {
             if (!edit.isOpen() || !(edit.isDrain || edit.deletesInstance())
                 || edit.instance.api == Api::V2 || !replies->wanted.contains(edit.instance.id()))
                 continue;
             Connection &target = RegistryAccess::connectionTo(m_registry, edit.instance.registry);
-            collect(&replies->survey.pastKeys, edit.id, queryPastKey(target, edit));
-            if (const qint64 lease = edit.instance.lease; lease != 0)
-                collect(&replies->leases, lease, queryLease(target, lease));
+            collect(&replies->survey.pastKeys, edit.id,
+                    [&target, edit] { return queryPastKey(target, edit); });
+            if (const qint64 lease = edit.instance.lease; lease != 0 && !leases.contains(lease)) {
+                leases.insert(lease);
+                collect(&replies->leases, lease,
+                        [&target, lease] { return queryLease(target, lease); });
+            }
         }
-        return whenAll(requests, this) | then(this, [this, replies] {
+        return sendInWaves(requests, this) | then(this, [this, replies] {
                    return m_worker.run([replies] { return surveyFrom(*replies); });
                });
     };
@@ -323,16 +369,16 @@ void Editor::recordAndApply(const std::shared_ptr<Run> &run)
         run->promise.addResult(run->plan);
         return run->promise.finish();
     }
-    changeLog([records](Edits &edits) { edits += records; })
-        | then(this, [this, run, records](const Result<void> &stored) {
-              if (!stored && std::ranges::any_of(records, &Edit::isDrain))
-                  failPlanned(run->plan, tr("Nothing was drained, because the previous value could "
-                                            "not be stored. %1")
-                                             .arg(stored.error().message()));
-              else if (!stored)
-                  run->plan.warnings += noUndoWarning(stored.error().message());
-              applyNext(run);
-          });
+    ++m_runs;
+    record(records) | then(this, [this, run, records](const Result<void> &stored) {
+        if (!stored && std::ranges::any_of(records, &Edit::isDrain))
+            failPlanned(run->plan, tr("Nothing was drained, because the previous value could "
+                                      "not be stored. %1")
+                                       .arg(stored.error().message()));
+        else if (!stored)
+            run->plan.warnings += noUndoWarning(stored.error().message());
+        applyNext(run);
+    });
 }
 
 void Editor::applyNext(const std::shared_ptr<Run> &run)
@@ -386,6 +432,8 @@ void Editor::finishRun(const std::shared_ptr<Run> &run)
         if (step.status == EditStep::Status::Done) {
             done.insert(step.edit.id);
             closed += QSet(step.closes.begin(), step.closes.end());
+        } else if (step.status == EditStep::Status::Unchanged) {
+            closed += QSet(step.closes.begin(), step.closes.end());
         } else if (step.edit.id != run->uncertain
                    && !(step.edit.isDrain && step.status == EditStep::Status::Conflict)) {
             dropped.insert(step.edit.id); // a conflict may follow a drain whose reply was lost
@@ -400,7 +448,8 @@ void Editor::finishRun(const std::shared_ptr<Run> &run)
             else if (done.contains(edit.id))
                 edit.state = Edit::State::Done;
         }
-    }) | then(this, [run](const Result<void> &) {
+    }) | then(this, [this, run](const Result<void> &) {
+        --m_runs;
         run->promise.addResult(run->plan);
         run->promise.finish();
     });

@@ -24,6 +24,8 @@ public:
     /// Until it is called, edits are kept in memory. Null: the cluster's log is not known yet, and
     /// drains are refused.
     void setLog(std::shared_ptr<EditLog> log);
+    const std::shared_ptr<EditLog> &log() const { return m_log; }
+    bool isApplying() const { return m_runs > 0; }
     const Edits &edits() const { return m_edits; } ///< as they were read or written last
 
     QFuture<Result<EditSurvey>> survey(const QList<Instance> &instances);
@@ -33,12 +35,16 @@ public:
     /// drain would delete a key that could not be put back.
     QFuture<EditPlan> apply(EditPlan plan, Consent consent);
 
-    /// Stores what is needed to undo the deletion of these instances.
-    QFuture<Result<void>> recordDeletes(const QList<Instance> &instances);
+    /// Stores edits that the caller is about to write itself. Call settle() afterwards.
+    QFuture<Result<void>> record(const Edits &pending);
+    /// Marks the first `done` of them as written, leaves the next `uncertain` ones pending, and
+    /// forgets the rest.
+    void settle(const Edits &pending, qsizetype done, qsizetype uncertain = 0);
     QFuture<Result<void>> reload();
     QFuture<Result<void>> changeLog(const std::function<void(Edits &edits)> &change);
 
 Q_SIGNALS:
+    void logReplaced();
     void editsChanged();
     void overwritten(const EtcdRegistry::Edit &edit); ///< once for each; see EditWatch
 
@@ -57,6 +63,7 @@ private:
     WriteGuard &m_guard;
     std::shared_ptr<EditLog> m_log = std::make_shared<EditLog>();
     Edits m_edits;
+    int m_runs = 0;
     Workers m_worker{1};
 };
 

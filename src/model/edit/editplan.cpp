@@ -26,25 +26,44 @@ namespace EtcdRegistry {
 
 namespace {
 
+/// Saves each step a scan of the whole survey, which must outlive it.
+struct SurveyIndex
+{
+    explicit SurveyIndex(const EditSurvey &survey)
+    {
+        for (const Edit &edit : survey.edits)
+            edits[edit.instance.id()] += &edit;
+        for (auto each = survey.entries.cbegin(); each != survey.entries.cend(); ++each)
+            entries[directoryOf(each.key())] += &*each;
+    }
+
+    static InstanceId directoryOf(const InstanceId &id)
+    {
+        return {id.registry, id.key.first(id.key.lastIndexOf(u'/') + 1).toCaseFolded()};
+    }
+
+    QHash<InstanceId, QList<const Edit *>> edits;
+    QHash<InstanceId, QList<const Entry *>> entries; ///< by directoryOf()
+};
+
 /// Plans the step for one instance.
 class StepPlanner
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::EditPlan)
 public:
-    StepPlanner(const EditRequest &request, const EditSurvey &survey, const Instance &seen)
+    StepPlanner(const EditRequest &request, const EditSurvey &survey, const SurveyIndex &index,
+                const Instance &seen)
         : m_request(request)
         , m_survey(survey)
+        , m_edits(index.edits.value(seen.id()))
+        , m_neighbours(index.entries.value(SurveyIndex::directoryOf(seen.id())))
         , m_seen(seen)
         , m_about(descriptionOf(seen.registry))
         , m_isRegistered(survey.instances.contains(seen.id()))
         , m_now(survey.instances.value(seen.id(), seen))
-        , m_step{.edit = newEdit(request.action, withAddressOf(m_now, seen))}
+        , m_step{.edit = newEdit(request.action, withAddressOf(m_now, seen), request.actionId)}
     {
-        for (const Edit &edit : survey.edits) {
-            if (edit.isOpenDrain() && edit.instance.key == seen.key
-                && edit.instance.registry == seen.registry)
-                m_drains.append(&edit);
-        }
+        std::ranges::copy_if(m_edits, std::back_inserter(m_drains), &Edit::isOpenDrain);
     }
 
     EditStep plan()
@@ -173,11 +192,8 @@ private:
     void undrain()
     {
         if (!m_now.isDrained) {
-            const auto last =
-                std::find_if(m_survey.edits.rbegin(), m_survey.edits.rend(),
-                             [this](const Edit &edit) { return edit.instance.id() == m_now.id(); });
-            const bool wasEnded = last != m_survey.edits.rend() && last->isDrain
-                                  && last->state == Edit::State::Overwritten;
+            const Edit *last = m_edits.isEmpty() ? nullptr : m_edits.constLast();
+            const bool wasEnded = last && last->isDrain && last->state == Edit::State::Overwritten;
             return end(Status::Unchanged,
                        wasEnded ? tr("It is not drained: its owner has registered it again.")
                                 : tr("It is not drained."));
@@ -208,12 +224,15 @@ private:
 
     void undo()
     {
-        const auto edit = std::ranges::find(m_survey.edits, m_request.editId, &Edit::id);
+        const auto found =
+            std::ranges::find(m_edits.rbegin(), m_edits.rend(),
+                              Edit{.id = m_request.editId}.actionId(), &Edit::actionId);
         if (m_survey.setAside.contains(m_request.editId))
             return end(Status::Refused, tr("The change was made on another cluster at this "
                                            "address, or before this one was restored."));
-        if (edit == m_survey.edits.end())
+        if (found == m_edits.rend())
             return end(Status::Refused, tr("The previous value is no longer stored."));
+        const Edit *edit = *found;
         m_step.closes += edit->id;
         const auto written = m_survey.entries.constFind({m_now.registry, edit->key});
         const auto value =
@@ -261,6 +280,7 @@ private:
                         .timeLeft = left},
                        original.document};
         m_step.edit.instance = original;
+        m_step.edit.revision = m_survey.listings.value(serviceKeysOf(original)).revision;
         m_step.result = original;
     }
 
@@ -294,9 +314,8 @@ private:
         Entry seen{.key = key, .lease = own.lease, .hasTtl = own.hasTtl, .timeLeft = own.timeLeft};
         QList<Entry> others;
         const QStringView directory = QStringView(key).first(key.lastIndexOf(u'/') + 1);
-        for (auto each = m_survey.entries.cbegin(); each != m_survey.entries.cend(); ++each) {
-            if (each.key().registry != m_now.registry
-                || !each->key.startsWith(directory, sensitivity))
+        for (const Entry *each : m_neighbours) {
+            if (!each->key.startsWith(directory, sensitivity))
                 continue;
             if (each->key.compare(key, sensitivity) == 0 && each->modRevision > seen.modRevision)
                 seen = *each;
@@ -349,6 +368,8 @@ private:
 
     const EditRequest &m_request;
     const EditSurvey &m_survey;
+    const QList<const Edit *> m_edits;       ///< of this instance
+    const QList<const Entry *> m_neighbours; ///< the keys in its directory
     const Instance &m_seen;
     const LayoutDescription *m_about;
     const bool m_isRegistered;
@@ -446,9 +467,10 @@ bool EditPlan::awaitsOwner() const
 
 EditPlan planEdits(const EditRequest &request, const EditSurvey &survey)
 {
+    const SurveyIndex index(survey);
     EditPlan plan;
     for (const Instance &instance : request.instances) {
-        plan.steps.append(StepPlanner(request, survey, instance).plan());
+        plan.steps.append(StepPlanner(request, survey, index, instance).plan());
         if (plan.steps.constLast().status == EditStep::Status::Planned) {
             plan.notes += notesOf(plan.steps.constLast());
             plan.warnings += plan.steps.constLast().warnings;
@@ -482,9 +504,14 @@ QStringList editWarnings(const Instance &instance, const QByteArray &value, cons
     return planEdits({.instances = {current}, .value = value}, shown).warnings;
 }
 
-Edit newEdit(Edit::Action action, const Instance &instance)
+QString newActionId()
 {
-    Edit edit{.id = QUuid::createUuid().toString(QUuid::WithoutBraces),
+    return QUuid::createUuid().toString(QUuid::WithoutBraces);
+}
+
+Edit newEdit(Edit::Action action, const Instance &instance, const QString &actionId)
+{
+    Edit edit{.id = actionId + u'/' + newActionId(),
               .action = action,
               .time = QDateTime::currentDateTimeUtc(),
               .instance = instance,

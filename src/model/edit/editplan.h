@@ -7,6 +7,8 @@
 
 namespace EtcdRegistry {
 
+QString newActionId(); ///< see Edit::actionId()
+
 /// What the user wants to do to some instances.
 struct EditRequest
 {
@@ -23,7 +25,8 @@ struct EditRequest
     std::optional<QByteArray> value{};
     QList<Field> fields{}; ///< Edit without a value: set in whatever the document is now
     qint64 weight = 0;
-    QString editId{}; ///< Undo
+    QString editId{}; ///< Undo: any edit of the action to take back
+    QString actionId = newActionId();
 };
 
 /// What a request means for one instance, and later how that ended.
@@ -71,6 +74,7 @@ EditPlan planEdits(const EditRequest &request, const EditSurvey &survey);
 QStringList editWarnings(const Instance &instance, const QByteArray &value, const Rows &rows);
 
 /// A record of this write, to be stored before it is sent.
-Edit newEdit(Edit::Action action, const Instance &instance);
+Edit newEdit(Edit::Action action, const Instance &instance,
+             const QString &actionId = newActionId());
 
 } // namespace EtcdRegistry

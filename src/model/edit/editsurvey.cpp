@@ -104,13 +104,13 @@ bool EditSurvey::isSuperseded(const Edit &edit) const
 {
     const Instance &deleted = edit.instance;
     return edit.deletesInstance() && !deleted.host.isEmpty()
-           && std::ranges::any_of(instances, [&](const Instance &other) {
+           && std::ranges::any_of(byHost.values(deleted.host), [&](const InstanceId &id) {
+                  const Instance other = instances.value(id);
                   const auto restoredIt = [&other](const Edit &each) {
                       return !each.before && each.key == other.key
                              && each.instance.lease == other.lease;
                   };
-                  return other.host == deleted.host
-                         && ServiceId::of(other) == ServiceId::of(deleted)
+                  return ServiceId::of(other) == ServiceId::of(deleted)
                          && other.createRevision > pastRevisionOf(edit)
                          && std::ranges::none_of(edits, restoredIt);
               });

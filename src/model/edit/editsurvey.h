@@ -23,9 +23,10 @@ struct EditSurvey
     };
 
     QHash<InstanceId, Instance> instances;
-    QHash<InstanceId, Entry> entries;    ///< all keys, including siblings
-    QHash<InstanceId, Listing> listings; ///< by serviceKeysOf()
-    QDateTime began;                     ///< before the first request
+    QMultiHash<QString, InstanceId> byHost; ///< the same, by their `host`
+    QHash<InstanceId, Entry> entries;       ///< all keys, including siblings
+    QHash<InstanceId, Listing> listings;    ///< by serviceKeysOf()
+    QDateTime began;                        ///< before the first request
     // Of the open drains and deletions:
     QHash<qint64, LeaseTime> leases;
     QSet<qint64> endedLeases;

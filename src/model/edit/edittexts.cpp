@@ -2,6 +2,7 @@
 #include "model/edit/edittexts.h"
 
 #include "base/plaintext.h"
+#include "model/edit/editplan.h"
 #include "model/rows/instancestate.h"
 
 #include <QCoreApplication>
@@ -32,9 +33,40 @@ QString actionText(Edit::Action action, int count)
     }
 }
 
-QString doneText(Edit::Action action, int count)
+QString shareText(int count, int total)
 {
-    const QString instances = instancesText(count);
+    return count == total ? instancesText(total)
+                          : EditText::tr("%L1 of %2", "11 of 15 instances")
+                                .arg(count)
+                                .arg(instancesText(total));
+}
+
+QString aboutServices(QStringList services, const QString &sentence)
+{
+    constexpr qsizetype maxNamed = 3;
+    services.removeDuplicates();
+    const QString names = plainLine(services.mid(0, maxNamed).join(EditText::tr(", ")));
+    return EditText::tr("%1: %2").arg(
+        services.size() > maxNamed ? names + QStringLiteral("...") : names, sentence);
+}
+
+QStringList obstacleTexts(const EditPlan &plan)
+{
+    constexpr qsizetype maxReasons = 10;
+    QMap<QString, QStringList> services;
+    for (const EditStep &step : plan.steps) {
+        if (step.status > EditStep::Status::Unchanged && !step.awaitsOwner)
+            services[step.message] += step.edit.instance.service;
+    }
+    QStringList texts;
+    for (auto each = services.cbegin(); each != services.cend(); ++each)
+        texts += each->size() == plan.steps.size() ? each.key() : aboutServices(*each, each.key());
+    return texts.mid(0, maxReasons);
+}
+
+QString doneText(Edit::Action action, int count, int total)
+{
+    const QString instances = shareText(count, total);
     switch (action) {
     case Edit::Action::Weight:
         return EditText::tr("Changed the weight of %1.").arg(instances);

@@ -71,7 +71,13 @@ EditWatch::EditWatch(Editor &editor)
     : m_editor(editor)
 {
     m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, [this] { review(false); });
+    connect(&m_timer, &QTimer::timeout, this, [this] {
+        // Each review lists whole services, which would be repeated throughout a long action.
+        if (m_editor.isApplying())
+            schedule(editReviewDelay);
+        else
+            review(false);
+    });
     connect(&editor, &Editor::editsChanged, this, [this] {
         schedule(editReviewDelay);
         Q_EMIT changed();

@@ -350,6 +350,7 @@ void History::setCauses(const QList<Cause> &causes)
 QFuture<Result<HistorySpan>> History::span(HistoryQuery query)
 {
     query.causes = m_causes;
+    query.editLog = m_editLog;
     return read([query](Database &database, const QList<HistorySource> &sources) {
         return HistoryReader(database, sources).span(query);
     });

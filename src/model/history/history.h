@@ -24,6 +24,7 @@ public:
 
     void setOptions(const HistoryOptions &options);
     void setOwner(const HistoryOwner &owner);
+    void setEditLog(const std::shared_ptr<EditLog> &log) { m_editLog = log; } ///< see OwnChanges
     bool isEnabled() const { return m_options.has_value(); }
     bool isRecording() const { return m_options && m_options->mode == Database::Mode::ReadWrite; }
     bool isScratch() const { return m_options && m_options->isScratch; }
@@ -74,6 +75,7 @@ private:
     QMap<RegistryId, bool> m_isPartial;
     QMap<RegistryId, RecorderStatus> m_statuses;
     QList<Cause> m_causes;
+    std::shared_ptr<EditLog> m_editLog;
     bool m_isOpen = false;
     bool m_isOnDisk = false;
     QString m_error;

@@ -4,6 +4,7 @@
 #include "base/plaintext.h"
 #include "layout/semantics.h"
 #include "model/rows/registrytitles.h"
+#include "model/rows/rowoverlay.h"
 
 #include <QCoreApplication>
 
@@ -60,7 +61,15 @@ QString instanceLabel(const Instance &instance)
 
 QString eventText(const HistoryEvent &event)
 {
-    const QString who = instanceLabel(*event.instance);
+    const QString who = instanceLabel(event.before ? withAddressOf(*event.instance, *event.before)
+                                                   : *event.instance);
+    const auto difference = [&event] {
+        return plainLine(differenceText(instanceDifference(*event.before, *event.instance)));
+    };
+    if (event.ownChange != OwnChange::None) {
+        const QString done = ownChangeText(event.ownChange, who);
+        return event.before ? HistoryEventText::tr("%1: %2").arg(done, difference()) : done;
+    }
     switch (event.kind) {
     case Change::Kind::Joined: {
         const QString version = plainLine(versionOf(*event.instance));
@@ -71,9 +80,7 @@ QString eventText(const HistoryEvent &event)
     case Change::Kind::Changed:
         if (!event.before)
             return HistoryEventText::tr("%1 changed").arg(who);
-        return HistoryEventText::tr("%1 changed: %2")
-            .arg(who,
-                 plainLine(differenceText(instanceDifference(*event.before, *event.instance))));
+        return HistoryEventText::tr("%1 changed: %2").arg(who, difference());
     case Change::Kind::Left:
         return HistoryEventText::tr("%1 left").arg(who);
     case Change::Kind::Expired:

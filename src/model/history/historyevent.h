@@ -19,6 +19,7 @@ struct HistoryEvent
     qint64 revision = 0;
     bool isRevisionExact = true; ///< else it had happened by then
     TimeBounds when{};
+    OwnChange ownChange = OwnChange::None;
 
     Moment moment() const { return {when.latest, revision, era}; } ///< just after it
 };
@@ -37,7 +38,7 @@ struct HistoryGap
 /// Events that belong together, in one sentence.
 struct HistorySummary
 {
-    enum class Kind { Loss, Rollout, Cause }; ///< Cause: of a current alarm
+    enum class Kind { Loss, Rollout, Cause, OwnAction }; ///< Cause: of a current alarm
 
     Kind kind = Kind::Loss;
     bool isTrouble = false;

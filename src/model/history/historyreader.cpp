@@ -253,6 +253,11 @@ HistorySpan HistoryReader::span(const HistoryQuery &query) const
         }
     }
     span.events = inHistoryOrder(std::move(span.events));
+    OwnChanges own(query.editLog);
+    own.reload();
+    for (HistoryEvent &event : span.events)
+        event.ownChange = own.match(event.kind, *event.instance, event.before.get(), event.revision,
+                                    event.when.earliest);
     span.hasMore = span.events.size() > query.maxEvents;
     if (span.hasMore)
         span.events.remove(0, span.events.size() - query.maxEvents);

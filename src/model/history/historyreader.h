@@ -15,7 +15,8 @@ struct HistoryQuery
     ServiceTest isWanted{};
     qsizetype maxEvents = 20'000; ///< the latest ones are kept
     bool withSummaries = true;
-    QList<Cause> causes{}; ///< the current ones, which History supplies
+    QList<Cause> causes{};              ///< the current ones, which History supplies
+    std::shared_ptr<EditLog> editLog{}; ///< History supplies it too
 };
 
 /// From the columns key, value, created, revision, lease, ending, ended and until of a version.

@@ -43,6 +43,7 @@ public:
     {
         const QList<HistorySummary> current = currentCauses();
         findSurvived();
+        findOwnActions();
         findRollouts();
         findLosses();
         std::ranges::sort(m_summaries, {}, &HistorySummary::firstEvent);
@@ -134,6 +135,54 @@ private:
         return summaries;
     }
 
+    void findOwnActions()
+    {
+        QList<EventIndexes> groups;
+        QSet<InstanceId> changed; // by the last group
+        for (qsizetype i = 0; i < m_events.size(); ++i) {
+            const HistoryEvent &event = m_events[i];
+            if (event.ownChange == OwnChange::None)
+                continue;
+            if (groups.isEmpty() || m_events[groups.last().last()].ownChange != event.ownChange
+                || !areClose(groups.last().last(), i, lossPause)
+                || changed.contains(event.instance->id())) {
+                groups.emplaceBack();
+                changed.clear();
+            }
+            groups.last().append(i);
+            changed.insert(event.instance->id());
+            m_explained.insert(i);
+        }
+        groups.remove(0, std::max<qsizetype>(groups.size() - maxSummaries, 0));
+        for (const EventIndexes &group : std::as_const(groups)) {
+            std::map<ServiceId, qsizetype> lastOfService;
+            for (const qsizetype i : group)
+                lastOfService[ServiceId::of(*m_events[i].instance)] = i;
+            EventIndexes down;
+            for (const auto &[service, i] : lastOfService) {
+                if (isGone(m_events[i].kind) && wasLastInstance(i))
+                    down.append(i);
+            }
+            QString text = ownChangeText(m_events[group.first()].ownChange, subjectOf(group));
+            if (!down.isEmpty())
+                text = SummariesText::tr("%1; %2 went down").arg(text, servicesText(down));
+            add(HistorySummary::Kind::OwnAction, !down.isEmpty(), text, group);
+        }
+    }
+
+    QString subjectOf(const EventIndexes &group) const
+    {
+        QSet<ServiceId> services;
+        for (const qsizetype i : group)
+            services.insert(ServiceId::of(*m_events[i].instance));
+        const QString name = nameOf(*m_events[group.first()].instance);
+        const QString count = QString::number(group.size());
+        return group.size() == 1      ? SummariesText::tr("1 instance of %1").arg(name)
+               : services.size() == 1 ? SummariesText::tr("%1 instances of %2").arg(count, name)
+                                      : SummariesText::tr("%1 instances of %2 services")
+                                            .arg(count, QString::number(services.size()));
+    }
+
     void findLoops(const EventIndexes &indexes)
     {
         Processes processes;
@@ -141,6 +190,8 @@ private:
         QHash<QString, qsizetype> running;
         for (const qsizetype i : indexes) {
             const HistoryEvent &event = m_events[i];
+            if (event.ownChange != OwnChange::None)
+                continue;
             if (!running.contains(event.instance->key)) {
                 running.insert(event.instance->key, eventsOf.size());
                 eventsOf.emplaceBack();
@@ -376,14 +427,7 @@ private:
         const bool isOutage = !down.isEmpty() || !recovered.isEmpty();
         if (group.size() < 2 && !isOutage)
             return;
-        const Instance &first = *m_events[group.first()].instance;
-        const QString subject =
-            group.size() == 1           ? SummariesText::tr("1 instance of %1").arg(nameOf(first))
-            : lastOfService.size() == 1 ? SummariesText::tr("%1 instances of %2")
-                                              .arg(QString::number(group.size()), nameOf(first))
-                                        : SummariesText::tr("%1 instances of %2 services")
-                                              .arg(group.size())
-                                              .arg(lastOfService.size());
+        const QString subject = subjectOf(group);
         const Change::Kind kind = kinds.size() == 1 ? *kinds.cbegin() : Change::Kind::Gone;
         QString text = (kind == Change::Kind::Expired ? SummariesText::tr("%1 expired")
                         : kind == Change::Kind::Left  ? SummariesText::tr("%1 left")
@@ -426,7 +470,7 @@ private:
     const QList<HistoryEvent> &m_events;
     const SummaryContext &m_context;
     QHash<qsizetype, Process> m_departures;
-    QSet<qsizetype> m_explained; ///< events of crash loops and current causes
+    QSet<qsizetype> m_explained; ///< events of crash loops, current causes and own actions
     std::optional<QHash<InstanceId, PackedInstancePtr>> m_state; ///< after the event m_stateIndex
     qsizetype m_stateIndex = -1;
     QSet<qsizetype> m_replaced; ///< departures that a rollout, a restart or a job explains

@@ -153,6 +153,8 @@ void Journal::recordStoreError(const QString &error)
 void Journal::recordChanges(const QList<Change> &changes)
 {
     const qint64 offset = wallOffset();
+    if (std::ranges::any_of(changes, isNews, &Change::kind))
+        m_ownChanges.reload();
     for (const Change &change : changes) {
         const bool isNoisy = change.kind == Change::Kind::Changed && change.before
                              && isNoise(*change.before, *change.live.instance);
@@ -169,30 +171,31 @@ void Journal::recordChange(const Change &change, qint64 clockOffset)
                                  kindOf(change.kind), wallTime(change.at, clockOffset));
     entry.ours = isOurs(instance.id(), change.at);
     entry.duration = durationOf(change);
-    if (const auto removed = m_removed.constFind(instance.id()); removed != m_removed.cend()) {
-        const bool soon = change.at - *removed < comingBackTime;
-        if (soon && change.kind == Change::Kind::Joined) {
+    entry.ownChange = m_ownChanges.match(change);
+    const bool isOwn = entry.ownChange != OwnChange::None;
+    if (isOwn && isGone(change.kind))
+        entry.kind = Kind::Left;
+    if (entry.ownChange == OwnChange::Deregistered) {
+        entry.what = What::LeftHere;
+        m_removed.removeIf([&](auto each) { return change.at - each.value() > comingBackTime; });
+        m_removed.insert(instance.id(), change.at);
+    } else if (change.kind == Change::Kind::Joined && m_removed.contains(instance.id())) {
+        if (const auto away = change.at - m_removed.take(instance.id());
+            !isOwn && away < comingBackTime) {
             entry.what = What::PutBack;
-            entry.duration = duration_cast<milliseconds>(change.at - *removed);
-        } else if (soon && isGone(change.kind)) {
-            entry.what = What::LeftHere;
+            entry.duration = duration_cast<milliseconds>(away);
         }
-        if (!soon || change.kind == Change::Kind::Joined)
-            m_removed.erase(removed);
     }
     if (change.kind == Change::Kind::Changed && change.before)
         entry.difference = instanceDifference(*change.before, instance);
     record(entry);
-    if (change.kind != Change::Kind::Changed)
+    if (change.kind != Change::Kind::Changed && !isOwn)
         watchFlapping(change, entry);
 }
 
-void Journal::expectLeave(const InstanceId &id)
+void Journal::setEditLog(const std::shared_ptr<EditLog> &log)
 {
-    const auto now = Clock::now();
-    m_removed.removeIf([now](auto each) { return now - each.value() > comingBackTime; });
-    if (!m_ours.contains(id))
-        m_removed.insert(id, now);
+    m_ownChanges = OwnChanges(log);
 }
 
 void Journal::recordOverwritten(const Instance &instance, bool wasDrain)

@@ -32,9 +32,8 @@ public Q_SLOTS:
                     EtcdRegistry::Instance::Clock::time_point at);
     /// The registrations of this client that have changed; see idOf() for their registries.
     void recordRegistrations(const QList<EtcdRegistry::Registration> &registrations);
-    /// Call it before this window deletes a key, so that entries tell who did it. Keys that this
-    /// client holds are ignored.
-    void expectLeave(const EtcdRegistry::InstanceId &id);
+    /// From now on, entries say which changes these edits caused.
+    void setEditLog(const std::shared_ptr<EtcdRegistry::EditLog> &log);
     void recordOverwritten(const EtcdRegistry::Instance &instance, bool wasDrain);
     /// For Registry::leftAgain().
     void recordLeftAgain(const EtcdRegistry::Registration &registration);
@@ -66,6 +65,7 @@ private:
 
     QList<JournalEntry> m_waiting;
     QTimer m_timer;
+    OwnChanges m_ownChanges;
 
     QHash<qint64, Registration> m_registrations; ///< those that this client holds, by id
     QHash<InstanceId, Clock::time_point>

@@ -211,6 +211,12 @@ QString JournalEntry::text() const
     if (what == What::LeftHere)
         return JournalEntryText::tr("%1: deregistered manually from this app")
             .arg(instanceText(*this));
+    if (ownChange != OwnChange::None) {
+        const QString done = ownChangeText(ownChange, instance);
+        return kind == Kind::Changed
+                   ? JournalEntryText::tr("%1: %2").arg(done, differenceText(difference))
+                   : done;
+    }
     switch (kind) {
     case Kind::Ours:
         return oursText(*this);

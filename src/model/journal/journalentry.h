@@ -4,6 +4,7 @@
 #include "base/error.h"
 #include "layout/registryid.h"
 #include "model/base/documentdifference.h"
+#include "model/edit/ownchanges.h"
 
 #include <QDateTime>
 #include <QMetaType>
@@ -81,6 +82,7 @@ struct JournalEntry
     Difference difference; ///< Changed: of the documents
     std::optional<Error> error;
     RegistryId registry; ///< null: the entry is about the cluster, or does not say
+    OwnChange ownChange = OwnChange::None;
 
     QString text() const; ///< what happened, in one line
     /// Whether the entry tells of something that is wrong, or was.

@@ -215,6 +215,8 @@ QByteArray JournalEntry::toJson() const
     writer.text("instance", instance);
     if (ours)
         writer.raw("ours", "true");
+    if (ownChange != OwnChange::None)
+        writer.text("action", ownChangeWord(ownChange));
     if (duration)
         writer.number("duration", duration->count());
     if (count)
@@ -246,7 +248,8 @@ std::optional<JournalEntry> JournalEntry::fromJson(const QByteArray &line)
                        .ours = object["ours"_L1].toBool(),
                        .count = object["count"_L1].toInt(),
                        .difference = differenceOf(object),
-                       .registry = RegistryId::fromString(object["registry"_L1].toString())};
+                       .registry = RegistryId::fromString(object["registry"_L1].toString()),
+                       .ownChange = ownChangeFrom(object["action"_L1].toString())};
     if (const QJsonValue ms = object["duration"_L1]; ms.isDouble())
         entry.duration = std::chrono::milliseconds(ms.toInteger());
     if (const QJsonValue error = object["error"_L1]; error.isObject())

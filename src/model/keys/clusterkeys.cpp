@@ -3,6 +3,7 @@
 
 #include "layout/layouts.h"
 #include "model/session/session.h"
+#include "model/session/sessionedits.h"
 #include "registryaccess.h"
 
 namespace EtcdRegistry {
@@ -102,6 +103,18 @@ QFuture<Result<Swapped>> ClusterKeys::write(Api api, const Entry &seen, const QB
                    return done;
                });
     };
+    if (const auto instance = KeyOwners::instanceOf(seen, owners(api).of(seen));
+        instance && seen.modRevision != 0 && refusal().isEmpty()) {
+        Edit edit = newEdit(Edit::Action::Edit, *instance);
+        edit.after = value;
+        return m_session.edits().editor().record({edit})
+               | then(this, [send](const Result<void> &) { return send(); })
+               | then(this, [this, edit](const Result<Swapped> &swapped) {
+                     const bool isDone = swapped && swapped->outcome == Swapped::Outcome::Done;
+                     m_session.edits().editor().settle({edit}, isDone ? 1 : 0);
+                     return swapped;
+                 });
+    }
     if (seen.modRevision != 0 || checkValue(api, seen, value))
         return ready(true) | then(this, [send](bool) { return send(); });
     // A swap alone would report an existing key with the same value as created.

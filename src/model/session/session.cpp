@@ -149,6 +149,13 @@ void Session::startLiveThread()
 void Session::connectHistory()
 {
     m_history = std::make_unique<History>(connection(), *m_live, *m_historyStore);
+    const auto shareEditLog = [this] {
+        const std::shared_ptr<EditLog> log = m_edits->editor().log();
+        m_history->setEditLog(log);
+        QMetaObject::invokeMethod(m_journal, [this, log] { m_journal->setEditLog(log); });
+    };
+    connect(&m_edits->editor(), &Editor::logReplaced, this, shareEditLog);
+    shareEditLog();
     connect(m_journal, &Journal::recorded, m_historyStore, &HistoryStore::append);
     connect(m_historyStore, &HistoryStore::errorChanged, m_journal, &Journal::recordStoreError);
     connect(

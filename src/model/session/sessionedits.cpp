@@ -71,6 +71,21 @@ std::optional<Edit> SessionEdits::lastEdit() const
     return found == edits.rend() ? std::nullopt : std::optional(*found);
 }
 
+EditRequest SessionEdits::undoRequest(const Edit &edit) const
+{
+    EditRequest request{.action = Edit::Action::Undo, .editId = edit.id};
+    QSet<InstanceId> listed;
+    for (const Edit &each : m_editor.edits()) {
+        if (each.actionId() != edit.actionId() || listed.contains(each.instance.id()))
+            continue;
+        listed.insert(each.instance.id());
+        // An instance that was drained before the change is stored without its address.
+        const std::optional<Row> row = m_session.row(each.instance);
+        request.instances += row ? withAddressOf(each.instance, *row->instance) : each.instance;
+    }
+    return request;
+}
+
 /// The journal has no revisions, so an entry belongs to the last edit of its kind shortly before
 /// it.
 std::optional<Edit> SessionEdits::editOf(const JournalEntry &entry) const

@@ -32,6 +32,7 @@ public:
     /// Why the action is not available for any of the rows, for the user; empty: it is.
     QString refusal(Edit::Action action, const Rows &rows) const;
     std::optional<Edit> lastEdit() const; ///< that could be undone, and is not itself an undo
+    EditRequest undoRequest(const Edit &edit) const; ///< for the whole action that it belongs to
     /// The stored edit that caused this entry; no value: there is none that could be undone.
     std::optional<Edit> editOf(const JournalEntry &entry) const;
 

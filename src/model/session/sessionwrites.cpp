@@ -68,30 +68,58 @@ Batch *Session::join(QList<Service> services, RegistryId registry, Upkeep upkeep
 
 Batch *Session::leave(const QList<Instance> &instances, Consent consent)
 {
-    const auto remove = [this, consent](const Instance &instance) {
+    struct Deletions
+    {
+        Edits records;
+        qsizetype done = 0;
+        qsizetype uncertain = 0;
+    };
+    const auto deletions = std::make_shared<Deletions>();
+    const auto remove = [this, consent, deletions](const Instance &instance) {
         if (const Result<void> allowed =
                 m_writeGuard.check(consent, layoutRefusal(instance.registry));
             !allowed)
             return ready(allowed);
-        QMetaObject::invokeMethod(
-            m_journal, [journal = m_journal, id = instance.id()] { journal->expectLeave(id); });
-        return m_registry.remove(instance) | then(this, &withoutValue<bool>);
+        return m_registry.remove(instance)
+               | then(this, [deletions, id = instance.id()](const Result<bool> &removed) {
+                     Edits &records = deletions->records;
+                     if (records.value(deletions->done).instance.id()
+                         != id) // one of our registrations
+                         return withoutValue(removed);
+                     if (!removed)
+                         deletions->uncertain = removed.error().retryable() ? 1 : 0;
+                     else if (*removed)
+                         ++deletions->done;
+                     else // it had gone already
+                         records.move(deletions->done, records.size() - 1);
+                     return withoutValue(removed);
+                 });
     };
-    const auto step = [this, instances, consent, remove](int i) {
-        QList<Instance> others = i == 0 ? instances : QList<Instance>();
-        others.removeIf([this](const Instance &each) {
-            return m_ours.contains(each.id()) || !writeRefusal(each.registry).isEmpty();
-        });
-        if (others.isEmpty() || !m_writeGuard.check(consent))
+    const auto step = [this, instances, consent, remove, deletions](int i) {
+        if (i > 0 || !m_writeGuard.check(consent))
             return remove(instances[i]);
-        return m_edits->editor().recordDeletes(others)
+        const QString actionId = newActionId();
+        for (const Instance &each : instances) {
+            if (!m_ours.contains(each.id()) && writeRefusal(each.registry).isEmpty())
+                deletions->records += newEdit(Edit::Action::Delete, each, actionId);
+        }
+        if (deletions->records.isEmpty())
+            return remove(instances[i]);
+        return m_edits->editor().record(deletions->records)
                | then(this, [this, remove, first = instances[i]](const Result<void> &stored) {
                      if (!stored)
                          Q_EMIT cannotUndo(stored.error().message());
                      return remove(first);
                  });
     };
-    return new Batch(int(instances.size()), step, this);
+    const auto settle = [this, deletions] {
+        if (!deletions->records.isEmpty())
+            m_edits->editor().settle(deletions->records, deletions->done, deletions->uncertain);
+    };
+    auto *batch = new Batch(int(instances.size()), step, this);
+    connect(batch, &Batch::finished, this, settle);
+    connect(batch, &Batch::failed, this, settle);
+    return batch;
 }
 
 void Session::leaveAll()

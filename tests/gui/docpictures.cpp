@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: MIT
+#include "demowindow.h"
+#include "gui/compare/comparewindow.h"
+#include "gui/compare/sourcepicker.h"
+#include "gui/keys/keytree.h"
+#include "model/base/translation.h"
+#include "model/session/session.h"
+#include "waiting.h"
+#include "widgets.h"
+
+#include <QAction>
+#include <QApplication>
+#include <QTest>
+
+#include <cstdio>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+/// Writes the manual's pictures of the demo, after a host has died, to the folder that is its
+/// argument.
+int main(int argc, char *argv[])
+{
+    qputenv("QT_QPA_PLATFORM", "offscreen");
+    const QApplication application(argc, argv);
+    const QString folder = QCoreApplication::arguments().value(1);
+    const bool isChinese = QCoreApplication::arguments().value(2) == "--chinese"_L1;
+    useLanguage(isChinese ? u"zh_CN"_s : u"en"_s);
+    DemoWindow demo;
+    MainWindow &window = demo.window();
+    window.resize(1280, 800);
+    if (folder.isEmpty() || !demo.start()) {
+        std::fputs("usage: docpictures FOLDER [--chinese]\nIt needs etcd.\n", stderr);
+        return 2;
+    }
+    const auto trigger = [&window](const QString &id) {
+        child<QAction>(window, id + "Action"_L1)->trigger();
+    };
+    const auto save = [&folder](QWidget &shown, const QString &name) {
+        QTest::qWait(3000); // for data to load and fades to end
+        if (!shown.grab().save(u"%1/%2.png"_s.arg(folder, name)))
+            qFatal("%s.png can't be written", qPrintable(name));
+    };
+
+    QTest::qWait(15'000); // the charts need a past
+    demo.press(u"kill-host"_s);
+    child<QAbstractButton>(window, u"closeDemoPanel"_s)->click();
+    QTest::qWait(20'000);
+    save(window, isChinese ? u"window.zh-CN"_s : u"window"_s);
+    if (isChinese)
+        return 0;
+    trigger(u"showProblems"_s);
+    save(window, u"problems"_s);
+    trigger(u"showHistory"_s);
+    save(window, u"history"_s);
+
+    trigger(u"showKeys"_s);
+    child(window, u"keyPrefix"_s)->setText(u"/microservices/checkout/"_s);
+    QTest::keyClick(child(window, u"keyPrefix"_s), Qt::Key_Return);
+    QTest::qWait(2000);
+    QTest::keyClick(window.findChild<KeyTree *>(), Qt::Key_Down);
+    save(window, u"keys"_s);
+
+    trigger(u"compare"_s);
+    auto *compare = window.findChild<CompareWindow *>();
+    const SourcePicker::Choice tab = child<SourcePicker>(*compare, u"sideA"_s)->choice();
+    compare->choose({tab.kind, tab.tab, {}, {.nameSpace = u"shop"_s}},
+                    {tab.kind, tab.tab, {}, {.nameSpace = u"shop/eu"_s}});
+    compare->resize(1100, 600);
+    save(*compare, u"compare"_s);
+    return 0;
+}
