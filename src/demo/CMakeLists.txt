@@ -8,6 +8,7 @@ etcd_registry_library(demo
         demoeffect.cpp demoeffect.h
         demofaults.cpp demofaults.h
         demosession.cpp demosession.h
+        frameworkowner.cpp frameworkowner.h
         recording.cpp recording.h
 )
 file(GLOB scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/demo/*.json)

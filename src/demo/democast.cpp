@@ -2,7 +2,10 @@
 #include "demo/democast.h"
 
 #include "base/continuation.h"
+#include "cluster/connection.h"
+#include "demo/frameworkowner.h"
 #include "layout/layouts.h"
+#include "registryaccess.h"
 
 #include <QFile>
 
@@ -41,7 +44,7 @@ Layout::Record neverExpiring(const char *version)
     return recordOf(
         {.name = u"legacy-billing"_s,
          .document = R"({"version":")" + QByteArray(version) + R"(","owner":"unknown"})",
-         .hostname = u"192.168.7.4"_s,
+         .hostname = u"127.0.1.21"_s,
          .port = 8008});
 }
 
@@ -64,7 +67,7 @@ DemoCast::DemoCast(DemoCluster &cluster, QObject *parent)
     , m_records{neverExpiring("0.3"), broken({.name = u"mailer"_s,
                                               .nameSpace = u"platform"_s,
                                               .document = R"({"version":"2.2.0","queue":9})",
-                                              .hostname = u"10.8.0.32"_s,
+                                              .hostname = u"127.0.2.21"_s,
                                               .port = 2525,
                                               .protocol = u"smtp"_s})}
 {
@@ -72,7 +75,8 @@ DemoCast::DemoCast(DemoCluster &cluster, QObject *parent)
     if (cluster.api() == Api::V3)
         groups += scenario(u"frameworks"_s).groups;
     for (const Scenario::Group &group : std::as_const(groups))
-        m_services += group.services(m_connection);
+        (group.service.layout.isEmpty() ? m_services : m_frameworks) +=
+            group.services(m_connection);
 }
 
 DemoCast::~DemoCast() = default;
@@ -80,7 +84,8 @@ DemoCast::~DemoCast() = default;
 void DemoCast::enter()
 {
     // All at once, as the window waits for them
-    const auto pending = std::make_shared<qsizetype>(m_services.size() + m_records.size());
+    const auto pending =
+        std::make_shared<qsizetype>(m_services.size() + m_records.size() + m_frameworks.size());
     const auto done = [this, pending](const QString &error) {
         if (!error.isEmpty() && *pending > 0) {
             *pending = 0;
@@ -93,6 +98,21 @@ void DemoCast::enter()
         m_registry.join(service) | then(this, [done](const Result<Registration> &joined) {
             done(joined ? QString() : joined.error().message());
         });
+    }
+    for (const Service &service : std::as_const(m_frameworks)) {
+        Connection &target = RegistryAccess::connectionTo(
+            m_registry, layoutOf(connectionFor(service, {})).id(Api::V3));
+        target.withStore<bool>([] { return ready(Result<bool>(true)); })
+            | then(this, [this, &target, service, done](const Result<bool> &isOpen) {
+                  if (!isOpen)
+                      return done(isOpen.error().message());
+                  const auto &owner = m_owners.emplace_back(
+                      std::make_unique<FrameworkOwner>(target.store(), service, recordOf(service)));
+                  connect(
+                      owner.get(), &FrameworkOwner::registered, this, [done] { done({}); },
+                      Qt::SingleShotConnection);
+                  owner->start();
+              });
     }
     for (const Layout::Record &record : std::as_const(m_records)) {
         m_cluster.put(record.key, record.value, [done](bool written) {
@@ -122,16 +142,59 @@ void DemoCast::crash()
         m_registry.pause(service->id);
 }
 
-void DemoCast::crashAll()
+void DemoCast::crashWhere(QString Service::*field, const QString &value)
 {
-    const QString name = u"inventory"_s;
-    if (!one({}, name))
-        return;
     const QList<Registration> all = m_registry.registrations();
     for (const Registration &each : all) {
-        if (each.service.name == name)
+        if (each.service.*field == value)
             m_registry.pause(each.id);
     }
+    for (const auto &owner : m_owners) {
+        if (owner->service().*field == value)
+            owner->crash();
+    }
+}
+
+void DemoCast::crashAll()
+{
+    crashWhere(&Service::name, u"inventory"_s);
+}
+
+void DemoCast::killHost()
+{
+    if (const auto only = one(u"shop"_s, u"recommendations"_s))
+        crashWhere(&Service::hostname, only->service.hostname);
+}
+
+void DemoCast::crashLoop()
+{
+    if (std::exchange(m_isLooping, true))
+        return Q_EMIT noted(
+            tr("This simulation is already running. Reset the demo to start it again."));
+    const Service service{.name = u"search"_s,
+                          .nameSpace = u"shop"_s,
+                          .document = R"({"version":"8.0.0","zone":"eu-central-1c"})",
+                          .hostname = u"127.0.3.21"_s,
+                          .port = 9201,
+                          .ttl = 3s,
+                          .heartbeat = 1s,
+                          .ownLease = true};
+    m_added += recordOf(service).key;
+    startAndCrash(service);
+}
+
+void DemoCast::startAndCrash(const Service &service)
+{
+    m_guests.join(service)
+        | then(m_goingOn.get(), [this, service](const Result<Registration> &joined) {
+              const qint64 id = joined ? joined->id : 0;
+              m_guests.pause(id);
+              QTimer::singleShot(service.ttl + 1500ms, m_goingOn.get(), [this, service, id] {
+                  m_guests.leave(id) | then(m_goingOn.get(), [this, service](const auto &) {
+                      startAndCrash(service);
+                  });
+              });
+          });
 }
 
 void DemoCast::leave()
@@ -205,7 +268,7 @@ void DemoCast::writeZombie()
     write(recordOf({.name = u"promotions"_s,
                     .nameSpace = u"shop"_s,
                     .document = R"({"version":"0.1","owner":"left the company"})",
-                    .hostname = u"10.20.1.99"_s,
+                    .hostname = u"127.0.1.21"_s,
                     .port = 8107}));
 }
 
@@ -214,8 +277,15 @@ void DemoCast::writeBroken()
     write(broken({.name = u"search"_s,
                   .nameSpace = u"shop"_s,
                   .document = R"({"version":"7.17.9","shards":12})",
-                  .hostname = u"10.20.3.51"_s,
+                  .hostname = u"127.0.3.21"_s,
                   .port = 9200}));
+}
+
+void DemoCast::writeBadEntries()
+{
+    writeZombie();
+    writeBroken();
+    invite(u"hostile"_s);
 }
 
 void DemoCast::write(const Layout::Record &record)
@@ -252,6 +322,7 @@ void DemoCast::putRight()
 {
     m_goingOn = std::make_unique<QObject>();
     m_invited.clear();
+    m_isLooping = false;
     m_roundsLeft = 60;
     m_guests.leaveAll() | then(this, [this](const Result<void> &) { compare(); });
 }
@@ -261,7 +332,7 @@ void DemoCast::putRight()
 void DemoCast::compare()
 {
     QMap<QString, QFuture<Result<Snapshot>>> listings; // by layout
-    for (const Service &service : std::as_const(m_services)) {
+    for (const QList<Service> all = m_services + m_frameworks; const Service &service : all) {
         if (!listings.contains(service.layout))
             listings.insert(service.layout,
                             m_registry.beside(connectionFor(service, m_connection)).list());
@@ -299,6 +370,12 @@ bool DemoCast::repair(const QList<Instance> &listed)
         if (there.value(record.key) != record.value) {
             isRight = false;
             m_cluster.put(record.key, record.value, [](bool) {});
+        }
+    }
+    for (const auto &owner : m_owners) {
+        if (!owner->isRunning() || there.value(owner->record().key) != owner->record().value) {
+            isRight = false;
+            owner->start();
         }
     }
     QHash<QString, Registration> held;

@@ -9,10 +9,13 @@
 
 namespace EtcdRegistry {
 
+class FrameworkOwner;
+
 /// Who is registered in a demo session. The services of cast.json are held by a client of their
 /// own, as those of any other program are, and survive what happens to the nodes; two faulty
-/// entries stand beside them. Guests come by scenarios, and have another client. The cluster has to
-/// be started before, and to outlive this object.
+/// entries stand beside them. Each one of frameworks.json has a FrameworkOwner. Guests come by
+/// scenarios, and have another client. The cluster has to be started before, and to outlive this
+/// object.
 class DemoCast : public QObject
 {
     Q_OBJECT
@@ -25,6 +28,8 @@ public:
     // What can happen to services. Where it can't, noted() says why.
     void crash();
     void crashAll(); ///< every instance of one service; v3 only
+    void killHost();
+    void crashLoop(); ///< until putRight()
     void leave();
     void rollOut();
     void takeAway(); ///< deletes a key whose owner puts it back
@@ -32,6 +37,7 @@ public:
     void invite(const QString &scenario);
     void writeZombie();
     void writeBroken();
+    void writeBadEntries(); ///< both, and a hostile name
     /// Writes an entry twice that no client holds.
     void changeForgotten(const std::function<void(bool done)> &done);
 
@@ -47,6 +53,8 @@ private:
     std::optional<Registration> one(const QString &nameSpace, const QString &name);
     void write(const Layout::Record &record);
     void remove(const Instance &instance);
+    void crashWhere(QString Service::*field, const QString &value);
+    void startAndCrash(const Service &service);
     void compare();
     bool repair(const QList<Instance> &listed);
 
@@ -54,6 +62,9 @@ private:
     const ConnectionString m_connection;
     Registry m_registry;
     Registry m_guests;
+    QList<Service> m_frameworks;
+    std::vector<std::unique_ptr<FrameworkOwner>> m_owners; ///< of those
+    bool m_isLooping = false;
     QList<Service> m_services;       ///< of the beginning
     QList<Layout::Record> m_records; ///< of the beginning, that no client holds
     QSet<QString> m_added;           ///< keys that have come since

@@ -18,7 +18,14 @@ QList<DemoEffect> DemoEffectList::make(int nodes, Api api)
 {
     using Group = DemoEffect::Group;
     QList<DemoEffect> effects{
-        {u"crash"_s, Group::Services, tr("Crash a service"),
+        {u"kill-host"_s, Group::Services, tr("Kill a host"),
+         tr("Everything on 127.0.2.12 expires within 10 s. The line above the table names the host "
+            "as the cause.")},
+        {u"crash-loop"_s, Group::Services, tr("Crash loop"),
+         tr("A new instance of search keeps crashing. After about 15 s, the service is reported as "
+            "restarting."),
+         u"shop"_s, u"search"_s},
+        {u"crash"_s, Group::Services, tr("Crash an instance"),
          tr("In the tree, an instance of payments becomes late, then expiring, and expires after "
             "10 s."),
          u"shop"_s, u"payments"_s},
@@ -30,43 +37,23 @@ QList<DemoEffect> DemoEffectList::make(int nodes, Api api)
         {u"roll-out"_s, Group::Services, tr("Roll out a version"),
          tr("The journal shows the instances of orders updating to 2.15.0, one per second."),
          u"shop"_s, u"orders"_s},
-        {u"flap"_s, Group::Services, tr("Flapping service"),
-         tr("An instance of recommendations leaves and joins repeatedly, until the journal reports "
-            "it as flapping."),
-         u"shop"_s, u"recommendations"_s},
-        {u"put-back"_s, Group::Services, tr("Delete a live key"),
+
+        {u"put-back"_s, Group::Documents, tr("Delete a live key"),
          tr("An instance of auth is deleted, and its owner re-registers it a few seconds later."),
          u"platform"_s, u"auth"_s},
-        {u"fight"_s, Group::Services, tr("Write conflict"),
+        {u"fight"_s, Group::Documents, tr("Write conflict"),
          tr("The version of a gateway instance alternates, because two processes write the same "
             "key."),
          u"platform"_s, u"gateway"_s},
 
-        {u"zombie"_s, Group::Documents, tr("Start a zombie"),
-         tr("In the tree, promotions has no TTL: it stays registered without heartbeats."),
-         u"shop"_s, u"promotions"_s},
-        {u"broken"_s, Group::Documents, tr("Write a broken document"),
-         tr("In the tree, search has a broken instance, which clients skip."), u"shop"_s,
-         u"search"_s},
-        {u"hostile"_s, Group::Documents, tr("Join with a hostile name"),
-         tr("The tree shows the name as plain text. Nothing in it is executed.")},
+        {u"bad-entries"_s, Group::Documents, tr("Write bad entries"),
+         tr("In shop, promotions has no TTL, search has a broken document, and a hostile name is "
+            "shown as plain text."),
+         u"shop"_s},
     };
-    if (api == Api::V3) {
-        effects.insert(1, {u"outage"_s, Group::Services, tr("Crash all instances"),
-                           tr("The Kratos service inventory is late, then down. It stays in the "
-                              "tree, in red, with its last instances."),
-                           u""_s, u"inventory"_s});
-        effects += {
-            {u"edit"_s, Group::Documents, tr("Edit a document"),
-             tr("An instance of checkout gets the weight 50, on its own lease. Select the journal "
-                "entry to undo it, or press F2 to edit."),
-             u""_s, u"checkout"_s},
-            {u"drain"_s, Group::Documents, tr("Drain an instance"),
-             tr("An instance of checkout stays registered but gets no traffic. Select it to "
-                "undrain it."),
-             u""_s, u"checkout"_s},
-        };
-    }
+    effects += {{u"flap"_s}, {u"zombie"_s}, {u"broken"_s}, {u"hostile"_s}};
+    if (api == Api::V3)
+        effects += {{u"outage"_s}, {u"edit"_s}, {u"drain"_s}};
     if (nodes > 1) {
         effects += {
             {u"kill-node"_s, Group::Nodes, tr("Kill a node"),
@@ -74,17 +61,16 @@ QList<DemoEffect> DemoEffectList::make(int nodes, Api api)
             {u"hang-node"_s, Group::Nodes, tr("Hang a node"),
              tr("On the Nodes page, one node accepts connections but never responds. All services "
                 "stay alive.")},
-            {u"restart-node"_s, Group::Nodes, tr("Restart the nodes"),
-             tr("On the Nodes page, killed and hung nodes become healthy again.")},
+
             {u"kill-leader"_s, Group::Nodes, tr("Kill the leader"),
              tr("The Nodes page shows a new leader after about a second. All services stay "
                 "alive.")},
             {u"no-majority"_s, Group::Nodes, tr("Break quorum"),
              tr("A banner reports that quorum is lost: instances cannot join, leave or expire.")},
-            {u"majority"_s, Group::Nodes, tr("Restore quorum"),
-             api == Api::V2 ? tr("The banner disappears. After an outage of over 10 s, all "
-                                 "instances expire and their owners re-register them.")
-                            : tr("The banner disappears, and all services are still registered.")},
+            {u"restart-node"_s, Group::Nodes, tr("Restart the nodes"),
+             tr("On the Nodes page, killed and hung nodes become healthy again, which restores "
+                "quorum.")},
+            {u"majority"_s},
         };
     }
     effects.append(

@@ -115,7 +115,8 @@ void DemoFaults::write(int number)
     };
     // On a busy machine a write can time out before the quota is reached, and so can the check.
     const auto check = [=, this, resets = m_resets](const Answer &alarms) {
-        if (alarms ? alarms->value("alarms"_L1).toArray().isEmpty() : number > 1)
+        if (alarms ? alarms->value("alarms"_L1).toArray().isEmpty()
+                   : m_cluster.running().size() >= m_cluster.majority())
             QTimer::singleShot(200ms, this, [=] { goOn(number); });
         else if (number == 1 && resets == m_resets)
             Q_EMIT noted(tr("etcd rejects writes: its storage quota is exceeded, or it has no "

@@ -18,10 +18,11 @@ struct Act
 };
 
 constexpr Act<DemoCast> withServices[] = {
-    {"crash"_L1, &DemoCast::crash},        {"leave"_L1, &DemoCast::leave},
-    {"roll-out"_L1, &DemoCast::rollOut},   {"put-back"_L1, &DemoCast::takeAway},
-    {"zombie"_L1, &DemoCast::writeZombie}, {"broken"_L1, &DemoCast::writeBroken},
-    {"outage"_L1, &DemoCast::crashAll},
+    {"crash"_L1, &DemoCast::crash},          {"leave"_L1, &DemoCast::leave},
+    {"roll-out"_L1, &DemoCast::rollOut},     {"put-back"_L1, &DemoCast::takeAway},
+    {"zombie"_L1, &DemoCast::writeZombie},   {"broken"_L1, &DemoCast::writeBroken},
+    {"outage"_L1, &DemoCast::crashAll},      {"kill-host"_L1, &DemoCast::killHost},
+    {"crash-loop"_L1, &DemoCast::crashLoop}, {"bad-entries"_L1, &DemoCast::writeBadEntries},
 };
 
 constexpr Act<DemoFaults> withNodes[] = {

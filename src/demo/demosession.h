@@ -8,7 +8,7 @@
 namespace EtcdRegistry {
 
 /// A registry for trying out the program and for showing it: a private cluster of real etcd nodes,
-/// with some forty services that a client of their own keeps alive as any other program would. What
+/// with sample services that clients of their own keep alive as any other program would. What
 /// can happen to services and nodes happens at a word. All of it ends with this object, or with the
 /// program, and leaves nothing behind.
 class DemoSession : public QObject

@@ -48,12 +48,18 @@ QString howToInstallEtcd(const QString &osRelease)
             .arg("https://github.com/etcd-io/etcd/releases"_L1);
     }
     const QString command = commandToInstallEtcd(osRelease);
-    return command.isEmpty()
-               ? QCoreApplication::translate("EtcdRegistry::LocalEtcd",
-                                             "Installation instructions: %1")
-                     .arg("https://etcd.io/docs/latest/install/"_L1)
-               : QCoreApplication::translate("EtcdRegistry::LocalEtcd", "Install it with: %1")
-                     .arg(command);
+    const QString download =
+        QCoreApplication::translate("EtcdRegistry::LocalEtcd",
+                                    "Without root, unpack an etcd release and set ETCD_BINARY to "
+                                    "its etcd program. Downloads: %1")
+            .arg("https://etcd.io/docs/latest/install/"_L1);
+    if (command.isEmpty())
+        return download;
+    return download + u'\n'
+           + QCoreApplication::translate(
+                 "EtcdRegistry::LocalEtcd",
+                 "Or install the package, which may also start etcd as a system service: %1")
+                 .arg(command);
 }
 
 } // namespace EtcdRegistry

@@ -115,6 +115,8 @@ QString DemoWindow::text(Place place) const
         break;
     }
     QString text;
+    for (const QLabel *cause : m_window->findChildren<QLabel *>(u"cause"_s))
+        text += cause->text();
     for (const NoticeBar *bar : m_window->findChildren<NoticeBar *>()) {
         if (bar->isVisible())
             text += bar->findChild<SignLabel *>()->text() + u'\n';

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
+#include "await.h"
 #include "demowindow.h"
+#include "layout/editrules.h"
 #include "model/session/session.h"
+#include "model/session/sessionedits.h"
 #include "seededrandom.h"
 #include "testmain.h"
 #include "waiting.h"
@@ -60,22 +63,24 @@ private Q_SLOTS:
         };
         row("crash", {{Tree, u"payments: 3 instances · 1 late"_s},
                       {Journal, u"payments .* (expired|left or expired)"_s}});
-        row("outage", {{Tree, u"inventory: Down for .*, was 3"_s}});
+        row("kill-host", {{Tree, u"recommendations: Down for .*, was 1"_s},
+                          {Banner, u"All 5 instances on 127.0.2.12 "_s}});
         row("leave", {{Tree, u"cart: 2 instances"_s}, {Journal, u"cart .* left"_s}});
         row("scale", {{Tree, u"catalog: 20 instances"_s}});
         row("roll-out", {{Journal, u"orders .*version.*2\\.15\\.0\\b"_s}});
-        row("flap", {{Journal, u"recommendations .* rejoined 3 times"_s}});
+        row("crash-loop", {{Banner, u"search is restarting"_s}});
         row("put-back", {{Tree, u"auth: 2 instances"_s}, {Journal, u"auth .* joined"_s}});
         row("fight", {{Journal, u"gateway .*1\\.28\\.0(.*\n)*.*gateway .*1\\.28\\.0"_s}});
-        row("zombie", {{Tree, u"promotions: 1 instance · 1 without TTL"_s}});
-        row("broken", {{Tree, u"search: 3 instances · 1 broken"_s}});
-        row("hostile", {{Tree, u"<b>free</b>"_s}});
+        row("bad-entries",
+            {{Tree,
+              u"(?s)^(?=.*promotions: 1 instance · 1 without TTL)(?=.*search: 3 instances · 1 broken).*<b>free</b>"_s}});
         row("kill-node", {{Nodes, u"Unreachable"_s}, {Journal, u"is unreachable"_s}});
         row("hang-node", {{Nodes, u"Unreachable"_s}, {Journal, u"is unreachable"_s}});
-        row("restart-node", {{Journal, u"is reachable again"_s}}, {u"kill-node"_s});
+
         row("kill-leader", {{Journal, u"elected leader"_s}, {Nodes, u"Unreachable"_s}});
         row("no-majority", {{Banner, u"Quorum lost"_s}});
-        row("majority", {{Journal, u"quorum restored"_s}}, {u"no-majority"_s});
+        row("restart-node", {{Journal, u"(?s)^(?=.*is reachable again).*quorum restored"_s}},
+            {u"no-majority"_s});
         row("full", {{Banner, u"Storage quota exceeded"_s}, {Nodes, u"NOSPACE"_s}});
         row("compaction",
             {{Journal, u"reloaded all instances"_s}, {Journal, u"legacy-billing .*0\\.5"_s}});
@@ -100,6 +105,35 @@ private Q_SLOTS:
         QTRY_COMPARE(m_demo->registered(), m_first);
         QTRY_VERIFY(
             !m_demo->text(DemoWindow::Tree).contains(QRegularExpression(u"Down|lost|: 0 inst"_s)));
+    }
+
+    void allFit()
+    {
+        m_demo->window().resize(1280, 800);
+        for (const EffectButton *button : m_demo->window().findChildren<EffectButton *>()) {
+            QTRY_COMPARE(button->visibleRegion().boundingRect(), button->rect());
+            QCOMPARE(button->text(), button->effect().title);
+        }
+    }
+
+    void ownersBehaveAsTheirFrameworks()
+    {
+        Session &session = *m_demo->window().session();
+        const QList<Instance> all = instancesOf(session.rows());
+        QVERIFY(
+            2
+                * std::ranges::count_if(
+                    all, [](const Instance &each) { return drainRefusal(each.registry).isEmpty(); })
+            > all.size());
+        const Instance kratos = *std::ranges::find(all, u"checkout"_s, &Instance::service);
+        session.leave({kratos, *std::ranges::find(all, u"user.rpc"_s, &Instance::service)});
+        QVERIFY(showsAll({{DemoWindow::Journal, u"user.rpc .*re-registered by its owner"_s}}));
+        // This is planned only after a heartbeat that has not brought the key back.
+        const EditRequest undo = session.edits().undoRequest(session.edits().lastEdit().value());
+        QTRY_COMPARE(await(session.edits().editor().plan(undo)).value().steps.at(0).status,
+                     EditStep::Status::Planned);
+        QCOMPARE(m_demo->putRight(), u"The demo has been reset."_s);
+        QTRY_COMPARE(m_demo->registered(), m_first);
     }
 
     void surviveInAnyOrder()

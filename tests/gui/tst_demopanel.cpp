@@ -44,7 +44,7 @@ private Q_SLOTS:
         const DemoWindow::Registered first = demo.registered();
         QVERIFY(first.size() > 30);
         const Session &session = *demo.window().session();
-        QCOMPARE(session.registries().shown().size(), 3);
+        QCOMPARE(session.registries().shown().size(), 4);
         QSet<qint64> leases; // two entries have none
         for (const Row &row : session.rows())
             leases.insert(row.instance->lease);

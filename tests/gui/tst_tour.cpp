@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "cli.h"
 #include "etcdcluster.h"
 #include "gui/browser/filterfield.h"
 #include "gui/style/theme.h"
@@ -15,6 +16,7 @@
 
 #include <QAction>
 #include <QApplication>
+#include <QFile>
 #include <QHeaderView>
 #include <QMenu>
 #include <QMenuBar>
@@ -128,10 +130,7 @@ void useKeyboard(MainWindow &window, const Tour &tour)
     for (int i = 0; i < 200 && QApplication::focusWidget() != wanted; ++i)
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
     QCOMPARE(QApplication::focusWidget(), wanted);
-    if (auto *tabs = qobject_cast<QTabBar *>(wanted)) {
-        while (tabs->currentIndex() > tabs->tabAt(target.rect.center()))
-            QTest::keyClick(tabs, Qt::Key_Left);
-    } else if (auto *table = qobject_cast<QTreeView *>(wanted)) {
+    if (auto *table = qobject_cast<QTreeView *>(wanted)) {
         const int row = table->indexAt(target.rect.center()).row();
         QTest::keyClick(table, Qt::Key_Home);
         while (table->currentIndex().row() < row)
@@ -143,6 +142,31 @@ void useKeyboard(MainWindow &window, const Tour &tour)
         QTest::keyClicks(wanted, place.type);
         QTest::keyClick(wanted, Qt::Key_Return);
     }
+}
+
+/// Each line that the tutorial quotes is printed during the tour's incident, apart from times.
+void checkTutorial(const Session &session)
+{
+    QFile page(sourcePath("docs/tutorial.md"));
+    QVERIFY(page.open(QFile::ReadOnly));
+    static const QRegularExpression block(
+        uR"((?s)```text\n\$ etcd-registry -e \S+ ([^\n]+)\n(.*?)```)"_s);
+    static const QRegularExpression time(uR"(([\d-]{10} )?\d\d:\d\d:\d\d)"_s);
+    QStringList commands;
+    for (const auto &match : block.globalMatch(QString::fromUtf8(page.readAll()))) {
+        commands += match.captured(1);
+        Cli cli(QStringList{u"-e"_s, session.connection().toString()}
+                + commands.constLast().split(u' '));
+        QCOMPARE(cli.runAside().status(), 1);
+        const QByteArray printed = cli.output + cli.error;
+        for (const QStringList lines =
+                 match.captured(2).remove(time).remove(u"...\n"_s).split(u'\n');
+             const QString &line : lines)
+            QVERIFY2(
+                QString::fromUtf8(printed).remove(time).simplified().contains(line.simplified()),
+                QByteArray(line.toUtf8() + '\n' + printed));
+    }
+    QCOMPARE(commands, QStringList({u"status"_s, u"doctor --layout all"_s}));
 }
 
 /// In the window or one of its dialogs; null: none is shown.
@@ -271,9 +295,9 @@ void TestTour::isWalked()
     QVERIFY(connected.wait(hangLimit));
     auto *tour = window.findChild<Tour *>();
     QVERIFY(tour && tour->isRunning());
-    QCOMPARE(tour->steps().size(), 9);
+    QCOMPARE(tour->steps().size(), 8);
     QCOMPARE(unknownIn(*tour, window), QStringList());
-    for (int i = 0; i < 9; ++i) {
+    for (int i = 0; i < 8; ++i) {
         QCOMPARE(tour->at(), i);
         if (i == 2) { // left, and taken up again
             QTest::keyClick(bubbleOf(window), Qt::Key_Escape);
@@ -285,7 +309,9 @@ void TestTour::isWalked()
         doStep(window, *tour, hand);
         if (QTest::currentTestFailed())
             return;
-        button(*bubbleOf(window), i < 8 ? u"Next"_s : u"Finish"_s)->click();
+        if (tour->steps().at(i).name == u"host" && hand == &useMouse)
+            checkTutorial(*window.session());
+        button(*bubbleOf(window), i < 7 ? u"Next"_s : u"Finish"_s)->click();
     }
     QVERIFY(!tour->isRunning());
     QCOMPARE(tour->at(), 0);
@@ -308,12 +334,10 @@ void TestTour::changesNothingOnARealCluster()
     QStringList names;
     for (const TourStep &step : tour->steps())
         names.append(step.name);
-    QCOMPARE(names,
-             QStringList({u"late"_s, u"filter"_s, u"inspect"_s, u"journal"_s, u"overview"_s}));
+    QCOMPARE(names, QStringList({u"inspect"_s, u"problems"_s, u"history"_s}));
     const auto *bubble = bubbleOf(window);
     QVERIFY(bubble->accessibleDescription().contains(u"real cluster"_s));
-    button(*bubble, u"Next"_s)->click(); // nothing may ever be late here
-    for (int i = 1; i < 5; ++i) {
+    for (int i = 0; i < names.size(); ++i) {
         doStep(window, *tour, &useMouse);
         if (QTest::currentTestFailed())
             return;

@@ -80,7 +80,7 @@ private Q_SLOTS:
         const Result<Snapshot> listed = await(registry.list());
         QVERIFY(listed);
         const QList<Instance> &instances = listed->instances;
-        QVERIFY(instances.size() >= 30 && instances.size() <= 40);
+        QCOMPARE(instances.size(), 28);
 
         QSet<QString> namespaces;
         QSet<QString> services;

@@ -61,6 +61,8 @@ private Q_SLOTS:
         QFETCH(QString, way);
         const QString sentence = howToInstallEtcd(written(osRelease));
         QVERIFY2(sentence.contains(u": "_s + way), qPrintable(sentence));
+        QVERIFY(sentence.contains(u"ETCD_BINARY"));
+        QCOMPARE(sentence.contains(u"system service"), way.startsWith(u"sudo"));
     }
 
     void fewerNodesWhereMemoryIsShort()

@@ -10,8 +10,8 @@
 namespace EtcdRegistry {
 
 /// Walks the guided tour as a user would, once the window shows data: clicks on what it points at,
-/// and types what it says. Writes pictures of each step to a folder: 01-late.png with what is to be
-/// done, 01-late-2.png if there is more, and 01-late-done.png with what came of it. Ends the
+/// and types what it says. Writes pictures of each step to a folder: 02-join.png with what is to be
+/// done, 02-join-2.png if there is more, and 02-join-done.png with what came of it. Ends the
 /// program with exit code 0, or 3 if a step can't be done. The window owns this object.
 class TourPictures : public QObject
 {

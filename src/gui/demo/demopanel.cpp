@@ -125,6 +125,8 @@ QWidget *DemoPanel::makeEffects()
     std::optional<DemoEffect::Group> group;
     const QList<DemoEffect> effects = m_demo.effects();
     for (const DemoEffect &effect : effects) {
+        if (effect.title.isEmpty())
+            continue;
         if (group != effect.group) {
             auto *caption = new QLabel(groupName(effect.group));
             caption->setFont(Theme::smallFont(strong(caption->font())));
@@ -138,7 +140,7 @@ QWidget *DemoPanel::makeEffects()
         button->installEventFilter(this);
         connect(button, &QPushButton::clicked, this, [this, button] {
             const DemoEffect &effect = button->effect();
-            if (!effect.service.isEmpty())
+            if (effect.group != DemoEffect::Group::Nodes)
                 Q_EMIT serviceRequested(effect.nameSpace, effect.service);
             m_demo.perform(effect.id);
         });

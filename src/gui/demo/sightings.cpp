@@ -58,16 +58,6 @@ struct Sight
             return false;
         });
     }
-    /// Whether an instance that joined or changed since then is in this state now.
-    bool touched(InstanceState state) const
-    {
-        const Rows &rows = session.rows();
-        return std::ranges::any_of(rows, [&](const Row &row) {
-            return row.state == state && any([&](const JournalEntry &entry) {
-                       return entry.key == row.instance->key() && entry.kind <= EntryKind::Changed;
-                   });
-        });
-    }
     bool hasTrouble(bool (*test)(const QString &)) const
     {
         return std::ranges::any_of(session.nodes(), [test](const Node &node) {
@@ -84,11 +74,15 @@ bool changesAgainAndAgain(const Sight &sight)
     });
 }
 
-bool isServiceDown(const Sight &sight)
+bool hasDeadHost(const Sight &sight)
 {
-    return std::ranges::any_of(sight.session.services(), [&](const ServiceCounts &service) {
-        return service.service == sight.effect.service && service.counts.downServices > 0;
-    });
+    return std::ranges::any_of(sight.session.update()->causes,
+                               [](const Cause &cause) { return !cause.down.isEmpty(); });
+}
+
+bool isRestarting(const Sight &sight)
+{
+    return std::ranges::any_of(sight.session.services(), &ServiceCounts::restarts);
 }
 
 bool hasTwenty(const Sight &sight)
@@ -125,26 +119,21 @@ constexpr std::pair<QLatin1StringView, bool (*)(const Sight &)> rules[]{
      [](const Sight &sight) {
          return sight.has({EntryKind::Left, EntryKind::Gone});
      }},
-    {"outage"_L1, isServiceDown},
+    {"kill-host"_L1, hasDeadHost},
+    {"crash-loop"_L1, isRestarting},
     {"scale"_L1, hasTwenty},
     {"roll-out"_L1, hasNewVersion},
-    {"flap"_L1, [](const Sight &sight) { return sight.has({EntryKind::Flapping}); }},
     {"put-back"_L1,
      [](const Sight &sight) {
          return sight.inOrder({EntryKind::Left, EntryKind::Gone}, EntryKind::Joined);
      }},
     {"fight"_L1, changesAgainAndAgain},
-    {"zombie"_L1, [](const Sight &sight) { return sight.touched(InstanceState::NoTtl); }},
-    {"broken"_L1, [](const Sight &sight) { return sight.touched(InstanceState::Broken); }},
-    {"edit"_L1, [](const Sight &sight) { return sight.has({EntryKind::Changed}); }},
-    {"drain"_L1, [](const Sight &sight) { return sight.touched(InstanceState::Drained); }},
-    {"hostile"_L1, hasHostileName},
+    {"bad-entries"_L1, hasHostileName},
     {"kill-node"_L1, [](const Sight &sight) { return sight.has(What::NoAnswer); }},
     {"hang-node"_L1, [](const Sight &sight) { return sight.has(What::NoAnswer); }},
     {"restart-node"_L1, [](const Sight &sight) { return sight.has(What::Answers); }},
     {"kill-leader"_L1, [](const Sight &sight) { return sight.has(What::Leads); }},
     {"no-majority"_L1, [](const Sight &sight) { return sight.has(What::NoLeader); }},
-    {"majority"_L1, [](const Sight &sight) { return sight.has(What::Led); }},
     {"full"_L1, [](const Sight &sight) { return sight.hasTrouble(&tellsNoSpace); }},
     {"compaction"_L1, [](const Sight &sight) { return sight.has(What::Resynchronised); }},
 };

@@ -105,13 +105,14 @@ void Tour::begin()
     const TourStep &step = m_steps[m_at];
     m_since = QDateTime::currentDateTimeUtc();
     m_place = {};
-    m_page.browser()->setScope({});
+    m_page.browser()->setScope(step.scope.isEmpty() ? Scope() : Scope{step.scope, {}});
     m_page.browser()->instances()->setMode(InstancePanel::Mode::Instances);
     releaseJournal();
-    if (!step.open.isEmpty())
-        TourTarget::open(step.open, m_page);
-    const bool isPrepared = step.prepare.isEmpty() || TourTarget::of(step.places.first(), m_page);
-    if (m_page.demo() && !isPrepared && !isDone())
+    if (auto *action = m_page.window()->findChild<QAction *>(step.open);
+        action && !step.open.isEmpty())
+        action->trigger();
+    if (!step.prepare.isEmpty() && !isDone()
+        && m_page.findChild<QWidget *>("demo-"_L1 + step.prepare))
         m_page.demo()->perform(step.prepare);
     follow();
     if (QWidget *widget = target().widget)

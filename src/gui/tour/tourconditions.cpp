@@ -2,13 +2,12 @@
 #include "gui/tour/tourconditions.h"
 
 #include "gui/browser/browser.h"
-#include "gui/browser/filterfield.h"
 #include "gui/browser/instancepanel.h"
+#include "gui/demo/effectbutton.h"
 #include "gui/page/sessionpage.h"
 #include "model/rows/instancefilter.h"
 #include "model/session/session.h"
 
-#include <QAbstractItemView>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -50,12 +49,17 @@ bool isAnyChosen(const Scene &scene, const QJsonValue &filter)
                                [&](const Row &row) { return wanted.matches(row); });
 }
 
-bool isFiltered(const Scene &scene, const QJsonValue &)
+bool hasOutage(const Scene &scene, const QJsonValue &)
 {
-    const InstanceModel &shown = scene.page.browser()->instances()->model();
-    const auto *field = scene.page.tools()->findChild<FilterField *>();
-    return field && !field->text().isEmpty() && shown.rowCount() > 0
-           && shown.rowCount() < scene.page.session()->rows().size();
+    return std::ranges::any_of(scene.page.session()->update()->causes, [](const Cause &cause) {
+        return !cause.down.isEmpty() && std::ranges::all_of(cause.members, &Lifetime::hasFailed);
+    });
+}
+
+bool isPressed(const Scene &scene, const QJsonValue &effect)
+{
+    const auto *button = scene.page.findChild<EffectButton *>("demo-"_L1 + effect.toString());
+    return button && button->light() != EffectButton::Light::Off;
 }
 
 bool isVisible(const Scene &scene, const QJsonValue &object)
@@ -64,10 +68,10 @@ bool isVisible(const Scene &scene, const QJsonValue &object)
     return std::ranges::any_of(named, &QWidget::isVisible);
 }
 
-bool isSelected(const Scene &scene, const QJsonValue &object)
+bool isChecked(const Scene &scene, const QJsonValue &object)
 {
-    const auto *view = scene.page.findChild<QAbstractItemView *>(object.toString());
-    return view && view->isVisible() && view->selectionModel()->hasSelection();
+    const auto *button = scene.page.findChild<QAbstractButton *>(object.toString());
+    return button && button->isChecked();
 }
 
 bool isRecorded(const Scene &scene, const QJsonValue &fields)
@@ -88,9 +92,10 @@ struct Known
     QLatin1StringView name;
     bool (*holds)(const Scene &scene, const QJsonValue &parameter);
 };
-constexpr std::array table{Known{"there"_L1, isAnyThere},    Known{"chosen"_L1, isAnyChosen},
-                           Known{"filtered"_L1, isFiltered}, Known{"visible"_L1, isVisible},
-                           Known{"selected"_L1, isSelected}, Known{"recorded"_L1, isRecorded}};
+constexpr std::array table{Known{"there"_L1, isAnyThere},   Known{"chosen"_L1, isAnyChosen},
+                           Known{"outage"_L1, hasOutage},   Known{"pressed"_L1, isPressed},
+                           Known{"visible"_L1, isVisible},  Known{"checked"_L1, isChecked},
+                           Known{"recorded"_L1, isRecorded}};
 
 } // namespace
 

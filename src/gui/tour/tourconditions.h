@@ -14,9 +14,10 @@ class SessionPage;
 ///
 ///   there     an instance matches this filter
 ///   chosen    a chosen instance does
-///   filtered  (true) the filter field hides some instances, and not all
+///   outage    (true) a service is down, and all instances of its cause have expired
+///   pressed   the demo's effect with this id has begun
 ///   visible   the widget of this object name is seen
-///   selected  in the table of this object name a row is selected
+///   checked   the button of this object name is checked
 ///   recorded  the journal has an entry with these fields, as in its files, since the step began
 QStringList tourConditions();
 

@@ -69,20 +69,21 @@ private:
                                     .isWaiting = fields["wait"_L1].toBool(),
                                     .text = fields["text"_L1].toString(),
                                     .type = fields["type"_L1].toString()};
-        if (place.object.isEmpty() || place.text.isEmpty())
-            fail(value, u"a place needs an object and a text"_s);
+        if (place.text.isEmpty())
+            fail(value, u"a place needs a text"_s);
         return place;
     }
 
     TourStep step(const QJsonValue &value)
     {
         const QJsonObject fields =
-            object(value, {u"name"_s, u"changes"_s, u"optional"_s, u"prepare"_s, u"open"_s,
-                           u"places"_s, u"until"_s, u"done"_s});
+            object(value, {u"name"_s, u"changes"_s, u"optional"_s, u"prepare"_s, u"scope"_s,
+                           u"open"_s, u"places"_s, u"until"_s, u"done"_s});
         TourStep step{.name = fields["name"_L1].toString(),
                       .isChanging = fields["changes"_L1].toBool(),
                       .isOptional = fields["optional"_L1].toBool(),
                       .prepare = fields["prepare"_L1].toString(),
+                      .scope = fields["scope"_L1].toString(),
                       .open = fields["open"_L1].toString(),
                       .until = conditions(fields["until"_L1]),
                       .done = place(fields["done"_L1])};

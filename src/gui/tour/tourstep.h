@@ -25,7 +25,7 @@ struct TourStep
     /// What the tour points at, and what it says there.
     struct Place
     {
-        QString object; ///< the object name of a widget or an action
+        QString object; ///< the object name of a widget or an action; empty: the whole view
         QString row;    ///< in the table of instances: a filter for the row; empty: all of them
         QList<Condition> when;  ///< all must hold for the place to be taken
         bool isWaiting = false; ///< there is nothing to do but to wait
@@ -38,8 +38,9 @@ struct TourStep
     QString name;            ///< for files and tests
     bool isChanging = false; ///< the cluster is changed, which a real one must not be
     bool isOptional = false; ///< the user may go on without having done it
-    QString prepare;         ///< the effect of the demo session that brings the first place
-    QString open;            ///< what comes first, see TourTarget::open(); empty: nothing
+    QString prepare;         ///< an effect of the demo session that comes first
+    QString scope;           ///< the namespace to show; empty: all services
+    QString open;            ///< the object name of an action to trigger first; empty: none
     QList<Place> places;     ///< the first one that is there is pointed at
     QList<Condition> until;  ///< the step is done as soon as all hold
     Place done;              ///< what is said then

@@ -9,7 +9,7 @@
 #include <QMenu>
 #include <QMenuBar>
 #include <QTabBar>
-#include <QTabWidget>
+
 #include <QToolButton>
 #include <QTreeView>
 
@@ -28,23 +28,6 @@ TourTarget whole(QWidget &widget)
 {
     return {&widget, widget.rect()};
 }
-
-struct Tab
-{
-    QTabWidget *tabs = nullptr; ///< null: the widget is in no tab
-    int index = -1;
-
-    static Tab of(const QWidget &widget)
-    {
-        for (const QWidget *page = &widget; page; page = page->parentWidget()) {
-            const QWidget *stack = page->parentWidget();
-            auto *tabs = stack ? qobject_cast<QTabWidget *>(stack->parentWidget()) : nullptr;
-            if (tabs && tabs->indexOf(page) >= 0)
-                return {tabs, tabs->indexOf(page)};
-        }
-        return {};
-    }
-};
 
 TourTarget buttonOf(const QAction &action, const QWidget &window)
 {
@@ -67,6 +50,8 @@ TourTarget buttonOf(const QAction &action, const QWidget &window)
 
 TourTarget TourTarget::of(const TourStep::Place &place, const SessionPage &page)
 {
+    if (place.object.isEmpty())
+        return {};
     const QWidget &window = *page.window();
     if (const auto *action = window.findChild<QAction *>(place.object))
         return action->isEnabled() ? buttonOf(*action, window) : TourTarget();
@@ -85,21 +70,7 @@ TourTarget TourTarget::of(const TourStep::Place &place, const SessionPage &page)
         rect.setRight(table->viewport()->width() - 1);
         return {table->viewport(), rect};
     }
-    const Tab tab = named.isEmpty() ? Tab() : Tab::of(*named.first());
-    if (!tab.tabs || !canBeUsed(*tab.tabs))
-        return {};
-    return {tab.tabs->tabBar(), tab.tabs->tabBar()->tabRect(tab.index)};
-}
-
-void TourTarget::open(const QString &object, const SessionPage &page)
-{
-    const QWidget &window = *page.window();
-    if (auto *action = window.findChild<QAction *>(object))
-        action->trigger();
-    else if (const auto *widget = page.findChild<QWidget *>(object)) {
-        if (const Tab tab = Tab::of(*widget); tab.tabs)
-            tab.tabs->setCurrentIndex(tab.index);
-    }
+    return {};
 }
 
 } // namespace EtcdRegistry

@@ -19,11 +19,8 @@ struct TourTarget
 
     explicit operator bool() const { return widget; }
 
-    /// The target of a place. Of an action it is the button in the tool bar, or else its menu; of a
-    /// widget that another tab hides it is the widget's own tab.
+    /// The target of a place. Of an action it is the button in the tool bar, or else its menu.
     static TourTarget of(const TourStep::Place &place, const SessionPage &page);
-    /// Triggers the action of this object name, or shows the tab that such a widget is in.
-    static void open(const QString &object, const SessionPage &page);
 };
 
 } // namespace EtcdRegistry
