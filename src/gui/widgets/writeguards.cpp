@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/widgets/writeguards.h"
 
-#include <QBoxLayout>
 #include <QCoreApplication>
-#include <QLabel>
-#include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
 
@@ -34,19 +31,6 @@ void confirmInProduction(QWidget *parent, const QString &question, const QString
     box->setDefaultButton(box->addButton(WriteGuardsText::tr("&Cancel"), QMessageBox::RejectRole));
     QObject::connect(confirm, &QPushButton::clicked, parent, confirmed);
     box->open();
-}
-
-QLineEdit *addNameField(QBoxLayout &column, const QString &name)
-{
-    auto *field = new QLineEdit;
-    field->setObjectName(QStringLiteral("nameField"));
-    auto *question = new QLabel(WriteGuardsText::tr("&Type \"%1\" to confirm:")
-                                    .arg(QString(name).replace(u'&', QStringLiteral("&&"))));
-    question->setTextFormat(Qt::PlainText);
-    question->setBuddy(field);
-    column.insertWidget(column.count() - 1, question);
-    column.insertWidget(column.count() - 1, field);
-    return field;
 }
 
 void confirmDiscard(QWidget *dialog, const std::function<void()> &discard)

@@ -5,8 +5,6 @@
 
 #include <functional>
 
-class QBoxLayout;
-class QLineEdit;
 class QWidget;
 
 namespace EtcdRegistry {
@@ -23,9 +21,6 @@ void showRefusal(Control *control, const QString &reason)
 /// calls `confirmed` if the user presses the button with the label `action`.
 void confirmInProduction(QWidget *parent, const QString &question, const QString &action,
                          const std::function<void()> &confirmed);
-
-/// Adds a field before the last item of a dialog's column, in which the user is to type `name`.
-QLineEdit *addNameField(QBoxLayout &column, const QString &name);
 
 /// Asks before a dialog with typed input closes. Returns at once; calls `discard` if the user
 /// agrees.

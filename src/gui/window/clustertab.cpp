@@ -131,7 +131,10 @@ void ClusterTab::raisePage()
 
 void ClusterTab::showPage()
 {
-    m_bookmark = m_opening;
+    // Signing in can add a user to a typed connection, or save it.
+    m_bookmark = m_opening.profile.isEmpty() && !m_page->isDemo()
+                     ? Bookmark::of(m_page->profile(), m_page->connection())
+                     : m_opening;
     if (!m_page->isDemo() && m_page->profile().name.isEmpty())
         m_settings.addRecent(m_page->identity());
     m_start->setConnected();
