@@ -902,21 +902,22 @@ void TestBrowser::isPaleInSilence()
     show(rows);
     QVERIFY(settles());
     auto *chips = m_browser->findChild<StateChips *>();
-    const auto isRed = [](QWidget *widget) {
+    const auto isColored = [this](QWidget *widget) {
         const QImage image = widget->grab().toImage();
-        const QRgb red = Theme::color(InstanceState::Broken, widget->palette()).rgb();
+        const auto sign = widget == m_tree ? InstanceState::Late : InstanceState::Broken;
+        const QRgb ink = Theme::color(sign, widget->palette()).rgb();
         for (int y = 0; y < image.height(); ++y) {
             for (int x = 0; x < image.width(); ++x) {
-                if (image.pixel(x, y) == red)
+                if (image.pixel(x, y) == ink)
                     return true;
             }
         }
         return false;
     };
     for (QWidget *widget : std::initializer_list<QWidget *>{m_table, m_tree, chips}) {
-        QTRY_VERIFY(isRed(widget));
+        QTRY_VERIFY(isColored(widget));
         Q_EMIT m_session->silenceChanged(true);
-        QTRY_VERIFY(!isRed(widget));
+        QTRY_VERIFY(!isColored(widget));
         Q_EMIT m_session->silenceChanged(false);
     }
 }
@@ -996,6 +997,7 @@ void TestBrowser::restoresALayoutWithoutTheRegistryColumn()
     saved.setColumnWidth(FixedColumns, 133);
     ViewSettings view = m_settings->view(u"former"_s);
     view.instanceFields.set({u"zone"_s});
+    view.hasDefaultFields.set(false);
     view.hiddenColumns.set(HiddenColumns().effective());
     view.instanceColumns.set(saved.header()->saveState());
     m_browser.reset();

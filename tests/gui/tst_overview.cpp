@@ -146,6 +146,11 @@ void TestOverview::showsWhatRanOnADeadHost()
     QTRY_COMPARE(hosts.model()->rowCount(), 3);
     clickRow(hosts, 1);
     QTRY_COMPARE(window.page().browser()->instances()->model().rowCount(), 2);
+    QCOMPARE(window.page().targetRows().size(), 2); // the tool bar acts on the opened host
+    QCOMPARE(window.page().targetRows().constFirst().instance->hostname(), u"10.0.0.1"_s);
+    QVERIFY(window->findChild<QAction *>(u"probeAction"_s)->isEnabled());
+    window.page().browser()->instances()->enter();
+    QCOMPARE(window.page().targetRows().size(), 1);
     window.trigger("showServices");
     QTRY_COMPARE(window.page().browser()->instances()->model().rowCount(), 6);
 

@@ -181,20 +181,32 @@ void InstancePanel::setUpSummaries()
 /// The user has not typed that filter, so it must not hide an outage in the next view.
 void InstancePanel::dropHostFilter()
 {
-    const auto filter = InstanceFilter::parse(std::exchange(m_hostFilter, {}));
-    if (filter && !filter->isEmpty() && *filter == m_model.arrangement().filter())
+    if (hasHostFilter())
         Q_EMIT filterRequested({});
+    m_hostFilter.clear();
+}
+
+bool InstancePanel::hasHostFilter() const
+{
+    const auto filter = InstanceFilter::parse(m_hostFilter);
+    return filter && !filter->isEmpty() && *filter == m_model.arrangement().filter();
+}
+
+bool InstancePanel::targetsHost() const
+{
+    return showsInstances() ? hasHostFilter() && !m_table->selectionModel()->hasSelection()
+                            : mode() == Mode::Hosts;
 }
 
 Rows InstancePanel::targetRows() const
 {
     Rows rows;
-    if (showsInstances()) {
+    const bool areHosts = targetsHost();
+    if (showsInstances() && !areHosts) {
         rows = selectedRows();
         rows.removeIf([](const Row &row) { return row.state == InstanceState::Down; });
         return rows;
     }
-    const bool areHosts = mode() == Mode::Hosts;
     const SummaryView *view = areHosts ? m_hosts : m_overview;
     const QModelIndexList selected = view->selectionModel()->selectedRows();
     QSet<ServiceId> names;
@@ -288,6 +300,8 @@ void InstancePanel::setFilterFault(const QString &fault)
 void InstancePanel::setFilter(const InstanceFilter &filter)
 {
     m_model.setFilter(filter);
+    if (!m_hostFilter.isEmpty())
+        Q_EMIT selectionChanged();             // see targetsHost()
     if (m_model.arrangement().isFiltering()) { // a regular expression can take many seconds
         m_heading->refresh();
         summarize();

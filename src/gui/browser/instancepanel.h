@@ -50,6 +50,7 @@ public:
     /// The selected instances that are registered or drained; or all those of the selected hosts or
     /// services.
     Rows targetRows() const;
+    bool targetsHost() const; ///< also an opened host, until one of its instances is selected
     SummaryView *hosts() const { return m_hosts; }
     std::optional<Row> currentRow() const;
     void select(const InstanceId &id);           ///< if it is shown
@@ -78,6 +79,7 @@ protected:
 private:
     void setUpSummaries();
     void dropHostFilter();
+    bool hasHostFilter() const;
     void showRows(const RowsUpdatePtr &update);
     void hold();
     void summarize();

@@ -139,7 +139,7 @@ void JournalPanel::setUpTable()
                                 ColumnFormat::fitted(12),
                                 serviceFormat,
                                 registryFormat,
-                                {40, 30}});
+                                {56, 56}});
     m_table->setObjectName(u"journal"_s);
     m_table->setAccessibleName(tr("Journal"));
     m_table->setAccessibleDescription(tr("Event history, newest first"));

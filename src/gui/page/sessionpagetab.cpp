@@ -218,8 +218,7 @@ SessionPage::Refusals SessionPage::refusals() const
     refusals.drain = edits.refusal(Edit::Action::Drain, targets);
     refusals.undrain = edits.refusal(Edit::Action::Undrain, targets);
     // A host may have further instances in a registry that is not listed yet.
-    if (const InstancePanel *panel = m_browser->instances();
-        !panel->showsInstances() && panel->mode() == InstancePanel::Mode::Hosts
+    if (m_browser->instances()->targetsHost()
         && (m_loading || !m_session->registries().isComplete()))
         refusals.weight = refusals.drain = refusals.undrain =
             tr("Registries are still loading, so this host may have more instances.");

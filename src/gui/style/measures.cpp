@@ -3,7 +3,6 @@
 
 #include <QApplication>
 #include <QFontInfo>
-#include <QFontMetricsF>
 #include <QFormLayout>
 #include <QHeaderView>
 #include <QLabel>
@@ -94,7 +93,7 @@ double unit()
 
 double scaleOf(const QFont &font)
 {
-    return double(QFontMetrics(font).height()) / QFontMetrics(QApplication::font()).height();
+    return double(QFontInfo(font).pixelSize()) / QFontInfo(QApplication::font()).pixelSize();
 }
 
 int units(double count)

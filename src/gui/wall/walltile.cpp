@@ -46,7 +46,7 @@ void WallTile::light()
 QSize WallTile::least(const QFont &font)
 {
     const double scale = Measures::scaleOf(font);
-    return {int(Measures::units(150) * scale), QFontMetrics(font).height() * 62 / 14};
+    return {int(Measures::units(150) * scale), int(Measures::units(62) * scale)};
 }
 
 QFont WallTile::nameFont() const
@@ -88,10 +88,10 @@ void WallTile::paintEvent(QPaintEvent *)
     }
 
     const QFont large = nameFont();
-    const QFontMetricsF largeMetrics(large), metrics(font());
-    const double height = largeMetrics.height() + 2 * metrics.height();
-    QRectF line(padding, (this->height() - height) / 2, width() - 2 * padding,
-                largeMetrics.height());
+    const QFontMetricsF metrics(font());
+    const double lineHeight = Measures::units(16) * scale, nameHeight = lineHeight * 4 / 3;
+    QRectF line(padding, (height() - nameHeight) / 2 - lineHeight, width() - 2 * padding,
+                nameHeight);
     const auto text = [&](const QString &text, const QColor &color, Qt::Alignment alignment = {}) {
         painter.save();
         // A line shrinks before it is cut; the name, whose font is larger, shrinks further.
@@ -119,10 +119,10 @@ void WallTile::paintEvent(QPaintEvent *)
 
     painter.setFont(font());
     line.setTop(line.bottom());
-    line.setHeight(metrics.height());
+    line.setHeight(lineHeight);
     const QColor dim = Theme::color(Theme::Role::Dim, palette);
     text(m_content.text, isWell ? Theme::color(Theme::Role::Text, palette) : ink);
-    const QRectF last = line.translated(0, metrics.height());
+    const QRectF last = line.translated(0, lineHeight);
     if (!m_content.news.isEmpty()) { // else the namespace has the last line for itself
         line.setLeft(line.left() + metrics.horizontalAdvance(m_content.text) + padding);
         text(m_content.nameSpace, dim, Qt::AlignRight);

@@ -107,7 +107,9 @@ void ColumnFitter::fit()
         m_gone.push_back(column);
         names.append(m_table.model()->headerData(column, Qt::Horizontal).toString());
     }
-    for (const Yielding &each : allYielding()) {
+    std::vector<Yielding> yielding = allYielding();
+    yielding.push_back({m_table.visibleColumns().back(), 16}); // rather than a scroll bar
+    for (const Yielding &each : yielding) {
         const int taken = std::min(missing(), spare(each));
         if (taken <= 0)
             continue;
