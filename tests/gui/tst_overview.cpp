@@ -142,7 +142,7 @@ void TestOverview::showsWhatRanOnADeadHost()
     QTRY_COMPARE(instances.rowCount(), 2);
     QCOMPARE(instances.row(0).state, InstanceState::Down);
     window.trigger("showHosts");
-    QTRY_COMPARE(instances.rowCount(), 6);
+    QCOMPARE(instances.rowCount(), 6);
     QTRY_COMPARE(hosts.model()->rowCount(), 3);
     clickRow(hosts, 1);
     QTRY_COMPARE(window.page().browser()->instances()->model().rowCount(), 2);

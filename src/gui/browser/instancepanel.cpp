@@ -161,8 +161,8 @@ void InstancePanel::setUpSummaries()
     m_modes->add(u"servicesMode"_s, tr("Services"));
     m_modes->add(u"instancesMode"_s, tr("Instances"));
     m_modes->add(u"hostsMode"_s, tr("Hosts"));
-    connect(m_modes, &ViewSwitch::currentChanged, this, &InstancePanel::summarize);
     connect(m_modes, &ViewSwitch::currentChanged, this, &InstancePanel::dropHostFilter);
+    connect(m_modes, &ViewSwitch::currentChanged, this, &InstancePanel::summarize);
     for (const SummaryView *view : {m_overview, m_hosts})
         connect(view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
                 &InstancePanel::selectionChanged);
@@ -172,6 +172,7 @@ void InstancePanel::setUpSummaries()
     });
     connect(m_hosts, &SummaryView::opened, this, [this](const ServiceCounts &host) {
         setMode(Mode::Instances);
+        m_openedHost = host.id();
         m_hostFilter =
             host.service.isEmpty() ? u"!host:/^[^:]/"_s : u"host:\"%1\""_s.arg(host.service);
         Q_EMIT filterRequested(m_hostFilter);
@@ -181,8 +182,10 @@ void InstancePanel::setUpSummaries()
 /// The user has not typed that filter, so it must not hide an outage in the next view.
 void InstancePanel::dropHostFilter()
 {
-    if (hasHostFilter())
+    if (hasHostFilter()) {
         Q_EMIT filterRequested({});
+        m_model.setFilter({}); // the field applies its text only later
+    }
     m_hostFilter.clear();
 }
 
@@ -212,6 +215,8 @@ Rows InstancePanel::targetRows() const
     QSet<ServiceId> names;
     for (const QModelIndex &index : selected)
         names.insert(view->summaries().at(index.row()).totals.id());
+    if (showsInstances())
+        names = {m_openedHost};
     if (names.isEmpty())
         return {};
     std::ranges::copy_if(m_session.rows(), std::back_inserter(rows), [&](const Row &row) {

@@ -94,6 +94,7 @@ private:
     InstanceModel m_model;
     QString m_filterFault;
     QString m_hostFilter;
+    ServiceId m_openedHost; ///< that of m_hostFilter
     ScopeHeading *m_heading;
     StateChips *m_chips;
     ViewSwitch *m_modes;
