@@ -215,6 +215,7 @@ void TestConfirmations::undoesTheWholeAction()
     for (const Instance &each : before)
         QCOMPARE(RawKeys::get(m_etcd, each.key.toUtf8()), each.document);
     QVERIFY(!session().edits().lastEdit());
+    QVERIFY(!shows(u"Drained 3 of 4"_s));
     QTRY_COMPARE(entries(OwnChange::Restored), changed);
     QCOMPARE(std::ranges::count(session().journal().entries(), JournalEntry::What::PutBack,
                                 &JournalEntry::what),

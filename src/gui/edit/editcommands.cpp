@@ -57,6 +57,7 @@ void EditCommands::probe(const QList<Instance> &instances, ProbeDialog::Scope sc
 void EditCommands::confirm(const EditRequest &request)
 {
     auto *dialog = new PlanDialog(m_session, request, m_clusterName, m_window);
+    connect(dialog, &PlanDialog::confirmed, m_notice, &NoticeBar::dismiss); // an earlier result
     connect(dialog, &PlanDialog::warned, this, &EditCommands::warn);
     connect(dialog, &QDialog::finished, this,
             [this, dialog, action = request.action] { report(action, {dialog->plan().steps}); });
