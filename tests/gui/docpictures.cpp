@@ -58,7 +58,8 @@ int main(int argc, char *argv[])
     child(window, u"keyPrefix"_s)->setText(u"/microservices/checkout/"_s);
     QTest::keyClick(child(window, u"keyPrefix"_s), Qt::Key_Return);
     QTest::qWait(2000);
-    QTest::keyClick(window.findChild<KeyTree *>(), Qt::Key_Down);
+    for (const Qt::Key key : {Qt::Key_Home, Qt::Key_Down})
+        QTest::keyClick(window.findChild<KeyTree *>(), key);
     save(window, u"keys"_s);
 
     trigger(u"compare"_s);

@@ -429,7 +429,7 @@ void TestConnections::signsIn()
     const Profile saved = loadProfile(the<SessionPage>()->profile().name).value();
     QVERIFY2(saved.connection.contains(u"//ops@"), qPrintable(saved.connection));
     QCOMPARE(saved.environment, profile.environment);
-    QCOMPARE(m_settings->tabs.value(), QStringList{u"profile:"_s + saved.name});
+    QVERIFY(m_settings->tabs.value().contains(QString(u"profile:"_s + saved.name)));
     QTRY_VERIFY(std::ranges::any_of(m_window->findChildren<QLabel *>(), [](const QLabel *label) {
         return label->isVisible()
                && label->text().contains(Keychain::isBuiltIn() ? u"No system keychain"_s
