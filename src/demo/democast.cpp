@@ -288,13 +288,18 @@ void DemoCast::writeBadEntries()
     invite(u"hostile"_s);
 }
 
-void DemoCast::write(const Layout::Record &record)
+/// Retries, because another simulation may just have killed the node or the leader.
+void DemoCast::write(const Layout::Record &record, int attempts)
 {
     m_added += record.key;
-    m_cluster.put(record.key, record.value, [this](bool written) {
-        if (!written)
-            Q_EMIT noted(tr("etcd rejected the write. Check the Nodes page."));
-    });
+    m_cluster.put(record.key, record.value,
+                  [=, this, goingOn = QPointer<QObject>(m_goingOn.get())](bool written) {
+                      if (!written && goingOn && attempts > 1)
+                          QTimer::singleShot(1s, goingOn.data(),
+                                             [=, this] { write(record, attempts - 1); });
+                      else if (!written)
+                          Q_EMIT noted(tr("etcd rejected the write. Check the Nodes page."));
+                  });
 }
 
 void DemoCast::changeForgotten(const std::function<void(bool)> &done)

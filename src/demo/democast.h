@@ -51,7 +51,7 @@ Q_SIGNALS:
 
 private:
     std::optional<Registration> one(const QString &nameSpace, const QString &name);
-    void write(const Layout::Record &record);
+    void write(const Layout::Record &record, int attempts = 3);
     void remove(const Instance &instance);
     void crashWhere(QString Service::*field, const QString &value);
     void startAndCrash(const Service &service);
