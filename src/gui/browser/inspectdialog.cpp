@@ -87,7 +87,9 @@ void InspectDialog::setRow(const std::optional<Row> &row)
 {
     m_ui->state->setVisible(row.has_value());
     if (!row) {
-        if (m_clock.isActive())
+        if (m_row.state == InstanceState::Down) // it had gone before it was inspected
+            m_ui->gone->say(FieldMessage::Kind::Warning, stateSentence(m_row, {}, {}));
+        else if (m_clock.isActive())
             m_ui->gone->say(FieldMessage::Kind::Warning,
                             tr("Deregistered or expired at %1. Showing last known value.")
                                 .arg(clockText(QDateTime::currentDateTime())));

@@ -89,8 +89,10 @@ QString ScopeHeading::markup(const QString &counts, double &room) const
         const QFontMetricsF metrics(format == here ? bold : font());
         const QString whole = plainLine(text);
         const bool isLast = format == dim; // else room stays to say that there is more
-        const QString shown =
-            metrics.elidedText(whole, Qt::ElideRight, isLast ? room : room - ellipsis);
+        QString shown = metrics.elidedText(whole, Qt::ElideRight, isLast ? room : room - ellipsis);
+        while (isLast && shown != whole && shown.size() > 1 && shown.at(shown.size() - 2).isDigit())
+            shown.remove(shown.size() - 2, 1); // half a number would be a wrong one
+
         heading += format.arg(shown.toHtmlEscaped());
         if (shown != whole)
             break;

@@ -71,8 +71,13 @@ void EditCommands::report(Edit::Action action, const EditPlan &result)
         return;
     const QString outcome = doneText(action, count, int(result.steps.size()));
     Q_EMIT done(outcome);
-    if (const QStringList problems = result.warnings + obstacleTexts(result); !problems.isEmpty())
-        warn(outcome + u' ' + problems.join(u' '));
+    if (const QStringList problems = result.warnings + obstacleTexts(result); !problems.isEmpty()) {
+        const Edit edit =
+            std::ranges::find(result.steps, EditStep::Status::Done, &EditStep::status)->edit;
+        m_notice->show(outcome + u' ' + problems.join(u' '),
+                       action == Edit::Action::Drain ? tr("Undo...") : QString(),
+                       [this, edit] { undo(edit); });
+    }
 }
 
 void EditCommands::edit(const Instance &instance)

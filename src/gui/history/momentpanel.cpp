@@ -9,6 +9,7 @@
 #include "layout/semantics.h"
 #include "model/rows/registrytitles.h"
 
+#include <QHeaderView>
 #include <QSplitter>
 #include <QTreeView>
 #include <QVBoxLayout>
@@ -114,6 +115,7 @@ MomentPanel::MomentPanel(QWidget *parent)
     m_tree->setModel(m_model);
     m_tree->setColumnWidth(PastInstancesModel::Name, Measures::characters(42));
     m_tree->setColumnWidth(PastInstancesModel::Registry, Measures::characters(22));
+    m_tree->header()->setMinimumSectionSize(Measures::characters(16));
     m_document->setObjectName(u"pastDocument"_s);
     m_document->setAccessibleName(tr("Document at that time"));
     auto *splitter = new QSplitter;

@@ -46,15 +46,17 @@ QFuture<KeychainState> queryKeychainState()
     query.setAutoStartService(false);
     auto *call = new QDBusPendingCallWatcher(
         QDBusConnection::sessionBus().asyncCall(query, timeoutMs), qApp);
-    return QtFuture::connect(call, &QDBusPendingCallWatcher::finished)
-           | then(call, [](QDBusPendingCallWatcher *finished) {
-                 finished->deleteLater();
-                 const QDBusPendingReply<QDBusVariant> isLocked = *finished;
-                 if (isLocked.isError())
-                     return KeychainState::Missing;
-                 return isLocked.value().variant().toBool() ? KeychainState::Locked
-                                                            : KeychainState::Unlocked;
-             });
+    const auto promise = std::make_shared<QPromise<KeychainState>>();
+    promise->start();
+    QObject::connect(call, &QDBusPendingCallWatcher::finished, call, [call, promise] {
+        call->deleteLater();
+        const QDBusPendingReply<QDBusVariant> isLocked = *call;
+        promise->addResult(isLocked.isError()                    ? KeychainState::Missing
+                           : isLocked.value().variant().toBool() ? KeychainState::Locked
+                                                                 : KeychainState::Unlocked);
+        promise->finish();
+    });
+    return promise->future();
 #else
     return ready(KeychainState::Unknown);
 #endif
