@@ -142,6 +142,15 @@ class TestLeaseSchedule : public QObject
 private Q_SLOTS:
     void findsCrashes_data();
     void findsCrashes();
+    void findsAShortLeaseLate()
+    {
+        OneLease lease;
+        QVERIFY(!lease.isLate(0ms, 1900ms, 2s));
+        QVERIFY(!lease.isLate(950ms, 950ms, 2s));
+        QVERIFY(!lease.isLate(1350ms, 1700ms, 2s)); // renewed in time
+        QVERIFY(!lease.isLate(2100ms, 950ms, 2s));
+        QVERIFY(lease.isLate(2700ms, 350ms, 2s));
+    }
     void queriesLessInTheBackgroundAndStaysChecked();
     void lapsesInTheBackgroundWithoutLists();
     void countsWhatTheBudgetCannotCover();

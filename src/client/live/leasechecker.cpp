@@ -155,6 +155,10 @@ void LeaseChecker::planSoon()
 
 void LeaseChecker::plan()
 {
+    // During an outage the views show what was last known, which must not decay to "not checked".
+    const auto isCutOff = [](const LiveSync *sync) { return sync->report().isStale(); };
+    if (m_schedule.size() > 0 && std::all_of(m_syncs.cbegin(), m_syncs.cend(), isCutOff))
+        return m_planTimer.start(planInterval);
     QSet<qint64> visible;
     for (const InstanceId &id : std::as_const(m_onScreen)) {
         LiveSync *sync = m_syncs.value(id.registry);

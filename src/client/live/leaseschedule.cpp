@@ -89,7 +89,8 @@ void LeaseSchedule::read(qint64 id, const Reading &reading, Duration threshold, 
               .threshold = threshold,
               .minExpiry = reading.minExpiry(),
               .lastRead = reading.time.observed,
-              .notBefore = reading.time.observed + minQueryInterval,
+              .notBefore =
+                  reading.time.observed + minQueryInterval / (reading.time.left == 0s ? 2 : 1),
               .isLate = isLate,
               .isUnchecked = false};
     std::optional<Duration> &usual = lease->usual->threshold;

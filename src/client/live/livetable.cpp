@@ -299,6 +299,12 @@ QList<Change> LiveTable::look(const QStringList &keys, qint64 lease, const Lease
         Instance instance = *before.instance;
         // The time left is in whole seconds, rounded down: the middle is closer on average.
         instance.expires = now + std::min(time.left, time.granted) + 500ms;
+        // A lease of 2 s is late only within its last second, which repeated readings narrow down.
+        if (const Instance &last = *before.instance;
+            time.left == 0s && time.granted > 1s && last.expires && now - last.observed < 1s) {
+            const auto latest = std::max(now, *last.expires + (*last.expires - last.observed));
+            instance.expires = std::min(*instance.expires, now + (latest - now) / 2);
+        }
         instance.ttl = time.granted;
         instance.observed = now;
         *known = continued(before, std::move(instance), now, false, {.wellSince = m_wellSince});
