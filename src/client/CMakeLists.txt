@@ -21,6 +21,8 @@ etcd_registry_library(client
         base/pastedsettings.cpp base/pastedsettings.h
         base/percent.h
         base/plaintext.cpp base/plaintext.h
+        base/secrets.cpp base/secrets.h
+        base/typedtext.cpp base/typedtext.h
         base/readonlyspelling.cpp base/readonlyspelling.h
     base/ready.h
         base/result.h

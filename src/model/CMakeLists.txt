@@ -15,6 +15,7 @@ etcd_registry_library(model
         base/mergesorted.h
         base/naturalorder.cpp base/naturalorder.h
         base/savefile.cpp base/savefile.h
+        base/timeparser.cpp base/timeparser.h
         base/timetext.cpp base/timetext.h
         base/translation.cpp base/translation.h
         base/valuetext.cpp base/valuetext.h

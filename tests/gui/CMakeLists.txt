@@ -30,6 +30,7 @@ etcd_registry_tests(gui
         recordings
         scenariodialog
         scenarios
+        secretviews
         sessionpage
         settings
         shortcuts

@@ -277,13 +277,13 @@ void TestWall::tellsWhatHappens()
     QVERIFY(wall->hasFocus() || wall->focusWidget() == wall.get());
     m_session->join({{.name = u"orders"_s,
                       .nameSpace = m_nameSpace,
-                      .document = R"({"password":"first"})",
+                      .document = R"({"stage":"first"})",
                       .hostname = u"10.0.0.7"_s,
                       .port = 8080}});
     QTRY_VERIFY(says(u"/orders: 10.0.0.7:8080 joined"_s));
     QTRY_VERIFY(says(u"joined just now"_s));
     const Registration held = m_session->registry().registrations().first();
-    m_session->registry().change(held.id, R"({"password":"second"})");
+    m_session->registry().change(held.id, R"({"stage":"second"})");
     QTRY_VERIFY(says(u"second"_s));
 
     // One key, and strangers see no address and no document

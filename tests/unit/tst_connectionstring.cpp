@@ -197,7 +197,7 @@ void TestConnectionString::bad_data()
     row("?refresh=true", "host is missing");
     row(":4001", "host is missing");
     row("a,,b", "host is missing");
-    row("a,", "host is missing");
+    row("a,,", "host is missing");
     row(",a", "host is missing");
     row("a:0", "from 1 to 65535");
     row("a:65536", "from 1 to 65535");

@@ -282,9 +282,10 @@ void TestModelValues::knowsUnknownFields()
 {
     const Rows rows = makeRows({u"shop/orders/1"_s}, start);
     const auto unknown = [&](const QString &filter) {
-        return InstanceFilter::parse(filter).value().unknownFields(rows);
+        return InstanceFilter::parse(filter).value().hints(rows);
     };
-    QCOMPARE(unknown(u"portt:80 state:late word !none:1 /a:b/"_s), QStringList(u"portt"_s));
+    QCOMPARE(unknown(u"portt:80 state:late word !none:1 /a:b/"_s),
+             QStringList(u"No instance has the field portt."_s));
     QCOMPARE(unknown(u"namespace:x"_s), QStringList());
 }
 

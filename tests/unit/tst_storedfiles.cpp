@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "base/connectionstring.h"
 #include "files.h"
 #include "model/base/savefile.h"
 #include "model/connections/profiles.h"

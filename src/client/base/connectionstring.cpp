@@ -226,17 +226,17 @@ private:
             return fail(tr("Write the namespace only once, after the last host."));
         if (!readUser(hosts))
             return false;
-        static const QRegularExpression comma(u"[/\\s]*,\\s*"_s), open(u"/\\s*,\\s*$"_s);
+        static const QRegularExpression comma(u"[/\\s]*,\\s*"_s);
         static const QRegularExpression pathStart(u"/(?![/\\s]*,)|$"_s);
         QString authority = hosts.first(hosts.indexOf(pathStart));
         m_path = hosts.sliced(authority.size());
-        const bool endsOpen = m_path.isEmpty() && authority.contains(open);
+
         authority.replace(comma, u","_s);
         if (authority.endsWith(u':') && m_path.startsWith("//"_L1)) {
             return fail(tr("Misplaced protocol: write it directly before a host, and separate "
                            "hosts with commas."));
         }
-        if (endsOpen && authority.endsWith(u',')) // etcdctl takes "http://a:2379/,"
+        if (authority.size() > 1 && authority.endsWith(u',')) // etcdctl takes "http://a:2379/,"
             authority.chop(1);
         static const QRegularExpression nothing(u"^[/\\s]*$"_s);
         if (m_path.contains(nothing))

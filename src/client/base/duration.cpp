@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "base/duration.h"
 
+#include "base/typedtext.h"
+
 #include <QCoreApplication>
 #include <QRegularExpression>
 
@@ -24,14 +26,16 @@ public:
     Result<milliseconds> parse(QString text) const
     {
         text = text.simplified();
+        constexpr qsizetype maxLength = 100;
+        if (text.size() > maxLength)
+            return invalid();
+        text = withAsciiDigits(text);
         const bool isNegative = text.startsWith(u'-');
         if (isNegative || text.startsWith(u'+'))
             text.remove(0, 1);
         static const QRegularExpression thousands(uR"([1-9]\d*,\d{3}(?!\d))"_s);
         static const QRegularExpression shortClock(uR"(^\d+:\d\d$)"_s);
-        constexpr qsizetype maxLength = 100;
-        if (text.size() > maxLength)
-            return invalid();
+
         if (text.contains(thousands))
             return refusal(tr("%1 is ambiguous: use no thousands separator, and a point for "
                               "decimals."));
@@ -49,7 +53,7 @@ public:
     }
 
 private:
-    /// Rewrites hh:mm:ss and ISO 8601 as numbers with units.
+    /// Rewrites hh:mm:ss, ISO 8601 and Chinese halves as numbers with units.
     static QString withUnits(QString text)
     {
         static const QRegularExpression clock(uR"(^(\d+):([0-5]\d):([0-5]\d(?:\.\d+)?)$)"_s);
@@ -57,7 +61,8 @@ private:
                                             QRegularExpression::CaseInsensitiveOption);
         if (const auto match = iso.match(text); match.hasMatch())
             return (match.captured(1) + match.captured(2)).toLower();
-        return text.replace(clock, uR"(\1h\2m\3s)"_s);
+        static const QRegularExpression half(uR"(^(\d*)个?半)"_s);
+        return text.replace(half, uR"(\1.5)"_s).replace(clock, uR"(\1h\2m\3s)"_s);
     }
 
     /// In milliseconds; 0: no such unit.
@@ -66,12 +71,12 @@ private:
         static const std::pair<QString, double> units[]{
             {u" ns "_s, 1e-6},
             {u" us µs μs "_s, 1e-3},
-            {u" ms msec msecs millis millisecond milliseconds "_s, 1},
-            {u" s sec secs second seconds "_s, 1e3},
-            {u" m min mins minute minutes "_s, 60e3},
-            {u" h hr hrs hour hours "_s, 3600e3},
-            {u" d day days "_s, 86400e3},
-            {u" w week weeks "_s, 604800e3}};
+            {u" ms msec msecs millis millisecond milliseconds 毫秒 "_s, 1},
+            {u" s sec secs second seconds 秒 秒钟 "_s, 1e3},
+            {u" m min mins minute minutes 分 分钟 "_s, 60e3},
+            {u" h hr hrs hour hours 小时 个小时 "_s, 3600e3},
+            {u" d day days 天 "_s, 86400e3},
+            {u" w week weeks 周 星期 个星期 "_s, 604800e3}};
         const QString word = u' ' + unit.toLower() + u' ';
         for (const auto &[names, length] : units) {
             if (names.contains(word))
@@ -94,7 +99,7 @@ private:
             const bool isWholeText = match.capturedLength() == text.size();
             if (unit.isEmpty() && at > 0)
                 return refusal(tr("%1 is ambiguous: write a unit after each number."));
-            if (unit == "M"_L1 && isWholeText)
+            if (unit == "M"_L1 && at == 0 && !text.endsWith(u'S', Qt::CaseInsensitive))
                 return refusal(tr("%1 is ambiguous: write m for minutes, or d for days."));
             const double length =
                 unit.isEmpty() && isWholeText ? double(m_rules.unit.count()) : lengthOf(unit);

@@ -30,7 +30,7 @@ QString withoutSecrets(const QString &text)
 
 QString quotable(const QString &said, qsizetype most)
 {
-    return plainText(said.left(2 * most).simplified(),
+    return plainText(maskSecrets(said).left(2 * most).simplified(),
                      most); // twice as many, as simplified() may shorten the text
 }
 

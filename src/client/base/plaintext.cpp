@@ -30,8 +30,13 @@ bool isAscii(QChar c)
     return c >= u' ' && c < u'\x7f';
 }
 
-QString plain(const QString &text, qsizetype most, bool ofLines)
+QString plain(const QString &original, qsizetype most, bool ofLines, Secrets secrets)
 {
+    constexpr qsizetype maxPasswordSize = 4096; // one that is cut has no @ to be recognised by
+    const bool isLong = original.size() - maxPasswordSize > most;
+    const QString text = secrets == Secrets::Shown ? original
+                         : isLong ? maskSecrets(original.first(most + maxPasswordSize)) + u'\u2026'
+                                  : maskSecrets(original);
     const bool isCut = text.size() > most;
     const QStringView shown = isCut ? QStringView(text).first(most - 1) : QStringView(text);
     const auto first = std::ranges::find_if_not(shown, isAscii) - shown.begin();
@@ -83,9 +88,9 @@ bool isPlain(char32_t character)
               });
 }
 
-QString plainText(const QString &text, qsizetype most)
+QString plainText(const QString &text, qsizetype most, Secrets secrets)
 {
-    return plain(text, most, false);
+    return plain(text, most, false, secrets);
 }
 
 QString plainCell(const QString &text)
@@ -96,7 +101,7 @@ QString plainCell(const QString &text)
 
 QString clipboardValue(const QString &text)
 {
-    const QString value = plainText(text);
+    const QString value = plainText(text, wholeText, Secrets::Shown);
     bool isNumber = false;
     value.toDouble(&isNumber);
     const bool opensQuote = QStringView(value).trimmed().startsWith(u'"') && value.count(u'"') == 1;
@@ -125,9 +130,9 @@ QString tsvLine(const QStringList &cells)
     return plain.join(u'\t') + u'\n';
 }
 
-QString plainLines(const QString &text, qsizetype most)
+QString plainLines(const QString &text, qsizetype most, Secrets secrets)
 {
-    return plain(text, most, true);
+    return plain(text, most, true, secrets);
 }
 
 QString plainTip(const QString &text)

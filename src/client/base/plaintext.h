@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "base/secrets.h"
+
 #include <QByteArray>
 #include <QStringList>
 
@@ -24,7 +26,8 @@ constexpr qsizetype longestLine = 400; ///< shown in a window, in UTF-16 units: 
 
 /// The text as one line: U+FFFD stands for each character that is not plain, and a text of more
 /// than `most` UTF-16 units is cut, with an ellipsis at the end. Unchanged ASCII is not copied.
-QString plainText(const QString &text, qsizetype most = wholeText);
+QString plainText(const QString &text, qsizetype most = wholeText,
+                  Secrets secrets = Secrets::Masked);
 
 /// plainText() of at most longestLine, for cells, labels and tool tips.
 inline QString plainLine(const QString &text)
@@ -36,7 +39,8 @@ inline QString plainLine(const QString &text)
 /// a text has an apostrophe before it.
 QString plainCell(const QString &text);
 /// plainText() for one value on the clipboard, which may be pasted anywhere. It is never quoted,
-/// and gets an apostrophe only if a spreadsheet would see a formula or an unclosed quote.
+/// and gets an apostrophe only if a spreadsheet would see a formula or an unclosed quote. Secrets
+/// stay.
 QString clipboardValue(const QString &text);
 /// A line of a file for spreadsheets, with its end, by RFC 4180 or with tabs between the cells,
 /// each of which goes through plainCell(). TSV quotes only the cells that could be misread.
@@ -44,7 +48,8 @@ QString csvLine(const QStringList &cells);
 QString tsvLine(const QStringList &cells);
 
 /// plainText() for a text of several lines: line breaks and tabs stay.
-QString plainLines(const QString &text, qsizetype most = wholeText);
+QString plainLines(const QString &text, qsizetype most = wholeText,
+                   Secrets secrets = Secrets::Masked);
 
 /// Text for a tool tip: at most longestTip UTF-16 units, broken into lines that fit any screen, as
 /// tool tips do not wrap them.

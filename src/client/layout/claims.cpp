@@ -13,7 +13,8 @@ namespace EtcdRegistry {
 
 namespace {
 
-constexpr qsizetype longestKey = 1000; ///< of an instance, in UTF-16 units: others are passed over
+/// Each segment of a key is tried as the end of a root, so a key with more is passed over.
+constexpr qsizetype maxKeySegments = 100;
 /// What an entry has to score: an accidental resemblance has less. Where the keys are not where the
 /// framework has them by default, it takes more.
 constexpr int leastScore = 16;
@@ -157,7 +158,7 @@ private:
 
 std::optional<Claim> bestClaim(const Entry &entry, Api api)
 {
-    if (entry.key.size() > longestKey)
+    if (entry.key.count(u'/') > maxKeySegments)
         return {};
     if (!NativeLayout::isInstanceKey(entry.key))
         return ClaimSearch(entry, api).run();

@@ -3,12 +3,15 @@
 
 #include "base/jsonedit.h"
 #include "base/jsonpath.h"
+#include "base/secrets.h"
+#include "base/typedtext.h"
 #include "layout/entryreader.h"
 #include "layout/fieldtype.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 #include <QUrl>
 
 using namespace Qt::StringLiterals;
@@ -122,28 +125,69 @@ Result<QByteArray> withField(const Instance &instance, const QString &path,
     return Json::withValueAt(document, path, json, about->sensitivity());
 }
 
-QByteArray typedLikeField(const Instance &instance, const QString &path, const QString &text)
+/// As the layout declares it, else as the value or the first element of its array has it.
+static LayoutDescription::Type typeAt(const LayoutDescription *about, const QByteArray &fields,
+                                      const QString &path, bool keepsContainers)
 {
     using Type = LayoutDescription::Type;
+    const Qt::CaseSensitivity sensitivity = about ? about->sensitivity() : Qt::CaseSensitive;
+    for (qsizetype i = 0; about && i < about->fields.size(); ++i) {
+        const LayoutDescription::Field &field = about->fields[i];
+        if (field.type != Type::Any && field.dottedPath().compare(path, sensitivity) == 0)
+            return field.type;
+        if (field.type == Type::Texts && path.startsWith(field.dottedPath() + u'.', sensitivity))
+            return Type::String;
+    }
+    QByteArrayView value = Json::valueAt(fields, path, sensitivity);
+    if (isNull(value))
+        value = Json::valueAt(fields, QString(path.section(u'.', 0, -2) + ".0"_L1), sensitivity);
+    if (!keepsContainers && (value.startsWith('[') || value.startsWith('{')))
+        return Type::String;
+    for (const Type type : {Type::Number, Type::Bool, Type::Array, Type::Object}) {
+        if (!isNull(value) && isOf(type, value))
+            return type;
+    }
+    return Type::String;
+}
+
+Result<QByteArray> withTypedField(const Instance &instance, QString path, const QString &text,
+                                  bool isJson)
+{
+    using Type = LayoutDescription::Type;
+    static const QRegularExpression subscript(uR"(\[["']?([^\]"']*)["']?\])"_s);
     const LayoutDescription *about = descriptionOf(instance.registry);
     const Qt::CaseSensitivity sensitivity = about ? about->sensitivity() : Qt::CaseSensitive;
-    QByteArray json = text.toUtf8().trimmed();
-    if (json.isEmpty() || Json::fault(json))
-        return Json::quoted(text);
     const QByteArray fields = fieldsOf(instance);
-    const QByteArrayView current = Json::valueAt(fields, path, sensitivity);
-    bool isNumber = !isNull(current) && isOf(Type::Number, current);
-    bool isBool = isOf(Type::Bool, current);
-    for (qsizetype i = 0; about && i < about->fields.size(); ++i) {
-        const Type type = about->fields[i].type;
-        if (type == Type::Any || about->fields[i].dottedPath().compare(path, sensitivity) != 0)
-            continue;
-        isNumber = type == Type::Number || type == Type::Integer || type == Type::Unsigned;
-        isBool = type == Type::Bool;
+    if (path.contains(subscript) && Json::valueAt(fields, path, sensitivity).isNull()) {
+        const QString container =
+            path.first(path.lastIndexOf(u'[')).replace(subscript, uR"(.\1)"_s);
+        if (isNull(Json::valueAt(fields, container, sensitivity)))
+            return invalidEdit(
+                EditRulesText::tr("The document has no field %1. Create it with %1:=JSON.")
+                    .arg(quotable(container)));
+        path.replace(subscript, uR"(.\1)"_s);
     }
-    if ((isNumber && isOf(Type::Number, json)) || (isBool && isOf(Type::Bool, json)))
-        return json;
-    return Json::quoted(text);
+    if (isJson)
+        return withField(instance, path, text.toUtf8());
+    if (text.contains("***"_L1) && maskField(path, QString(text).replace("***"_L1, "x"_L1)) == text)
+        return invalidEdit(
+            EditRulesText::tr("*** stands for a hidden secret. Write the real value of %1.")
+                .arg(quotable(path)));
+
+    // The type of a value may be what is wrong with a broken instance.
+    const Type type = typeAt(about, fields, path, instance.problem != Instance::Problem::Unfit);
+    std::optional<QByteArray> json = text.toUtf8().trimmed();
+    if (type == Type::String || type == Type::Host)
+        return withField(instance, path, Json::quoted(text));
+    if (type == Type::Number || type == Type::Integer || type == Type::Unsigned)
+        json = parseJsonNumber(text);
+    else if (const std::optional<bool> isTrue = parseBoolean(text))
+        json = *isTrue ? "true" : "false";
+    if (json && !Json::fault(*json) && isOf(type, *json))
+        return withField(instance, path, json);
+    return invalidEdit(
+        EditRulesText::tr("%1 must be %2, written as in JSON. To change its type, write %1:=JSON.")
+            .arg(quotable(path), nameOf(type)));
 }
 
 QString editRefusal(RegistryId registry)

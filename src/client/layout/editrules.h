@@ -23,8 +23,10 @@ std::optional<ValueFault> checkEditedValue(const Instance &instance, const QByte
 /// InvalidArgument: the value has no fields, or the dotted path can't be followed.
 Result<QByteArray> withField(const Instance &instance, const QString &path,
                              const std::optional<QByteArray> &json);
-/// What a user means by PATH=TEXT, as JSON: a number or boolean if the field is one, else a string.
-QByteArray typedLikeField(const Instance &instance, const QString &path, const QString &text);
+/// withField() for what a user typed as PATH=TEXT, or with `isJson` as PATH:=JSON. The text takes
+/// the field's type, or is refused; a new field is a string. `tags[0]` means `tags.0`.
+Result<QByteArray> withTypedField(const Instance &instance, QString path, const QString &text,
+                                  bool isJson);
 
 /// Why the action is not available in a registry; empty: it is.
 QString editRefusal(RegistryId registry);

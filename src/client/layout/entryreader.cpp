@@ -2,6 +2,7 @@
 #include "layout/entryreader.h"
 
 #include "base/jsonpath.h"
+#include "base/secrets.h"
 #include "layout/fieldtype.h"
 #include "layout/layout.h"
 #include "layout/lockkeys.h"
@@ -276,13 +277,15 @@ void EntryReader::describeAddress(Instance &instance) const
         instance.host.truncate(comma);
     const auto scheme = instance.url.indexOf("://"_L1);
     if (instance.host.isEmpty() && scheme > 0)
-        instance.host = instance.url.sliced(scheme + 3).section(u'/', 0, 0).section(u'?', 0, 0);
+        instance.host =
+            withoutLogin(instance.url).sliced(scheme + 3).section(u'/', 0, 0).section(u'?', 0, 0);
     else if (instance.host.isEmpty())
         instance.host = instance.url;
     if (instance.url.isEmpty() && !instance.host.isEmpty()) {
         const QString protocol = text(m_about.protocol);
         instance.url = protocol.isEmpty() ? instance.host : protocol + "://"_L1 + instance.host;
     }
+    instance.host = withoutLogin(instance.host);
     const auto colon = instance.host.lastIndexOf(u':');
     const bool endsWithPort = colon > instance.host.lastIndexOf(u']');
     instance.hostname = endsWithPort ? instance.host.first(colon) : instance.host;
@@ -291,8 +294,9 @@ void EntryReader::describeAddress(Instance &instance) const
         return;
     // The list of endpoints knows best which protocol is served at this address.
     const QStringList all = endpoints(instance);
-    const auto own = std::ranges::find_if(
-        all, [&](const QString &url) { return url.endsWith("://"_L1 + instance.host); });
+    const auto own = std::ranges::find_if(all, [&](const QString &url) {
+        return withoutLogin(url).endsWith("://"_L1 + instance.host);
+    });
     if (own != all.end())
         instance.url = *own;
 }

@@ -3,10 +3,12 @@
 
 #include "base/json.h"
 #include "base/localaddress.h"
+#include "base/secrets.h"
 #include "layout/lockkeys.h"
 
 #include <QCoreApplication>
 #include <QCryptographicHash>
+#include <QLocale>
 #include <QStringBuilder>
 
 #include <algorithm>
@@ -261,6 +263,8 @@ Instance NativeLayout::decode(const Entry &entry, Api api,
     } else if (QStringView(instance.key).last(hashLength) != hash(name, instance.url)) {
         instance.problem = Instance::Problem::KeyMismatch;
     }
+    instance.hostname = withoutLogin(instance.hostname);
+    instance.host = withoutLogin(instance.host);
     if (document && name != instance.service && slug(name) == instance.service)
         instance.service = name;
     return instance;

@@ -48,6 +48,11 @@ bool hasUsableAddress(const Instance &instance)
            && (!about->needsAddress || std::ranges::any_of(endpointsOf(instance), isDialable));
 }
 
+bool hasUsableAddress(const PackedInstance &instance)
+{
+    return isDialable(instance.url()) || hasUsableAddress(Instance(instance));
+}
+
 static bool hasSiblingField(const Instance &instance, QString LayoutDescription::*name)
 {
     const auto *about = instance.siblings.isEmpty() ? nullptr : descriptionOf(instance.registry);

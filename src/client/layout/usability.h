@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "layout/instance.h"
+#include "layout/packedinstance.h"
 
 namespace EtcdRegistry {
 
@@ -10,6 +10,7 @@ namespace EtcdRegistry {
 /// False if every endpoint has a wildcard host, no host or port 0, unless the layout's clients need
 /// no address. Addresses that work from some hosts, such as loopback, count as usable.
 bool hasUsableAddress(const Instance &instance);
+bool hasUsableAddress(const PackedInstance &instance);
 bool isWildcardHost(QStringView host); ///< an IPv6 address may have brackets
 
 /// Whether the layout's `signOfLife` key was missing. False for an instance that was decoded

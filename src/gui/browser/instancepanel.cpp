@@ -356,11 +356,8 @@ void InstancePanel::summarize()
         m_stack->setCurrentWidget(m_nothingMatches);
     } else if (counts.rows() > 0) {
         QString hint = tr("The filter hides %1.").arg(instancesText(counts.rows()));
-        if (m_session.rows().size() <= fewDocuments) {
-            for (const QString &field :
-                 m_model.arrangement().filter().unknownFields(m_session.rows()))
-                hint += u' ' + tr("No instance has the field %1.").arg(field);
-        }
+        const Rows searched = m_session.rows().size() <= fewDocuments ? m_session.rows() : Rows();
+        hint = (QStringList{hint} + m_model.arrangement().filter().hints(searched)).join(u' ');
         m_nothingMatches->setText(tr("Nothing matches the filter"), hint);
         m_stack->setCurrentWidget(m_nothingMatches);
     } else {

@@ -309,12 +309,12 @@ void JoinDialog::showPreview()
 {
     if (!m_plan.record) {
         m_ui->keyView->clear();
-        m_ui->documentView->setDocument({});
+        m_ui->documentView->setDocument({}, Secrets::Shown);
         m_ui->others->clear();
         return;
     }
     m_ui->keyView->setPlainText(m_plan.record->key);
-    m_ui->documentView->setDocument(m_plan.record->value);
+    m_ui->documentView->setDocument(m_plan.record->value, Secrets::Shown);
 
     const auto more = m_plan.services.size() - 1;
     const LayoutDescription *layout = descriptionOf(m_connection);

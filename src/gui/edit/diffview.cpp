@@ -29,9 +29,9 @@ DiffView::DiffView(QWidget *parent)
     setAccessibleName(tr("Changes"));
 }
 
-void DiffView::setValues(const QByteArray &before, const QByteArray &after)
+void DiffView::setValues(const QByteArray &before, const QByteArray &after, Secrets secrets)
 {
-    m_lines = before == after ? QList<DiffLine>() : lineDiff(before, after);
+    m_lines = before == after ? QList<DiffLine>() : lineDiff(before, after, secrets);
     QStringList texts;
     for (const DiffLine &line : std::as_const(m_lines))
         texts += line.marked();

@@ -14,7 +14,8 @@ class DiffView : public QPlainTextEdit
 public:
     explicit DiffView(QWidget *parent = nullptr);
 
-    void setValues(const QByteArray &before, const QByteArray &after); ///< any bytes
+    void setValues(const QByteArray &before, const QByteArray &after,
+                   Secrets secrets = Secrets::Masked); ///< any bytes
 
 protected:
     void changeEvent(QEvent *event) override;

@@ -169,7 +169,7 @@ void EditDialog::advance()
         Q_EMIT saveRequested(m_seen, m_value);
     } else if (const std::optional<QByteArray> value = check(true)) {
         m_value = *value;
-        m_changes->setValues(m_seen, m_value);
+        m_changes->setValues(m_seen, m_value, Secrets::Shown);
         if (const QString warning = m_adviser ? m_adviser(m_value) : QString(); !warning.isEmpty())
             m_fault->say(FieldMessage::Kind::Warning, warning);
         setStage(Stage::Reviewing);
@@ -210,7 +210,7 @@ void EditDialog::failed(const QString &message)
 
 void EditDialog::conflicted(const QByteArray &current)
 {
-    m_conflict->setValues(std::exchange(m_seen, current), current);
+    m_conflict->setValues(std::exchange(m_seen, current), current, Secrets::Shown);
     m_conflictPane->show();
     failed(tr("Nothing was saved, because another client wrote this key meanwhile. Saving again "
               "replaces its version with yours: copy over what you want to keep."));

@@ -6,6 +6,7 @@
 #include "gui/keys/parts.h"
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
+#include "gui/widgets/documentview.h"
 #include "gui/widgets/jsonhighlighter.h"
 #include "gui/widgets/viewswitch.h"
 #include "model/keys/keyhistory.h"
@@ -26,6 +27,7 @@ ValueView::ValueView(KeyHistory &history, QWidget *parent)
     , m_modes(new ViewSwitch(Qt::Horizontal))
     , m_earlier(makeSmallButton(u"earlierButton"_s, tr("Earlier")))
     , m_later(makeSmallButton(u"laterButton"_s, tr("Later")))
+    , m_reveal(makeRevealButton())
     , m_pages(new QStackedLayout)
     , m_text(new QPlainTextEdit)
     , m_highlighter(new JsonHighlighter(m_text))
@@ -62,6 +64,7 @@ ValueView::ValueView(KeyHistory &history, QWidget *parent)
     layout->setContentsMargins({});
     layout->setSpacing(0);
     layout->addLayout(controls);
+    layout->addWidget(m_reveal, 0, Qt::AlignLeft);
     layout->addLayout(m_pages, 1);
     layout->addWidget(m_part);
     for (QWidget *page : std::initializer_list<QWidget *>{m_text, m_changes, m_note})
@@ -69,6 +72,7 @@ ValueView::ValueView(KeyHistory &history, QWidget *parent)
 
     connect(&history, &KeyHistory::changed, this, &ValueView::follow);
     connect(m_modes, &ViewSwitch::currentChanged, this, [this] { showValue(); });
+    connect(m_reveal, &QPushButton::clicked, this, [this] { showValue(); });
     connect(m_part, &QSpinBox::valueChanged, this, &ValueView::showPart);
     connect(m_earlier, &QPushButton::clicked, this, [this] { m_history.step(-1); });
     connect(m_later, &QPushButton::clicked, this, [this] { m_history.step(1); });
@@ -98,24 +102,43 @@ void ValueView::showValue(bool choosesFormat)
     const int mode = m_modes->current();
     const Entry *previous = mode == changesMode ? m_history.previous() : nullptr;
     m_note->setText(m_history.whyNoPrevious());
+    if (choosesFormat)
+        m_reveal->setChecked(false);
+    const bool isRevealed = m_reveal->isChecked();
     const std::tuple wanted(shown->key, shown->modRevision, previous ? previous->modRevision : 0,
-                            mode);
+                            mode, isRevealed);
     if (std::exchange(m_shown, wanted) == wanted)
         return;
     m_formatting = std::make_unique<QObject>();
     m_text->clear();
     m_text->setPlaceholderText(shown->value.isEmpty() ? tr("The value is empty.")
                                                       : tr("Loading..."));
+    // A key such as config/db/password is a secret as a whole.
+    const QString name = shown->key.section(u'/', -1);
     if (mode == changesMode) {
-        if (previous)
-            m_changes->setValues(previous->value, shown->value);
+        const auto masked = [&name](const Entry &entry) { return maskValue(entry.value, name); };
+        m_reveal->setVisible(
+            previous && (masked(*previous) != previous->value || masked(*shown) != shown->value));
+        if (previous && !isRevealed && previous->value != shown->value
+            && (masked(*shown) != maskValue(shown->value)
+                || masked(*previous) != maskValue(previous->value)))
+            m_changes->setValues("*** #1", "*** #2");
+        else if (previous)
+            m_changes->setValues(previous->value, shown->value,
+                                 isRevealed ? Secrets::Shown : Secrets::Masked);
         m_pages->setCurrentWidget(previous ? static_cast<QWidget *>(m_changes) : m_note);
         return m_part->hide();
     }
-    m_workers.run([value = shown->value, mode, choosesFormat] {
-        return ValuePages(value,
-                          choosesFormat ? ValuePages::bestFormat(value) : ValuePages::Format(mode));
-    }) | then(m_formatting.get(), [this](const ValuePages &pages) { showPages(pages); });
+    m_workers.run([=, exact = shown->value] {
+        const QByteArray masked = maskValue(exact, name);
+        const QByteArray &value = isRevealed ? exact : masked;
+        return std::pair(ValuePages(value, choosesFormat ? ValuePages::bestFormat(value)
+                                                         : ValuePages::Format(mode)),
+                         masked != exact);
+    }) | then(m_formatting.get(), [this](const std::pair<ValuePages, bool> &result) {
+        m_reveal->setVisible(result.second);
+        showPages(result.first);
+    });
 }
 
 void ValueView::showPages(const ValuePages &pages)

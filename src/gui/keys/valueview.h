@@ -39,6 +39,7 @@ private:
     ViewSwitch *m_modes;
     QPushButton *m_earlier;
     QPushButton *m_later;
+    QPushButton *m_reveal;
     QStackedLayout *m_pages;
     QPlainTextEdit *m_text;
     JsonHighlighter *m_highlighter;
@@ -46,8 +47,9 @@ private:
     QLabel *m_note;
     QSpinBox *m_part;
     ValuePages m_value;
-    /// The key, the revision, the one that it is compared with, and the mode.
-    std::tuple<QString, qint64, qint64, int> m_shown;
+    /// The key, the revision, the one that it is compared with, the mode, and whether it is
+    /// revealed.
+    std::tuple<QString, qint64, qint64, int, bool> m_shown;
     std::unique_ptr<QObject> m_formatting; ///< the context of the worker's result
     Workers m_workers{1};
 };

@@ -6,6 +6,9 @@
 #include "gui/style/fonts.h"
 #include "gui/widgets/jsonhighlighter.h"
 
+#include <QBoxLayout>
+#include <QPushButton>
+
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
@@ -39,7 +42,7 @@ QString readable(const QByteArray &document)
 {
     const auto wrapped = Json::fields("{\"value\":" + document + '}');
     if (!wrapped || wrapped->size() != 1)
-        return plainLines(printable(document));
+        return plainLines(printable(document), wholeText, Secrets::Shown);
     const QByteArray indented = Json::indented(document);
     return QString::fromUtf8(plainJson(indented.count('\n') > mostLines ? document : indented));
 }
@@ -66,7 +69,10 @@ QString withoutLongLines(const QString &text)
 DocumentView::DocumentView(QWidget *parent)
     : QPlainTextEdit(parent)
     , m_highlighter(new JsonHighlighter(this))
+    , m_reveal(makeRevealButton())
 {
+    (new QVBoxLayout(this))->addWidget(m_reveal, 0, Qt::AlignTop | Qt::AlignLeft);
+    connect(m_reveal, &QPushButton::clicked, this, &DocumentView::showText);
     setReadOnly(true);
     setFont(Theme::documentFont());
     setFrameShape(NoFrame);
@@ -81,12 +87,22 @@ void DocumentView::setPlaceholder(const QString &text)
     viewport()->update();
 }
 
-void DocumentView::setDocument(const QByteArray &json)
+void DocumentView::setDocument(const QByteArray &json, Secrets secrets)
 {
     if (json == m_json)
         return;
     m_json = json;
-    QString text = readable(json);
+    const bool isMasked = secrets == Secrets::Masked && maskValue(json) != json;
+    m_reveal->setChecked(!isMasked);
+    m_reveal->setVisible(isMasked);
+    setViewportMargins(
+        0, isMasked ? layout()->contentsMargins().top() + m_reveal->sizeHint().height() : 0, 0, 0);
+    showText();
+}
+
+void DocumentView::showText()
+{
+    QString text = readable(m_reveal->isChecked() ? m_json : maskValue(m_json));
     if (text.size() > mostShown) {
         const QString note = tr("Truncated. Copy the document to get all %1 characters.")
                                  .arg(QLocale().toString(text.size()));
@@ -94,6 +110,21 @@ void DocumentView::setDocument(const QByteArray &json)
     }
     m_highlighter->setDocument(text.size() > longestColored ? nullptr : document());
     setPlainText(withoutLongLines(text));
+}
+
+QPushButton *makeRevealButton()
+{
+    auto *button = new QPushButton(DocumentView::tr("Show secrets"));
+    button->setObjectName(u"revealButton"_s);
+    button->setProperty("small", true);
+    button->setCheckable(true);
+    button->setAutoDefault(false);
+    button->hide();
+    QObject::connect(button, &QPushButton::toggled, button, [button](bool isShown) {
+        button->setText(isShown ? DocumentView::tr("Hide secrets")
+                                : DocumentView::tr("Show secrets"));
+    });
+    return button;
 }
 
 } // namespace EtcdRegistry

@@ -84,11 +84,14 @@ void MainWindow::showSettingsError()
 {
     if (m_settingsNotice)
         std::exchange(m_settingsNotice, nullptr)->deleteLater();
-    if (m_settings.store().error().isEmpty())
+    const QString problems = m_settings.problems().join(u' ');
+    if (problems.isEmpty())
         return;
     m_settingsNotice = new NoticeBar;
     m_ui->centralLayout->addWidget(m_settingsNotice);
-    m_settingsNotice->show(m_settings.store().error(), tr("Save again"), [this] {
+    if (m_settings.store().error().isEmpty())
+        return m_settingsNotice->show(problems, tr("Open settings"), [this] { showSettings(); });
+    m_settingsNotice->show(problems, tr("Save again"), [this] {
         m_settings.store().save();
         showSettingsError();
     });

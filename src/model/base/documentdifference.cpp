@@ -2,6 +2,7 @@
 #include "model/base/documentdifference.h"
 
 #include "base/json.h"
+#include "base/secrets.h"
 #include "layout/semantics.h"
 
 #include <QCoreApplication>
@@ -61,12 +62,24 @@ bool isNested(QByteArrayView value)
     return value.startsWith('{') || value.startsWith('[');
 }
 
-void add(Difference &difference, QString text, QByteArrayView before, QByteArrayView after)
+/// From the first to the last byte that masking has replaced.
+QByteArrayView hiddenPart(QByteArrayView exact, QByteArrayView masked)
 {
-    if (difference.fields.size() == mostFields) {
+    const auto first = std::ranges::mismatch(exact, masked).in1;
+    return {first, std::mismatch(exact.rbegin(), std::make_reverse_iterator(first), masked.rbegin(),
+                                 masked.rend())
+                       .first.base()};
+}
+
+void add(Difference &difference, QString text, QByteArrayView exactBefore,
+         QByteArrayView exactAfter)
+{
+    if (difference.fields.size() >= mostFields) {
         ++difference.more;
         return;
     }
+    const QByteArray before = maskValue(exactBefore.toByteArray(), text);
+    const QByteArray after = maskValue(exactAfter.toByteArray(), text);
     const auto from = before.isNull() || after.isNull() ? 0 : firstDifference(before, after);
     const auto shown = [from](QByteArrayView value) {
         return value.isNull() ? QByteArray() : cut(value, std::min(from, value.size() - 1));
@@ -76,6 +89,9 @@ void add(Difference &difference, QString text, QByteArrayView before, QByteArray
         text += u'\u2026';
     }
     difference.fields.append({text, shown(before), shown(after)});
+    if (before != after && before.count("***") == 1 && after.count("***") == 1
+        && hiddenPart(exactBefore, before) != hiddenPart(exactAfter, after))
+        difference.fields.append({text, "***", "***"});
 }
 
 /// For each field of `before` the index of the field with the same name in `after`; -1: none.
@@ -147,12 +163,13 @@ Difference documentDifference(const QByteArray &before, const QByteArray &after)
     const bool wasObject = read(before, old), isObject = read(after, now);
     if (!wasObject || !isObject) {
         if (before != after) {
-            const auto from = wasObject || isObject ? 0 : firstDifference(before, after);
+            const QByteArray was = maskValue(before), is = maskValue(after);
+            const auto from = wasObject || isObject ? 0 : firstDifference(was, is);
             const auto shown = [from](bool object, const QByteArray &text) {
                 return object ? QByteArray()
                               : cut(text, std::min(from, std::max<qsizetype>(text.size() - 1, 0)));
             };
-            difference.fields.append({{}, shown(wasObject, before), shown(isObject, after)});
+            difference.fields.append({{}, shown(wasObject, was), shown(isObject, is)});
         }
         return difference;
     }
@@ -173,7 +190,10 @@ QString differenceText(const Difference &difference)
     QStringList texts;
     for (const auto &[name, before, after] : difference.fields) {
         const QString was = QString::fromUtf8(before), is = QString::fromUtf8(after);
-        if (name.isNull())
+        if (!before.isEmpty() && before == after)
+            texts.append(name.isNull() ? DifferenceText::tr("a secret changed")
+                                       : DifferenceText::tr("%1 changed (secret)").arg(name));
+        else if (name.isNull())
             texts.append(before.isNull() ? DifferenceText::tr("no longer a JSON object: %1").arg(is)
                          : after.isNull()
                              ? DifferenceText::tr("now a JSON object; was: %1").arg(was)

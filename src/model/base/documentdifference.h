@@ -11,6 +11,7 @@ struct Instance;
 
 /// The change of one field of a document. The values are raw JSON (so 1.0 is not 1.00), and long
 /// ones are cut to where they differ. A null value: the field was not there, or is not any more.
+/// Secrets are masked, so equal values mean that a secret has changed.
 struct FieldChange
 {
     /// Null: the whole document has changed, and it was or is no JSON object. Then `before` and

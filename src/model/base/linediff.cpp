@@ -81,11 +81,13 @@ QString DiffLine::marked() const
     return (kind == Kind::Removed ? "- "_L1 : kind == Kind::Added ? "+ "_L1 : "  "_L1) + text;
 }
 
-QList<DiffLine> lineDiff(const QByteArray &before, const QByteArray &after)
+QList<DiffLine> lineDiff(const QByteArray &before, const QByteArray &after, Secrets secrets)
 {
     using Format = ValueText::Format;
     const Format first = ValueText::formatOf(before), second = ValueText::formatOf(after);
     const bool isHex = first == Format::Hex || second == Format::Hex;
+    if (isHex && secrets == Secrets::Masked)
+        return lineDiff(maskValue(before), maskValue(after), Secrets::Shown);
     const auto linesOf = [isHex](const QByteArray &value, Format format) {
         return value.isEmpty()
                    ? QStringList()
@@ -104,6 +106,19 @@ QList<DiffLine> lineDiff(const QByteArray &before, const QByteArray &after)
                   current.sliced(head, current.size() - head - tail));
     for (qsizetype i = old.size() - tail; i < old.size(); ++i)
         lines.append({DiffLine::Kind::Same, old[i]});
+    if (secrets == Secrets::Masked) { // only now, so that a changed secret shows as changed
+        const auto masked = [](const QStringList &exact) {
+            return QString::fromUtf8(maskValue(exact.join(u'\n').toUtf8())).split(u'\n');
+        };
+        const QStringList maskedOld = masked(old), maskedCurrent = masked(current);
+        qsizetype i = 0, j = 0;
+        for (DiffLine &line : lines) {
+            if (line.kind != DiffLine::Kind::Added)
+                line.text = maskedOld.value(i++);
+            if (line.kind != DiffLine::Kind::Removed)
+                line.text = maskedCurrent.value(j++);
+        }
+    }
     return shortened(lines);
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "base/secrets.h"
+
 #include <QList>
 #include <QString>
 
@@ -19,6 +21,7 @@ struct DiffLine
 
 /// The lines that differ between two values, in the form of ValueText, with a few unchanged ones
 /// around them. At most a few thousand lines. Pure; any thread.
-QList<DiffLine> lineDiff(const QByteArray &before, const QByteArray &after);
+QList<DiffLine> lineDiff(const QByteArray &before, const QByteArray &after,
+                         Secrets secrets = Secrets::Masked);
 
 } // namespace EtcdRegistry

@@ -26,7 +26,8 @@ ValueText::Format ValueText::formatOf(const QByteArray &value)
     const QByteArrayView trimmed = QByteArrayView(value).trimmed();
     if ((trimmed.startsWith('{') || trimmed.startsWith('[')) && !Json::fault(value))
         return hasLongLine(Json::indented(value)) ? Format::Hex : Format::Json;
-    const bool survives = plainLines(QString::fromUtf8(value)).toUtf8() == value;
+    const bool survives =
+        plainLines(QString::fromUtf8(value), wholeText, Secrets::Shown).toUtf8() == value;
     return survives && !hasLongLine(value) ? Format::Text : Format::Hex;
 }
 

@@ -57,6 +57,13 @@ public:
         return u'…' + plainText(QString::fromUtf8(json.mid(from - context, 4 * maxSize)), maxSize);
     }
 
+    /// The number tells values apart that differ only in a secret.
+    static QByteArray masked(const QString &field, const QByteArray &json, qsizetype number)
+    {
+        const QByteArray shown = maskValue(json, field);
+        return shown == json ? json : shown + " #" + QByteArray::number(number);
+    }
+
     static qsizetype commonSize(const QByteArray &a, const QByteArray &b)
     {
         return std::mismatch(a.begin(), a.end(), b.begin(), b.end()).first - a.begin();
@@ -82,10 +89,12 @@ public:
 
     static QString valuesText(const FieldDifference &field, size_t side)
     {
-        const QList<FieldDifference::Value> &values = field.values;
+        QList<FieldDifference::Value> values = field.values;
+        for (qsizetype i = 0; i < values.size(); ++i)
+            values[i].json = masked(field.name, values[i].json, i + 1);
         const qsizetype from = commonSize(values.first().json, values.value(1).json);
         QList<int> counts;
-        for (const FieldDifference::Value &each : values)
+        for (const FieldDifference::Value &each : field.values)
             counts += each.instances[side];
         return counted(counts, [&](qsizetype i) {
             return valueText(values[i].json, std::min(from, values[i].json.size()));
@@ -212,7 +221,9 @@ QList<DifferenceLine> linesOf(const ServiceDifference &service)
             };
             lines.append({address, {presence(instance[0]), presence(instance[1])}});
         }
-        for (const FieldChange &change : fields) {
+        for (FieldChange change : fields) {
+            change.before = Text::masked(change.name, change.before, 1);
+            change.after = Text::masked(change.name, change.after, 2);
             const qsizetype from = Text::commonSize(change.before, change.after);
             lines.append(
                 {ComparisonText::tr("%1: %2").arg(address, plainLine(change.name)),

@@ -11,6 +11,7 @@
 #include "model/base/documentdifference.h"
 #include "model/edit/edittexts.h"
 #include "model/rows/instancestate.h"
+#include "model/rows/registrytitles.h"
 #include "model/rows/rowoverlay.h"
 #include "model/rows/serviceid.h"
 
@@ -153,9 +154,7 @@ private:
         Instance edited = withValue(m_now, m_request.value.value_or(m_now.document));
         for (const EditRequest::Field &field : m_request.fields) {
             const Result<QByteArray> value =
-                withField(edited, field.path,
-                          field.isJson ? field.text.toUtf8()
-                                       : typedLikeField(edited, field.path, field.text));
+                withTypedField(edited, field.path, field.text, field.isJson);
             if (!value)
                 return end(Status::Refused, value.error().detail);
             edited = withValue(m_now, *value);
@@ -467,12 +466,21 @@ bool EditPlan::awaitsOwner() const
 
 EditPlan planEdits(const EditRequest &request, const EditSurvey &survey)
 {
+    const bool isMixed =
+        std::ranges::adjacent_find(request.instances, std::not_equal_to(), &Instance::registry)
+        != request.instances.end();
     const SurveyIndex index(survey);
     EditPlan plan;
     for (const Instance &instance : request.instances) {
         plan.steps.append(StepPlanner(request, survey, index, instance).plan());
         if (plan.steps.constLast().status == EditStep::Status::Planned) {
-            plan.notes += notesOf(plan.steps.constLast());
+            for (const QStringList notes = notesOf(plan.steps.constLast());
+                 const QString &note : notes)
+                plan.notes +=
+                    isMixed && !note.isEmpty()
+                        ? RegistryTitles().registry(plan.steps.constLast().edit.instance.registry)
+                              + ": "_L1 + note
+                        : note;
             plan.warnings += plan.steps.constLast().warnings;
         }
     }

@@ -16,7 +16,7 @@ struct EditRequest
     {
         QString path;
         QString text;
-        bool isJson = false; ///< else it takes the type of the field: see typedLikeField()
+        bool isJson = false; ///< else it takes the type of the field: see withTypedField()
     };
 
     Edit::Action action = Edit::Action::Edit; ///< not Delete

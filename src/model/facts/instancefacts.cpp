@@ -146,6 +146,8 @@ SeenTimes seenTimes(const LiveInstance &live, Instance::Clock::time_point now,
         const auto ago = duration_cast<milliseconds>(now - when);
         return timeText(wallTime.addMSecs(-ago.count()), wallTime);
     };
+    if (live.firstSeen == Instance::Clock::time_point()) // it has no key
+        return {u"–"_s, u"–"_s};
     const QString first = text(live.firstSeen);
     const bool hasChanged =
         live.changed != Instance::Clock::time_point() && live.changed > live.firstSeen;

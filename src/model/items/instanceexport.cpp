@@ -75,6 +75,7 @@ Json::Fields cellsOf(const Row &row, const InstanceTable &table, bool withRegist
             break;
         case InstanceColumn::UpFor:
             cells.append({u"seenForSeconds"_s, row.state == InstanceState::Down
+                                                       || row.firstSeen == BootClock::time_point()
                                                    ? unknown
                                                    : seconds(table.now - row.firstSeen)});
             break;
@@ -147,7 +148,8 @@ QByteArray instancesAs(const QString &suffix, const InstanceTable &table)
     for (const Row &row : table.rows) {
         QStringList values;
         for (const Json::Field &cell : cellsOf(row, table, withRegistry))
-            values.append(cell.value == unknown ? QString() : Json::text(cell.value));
+            values.append(cell.value == unknown ? QString()
+                                                : maskField(cell.name, Json::text(cell.value)));
         text += line(values).toUtf8();
     }
     return text;

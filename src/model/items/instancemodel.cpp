@@ -378,7 +378,7 @@ QString InstanceModel::text(const Row &row, int column) const
     case Url:
         return instance.url().isEmpty() ? instance.host() : instance.url();
     case UpFor:
-        if (row.state == InstanceState::Down)
+        if (row.state == InstanceState::Down || row.firstSeen == BootClock::time_point())
             return {};
         return row.older ? tr("> %1").arg(since(row.firstSeen)) : since(row.firstSeen);
     case LivesOn:
@@ -396,8 +396,10 @@ QString InstanceModel::text(const Row &row, int column) const
     case Store:
         return instance.api == Api::V2 ? u"v2"_s : u"v3"_s;
     default:
-        return column == registryColumn() ? m_titles.group(instance.registry, instance.nameSpace)
-                                          : columnText(row, m_fields[column - FixedColumns]);
+        if (column == registryColumn())
+            return m_titles.group(instance.registry, instance.nameSpace);
+        return maskField(m_fields[column - FixedColumns],
+                         columnText(row, m_fields[column - FixedColumns]));
     }
 }
 

@@ -2,6 +2,7 @@
 #include "model/journal/journalentry.h"
 
 #include "base/json.h"
+#include "base/secrets.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -178,7 +179,8 @@ Difference differenceOf(const QJsonObject &entry)
     for (const QJsonValue &value : fields) {
         const QJsonValue name = value["field"_L1];
         difference.fields.append({name.isString() ? u""_s + name.toString() : QString(),
-                                  bytes(value["before"_L1]), bytes(value["after"_L1])});
+                                  maskValue(bytes(value["before"_L1]), name.toString()),
+                                  maskValue(bytes(value["after"_L1]), name.toString())});
     }
     return difference;
 }
@@ -212,7 +214,7 @@ QByteArray JournalEntry::toJson() const
     }
     if (!registry.isNull())
         writer.text("registry", registry.toString());
-    writer.text("instance", instance);
+    writer.text("instance", maskSecrets(instance));
     if (ours)
         writer.raw("ours", "true");
     if (ownChange != OwnChange::None)

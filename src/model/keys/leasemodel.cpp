@@ -2,6 +2,7 @@
 #include "model/keys/leasemodel.h"
 
 #include "base/plaintext.h"
+#include "base/typedtext.h"
 #include "model/base/durationtext.h"
 #include "model/base/timetext.h"
 #include "model/keys/keytext.h"
@@ -86,6 +87,9 @@ void LeaseModel::finishRound(const std::optional<Error> &error)
 void LeaseModel::setFilter(const QString &text)
 {
     m_filter = text.trimmed();
+    if (const QString id = halfWidth(m_filter).remove(u'"').remove(u'\'');
+        !leaseIdsFromText(id).isEmpty())
+        m_filter = id;
     if (m_filter.startsWith("0x"_L1, Qt::CaseInsensitive) && !leaseIdsFromText(m_filter).isEmpty())
         m_filter.remove(0, 2);
     setRows(wantedRows());

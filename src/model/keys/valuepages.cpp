@@ -63,7 +63,8 @@ QString ValuePages::part(int index) const
     const qsizetype start = m_starts.at(index);
     QByteArray bytes = m_bytes.sliced(start, m_starts.value(index + 1, m_bytes.size()) - start);
     if (m_format != Format::Hex)
-        return plainLines(QString::fromUtf8(bytes.replace("\r\n", "\n")));
+        return plainLines(QString::fromUtf8(bytes.replace("\r\n", "\n")), wholeText,
+                          Secrets::Shown);
     QByteArrayList lines;
     for (qsizetype at = 0; at < bytes.size(); at += hexBytesPerLine) {
         QByteArray line = bytes.mid(at, hexBytesPerLine);

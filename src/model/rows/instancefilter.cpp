@@ -2,6 +2,8 @@
 #include "model/rows/instancefilter.h"
 
 #include "base/jsonpath.h"
+#include "base/plaintext.h"
+#include "base/typedtext.h"
 #include "layout/semantics.h"
 
 #include <QCoreApplication>
@@ -23,7 +25,8 @@ struct InstanceFilterText
 qsizetype closing(QStringView text, qsizetype from)
 {
     for (qsizetype at = from + 1; at < text.size(); ++at) {
-        if (text[at] == text[from] && text[at - 1] != u'\\')
+        const QChar c = text[from].unicode() < 0x80 ? text[at] : halfWidth(text[at]);
+        if (c == halfWidth(text[from]) && text[at - 1] != u'\\')
             return at;
     }
     return -1;
@@ -31,24 +34,32 @@ qsizetype closing(QStringView text, qsizetype from)
 
 bool isBracket(QChar c)
 {
-    return c == u'/' || c == u'"';
+    return c == u'/' || halfWidth(c) == u'"';
+}
+
+/// Matches a field name and its operator at the start of a half-width term.
+QRegularExpressionMatch matchField(const QString &term)
+{
+    static const QRegularExpression field(uR"(^(?|([\w.-]+)(!=|==?)|([^/": ][^: ]*)(:)))"_s,
+                                          QRegularExpression::UseUnicodePropertiesOption);
+    return field.match(term);
 }
 
 /// Cuts the next term off the text: a regular expression or a quoted text ends with its slash or
 /// quote, any other term at a blank. An unfinished one is a text like any other.
 QString takeTerm(QStringView &text)
 {
-    const qsizetype start = text.startsWith(u'!') ? 1 : 0;
-    qsizetype blank = text.indexOf(u' ');
-    if (blank < 0)
-        blank = text.size();
+    const qsizetype start = halfWidth(text[0]) == u'!' ? 1 : 0;
+    const qsizetype blank =
+        std::ranges::find_if(text, [](QChar c) { return c.isSpace(); }) - text.begin();
+    const QString word = halfWidth(text.first(blank).sliced(start).toString());
     qsizetype end = -1;
     if (text.size() > start && isBracket(text[start])) {
         end = closing(text, start);
-    } else if (const auto value = text.indexOf(u':', start) + 1;
+    } else if (const auto value = start + matchField(word).capturedLength();
                value > start + 1 && value < blank && isBracket(text[value])) {
         end = closing(text, value);
-        const bool isValue = end + 1 == text.size() || (end > 0 && text[end + 1] == u' ');
+        const bool isValue = end + 1 == text.size() || (end > 0 && text[end + 1].isSpace());
         if (!isValue || end == value + 1) // a path, or the two slashes of a URL
             end = -1;
     }
@@ -60,7 +71,22 @@ QString takeTerm(QStringView &text)
 
 bool isEnclosed(const QString &text, QChar in)
 {
-    return text.size() > 2 && text.startsWith(in) && text.endsWith(in);
+    return text.size() > 2 && isBracket(text.front()) && halfWidth(text.front()) == in
+           && halfWidth(text.back()) == in;
+}
+
+/// The paths of the nested fields that end with this name.
+QStringList pathsEndingIn(const PackedInstance &instance, const QString &name)
+{
+    QStringList paths;
+    const QString suffix = u'.' + name;
+    if (const Result<Json::Fields> fields = Json::flattened(fieldsOf(instance))) {
+        for (const Json::Field &field : *fields) {
+            if (field.name.endsWith(suffix, Qt::CaseInsensitive))
+                paths += field.name;
+        }
+    }
+    return paths;
 }
 
 /// Whether the text contains the needle, which is lower-case ASCII, in any case. Blocks of the text
@@ -188,6 +214,13 @@ bool InstanceFilter::Needle::is(const QString &text) const
     return text.compare(m_text, Qt::CaseInsensitive) == 0;
 }
 
+bool InstanceFilter::Needle::begins(const QString &text) const
+{
+    return text.startsWith(m_text, Qt::CaseInsensitive)
+           && (m_text.isEmpty() || text.size() == m_text.size()
+               || !text[m_text.size()].isLetterOrNumber());
+}
+
 // The limit lets `.*x` search the largest value that etcd accepts by default.
 InstanceFilter::Pattern::Pattern(const QString &text)
     : m_text(text)
@@ -213,16 +246,20 @@ Result<InstanceFilter> InstanceFilter::parse(const QString &text)
     while (!rest.isEmpty()) {
         Term term;
         QString text = takeTerm(rest);
-        if (text.startsWith(u'!')) {
+        term.typed = text;
+        if (halfWidth(text[0]) == u'!') {
             term.negated = true;
             text.remove(0, 1);
         }
         if (text.isEmpty())
             continue; // "!" alone: the term is still being typed
         QString wanted = text;
-        if (const auto colon = text.indexOf(u':'); colon > 0 && !isBracket(text[0])) {
-            term.field = text.first(colon);
-            wanted = text.sliced(colon + 1);
+        if (const auto match = matchField(halfWidth(text)); match.hasMatch()) {
+            term.field = text.first(match.capturedLength(1)).replace(u'。', u'.');
+            term.lastName = Needle(term.field.section(u'.', -1) + u'"');
+            term.isPrefix = match.captured(2) != u':';
+            term.negated ^= match.captured(2) == "!="_L1;
+            wanted = text.sliced(match.capturedEnd());
         }
         if (isEnclosed(wanted, u'/')) {
             term.pattern = Pattern(wanted.sliced(1).chopped(1));
@@ -240,8 +277,9 @@ Result<InstanceFilter> InstanceFilter::parse(const QString &text)
             term.isWhole =
                 !wanted.isEmpty() && term.field.compare(u"port"_s, Qt::CaseInsensitive) == 0;
         }
-        term.text = Needle(text);
-        term.value = Needle(wanted);
+        term.spellings.append({Needle(text), Needle(wanted)});
+        if (halfWidth(text) != text)
+            term.spellings.append({Needle(halfWidth(text)), Needle(halfWidth(wanted))});
         filter.m_terms.append(term);
     }
     return filter;
@@ -282,11 +320,11 @@ bool InstanceFilter::matches(const Term &term, const Row &row)
 {
     const PackedInstance &instance = *row.instance;
     if (!term.field.isEmpty()) {
-        const QString text = fieldText(row, term.field);
+        const QString text = term.textOf(row);
         if (!text.isNull() && term.isIn(text))
             return true;
         if (term.isWhole && term.field.compare("host"_L1, Qt::CaseInsensitive) == 0
-            && term.value.is(instance.hostname()))
+            && term.isIn(instance.hostname()))
             return true;
     }
     if (!term.pattern.text().isEmpty()) {
@@ -297,25 +335,68 @@ bool InstanceFilter::matches(const Term &term, const Row &row)
                        return term.pattern.isIn(text);
                });
     }
-    return anyText(instance, [&](auto text) { return term.text.isIn(text); });
+    return std::ranges::any_of(term.spellings, [&](const Spelling &each) {
+        return anyText(instance, [&](auto text) { return each.text.isIn(text); });
+    });
+}
+
+QString InstanceFilter::Term::textOf(const Row &row) const
+{
+    QString text = fieldText(row, field);
+    if (!text.isNull() || !lastName.isIn(row.instance->documentView()))
+        return text;
+    const QStringList paths = pathsEndingIn(*row.instance, field);
+    return paths.size() == 1 ? documentText(*row.instance, paths.first()) : QString();
 }
 
 bool InstanceFilter::Term::isIn(const QString &fieldText) const
 {
-    return !pattern.text().isEmpty() ? pattern.isIn(fieldText)
-           : isWhole                 ? value.is(fieldText)
-                                     : value.isIn(QStringView(fieldText));
+    if (!pattern.text().isEmpty())
+        return pattern.isIn(fieldText);
+    return std::ranges::any_of(spellings, [&](const Spelling &each) {
+        return isWhole    ? each.value.is(fieldText)
+               : isPrefix ? each.value.begins(fieldText)
+                          : each.value.isIn(QStringView(fieldText));
+    });
 }
 
-QStringList InstanceFilter::unknownFields(const Rows &rows) const
+QString InstanceFilter::Term::hint(const Rows &rows) const
 {
-    QStringList unknown;
-    for (const Term &term : m_terms) {
-        const auto has = [&](const Row &row) { return !fieldText(row, term.field).isNull(); };
-        if (!term.field.isEmpty() && !term.negated && !std::ranges::any_of(rows, has))
-            unknown.append(term.field);
+    const QString word = halfWidth(typed).toUpper();
+    if (word == "AND"_L1 || word == "&&"_L1 || word == "&"_L1)
+        return InstanceFilterText::tr("Leave out %1: all terms must match anyway.").arg(typed);
+    const bool isLiteral = pattern.text().isEmpty() && !word.endsWith(u'"');
+    if (word == "OR"_L1 || (isLiteral && word.contains(u'|')))
+        return InstanceFilterText::tr("For alternatives, write /a|b/ or field:/a|b/.");
+    if (word == "NOT"_L1 || word.startsWith(u'-'))
+        return InstanceFilterText::tr("To exclude matches, write !%1.")
+            .arg(word == "NOT"_L1 ? u"a"_s : typed.sliced(1));
+    if (word.contains("***"_L1))
+        return InstanceFilterText::tr("*** stands for a hidden secret. Search for another part.");
+    if (isLiteral && word.contains(u'*'))
+        return InstanceFilterText::tr(
+            "* is not a wildcard. Leave it out, or write a regular expression such as /a.*b/.");
+    if (word == "="_L1 || word == "=="_L1 || word == "!="_L1 || word == ":"_L1)
+        return InstanceFilterText::tr("Write field:value without spaces.");
+    const auto hasField = [this](const Row &row) { return !textOf(row).isNull(); };
+    if (field.isEmpty() || negated || rows.isEmpty() || std::ranges::any_of(rows, hasField))
+        return {};
+    for (const Row &row : rows) {
+        if (const QStringList paths = pathsEndingIn(*row.instance, field); paths.size() > 1)
+            return InstanceFilterText::tr("%1 is ambiguous: write %2 or %3.")
+                .arg(field, paths[0], paths[1]);
     }
-    return unknown;
+    return InstanceFilterText::tr("No instance has the field %1.").arg(field);
+}
+
+QStringList InstanceFilter::hints(const Rows &rows) const
+{
+    QStringList hints;
+    for (const Term &term : m_terms)
+        hints += plainLine(term.hint(rows));
+    hints.removeAll(QString());
+    hints.removeDuplicates();
+    return hints;
 }
 
 QString documentText(const PackedInstance &instance, const QString &field)

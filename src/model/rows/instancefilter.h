@@ -21,7 +21,8 @@ namespace EtcdRegistry {
 ///   field:value   this field of the document (or state, held, store, layout, service, namespace,
 ///                 key, host, port, url) contains the value; or the whole term is found like a
 ///                 text. A port must be the same number; held is yes or no
-///   a.b:value     a nested field: see Json::valueAt()
+///   a.b:value     a nested field: see Json::valueAt(). b:value works if only one path ends in b
+///   field=value   this field is the value, or continues it after punctuation; also == and !=
 ///   field:"value" this field is exactly the value, which may contain blanks; "text" alone: as text
 ///   field:/regex/ this field matches the regular expression
 ///   !term         the term does not match
@@ -38,8 +39,9 @@ public:
     /// Empty unless a regular expression has needed too many steps for a text, in this filter or a
     /// copy. From then on nothing matches.
     QString fault() const;
-    /// Fields that the terms ask for, except those with a !, and that none of these rows has.
-    QStringList unknownFields(const Rows &rows) const;
+    /// For a filter that matches nothing: sentences about syntax that it does not have, and about
+    /// fields that none of these rows has. Pass no rows to skip that search.
+    QStringList hints(const Rows &rows) const;
 
     /// Has the processor load the data of the rows that come after row `i`, as filtering many rows
     /// mostly waits for memory. Call it before matches() of row `i`.
@@ -60,6 +62,7 @@ private:
         bool isIn(QStringView text) const;
         bool isIn(QByteArrayView utf8) const;
         bool is(const QString &text) const;
+        bool begins(const QString &text) const; ///< and ends with a word of it
 
         bool operator==(const Needle &) const = default;
 
@@ -87,15 +90,27 @@ private:
         QRegularExpression m_regex;
         std::shared_ptr<std::atomic_bool> m_hasGivenUp;
     };
+    struct Spelling
+    {
+        Needle text; ///< the whole term
+        Needle value;
+
+        bool operator==(const Spelling &) const = default;
+    };
+
     struct Term
     {
+        QString typed;
         bool negated = false;
-        Needle text;
-        QString field; ///< empty: anywhere
-        Needle value;
+        QString field;             ///< empty: anywhere
+        Needle lastName;           ///< of the field: a document without it need not be parsed
+        QList<Spelling> spellings; ///< as typed, and in half-width characters
+        bool isPrefix = false;
         bool isWhole = false; ///< the field must equal the value, not just contain it
         Pattern pattern;
 
+        QString textOf(const Row &row) const; ///< of the field; null: none
+        QString hint(const Rows &rows) const;
         bool isIn(const QString &fieldText) const;
         bool operator==(const Term &) const = default;
     };

@@ -11,7 +11,7 @@ std::optional<QUrl> webUrl(const QString &text)
 {
     constexpr qsizetype longest = 2000; // that every browser accepts
     if (!text.startsWith(u"http"_s, Qt::CaseInsensitive) || text.size() > longest
-        || plainText(text) != text)
+        || plainText(text, wholeText, Secrets::Shown) != text)
         return {};
     const QUrl url(text, QUrl::StrictMode);
     const bool isWeb = url.isValid() && !url.host().isEmpty()

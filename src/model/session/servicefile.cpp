@@ -48,6 +48,12 @@ Result<StoredServices> readStoredServices(const QString &path)
         if (id.registry.isNull())
             return failure(
                 invalidClusterFile(path, ServiceFile::tr("a service has no valid registry")));
+        if ((entry.contains("minimum"_L1) && entry["minimum"_L1].toInt(-1) < 0)
+            || (entry.contains("optional"_L1) && !entry["optional"_L1].isBool()))
+            return failure(invalidClusterFile(
+                path,
+                ServiceFile::tr("%1: minimum must be a whole number, and optional true or false")
+                    .arg(quotable(id.name))));
         stored.services[id] = entry;
     }
     return stored;

@@ -9,6 +9,7 @@
 #include "model/session/servicefile.h"
 #include "model/session/settingsfile.h"
 
+#include <QCoreApplication>
 #include <QCryptographicHash>
 #include <QStandardPaths>
 
@@ -58,6 +59,15 @@ HistoryOptions Settings::historyOptions() const
             .maxDays = journalDays.value()};
 }
 
+QStringList Settings::problems() const
+{
+    QStringList problems = m_store.problems();
+    if (!problems.isEmpty() && !journalIsKept.value())
+        problems += QCoreApplication::translate("EtcdRegistry::SettingsStore",
+                                                "The history is not kept on disk.");
+    return problems;
+}
+
 Settings::Settings()
     : Settings(settingsFile())
 {
@@ -92,6 +102,10 @@ Settings::Settings(const QString &file)
     , currentTab(m_store, "window/currentTab"_L1)
     , lastView(m_store, "views/last/"_L1)
 {
+    // A privacy setting that can't be read counts as the private choice.
+    journalIsKept.setDefault(!journalIsKept.isUnclear() && !journalFolder.isUnclear()
+                             && !journalDays.isUnclear());
+    masked.setDefault(masked.isUnclear());
     // The first release had one view for all connections.
     for (const auto &[legacy, key] :
          {std::pair("browser/columns"_L1, "views/last/columns"_L1),

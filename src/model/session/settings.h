@@ -22,15 +22,18 @@ public:
         : m_store(store)
         , m_key(std::move(key))
         , m_byDefault(std::move(byDefault))
-    {}
+    {
+        m_store.declare(m_key, QMetaType::fromType<T>());
+    }
 
     /// The default where the file has nothing, or something of another type.
     T value() const
     {
-        QVariant value = m_store.values().value(m_key);
-        return value.isValid() && value.convert(QMetaType::fromType<T>()) ? value.value<T>()
-                                                                          : m_byDefault;
+        const QVariant value = m_store.value(m_key, QMetaType::fromType<T>());
+        return value.isValid() ? value.value<T>() : m_byDefault;
     }
+    void setDefault(const T &value) { m_byDefault = value; }
+    bool isUnclear() const { return m_store.isUnclear(m_key); }
     bool isSet() const { return m_store.values().contains(m_key); }
     void set(const T &value) { m_store.set(m_key, QVariant::fromValue(value)); }
     /// Calls the function after each set() of another value, for as long as the context lives.
@@ -95,6 +98,7 @@ public:
 
     static QString defaultJournalFolder(); ///< the same for both programs
     HistoryOptions historyOptions() const;
+    QStringList problems() const; ///< of the file, and their effect on the history; sentences
 
     /// These change `recent`, and keep the entries that other windows have added.
     void addRecent(const QString &connection);

@@ -2,6 +2,7 @@
 #include "model/session/settingsstore.h"
 
 #include "base/sentence.h"
+#include "base/typedtext.h"
 #include "base/userfile.h"
 #include "model/base/savefile.h"
 
@@ -21,14 +22,16 @@ Result<QVariantMap> readIni(const QString &file)
 {
     if (!QFile::exists(file))
         return QVariantMap();
-    const Result<QByteArray> text = readUserFile(file, FileKind::Settings);
-    if (!text)
-        return text.error();
+    const Result<QByteArray> read = readUserFile(file, FileKind::Settings);
+    if (!read)
+        return read.error();
+    static const QRegularExpression hashComment(uR"((?m)^[ \t]*#.*)"_s); // unknown to QSettings
+    const QByteArray text = QString::fromUtf8(*read).remove(hashComment).toUtf8();
     // QSettings reads only files, and only UTF-8.
     QTemporaryFile converted;
-    const bool isConverted = text->size() != QFileInfo(file).size();
+    const bool isConverted = text.size() != QFileInfo(file).size();
     if (isConverted
-        && !(converted.open() && converted.write(*text) == text->size() && converted.flush())) {
+        && !(converted.open() && converted.write(text) == text.size() && converted.flush())) {
         return Error{.code = Error::Code::InvalidArgument,
                      .detail = SettingsStore::tr("Can't convert %1 to UTF-8: %2.")
                                    .arg(QDir::toNativeSeparators(file),
@@ -37,6 +40,13 @@ Result<QVariantMap> readIni(const QString &file)
     const QSettings ini(isConverted ? converted.fileName() : file, QSettings::IniFormat);
     QVariantMap values;
     const QStringList keys = ini.allKeys();
+    if (ini.status() == QSettings::FormatError) {
+        return Error{.code = Error::Code::InvalidArgument,
+                     .detail =
+                         SettingsStore::tr(
+                             "Can't read %1: each line must be [section], key=value or a comment.")
+                             .arg(QDir::toNativeSeparators(file))};
+    }
     for (const QString &key : keys) {
         const QVariant value = ini.value(key);
         values.insert(key, value.isValid() ? value : QStringList()); // see iniValue()
@@ -100,6 +110,7 @@ SettingsStore::SettingsStore(const QString &file)
         m_values = *stored;
     else
         m_error = tr("Default settings are used. %1").arg(stored.error().detail);
+    m_isUnreadable = !m_error.isEmpty();
     m_saveTimer.setSingleShot(true);
     connect(&m_saveTimer, &QTimer::timeout, this, &SettingsStore::save);
 }
@@ -130,6 +141,57 @@ void SettingsStore::reload(const QString &key)
 {
     if (const auto stored = readIni(m_file); m_unsaved.isEmpty() && stored && stored->contains(key))
         m_values.insert(key, stored->value(key));
+}
+
+QVariant SettingsStore::value(const QString &key, QMetaType type) const
+{
+    QVariant value = m_values.value(key);
+    if (type.id() != QMetaType::Bool)
+        return value.convert(type) ? value : QVariant();
+    const std::optional<bool> isTrue = parseBoolean(value.toString());
+    return isTrue ? *isTrue : QVariant();
+}
+
+bool SettingsStore::isUnknown(const QString &key) const
+{
+    // Their keys are generated, or belong to the first release.
+    static const QRegularExpression openGroups(
+        u"^(views/(kept|.*/)|(clusters|registries|notifications|shortcuts|browser|instances|window)/)"_s);
+    return !m_types.contains(key) && !key.contains(openGroups);
+}
+
+bool SettingsStore::isUnclear(const QString &key) const
+{
+    if (m_values.contains(key))
+        return !value(key, m_types.value(key)).isValid();
+    const auto stem = [](const QString &path) { return path.section(u'/', -1).left(2).toLower(); };
+    return m_isUnreadable
+           || std::any_of(m_values.keyBegin(), m_values.keyEnd(), [&](const QString &other) {
+                  return isUnknown(other)
+                         && (stem(other) == stem(key)
+                             || other.startsWith(key.section(u'/', 0, 0), Qt::CaseInsensitive));
+              });
+}
+
+QStringList SettingsStore::problems() const
+{
+    constexpr qsizetype maxProblems = 5;
+    const QString file = QDir::toNativeSeparators(m_file);
+    QStringList problems(m_error.isEmpty() ? 0 : 1, m_error);
+    for (auto key = m_values.keyBegin(); key != m_values.keyEnd() && problems.size() < maxProblems;
+         ++key) {
+        const int type = m_types.value(*key).id();
+        if (isUnknown(*key))
+            problems +=
+                tr("%1: there is no setting %2. Correct or remove it.").arg(file, quotable(*key));
+        else if (type == QMetaType::Bool && isUnclear(*key))
+            problems += tr("%1: %2 must be true or false.").arg(file, *key);
+        else if (type == QMetaType::Int && isUnclear(*key))
+            problems += tr("%1: %2 must be a whole number.").arg(file, *key);
+        else if (type == QMetaType::QString && isUnclear(*key))
+            problems += tr("%1: put the value of %2 in double quotes.").arg(file, *key);
+    }
+    return problems;
 }
 
 bool SettingsStore::save()

@@ -32,6 +32,15 @@ public:
     /// Takes the value of a key from the file, unless there are unsaved changes.
     void reload(const QString &key);
 
+    /// Registers a known key, for problems().
+    void declare(const QString &key, QMetaType type) { m_types.insert(key, type); }
+    QVariant value(const QString &key,
+                   QMetaType type) const; ///< invalid: absent or not of that type
+    /// Whether the file may be meant to set this key, but does not do so readably.
+    bool isUnclear(const QString &key) const;
+    /// error(), and a sentence for each invalid value and unknown key.
+    QStringList problems() const;
+
     bool save();                                     ///< now; false: see error()
     const QString &error() const { return m_error; } ///< of loading, or of the last save
 
@@ -41,9 +50,12 @@ Q_SIGNALS:
 
 private:
     QString write() const;
+    bool isUnknown(const QString &key) const;
 
     QString m_file;
     QVariantMap m_values;
+    QHash<QString, QMetaType> m_types;
+    bool m_isUnreadable = false;
     QList<Edit> m_unsaved;
     QString m_error;
     QTimer m_saveTimer;

@@ -1,0 +1,258 @@
+// SPDX-License-Identifier: MIT
+#include "base/secrets.h"
+
+#include "base/json.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+namespace {
+
+constexpr auto secretMask = "***"_L1;
+
+bool isSecretName(QStringView name)
+{
+    // The look-ahead exempts tokenizer, and names about a secret, such as token_url.
+    static const QRegularExpression secret(
+        u"(?i:(pass(word|wd|phrase)|secret|token|credential|authorization|pwd"
+        "|(api|app|auth|access|private|secret|signing|encryption)[-_ ]?key)s?+)"
+        "(?![a-z]|[-_]?(?i:file|path|ur[il]|name|ttl|type|endpoint|expir))"
+        "|((^|[-_.])(?i:pass)|Pass)$|密码|密钥|令牌"_s);
+    return name.toString().contains(secret);
+}
+
+bool isNameCharacter(QChar c)
+{
+    return c.isLetterOrNumber() || c == u'_' || c == u'-' || c == u'.';
+}
+
+bool hidesNothing(QStringView value)
+{
+    return value.isEmpty() || value == u"null" || value == u"true" || value == u"false";
+}
+
+/// The index of the @ after the login of the URL whose authority begins at `from`; -1: none.
+/// People leave / ? # and @ unescaped in passwords, so only a complete host ends the search.
+qsizetype endOfLogin(QStringView text, qsizetype from)
+{
+    qsizetype end = -1, colon = -1;
+    bool isHost = true;
+    for (qsizetype i = from; i < text.size() && text[i] > u' ' && text[i] != u'"'; ++i) {
+        const QChar c = text[i];
+        if (text.sliced(i).startsWith(u"://") || text.sliced(i).startsWith(uR"(:\/\/)")
+            || (QStringView(u"/?#").contains(c) && (end >= 0 || (isHost && colon != i - 1))))
+            break;
+        if (c == u'@')
+            end = i;
+        else if (c == u':' && colon < 0 && text[from] != u'[')
+            colon = i;
+        else if (colon >= 0 && !c.isDigit())
+            isHost = false;
+        i += c == u'\\' && !text.sliced(i + 1).startsWith(u'/')
+             && !text.sliced(i + 1).startsWith(u'@');
+    }
+    return end;
+}
+
+class SecretMasker
+{
+public:
+    SecretMasker(const QString &text, bool hasSettingLines)
+        : m_text(text)
+        , m_hasSettingLines(hasSettingLines)
+    {}
+
+    QString run(bool isSecretJson = false)
+    {
+        if (isSecretJson)
+            hideJson(0, 0);
+        for (qsizetype i = 0; i < m_text.size(); i = std::max(i + 1, m_copied)) {
+            if (at(i) == u'@')
+                hideBareLogin(i);
+            else if (at(i) == u':' && (startsAt(i, u"://") || startsAt(i, uR"(:\/\/)")))
+                hideUrlPassword(i + (at(i + 1) == u'/' ? 3 : 5));
+            else if (at(i) == u':' || at(i) == u'=')
+                hideNamedValue(i);
+        }
+        return m_copied == 0 ? m_text : m_result + m_text.sliced(m_copied);
+    }
+
+private:
+    QChar at(qsizetype i) const { return i >= 0 && i < m_text.size() ? m_text[i] : QChar(); }
+    QStringView part(qsizetype from, qsizetype to) const
+    {
+        return QStringView(m_text).mid(from, to - from);
+    }
+    bool startsAt(qsizetype i, QStringView text) const { return part(i, i + text.size()) == text; }
+
+    /// The first index, going by `step`, whose character fails the test or is already copied.
+    template <typename Test>
+    qsizetype skip(qsizetype i, int step, Test test) const
+    {
+        while (i >= m_copied && i < m_text.size() && test(m_text[i]))
+            i += step;
+        return i;
+    }
+    qsizetype skipAll(qsizetype i, int step, QStringView set) const
+    {
+        return skip(i, step, [set](QChar c) { return set.contains(c); });
+    }
+    qsizetype skipTo(qsizetype i, int step, QStringView set) const
+    {
+        return skip(i, step, [set](QChar c) { return c >= u' ' && !set.contains(c); });
+    }
+
+    /// Leaves the backslashes that escape the delimiter.
+    qsizetype endOfWord(qsizetype i, QStringView delimiters) const
+    {
+        return skipAll(skipTo(i, 1, delimiters) - 1, -1, u"\\") + 1;
+    }
+
+    void hide(qsizetype from, qsizetype to, const QString &quote = {})
+    {
+        if (from < m_copied || from >= to || hidesNothing(part(from, to)))
+            return;
+        m_result.append(part(m_copied, from)).append(quote + secretMask + quote);
+        m_copied = to;
+    }
+
+    void hideUrlPassword(qsizetype from)
+    {
+        const qsizetype end = endOfLogin(m_text, from);
+        const qsizetype colon = end < 0 ? -1 : part(from, end).indexOf(u':');
+        if (colon >= 0)
+            hide(from + colon + 1, end);
+    }
+
+    /// user:password@host:port, and MySQL's user:password@tcp(host)
+    void hideBareLogin(qsizetype sign)
+    {
+        const qsizetype host = skip(sign + 1, 1, isNameCharacter);
+        const qsizetype port = skipAll(host + 1, 1, u"0123456789");
+        if (at(host) != u'('
+            && (at(host) != u':' || port == host + 1 || at(port).isLetter() || at(port) == u'@'))
+            return;
+        qsizetype from = sign;
+        while (from > m_lastLogin && at(from - 1) > u' '
+               && !QStringView(u"\",/").contains(at(from - 1)))
+            --from;
+        m_lastLogin = port;
+        if (const qsizetype colon = part(from, sign).indexOf(u':'); colon >= 0)
+            hide(from + colon + 1, sign);
+    }
+
+    void hideNamedValue(qsizetype separator)
+    {
+        const qsizetype last = skipAll(separator - 1, -1, u" \t\r\n");
+        if (at(separator) == u':' && at(last) == u'"') {
+            const qsizetype end = skipAll(last - 1, -1, u"\\") + 1;
+            if (separator >= m_jsonEnd && isSecretName(part(skipTo(end - 1, -1, u"\"") + 1, end)))
+                hideJson(separator + 1, last - end);
+            return;
+        }
+        const qsizetype before = skip(last, -1, isNameCharacter);
+        const bool isLine = m_hasSettingLines && at(skipAll(before, -1, u" \t-")) < u' '
+                            && at(separator + 1) == u' ';
+        if ((!isLine && at(separator) != u'=') || !isSecretName(part(before + 1, last + 1)))
+            return;
+        const qsizetype from = separator + (isLine ? 2 : 1);
+        if (isLine)
+            hide(from, skipTo(from, 1, {}));
+        else if (at(from) == u'\'')
+            hide(from + 1, endOfWord(from + 1, u"'\""));
+        else if (startsAt(from, uR"(\")") || (at(from) == u'"' && isNameCharacter(at(from + 1))))
+            hideJson(from, at(from) == u'"' ? 0 : 1);
+        else
+            hide(from, endOfWord(from, u" &;\""));
+    }
+
+    /// Hides the strings and numbers of one value. In JSON within a JSON string, each quote has
+    /// `escapes` backslashes before it.
+    void hideJson(qsizetype i, qsizetype escapes)
+    {
+        const QString quote = QString(escapes, u'\\') + u'"';
+        int depth = 0;
+        do {
+            i = skipAll(i, 1, u" \t\r\n,:");
+            if (startsAt(i, quote)) {
+                const qsizetype from = i + quote.size();
+                const qsizetype end = endOfString(from, escapes);
+                i = startsAt(end, quote) ? end + quote.size() : end;
+                if (depth == 0 || at(skipAll(i, 1, u" \t\r\n")) != u':')
+                    hide(from, end);
+            } else if (at(i) == u'"') {
+                break; // the end of the enclosing string
+            } else if (isNameCharacter(at(i))) {
+                const qsizetype end = skipTo(i, 1, u" ,]}\"\\");
+                hide(std::exchange(i, end), end, quote);
+            } else {
+                depth += int(at(i) == u'{' || at(i) == u'[') - int(at(i) == u'}' || at(i) == u']');
+                i += at(i) == u'\\' ? 2 : 1;
+            }
+        } while (depth > 0 && i < m_text.size());
+        m_jsonEnd = i;
+    }
+
+    qsizetype endOfString(qsizetype i, qsizetype escapes) const
+    {
+        for (qsizetype slashes = 0; at(i) >= u' '; ++i) {
+            if (at(i) == u'"' && slashes % 2 == 0)
+                return i;
+            if (at(i) == u'"' && slashes % (2 * escapes + 2) == escapes)
+                return i - escapes;
+            slashes = at(i) == u'\\' ? slashes + 1 : 0;
+        }
+        return i;
+    }
+
+    const QString &m_text;
+    const bool m_hasSettingLines;
+    QString m_result;
+    qsizetype m_copied = 0; ///< m_result stands for the text up to here
+    // No part is searched twice.
+    qsizetype m_lastLogin = 0;
+    qsizetype m_jsonEnd = 0;
+};
+
+} // namespace
+
+QString maskSecrets(const QString &text)
+{
+    const bool mayHaveOne = text.contains(u'@') || text.contains(u'=') || text.contains(u'"');
+    return mayHaveOne ? SecretMasker(text, false).run() : text;
+}
+
+QString maskField(const QString &path, const QString &text)
+{
+    return !hidesNothing(text) && isSecretName(path) ? secretMask : maskSecrets(text);
+}
+
+QByteArray maskValue(const QByteArray &value, const QString &path)
+{
+    if (value.isEmpty())
+        return value;
+    const bool isSecret = !path.isEmpty() && isSecretName(path);
+    if (isSecret && Json::fault(value))
+        return secretMask.data();
+    const bool isUtf8 = QByteArrayView(value).isValidUtf8();
+    const QString text = isUtf8 ? QString::fromUtf8(value) : QString::fromLatin1(value);
+    const QString masked = SecretMasker(text, true).run(isSecret);
+    return masked == text ? value : isUtf8 ? masked.toUtf8() : masked.toLatin1();
+}
+
+QString withoutLogin(const QString &address)
+{
+    if (!address.contains(u'@') || address.startsWith("unix:"_L1))
+        return address;
+    const qsizetype scheme = address.indexOf("://"_L1);
+    const qsizetype from = scheme < 0 ? 0 : scheme + 3;
+    const qsizetype end = endOfLogin(address, from);
+    // Without a colon, it may be a protocol as in tcp@host.
+    if (end < 0 || !address.first(end).contains(u':'))
+        return address;
+    return address.first(from) + address.sliced(end + 1);
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: MIT
+#include "await.h"
+#include "etcdcluster.h"
+#include "gui/browser/instancecolumns.h"
+#include "model/history/history.h"
+#include "model/history/report.h"
+#include "model/items/instanceexport.h"
+#include "model/journal/journalexport.h"
+#include "model/keys/keytext.h"
+#include "model/rows/instancecolumn.h"
+#include "rawkeys.h"
+#include "testmain.h"
+#include "testwindow.h"
+
+#include <QAbstractItemView>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QTest>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace SecretViewsTests {
+
+/// Of hidden widgets too.
+static QStringList textsOf(const QWidget &window)
+{
+    QStringList texts;
+    for (const auto widgets = window.findChildren<QWidget *>(); const QWidget *widget : widgets) {
+        for (const char *name :
+             {"text", "plainText", "toolTip", "accessibleName", "accessibleDescription"})
+            texts += widget->property(name).toString();
+        const auto *view = qobject_cast<const QAbstractItemView *>(widget);
+        const QAbstractItemModel *model = view ? view->model() : nullptr;
+        for (int cell = 0; model && cell < model->rowCount() * model->columnCount(); ++cell) {
+            for (const int role : {Qt::DisplayRole, Qt::ToolTipRole, Qt::AccessibleTextRole,
+                                   Qt::AccessibleDescriptionRole})
+                texts += model->index(cell / model->columnCount(), cell % model->columnCount())
+                             .data(role)
+                             .toString();
+        }
+    }
+    return texts;
+}
+
+/// A planted secret is in no view until it is revealed.
+class TestSecretViews : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void hidesARotatedSecret();
+};
+
+void TestSecretViews::hidesARotatedSecret()
+{
+    EtcdCluster etcd({.v2 = false});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    const qint64 lease = RawKeys::grant(etcd, 600);
+    const auto put = [&](const QByteArray &id, const QByteArray &secret) {
+        const QByteArray document =
+            "{'id':'ID','name':'db','version':'v1','metadata':{'token':'SECRET'},'endpoints':['grpc://me:SECRET@169.254.0.1:5']}"_ba
+                .replace('\'', '"')
+                .replace("ID", id)
+                .replace("SECRET", secret);
+        return RawKeys::put(etcd, "/microservices/db/" + id, document, lease);
+    };
+    QVERIFY(put("1", "MARK1") && put("2", "MARK1"));
+    const TestWindow window;
+    window->resize(1440, 900);
+    QVERIFY(window.open(etcd.connectionString()));
+    Session &session = *window->session();
+    QTRY_VERIFY(session.knowsPast());
+    QVERIFY(put("1", "MARK2")
+            && RawKeys::put(etcd, "/microservices/db/2", "{\"token\":\"MARK3", lease));
+    const auto shown = [&window] { return textsOf(*window.operator->()); };
+    QTRY_VERIFY(shown().join(u' ').contains("metadata.token changed (secret)"_L1)
+                && shown().join(u' ').contains("no longer a JSON"_L1));
+    window->findChild<InstanceColumns *>()->setFields({u"metadata.token"_s, u"metadata"_s});
+
+    const std::pair<const char *, QString> views[]{{"showHosts", u"169.254.0.1"_s},
+                                                   {"showProblems", u"link-local"_s},
+                                                   {"showHistory", u"joined with version"_s},
+                                                   {"showLeases", leaseIdText(lease)},
+                                                   {"showInstances", u"me:***@"_s}};
+    for (const auto &[action, expected] : views) {
+        window.trigger(action);
+        QTRY_VERIFY2(!shown().filter(expected).isEmpty(), action);
+        for (const auto tables = window->findChildren<QAbstractItemView *>();
+             QAbstractItemView * table : tables) {
+            for (int row = table->isVisible() ? table->model()->rowCount() - 1 : -1; row >= 0;
+                 --row) {
+                table->setCurrentIndex(table->model()->index(row, 0));
+                drainEvents();
+                QCOMPARE(shown().filter(u"MARK"_s).join(u'\n'), QString());
+            }
+        }
+    }
+    auto *instances = child<QAbstractItemView>(window.page(), u"instances"_s);
+    instances->setCurrentIndex(instances->model()->index(0, 0));
+    const auto revealButton = [&window]() -> QPushButton * {
+        const auto buttons = window->findChildren<QPushButton *>(u"revealButton"_s);
+        const auto found = std::ranges::find_if(buttons, &QWidget::isVisible);
+        return found == buttons.end() ? nullptr : *found;
+    };
+    for (const char *next : {"showKey", "present"}) {
+        QTRY_VERIFY(revealButton());
+        QCOMPARE(shown().filter(u"MARK"_s).join(u'\n'), QString());
+        revealButton()->click();
+        QTRY_COMPARE(shown().filter(u"MARK"_s).size(), 1);
+        revealButton()->click();
+        window.trigger(next);
+    }
+    QCOMPARE(shown().filter(u"MARK"_s).join(u'\n'), QString());
+
+    const QString report = markdownReport(*await(session.history().span({})), {}, {});
+    QVERIFY2(report.contains("(secret)"_L1) && !report.contains("MARK"_L1), qPrintable(report));
+    const InstanceTable table{
+        session.rows(),
+        {InstanceColumn::Host, InstanceColumn::Url, InstanceColumn::FixedColumns},
+        {u"metadata.token"_s}};
+    QCOMPARE(instancesAs(u"csv"_s, table).count("MARK"), 0);
+    QCOMPARE(instancesAs(u"json"_s, table).count("MARK"), 2);
+
+    // A key that a drain deleted was never seen.
+    Row drained;
+    drained.instance = session.rows().constFirst().instance;
+    QVERIFY(instancesAs(u"json"_s, {{drained}, {InstanceColumn::UpFor}, {}, BootClock::now()})
+                .contains("null"));
+}
+
+QTEST_MAIN(TestSecretViews)
+
+} // namespace SecretViewsTests
+
+#include "tst_secretviews.moc"
