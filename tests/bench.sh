@@ -27,6 +27,7 @@
 #                  stalls while it browses, shows 1.5 MB values and searches, against 50 MiB and 50 ms
 #   history-1m     1,000,000 stored events: one service's history, against 100 ms, and a moment of
 #                  10,000 instances, against 300 ms
+#   history-growth  events and summaries of one service: 50,000 against 5,000, in 12 times the CPU
 #   history-start  `start` with those events in the history, against an empty one
 #   history-backfill  45,000 missed events, 1 and 100 to a revision: against 20,000 a second
 #   filter-100k, expand-100k, select-100k, palette-100k    until the window has painted it
@@ -66,7 +67,7 @@ names=("$@")
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
-    shared-store
+    shared-store history-growth
 )
 
 build() { cmake --build --preset ci --target "$@" >/dev/null; }
@@ -123,7 +124,7 @@ for name in "${names[@]}"; do
         build bench_keys
         build/ci/bin/bench_keys
         ;;
-    history-1m | history-start | history-backfill)
+    history-1m | history-start | history-growth | history-backfill)
         build bench_history
         build/ci/bin/bench_history "$name"
         ;;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The benchmarks history-1m, history-start and history-backfill; see tests/bench.sh.
+// The benchmarks history-*; see tests/bench.sh.
 #include "await.h"
 #include "etcdcluster.h"
 #include "fill.h"
@@ -197,11 +197,47 @@ static int backfill(qsizetype perRevision)
     return 0;
 }
 
+/// One service of 20 instances, rolled out again and again; with the summaries.
+static double rolloutsMs(qint64 count)
+{
+    constexpr qint64 size = 20;
+    const auto recordOf = [](qint64 number) {
+        return record(u"web"_s, u"host-%1"_s.arg(number), 'v' + QByteArray::number(number / size));
+    };
+    const QTemporaryDir folder;
+    HistoryStore store;
+    store.open({folder.path()}, {});
+    store.write(source(), Baseline{1}, timeOf(1), GapReason::Pending);
+    HistoryStep step{1, 1, false, timeOf(1), timeOf(count + 2)};
+    for (qint64 i = 0; step.to < count; ++i) {
+        step.changes += joined(recordOf(i), step.to + 1, timeOf(step.to + 1));
+        if (i >= size)
+            step.changes += {Change::Kind::Left, instance(recordOf(i - size), 1), step.to + 2,
+                             timeOf(step.to + 2)};
+        step.to += 2;
+    }
+    store.write(source(), {step});
+    std::vector<double> times(7);
+    for (double &time : times) {
+        const std::clock_t start = std::clock();
+        if (spanOf(store, {.maxEvents = count}).summaries.isEmpty())
+            qFatal("no rollout was found");
+        time = 1000.0 * double(std::clock() - start) / CLOCKS_PER_SEC;
+    }
+    return median(times);
+}
+
 int main(int argc, char **argv)
 {
     const QCoreApplication application(argc, argv);
     const QString name = QCoreApplication::arguments().value(1);
     if (name == "history-start"_L1)
         return start();
+    if (name == "history-growth"_L1) {
+        Line(name)
+            .value(rolloutsMs(50'000), "cpu_ms", u"a tenth of the events"_s, rolloutsMs(5000))
+            .print();
+        return 0;
+    }
     return name == "history-1m"_L1 ? queries() : backfill(1) | backfill(100);
 }

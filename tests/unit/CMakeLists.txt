@@ -64,6 +64,9 @@ etcd_registry_tests(unit
         windowtexts
         connectionguards
         spreadsheettext
+        masking
+        typedvalues
+        historytruth
         storedfiles
         semantics
         leaseschedule

@@ -163,13 +163,17 @@ void LiveCluster::unfollow(RegistryId registry)
     running->detectWhenListed();
 }
 
+bool LiveCluster::isCurrent(RegistryId registry) const
+{
+    return d->running && d->running->syncs.contains(registry)
+           && d->running->syncs.at(registry)->isCurrent();
+}
+
 std::optional<Baseline> LiveCluster::baseline(RegistryId registry) const
 {
-    if (!d->running || !d->running->syncs.contains(registry))
+    if (!isCurrent(registry))
         return std::nullopt;
     LiveSync &sync = *d->running->syncs.at(registry);
-    if (!sync.isCurrent())
-        return std::nullopt;
     Baseline baseline{.revision = sync.revision(),
                       .prefix = sync.scope().prefix(),
                       .isPartial = sync.scope().isPartial()};

@@ -50,6 +50,8 @@ public:
 
     /// No value: the registry is not followed, or not up to date.
     std::optional<Baseline> baseline(RegistryId registry) const;
+    bool isCurrent(RegistryId registry) const; ///< see Observation
+
     /// For the keys of a followed v3 registry, else null. It must not outlive this object.
     std::unique_ptr<Replay> replay(RegistryId registry) const;
 

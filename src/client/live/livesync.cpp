@@ -112,7 +112,8 @@ void LiveSync::observe(Observation::Source source, const QList<Change> &changes,
     if (source == Observation::Source::Reset)
         m_observed = m_latestEvent = 0;
     m_observed = std::max({m_observed, m_table.revision(), isCurrent ? m_latestEvent : 0});
-    Q_EMIT observed({source, from, m_observed, changes, isCurrent});
+    Q_EMIT observed({source, from, m_observed, changes, isCurrent,
+                     source == Observation::Source::Events ? m_storeCheck.agreedRevision() : 0});
 }
 
 /// What is wrong with the node whose events or listings are used.

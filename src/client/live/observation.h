@@ -23,6 +23,8 @@ struct Observation
     QList<Change> changes{};
     /// The store is at `revision` now. False while catching up on events of an unknown age.
     bool isCurrent = false;
+    /// v3: the latest revision at which a check found the store to agree with the watch; 0: none.
+    qint64 storeRevision = 0;
 };
 
 /// All instances of a followed registry at one revision. A value; any thread.

@@ -33,7 +33,8 @@ StoreCheck::StoreCheck(Connection &connection, KeyScope &scope, LiveTable &table
     connect(&m_timer, &QTimer::timeout, this, &StoreCheck::check);
     connect(&follower, &Follower::events, this,
             [this](const QList<Event> &events) { m_hadEvents |= !events.isEmpty(); });
-    connect(&lister, &Lister::listed, this, [this] { m_searched = 0; }); // it may be another store
+    connect(&lister, &Lister::listed, this,
+            [this] { m_searched = m_agreed = 0; }); // it may be another store
 }
 
 void StoreCheck::start(bool byPolling)
@@ -109,6 +110,8 @@ void StoreCheck::checked(const Fingerprint &fingerprint, qint64 from)
     const qint64 surplus = fingerprint.count - m_table.keyCount();
     const bool isSame = isV2() ? fingerprint.revision <= m_table.revision()
                                : fingerprint.newest <= m_table.revision() && surplus == 0;
+    if (isSame && !isV2())
+        m_agreed = fingerprint.revision;
     if (m_byPolling) {
         if (isSame)
             Q_EMIT agrees(fingerprint);

@@ -26,6 +26,7 @@ public:
     void setInterval(std::chrono::milliseconds interval) { m_interval = interval; } ///< 0: default
     void start(bool byPolling);
     bool isPolling() const { return m_byPolling; }
+    qint64 agreedRevision() const { return m_agreed; } ///< v3, since the last listing; 0: none
     void check(); ///< now, unless something else is about to tell what is there
 
 Q_SIGNALS:
@@ -54,6 +55,7 @@ private:
     bool m_hadEvents = false;    ///< since that check
     qint64 m_surplus = 0;        ///< how many more keys the store had in that check
     qint64 m_searched = 0;       ///< the store's revision when a search last found no missed write
+    qint64 m_agreed = 0;
     QTimer m_timer;
 };
 

@@ -347,7 +347,7 @@ void HistoryView::showStatus()
                         : isLoading             ? tr("Reading past events from etcd...")
                         : !m_history.isOnDisk() ? tr("Not kept on disk")
                                                 : QString());
-    QStringList problems = m_history.problems();
+    QStringList problems = m_history.problems() + m_history.warnings();
     if (!m_readError.isEmpty() && !problems.contains(m_readError))
         problems.append(m_readError);
     const bool mayReplay = !isLoading && !m_history.fullReplayWarning().isEmpty();

@@ -3,7 +3,9 @@
 
 #include <QCoreApplication>
 #include <QDir>
+#include <QFileInfo>
 #include <QSqlError>
+#include <QUrl>
 
 namespace EtcdRegistry {
 
@@ -43,6 +45,13 @@ Database::Database(const QString &path, Mode mode)
     m_database.setConnectOptions(mode == Mode::ReadOnly
                                      ? u"QSQLITE_BUSY_TIMEOUT=10000;QSQLITE_OPEN_READONLY"_s
                                      : u"QSQLITE_BUSY_TIMEOUT=10000"_s);
+    // Even a reader creates the index of a write-ahead log, unless the file is declared immutable.
+    if (mode == Mode::ReadOnly && !path.isEmpty() && !QFileInfo(QFileInfo(path).path()).isWritable()
+        && QFileInfo(path + "-wal"_L1).size() == 0) {
+        m_database.setDatabaseName(QUrl::fromLocalFile(path).toString(QUrl::FullyEncoded)
+                                   + "?immutable=1"_L1);
+        m_database.setConnectOptions(u"QSQLITE_OPEN_READONLY;QSQLITE_OPEN_URI"_s);
+    }
     if (!m_database.open())
         fail(m_database.lastError());
     m_openError = m_error;

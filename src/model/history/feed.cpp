@@ -30,6 +30,51 @@ static Feed loadFeed(Database &database, const HistorySource &source, qint64 era
     return feed;
 }
 
+static QList<ClockJump> loadJumps(Database &database)
+{
+    QList<ClockJump> jumps;
+    qint64 latest = 0;
+    // Retention moves the beginning of the spans that it cuts.
+    auto row =
+        database.query("SELECT id, began FROM spans WHERE began != 0 AND gap != ? ORDER BY id",
+                       {int(GapReason::Deleted)});
+    while (row.next()) {
+        const qint64 id = row.integer(0), began = row.integer(1);
+        if (std::exchange(latest, began) > began + ClockJump::minMs)
+            jumps.append(
+                {id, began, database.integer("SELECT max(ended) FROM spans WHERE id < ?", {id})});
+    }
+    return jumps;
+}
+
+/// etcd confirms the revision of a quiet watch only every ten minutes. But whatever revision any
+/// feed had reached while the watch was connected holds for it too.
+static void extendQuietSpans(Database &database, Feed &feed)
+{
+    const Feed stored = feed;
+    for (CoveredSpan &span : feed.spans) {
+        if (span.began == 0 || feed.jumpAt(span.ended) || stored.covers(span.last, span.last + 1))
+            continue;
+        qint64 reached = database.integer(
+            "SELECT max((SELECT revision FROM marks WHERE feed = feeds.id AND time BETWEEN ? AND ? "
+            "ORDER BY time DESC LIMIT 1)) FROM feeds WHERE era = ?",
+            {span.began, span.ended, feed.era});
+        for (const CoveredSpan &other : stored.spans) {
+            if (span.began <= other.began && other.began < span.ended)
+                reached = std::max(reached, other.first);
+        }
+        const bool hasMissedEvents =
+            database.integer(
+                "SELECT EXISTS (SELECT 1 FROM versions WHERE feed = ? AND revision > ? AND "
+                "revision <= ? AND beginning IN (0, 4, 5)) OR EXISTS (SELECT 1 FROM versions WHERE "
+                "feed = ? AND until > ? AND until <= ? AND ending IN (1, 6))",
+                {feed.id, span.last, reached, feed.id, span.last, reached})
+            != 0;
+        if (!hasMissedEvents)
+            span.last = std::max(span.last, reached);
+    }
+}
+
 Feed Feed::current(Database &database, const HistorySource &source)
 {
     return loadFeed(
@@ -48,7 +93,19 @@ QList<Feed> Feed::all(Database &database, const HistorySource &source)
         if (const Feed feed = loadFeed(database, source, row.integer(0)); !feed.spans.isEmpty())
             feeds.append(feed);
     }
+    for (Feed &feed : feeds) {
+        feed.jumps = loadJumps(database);
+        if (source.registry.api() == Api::V3)
+            extendQuietSpans(database, feed);
+    }
     return feeds;
+}
+
+const ClockJump *Feed::jumpAt(qint64 time) const
+{
+    const auto jump = std::ranges::find_if(
+        jumps, [time](const ClockJump &each) { return each.to <= time && time <= each.from; });
+    return jump == jumps.end() ? nullptr : &*jump;
 }
 
 Feed::Bounds Feed::boundsAt(Database &database, const Moment &moment) const
@@ -59,17 +116,29 @@ Feed::Bounds Feed::boundsAt(Database &database, const Moment &moment) const
         return moment.era == 0 || moment.era > era ? Bounds{lastRevision(), openEnd} : Bounds{0, 0};
     const qint64 time = moment.time.toMSecsSinceEpoch();
     Bounds bounds;
+    const ClockJump *jump = jumpAt(time);
+    // Either clock may have been the wrong one, unless the earlier one's times are still to come.
+    const bool wasFast = jump && jump->from > QDateTime::currentMSecsSinceEpoch();
     for (const CoveredSpan &span : spans) {
         if (span.began == 0)
             continue;
+        if (jump && span.ended >= jump->to && span.began <= jump->from
+            && (!wasFast || span.id < jump->span)) {
+            if (span.began < jump->to)
+                bounds.low = std::max(bounds.low, span.first);
+            if (span.ended > jump->from)
+                bounds.high = std::min(bounds.high, span.last);
+            continue;
+        }
         if (span.ended <= time)
             bounds.low = std::max(bounds.low, span.last);
         if (span.began >= time)
             bounds.high = std::min(bounds.high, span.first);
         if (span.began <= time && time <= span.ended) {
-            const qint64 marked = database.integer("SELECT revision FROM marks WHERE feed = ? AND "
-                                                   "time <= ? ORDER BY time DESC LIMIT 1",
-                                                   {id, time});
+            const qint64 marked =
+                database.integer("SELECT revision FROM marks WHERE feed = ? AND time BETWEEN ? AND "
+                                 "? AND revision > ? ORDER BY time DESC LIMIT 1",
+                                 {id, span.began, time, span.first});
             const qint64 revision =
                 time == span.ended ? span.last : std::clamp(marked, span.first, span.last);
             return {revision, revision};

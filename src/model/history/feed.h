@@ -48,6 +48,16 @@ struct RevisionGap
     GapReason reason = GapReason::Pending;
 };
 
+/// Times that occurred twice, because the clock was set back between two spans.
+struct ClockJump
+{
+    qint64 span = 0; ///< the ID of the first span after it
+    qint64 to = 0;
+    qint64 from = 0;
+
+    static constexpr qint64 minMs = 60'000; ///< a writer may lag behind another by less
+};
+
 /// What is stored about one source in one era: which revisions are covered, and when.
 struct Feed
 {
@@ -64,14 +74,18 @@ struct Feed
     qint64 floor = 0;           ///< events up to this revision were deleted
     qint64 restoredAfter = 0;   ///< the last time of the previous era; 0: there is none
     QList<CoveredSpan> spans{}; ///< by their first revision; they may overlap
+    QList<ClockJump> jumps{};   ///< set by all()
 
     // Call these in a transaction.
     static Feed current(Database &database, const HistorySource &source);
-    /// One for each era in which the source has spans, the oldest first.
+    /// One for each era in which the source has spans, the oldest first. For reading: a span of a
+    /// quiet registry is extended to the revision that the store reached meanwhile.
     static QList<Feed> all(Database &database, const HistorySource &source);
     /// The revisions between which the source was at a moment.
     Bounds boundsAt(Database &database, const Moment &moment) const;
 
+    /// The jump that makes this time ambiguous; null: none.
+    const ClockJump *jumpAt(qint64 time) const;
     bool covers(qint64 from, qint64 to) const;
     qint64 lastRevision() const;
     qint64 lastTime() const;

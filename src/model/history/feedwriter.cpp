@@ -285,8 +285,15 @@ bool FeedWriter::write(const HistoryStep &step)
 {
     if (!m_feed.covers(step.from, step.from))
         return false;
+    // Only the latest mark of other programs' writes is kept.
+    if (step.storeRevision > step.from)
+        m_database.run("DELETE FROM marks WHERE feed = ? AND time = ? AND revision > ?",
+                       {m_feed.id, step.began, step.from});
     writeChanges(step);
     cover(step);
+    if (step.storeRevision > step.to && step.began != 0)
+        m_database.run("INSERT OR IGNORE INTO marks VALUES (?, ?, ?)",
+                       {m_feed.id, step.ended, step.storeRevision});
     return true;
 }
 
@@ -345,6 +352,7 @@ void FeedWriter::cover(const HistoryStep &step)
                        {step.to, ended, id});
         CoveredSpan &span = *std::ranges::find(m_feed.spans, id, &CoveredSpan::id);
         span.last = std::max(span.last, step.to);
+        span.ended = std::max(span.ended, ended);
     };
     if (step.began != 0)
         return extend(step.began, step.ended);
@@ -360,6 +368,18 @@ void FeedWriter::cover(const HistoryStep &step)
 
 void FeedWriter::addSpan(const CoveredSpan &span)
 {
+    // Readers find a ClockJump by the beginnings of spans, so the last end becomes one.
+    const auto previous =
+        std::ranges::max_element(std::as_const(m_feed.spans), {}, [](const CoveredSpan &each) {
+            return each.began == 0 ? 0 : each.id;
+        });
+    if (span.began != 0 && previous != m_feed.spans.cend() && previous->began < previous->ended
+        && previous->ended > span.began + ClockJump::minMs)
+        addSpan({.first = previous->last,
+                 .last = previous->last,
+                 .began = previous->ended,
+                 .ended = previous->ended});
+
     const auto added = m_feed.spans.insert(
         std::ranges::upper_bound(std::as_const(m_feed.spans), span.first, {}, &CoveredSpan::first),
         span);

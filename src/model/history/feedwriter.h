@@ -27,6 +27,7 @@ struct HistoryStep
     qint64 began = 0;       ///< when the source was at `from`; 0: it was not observed until `ended`
     qint64 ended = 0;       ///< when it was at `to`; 0: not known
     QList<RecordedChange> changes{};
+    qint64 storeRevision = 0; ///< see Observation
 };
 
 /// A key as it was stored at a revision, to be compared with etcd.

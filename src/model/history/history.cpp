@@ -25,6 +25,12 @@ public:
                     if (const auto recorder = m_recorders.find(registry);
                         recorder != m_recorders.end())
                         recorder->second->observe(observation);
+                    // So that the quiet registries are known to cover this revision
+                    for (const auto &[other, recorder] : m_recorders) {
+                        if (other != registry && other.api() == Api::V3 && registry.api() == Api::V3
+                            && !observation.changes.isEmpty())
+                            recorder->confirm();
+                    }
                 });
     }
 
@@ -111,10 +117,14 @@ History::History(ConnectionString connection, LiveCluster &live, HistoryStore &s
     , m_liveSide(new LiveSide(*this, live, store, m_connection.user))
 {
     m_liveSide->moveToThread(live.thread());
-    connect(&store, &HistoryStore::errorChanged, this, [this](const QString &error) {
-        m_error = error;
-        Q_EMIT statusChanged();
-    });
+    connect(&store, &HistoryStore::errorChanged, this,
+            [this](const QString &error, bool isWriteError) {
+                m_error = error;
+                m_hasWriteFailed = isWriteError;
+                Q_EMIT statusChanged();
+            });
+    connect(&store, &HistoryStore::warned, this,
+            [this](const QString &warning) { m_warnings += warning; });
     connect(&store, &HistoryStore::opened, this,
             [this](const QList<RegistryId> &registries, bool isOnDisk) {
                 m_isOnDisk = isOnDisk;
@@ -191,6 +201,16 @@ bool History::isSettled() const
                               [this](RegistryId registry) {
                                   const State state = m_statuses.value(registry).state;
                                   return state != State::Starting && state != State::Backfilling;
+                              }));
+}
+
+bool History::hasStoreFailed() const
+{
+    return m_isOpen
+           && (!m_isOnDisk || m_hasWriteFailed
+               || std::any_of(m_statuses.cbegin(), m_statuses.cend(),
+                              [](const RecorderStatus &each) {
+                                  return each.state == RecorderStatus::State::TooLarge;
                               }));
 }
 
@@ -298,7 +318,7 @@ QFuture<Result<PastState>> History::stateAt(const Moment &moment)
                                   });
     }
     return whenAll(listings, this) | then(this, [this, moment, asked](const QList<Listed> &listed) {
-               return read([=](Database &database, QList<HistorySource> sources) {
+               return read([=, error = m_error](Database &database, QList<HistorySource> sources) {
                    PastState state;
                    for (qsizetype i = 0; i < listed.size(); ++i) {
                        if (listed[i]) {
@@ -324,7 +344,9 @@ QFuture<Result<PastState>> History::stateAt(const Moment &moment)
                    }
                    const PastState stored = HistoryReader(database, sources).stateAt(moment);
                    state.instances += stored.instances;
-                   state.unknown += stored.unknown;
+                   state.unknown += stored.unknown.isEmpty() || error.isEmpty()
+                                        ? stored.unknown
+                                        : QStringList{error};
                    state.known += stored.known;
                    if (!asked.isEmpty())
                        std::ranges::stable_sort(state.instances, clusterLess<Instance, Instance>);

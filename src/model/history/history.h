@@ -33,8 +33,10 @@ public:
     void setRegistries(const QMap<RegistryId, bool> &isPartial);
 
     bool isOpen() const { return m_isOpen; }
-    bool isSettled() const; ///< open, and no registry is waiting for a baseline or a backfill
-    const QString &error() const { return m_error; } ///< of the database; empty: none
+    bool isSettled() const;      ///< open, and no registry is waiting for a baseline or a backfill
+    bool hasStoreFailed() const; ///< the events of some registry do not reach the disk
+    const QStringList &warnings() const { return m_warnings; } ///< from opening it; sentences
+    const QString &error() const { return m_error; }           ///< of the database; empty: none
     QStringList problems() const; ///< a sentence for each thing that is not recorded, error() first
 
     /// What a replay of the skipped events would cost etcd, in sentences; empty: none were skipped.
@@ -78,7 +80,9 @@ private:
     std::shared_ptr<EditLog> m_editLog;
     bool m_isOpen = false;
     bool m_isOnDisk = false;
+    bool m_hasWriteFailed = false;
     QString m_error;
+    QStringList m_warnings;
 };
 
 } // namespace EtcdRegistry

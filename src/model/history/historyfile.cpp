@@ -124,6 +124,11 @@ bool checkHistory(Database &database)
             HistoryFileText::tr("A newer release wrote the history in %1, which was left as it is. "
                                 "Upgrade this program, or move the file away.")
                 .arg(path));
+    // SQLite reads the missing end of a page as zeros, unless its log has that page.
+    else if (!path.isEmpty() && QFileInfo(path + "-wal"_L1).size() == 0
+             && QFileInfo(path).size() % std::max<qint64>(database.integer("PRAGMA page_size"), 1)
+                    != 0)
+        database.failAsDamaged(HistoryFileText::tr("its end is missing"));
     return false;
 }
 
@@ -170,21 +175,34 @@ Result<void> setJournalMode(Database &database, bool isOnNetwork)
     });
 }
 
+static std::optional<QSet<QString>> storedAddresses(const QString &path)
+{
+    QSet<QString> known;
+    Database database(path, Database::Mode::ReadOnly);
+    const Result<void> read = database.read([&] {
+        if (database.integer("SELECT count(*) FROM sqlite_master") == 0)
+            return;
+        for (auto row = database.query("SELECT address FROM addresses"); row.next();)
+            known.insert(row.text(0));
+    });
+    return read ? std::optional(known) : std::nullopt;
+}
+
 QString findHistoryFile(const QString &folder, quint64 clusterId, const QSet<QString> &addresses)
 {
-    return findClusterFile(folder, clusterId, addresses, ".sqlite"_L1,
-                           [](const QString &path) -> std::optional<QSet<QString>> {
-                               QSet<QString> known;
-                               Database database(path, Database::Mode::ReadOnly);
-                               const Result<void> read = database.read([&] {
-                                   if (database.integer("SELECT count(*) FROM sqlite_master") == 0)
-                                       return;
-                                   for (auto row = database.query("SELECT address FROM addresses");
-                                        row.next();)
-                                       known.insert(row.text(0));
-                               });
-                               return read ? std::optional(known) : std::nullopt;
-                           });
+    return findClusterFile(folder, clusterId, addresses, ".sqlite"_L1, storedAddresses);
+}
+
+QStringList historyFilesAt(const QString &folder, const QSet<QString> &addresses)
+{
+    QStringList paths;
+    const QFileInfoList files = QDir(folder).entryInfoList(QDir::Files, QDir::Time);
+    for (const QFileInfo &file : files) {
+        if (isHistoryFile(file)
+            && storedAddresses(file.filePath()).value_or(QSet<QString>()).intersects(addresses))
+            paths += file.filePath();
+    }
+    return paths;
 }
 
 Result<std::shared_ptr<Database>> openHistory(const QString &path, Database::Mode mode,

@@ -18,6 +18,9 @@ constexpr int historySchemaVersion = 1;
 /// The cluster's file in the folder, which may not exist yet. See findClusterFile().
 QString findHistoryFile(const QString &folder, quint64 clusterId, const QSet<QString> &addresses);
 
+/// For a cluster whose ID can't be read: the files with one of its addresses, the latest first.
+QStringList historyFilesAt(const QString &folder, const QSet<QString> &addresses);
+
 /// Opens a history, and in Mode::ReadWrite creates it with private permissions and adds the
 /// addresses. An empty path gives one in memory. A damaged, foreign or newer file is not changed.
 Result<std::shared_ptr<Database>> openHistory(const QString &path, Database::Mode mode,

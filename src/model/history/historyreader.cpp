@@ -127,14 +127,14 @@ QList<RevisionGap> joinedGaps(const Feed &feed)
     return gaps;
 }
 
-/// One compaction or restore leaves a gap in every registry, but is reported once.
+/// Registries that lack the same revisions share one gap.
 void addGap(QList<HistoryGap> &gaps, const HistoryGap &gap)
 {
     const RevisionGap &added = gap.revisions;
     const auto same = std::ranges::find_if(gaps, [&](const HistoryGap &each) {
         const RevisionGap &known = each.revisions;
-        return each.era == gap.era && known.reason == added.reason && known.from < added.to
-               && added.from < known.to && (known.from == 0) == (added.from == 0)
+        return each.era == gap.era && known.reason == added.reason && known.from == added.from
+               && (known.to == added.to || added.reason == GapReason::Restored)
                && !each.registries.contains(gap.registries.first());
     });
     if (same == gaps.end())
@@ -142,7 +142,7 @@ void addGap(QList<HistoryGap> &gaps, const HistoryGap &gap)
     same->registries += gap.registries;
     same->when.earliest = std::min(same->when.earliest, gap.when.earliest); // or unknown
     same->when.latest = std::max(same->when.latest, gap.when.latest);
-    same->revisions.from = std::min(same->revisions.from, added.from);
+
     same->revisions.to = std::max(same->revisions.to, added.to);
 }
 
@@ -261,8 +261,15 @@ HistorySpan HistoryReader::span(const HistoryQuery &query) const
     span.hasMore = span.events.size() > query.maxEvents;
     if (span.hasMore)
         span.events.remove(0, span.events.size() - query.maxEvents);
-    const auto msOf = [](const Moment &moment, qint64 otherwise) {
-        return moment.time.isValid() ? moment.time.toMSecsSinceEpoch() : otherwise;
+    // Notes have only times, so a revision stands for the widest bounds that are known.
+    const auto msOf = [this](const Moment &moment, qint64 otherwise) {
+        QDateTime time = moment.time;
+        for (const Feed &feed : m_feeds) {
+            if (!time.isValid() && moment.revision > 0 && feed.isCurrent)
+                time = otherwise == 0 ? feed.timeOf(moment.revision + 1).earliest
+                                      : feed.timeOf(moment.revision).latest;
+        }
+        return time.isValid() ? time.toMSecsSinceEpoch() : otherwise;
     };
     span.notes = JournalTable::notes(m_database, msOf(query.from, 0), msOf(query.to, openEnd),
                                      query.maxEvents);
@@ -277,7 +284,7 @@ HistorySpan HistoryReader::span(const HistoryQuery &query) const
                               return query.isWanted ? std::nullopt
                                                     : std::optional(clusterAfter(span.events));
                           },
-                          query.causes});
+                          query.causes, JournalTable::testKeys(m_database)});
     return span;
 }
 
@@ -293,6 +300,11 @@ HistoryReader::locate(const HistorySource &source, const Moment &moment, QString
         const auto [low, high] = feed.boundsAt(m_database, moment);
         if (feed.isCurrent) // a bare revision means one of the current era
             nearest = nearestRevisions(feed, low, high);
+        if (moment.time.isValid() && feed.jumpAt(moment.time.toMSecsSinceEpoch()))
+            why =
+                HistoryReaderText::tr(
+                    "%1: the state at %2 is not known, because this machine's clock was set back.")
+                    .arg(title, moment.toString());
         if (low == 0 || high == openEnd)
             continue;
         const bool hasChanged =
@@ -304,7 +316,7 @@ HistoryReader::locate(const HistorySource &source, const Moment &moment, QString
             != 0;
         if (!hasChanged && feed.covers(low, high))
             return std::pair(&feed, low);
-        if (low < high) {
+        if (low < high && why.isEmpty()) {
             why = HistoryReaderText::tr("%1: nothing was recording at %2, and etcd stores no "
                                         "times. The registry went from revision %3 to %4 %5.")
                       .arg(title, moment.toString(), QString::number(low), QString::number(high),
@@ -341,6 +353,23 @@ PastState HistoryReader::stateAt(const Moment &moment) const
     return state;
 }
 
+const QList<HistoryReader::VersionRange> &HistoryReader::versionsOf(qint64 service) const
+{
+    QList<VersionRange> &versions = m_versions[service];
+    if (!versions.isEmpty())
+        return versions;
+    for (auto row = m_database.query(
+             "SELECT id, revision, until FROM versions WHERE service = ? ORDER BY revision",
+             {service});
+         row.next();) {
+        VersionRange version{row.integer(0), row.integer(1), row.integer(2), versions.size() - 1};
+        while (version.outlivedBy >= 0 && versions[version.outlivedBy].until <= version.until)
+            version.outlivedBy = versions[version.outlivedBy].outlivedBy;
+        versions += version;
+    }
+    return versions;
+}
+
 QList<Instance> HistoryReader::serviceAfter(const HistoryEvent &event) const
 {
     const Instance &instance = *event.instance;
@@ -350,14 +379,19 @@ QList<Instance> HistoryReader::serviceAfter(const HistoryEvent &event) const
     QList<Instance> instances;
     if (feed == m_feeds.end())
         return instances;
-    auto row = m_database.query(
-        ENTRY_COLUMNS
-        " FROM versions INDEXED BY versions_by_service WHERE revision <= ? AND until > ?"
-        " AND service = (SELECT id FROM services WHERE feed = ? AND namespace = ? AND name = ?)",
-        {event.revision, event.revision, feed->id, notNull(instance.nameSpace),
-         notNull(instance.service)});
-    while (row.next())
-        instances.append(*storedInstance(*feed, storedEntry(row)));
+    const QList<VersionRange> &versions = versionsOf(
+        m_database.integer("SELECT id FROM services WHERE feed = ? AND namespace = ? AND name = ?",
+                           {feed->id, notNull(instance.nameSpace), notNull(instance.service)}));
+    qsizetype i = std::ranges::upper_bound(versions, event.revision, {}, &VersionRange::revision)
+                  - versions.begin() - 1;
+    while (i >= 0) {
+        if (versions[i].until <= event.revision)
+            i = versions[i].outlivedBy;
+        else if (auto row = m_database.query(ENTRY_COLUMNS " FROM versions WHERE id = ?",
+                                             {versions[i--].id});
+                 row.next())
+            instances.prepend(*storedInstance(*feed, storedEntry(row)));
+    }
     const LayoutDescription *layout = descriptionOf(instance.registry);
     if (!instances.isEmpty() || !layout || layout->servicesField < 0)
         return instances;

@@ -38,6 +38,16 @@ public:
     QList<Instance> serviceAfter(const HistoryEvent &event) const; ///< the instances of its service
 
 private:
+    struct VersionRange
+    {
+        qint64 id = 0;
+        qint64 revision = 0;
+        qint64 until = 0;
+        qsizetype outlivedBy = -1; ///< the nearest earlier version that ends later
+    };
+
+    /// SQLite would scan all earlier versions of the service for each revision that is queried.
+    const QList<VersionRange> &versionsOf(qint64 service) const;
     QList<Instance> clusterAfter(const QList<HistoryEvent> &events) const;
     QList<HistoryEvent> events(const Feed &feed, qint64 from, qint64 to,
                                const HistoryQuery &query) const;
@@ -48,6 +58,7 @@ private:
     Database &m_database;
     const QList<HistorySource> m_sources;
     QList<Feed> m_feeds;
+    mutable QHash<qint64, QList<VersionRange>> m_versions;
 };
 
 } // namespace EtcdRegistry

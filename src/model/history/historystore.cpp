@@ -68,14 +68,8 @@ void HistoryStore::connectDatabase()
     if (m_options.isScratch && QFileInfo(path).size() > 0)
         continueFrom(path);
     const bool isOnDisk = !m_database->path().isEmpty();
-    if (isOnDisk && m_options.mode == Mode::ReadWrite) {
-        for (const QString &name : std::as_const(m_owner.journalFiles)) {
-            if (!transact([&] {
-                    JournalTable::import(*m_database, QDir(m_options.folder).filePath(name));
-                }))
-                m_openError = m_error;
-        }
-    }
+    if (isOnDisk && m_options.mode == Mode::ReadWrite)
+        importJournals();
     loadEntries();
     append({});
     QList<RegistryId> registries;
@@ -88,6 +82,31 @@ void HistoryStore::connectDatabase()
     });
     registries.removeAll(RegistryId());
     Q_EMIT opened(registries, isOnDisk);
+}
+
+void HistoryStore::importJournals()
+{
+    qint64 imported = 0;
+    for (const QString &name : std::as_const(m_owner.journalFiles)) {
+        qint64 count = 0;
+        if (transact([&] {
+                count = JournalTable::import(*m_database, QDir(m_options.folder).filePath(name));
+            }))
+            imported += count;
+        else
+            m_openError = std::exchange(m_error, {});
+    }
+    setError({});
+    if (imported == 0)
+        return;
+    const Result<qint64> kept = read([](Database &database) {
+        return database.integer("SELECT count(*) FROM entries WHERE writer = 0");
+    });
+    if (kept && *kept < imported)
+        Q_EMIT warned(tr("Only the latest %1 of %2 old journal entries fit the size and age limits "
+                         "of the history. All remain in the .jsonl files in %3.")
+                          .arg(QString::number(*kept), QString::number(imported),
+                               QDir::toNativeSeparators(m_options.folder)));
 }
 
 void HistoryStore::continueFrom(const QString &path)
@@ -238,7 +257,7 @@ void HistoryStore::setError(const QString &error)
 {
     const QString shown = error.isEmpty() ? m_openError : error;
     if (std::exchange(m_error, shown) != shown)
-        Q_EMIT errorChanged(shown);
+        Q_EMIT errorChanged(shown, !error.isEmpty());
 }
 
 } // namespace EtcdRegistry

@@ -88,7 +88,9 @@ Q_SIGNALS:
     /// Another database is in use. `registries` had instances at some time.
     void opened(const QList<EtcdRegistry::RegistryId> &registries, bool isOnDisk);
     void entriesLoaded(const QList<EtcdRegistry::JournalEntry> &entries); ///< the last ones, once
-    void errorChanged(const QString &error); ///< in the user's language; empty: it works again
+    void warned(const QString &warning);                                  ///< before opened()
+    /// In the user's language; empty: it works again.
+    void errorChanged(const QString &error, bool isWriteError);
 
 private:
     void connectDatabase();
@@ -96,6 +98,7 @@ private:
     Result<void> inSnapshot(const std::function<void()> &work);
     bool transact(const std::function<void()> &work);
     void applyLimits();
+    void importJournals();
     void loadEntries();
     qint64 maxBytes() const;
     void setError(const QString &error);

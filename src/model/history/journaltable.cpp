@@ -87,22 +87,23 @@ void JournalTable::append(Database &database, const QList<JournalEntry> &entries
     m_lastRead = database.integer("SELECT max(id) FROM entries");
 }
 
-void JournalTable::import(Database &database, const QString &path)
+qint64 JournalTable::import(Database &database, const QString &path)
 {
     QFile file(path);
     if (!file.exists())
-        return;
+        return 0;
     QCryptographicHash hash(QCryptographicHash::Sha1);
     if (!file.open(QIODevice::ReadOnly) || !hash.addData(&file) || !file.seek(0)) {
-        return database.abort(
+        database.abort(
             JournalTableText::tr(
                 "The journal %1 can't be imported: %2. Fix its permissions, or move it away.")
                 .arg(QDir::toNativeSeparators(path), withoutFullStop(file.errorString())));
+        return 0;
     }
     const QString name = QFileInfo(path).fileName();
     if (database.integer("SELECT 1 FROM imports WHERE name = ? AND hash = ?", {name, hash.result()})
         != 0)
-        return;
+        return 0;
     // An earlier release may have appended to the file, or rotated it, since the last import.
     const qint64 lastKnown = database.integer("SELECT max(id) FROM entries");
     const bool wasImported =
@@ -121,6 +122,7 @@ void JournalTable::import(Database &database, const QString &path)
             database.run(insertEntry, {time, 0, true, line});
     }
     database.run("INSERT OR REPLACE INTO imports VALUES (?, ?)", {name, hash.result()});
+    return database.integer("SELECT count(*) FROM entries WHERE id > ?", {lastKnown});
 }
 
 QList<JournalEntry> JournalTable::last(Database &database, int count) const
@@ -137,6 +139,20 @@ QList<JournalEntry> JournalTable::notes(Database &database, qint64 from, qint64 
                                "ORDER BY time DESC, id DESC LIMIT ?",
                                {from, to, limit});
     return reversedEntries(rows);
+}
+
+QSet<InstanceId> JournalTable::testKeys(Database &database)
+{
+    constexpr int maxSearched = 100'000;
+    QSet<InstanceId> keys;
+    for (auto row = database.query("SELECT json FROM entries WHERE id > (SELECT max(id) FROM "
+                                   "entries) - ? AND instr(json, ?)",
+                                   {maxSearched, QByteArray("\"ours\"")});
+         row.next();) {
+        if (const auto entry = JournalEntry::fromJson(row.bytes(0)); entry && entry->ours)
+            keys.insert({entry->registry, entry->key});
+    }
+    return keys;
 }
 
 } // namespace EtcdRegistry

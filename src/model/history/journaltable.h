@@ -19,12 +19,15 @@ public:
     void rolledBack() { m_lastRead = -1; }
 
     /// Copies the entries of a former journal file that the history lacks. The file stays.
-    static void import(Database &database, const QString &path);
+    /// Returns their number.
+    static qint64 import(Database &database, const QString &path);
     QList<JournalEntry> last(Database &database,
                              int count) const; ///< of other sessions; the oldest first
     /// Those that stored versions do not repeat: about the cluster, or imported. Times are in ms
     /// since the epoch; the oldest come first.
     static QList<JournalEntry> notes(Database &database, qint64 from, qint64 to, qint64 limit);
+
+    static QSet<InstanceId> testKeys(Database &database); ///< that a window registered lately
 
 private:
     void readClaims(Database &database, qint64 since);

@@ -18,9 +18,7 @@ struct Moment
     bool isNull() const { return !time.isValid() && revision == 0; }
     QString toString() const; ///< "revision 1234", or a date and time
 
-    /// Reads `rev:N`, `now`, an age ("90m", "2h ago"), the latest occurrence of a time of day
-    /// ("18:02"), "yesterday 18:02", or an ISO 8601 date and time, which is local unless it has an
-    /// offset. The error is a sentence that lists these forms.
+    /// Reads `rev:N`, or a past time as parseTime() does. The error lists the main forms.
     static Result<Moment> parse(const QString &text,
                                 const QDateTime &now = QDateTime::currentDateTime());
 

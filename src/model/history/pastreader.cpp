@@ -110,21 +110,16 @@ RecentPast readRecentPast(Database &database, const QList<HistorySource> &source
     const HistoryReader reader(database, sources);
     RecentPast past;
     for (const Feed &feed : reader.feeds()) {
-        if (feed.isCurrent)
-            past.registries += readRegistryPast(database, feed, reader.services(feed), since);
+        if (feed.isCurrent) // only as far as its own events are confirmed
+            past.registries += readRegistryPast(database, Feed::current(database, feed.source),
+                                                reader.services(feed), since);
     }
     for (const auto notes = JournalTable::notes(database, since, openEnd, maxPastKeysPerService);
          const JournalEntry &note : notes) {
         if (note.what == JournalEntry::What::Led)
             past.quorumLosses += note.time.toMSecsSinceEpoch();
     }
-    for (auto row = database.query("SELECT json FROM entries WHERE id > (SELECT max(id) FROM "
-                                   "entries) - ? AND instr(json, ?)",
-                                   {2 * maxPastKeys, QByteArray("\"ours\"")});
-         row.next();) {
-        if (const auto entry = JournalEntry::fromJson(row.bytes(0)); entry && entry->ours)
-            past.testKeys.insert({entry->registry, entry->key});
-    }
+    past.testKeys = JournalTable::testKeys(database);
     return past;
 }
 

@@ -74,6 +74,8 @@ void Recorder::takeBaseline()
     if (!m_baseline)
         return;
     m_phase = Phase::Probing;
+    m_unchanged = {
+        .from = m_baseline->revision, .revision = m_baseline->revision, .isCurrent = true};
     m_source.prefix = m_baseline->prefix;
     m_source.viewer = viewerOf(m_user, m_baseline->isPartial);
     m_instances = m_baseline->instances.size();
@@ -155,13 +157,19 @@ void Recorder::observe(const Observation &observation)
         return;
     }
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    HistoryStep step{.from = observation.from, .to = observation.revision};
+    HistoryStep step{.from = observation.from,
+                     .to = observation.revision,
+                     .storeRevision = observation.storeRevision};
     step.isListing = observation.source == Observation::Source::Listing && step.to > step.from;
     step.ended = observation.isCurrent ? now : 0;
     if (observation.isCurrent && !step.isListing && m_observedAt <= now
         && now - m_observedAt < Observation::maxPauseMs)
         step.began = m_observedAt;
     m_observedAt = step.ended;
+    m_unchanged = {.from = step.to,
+                   .revision = step.to,
+                   .isCurrent = true,
+                   .storeRevision = step.storeRevision};
     for (const Change &change : observation.changes) {
         const bool isHeartbeat =
             change.kind == Change::Kind::Renewed && m_source.registry.api() == Api::V2;
@@ -173,13 +181,24 @@ void Recorder::observe(const Observation &observation)
     if (!m_steps.isEmpty() && step.began != 0 && m_steps.last().began != 0) {
         m_steps.last().to = step.to;
         m_steps.last().ended = step.ended;
+        m_steps.last().storeRevision = step.storeRevision;
         m_steps.last().changes += step.changes;
     } else {
         m_steps.append(step);
     }
-    const auto delay = m_waitingChanges > 0 || step.isListing
-                           ? changesFlushDelay
-                           : std::chrono::milliseconds(idleFlushDelay);
+    flushWithin(m_waitingChanges > 0 || step.isListing ? changesFlushDelay : idleFlushDelay);
+}
+
+void Recorder::confirm()
+{
+    if (m_phase == Phase::Idle || m_observedAt == 0 || !m_live.isCurrent(m_source.registry))
+        return;
+    observe(Observation(m_unchanged));
+    flushWithin(changesFlushDelay);
+}
+
+void Recorder::flushWithin(std::chrono::milliseconds delay)
+{
     if (!m_flushTimer.isActive() || m_flushTimer.remainingTimeAsDuration() > delay)
         m_flushTimer.start(delay);
 }

@@ -34,6 +34,7 @@ public:
     static QString viewerOf(const QString &user, bool isPartial); ///< see HistorySource
 
     void observe(const Observation &observation);
+    void confirm(); ///< records that the registry is still being watched, if it is
     /// The store has opened a database, or another one. Changes wait for the first call.
     void useStore();
     void start(); ///< with a new baseline, as soon as the registry is up to date
@@ -49,6 +50,7 @@ private:
     using Outcome = HistoryStore::Outcome;
     enum class Phase { Idle, Probing, Writing };
 
+    void flushWithin(std::chrono::milliseconds delay);
     void takeBaseline();
     void probe();
     QFuture<Result<qint64>> restoredEra(const HistoryProbe &probe);
@@ -71,6 +73,7 @@ private:
     qint64 m_baselineTime = 0;
     qsizetype m_instances = 0;
     QList<HistoryStep> m_steps;
+    Observation m_unchanged; ///< repeats the last one
     qsizetype m_waitingChanges = 0;
     qint64 m_observedAt = 0; ///< when the registry was last known to be up to date; 0: it is not
     bool m_isStoreOpen = false;

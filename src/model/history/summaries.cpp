@@ -388,7 +388,7 @@ private:
         bool isInterrupted = true;
         for (qsizetype i = 0; i < m_events.size(); ++i) {
             const HistoryEvent &event = m_events[i];
-            if (m_explained.contains(i))
+            if (m_explained.contains(i) || m_context.testKeys.contains(event.instance->id()))
                 continue;
             // Without times, only the order tells that departures belong together.
             if (!isGone(event.kind) || m_replaced.contains(i)) {

@@ -12,7 +12,8 @@ struct SummaryContext
     std::function<QList<Instance>(const HistoryEvent &)> serviceAfter;
     /// Returns all instances after the last event; no value: the events cover only some services.
     std::function<std::optional<QList<Instance>>()> clusterAfter;
-    QList<Cause> causes; ///< of the current alarms
+    QList<Cause> causes;       ///< of the current alarms
+    QSet<InstanceId> testKeys; ///< whose end is no loss
 };
 
 /// Finds crash loops, rollouts and instances that went together, in events that are in order.

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: MIT
+#include "base/json.h"
+#include "base/plaintext.h"
+#include "model/base/documentdifference.h"
+#include "model/base/linediff.h"
+#include "seededrandom.h"
+#include "testmain.h"
+
+#include <QTest>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace MaskingTests {
+
+/// Secrets in other programs' documents.
+class TestMasking : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void masks_data();
+    void masks();
+    void masksBeforeCutting();
+    void showsThatASecretChanged();
+    void hidesAnyValueOfASecretField();
+};
+
+/// Each ^ stands for a secret, and ` for a double quote.
+void TestMasking::masks_data()
+{
+    QTest::addColumn<QString>("text");
+    for (const char *text :
+         {"postgres://me:^@h:5432/db",
+          "redis://:^@h",
+          "a://u:^@h,b://u:^@h/x",
+          "a:\\/\\/u:^@h",
+          "u:^@10.0.0.1:5432 joined",
+          "root:^@tcp(h:3306)/db",
+          "http://h/?access_token=^&a=1",
+          "host=h password='^' port=1",
+          "Server=h;Pwd=^;a=b",
+          "{`token`:`^`,`a`:1}",
+          "{`dbPassword` : `^`}",
+          "{`X-API-KEY`:`^`}",
+          "{`secrets`:{`a`:[`^`,true],`b`:`^`},`c`:`d`}",
+          "{`a`:`{\\`token\\`:\\`^\\`,\\`b\\`:1}`}",
+          "{`token`:`^",
+          "{`a`:`token=^`,`b`:`token=`,`c`:1}",
+          "http://h:80/a@b",
+          "http://[::1]:80/a:b@c",
+          "tcp@h:1,tcp@h:2",
+          "app:1@sha256:12ab",
+          "ssh://git@h:22",
+          "token-service: 3 lost",
+          "{`tokenizer`:`a`,`token_url`:`b`,`bypass`:1,`token`:null,`secret`:``}"})
+        QTest::newRow(text) << QString::fromUtf8(text).replace(u'`', u'"');
+}
+
+void TestMasking::masks()
+{
+    QFETCH(QString, text);
+    for (const QString &secret : {u"hunter2"_s, u"p@ss:1"_s, u"12"_s, u"***"_s})
+        QCOMPARE(plainText(QString(text).replace(u'^', secret)),
+                 QString(text).replace(u'^', u"***"_s));
+}
+
+void TestMasking::masksBeforeCutting()
+{
+    QCOMPARE(plainLine(u"a://u:%1@h"_s.arg(QString(500, u'x'))), u"a://u:***@h"_s);
+    QCOMPARE(plainLine(u"a://u:b/c#d?@h/x"_s), u"a://u:***@h/x"_s);
+    QCOMPARE(withoutLogin(u"a://u:b/c#d?@h/x"_s), u"a://h/x"_s);
+    QCOMPARE(maskValue("db:\n  password: a b\n  port: 1"), "db:\n  password: ***\n  port: 1"_ba);
+    QCOMPARE(maskValue("a b", u"password"_s), "***"_ba);
+    QCOMPARE(clipboardValue(u"a://u:p@h"_s), u"a://u:p@h"_s);
+}
+
+void TestMasking::showsThatASecretChanged()
+{
+    const QByteArray before = "{\"m\":{\"token\":1},\"url\":\"a://u:old@h\"}";
+    const QByteArray after = "{\"m\":{\"token\":2},\"url\":\"a://u:new@h\"}";
+    QCOMPARE(differenceText(documentDifference(before, after)),
+             u"m.token changed (secret), url changed (secret)"_s);
+    for (const QByteArray &url : {"old@g"_ba, "new@g"_ba}) {
+        const Difference moved =
+            documentDifference(before, QByteArray(before).replace("old@h", url));
+        QCOMPARE(differenceText(moved).endsWith("(secret)"_L1), url.startsWith("new"));
+    }
+    QString changes;
+    for (const auto lines = lineDiff(before, after); const DiffLine &line : lines) {
+        if (line.kind != DiffLine::Kind::Same)
+            changes += line.marked().remove(u' ').remove(u'"');
+    }
+    QCOMPARE(changes, u"-token:***+token:***-url:a://u:***@h+url:a://u:***@h"_s);
+}
+
+void TestMasking::hidesAnyValueOfASecretField()
+{
+    QRandomGenerator random = seededRandom();
+    const QStringList parts = u"token|=|:|\"|\\|@|://|{|}|[| |,|'|h:1|/|\n"_s.split(u'|');
+    const auto noise = [&] {
+        QString text;
+        for (int i = random.bounded(8); i > 0; --i)
+            text += parts[random.bounded(parts.size())];
+        return text;
+    };
+    for (int i = 0; i < 20'000; ++i) {
+        const QByteArray json =
+            Json::object({{u"a"_s, Json::quoted(noise())},
+                          {u"token"_s, Json::quoted(noise() + "MARK"_L1 + noise())}});
+        const QByteArray masked = maskValue(json);
+        QVERIFY2(!masked.contains("MARK") && !Json::fault(masked), QByteArray(json + ' ' + masked));
+    }
+}
+
+QTEST_GUILESS_MAIN(TestMasking)
+
+} // namespace MaskingTests
+
+#include "tst_masking.moc"
