@@ -42,6 +42,7 @@ set(test_seconds
     tst_apply=20 tst_apply_long=40 tst_authchanges=50 tst_authenticatednodes=13 tst_browser=23
     tst_change=27 tst_cli=82 tst_cliconnection=15 tst_clidiff=27 tst_cliedit=110 tst_clihistory=16
     tst_cliinput=30 tst_clilanguage=41 tst_cliscripts=91 tst_clistatus=63 tst_comparewindow=33
+    tst_clifailures=50 tst_confirmations=60 tst_releasedstores=15
     tst_connections=31 tst_demobuttons=169 tst_demobuttons_long=30 tst_demoeffects=104
     tst_demoeffects_long=50 tst_demonodes=78 tst_demooutages=71 tst_demopanel=28 tst_demosession=11
     tst_docs=15 tst_doctor=91 tst_drains=73 tst_editwindow=39 tst_everywindow=70

@@ -23,6 +23,7 @@ etcd_registry_library(cli
         commands/profilelist.cpp commands/profilelist.h
         commands/runcommand.cpp commands/runcommand.h
         commands/scope.cpp commands/scope.h
+        commands/selection.cpp commands/selection.h
         commands/statuscommand.cpp commands/statuscommand.h
         commands/survey.cpp commands/survey.h
         commands/transfer.cpp commands/transfer.h
@@ -34,9 +35,11 @@ etcd_registry_library(cli
         options/options.cpp options/options.h
         options/serviceinput.cpp options/serviceinput.h
         output/eventoutput.cpp output/eventoutput.h
+        output/historyoutput.cpp output/historyoutput.h
         output/listtext.cpp output/listtext.h
         output/output.cpp output/output.h
         output/registrationreporter.cpp output/registrationreporter.h
+        output/resulttable.cpp output/resulttable.h
         output/table.cpp output/table.h
         usage/commandtable.cpp usage/commandtable.h
         usage/completion.cpp

@@ -12,6 +12,8 @@ namespace EtcdRegistry {
 
 void prepareStandardStreams()
 {
+    // A file size limit becomes a write error. Unlike SIG_IGN, child programs do not inherit this.
+    std::signal(SIGXFSZ, [](int) {});
     std::signal(SIGPIPE, SIG_IGN);
 }
 

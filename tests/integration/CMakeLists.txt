@@ -63,6 +63,7 @@ etcd_registry_tests(integration
         leasechecks
         clistatus
         clifindings
+        clifailures
         docs
         cliedit
         drains

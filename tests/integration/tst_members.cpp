@@ -157,8 +157,8 @@ void TestMembers::failsWhereNobodyTells()
 {
     Cli cli({u"-e"_s, u"127.0.0.1:%1"_s.arg(LocalEtcd::freePort()), u"members"_s});
     QCOMPARE(cli.run().status(), 3);
-    QCOMPARE(cli.output, QByteArray());
-    QCOMPARE(cli.error.count('\n'), 1);
+    QVERIFY2(cli.output.count('\n') == 2 && cli.output.contains("Connection refused"), cli.output);
+    QCOMPARE(cli.error.count('\n'), 2);
 }
 
 void TestMembers::givesNoLoginToStrangers()

@@ -4,7 +4,7 @@
 #include "base/continuation.h"
 #include "cli/commands/transfer.h"
 #include "cli/output/output.h"
-#include "cli/output/table.h"
+#include "cli/output/resulttable.h"
 #include "layout/layouts.h"
 #include "process/terminationsignals.h"
 
@@ -33,38 +33,28 @@ void ApplyCommand::start()
 /// cluster.
 QByteArray ApplyCommand::plan() const
 {
-    using Output = Options::Output;
+
     using std::chrono::ceil, std::chrono::seconds;
-    Table table({u"KEY"_s, u"TTL"_s, u"DOCUMENT"_s});
-    QByteArray lines, allNames;
+    Options options = m_options;
+    if (options.output == Options::Output::Default)
+        options.output = Options::Output::JsonLines;
+    ResultTable table(options, {u"KEY"_s, u"TTL"_s, u"DOCUMENT"_s});
+
     for (const Scenario::Group &group : m_options.scenario.groups) {
         const ConnectionString connection = connectionFor(group.service, m_options.connection);
-        QList<Instance> instances;
+
         for (const Service &service : group.services(m_options.connection)) {
             // There is no error: the scenario's parser has tried it.
             const Layout::Record record = layoutOf(connection).encode(service).value();
             Instance instance = RegistrationReporter::instanceOf(record, connection);
             instance.ttl = service.ttl;
-            if (m_options.output == Output::Table)
-                table.add({record.key, u"%1 s"_s.arg(ceil<seconds>(service.ttl).count()),
-                           QString::fromUtf8(record.value)});
-            instances += instance;
+            table.add(instance.service,
+                      {record.key, u"%1 s"_s.arg(ceil<seconds>(service.ttl).count()),
+                       QString::fromUtf8(record.value)},
+                      [&] { return toLines({instance}, connection).trimmed(); });
         }
-        lines += toLines(instances, connection);
-        allNames += names(instances, m_options.color);
     }
-    switch (m_options.output) {
-    case Output::Names:
-        return names(allNames, m_options);
-    case Output::Table:
-        return table.text(m_options.color);
-    case Output::Json:
-        return '[' + lines.chopped(1).replace("\n", ",\n") + "]\n";
-    case Output::JsonLines:
-    case Output::Default:
-        break;
-    }
-    return lines;
+    return table.text();
 }
 
 void ApplyCommand::play()

@@ -6,7 +6,7 @@
 #include "base/plaintext.h"
 #include "cli/commands/transfercommands.h"
 #include "cli/output/output.h"
-#include "cli/output/table.h"
+#include "cli/output/resulttable.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
 #include "model/base/translation.h"
@@ -30,21 +30,23 @@ bool showsStates(const Options &options)
 QByteArray rowsWithStates(const Rows &rows, const RegistryTitles &titles, const Options &options)
 {
     const InEnglish english;
-    Table table({u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s, u"URL"_s, u"STATE"_s, u"VERSION"_s}, 3);
-    QByteArrayList objects;
+    ResultTable table(
+        options, {u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s, u"URL"_s, u"STATE"_s, u"VERSION"_s}, 3);
+
     for (const Row &row : rows) {
         const Instance &instance = *row.instance;
-        if (options.output == Options::Output::Table) {
-            table.add({titles.layout(instance.registry), instance.nameSpace, instance.service,
-                       instance.url, stateName(row.state), versionOf(instance)});
-            continue;
-        }
-        objects.append(Json::object(identityFields(instance)
-                                    + Json::Fields{{u"state"_s, Json::quoted(stateWord(row.state))},
-                                                   {u"document"_s, documentJson(instance)}}
-                                    + permanenceFields(instance)));
+        table.add(instance.service,
+                  {titles.layout(instance.registry), instance.nameSpace, instance.service,
+                   instance.url, stateName(row.state), versionOf(instance)},
+                  [&] {
+                      return Json::object(
+                          identityFields(instance)
+                          + Json::Fields{{u"state"_s, Json::quoted(stateWord(row.state))},
+                                         {u"document"_s, documentJson(instance)}}
+                          + permanenceFields(instance));
+                  });
     }
-    return listed(table, objects, {}, options);
+    return table.text();
 }
 
 const Instance &randomInstance(const QList<Instance> &instances)
@@ -101,7 +103,7 @@ void LookupAllCommand::surveyed()
         return reportCounts(candidates);
     const Instance &chosen = randomInstance(candidates);
     if (m_options.output == Options::Output::Default)
-        return finishWith(trees({chosen}, m_options.color));
+        return finishWith(trees({chosen}, m_options.color, Secrets::Shown));
     if (m_options.output == Options::Output::Names)
         return finishWith(text({chosen}, m_options, m_options.output));
     const auto report = [this, chosen] {

@@ -5,7 +5,7 @@
 #include "base/plaintext.h"
 #include "cli/commands/historycommands.h"
 #include "cli/output/output.h"
-#include "cli/output/table.h"
+#include "cli/output/resulttable.h"
 #include "model/base/translation.h"
 #include "model/compare/comparisontext.h"
 #include "model/rows/registrytitles.h"
@@ -66,14 +66,13 @@ void DiffCommand::report(const Comparison &comparison)
 {
     const bool isTable =
         m_options.output == Options::Output::Default || m_options.output == Options::Output::Table;
-    Table table({u"LAYOUT"_s, u"SERVICE"_s, u"DIFFERENCE"_s, sideLetter(0), sideLetter(1)});
-    QByteArrayList objects;
-    QString serviceNames;
+    ResultTable table(m_options,
+                      {u"LAYOUT"_s, u"SERVICE"_s, u"DIFFERENCE"_s, sideLetter(0), sideLetter(1)});
+
     for (const ServiceDifference &service : comparison.services) {
         const auto &[registry, nameSpace, name] = service.id;
-        serviceNames += plainText(name) + u'\n';
         if (!isTable) {
-            objects += jsonOf(service);
+            table.add(service.id.name, {}, [&service] { return jsonOf(service); });
             continue;
         }
         const InEnglish english;
@@ -84,12 +83,12 @@ void DiffCommand::report(const Comparison &comparison)
         if (isOnOneSide)
             lines.first().subject = kindsText(service);
         for (const DifferenceLine &line : std::as_const(lines))
-            table.add({layout, path, line.subject, line.values[0], line.values[1]});
+            table.addDetail({layout, path, line.subject, line.values[0], line.values[1]});
     }
     QByteArray text;
     // An empty array would tell a script that there are no differences.
     if (!comparison.services.isEmpty() || (!isTable && comparison.isComplete()))
-        text = listed(table, objects, serviceNames, m_options);
+        text = table.text();
     if (isTable) {
         const QString heading = u"A: %1\nB: %2\n\n"_s.arg(plainText(comparison.titles[0]),
                                                           plainText(comparison.titles[1]));

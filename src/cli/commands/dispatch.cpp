@@ -20,6 +20,7 @@
 #include "cli/commands/statuscommand.h"
 #include "cli/commands/transfercommands.h"
 #include "cli/commands/watchcommand.h"
+#include "model/session/settings.h"
 
 using namespace Qt::StringLiterals;
 
@@ -53,6 +54,9 @@ std::variant<Options, Message> prepareCommand(const QStringList &arguments)
         return listProfiles(*options);
     if (options->command == "layouts"_L1)
         return listLayouts(*options);
+    if (options->detectsRegistries() || !options->moment.isNull() || options->allLayouts
+        || options->command == "doctor"_L1 || options->command == "diff"_L1)
+        options->warnings += Settings().problems();
     if (options->command == "import"_L1)
         return withImported(std::move(*options));
     return parsed;

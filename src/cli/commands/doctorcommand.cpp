@@ -6,7 +6,7 @@
 #include "base/plaintext.h"
 #include "cli/commands/historycommands.h"
 #include "cli/output/output.h"
-#include "cli/output/table.h"
+#include "cli/output/resulttable.h"
 #include "cluster/detection.h"
 #include "doctor/healthfindings.h"
 #include "doctor/registrychecks.h"
@@ -260,30 +260,18 @@ QByteArray DoctorCommand::wellText(bool isSeen)
 
 QByteArray DoctorCommand::text(const Findings &findings) const
 {
-    using Output = Options::Output;
-    Table table({u"CHECK"_s, u"SEVERITY"_s, u"WHAT"_s, u"WHERE"_s, u"ADVICE"_s});
-    QByteArrayList objects;
-    QStringList names;
+    if (m_options.output == Options::Output::Default)
+        return lines(findings);
+    ResultTable table(m_options, {u"CHECK"_s, u"SEVERITY"_s, u"WHAT"_s, u"WHERE"_s, u"ADVICE"_s});
+    QSet<QString> names;
     for (const Finding &finding : findings) {
         const QString name = nameOf(finding.check);
-        table.add({name, nameOf(finding.severity), finding.what, finding.where, finding.advice});
-        objects += jsonOf(finding);
-        if (!names.contains(name))
-            names += name;
+        table.add(names.contains(name) ? QString() : name,
+                  {name, nameOf(finding.severity), finding.what, finding.where, finding.advice},
+                  [&finding] { return jsonOf(finding); });
+        names += name;
     }
-    switch (m_options.output) {
-    case Output::Json:
-    case Output::JsonLines:
-        return jsonObjects(objects, m_options.output);
-    case Output::Names:
-        return names.isEmpty() ? QByteArray()
-                               : Cli::names(names.join(u'\n').toUtf8() + '\n', m_options);
-    case Output::Table:
-        return table.text(m_options.color);
-    case Output::Default:
-        break;
-    }
-    return lines(findings);
+    return table.text();
 }
 
 QByteArray DoctorCommand::lines(const Findings &findings) const

@@ -6,7 +6,7 @@
 #include "base/sentence.h"
 #include "base/userfile.h"
 #include "cli/output/output.h"
-#include "cli/output/table.h"
+#include "cli/output/resulttable.h"
 #include "layout/editrules.h"
 #include "layout/layouts.h"
 #include "layout/servicenames.h"
@@ -61,24 +61,6 @@ void showDiff(const QByteArray &before, const QByteArray &after)
         complain(line.marked());
 }
 
-/// Those of one service, preferring the connection's own namespace; several services if that does
-/// not decide.
-QList<Instance> ofExactService(QList<Instance> instances, const QString &nameSpace)
-{
-    if (!nameSpace.isEmpty()
-        || std::ranges::count(instances, nameSpace, &Instance::nameSpace) > 0) {
-        QSet<RegistryId> decided;
-        for (const Instance &instance : std::as_const(instances)) {
-            if (!nameSpace.isEmpty() || instance.nameSpace.isEmpty())
-                decided.insert(instance.registry);
-        }
-        instances.removeIf([&](const Instance &each) {
-            return each.nameSpace != nameSpace && decided.contains(each.registry);
-        });
-    }
-    return instances;
-}
-
 } // namespace
 
 EditCommand::EditCommand(const Options &options)
@@ -92,10 +74,10 @@ EditCommand::EditCommand(const Options &options)
 void EditCommand::surveyed()
 {
     QList<Instance> named = instancesOf(selectedRows());
-    named.removeIf([this](const Instance &each) { return !hasExactName(each, m_options.name()); });
+    named.removeIf([this](const Instance &each) { return !isNamedExactly(each, m_options); });
     QList<Instance> instances = named;
     instances.removeIf([this](const Instance &each) { return !hasUrl(each, m_options); });
-    m_request.instances = ofExactService(instances, m_options.connection.nameSpace);
+    m_request.instances = preferOwnNamespace(instances, m_options);
     if (m_request.instances.isEmpty())
         return finishWithoutMatch(!named.isEmpty());
     QStringList places;
@@ -281,17 +263,16 @@ bool EditCommand::confirm(const EditPlan &plan) const
 void EditCommand::report(const EditPlan &plan)
 {
     using Status = EditStep::Status;
-    Table table({u"NAME"_s, u"URL"_s, u"RESULT"_s, u"CHANGE"_s}, 1);
-    QByteArrayList objects;
-    QString serviceNames;
+    ResultTable table(m_options, {u"NAME"_s, u"URL"_s, u"RESULT"_s, u"CHANGE"_s}, 1);
+
     QStringList reasons;
     for (const EditStep &step : plan.steps) {
         const Instance &instance = step.edit.instance;
         const bool isTrouble = step.status > Status::Unchanged;
-        table.add({instance.service, addressText(instance), resultWord(step.status),
-                   isTrouble ? QString() : step.message});
-        objects += stepJson(step);
-        serviceNames += plainText(instance.service) + u'\n';
+        table.add(instance.service,
+                  {instance.service, addressText(instance), resultWord(step.status),
+                   isTrouble ? QString() : step.message},
+                  [&step] { return stepJson(step); });
         if (isTrouble && !reasons.contains(step.message)) {
             reasons += step.message;
             complain(u"%1: %2"_s.arg(addressText(instance), step.message));
@@ -301,8 +282,7 @@ void EditCommand::report(const EditPlan &plan)
     }
     if (!reasons.isEmpty())
         keepDraft();
-    if (!print(listed(table, objects, serviceNames, m_options))
-        || plan.count(Status::Failed) + plan.count(Status::Conflict) > 0)
+    if (!print(table.text()) || plan.count(Status::Failed) + plan.count(Status::Conflict) > 0)
         return finish(Failed);
     if (plan.count(Status::Refused) > 0) {
         const RegistryId registry = m_request.instances.constFirst().registry;

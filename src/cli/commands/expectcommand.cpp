@@ -5,8 +5,11 @@
 #include "base/plaintext.h"
 #include "cli/commands/historycommands.h"
 #include "cli/output/output.h"
+#include "cli/output/resulttable.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
+
+using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {
 
@@ -63,23 +66,32 @@ void ExpectCommand::surveyed()
     }
     if (!m_options.expectation) {
         m_session.dismiss(services.first());
-        return save(tr("Dismissed the losses of %1.").arg(names.first()));
+        return save(services.first(), tr("Dismissed the losses of %1.").arg(names.first()));
     }
     const Expectation expectation = *m_options.expectation;
     m_session.expect(services.first(), expectation);
-    save(expectation.isOptional ? tr("%1 may be absent.").arg(names.first())
-         : expectation.minimum > 0
-             ? tr("%1 is expected to have at least %2.")
-                   .arg(names.first(), instancesText(expectation.minimum))
-             : tr("%1 has no minimum and is not optional.").arg(names.first()));
+    save(services.first(), expectation.isOptional ? tr("%1 may be absent.").arg(names.first())
+                           : expectation.minimum > 0
+                               ? tr("%1 is expected to have at least %2.")
+                                     .arg(names.first(), instancesText(expectation.minimum))
+                               : tr("%1 has no minimum and is not optional.").arg(names.first()));
 }
 
-void ExpectCommand::save(const QString &confirmation)
+void ExpectCommand::save(const ServiceId &id, const QString &confirmation)
 {
-    m_session.saveServices() | then(this, [this, confirmation](const QString &error) {
+    ResultTable table(m_options, {u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s, u"RESULT"_s});
+    table.add(id.name, {id.registry.layout(), id.nameSpace, id.name, confirmation}, [&] {
+        return Json::object({{u"layout"_s, Json::quoted(id.registry.layout())},
+                             {u"namespace"_s, Json::quoted(id.nameSpace)},
+                             {u"name"_s, Json::quoted(id.name)},
+                             {u"message"_s, Json::quoted(confirmation)}});
+    });
+    const QByteArray output =
+        m_options.output == Options::Output::Default ? confirmation.toUtf8() + '\n' : table.text();
+    m_session.saveServices() | then(this, [this, output](const QString &error) {
         if (!error.isEmpty())
             complain(error);
-        finish(error.isEmpty() && print(confirmation.toUtf8() + '\n') ? Done : Failed);
+        finish(error.isEmpty() && print(output) ? Done : Failed);
     });
 }
 

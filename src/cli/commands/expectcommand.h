@@ -16,7 +16,7 @@ public:
 private:
     void surveyed() override;
     QList<ServiceId> namedServices() const;
-    void save(const QString &confirmation);
+    void save(const ServiceId &id, const QString &confirmation);
 };
 
 } // namespace EtcdRegistry::Cli

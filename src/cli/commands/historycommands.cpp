@@ -2,28 +2,21 @@
 #include "cli/commands/historycommands.h"
 
 #include "base/plaintext.h"
-#include "cli/output/eventoutput.h"
+#include "cli/output/historyoutput.h"
 #include "cli/output/output.h"
-#include "cli/output/table.h"
+#include "cli/output/resulttable.h"
 #include "layout/semantics.h"
 #include "model/base/translation.h"
 #include "model/history/history.h"
+#include "model/history/historyfile.h"
+#include "model/history/report.h"
+#include "model/session/clusteridentity.h"
 #include "model/session/settings.h"
 #include "process/terminal.h"
 
 using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {
-
-static QString eventTimeText(const QDateTime &time)
-{
-    return time.toLocalTime().toString(Qt::ISODateWithMs);
-}
-
-static QByteArray eventTimeJson(const QDateTime &time)
-{
-    return time.isValid() ? Json::quoted(eventTimeText(time)) : "null"_ba;
-}
 
 void recordHistory(Session &session)
 {
@@ -33,7 +26,12 @@ void recordHistory(Session &session)
                                     "switched off in the settings of etcd-registry-browser."));
     else // the window is to show the services that go down meanwhile
         session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::ReadWrite);
-    session.history().setOptions(options);
+    History &history = session.history();
+    QObject::connect(&history, &History::registriesFound, &history, [&history] {
+        for (const QString &warning : history.warnings())
+            complain(warning);
+    });
+    history.setOptions(options);
 }
 
 void readHistory(Session &session)
@@ -58,6 +56,10 @@ HistoryCommand::HistoryCommand(const Options &options)
 void HistoryCommand::surveyed()
 {
     History &history = m_session.history();
+    if (!history.isOnDisk() && reportStored()) {
+        reportGaps();
+        return finish(Failed);
+    }
     const QString warning = history.fullReplayWarning();
     if (!m_options.replaysAll || warning.isEmpty())
         return readSpan();
@@ -73,7 +75,57 @@ void HistoryCommand::surveyed()
     });
 }
 
-void HistoryCommand::readSpan()
+void HistoryCommand::surveyFailed(const Error &error)
+{
+    if (error.retryable() || error.code == Error::Code::NoLeader)
+        reportStored();
+    fail(error);
+}
+
+/// The recorded registries that the connection covers, as far as its user may read them.
+static QList<HistorySource> storedSources(Database &database, const ConnectionString &connection,
+                                          bool coversAll)
+{
+    QList<HistorySource> sources;
+    auto row = database.query(
+        "SELECT registry, max(viewer) FROM feeds WHERE viewer IN ('', ?) GROUP BY registry",
+        {Recorder::viewerOf(connection.user, true)});
+    while (row.next()) {
+        const RegistryId id = RegistryId::fromString(row.text(0));
+        if (!id.isNull() && checkLayout({.layout = id.layout()})
+            && connection.api.value_or(id.api()) == id.api()
+            && (coversAll || id == layoutOf(connection).id(id.api())))
+            sources.append({id, layoutOf(id).prefix(connection.nameSpace), row.text(1)});
+    }
+    return sources;
+}
+
+bool HistoryCommand::reportStored()
+{
+    const QString folder = Settings().historyOptions().folder;
+    const ConnectionString &connection = m_session.connection();
+    const QStringList paths =
+        folder.isEmpty() ? QStringList() : historyFilesAt(folder, addressesOf(connection));
+    if (paths.isEmpty())
+        return false;
+    HistorySpan span;
+    const auto file = openHistory(paths.first(), Database::Mode::ReadOnly, {});
+    const auto read = [&] {
+        span = HistoryReader(
+                   **file, storedSources(**file, connection, m_session.registries().isAutomatic()))
+                   .span(query());
+    };
+    if (!file || !(*file)->read(read))
+        return false;
+    report(span);
+    complain(tr("This is the local history in %1. Later events may be missing.")
+                 .arg(QDir::toNativeSeparators(paths.first())));
+    if (paths.size() > 1)
+        complain(tr("Several clusters were recorded at this address. This is the latest one."));
+    return true;
+}
+
+HistoryQuery HistoryCommand::query() const
 {
     constexpr qsizetype maxPrinted = 200'000;
     HistoryQuery query{.from = m_options.moment,
@@ -83,71 +135,51 @@ void HistoryCommand::readSpan()
         query.isWanted = [options = m_options](const ServiceId &service) {
             return isSelected(service, options);
         };
-    m_session.history().span(query) | then(this, [this](const Result<HistorySpan> &span) {
-        if (span)
-            return report(*span);
-        complain(span.error().message());
-        reportGaps();
-        finish(Failed);
+    return query;
+}
+
+void HistoryCommand::readSpan()
+{
+    m_session.history().span(query()) | then(this, [this](const Result<HistorySpan> &span) {
+        if (!span)
+            complain(span.error().message());
+        const ExitStatus status = span ? report(*span) : Failed;
+        finish(reportGaps() ? status : Failed);
     });
 }
 
-void HistoryCommand::report(const HistorySpan &span)
+ExitStatus HistoryCommand::report(HistorySpan span)
 {
-    using Output = Options::Output;
+    QStringList remarks;
+    for (const auto lines = HistoryLine::summariesOf(span); const HistoryLine &line : lines) {
+        if (line.kind() != HistoryLine::Kind::Gap)
+            remarks += (line.kind() == HistoryLine::Kind::Note ? tr("Cluster, %1: %2")
+                                                               : tr("Summary, %1: %2"))
+                           .arg(line.when().text(dateTimeText), line.text());
+    }
     if (span.hasMore)
         complain(tr("Only the last %1 events are printed. Select fewer with NAME or --since.")
                      .arg(span.events.size()));
-    for (const HistoryGap &gap : span.gaps)
+    for (const HistoryGap &gap : std::as_const(span.gaps))
         complain(tr("Gap %1. %2").arg(gap.when.text(dateTimeText), gap.text()));
     if (const QString warning = m_session.history().fullReplayWarning();
         !span.gaps.isEmpty() && !warning.isEmpty() && !m_options.replaysAll)
         complain(tr("Add --full to read all events that etcd still has. %1").arg(warning));
-    QByteArray lines;
-    for (const HistoryEvent &event : span.events)
-        lines += lineOf(event);
-    if (span.events.isEmpty())
+    span.events.removeIf(
+        [this](const HistoryEvent &each) { return !hasUrl(*each.instance, m_options); });
+    span.notes.removeIf([this](const JournalEntry &each) {
+        return !hasUrl({.key = each.key, .host = each.instance}, m_options);
+    });
+    const std::optional<QByteArray> output = historyText(span, m_options);
+    if (!output)
         complain(
             m_options.name().isEmpty()
                 ? tr("The history has no events for this period.")
                 : tr("The history has no events of %1 for this period.").arg(m_options.name()));
-    const bool isPrinted =
-        print(m_options.output == Output::Names ? names(lines, m_options) : lines);
-    for (const HistorySummary &summary : span.summaries)
-        complain(tr("Summary, %1: %2").arg(summary.when.text(dateTimeText), summary.text));
-    finish(!reportGaps() || !isPrinted ? Failed : span.events.isEmpty() ? NothingFound : Done);
-}
-
-QByteArray HistoryCommand::lineOf(const HistoryEvent &event) const
-{
-    using Output = Options::Output;
-    const Instance &instance = *event.instance;
-    const TimeBounds &when = event.when;
-    if (m_options.output == Output::Names)
-        return plainText(instance.service).toUtf8() + '\n';
-    if (m_options.output == Output::Json || m_options.output == Output::JsonLines) {
-        Json::Fields fields = eventFields(eventWord(event.kind), instance, event.before.get(),
-                                          event.ownChange, m_options);
-        fields.prepend({u"time"_s, eventTimeJson(when.isExact() ? when.latest : QDateTime())});
-        fields.append({u"revision"_s,
-                       event.isRevisionExact ? QByteArray::number(event.revision) : "null"_ba});
-        if (!when.isExact())
-            fields += Json::Fields{{u"earliest"_s, eventTimeJson(when.earliest)},
-                                   {u"latest"_s, eventTimeJson(when.latest)}};
-        return plainJson(Json::object(fields)) + '\n';
-    }
-    if (event.before && isNoise(*event.before, instance))
-        return {};
-    const InEnglish english;
-    QStringList columns{when.isExact() ? eventTimeText(when.latest) : when.text(dateTimeText),
-                        (event.isRevisionExact ? u"rev:%1"_s : u"rev<=%1"_s).arg(event.revision)};
-    columns += eventColumns(eventWord(event.kind), instance, event.before.get(), event.ownChange,
-                            m_options);
-    if (instance.url.isEmpty()) // as with an invalid value: only the key tells which one it is
-        columns += instance.key;
-    if (const QString version = versionOf(instance); !event.before && !version.isEmpty())
-        columns += version;
-    return plainText(columns.join(u"  "_s)).toUtf8() + '\n';
+    const ExitStatus status = !output ? NothingFound : print(*output) ? Done : Failed;
+    for (const QString &remark : std::as_const(remarks))
+        complain(remark);
+    return status;
 }
 
 ListAtCommand::ListAtCommand(const Options &options)
@@ -187,12 +219,14 @@ void ListAtCommand::report(PastState state)
     tellBroken(instances);
     instances.removeIf(
         [](const Instance &each) { return each.problem == Instance::Problem::NotAnObject; });
-    for (const QString &sentence : std::as_const(state.unknown))
-        complain(sentence);
+    for (const QString &sentence : std::as_const(state.unknown)) {
+        if (sentence != m_session.history().error()) // reportGaps() has it
+            complain(sentence);
+    }
     if (!state.unknown.isEmpty()) {
-        reportGaps();
-        complain(
-            tr("Run history to see the recorded events and their revisions, then use --at rev:N."));
+        if (reportGaps())
+            complain(tr("Run history to see the recorded events and their revisions, then use --at "
+                        "rev:N."));
     } else if (instances.isEmpty()) {
         complain(tr("No matching instance was registered at %1.").arg(m_options.moment.toString()));
         if (!m_options.allLayouts)
@@ -211,21 +245,21 @@ void ListAtCommand::report(PastState state)
 QByteArray ListAtCommand::output(const QList<Instance> &instances) const
 {
     using Output = Options::Output;
-    const bool isJson = m_options.output == Output::Json || m_options.output == Output::JsonLines;
-    if (m_options.output != Output::Table && !(isJson && m_options.allLayouts))
+
+    if (m_options.output != Output::Table && !(m_options.isJson() && m_options.allLayouts))
         return text(instances, m_options, Output::Names);
-    Table table({u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s, u"URL"_s, u"VERSION"_s}, 3);
-    QByteArrayList objects;
+    ResultTable table(m_options, {u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s, u"URL"_s, u"VERSION"_s},
+                      3);
     for (const Instance &each : instances) {
-        if (isJson)
-            objects.append(Json::object(identityFields(each)
-                                        + Json::Fields{{u"document"_s, documentJson(each)}}
-                                        + permanenceFields(each)));
-        else
-            table.add(
-                {each.registry.layout(), each.nameSpace, each.service, each.url, versionOf(each)});
+        table.add(each.service,
+                  {each.registry.layout(), each.nameSpace, each.service, each.url, versionOf(each)},
+                  [&each] {
+                      return Json::object(identityFields(each)
+                                          + Json::Fields{{u"document"_s, documentJson(each)}}
+                                          + permanenceFields(each));
+                  });
     }
-    return listed(table, objects, {}, m_options);
+    return table.text();
 }
 
 } // namespace EtcdRegistry::Cli

@@ -4,7 +4,7 @@
 #include "cli/commands/survey.h"
 
 namespace EtcdRegistry {
-struct HistoryEvent;
+struct HistoryQuery;
 struct HistorySpan;
 struct PastState;
 } // namespace EtcdRegistry
@@ -26,9 +26,12 @@ public:
 
 private:
     void surveyed() override;
+    void surveyFailed(const Error &error) override;
+    HistoryQuery query() const;
     void readSpan();
-    void report(const HistorySpan &span);
-    QByteArray lineOf(const HistoryEvent &event) const;
+    /// Prints the history file as it is, if there is one.
+    bool reportStored();
+    ExitStatus report(HistorySpan span);
 };
 
 /// The command `list [NAME] --at TIME`.

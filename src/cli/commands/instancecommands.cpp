@@ -162,11 +162,10 @@ void LookupCommand::tell(const Instance &instance)
 {
     using Output = Options::Output;
     const bool isRaw = m_options.output == Output::Json && instance.isObject();
-    finishWith(m_options.output == Output::Json || m_options.output == Output::JsonLines
-                   ? plainJson(isRaw ? instance.document : documentJson(instance)) + '\n'
-               : m_options.output == Output::Default
-                   ? trees({instance}, m_options.color)
-                   : text({instance}, m_options, Output::Default));
+    finishWith(
+        m_options.isJson() ? plainJson(isRaw ? instance.document : documentJson(instance)) + '\n'
+        : m_options.output == Output::Default ? trees({instance}, m_options.color, Secrets::Shown)
+                                              : text({instance}, m_options, Output::Default));
 }
 
 void LookupCommand::lookUpAgain()
@@ -212,12 +211,7 @@ void LeaveCommand::start()
         // The listing also has names with the same slug, and namespaces below this one.
         QList<Instance> instances = snapshot->instances;
         instances.removeIf([this](const Instance &instance) {
-            QString nameSpace = m_options.connection.nameSpace;
-            if (const auto *about = descriptionOf(instance.registry); about && nameSpace.isEmpty())
-                nameSpace = about->usualParts.value(u"namespace"_s);
-            return (instance.nameSpace != nameSpace
-                    && instance.nameSpace != m_options.connection.nameSpace)
-                   || (!m_options.name().isEmpty() && !hasExactName(instance, m_options.name()));
+            return !isInOwnNamespace(instance, m_options) || !isNamedExactly(instance, m_options);
         });
         const QList<Instance> withAnyUrl = instances;
         instances.removeIf(

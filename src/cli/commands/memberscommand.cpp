@@ -5,10 +5,12 @@
 #include "base/json.h"
 #include "base/plaintext.h"
 #include "cli/output/output.h"
-#include "cli/output/table.h"
+#include "cli/output/resulttable.h"
 #include "model/base/translation.h"
 
 #include <algorithm>
+
+#include <QTimer>
 
 using namespace Qt::StringLiterals;
 
@@ -90,24 +92,50 @@ void MembersCommand::start()
     m_registry.members() | then(this, [this](const Result<QList<Node>> &nodes) {
         if (nodes)
             finishWith(text(*nodes));
+        else if (nodes.error().retryable())
+            reportEndpoints(nodes.error());
         else
             fail(nodes.error());
     });
 }
 
+void MembersCommand::reportEndpoints(const Error &error)
+{
+    const auto report = [this, error] {
+        QList<Node> nodes = m_registry.nodes();
+        nodes.removeIf([](const Node &node) { return !node.asked; });
+        if (!isEnding() && !nodes.isEmpty() && m_options.output != Options::Output::Names) {
+            print(text(nodes));
+            complain(
+                tr("The member list can't be read, so only the connection's addresses are shown."));
+        }
+        fail(error);
+    };
+    if (m_registry.nodes().isEmpty())
+        return report();
+    connect(&m_registry, &Registry::nodesChanged, this, [this, report] {
+        if (std::ranges::all_of(m_registry.nodes(), [](const Node &node) {
+                return node.asked
+                       && (node.reachable || !node.lastError || node.lastError->httpStatus == 0);
+            }))
+            report();
+    });
+    constexpr std::chrono::seconds patience(3);
+    QTimer::singleShot(patience, this, report);
+    m_registry.setNodesInterval(patience);
+}
+
 QByteArray MembersCommand::text(const QList<Node> &nodes) const
 {
     const InEnglish english;
-    using Output = Options::Output;
+
     QStringList headers{u"NAME"_s, u"ID"_s,     u"ENDPOINT"_s, u"VERSION"_s,
                         u"WIRE"_s, u"LEADER"_s, u"LATENCY"_s,  u"STATUS"_s};
     if (std::ranges::any_of(nodes, [](const Node &node) {
             return !node.advertised.isEmpty() && !node.advertised.contains(node.endpoint);
         }))
         headers += u"ADVERTISED"_s;
-    Table table(headers);
-    QByteArrayList objects;
-    QByteArray names;
+    ResultTable table(m_options, headers);
     for (const Node &node : nodes) {
         const QString endpoint = node.endpoint.toString();
         const QStringList cells{node.name,
@@ -119,22 +147,10 @@ QByteArray MembersCommand::text(const QList<Node> &nodes) const
                                 node.reachable ? milliseconds(node) + u" ms"_s : QString(),
                                 status(node, nodes),
                                 QUrl::toStringList(node.advertised).join(u',')};
-        table.add(cells.first(headers.size()));
-        objects += jsonOf(node, nodes);
-        if (!endpoint.isEmpty())
-            names += plainText(endpoint).toUtf8() + '\n';
+        table.add(endpoint.isEmpty() ? QString() : endpoint, cells.first(headers.size()),
+                  [&] { return jsonOf(node, nodes); });
     }
-    switch (m_options.output) {
-    case Output::Json:
-    case Output::JsonLines:
-        return jsonObjects(objects, m_options.output);
-    case Output::Names:
-        return Cli::names(names, m_options);
-    case Output::Table:
-    case Output::Default:
-        break;
-    }
-    return table.text(m_options.color);
+    return table.text();
 }
 
 } // namespace EtcdRegistry::Cli

@@ -14,6 +14,7 @@ public:
     void start() override;
 
 private:
+    void reportEndpoints(const Error &error); ///< without quorum or a connection
     QByteArray text(const QList<Node> &nodes) const;
 };
 

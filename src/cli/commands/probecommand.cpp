@@ -3,7 +3,7 @@
 
 #include "base/plaintext.h"
 #include "cli/output/output.h"
-#include "cli/output/table.h"
+#include "cli/output/resulttable.h"
 #include "model/base/translation.h"
 #include "model/rows/rowoverlay.h"
 
@@ -40,27 +40,28 @@ void ProbeCommand::surveyed()
 
 void ProbeCommand::report()
 {
-    Table table({u"NAME"_s, u"URL"_s, u"RESULT"_s, u"DETAILS"_s}, 1);
-    QByteArrayList objects;
-    QString serviceNames;
+    ResultTable table(m_options, {u"NAME"_s, u"URL"_s, u"RESULT"_s, u"DETAILS"_s}, 1);
+
     for (const ProbeResult &result : std::as_const(m_results)) {
         const Instance &instance = *result.instance;
         const InEnglish english;
         table.add(
-            {instance.service, addressText(instance), reachText(result.reach), result.detail});
-        const bool isKnown = result.reach != Reach::Unknown;
-        objects += Json::object(
-            identityFields(instance)
-            + Json::Fields{{u"reachable"_s, !isKnown                           ? "null"
-                                            : result.reach == Reach::Reachable ? "true"
-                                                                               : "false"},
-                           {u"status"_s,
-                            result.httpStatus > 0 ? QByteArray::number(result.httpStatus) : "null"},
-                           {u"ms"_s, QByteArray::number(qint64(result.duration.count()))},
-                           {u"message"_s, Json::quoted(result.detail)}});
-        serviceNames += plainText(instance.service) + u'\n';
+            instance.service,
+            {instance.service, addressText(instance), reachText(result.reach), result.detail}, [&] {
+                const bool isKnown = result.reach != Reach::Unknown;
+                return Json::object(
+                    identityFields(instance)
+                    + Json::Fields{{u"reachable"_s, !isKnown                           ? "null"
+                                                    : result.reach == Reach::Reachable ? "true"
+                                                                                       : "false"},
+                                   {u"status"_s, result.httpStatus > 0
+                                                     ? QByteArray::number(result.httpStatus)
+                                                     : "null"},
+                                   {u"ms"_s, QByteArray::number(qint64(result.duration.count()))},
+                                   {u"message"_s, Json::quoted(result.detail)}});
+            });
     }
-    if (!print(listed(table, objects, serviceNames, m_options)))
+    if (!print(table.text()))
         return finish(Failed);
     const bool areAllReachable =
         std::ranges::count(m_results, Reach::Reachable, &ProbeResult::reach) == m_results.size();

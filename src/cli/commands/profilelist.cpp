@@ -5,7 +5,7 @@
 #include "base/plaintext.h"
 #include "base/userfile.h"
 #include "cli/output/output.h"
-#include "cli/output/table.h"
+#include "cli/output/resulttable.h"
 #include "model/base/translation.h"
 #include "model/connections/profiles.h"
 
@@ -38,18 +38,20 @@ Message listProfiles(const Options &options)
                 ProfileListText::tr(
                     "No saved connections. Save one on the start page of etcd-registry-browser.")};
     const InEnglish english;
-    Table table({u"NAME"_s, u"FOLDER"_s, u"ENVIRONMENT"_s, u"CONNECTION"_s});
-    QByteArrayList objects;
-    QString names;
+    ResultTable table(options, {u"NAME"_s, u"FOLDER"_s, u"ENVIRONMENT"_s, u"CONNECTION"_s});
+
     for (const Profile &profile : profiles.all()) {
-        table.add({profile.name, profile.folder, nameOf(profile.environment), profile.connection});
-        objects += Json::object({{u"name"_s, Json::quoted(profile.name)},
-                                 {u"folder"_s, Json::quoted(profile.folder)},
-                                 {u"environment"_s, Json::quoted(keywordOf(profile.environment))},
-                                 {u"connection"_s, Json::quoted(profile.connection)}});
-        names += plainLine(profile.name) + u'\n';
+        table.add(profile.name,
+                  {profile.name, profile.folder, nameOf(profile.environment), profile.connection},
+                  [&profile] {
+                      return Json::object(
+                          {{u"name"_s, Json::quoted(profile.name)},
+                           {u"folder"_s, Json::quoted(profile.folder)},
+                           {u"environment"_s, Json::quoted(keywordOf(profile.environment))},
+                           {u"connection"_s, Json::quoted(profile.connection)}});
+                  });
     }
-    return {Done, QString::fromUtf8(listed(table, objects, names, options))};
+    return {Done, QString::fromUtf8(table.text())};
 }
 
 } // namespace EtcdRegistry::Cli

@@ -5,7 +5,7 @@
 #include "base/plaintext.h"
 #include "cli/commands/historycommands.h"
 #include "cli/output/output.h"
-#include "cli/output/table.h"
+#include "cli/output/resulttable.h"
 #include "layout/layouts.h"
 #include "model/base/translation.h"
 #include "model/health/rules.h"
@@ -125,20 +125,18 @@ void StatusCommand::report()
     std::ranges::stable_sort(all, std::greater(), &ServiceStatus::state);
 
     const RegistryTitles titles(m_session.services());
-    Table table({u"STATE"_s, u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s, u"INSTANCES"_s, u"VERSIONS"_s,
-                 u"DETAILS"_s});
-    QByteArrayList objects;
-    QString serviceNames;
+    ResultTable table(m_options, {u"STATE"_s, u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s,
+                                  u"INSTANCES"_s, u"VERSIONS"_s, u"DETAILS"_s});
+
     for (const ServiceStatus &each : all) {
         const ServiceCounts &service = each.service;
-        table.add({stateWord(each.state), titles.layout(service.registry), service.nameSpace,
+        table.add(service.service,
+                  {stateWord(each.state), titles.layout(service.registry), service.nameSpace,
                    service.service, QString::number(service.counts.total()), each.versionsText(),
-                   each.details()});
-        objects.append(each.json());
-        serviceNames += plainText(service.service) + u'\n';
+                   each.details()},
+                  [&each] { return each.json(); });
     }
-    if ((!all.empty() || m_options.output == Options::Output::Json)
-        && !print(listed(table, objects, serviceNames, m_options)))
+    if ((!all.empty() || m_options.output == Options::Output::Json) && !print(table.text()))
         return finish(Failed);
     for (const Cause &cause : m_session.update()->causes) {
         if (std::ranges::any_of(cause.down + cause.degraded,

@@ -17,42 +17,6 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry::Cli {
 
-ConnectionString scopeOf(const Options &options)
-{
-    ConnectionString connection = options.connection;
-    if (options.allLayouts)
-        connection.nameSpace.clear(); // isSelected() applies it to every registry
-    else if (!options.detectsRegistries())
-        connection.isNativeOnly = true;
-    return connection;
-}
-
-bool isSelected(const Instance &instance, const Options &options)
-{
-    const QString &nameSpace = options.connection.nameSpace;
-    if (options.allLayouts && !nameSpace.isEmpty() && !isBelow(instance.nameSpace, nameSpace))
-        return false;
-    const QString name = options.name();
-    return options.arguments.isEmpty() || hasName(instance, name)
-           || (name.contains(u'/') && servicePath(ServiceId::of(instance)) == name);
-}
-
-bool isSelected(const ServiceId &service, const Options &options)
-{
-    return isSelected(
-        Instance{.nameSpace = service.nameSpace,
-                 .service = service.name,
-                 .key = layoutOf(service.registry).prefix(service.nameSpace, service.name),
-                 .registry = service.registry},
-        options);
-}
-
-bool hasUrl(const Instance &instance, const Options &options)
-{
-    return options.url.isEmpty() || instance.host == options.url || instance.key == options.url
-           || endpointsOf(instance).contains(options.url);
-}
-
 SurveyCommand::SurveyCommand(const Options &options)
     : Command(options)
     , m_session(scopeOf(options))

@@ -2,18 +2,12 @@
 #pragma once
 
 #include "cli/commands/command.h"
+#include "cli/commands/selection.h"
 #include "model/session/session.h"
 
 #include <QDeadlineTimer>
 
 namespace EtcdRegistry::Cli {
-
-/// The connection with which a RegistryList shows the registries that the command covers.
-ConnectionString scopeOf(const Options &options);
-/// Whether the command's NAME and namespace select it.
-bool isSelected(const Instance &instance, const Options &options);
-bool isSelected(const ServiceId &service, const Options &options);
-bool hasUrl(const Instance &instance, const Options &options); ///< or there is no --url
 
 /// Base class of the commands that take one look at what the window would show.
 class SurveyCommand : public Command

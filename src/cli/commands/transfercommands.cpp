@@ -107,7 +107,8 @@ void WriteCommand::writeNext()
               }
               RegistrationReporter::reportWrite(name, *written);
               m_skipped += bool(written->skipped);
-              if (!written->skipped && !print(plainText(written->key).toUtf8() + '\n'))
+              if (!written->skipped
+                  && !print(plainText(written->key, wholeText, Secrets::Shown).toUtf8() + '\n'))
                   return finish(Failed);
               const qsizetype all = m_options.services.size();
               tellProgress(++m_done, all);

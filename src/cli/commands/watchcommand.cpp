@@ -27,6 +27,7 @@ using namespace std::chrono_literals;
 namespace EtcdRegistry::Cli {
 
 constexpr auto uncheckedPatience = 10s;
+constexpr auto recorderPatience = 10s;
 constexpr auto reconnectPatience = 1s; ///< a move to another node takes less, and is not reported
 
 WatchCommand::WatchCommand(const Options &options)
@@ -68,14 +69,41 @@ void WatchCommand::start()
 {
     auto *termination = new TerminationSignals(this);
     connect(termination, &TerminationSignals::received, this,
-            [this] { finish(m_options.until.isEmpty() ? Done : NothingFound); });
+            [this] { finishStored(m_options.until.isEmpty() ? Done : NothingFound); });
     if (m_options.lasts)
         endAfter(*m_options.lasts);
     if (!m_session)
         return m_registries.start({});
     recordHistory(*m_session);
-    connect(&m_session->history(), &History::statusChanged, this, &WatchCommand::reportGaps);
+    connect(&m_session->history(), &History::statusChanged, this, &WatchCommand::checkRecorder);
     m_session->start();
+}
+
+/// Ends the command as soon as the recorder can't store, or after finishStored() when it has.
+void WatchCommand::checkRecorder()
+{
+    History &history = m_session->history();
+    reportGaps();
+    if (history.hasStoreFailed())
+        return finish(Failed);
+    if (!m_result || !history.isSettled())
+        return;
+    // A query comes after the changes that are still waiting.
+    history.lastVersion({}) | then(this, [this, &history](const std::optional<Instance> &) {
+        finish(history.hasStoreFailed() ? Failed : *m_result);
+    });
+}
+
+void WatchCommand::finishStored(ExitStatus status)
+{
+    if (!m_session || std::exchange(m_result, status))
+        return finish(status);
+    QTimer::singleShot(recorderPatience, this, [this, status] {
+        if (!m_session->history().isOpen())
+            complain(tr("Nothing was recorded: the history could not be opened in time."));
+        finish(m_session->history().isOpen() ? status : Failed);
+    });
+    checkRecorder();
 }
 
 void WatchCommand::endAfter(std::chrono::milliseconds time)
@@ -91,7 +119,7 @@ void WatchCommand::endAfter(std::chrono::milliseconds time)
 void WatchCommand::end()
 {
     if (m_begun)
-        return finish(m_options.until.isEmpty() ? Done : NothingFound);
+        return finishStored(m_options.until.isEmpty() ? Done : NothingFound);
     if (m_outage.isEmpty())
         complain(tr("%1 has not responded yet.").arg(m_options.connection.toString()));
     finish(Failed);
@@ -155,6 +183,8 @@ void WatchCommand::apply(const QList<Change> &changes)
             m_late.remove(instance.id());
         } else {
             m_instances.insert(instance.id(), change.live);
+            if (!isNews(change.kind)) // a short lease may be gone before the timer fires
+                reportIfLate(instance.id(), change.live);
         }
         if (change.kind == Change::Kind::Forgotten)
             m_forgotten.append(change.live.instance);
@@ -187,20 +217,24 @@ void WatchCommand::lookAtLeases()
     QMetaObject::invokeMethod(&m_live, [live = &m_live, urgent] { live->setOnScreen(urgent); });
 }
 
+void WatchCommand::reportIfLate(const InstanceId &id, const PackedLiveInstance &live)
+{
+    const InstanceState state = stateOf(
+        live, BootClock::now(), lookedAt(*live.instance, m_looked.value(id.registry)), false);
+    if (state != InstanceState::Late && state != InstanceState::Expiring) {
+        m_late.remove(id);
+    } else if (!m_late.contains(id)) {
+        m_late.insert(id);
+        tell(u"late"_s, *live.instance);
+    }
+}
+
 void WatchCommand::tellLate()
 {
     qsizetype unchecked = 0;
     for (auto live = m_instances.cbegin(); live != m_instances.cend(); ++live) {
-        const InstanceId &id = live.key();
-        const InstanceState state = stateOf(
-            *live, BootClock::now(), lookedAt(*live->instance, m_looked.value(id.registry)), false);
         unchecked += live->isUnchecked;
-        if (state != InstanceState::Late && state != InstanceState::Expiring) {
-            m_late.remove(id);
-        } else if (!m_late.contains(id)) {
-            m_late.insert(id);
-            tell(u"late"_s, *live->instance);
-        }
+        reportIfLate(live.key(), *live);
     }
     if (unchecked == 0 || m_freshness != LiveStatus::Freshness::Live) {
         m_uncheckedNotice.setRemainingTime(uncheckedPatience);
@@ -279,7 +313,7 @@ bool WatchCommand::ends(const QString &event) const
 
 void WatchCommand::tell(const QString &event, const Instance &instance, const Change *change)
 {
-    if (isEnding())
+    if (isEnding() || m_result)
         return;
     using Output = Options::Output;
     const QString time = QDateTime::currentDateTime().toString(Qt::ISODateWithMs);
@@ -287,7 +321,7 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
         change && change->kind == Change::Kind::Changed ? change->before.get() : nullptr;
     const OwnChange ownChange = change ? m_ownChanges.match(*change) : OwnChange::None;
     QByteArray line;
-    if (m_options.output == Output::Json || m_options.output == Output::JsonLines) {
+    if (m_options.isJson()) {
         Json::Fields fields = eventFields(event, instance, before, ownChange, m_options);
         fields.prepend({u"time"_s, Json::quoted(time)});
         if (change && change->away)
@@ -308,7 +342,7 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
     if (!print(m_options.output == Output::Names ? names(line + '\n', m_options) : line + '\n'))
         finish(Failed);
     else if (!hasReader() || ends(event))
-        finish(Done);
+        finishStored(Done);
 }
 
 } // namespace EtcdRegistry::Cli

@@ -26,6 +26,7 @@ private:
     void apply(const QList<Change> &changes);
     void openEditLog();
     void tellLate();
+    void reportIfLate(const InstanceId &id, const PackedLiveInstance &live);
     void tellVanished();
     void tellStatus(const LiveStatus &status);
     void reportOutage(const LiveStatus &status, bool isNewState = false);
@@ -33,6 +34,8 @@ private:
     void tellEvent(const LiveEvent &event);
     void endAfter(std::chrono::milliseconds time);
     void end();
+    void checkRecorder();
+    void finishStored(ExitStatus status);
     void tell(const QString &event, const Instance &instance, const Change *change = nullptr);
     bool ends(const QString &event) const;
     bool isWanted(const Instance &instance) const;
@@ -54,6 +57,7 @@ private:
     QStringList m_reportedGaps;
     QDeadlineTimer m_uncheckedNotice; ///< until leases that stay unchecked are reported
     LiveStatus::Freshness m_freshness = LiveStatus::Freshness::Connecting;
+    std::optional<ExitStatus> m_result; ///< while the last changes are being stored
     bool m_begun = false;
     bool m_hasListedAll = false;
     QString m_outage; ///< what the user was told about why nobody answers

@@ -110,7 +110,8 @@ private:
         if (word == "-"_L1 || QFileInfo::exists(expandedPath(word)))
             return DiffSide{.file = word};
         const Result<Moment> moment = Moment::parse(word);
-        static const QRegularExpression meantAsMoment(uR"(^(rev:|[\d:T +-]+$))"_s);
+        static const QRegularExpression meantAsMoment(
+            uR"(^(rev:|now-|\d+M$|[\d:.T +-]+$)| \d?\d:\d\d)"_s);
         if (!moment && word.contains(meantAsMoment))
             return moment.error();
         if (!moment) {

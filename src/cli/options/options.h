@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/connectionstring.h"
+#include "base/secrets.h"
 #include "cli/options/diffoptions.h"
 #include "layout/service.h"
 #include "model/edit/editplan.h"
@@ -80,6 +81,9 @@ struct Options
     QStringList warnings; ///< for standard error, in addition to those of the connection
 
     QString name() const { return arguments.value(0); } ///< name of the service; empty: none given
+    bool isJson() const { return output == Output::Json || output == Output::JsonLines; }
+    /// Programs connect to what lookup prints.
+    Secrets secrets() const { return command == u"lookup" ? Secrets::Shown : Secrets::Masked; }
     bool isEdit() const;            ///< the command is edit, weight, drain or undrain
     bool detectsRegistries() const; ///< unless it is given a layout or a namespace
 };

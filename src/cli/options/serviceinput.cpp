@@ -142,6 +142,10 @@ private:
                 m_options.warnings += tr("--field %1=%2 is stored as text. Write %1:=%2 for %3.")
                                           .arg(typed->name, quotable(field.section(u'=', 1)), kind);
             }
+            if (typed->name.endsWith(u']'))
+                m_options.warnings += tr("--field %1 is stored under that literal name. Write "
+                                         "%2:=[...] for an array.")
+                                          .arg(typed->name, typed->name.section(u'[', 0, 0));
             setTypedField(all, *typed, m_options.connection);
         }
         document = Json::object(all);

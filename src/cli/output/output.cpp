@@ -4,7 +4,7 @@
 #include "base/json.h"
 #include "base/jsonpath.h"
 #include "base/plaintext.h"
-#include "cli/output/table.h"
+#include "cli/output/resulttable.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "model/base/translation.h"
@@ -88,7 +88,7 @@ static Json::Fields treeFields(const Instance &instance)
     return fields;
 }
 
-QByteArray trees(const QList<Instance> &instances, bool color)
+QByteArray trees(const QList<Instance> &instances, bool color, Secrets secrets)
 {
     QString result;
     for (const auto &instance : instances) {
@@ -102,8 +102,12 @@ QByteArray trees(const QList<Instance> &instances, bool color)
         for (qsizetype i = 0; i < fields.size(); ++i) {
             const auto name = fields[i].name + u':';
             const QString padding(std::max<qsizetype>(width + 2 - columnsOf(name), 0), u' ');
-            const auto line = name + padding + Json::text(fields[i].value);
-            result += (i + 1 < fields.size() ? u"├── "_s : u"└── "_s) + plainText(line) + u'\n';
+            const QByteArray &value = fields[i].value;
+            const auto line =
+                name + padding
+                + Json::text(secrets == Secrets::Shown ? value : maskValue(value, fields[i].name));
+            result += (i + 1 < fields.size() ? u"├── "_s : u"└── "_s)
+                      + plainText(line, wholeText, secrets) + u'\n';
         }
     }
     return result.toUtf8();
@@ -169,22 +173,6 @@ Json::Fields permanenceFields(const Instance &instance)
     if (isUnknown || (instance.hasTtl && !instance.mayBePermanent))
         return {};
     return {{u"permanent"_s, instance.hasTtl ? "false" : "true"}};
-}
-
-QByteArray listed(const Table &table, const QByteArrayList &objects, const QString &names,
-                  const Options &options)
-{
-    switch (options.output) {
-    case Options::Output::Json:
-    case Options::Output::JsonLines:
-        return jsonObjects(objects, options.output);
-    case Options::Output::Names:
-        return Cli::names(names.toUtf8(), options);
-    case Options::Output::Table:
-    case Options::Output::Default:
-        break;
-    }
-    return table.text(options.color);
 }
 
 static QByteArray jsonLines(const QList<Instance> &instances)
@@ -262,13 +250,15 @@ static QByteArray table(const QList<Instance> &instances, const Options &options
     for (const QString &field : fields)
         titles.append((titles.contains(field.toUpper()) ? u"DOCUMENT."_s : QString())
                       + field.toUpper());
-    Table table(titles, 2);
+    Table table(titles, 2, options.secrets());
     for (const Row &each : rowsOf(instances)) {
         const Instance &instance = *each.instance;
         QStringList row{instance.nameSpace, instance.service, instance.url, stateText(each),
                         timeLeft(instance)};
+        const QByteArray exact = fieldsOf(instance);
+        const QByteArray shown = options.secrets() == Secrets::Shown ? exact : maskValue(exact);
         for (const QString &field : fields)
-            row.append(cellText(fieldsOf(instance), field));
+            row.append(cellText(shown, field));
         table.add(row);
     }
     return table.text(options.color);
@@ -301,18 +291,19 @@ QByteArray lookups(const QList<Instance> &instances, const QHash<QString, int> &
     using Output = Options::Output;
     if (options.output == Output::Names)
         return text(instances, options, Output::Names);
-    Table table({u"TIMES"_s, u"SHARE"_s, u"NAME"_s, u"URL"_s}, 3);
-    QByteArrayList objects;
+    ResultTable table(options, {u"TIMES"_s, u"SHARE"_s, u"NAME"_s, u"URL"_s}, 3);
     for (const Instance &instance : instances) {
         const int count = times[instance.key];
-        table.add({QString::number(count),
+        table.add(instance.service,
+                  {QString::number(count),
                    QString::number(100.0 * count / options.count, 'f', 1) + u" %"_s,
-                   instance.service, instance.url});
-        objects += Json::object(
-            {{u"times"_s, QByteArray::number(count)}, {u"document"_s, documentJson(instance)}});
+                   instance.service, instance.url},
+                  [&] {
+                      return Json::object({{u"times"_s, QByteArray::number(count)},
+                                           {u"document"_s, documentJson(instance)}});
+                  });
     }
-    const bool isJson = options.output == Output::Json || options.output == Output::JsonLines;
-    return isJson ? jsonObjects(objects, options.output) : table.text(options.color);
+    return table.text();
 }
 
 bool print(const QByteArray &text)

@@ -10,15 +10,13 @@
 
 namespace EtcdRegistry::Cli {
 
-class Table;
-
 // Instances as text for standard output. Characters that are not plain (see plaintext.h) are
 // escaped in JSON, which means the same, and replaced in all other formats.
 
 QByteArray names(const QList<Instance> &instances, bool color); ///< one name a line
 
 /// Each as a tree: its name, and below it the fields of its document.
-QByteArray trees(const QList<Instance> &instances, bool color);
+QByteArray trees(const QList<Instance> &instances, bool color, Secrets secrets = Secrets::Masked);
 
 /// The document as JSON; a text where the registry's values are no JSON.
 QByteArray documentJson(const Instance &instance);
@@ -38,10 +36,6 @@ QByteArray names(QByteArray lines, const Options &options);
 
 /// One JSON array with each object on a new line; for JsonLines, just the lines.
 QByteArray jsonObjects(const QByteArrayList &objects, Options::Output output);
-
-/// A list that is not of instances, in the format that the user asked for. names: one a line.
-QByteArray listed(const Table &table, const QByteArrayList &objects, const QString &names,
-                  const Options &options);
 
 /// The instances in the format that the user asked for: that of --output, else trees for --verbose,
 /// else `preset`. Output::Default stands for the name and the URL of each.

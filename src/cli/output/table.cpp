@@ -54,7 +54,7 @@ void Table::add(const QStringList &row)
 {
     QStringList plain;
     for (const QString &cell : row)
-        plain += plainText(cell);
+        plain += plainText(cell, wholeText, m_secrets);
     m_rows += plain;
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "base/secrets.h"
+
 #include <QStringList>
 
 namespace EtcdRegistry::Cli {
@@ -11,9 +13,10 @@ class Table
 {
 public:
     /// `wide`: the column that tells rows apart, such as URLs, stays twice as wide as others.
-    explicit Table(const QStringList &header, int wide = -1)
+    explicit Table(const QStringList &header, int wide = -1, Secrets secrets = Secrets::Masked)
         : m_rows{header}
         , m_wide(wide)
+        , m_secrets(secrets)
     {}
 
     void add(const QStringList &row);
@@ -26,6 +29,7 @@ private:
 
     QList<QStringList> m_rows;
     int m_wide;
+    Secrets m_secrets;
 };
 
 /// How many columns of a terminal the text takes.

@@ -138,23 +138,15 @@ QList<CommandInfo> CommandTable::commands()
             "unchecked, broken, drained, versions (a count per version), root, expected and "
             "reasons (an array)."),
          0, 1, output},
-        {u"dismiss"_s,
-         u"NAME"_s,
-         tr("accept a service's losses, or that it is gone"),
+        {u"dismiss"_s, u"NAME"_s, tr("accept a service's losses, or that it is gone"),
          tr("Ends the alarm for the instances that it has lost so far, here and in the window. "
             "Later losses count again. An absent service also loses its minimum. Nothing is "
             "written to etcd. The exit status is 1 if there is nothing to dismiss."),
-         1,
-         1,
-         {}},
-        {u"expect"_s,
-         u"NAME"_s,
-         tr("set a service's minimum, or mark it as optional"),
+         1, 1, output},
+        {u"expect"_s, u"NAME"_s, tr("set a service's minimum, or mark it as optional"),
          tr("The choice is stored on this machine, and applies to status, doctor and the window. "
             "Nothing is written to etcd."),
-         1,
-         1,
-         {u"min"_s, u"optional"_s, u"clear"_s}},
+         1, 1, QStringList{u"min"_s, u"optional"_s, u"clear"_s} + output},
         {u"list"_s, u"[NAME]"_s, tr("list registered instances"),
          tr("Prints the service name of each instance in or under the connection's namespace. NAME "
             "selects one service. On a terminal, prints a table with URLs and, for up to 1,000 "
@@ -192,7 +184,7 @@ QList<CommandInfo> CommandTable::commands()
             "an event that was not "
             "observed; earliest and latest then give its bounds, if known. Inside a gap, the "
             "revision of a departure is null too."),
-         0, 1, QStringList{u"since"_s, u"full"_s, u"yes"_s} + output},
+         0, 1, QStringList{u"since"_s, u"url"_s, u"full"_s, u"yes"_s} + output},
         {u"members"_s, u""_s, tr("list cluster members and their health"),
          tr("Prints a row for each advertised client URL, and for any other host in the connection "
             "string. An unreachable member is reported under STATUS and does not fail the "
@@ -276,7 +268,8 @@ QList<CommandInfo> CommandTable::commands()
         {u"completion"_s,
          u"SHELL"_s,
          tr("generate shell completion"),
-         tr("SHELL is bash, zsh or fish. For bash: source <(etcd-registry completion bash)"),
+         tr("SHELL is bash, zsh or fish. For zsh, save it as _etcd-registry in a folder of fpath. "
+            "For bash: source <(etcd-registry completion bash)"),
          1,
          1,
          {},

@@ -22,6 +22,7 @@ struct OptionInfo
     QString preset = {};                  ///< the value if the option is not given
     bool file = false;                    ///< the value is a file's name
     QHash<QString, QString> textFor = {}; ///< instead of `text`, for the commands of these names
+    QString listedBy = {};                ///< the command whose names complete the value
 };
 
 struct CommandInfo

@@ -59,6 +59,11 @@ QString namesCommand(const char16_t *connection)
     return u"etcd-registry %1 list --output names0 2>/dev/null"_s.arg(QStringView(connection));
 }
 
+QString valuesCommand(const OptionInfo &option)
+{
+    return u"etcd-registry %1 --output names0 2>/dev/null"_s.arg(option.listedBy);
+}
+
 /// The completion of bash. It parses the line up to the cursor by itself, because COMP_WORDS breaks
 /// connection strings at their colons and keeps the quotes of words. Its replies take the place of
 /// $2, which may begin inside a word (behind a colon) or inside quotes (which stay open).
@@ -153,8 +158,12 @@ QString bash()
         if (option.value.isEmpty())
             continue;
         withValue += wordsOf(option);
-        values += u"    %1) %2 ;;\n"_s.arg(wordsOf(option).join(u'|'),
-                                           option.file ? files : array(option.choices));
+        values += u"    %1) %2 ;;\n"_s.arg(
+            wordsOf(option).join(u'|'),
+            option.file ? files
+            : option.listedBy.isEmpty()
+                ? array(option.choices)
+                : u"mapfile -d '' -t choices < <(%1)"_s.arg(valuesCommand(option)));
     }
     for (const CommandInfo &command : commandsAndAliases()) {
         const QString arguments = command.file                            ? files
@@ -188,7 +197,9 @@ QString zsh()
             QString rest = u'[' + zshText(option.text) + u']';
             if (!option.value.isEmpty()) {
                 rest += u':' + option.value + u':'
-                        + (option.file                ? u"_files"_s
+                        + (option.file ? u"_files"_s
+                           : !option.listedBy.isEmpty()
+                               ? u"{compadd -- ${(0)\"$(%1)\"}}"_s.arg(valuesCommand(option))
                            : option.choices.isEmpty() ? QString()
                                                       : u'(' + option.choices.join(u' ') + u')');
             }
@@ -309,6 +320,8 @@ QString fish()
             text += option.file ? u" -r -F"_s : u" -x"_s;
         if (!option.choices.isEmpty())
             text += u" -a "_s + quoted(option.choices.join(u' '));
+        if (!option.listedBy.isEmpty())
+            text += u" -a "_s + quoted(u"(%1 | string split0)"_s.arg(valuesCommand(option)));
         return text + u" -d "_s + quoted(option.text) + u'\n';
     };
     for (const OptionInfo &option : optionsOf(nullptr))

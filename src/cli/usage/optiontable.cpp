@@ -11,17 +11,21 @@ QList<OptionInfo> CommandTable::options()
         {u"etcd"_s, u"e"_s, u"CONNECTION"_s,
          tr("Connection string (default: ETCD_REGISTRY, then ETCDCTL_ENDPOINTS, then "
             "127.0.0.1:4001).")},
-        {u"profile"_s, {}, u"NAME"_s, tr("Use a saved connection (see profiles).")},
+        {.name = u"profile"_s,
+         .value = u"NAME"_s,
+         .text = tr("Use a saved connection (see profiles)."),
+         .listedBy = u"profiles"_s},
         {.name = u"password-file"_s,
          .value = u"FILE"_s,
          .text = tr("Read the password from the first line of FILE."),
          .file = true},
-        {u"layout"_s,
-         {},
-         u"NAME"_s,
-         tr("Registry layout: native (default) or a framework's (see layouts). With all, the "
-            "commands status, list, lookup, watch, export and doctor cover every detected "
-            "registry.")},
+        {.name = u"layout"_s,
+         .value = u"NAME"_s,
+         .text =
+             tr("Registry layout: native (default) or a framework's (see layouts). With all, the "
+                "commands status, list, lookup, watch, export and doctor cover every detected "
+                "registry."),
+         .listedBy = u"layouts"_s},
         {u"root"_s, {}, u"PREFIX"_s, tr("Key prefix of the registry (default: the layout's).")},
         {u"color"_s,
          {},
@@ -54,9 +58,8 @@ QList<OptionInfo> CommandTable::options()
          {},
          {},
          false,
-         {{u"edit"_s,
-           tr("Set the field at a dotted path; may be repeated. A number or boolean keeps "
-              "its type. Use KEY:=JSON for any other type.")}}},
+         {{u"edit"_s, tr("Set the field at a dotted path; may be repeated. It keeps its type, and "
+                         "a new field is a string. Use KEY:=JSON for another type.")}}},
         {u"doc"_s,
          {},
          u"FILE"_s,

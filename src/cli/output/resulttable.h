@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "base/json.h"
+#include "cli/options/options.h"
+#include "cli/output/table.h"
+
+#include <functional>
+
+namespace EtcdRegistry::Cli {
+
+/// The rows of a command's result, in any format of --output; the default is a table. The options
+/// must outlive it.
+class ResultTable
+{
+public:
+    ResultTable(const Options &options, const QStringList &header, int wide = -1);
+
+    /// `name` is for the format names, which skips a null one. `json` is called only if needed.
+    void add(const QString &name, const QStringList &cells,
+             const std::function<QByteArray()> &json);
+    void addDetail(const QStringList &cells); ///< a row that only the table has
+    QByteArray text() const;
+
+private:
+    const Options &m_options;
+    Table m_table;
+    QByteArrayList m_lines; ///< JSON objects, or names
+};
+
+} // namespace EtcdRegistry::Cli
