@@ -5,17 +5,28 @@
 #   dev       the library
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME programs)
 
+# install_pages(FOLDER install options...): the documentation, and the files that it links to
+function(install_pages folder)
+    file(GLOB files RELATIVE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/*.md
+        ${PROJECT_SOURCE_DIR}/resources/layouts/*.json)
+    foreach(file ${files} LICENSE resources/scenario.schema.json resources/demo/scenario.json
+            tests/compat/README.md)
+        cmake_path(GET file PARENT_PATH parent)
+        install(FILES ${PROJECT_SOURCE_DIR}/${file} DESTINATION ${folder}/${parent} ${ARGN})
+    endforeach()
+    install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs ${PROJECT_SOURCE_DIR}/examples
+        DESTINATION ${folder} ${ARGN})
+endfunction()
+
 if(WIN32) # installer/windows/build.sh adds the libraries, and makes the packages
     install(TARGETS etcd-registry DESTINATION .)
     if(ETCD_REGISTRY_GUI)
         install(TARGETS etcd-registry-browser DESTINATION .)
     endif()
-    file(GLOB pages ${PROJECT_SOURCE_DIR}/README*.md)
-    install(FILES ${pages} ${PROJECT_SOURCE_DIR}/CHANGELOG.md ${PROJECT_SOURCE_DIR}/SECURITY.md
-        ${PROJECT_SOURCE_DIR}/resources/scenario.schema.json
+    install(FILES ${PROJECT_SOURCE_DIR}/resources/scenario.schema.json
         ${PROJECT_SOURCE_DIR}/resources/demo/scenario.json DESTINATION .)
     install(FILES copyright DESTINATION licences RENAME ${PROJECT_NAME}.txt)
-    install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION .)
+    install_pages(.)
     add_subdirectory(library)
     return()
 endif()
@@ -60,7 +71,7 @@ foreach(completion bash-completion/completions/etcd-registry zsh/vendor-completi
     generate(${shell}/${name} etcd-registry completion ${shell} DEPENDS etcd-registry)
     install_with_command(${built}/${shell}/${name} ${data}/${folder})
 endforeach()
-foreach(file scenario.schema.json demo/scenario.json)
+foreach(file scenario.schema.json layouts/layout.schema.json demo/scenario.json)
     install_with_command(${PROJECT_SOURCE_DIR}/resources/${file} ${data}/${PROJECT_NAME})
 endforeach()
 
@@ -80,18 +91,16 @@ include(debian/packages.cmake)
 
 # install_documentation(PACKAGE install options...)
 function(install_documentation package)
-    file(GLOB pages ${PROJECT_SOURCE_DIR}/README*.md ${PROJECT_SOURCE_DIR}/SECURITY.md)
     set(doc ${data}/doc/${package})
-    install(FILES copyright ${built}/changelog.gz ${built}/changelog.Debian.gz ${pages}
+    install(FILES copyright ${built}/changelog.gz ${built}/changelog.Debian.gz
         DESTINATION ${doc} ${ARGN})
-    install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION ${doc} ${ARGN})
+    install_pages(${doc} ${ARGN})
 endfunction()
 compress(changelog ${PROJECT_SOURCE_DIR}/CHANGELOG.md)
 compress(changelog.Debian ${built}/changelog.Debian)
 install_documentation(${CPACK_DEBIAN_PROGRAMS_PACKAGE_NAME})
 install_documentation(${CPACK_DEBIAN_COMMAND_PACKAGE_NAME} COMPONENT command EXCLUDE_FROM_ALL)
 install_documentation(${CPACK_DEBIAN_DEV_PACKAGE_NAME} COMPONENT dev)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/examples
-    DESTINATION ${data}/doc/${CPACK_DEBIAN_DEV_PACKAGE_NAME} COMPONENT dev)
+
 
 add_custom_target(documentation ALL DEPENDS ${generated})
