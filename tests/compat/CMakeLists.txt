@@ -5,6 +5,7 @@ etcd_registry_tests(compat
     CLASSES
         releasedcommands
         releasedfiles
+        releasedstores
 )
 add_dependencies(compat_tests etcd-registry)
 if(ETCD_REGISTRY_GUI)

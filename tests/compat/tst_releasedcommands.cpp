@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli.h"
 #include "etcdcluster.h"
+#include "rawkeys.h"
 #include "released.h"
 #include "testmain.h"
 #include "waiting.h"
@@ -20,6 +21,7 @@ class TestReleasedCommands : public QObject
     Q_OBJECT
 
     EtcdCluster m_etcd;
+    std::optional<QTemporaryDir> m_data;
 
     QString host() const { return m_etcd.endpoints().constFirst().authority(); }
 
@@ -58,6 +60,7 @@ private Q_SLOTS:
 
     void init()
     {
+        qputenv("XDG_DATA_HOME", m_data.emplace().path().toUtf8());
         const QByteArray allKeys = R"({"key":"AA==","range_end":"AA=="})";
         QCOMPARE(m_etcd.request(Api::V3, "POST", u"/v3/kv/deleterange"_s, allKeys).status, 200);
     }
@@ -65,7 +68,8 @@ private Q_SLOTS:
     void command_data()
     {
         QTest::addColumn<QJsonValue>("released");
-        const QJsonArray all = Released::values(Released::read(u"commands.jsonl"_s));
+        const QJsonArray all = Released::values(Released::read(u"commands.jsonl"_s)
+                                                + Released::read(u"../1.0.0/commands.jsonl"_s));
         QVERIFY(!all.isEmpty());
         for (const auto &each : all)
             QTest::newRow(qPrintable(each.toObject()["run"_L1].toString())) << QJsonValue(each);
@@ -74,8 +78,11 @@ private Q_SLOTS:
     void command()
     {
         QFETCH(QJsonValue, released);
+        QVERIFY(RawKeys::compact(m_etcd));
         QVERIFY(populate());
-        Cli cli(argumentsOf(released["run"_L1].toString()));
+        const qint64 before = RawKeys::revision(m_etcd) - 1;
+        Cli cli(argumentsOf(
+            released["run"_L1].toString().replace("{before}"_L1, QString::number(before))));
         if (released["terminate"_L1].toBool()) {
             QVERIFY(cli.startAndRead(1));
             cli.terminate();

@@ -6,7 +6,7 @@ project(compat LANGUAGES CXX)
 add_subdirectory(../../../examples/service example)
 
 find_package(EtcdRegistryClient 0.1 REQUIRED)
-add_executable(frozen frozen.cpp)
+add_executable(frozen frozen.cpp additions.cpp)
 target_link_libraries(frozen PRIVATE EtcdRegistry::Client)
 # Deprecating a name or adding a field keeps the promise.
 target_compile_options(frozen PRIVATE -Wno-deprecated-declarations -Wno-missing-field-initializers)

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: MIT
+// clazy:excludeall=lambda-in-connect,use-static-qregularexpression
+#include "cli.h"
+#include "etcdcluster.h"
+#include "files.h"
+#include "model/connections/profiles.h"
+#include "model/edit/editlog.h"
+#include "model/history/historyfile.h"
+#include "model/history/journaltable.h"
+#include "model/journal/journalexport.h"
+#include "model/session/settings.h"
+#include "rawkeys.h"
+#include "released.h"
+#include "scenario/scenario.h"
+#include "testmain.h"
+
+#include <QCryptographicHash>
+#include <QDir>
+#include <QTemporaryDir>
+#include <QTest>
+#include <QTimer>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace ReleasedStoresTests {
+
+static QString sample(const char *name)
+{
+    return sourcePath("tests/compat/1.0.0/") + QLatin1StringView(name);
+}
+
+static QByteArray run(const EtcdCluster &etcd, const QString &words)
+{
+    Cli cli(QStringList{u"-e"_s, etcd.connectionString()} + words.split(u' '));
+    cli.runAside();
+    return cli.output + cli.error;
+}
+
+/// The files of release 1.0.0 open whole, beside the etcd store that they belong to.
+class TestReleasedStores : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void opensHistoryServicesAndDrains();
+    void importsExportsAndScenarios();
+    void opensSettingsAndConnections();
+    void keepsEveryOption();
+};
+
+void TestReleasedStores::opensHistoryServicesAndDrains()
+{
+    const QTemporaryDir home;
+    qputenv("XDG_DATA_HOME", home.path().toUtf8());
+    QCOMPARE(QProcess::execute(
+                 u"sh"_s,
+                 {u"-c"_s,
+                  uR"(cd "$0" && zcat "$1" >db && etcdctl snapshot restore db --data-dir etcd)"_s,
+                  home.path(), sample("etcd-snapshot.db.gz")}),
+             0);
+    EtcdCluster etcd({.v2 = false, .arguments = {u"--data-dir"_s, home.filePath(u"etcd"_s)}});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    const quint64 id =
+        RawKeys::range(etcd, "a").value(u"header")[u"cluster_id"].toString().toULongLong();
+    const QString address = u"localhost:%1  "_s.arg(etcd.endpoints().constFirst().port());
+    const QString name =
+        QString::number(id, 16) + u'-'
+        + QString::fromLatin1(
+            QCryptographicHash::hash(address.toUtf8(), QCryptographicHash::Sha1).toHex().first(12));
+    const QDir data(home.filePath(u"etcd-registry-browser"_s));
+    const QString history = data.filePath(u"etcd-registry-browser/journal/%1.sqlite"_s.arg(name));
+    QVERIFY(data.mkpath(u"services/edits"_s) && data.mkpath(u"etcd-registry-browser/journal"_s));
+    QVERIFY(QFile::copy(sample("history.sqlite"), history));
+    QVERIFY(QFile::copy(sample("services.json"), data.filePath(u"services/%1.json"_s.arg(name))));
+    QVERIFY(
+        QFile::copy(sample("edits.json"), data.filePath(u"services/edits/%1.json"_s.arg(name))));
+
+    Database database(history, Database::Mode::ReadOnly);
+    const QList<JournalEntry> entries = JournalTable().last(database, 1000);
+    QCOMPARE(entries.size(), 199);
+    QCOMPARE(
+        Released::loss(Released::values(bytesInFile(sample("journal-export.jsonl"))) << u"<more>"_s,
+                       Released::values(journalAs(u"jsonl"_s, entries))),
+        QString());
+    const Edits edits = *EditLog(data.filePath(u"services/edits"_s), id, {address}).read();
+    QCOMPARE(edits.size(), 8);
+    QCOMPARE(std::ranges::count_if(edits, &Edit::isOpenDrain), 3);
+
+    const QByteArray events = run(etcd, u"history --json"_s);
+    const auto count = [&events](const QByteArray &word) {
+        return events.count(R"("event":")" + word);
+    };
+    QCOMPARE((QList{count(""), count("joined"), count("left"), count("changed"), count("gone"),
+                    events.count(R"({"time":")")}),
+             (QList<qsizetype>{230, 107, 92, 27, 4, 184}));
+    QVERIFY2(events.count("Gap ") == 1 && events.contains("revisions 197 to 201"),
+             events.right(900));
+    QCOMPARE(run(etcd, u"list --layout kratos --at rev:100"_s).simplified(),
+             "mail payment payment payment web web web");
+    QCOMPARE(run(etcd, u"list --layout all --at 2026-12-27T04:33:29Z"_s).count('\n'), 14);
+    const QString status = QString::fromUtf8(run(etcd, u"status"_s));
+    for (const QString &row : {u"down .* mail .*was 1"_s, u"down .* payment .*was 3"_s,
+                               u"degraded .* web .*minimum 3"_s})
+        QVERIFY2(status.contains(QRegularExpression(row)), qPrintable(status));
+
+    // A deleted key is restored only while its owner is running.
+    QTimer heartbeat;
+    connect(&heartbeat, &QTimer::timeout, this, [&etcd, edits] {
+        for (const Edit &edit : edits) {
+            if (edit.isOpenDrain() && edit.deletesInstance())
+                etcd.post(u"/v3/lease/keepalive"_s,
+                          {{u"ID"_s, QString::number(edit.instance.lease)}});
+        }
+    });
+    heartbeat.start(3000);
+    for (const QString &service : {u"web"_s, u"greeter"_s, u"front"_s}) {
+        const QByteArray result = run(etcd, u"undrain --yes --json "_s + service);
+        QVERIFY2(result.count(R"("result":"done")") == 1, result);
+    }
+    const QByteArray exported = run(etcd, u"export --layout all"_s);
+    QVERIFY2(exported.contains("grpc://10.0.3.92:9000") && exported.contains("10.0.2.1:80"),
+             exported);
+}
+
+void TestReleasedStores::importsExportsAndScenarios()
+{
+    EtcdCluster etcd({.v2 = false});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    const QByteArray lines = bytesInFile(sample("export-all.jsonl"));
+    QCOMPARE(Cli({u"import"_s, u"-"_s, u"--write-only"_s, u"-e"_s, etcd.connectionString()})
+                 .run(lines)
+                 .status(),
+             0);
+    const QByteArray exported = run(etcd, u"export --layout all"_s);
+    for (const QByteArrayList all = lines.trimmed().split('\n'); const QByteArray &line : all)
+        QVERIFY2(exported.contains(line) != line.contains("traefik"), line); // a read-only layout
+    for (const char *name : {"scenario-saved.json", "recording.json"}) {
+        const QByteArray text = bytesInFile(sample(name));
+        const auto parsed = Scenario::parse(text);
+        QVERIFY2(std::holds_alternative<Scenario>(parsed), name);
+        QCOMPARE(Released::loss(Released::values(text),
+                                Released::values(std::get<Scenario>(parsed).toText())),
+                 QString());
+    }
+}
+
+void TestReleasedStores::opensSettingsAndConnections()
+{
+    const QTemporaryDir folder;
+    const auto copyOf = [&folder](const char *name) {
+        QString path = folder.filePath(QString::fromLatin1(name).remove(u'/'));
+        QFile::copy(sample(name), path);
+        return path;
+    };
+    Profiles profiles(copyOf("connections.json"));
+    QCOMPARE(profiles.load(), QString());
+    QCOMPARE(profiles.find(u"Shop live"_s)->environment, Environment::Production);
+    const Profile staging = *profiles.find(u"Shop staging"_s);
+    QCOMPARE(staging.folder + staging.color, u"Europeorange"_s);
+    Settings settings(copyOf("etcd-registry-browser.conf"));
+    QCOMPARE(settings.problems(), QStringList());
+    QVERIFY(settings.compact.value() && settings.utc.value() && settings.journalIsKept.value());
+    QCOMPARE(settings.journalSize.value(), 200);
+    QCOMPARE(settings.leaseBudget.value(), 150);
+    QCOMPARE(settings.recent.value().size(), 1);
+    QCOMPARE(settings.tabs.value(), QStringList{u"profile:Shop staging"_s});
+    const ConnectionString connection = *ConnectionString::parse(staging.connection);
+    QCOMPARE(settings.registries(staging.name, connection).key(false).layout(), u"go-zero"_s);
+    QCOMPARE(settings.alerts(staging.name, connection).filter(u"web"_s).size(), 1);
+    for (const char *older : {"../e0fda4f/settings.conf", "../056c473/etcd-registry-browser.conf"})
+        QCOMPARE(Settings(copyOf(older)).problems(), QStringList());
+}
+
+/// Each line of the sample is a command and its options.
+void TestReleasedStores::keepsEveryOption()
+{
+    const QByteArrayList lines = bytesInFile(sample("options.txt")).trimmed().split('\n');
+    QVERIFY(lines.size() > 20);
+    for (const QByteArray &line : lines) {
+        QByteArrayList words = line.split(' ');
+        Cli help({u"help"_s, QString::fromLatin1(words.takeFirst())});
+        QVERIFY2(help.run().status() == 0, line);
+        const QByteArrayList printed = help.output.replace(',', ' ').simplified().split(' ');
+        for (const QByteArray &option : std::as_const(words))
+            QVERIFY2(printed.contains(option), QByteArray(option + " of " + line));
+    }
+}
+
+QTEST_GUILESS_MAIN(TestReleasedStores)
+
+} // namespace ReleasedStoresTests
+
+#include "tst_releasedstores.moc"
