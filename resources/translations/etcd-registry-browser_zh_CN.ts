@@ -359,10 +359,6 @@
         <translation>%1 %2</translation>
     </message>
     <message>
-        <source>All</source>
-        <translation>全部</translation>
-    </message>
-    <message>
         <source>Show only services that are down, with their last instances</source>
         <translation>只显示不可用的服务及其最后的实例</translation>
     </message>
@@ -371,8 +367,12 @@
         <translation>只显示处于此状态的实例：%1。%2</translation>
     </message>
     <message>
-        <source>Show instances in all states</source>
-        <translation>显示所有状态的实例</translation>
+        <source>Show only services that are degraded</source>
+        <translation>只显示已降级的服务</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>降级</translation>
     </message>
 </context>
 <context>
@@ -432,6 +432,10 @@
     <message>
         <source>Other registries could not be detected.</source>
         <translation>无法检测其他注册中心。</translation>
+    </message>
+    <message>
+        <source>%1 requires a password for %2.</source>
+        <translation>%1 需要用户 %2 的密码。</translation>
     </message>
 </context>
 <context>
@@ -668,6 +672,18 @@
         <source>Add --full to read all events that etcd still has. %1</source>
         <translation>添加 --full 可读取 etcd 仍保留的全部事件。%1</translation>
     </message>
+    <message>
+        <source>This is the local history in %1. Later events may be missing.</source>
+        <translation>以上是 %1 中的本地历史，可能缺少之后的事件。</translation>
+    </message>
+    <message>
+        <source>Several clusters were recorded at this address. This is the latest one.</source>
+        <translation>此地址记录过多个集群，这里显示的是最近的一个。</translation>
+    </message>
+    <message>
+        <source>Cluster, %1: %2</source>
+        <translation>集群，%1：%2</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::JoinCommand</name>
@@ -755,6 +771,10 @@
     <message>
         <source>unknown</source>
         <translation>未知</translation>
+    </message>
+    <message>
+        <source>The member list can&apos;t be read, so only the connection&apos;s addresses are shown.</source>
+        <translation>无法读取成员列表，因此只显示连接中的地址。</translation>
     </message>
 </context>
 <context>
@@ -902,6 +922,10 @@
     <message>
         <source>(back after %1 s)</source>
         <translation>(back after %1 s)</translation>
+    </message>
+    <message>
+        <source>Nothing was recorded: the history could not be opened in time.</source>
+        <translation>未记录任何内容：未能及时打开历史。</translation>
     </message>
 </context>
 <context>
@@ -1404,6 +1428,10 @@
         <source>--min must be a whole number from 1 to %1. Use --optional for a service that may be absent.</source>
         <translation>--min 必须是 1 到 %1 的整数。对可以不存在的服务请使用 --optional。</translation>
     </message>
+    <message>
+        <source>--field %1 is stored under that literal name. Write %2:=[...] for an array.</source>
+        <translation>--field %1 将按此字面名称存储。如需数组，请写 %2:=[...]。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::CommandTable</name>
@@ -1510,14 +1538,6 @@ With --layout all, the JSON object has the same fields as in list.</source>
         <translation>实时输出注册中心的事件</translation>
     </message>
     <message>
-        <source>Prints one line per event until SIGINT or SIGTERM. The event &quot;gone&quot; means that an instance either left or expired; --until accepts it for both.
-With --until, the exit status is 0 if the event occurs, and 1 if --for or a signal ends the watch first. An instance that is already registered satisfies --until joined. Text output omits changes that the layout declares as noise.
-JSON fields: time, event, namespace, name, url, key and document. A change adds before (the previous document), a returning instance adds awayMs (its absence in milliseconds), and --layout all adds layout.</source>
-        <translation>每个事件输出一行，直到收到 SIGINT 或 SIGTERM。事件“gone”表示实例已注销或已过期；--until 将它视为两者皆可。
-使用 --until 时，事件发生则退出状态为 0，若 --for 或信号先结束了监听则为 1。已注册的实例即满足 --until joined。文本输出会省略布局声明为噪声的变更。
-JSON 字段：time、event、namespace、name、url、key 和 document。变更事件另有 before（之前的文档），重新出现的实例另有 awayMs（缺席的毫秒数），--layout all 另有 layout。</translation>
-    </message>
-    <message>
         <source>list cluster members and their health</source>
         <translation>列出集群成员及其健康状况</translation>
     </message>
@@ -1578,10 +1598,6 @@ JSON 字段：time、event、namespace、name、url、key 和 document。变更�
         <translation>生成 shell 补全脚本</translation>
     </message>
     <message>
-        <source>SHELL is bash, zsh or fish. For bash: source &lt;(etcd-registry completion bash)</source>
-        <translation>SHELL 为 bash、zsh 或 fish。bash 的用法：source &lt;(etcd-registry completion bash)</translation>
-    </message>
-    <message>
         <source>generate the manual page (view it with man -l -)</source>
         <translation>生成英文手册页（用 man -l - 查看）</translation>
     </message>
@@ -1640,10 +1656,6 @@ JSON 字段：time、event、namespace、name、url、key 和 document。变更�
     <message>
         <source>Add a field to the document; may be repeated. Use KEY:=JSON for non-string values. metadata.zone=eu sets a nested field if the layout declares that object.</source>
         <translation>向文档添加字段；可重复使用。非字符串值请用 KEY:=JSON。若布局声明了相应对象，metadata.zone=eu 可设置嵌套字段。</translation>
-    </message>
-    <message>
-        <source>Set the field at a dotted path; may be repeated. A number or boolean keeps its type. Use KEY:=JSON for any other type.</source>
-        <translation>设置点分路径所指的字段；可重复使用。数字或布尔值保持原类型。其他类型请用 KEY:=JSON。</translation>
     </message>
     <message>
         <source>Read the document, a JSON object, from FILE (- for stdin).</source>
@@ -1915,6 +1927,22 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
         <source>Remove the minimum and the mark as optional.</source>
         <translation>移除最少实例数和可选标记。</translation>
     </message>
+    <message>
+        <source>Prints one line per event until SIGINT or SIGTERM. The event &quot;gone&quot; means that an instance either left or expired; --until accepts it for both.
+With --until, the exit status is 0 if the event occurs, and 1 if --for or a signal ends the watch first. An instance that is already registered satisfies --until joined. Text output omits changes that the layout declares as noise.
+JSON fields: time, event, namespace, name, url, key and document. A change adds before (the previous document), a returning instance adds awayMs (its absence in milliseconds), and --layout all adds layout. A change made from this machine adds action: edited, drained, restored or deregistered.</source>
+        <translation>每个事件输出一行，直到收到 SIGINT 或 SIGTERM。事件“gone”表示实例已注销或已过期；--until 将它视为两者皆可。
+使用 --until 时，事件发生则退出状态为 0，若 --for 或信号先结束了监听则为 1。已注册的实例即满足 --until joined。文本输出会省略布局声明为噪声的变更。
+JSON 字段：time、event、namespace、name、url、key 和 document。变更事件另有 before（之前的文档），重新出现的实例另有 awayMs（缺席的毫秒数），--layout all 另有 layout。从本机做出的更改会增加 action：edited、drained、restored 或 deregistered。</translation>
+    </message>
+    <message>
+        <source>Set the field at a dotted path; may be repeated. It keeps its type, and a new field is a string. Use KEY:=JSON for another type.</source>
+        <translation>设置点分路径处的字段，可重复使用。字段保持原有类型，新字段为字符串。其他类型请使用 KEY:=JSON。</translation>
+    </message>
+    <message>
+        <source>SHELL is bash, zsh or fish. For zsh, save it as _etcd-registry in a folder of fpath. For bash: source &lt;(etcd-registry completion bash)</source>
+        <translation>SHELL 为 bash、zsh 或 fish。zsh 请将输出保存为 fpath 某个目录中的 _etcd-registry。bash 请运行：source &lt;(etcd-registry completion bash)</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Commands</name>
@@ -2139,6 +2167,10 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
         <source>Exported to %1.</source>
         <translation>已导出到 %1。</translation>
     </message>
+    <message>
+        <source>Services that differ in presence, version or fields: %1 of %2. Only in count or instances: %3.</source>
+        <translation>仅一侧存在或版本、字段不同的服务：%1 个，共 %2 个。仅数量或实例不同：%3 个。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Comparison</name>
@@ -2297,6 +2329,37 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
     <message>
         <source>No instance has the ignored field %1. Check its name.</source>
         <translation>没有实例包含要忽略的字段 %1。请检查字段名。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ConfirmDialog</name>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Consequences</source>
+        <translation>影响</translation>
+    </message>
+    <message>
+        <source>&amp;Type &quot;%1&quot; to confirm:</source>
+        <translation>请输入“%1”以确认(&amp;T)：</translation>
+    </message>
+    <message>
+        <source>Enter or Escape cancels.</source>
+        <translation>按 Enter 或 Esc 取消。</translation>
+    </message>
+    <message>
+        <source>Enter confirms. Escape cancels.</source>
+        <translation>按 Enter 确认，按 Esc 取消。</translation>
+    </message>
+    <message>
+        <source>Enter confirms once the text matches. Escape cancels.</source>
+        <translation>输入一致后按 Enter 确认，按 Esc 取消。</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. Type &quot;%1&quot; exactly, or press Escape to cancel.</source>
+        <translation>未做任何更改。请准确输入“%1”，或按 Esc 取消。</translation>
     </message>
 </context>
 <context>
@@ -2890,10 +2953,6 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
 <context>
     <name>EtcdRegistry::DemoEffect</name>
     <message>
-        <source>Crash a service</source>
-        <translation>让服务崩溃</translation>
-    </message>
-    <message>
         <source>In the tree, an instance of payments becomes late, then expiring, and expires after 10 s.</source>
         <translation>在服务树中，payments 的一个实例先心跳延迟，再变为即将过期，10 秒后过期。</translation>
     </message>
@@ -2922,14 +2981,6 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
         <translation>事件日志显示 orders 的实例以每秒一个的速度更新到 2.15.0。</translation>
     </message>
     <message>
-        <source>Flapping service</source>
-        <translation>服务抖动</translation>
-    </message>
-    <message>
-        <source>An instance of recommendations leaves and joins repeatedly, until the journal reports it as flapping.</source>
-        <translation>recommendations 的一个实例反复注销和注册，直到事件日志将其报告为抖动。</translation>
-    </message>
-    <message>
         <source>Delete a live key</source>
         <translation>删除存活的键</translation>
     </message>
@@ -2944,54 +2995,6 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
     <message>
         <source>The version of a gateway instance alternates, because two processes write the same key.</source>
         <translation>gateway 的一个实例的版本来回变化，因为两个进程在写同一个键。</translation>
-    </message>
-    <message>
-        <source>Start a zombie</source>
-        <translation>启动僵尸实例</translation>
-    </message>
-    <message>
-        <source>In the tree, promotions has no TTL: it stays registered without heartbeats.</source>
-        <translation>在服务树中，promotions 没有 TTL：没有心跳也会保持注册。</translation>
-    </message>
-    <message>
-        <source>Write a broken document</source>
-        <translation>写入损坏的文档</translation>
-    </message>
-    <message>
-        <source>In the tree, search has a broken instance, which clients skip.</source>
-        <translation>在服务树中，search 有一个损坏的实例，客户端会跳过它。</translation>
-    </message>
-    <message>
-        <source>Join with a hostile name</source>
-        <translation>用恶意名称注册</translation>
-    </message>
-    <message>
-        <source>The tree shows the name as plain text. Nothing in it is executed.</source>
-        <translation>服务树以纯文本显示该名称，不会执行其中的任何内容。</translation>
-    </message>
-    <message>
-        <source>Crash all instances</source>
-        <translation>让所有实例崩溃</translation>
-    </message>
-    <message>
-        <source>The Kratos service inventory is late, then down. It stays in the tree, in red, with its last instances.</source>
-        <translation>Kratos 服务 inventory 先心跳延迟，然后不可用。它以红色留在服务树中，并保留最后的实例。</translation>
-    </message>
-    <message>
-        <source>Edit a document</source>
-        <translation>编辑文档</translation>
-    </message>
-    <message>
-        <source>An instance of checkout gets the weight 50, on its own lease. Select the journal entry to undo it, or press F2 to edit.</source>
-        <translation>checkout 的一个实例的权重变为 50，租约不变。选择对应的日志条目可撤销，按 F2 可编辑。</translation>
-    </message>
-    <message>
-        <source>Drain an instance</source>
-        <translation>为实例摘流</translation>
-    </message>
-    <message>
-        <source>An instance of checkout stays registered but gets no traffic. Select it to undrain it.</source>
-        <translation>checkout 的一个实例保持注册，但不再接收流量。选中它可恢复流量。</translation>
     </message>
     <message>
         <source>Kill a node</source>
@@ -3014,10 +3017,6 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
         <translation>重启节点</translation>
     </message>
     <message>
-        <source>On the Nodes page, killed and hung nodes become healthy again.</source>
-        <translation>在“节点”页上，被终止和挂起的节点恢复健康。</translation>
-    </message>
-    <message>
         <source>Kill the leader</source>
         <translation>终止 Leader</translation>
     </message>
@@ -3032,18 +3031,6 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
     <message>
         <source>A banner reports that quorum is lost: instances cannot join, leave or expire.</source>
         <translation>横幅提示已失去法定人数：实例无法注册、注销或过期。</translation>
-    </message>
-    <message>
-        <source>Restore quorum</source>
-        <translation>恢复法定人数</translation>
-    </message>
-    <message>
-        <source>The banner disappears. After an outage of over 10 s, all instances expire and their owners re-register them.</source>
-        <translation>横幅消失。若中断超过 10 秒，所有实例都会过期，并由其注册方重新注册。</translation>
-    </message>
-    <message>
-        <source>The banner disappears, and all services are still registered.</source>
-        <translation>横幅消失，所有服务仍保持注册。</translation>
     </message>
     <message>
         <source>Exceed storage quota</source>
@@ -3064,6 +3051,38 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
     <message>
         <source>The journal reports a full reload, so the version of legacy-billing is correct although its event was missed.</source>
         <translation>事件日志报告了一次全量重新加载，因此即使错过了事件，legacy-billing 的版本仍然正确。</translation>
+    </message>
+    <message>
+        <source>Kill a host</source>
+        <translation>终止一台主机</translation>
+    </message>
+    <message>
+        <source>Everything on 127.0.2.12 expires within 10 s. The line above the table names the host as the cause.</source>
+        <translation>127.0.2.12 上的所有实例在 10 秒内过期。表格上方会指出原因是该主机。</translation>
+    </message>
+    <message>
+        <source>Crash loop</source>
+        <translation>崩溃循环</translation>
+    </message>
+    <message>
+        <source>A new instance of search keeps crashing. After about 15 s, the service is reported as restarting.</source>
+        <translation>search 的一个新实例不断崩溃。约 15 秒后，该服务显示为反复重启。</translation>
+    </message>
+    <message>
+        <source>Crash an instance</source>
+        <translation>使一个实例崩溃</translation>
+    </message>
+    <message>
+        <source>Write bad entries</source>
+        <translation>写入异常条目</translation>
+    </message>
+    <message>
+        <source>In shop, promotions has no TTL, search has a broken document, and a hostile name is shown as plain text.</source>
+        <translation>在 shop 中，promotions 没有 TTL，search 有损坏的文档，恶意名称显示为纯文本。</translation>
+    </message>
+    <message>
+        <source>On the Nodes page, killed and hung nodes become healthy again, which restores quorum.</source>
+        <translation>在节点页面，被终止和挂起的节点恢复健康，法定人数随之恢复。</translation>
     </message>
 </context>
 <context>
@@ -3559,6 +3578,14 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
         <source>, </source>
         <translation>，</translation>
     </message>
+    <message>
+        <source>a secret changed</source>
+        <translation>敏感信息已更改</translation>
+    </message>
+    <message>
+        <source>%1 changed (secret)</source>
+        <translation>%1 已更改（敏感信息）</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::DifferenceTables</name>
@@ -3602,6 +3629,10 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
+    <message>
+        <source>Registry</source>
+        <translation>注册中心</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Doctor</name>
@@ -3615,6 +3646,14 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
     <message>
         <source>Truncated. Copy the document to get all %1 characters.</source>
         <translation>已截断。复制文档可获得全部 %1 个字符。</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>显示敏感信息</translation>
+    </message>
+    <message>
+        <source>Hide secrets</source>
+        <translation>隐藏敏感信息</translation>
     </message>
 </context>
 <context>
@@ -3738,6 +3777,19 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
         <source>This change can&apos;t be undone. %1</source>
         <translation>此更改无法撤销。%1</translation>
     </message>
+    <message>
+        <source>%L1 of %2</source>
+        <comment>11 of 15 instances</comment>
+        <translation>%L1 / %2</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::EditCommands</name>
@@ -3752,6 +3804,10 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
     <message>
         <source>Edit on %1</source>
         <translation>在 %1 上编辑</translation>
+    </message>
+    <message>
+        <source>Undo...</source>
+        <translation>撤销...</translation>
     </message>
 </context>
 <context>
@@ -4037,6 +4093,18 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
         <source>%1 would have addresses with and without a protocol, and its clients may accept only one form. Set the field url to choose the exact value.</source>
         <translation>%1 将同时存在带协议和不带协议的地址，而其客户端可能只接受一种形式。请设置字段 url 来指定确切的值。</translation>
     </message>
+    <message>
+        <source>The document has no field %1. Create it with %1:=JSON.</source>
+        <translation>文档中没有字段 %1。请用 %1:=JSON 创建。</translation>
+    </message>
+    <message>
+        <source>%1 must be %2, written as in JSON. To change its type, write %1:=JSON.</source>
+        <translation>%1 必须是%2，写法与 JSON 相同。如需更改类型，请写 %1:=JSON。</translation>
+    </message>
+    <message>
+        <source>*** stands for a hidden secret. Write the real value of %1.</source>
+        <translation>*** 代表已隐藏的敏感信息。请填写 %1 的真实值。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Editor</name>
@@ -4287,16 +4355,16 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
         <translation>事件</translation>
     </message>
     <message>
-        <source>Copy</source>
-        <translation>复制</translation>
-    </message>
-    <message>
         <source>Document at that time</source>
         <translation>当时的文档</translation>
     </message>
     <message>
         <source>Changes to the document</source>
         <translation>文档的变更</translation>
+    </message>
+    <message>
+        <source>Registry</source>
+        <translation>注册中心</translation>
     </message>
 </context>
 <context>
@@ -4709,6 +4777,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>etcd did not confirm that it delivered all of them</source>
         <translation>etcd 未确认已全部送达</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::HistoryFile</name>
@@ -4727,6 +4799,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>A newer release wrote the history in %1, which was left as it is. Upgrade this program, or move the file away.</source>
         <translation>%1 中的历史记录由更新的版本写入，文件保持原样。请升级本程序，或移走该文件。</translation>
+    </message>
+    <message>
+        <source>its end is missing</source>
+        <translation>文件末尾缺失</translation>
     </message>
 </context>
 <context>
@@ -4747,12 +4823,20 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1: the history does not cover %2. Nearest recorded revisions: %3.</source>
         <translation>%1：历史记录未涵盖 %2。最接近的已记录修订版本：%3。</translation>
     </message>
+    <message>
+        <source>%1: the state at %2 is not known, because this machine&apos;s clock was set back.</source>
+        <translation>%1：本机时钟曾被回拨，因此无法确定 %2 的状态。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::HistoryStore</name>
     <message>
         <source>The history is not open yet. Try again when the cluster is connected.</source>
         <translation>历史记录尚未打开。请在连接集群后重试。</translation>
+    </message>
+    <message>
+        <source>Only the latest %1 of %2 old journal entries fit the size and age limits of the history. All remain in the .jsonl files in %3.</source>
+        <translation>受历史的大小和保留期限限制，%2 条旧日志中只保留了最近的 %1 条。全部条目仍在 %3 的 .jsonl 文件中。</translation>
     </message>
 </context>
 <context>
@@ -4812,10 +4896,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Everything</source>
         <translation>全部</translation>
-    </message>
-    <message>
-        <source>Export the selected span as Markdown, for an incident report</source>
-        <translation>将所选时段导出为 Markdown，用于故障报告</translation>
     </message>
     <message>
         <source>Export history</source>
@@ -5188,6 +5268,38 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>The regular expression /%1/ takes too long. Avoid nested repetition, such as (.*)*.</source>
         <translation>正则表达式 /%1/ 耗时过长。请避免 (.*)* 这样的嵌套重复。</translation>
     </message>
+    <message>
+        <source>Leave out %1: all terms must match anyway.</source>
+        <translation>请去掉 %1：所有条件本来就必须同时满足。</translation>
+    </message>
+    <message>
+        <source>For alternatives, write /a|b/ or field:/a|b/.</source>
+        <translation>如需匹配其中之一，请写 /a|b/ 或 字段:/a|b/。</translation>
+    </message>
+    <message>
+        <source>To exclude matches, write !%1.</source>
+        <translation>如需排除，请写 !%1。</translation>
+    </message>
+    <message>
+        <source>* is not a wildcard. Leave it out, or write a regular expression such as /a.*b/.</source>
+        <translation>* 不是通配符。请去掉它，或使用 /a.*b/ 这样的正则表达式。</translation>
+    </message>
+    <message>
+        <source>Write field:value without spaces.</source>
+        <translation>请写成 字段:值，中间不要有空格。</translation>
+    </message>
+    <message>
+        <source>%1 is ambiguous: write %2 or %3.</source>
+        <translation>%1 有歧义：请写 %2 或 %3。</translation>
+    </message>
+    <message>
+        <source>No instance has the field %1.</source>
+        <translation>没有实例具有字段 %1。</translation>
+    </message>
+    <message>
+        <source>*** stands for a hidden secret. Search for another part.</source>
+        <translation>*** 代表已隐藏的敏感信息。请搜索其他部分。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::InstanceList</name>
@@ -5225,10 +5337,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1, %2, gone</source>
         <translation>%1，%2，已消失</translation>
-    </message>
-    <message>
-        <source>–</source>
-        <translation>–</translation>
     </message>
     <message>
         <source>&gt; %1</source>
@@ -5286,6 +5394,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>API</source>
         <translation>API</translation>
     </message>
+    <message>
+        <source>Registry</source>
+        <translation>注册中心</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>命名空间</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::InstancePanel</name>
@@ -5328,10 +5444,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>The filter hides %1.</source>
         <translation>筛选隐藏了 %1。</translation>
-    </message>
-    <message>
-        <source>No instance has the field %1.</source>
-        <translation>没有实例具有字段 %1。</translation>
     </message>
     <message>
         <source>Nothing matches the filter</source>
@@ -5477,10 +5589,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>其租约最近未被检查，心跳可能已延迟。</translation>
     </message>
     <message>
-        <source>No instance of the service receives traffic.</source>
-        <translation>该服务没有任何实例接收流量。</translation>
-    </message>
-    <message>
         <source>Unknown since %1. Last seen: %2.</source>
         <translation>自 %1 起未知。最后的状态：%2。</translation>
     </message>
@@ -5623,6 +5731,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>its lease expired %1 ago; etcd has not removed it.</source>
         <translation>其租约已于 %1 前过期；etcd 尚未将其删除。</translation>
+    </message>
+    <message>
+        <source>A lost instance, or a service with no instance in traffic.</source>
+        <translation>已丢失的实例，或没有实例接收流量的服务。</translation>
     </message>
 </context>
 <context>
@@ -6216,6 +6328,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Event</source>
         <translation>事件</translation>
     </message>
+    <message>
+        <source>Registry</source>
+        <translation>注册中心</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::JournalPanel</name>
@@ -6766,8 +6882,24 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::Keychain</name>
     <message>
-        <source>this build has no keychain support</source>
-        <translation>此构建不支持钥匙串</translation>
+        <source>The system keychain is locked. Unlock it in your desktop session and try again.</source>
+        <translation>系统钥匙串已锁定。请在桌面会话中解锁后重试。</translation>
+    </message>
+    <message>
+        <source>No system keychain is available. Install libsecret, and set up GNOME Keyring or KWallet in your desktop session.</source>
+        <translation>没有可用的系统钥匙串。请安装 libsecret，并在桌面会话中设置 GNOME Keyring 或 KWallet。</translation>
+    </message>
+    <message>
+        <source>The system keychain can&apos;t be used (%1). Check that libsecret is installed.</source>
+        <translation>无法使用系统钥匙串（%1）。请检查是否已安装 libsecret。</translation>
+    </message>
+    <message>
+        <source>The system keychain can&apos;t be used (%1). Unlock it and allow this app to access it.</source>
+        <translation>无法使用系统钥匙串（%1）。请解锁并允许本应用访问。</translation>
+    </message>
+    <message>
+        <source>This build has no keychain support.</source>
+        <translation>此构建不支持钥匙串。</translation>
     </message>
 </context>
 <context>
@@ -7380,92 +7512,28 @@ field:/regex/   对某个字段使用正则表达式</translation>
         </translation>
     </message>
     <message>
-        <source>Service</source>
-        <translation>服务</translation>
-    </message>
-    <message>
-        <source>Host</source>
-        <translation>主机</translation>
-    </message>
-    <message>
-        <source>Kept alive by</source>
-        <translation>保活方</translation>
-    </message>
-    <message>
         <source>Key</source>
         <translation>键</translation>
-    </message>
-    <message>
-        <source>Keys to be deleted</source>
-        <translation>将被删除的键</translation>
-    </message>
-    <message>
-        <source>this app</source>
-        <translation>本应用</translation>
-    </message>
-    <message>
-        <source>external client</source>
-        <translation>外部客户端</translation>
-    </message>
-    <message>
-        <source>nobody</source>
-        <translation>无</translation>
-    </message>
-    <message>
-        <source>Consequences</source>
-        <translation>影响</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>、</translation>
     </message>
     <message>
         <source>An external client registered this instance. If that client is running, the instance reappears at the next heartbeat.</source>
         <translation>此实例由外部客户端注册。若该客户端正在运行，实例会在下一次心跳时重新出现。</translation>
     </message>
     <message>
-        <source>An external client registered 1 of these instances. If that client is running, the instance reappears at the next heartbeat.</source>
-        <translation>其中 1 个实例由外部客户端注册。若该客户端正在运行，实例会在下一次心跳时重新出现。</translation>
-    </message>
-    <message numerus="yes">
-        <source>External clients registered %n of these instances. If those clients are running, the instances reappear at the next heartbeat.</source>
-        <translation>
-            <numerusform>其中 %n 个实例由外部客户端注册。若这些客户端正在运行，实例会在下一次心跳时重新出现。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>This app will stop sending heartbeats for the instance.</source>
         <translation>本应用将停止为该实例发送心跳。</translation>
-    </message>
-    <message>
-        <source>This app will stop sending heartbeats for the instances it registered.</source>
-        <translation>本应用将停止为其注册的实例发送心跳。</translation>
     </message>
     <message>
         <source>This instance has no heartbeat, so it will not re-register automatically.</source>
         <translation>此实例没有心跳，不会自动重新注册。</translation>
     </message>
     <message>
-        <source>Instances without a heartbeat will not re-register automatically.</source>
-        <translation>没有心跳的实例不会自动重新注册。</translation>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
     </message>
     <message>
-        <source>&amp;Deregister 1 instance</source>
-        <translation>注销 1 个实例(&amp;D)</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Deregister %n instances</source>
-        <translation>
-            <numerusform>注销 %n 个实例(&amp;D)</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Cancel</source>
-        <translation>取消(&amp;C)</translation>
+        <source>&amp;Deregister %1</source>
+        <translation>注销 %1(&amp;D)</translation>
     </message>
 </context>
 <context>
@@ -7534,14 +7602,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::LocalEtcd</name>
     <message>
-        <source>Installation instructions: %1</source>
-        <translation>安装说明：%1</translation>
-    </message>
-    <message>
-        <source>Install it with: %1</source>
-        <translation>安装命令：%1</translation>
-    </message>
-    <message>
         <source>etcd did not respond within %1 s on %2. %3</source>
         <translation>%2 上的 etcd 在 %1 秒内没有响应。%3</translation>
     </message>
@@ -7564,6 +7624,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1 can&apos;t be run: %2</source>
         <translation>无法运行 %1：%2</translation>
+    </message>
+    <message>
+        <source>Without root, unpack an etcd release and set ETCD_BINARY to its etcd program. Downloads: %1</source>
+        <translation>没有 root 权限时，可解压 etcd 发行包，并将 ETCD_BINARY 设为其中的 etcd 程序。下载：%1</translation>
+    </message>
+    <message>
+        <source>Or install the package, which may also start etcd as a system service: %1</source>
+        <translation>也可以安装软件包，这可能同时将 etcd 作为系统服务启动：%1</translation>
     </message>
 </context>
 <context>
@@ -7866,10 +7934,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Next &amp;tab</source>
         <translation>下一个标签页(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Pre&amp;vious tab</source>
-        <translation>上一个标签页(&amp;V)</translation>
     </message>
     <message>
         <source>&amp;Quit</source>
@@ -8251,6 +8315,38 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Compare two clusters, namespaces, export files or moments by service</source>
         <translation>按服务比较两个集群、命名空间、导出文件或时刻</translation>
     </message>
+    <message>
+        <source>Cop&amp;y</source>
+        <translation>复制(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>Edit...</source>
+        <translation>编辑...</translation>
+    </message>
+    <message>
+        <source>Delete...</source>
+        <translation>删除...</translation>
+    </message>
+    <message>
+        <source>Previous tab</source>
+        <translation>上一个标签页</translation>
+    </message>
+    <message>
+        <source>E&amp;xport this view...</source>
+        <translation>导出此视图(&amp;X)...</translation>
+    </message>
+    <message>
+        <source>Export...</source>
+        <translation>导出...</translation>
+    </message>
+    <message>
+        <source>Open settings</source>
+        <translation>打开设置</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Manual</name>
@@ -8355,6 +8451,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>&quot;%1&quot; is not a time or a revision. Use an age such as 90m, a time such as 18:02 or 2026-01-31T18:02, or rev:1234.</source>
         <translation>“%1”不是时间或修订版本。请使用 90m 这样的时长、18:02 或 2026-01-31T18:02 这样的时间，或 rev:1234。</translation>
     </message>
+    <message>
+        <source>M is ambiguous: write m for minutes, or d for days.</source>
+        <translation>M 有歧义：分钟请写 m，天请写 d。</translation>
+    </message>
+    <message>
+        <source>Its time zone is ambiguous: add an offset such as +08:00.</source>
+        <translation>时区有歧义：请加上 +08:00 这样的偏移量。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::MomentPanel</name>
@@ -8379,12 +8483,16 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>过去的状态（只读）：%2 时有 %1。</translation>
     </message>
     <message>
-        <source>Name</source>
-        <translation>名称</translation>
-    </message>
-    <message>
         <source>Details</source>
         <translation>详情</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Registry</source>
+        <translation>注册中心</translation>
     </message>
 </context>
 <context>
@@ -8913,10 +9021,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>复制端点(&amp;E)</translation>
     </message>
     <message>
-        <source>Copy &amp;rows</source>
-        <translation>复制行(&amp;R)</translation>
-    </message>
-    <message>
         <source>None seen by this app</source>
         <translation>本应用未观察到</translation>
     </message>
@@ -8931,10 +9035,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1 of %2 reachable</source>
         <translation>%1 / %2 可达</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
     </message>
     <message>
         <source>%1 of %2 reachable from here</source>
@@ -9006,6 +9106,25 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Show the&amp;m</source>
         <translation>显示这些实例(&amp;M)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::OwnChanges</name>
+    <message>
+        <source>%1 edited by this app</source>
+        <translation>%1 已由本应用编辑</translation>
+    </message>
+    <message>
+        <source>%1 drained by this app</source>
+        <translation>%1 已由本应用摘流</translation>
+    </message>
+    <message>
+        <source>%1 restored by this app</source>
+        <translation>%1 已由本应用恢复</translation>
+    </message>
+    <message>
+        <source>%1 deregistered by this app</source>
+        <translation>%1 已由本应用注销</translation>
     </message>
 </context>
 <context>
@@ -9148,10 +9267,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>权重(&amp;W)</translation>
     </message>
     <message>
-        <source>&amp;Cancel</source>
-        <translation>取消(&amp;C)</translation>
-    </message>
-    <message>
         <source>Reading the current values...</source>
         <translation>正在读取当前值...</translation>
     </message>
@@ -9168,12 +9283,24 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>重试(&amp;A)</translation>
     </message>
     <message>
-        <source>Changed %1 of %2. %3</source>
-        <translation>已更改 %2 个中的 %1 个。%3</translation>
+        <source>restore the key after its owner&apos;s next heartbeat</source>
+        <translation>在所有者下次心跳后恢复键</translation>
     </message>
     <message>
-        <source>Waiting for a heartbeat...</source>
-        <translation>正在等待心跳...</translation>
+        <source>%1 will change on %2:</source>
+        <translation>将在 %2 上更改 %1：</translation>
+    </message>
+    <message>
+        <source>Waiting for a heartbeat... Escape skips the rest.</source>
+        <translation>正在等待心跳... 按 Esc 跳过其余实例。</translation>
+    </message>
+    <message>
+        <source>Nothing can be changed. Escape closes.</source>
+        <translation>没有可更改的内容。按 Esc 关闭。</translation>
+    </message>
+    <message>
+        <source>Changed %1. The list says why the rest was not.</source>
+        <translation>已更改 %1。其余未更改的原因见列表。</translation>
     </message>
 </context>
 <context>
@@ -9353,6 +9480,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Problem</source>
         <translation>问题</translation>
+    </message>
+    <message>
+        <source>Registry</source>
+        <translation>注册中心</translation>
     </message>
 </context>
 <context>
@@ -10228,10 +10359,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>将被删除的键</translation>
     </message>
     <message>
-        <source>&amp;Cancel</source>
-        <translation>取消(&amp;C)</translation>
-    </message>
-    <message>
         <source>Delete this key on %1?</source>
         <translation>要删除 %1 上的这个键吗？</translation>
     </message>
@@ -10272,8 +10399,20 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>删除 %1(&amp;D)</translation>
     </message>
     <message>
-        <source>&amp;Type &quot;%1&quot;, the number of keys, to confirm:</source>
-        <translation>请输入键的数量“%1”以确认(&amp;T)：</translation>
+        <source>This can&apos;t be undone.</source>
+        <translation>此操作无法撤销。</translation>
+    </message>
+    <message>
+        <source>Reading the keys...</source>
+        <translation>正在读取键...</translation>
+    </message>
+    <message>
+        <source>Deleting...</source>
+        <translation>正在删除...</translation>
+    </message>
+    <message>
+        <source>Nothing can be changed. Escape closes.</source>
+        <translation>没有可更改的内容。按 Esc 关闭。</translation>
     </message>
 </context>
 <context>
@@ -10403,10 +10542,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>暂无。保存连接后可为其命名，或标记为生产环境或只读。</translation>
     </message>
     <message>
-        <source>Cannot save the secret in the keychain: %1. You will be prompted when you connect.</source>
-        <translation>无法将密码保存到钥匙串：%1。连接时会提示你输入。</translation>
-    </message>
-    <message>
         <source>Remove</source>
         <translation>移除</translation>
     </message>
@@ -10429,6 +10564,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Export connections</source>
         <translation>导出连接</translation>
+    </message>
+    <message>
+        <source>The secret was not saved, so you will be prompted for it. %1</source>
+        <translation>密码未保存，连接时会提示输入。%1</translation>
     </message>
 </context>
 <context>
@@ -10739,18 +10878,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
             <numerusform>%Ln 个服务</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln down</source>
-        <translation>
-            <numerusform>%Ln 个不可用</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln degraded</source>
-        <translation>
-            <numerusform>%Ln 个降级</numerusform>
-        </translation>
-    </message>
     <message>
         <source>filtering…</source>
         <translation>正在筛选…</translation>
@@ -10784,14 +10911,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::SecretDialog</name>
     <message>
-        <source>Save in the system &amp;keychain</source>
-        <translation>保存到系统钥匙串(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Connect</source>
-        <translation>连接</translation>
-    </message>
-    <message>
         <source>Authentication failed. Try again.</source>
         <translation>认证失败。请重试。</translation>
     </message>
@@ -10803,20 +10922,48 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Co&amp;nnect</source>
         <translation>连接(&amp;N)</translation>
     </message>
+    <message>
+        <source>Sign in</source>
+        <translation>登录</translation>
+    </message>
+    <message>
+        <source>Enter a user name.</source>
+        <translation>请输入用户名。</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>用户(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Key &amp;passphrase</source>
+        <translation>私钥口令(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation>密码(&amp;P)</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::SecretPrompter</name>
     <message>
-        <source>&amp;Password for %1 on %2</source>
-        <translation>%1 在 %2 上的密码(&amp;P)</translation>
+        <source>&amp;Save the connection, with this secret in the keychain</source>
+        <translation>保存连接，并将密码存入钥匙串(&amp;S)</translation>
     </message>
     <message>
-        <source>&amp;Passphrase for %1</source>
-        <translation>%1 的口令(&amp;P)</translation>
+        <source>Save in the system &amp;keychain</source>
+        <translation>保存到系统钥匙串(&amp;K)</translation>
     </message>
     <message>
-        <source>Cannot save the password in the keychain: %1.</source>
-        <translation>无法将密码保存到钥匙串：%1。</translation>
+        <source>%1 requires a user name and password.</source>
+        <translation>%1 需要用户名和密码。</translation>
+    </message>
+    <message>
+        <source>The key in %1 is encrypted.</source>
+        <translation>%1 中的私钥已加密。</translation>
+    </message>
+    <message>
+        <source>The secret was not saved, so you will be prompted for it. %1</source>
+        <translation>密码未保存，连接时会提示输入。%1</translation>
     </message>
 </context>
 <context>
@@ -10856,10 +11003,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>gone</source>
         <translation>已消失</translation>
     </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
-    </message>
 </context>
 <context>
     <name>EtcdRegistry::ServiceFile</name>
@@ -10870,6 +11013,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1 Down services and minimums are not loaded or saved. Fix or remove the file.</source>
         <translation>%1 不可用的服务和最小实例数不会被加载或保存。请修复或删除该文件。</translation>
+    </message>
+    <message>
+        <source>%1: minimum must be a whole number, and optional true or false</source>
+        <translation>%1：minimum 必须是整数，optional 必须是 true 或 false</translation>
     </message>
 </context>
 <context>
@@ -11090,10 +11237,6 @@ If fewer instances receive traffic, the service is degraded.</source>
 <context>
     <name>EtcdRegistry::SessionPage</name>
     <message>
-        <source>&amp;Dismiss</source>
-        <translation>忽略(&amp;D)</translation>
-    </message>
-    <message>
         <source>demo cluster</source>
         <translation>演示集群</translation>
     </message>
@@ -11128,6 +11271,10 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>Registries are still loading, so this host may have more instances.</source>
         <translation>注册中心仍在加载，此主机可能还有更多实例。</translation>
+    </message>
+    <message>
+        <source>%1 requires a user name and password. Connect again to sign in.</source>
+        <translation>%1 需要用户名和密码。请重新连接以登录。</translation>
     </message>
 </context>
 <context>
@@ -11355,6 +11502,30 @@ Production clusters always require confirmation.</source>
     <message>
         <source>Settings were not saved. %1</source>
         <translation>设置未保存。%1</translation>
+    </message>
+    <message>
+        <source>The history is not kept on disk.</source>
+        <translation>历史不会保存到磁盘。</translation>
+    </message>
+    <message>
+        <source>Can&apos;t read %1: each line must be [section], key=value or a comment.</source>
+        <translation>无法读取 %1：每一行必须是 [节]、键=值 或注释。</translation>
+    </message>
+    <message>
+        <source>%1: there is no setting %2. Correct or remove it.</source>
+        <translation>%1：没有 %2 这项设置。请更正或删除。</translation>
+    </message>
+    <message>
+        <source>%1: %2 must be true or false.</source>
+        <translation>%1：%2 必须是 true 或 false。</translation>
+    </message>
+    <message>
+        <source>%1: %2 must be a whole number.</source>
+        <translation>%1：%2 必须是整数。</translation>
+    </message>
+    <message>
+        <source>%1: put the value of %2 in double quotes.</source>
+        <translation>%1：请用双引号括起 %2 的值。</translation>
     </message>
 </context>
 <context>
@@ -11944,14 +12115,6 @@ Production clusters always require confirmation.</source>
         <translation>%1前</translation>
     </message>
     <message>
-        <source>none seen</source>
-        <translation>未观察到</translation>
-    </message>
-    <message>
-        <source>Down since %1 %2</source>
-        <translation>自 %1 %2 起不可用</translation>
-    </message>
-    <message>
         <source>Instances receiving traffic. A dotted line marks time that was not observed.</source>
         <translation>正在接收流量的实例。虚线表示未观察的时段。</translation>
     </message>
@@ -12015,6 +12178,14 @@ Production clusters always require confirmation.</source>
         <source>Instances that were lost on this host and have not been replaced.</source>
         <translation>在此主机上丢失且尚未被替代的实例。</translation>
     </message>
+    <message>
+        <source>Checking...</source>
+        <translation>正在检查...</translation>
+    </message>
+    <message>
+        <source>Down since %1</source>
+        <translation>自 %1 起不可用</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::SummaryView</name>
@@ -12025,6 +12196,29 @@ Production clusters always require confirmation.</source>
     <message>
         <source>Services</source>
         <translation>服务</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::TableView</name>
+    <message>
+        <source>Copy ro&amp;ws</source>
+        <translation>复制行(&amp;W)</translation>
+    </message>
+    <message>
+        <source>E&amp;xport table...</source>
+        <translation>导出表格(&amp;X)...</translation>
+    </message>
+    <message>
+        <source>Export table</source>
+        <translation>导出表格</translation>
+    </message>
+    <message>
+        <source>CSV (*.csv)</source>
+        <translation>CSV (*.csv)</translation>
+    </message>
+    <message>
+        <source>TSV (*.tsv)</source>
+        <translation>TSV (*.tsv)</translation>
     </message>
 </context>
 <context>
@@ -12078,14 +12272,6 @@ Production clusters always require confirmation.</source>
     <message>
         <source>%1 ms</source>
         <translation>%1 毫秒</translation>
-    </message>
-    <message>
-        <source>&amp;Password</source>
-        <translation>密码(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Key &amp;passphrase</source>
-        <translation>私钥口令(&amp;P)</translation>
     </message>
 </context>
 <context>
@@ -12619,10 +12805,6 @@ Production clusters always require confirmation.</source>
         <translation>取消(&amp;C)</translation>
     </message>
     <message>
-        <source>&amp;Type &quot;%1&quot; to confirm:</source>
-        <translation>请输入“%1”以确认(&amp;T)：</translation>
-    </message>
-    <message>
         <source>Discard your input?</source>
         <translation>要放弃输入的内容吗？</translation>
     </message>
@@ -12677,36 +12859,8 @@ Production clusters always require confirmation.</source>
 <context>
     <name>Tour</name>
     <message>
-        <source>This instance is late: it missed a heartbeat. If no heartbeat arrives, etcd deletes its key and clients no longer find it. Select its row.</source>
-        <translation>此实例心跳延迟：它错过了一次心跳。若一直没有心跳，etcd 会删除它的键，客户端就再也找不到它。请选中这一行。</translation>
-    </message>
-    <message>
-        <source>Services register their addresses in etcd, and clients look them up. Each instance sends a heartbeat every few seconds. This one has just crashed. Wait until it is late.</source>
-        <translation>服务把自己的地址注册到 etcd 中，供客户端查找。每个实例每隔几秒发送一次心跳。这个实例刚刚崩溃了。请等待它变为心跳延迟。</translation>
-    </message>
-    <message>
-        <source>Services register their addresses in etcd, and clients look them up. Each instance sends a heartbeat every few seconds. Wait until one is late, or continue.</source>
-        <translation>服务把自己的地址注册到 etcd 中，供客户端查找。每个实例每隔几秒发送一次心跳。请等待某个实例心跳延迟，或直接继续。</translation>
-    </message>
-    <message>
-        <source>The details show when the instance expires, and the document that its clients read.</source>
-        <translation>详情中显示了实例何时过期，以及客户端读取的文档。</translation>
-    </message>
-    <message>
-        <source>Type “orders” to see only matching services. The filter searches names, addresses and documents.</source>
-        <translation>输入“orders”，只查看匹配的服务。筛选会搜索名称、地址和文档。</translation>
-    </message>
-    <message>
-        <source>The other services are only hidden. Press Escape to clear the filter.</source>
-        <translation>其他服务只是被隐藏了。按 Esc 可清除筛选。</translation>
-    </message>
-    <message>
         <source>Press *Inspect* to see all details of the selected instance. In the table, Enter does the same.</source>
         <translation>点击*查看*可看到所选实例的全部详情。在表格中按 Enter 效果相同。</translation>
-    </message>
-    <message>
-        <source>Select any instance.</source>
-        <translation>请选择任意一个实例。</translation>
     </message>
     <message>
         <source>Clients read this document to find the service. Below it are the etcd key and the time until it expires.</source>
@@ -12721,16 +12875,8 @@ Production clusters always require confirmation.</source>
         <translation>现在注册一个你自己的服务：点击*注册实例*。</translation>
     </message>
     <message>
-        <source>“hello” is registered, and clients can find it. No real service is running: this app sends the heartbeats.</source>
-        <translation>“hello”已注册，客户端可以找到它了。并没有真实的服务在运行：心跳由本应用发送。</translation>
-    </message>
-    <message>
         <source>The heartbeat of “hello” has stopped, as if its process had crashed. Watch the *Expires in* column: at zero, etcd deletes the key.</source>
         <translation>“hello”的心跳已停止，如同其进程已崩溃。请观察*剩余时间*列：归零时 etcd 会删除该键。</translation>
-    </message>
-    <message>
-        <source>Now simulate a crash: press *Pause heartbeat*.</source>
-        <translation>现在模拟一次崩溃：点击*暂停心跳*。</translation>
     </message>
     <message>
         <source>Select your service.</source>
@@ -12741,48 +12887,76 @@ Production clusters always require confirmation.</source>
         <translation>实例已自动过期，客户端再也找不到它。事件日志记录了过期的时间。</translation>
     </message>
     <message>
-        <source>Deregistering deletes the key. The process is still running, so the instance reappears within seconds.</source>
-        <translation>注销会删除键。由于进程仍在运行，实例会在几秒内重新出现。</translation>
-    </message>
-    <message>
-        <source>Press *Leave* to deregister the instance.</source>
-        <translation>点击*注销实例*以注销该实例。</translation>
-    </message>
-    <message>
-        <source>What happens if you deregister an instance that an external client keeps alive? Select one.</source>
-        <translation>如果注销一个由外部客户端保活的实例，会发生什么？请选择一个。</translation>
-    </message>
-    <message>
-        <source>The instance is back: its process registered it again. To remove an instance permanently, stop its process.</source>
-        <translation>实例又回来了：它的进程重新注册了它。要永久移除实例，请停止其进程。</translation>
-    </message>
-    <message>
         <source>For fault tolerance, etcd runs on several nodes, one of which is the leader. Press *Kill the leader* and watch the node table.</source>
         <translation>为了容错，etcd 运行在多个节点上，其中一个是 Leader。点击*终止 Leader*并观察节点表格。</translation>
     </message>
     <message>
-        <source>A new leader was elected, and the services are still registered. *Reset demo* restarts the killed node.</source>
-        <translation>已选出新的 Leader，服务仍保持注册。*重置演示*会重启被终止的节点。</translation>
+        <source>Services register their addresses in etcd, and clients look them up. Select any instance.</source>
+        <translation>服务将地址注册到 etcd，客户端从中查找。请选择任意实例。</translation>
     </message>
     <message>
-        <source>The journal lists all events, newest first. Select an entry to see its service.</source>
-        <translation>事件日志列出了所有事件，最新的在前。选择一个条目可查看对应的服务。</translation>
+        <source>“hello” is registered, and this app sends its heartbeats. Now simulate a crash: press *Pause heartbeat*.</source>
+        <translation>“hello”已注册，由本应用发送心跳。现在模拟崩溃：点击*暂停心跳*。</translation>
     </message>
     <message>
-        <source>Open the *Journal*.</source>
-        <translation>请打开*事件日志*。</translation>
+        <source>A new leader was elected, and the services are still registered. The next step restarts the killed node.</source>
+        <translation>已选出新的 Leader，服务仍保持注册。下一步会重启被终止的节点。</translation>
     </message>
     <message>
-        <source>The journal is where you learn what happened to an instance, and when.</source>
-        <translation>通过事件日志，你可以了解实例在何时发生了什么。</translation>
+        <source>The host has stopped sending heartbeats. Its instances become late, and expire after 10 s.</source>
+        <translation>该主机已停止发送心跳。其实例先出现心跳延迟，10 秒后过期。</translation>
     </message>
     <message>
-        <source>During an incident, start with the overview. Press *Services* to see one row per service.</source>
-        <translation>处理故障时，先看概览。点击*服务*，每个服务会显示为一行。</translation>
+        <source>Now an incident. This overview has one row per service, the worst first. Press *Kill a host*.</source>
+        <translation>现在演练一次故障。概览中每个服务一行，最严重的在前。点击*终止一台主机*。</translation>
     </message>
     <message>
-        <source>Down and degraded services come first, then unfinished rollouts. *Problems* says what to do about them. The tour is complete: *Legend* in the *Help* menu explains every symbol.</source>
-        <translation>不可用和降级的服务排在最前，其次是未完成的滚动发布。*问题*页会给出处理方法。导览到此结束：*帮助*菜单中的*图例*解释了所有符号。</translation>
+        <source>Several services are affected, but there is one cause. This line names the host, and the service that is down.</source>
+        <translation>多个服务受到影响，但原因只有一个。这一行指出了该主机和不可用的服务。</translation>
+    </message>
+    <message>
+        <source>Open *Problems* to see what needs attention.</source>
+        <translation>打开*问题*，查看需要处理的事项。</translation>
+    </message>
+    <message>
+        <source>Causes come first, and each finding says what to do.</source>
+        <translation>原因排在最前，每项问题都附有处理建议。</translation>
+    </message>
+    <message>
+        <source>Open *History* to see what happened, and when.</source>
+        <translation>打开*历史*，查看何时发生了什么。</translation>
+    </message>
+    <message>
+        <source>Each chart shows the instances of a service over time, and the summary groups the events. It includes what happened while the window was closed.</source>
+        <translation>每张图显示一个服务的实例数变化，摘要对事件进行归类，也包括窗口关闭期间的事件。</translation>
+    </message>
+    <message>
+        <source>The dialog shows what will change before anything is written. Confirm it.</source>
+        <translation>写入之前，对话框会显示将要更改的内容。请确认。</translation>
+    </message>
+    <message>
+        <source>Press *Drain*. *Leave* would delete the key instead, and in Kratos and many other frameworks the instance would stay away until it restarts.</source>
+        <translation>点击*摘流*。*注销实例*则会删除键；在 Kratos 等许多框架中，实例重启之前不会重新注册。</translation>
+    </message>
+    <message>
+        <source>Suppose that a surviving instance of checkout misbehaves, and should get no traffic. Select it.</source>
+        <translation>假设 checkout 的一个存活实例表现异常，不应再接收流量。请选择它。</translation>
+    </message>
+    <message>
+        <source>The instance keeps running, but clients no longer call it. To drain a whole machine, select it under *Hosts*.</source>
+        <translation>实例继续运行，但客户端不再调用它。要对整台机器摘流，请在*主机*中选择它。</translation>
+    </message>
+    <message>
+        <source>Undo takes back the whole action, however many instances it changed. Confirm it.</source>
+        <translation>无论更改了多少实例，撤销都会还原整个操作。请确认。</translation>
+    </message>
+    <message>
+        <source>Now take that back: select *Undo last change* in the *Instance* menu.</source>
+        <translation>现在还原：在*实例*菜单中选择*撤销上次更改*。</translation>
+    </message>
+    <message>
+        <source>The instance is in traffic again, and the journal marks both changes as yours. The tour is complete: *Reset demo* brings the host back.</source>
+        <translation>实例已恢复流量，事件日志将两次更改都标为本应用所做。导览结束：*重置演示*可恢复该主机。</translation>
     </message>
 </context>
 <context>
