@@ -798,6 +798,7 @@ void TestCliScripts::completes_data()
     row("l", "layouts leave list lookup");
     row("list --ou", "--output");
     row("list --output j", "json jsonl");
+    row("list --layout krat", "kratos");
     row("--color always co", "completion copy-as");
     row("-e list:1 co", "completion copy-as");
     row("copy-as cu", "curl-v2 curl-v3");

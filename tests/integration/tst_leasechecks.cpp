@@ -4,6 +4,7 @@
 #include "leasefleet.h"
 #include "referencecluster.h"
 #include "seencluster.h"
+#include "testclock.h"
 #include "testmain.h"
 #include "waiting.h"
 
@@ -27,6 +28,7 @@ private Q_SLOTS:
     void coversMoreThanTheBudgetAcrossAnElection();
     void reportsTtlsReadInTheBackground();
     void checksTheReferenceCluster();
+    void keepsTheLastStatesInAnOutage();
 };
 
 void TestLeaseChecks::reportsCrashesAndExits_data()
@@ -138,6 +140,24 @@ void TestLeaseChecks::checksTheReferenceCluster()
     for (const QString &key : std::as_const(crashed))
         QTRY_COMPARE(seen.endings.value(key), Kind::Expired);
     QVERIFY(seen.everLate.contains(crashed));
+}
+
+void TestLeaseChecks::keepsTheLastStatesInAnOutage()
+{
+    EtcdCluster etcd({.v2 = false});
+    QVERIFY(etcd.start() && etcd.put(Api::V3, u"services/web/1"_s, "{}", 120));
+    SeenCluster seen(etcd.connectionString());
+    QTRY_VERIFY(seen.instances.size() == 1 && seen.unchecked() == 0);
+    const auto isStale = std::make_shared<bool>(false);
+    connect(&seen.cluster, &LiveCluster::statusChanged, this,
+            [isStale](RegistryId, const LiveStatus &status) {
+                *isStale |= status.freshness == LiveStatus::Freshness::Stale;
+            });
+    QVERIFY(etcd.kill(0));
+    QTRY_VERIFY(*isStale);
+    advanceClock(2min);
+    drainEvents();
+    QCOMPARE(seen.unchecked(), 0);
 }
 
 QTEST_GUILESS_MAIN(TestLeaseChecks)
