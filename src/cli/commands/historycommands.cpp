@@ -5,6 +5,7 @@
 #include "cli/output/historyoutput.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
+#include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "model/base/translation.h"
 #include "model/history/history.h"
@@ -13,6 +14,8 @@
 #include "model/session/clusteridentity.h"
 #include "model/session/settings.h"
 #include "process/terminal.h"
+
+#include <QDir>
 
 using namespace Qt::StringLiterals;
 
