@@ -147,6 +147,10 @@ void TestTypedValues::fieldsKeepTheirTypes()
                                               {u"q=***"_s, "\"***\""}};
     for (const auto &[typed, expected] : cases)
         QCOMPARE(typed.toUtf8() + ' ' + edited(typed), typed.toUtf8() + ' ' + expected);
+    const Instance instance = *rowWith(document).instance;
+    QVERIFY(!withTypedField(instance, u"tags"_s, u"[\"a://u:***@h\"]"_s, true));
+    QVERIFY(!withTypedField(instance, u"token"_s, u"\"***\""_s, true));
+    QVERIFY(withTypedField(instance, u"tags"_s, u"[\"a://u:p@h\"]"_s, true));
 }
 
 void TestTypedValues::fieldsPrintBack()

@@ -167,12 +167,13 @@ Result<QByteArray> withTypedField(const Instance &instance, QString path, const 
                     .arg(quotable(container)));
         path.replace(subscript, uR"(.\1)"_s);
     }
-    if (isJson)
-        return withField(instance, path, text.toUtf8());
-    if (text.contains("***"_L1) && maskField(path, QString(text).replace("***"_L1, "x"_L1)) == text)
+    if (text.contains("***"_L1)
+        && maskValue(text.toUtf8().replace("***", "x"), path) == text.toUtf8())
         return invalidEdit(
             EditRulesText::tr("*** stands for a hidden secret. Write the real value of %1.")
                 .arg(quotable(path)));
+    if (isJson)
+        return withField(instance, path, text.toUtf8());
 
     // The type of a value may be what is wrong with a broken instance.
     const Type type = typeAt(about, fields, path, instance.problem != Instance::Problem::Unfit);
