@@ -53,7 +53,9 @@ private Q_SLOTS:
 
     void takesAPicture()
     {
-        Registry registry(*ConnectionString::parse(m_cluster.connectionString(u"?api=v3"_s)));
+        // No heartbeat is sent while this thread waits for the program.
+        Registry registry(
+            *ConnectionString::parse(m_cluster.connectionString(u"?api=v3&ttl=600"_s)));
         for (const QString &name : {u"web"_s, u"mail"_s}) {
             const auto joined = await(registry.join({.name = name, .nameSpace = u"shop"_s}));
             QVERIFY(joined);

@@ -148,7 +148,7 @@ void TestLiveCluster::usesBothStoresWithTheirCredentials()
     QVERIFY(putInstance(etcd, inV3));
     for (const Api api : {Api::V2, Api::V3})
         QVERIFY(etcd.enableAuth(api, u"ops"_s, u"secret"_s));
-    const QString text = u"ops:secret@%1?timeout=10000&deadline=30000"_s.arg(
+    const QString text = u"ops:secret@%1?timeout=10000&deadline=30000&ttl=600"_s.arg(
         etcd.endpoints().constFirst().authority());
     Registry registry(*ConnectionString::parse(text));
     const auto own = await(registry.join(web()));

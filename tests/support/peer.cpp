@@ -8,6 +8,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QStandardPaths>
+#include <QTest>
 
 namespace EtcdRegistry {
 
@@ -41,11 +42,13 @@ QString NpmPeer::whyNot()
 QJsonValue Peer::ask(const QJsonArray &command)
 {
     m_process.write(QJsonDocument(command).toJson(QJsonDocument::Compact) + '\n');
-    while (!m_process.canReadLine()) {
-        if (!m_process.waitForReadyRead(hangLimit)) {
-            qWarning() << "no answer to" << command << m_process.errorString();
-            return QJsonValue::Undefined;
-        }
+    // The event loop sends the heartbeats of the test's own registrations.
+    const auto isOver = [this] {
+        return m_process.canReadLine() || m_process.state() == QProcess::NotRunning;
+    };
+    if (!QTest::qWaitFor(isOver, hangLimit) || !m_process.canReadLine()) {
+        qWarning() << "no answer to" << command << m_process.errorString();
+        return QJsonValue::Undefined;
     }
     const auto answer = QJsonDocument::fromJson(m_process.readLine()).object();
     if (answer.contains("error"_L1))
