@@ -53,11 +53,11 @@ private Q_SLOTS:
 
     void takesAPicture()
     {
-        // No heartbeat is sent while this thread waits for the program.
-        Registry registry(
-            *ConnectionString::parse(m_cluster.connectionString(u"?api=v3&ttl=600"_s)));
+        Registry registry(*ConnectionString::parse(m_cluster.connectionString(u"?api=v3"_s)));
         for (const QString &name : {u"web"_s, u"mail"_s}) {
-            const auto joined = await(registry.join({.name = name, .nameSpace = u"shop"_s}));
+            // No heartbeat is sent while this thread waits for the program.
+            const auto joined = await(registry.join(
+                {.name = name, .nameSpace = u"shop"_s, .ttl = std::chrono::minutes(10)}));
             QVERIFY(joined);
         }
         const QString picture = m_folder.filePath(u"window.png"_s);

@@ -148,10 +148,12 @@ void TestLiveCluster::usesBothStoresWithTheirCredentials()
     QVERIFY(putInstance(etcd, inV3));
     for (const Api api : {Api::V2, Api::V3})
         QVERIFY(etcd.enableAuth(api, u"ops"_s, u"secret"_s));
-    const QString text = u"ops:secret@%1?timeout=10000&deadline=30000&ttl=600"_s.arg(
+    const QString text = u"ops:secret@%1?timeout=40000&deadline=60000"_s.arg(
         etcd.endpoints().constFirst().authority());
     Registry registry(*ConnectionString::parse(text));
-    const auto own = await(registry.join(web()));
+    Service service = web();
+    service.ttl = 10min; // v2 runs bcrypt for each request, which can delay heartbeats
+    const auto own = await(registry.join(service));
     QVERIFY(own);
     SeenCluster seen(text, detected);
     QTRY_COMPARE(seen.instances.size(), 2);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "etcdcluster.h"
 
+#include "hanglimit.h"
+
 #include <QDir>
 #include <QFile>
 #include <QJsonArray>
@@ -402,7 +404,10 @@ std::optional<QByteArray> EtcdCluster::get(Api api, const QString &key)
 bool EtcdCluster::remove(Api api, const QString &key)
 {
     if (api == Api::V2)
-        return request(api, "DELETE", u"/v2/keys/"_s + key).status == 200;
+        return request(api, "DELETE", u"/v2/keys/"_s + key, {}, 0,
+                       std::chrono::milliseconds(hangLimit))
+                   .status
+               == 200;
     return post(u"/v3/kv/deleterange"_s, {{u"key"_s, base64(key)}}).json().contains("deleted"_L1);
 }
 
