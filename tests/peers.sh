@@ -9,14 +9,17 @@ installer/setup.sh --peers
 . installer/environment.sh
 npm ci --prefix tests/interop/peers --ignore-scripts --no-audit --no-fund
 
-# Debian has neither CoreDNS nor Traefik
-if command -v coredns >/dev/null && command -v traefik >/dev/null; then
+# Debian lacks these, or has only old versions
+programs=(coredns traefik kubectl kube-apiserver)
+if hash "${programs[@]}" 2>/dev/null; then
     exit 0
 elif ! command -v micromamba >/dev/null; then
-    echo "Install micromamba, or put coredns and traefik in PATH." >&2
+    echo "Install micromamba, or put ${programs[*]} in PATH." >&2
     exit 1
 fi
 micromamba create --quiet --yes --prefix "$cache/conda" --override-channels --channel conda-forge \
-    coredns traefik
+    coredns traefik kubernetes-client kubernetes-server
 mkdir -p "$cache/bin"
-ln -sf "$cache"/conda/bin/{coredns,traefik} "$cache/bin"
+for program in "${programs[@]}"; do
+    ln -sf "$cache/conda/bin/$program" "$cache/bin"
+done

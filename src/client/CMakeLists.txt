@@ -55,7 +55,9 @@ etcd_registry_library(client
         http/pem.cpp http/pem.h
         http/pipeline.cpp http/pipeline.h
         http/route.cpp http/route.h
-        http/sshtunnel.cpp http/sshtunnel.h
+        http/sshtunnel.cpp http/portforward.cpp
+        http/tunnel.cpp http/tunnel.h
+        http/tunnelprocess.cpp http/tunnelprocess.h
         http/stream.cpp http/stream.h
         http/timeouts.cpp http/timeouts.h
         http/tlsfiles.cpp http/tlsfiles.h

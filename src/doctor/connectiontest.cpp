@@ -149,6 +149,8 @@ void ConnectionTest::fail(const Error &error)
 void ConnectionTest::lookUp()
 {
     const QString host = m_endpoint.host();
+    if (m_connection.text().usesKubernetes())
+        return pass(tr("not needed with kubectl"));
     if (isUnixSocket(m_endpoint))
         return pass(tr("not needed for a Unix socket"));
     if (m_connection.transport().route().proxyTo(m_endpoint).type() != QNetworkProxy::DefaultProxy)

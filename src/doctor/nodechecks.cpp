@@ -212,7 +212,10 @@ Findings reach(const Observations &seen)
                 NodeChecksText::tr("The node is unreachable: %1.").arg(node.lastError->reason()),
             .where = node.endpoint.toString(),
             .advice =
-                seed && node.lastError->code == Code::Timeout
+                seen.connection.usesKubernetes()
+                    ? NodeChecksText::tr("Check that kubectl port-forward works with this context, "
+                                         "namespace, target and port.")
+                : seed && node.lastError->code == Code::Timeout
                     ? NodeChecksText::tr("Check the node and the network. If they are slow, raise "
                                          "timeout= in the connection string.")
                 : seed ? NodeChecksText::tr(

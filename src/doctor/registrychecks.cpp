@@ -290,8 +290,10 @@ Findings AddressCheck::run(const PackedInstances &registry, const ConnectionStri
     if (layout && !layout->needsAddress)
         return {};
     const bool needsUrl = !layout;
-    bool isOneMachine = std::ranges::all_of(
-        connection.endpoints, [](const QUrl &node) { return isLoopback(originOf(node).host()); });
+    bool isOneMachine = !connection.usesKubernetes()
+                        && std::ranges::all_of(connection.endpoints, [](const QUrl &node) {
+                               return isLoopback(originOf(node).host());
+                           });
     QMap<Host, PackedInstances> hosts;
     std::vector<std::pair<size_t, const PackedInstancePtr *>> processes;
     QMap<Form, PackedInstances> malformed;

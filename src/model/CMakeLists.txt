@@ -40,6 +40,7 @@ etcd_registry_library(model
         edit/edittexts.cpp edit/edittexts.h
         edit/editwatch.cpp edit/editwatch.h
         edit/ownchanges.cpp edit/ownchanges.h
+        edit/grpchealth.cpp edit/grpchealth.h
         edit/probe.cpp edit/probe.h
         edit/writeguard.cpp edit/writeguard.h
         facts/connectionfacts.cpp facts/connectionfacts.h

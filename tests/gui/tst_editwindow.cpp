@@ -291,6 +291,9 @@ void TestEditWindow::marksWhatIsNotReachable()
     child<QPushButton>(window(), u"checkButton"_s)->click();
     QTRY_COMPARE(row(key).reach, Reach::Unreachable);
     QTRY_VERIFY(shows(u"Registered but not reachable"_s));
+    child<QCheckBox>(window(), u"grpc"_s)->click();
+    child<QPushButton>(window(), u"checkButton"_s)->click();
+    QTRY_VERIFY(shows(u"0 serving"_s));
 }
 
 void TestEditWindow::duplicatesAndLeavesInPlace()

@@ -40,6 +40,7 @@ etcd_registry_tests(integration
         nodechanges
         npmlife
         npmreadme
+        portforward
         reach
         readonly
         recording

@@ -34,7 +34,8 @@ static bool connectsOnlyTo(const EtcdCluster &etcd, const QString &command)
     return std::ranges::all_of(connections, [&](const QString &text) {
         const auto connection = ConnectionString::parse(text);
         return connection && connection->endpoints == etcd.endpoints()
-               && connection->proxy.isEmpty() && connection->tunnel.isEmpty();
+               && connection->proxy.isEmpty() && connection->tunnel.isEmpty()
+               && !connection->usesKubernetes();
     });
 }
 

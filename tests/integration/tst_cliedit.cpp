@@ -578,6 +578,13 @@ void TestCliEdit::probes()
              requests);
     QCOMPARE(statusOf(u"probe probed --path @elsewhere"_s), 2);
 
+    QCOMPARE(statusOf(u"probe probed --grpc --path /a"_s), 2);
+    QCOMPARE(statusOf(u"probe probed --grpc"_s), 1);
+    QVERIFY(putKratos(u"etcd"_s, "grpc://"_L1 + m_etcd.endpoints().constFirst().authority()));
+    const bool hasGrpc = ConnectionString::parse(u"a?wire=grpc"_s).has_value();
+    QCOMPARE(statusOf(u"probe etcd --grpc --json"_s), hasGrpc ? 0 : 1);
+    QCOMPARE(printed("grpc"_L1), hasGrpc ? QJsonValue(u"serving"_s) : QJsonValue());
+
     const ProxyServer proxy(ProxyServer::Kind::Socks5);
     QVERIFY(putKratos(u"behind"_s, u"grpc://localhost:%1"_s.arg(listener.serverPort())));
     QCOMPARE(Cli(arguments(u"probe behind"_s, u"?api=v3&proxy="_s + proxy.address()))
@@ -622,4 +629,5 @@ QTEST_GUILESS_MAIN(TestCliEdit)
 
 } // namespace CliEditTests
 
+#include "base/connectionstring.h"
 #include "tst_cliedit.moc"

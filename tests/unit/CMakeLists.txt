@@ -1,5 +1,5 @@
 if(ETCD_REGISTRY_GRPC)
-    set(grpc CLASSES grpcnodes SOURCES http2server.cpp http2server.h LIBRARIES nghttp2)
+    set(grpc CLASSES grpchealth grpcnodes SOURCES http2server.cpp http2server.h LIBRARIES nghttp2)
 endif()
 if(NOT WIN32)
     set(shells hostileshells) # runs bash, zsh and fish on a pseudo-terminal

@@ -136,6 +136,8 @@ void TestConnectionString::good_data()
     row("a?proxy=http://p:8080&readonly=true", "http://a?proxy=http://p:8080&readonly=true");
     row("a?proxy=system", "http://a?proxy=system");
     row("a?proxy=none&readonly=false", "http://a");
+    row("a?kubecontext=u@a:b/c&kubenamespace=n&kubetarget=service/e",
+        "http://a:2379?kubecontext=u@a:b/c&kubenamespace=n&kubetarget=svc/e");
     row("a?tunnel=ops%40bastion:2222", "http://a?tunnel=ops@bastion:2222");
     row("root@a", "http://root@a");
     row("http://root:hunter@a,b/ns", "http://root@a,b/ns");
@@ -276,6 +278,17 @@ void TestConnectionString::bad_data()
     row("a?proxy=socks5://joe:hunter@p:1080", "without credentials");
     row("a?readonly=maybe", "true or false");
     row("a?tunnel=-oProxyCommand=x", "must be an ssh destination");
+    row("a?kubecontext=&kubenamespace=&kubetarget=", "Set kubecontext");
+    row("a?kubecontext=-v&kubenamespace=n&kubetarget=svc/e", "Set kubecontext");
+    row("a?kubecontext=a--kuberc=b&kubenamespace=n&kubetarget=svc/e", "Set kubecontext");
+    row("a?kubecontext=a%0A&kubenamespace=n&kubetarget=svc/e", "Set kubecontext");
+    row("a?kubecontext=c", "Set kubenamespace");
+    row("a?kubecontext=c&kubenamespace=-A&kubetarget=svc/e", "Set kubenamespace");
+    row("a?kubecontext=c&kubenamespace=n&kubetarget=--help", "Set kubetarget");
+    row("a?kubecontext=c&kubenamespace=n&kubetarget=pod/a%20-v", "Set kubetarget");
+    row("a?kube-context=c", "Unknown option");
+    row("a,b?kubecontext=c&kubenamespace=n&kubetarget=svc/e", "one host");
+    row("a?kubecontext=c&kubenamespace=n&kubetarget=svc/e&tunnel=b", "one host");
     row("a?tunnel=b%20c", "must be an ssh destination");
     row("a?tunnel=b&proxy=system", "not both");
     row("https://a?key=k.pem", "set together");

@@ -145,6 +145,11 @@ void TestError::saysWhatToDo_data()
         u"services/shop/). Check the user name, password and permissions."_s);
     row("v3's password", {.code = Code::LoginRefused, .etcdCode = 3},
         u". Check the user name and password."_s);
+    row("an expired token", {.code = Code::LoginRefused, .detail = u"invalid auth token"_s},
+        u"token is no longer valid"_s);
+    row("an outdated token",
+        {.code = Code::LoginRefused, .detail = u"revision of auth store is old"_s},
+        u"token is no longer valid"_s);
     row("a common name", {.code = Code::Tls, .httpStatus = 400},
         u"rejects client certificates that have a common name"_s);
     row("a page", {.code = Code::Protocol, .httpStatus = 404, .detail = u"<html>no</html>"_s},

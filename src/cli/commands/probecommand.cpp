@@ -32,10 +32,20 @@ void ProbeCommand::surveyed()
     if (instances.isEmpty())
         return finishWithoutMatch(!rows.isEmpty());
     m_results.resize(instances.size());
-    const auto *probe = new Probe(m_options.connection, instances, m_options.httpPath, this);
+    auto *probe = new Probe(m_options.connection, instances, m_options.httpPath, this);
+    probe->setGrpc(m_options.probesGrpc);
     connect(probe, &Probe::checked, this,
             [this](qsizetype index, const ProbeResult &result) { m_results[index] = result; });
     connect(probe, &Probe::finished, this, &ProbeCommand::report);
+}
+
+static QByteArray jsonOfHealth(GrpcHealth health)
+{
+    return health == GrpcHealth::Serving           ? R"("serving")"
+           : health == GrpcHealth::NotServing      ? R"("not-serving")"
+           : health == GrpcHealth::NoHealthService ? R"("no-health-service")"
+           : health == GrpcHealth::NoAnswer        ? R"("no-answer")"
+                                                   : "null";
 }
 
 void ProbeCommand::report()
@@ -47,7 +57,7 @@ void ProbeCommand::report()
         const InEnglish english;
         table.add(
             instance.service,
-            {instance.service, addressText(instance), reachText(result.reach), result.detail}, [&] {
+            {instance.service, addressText(instance), result.verdict(), result.detail}, [&] {
                 const bool isKnown = result.reach != Reach::Unknown;
                 return Json::object(
                     identityFields(instance)
@@ -58,7 +68,9 @@ void ProbeCommand::report()
                                                      ? QByteArray::number(result.httpStatus)
                                                      : "null"},
                                    {u"ms"_s, QByteArray::number(qint64(result.duration.count()))},
-                                   {u"message"_s, Json::quoted(result.detail)}});
+                                   {u"message"_s, Json::quoted(result.detail)}}
+                    + (m_options.probesGrpc ? Json::Fields{{u"grpc"_s, jsonOfHealth(result.grpc)}}
+                                            : Json::Fields()));
             });
     }
     if (!print(table.text()))

@@ -218,6 +218,9 @@ private:
     bool readEdit()
     {
         m_result.httpPath = value(u"path"_s);
+        m_result.probesGrpc = m_parser.isSet(u"grpc"_s);
+        if (m_result.probesGrpc && m_parser.isSet(u"path"_s))
+            return fail(tr("Use either --path or --grpc, not both."));
         if (m_parser.isSet(u"path"_s) && !Probe::isValidPath(m_result.httpPath))
             return fail(tr("--path must be a URL path that begins with /."));
         if (!m_result.isEdit())

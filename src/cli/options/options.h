@@ -66,6 +66,7 @@ struct Options
     QString format;   ///< copy-as: a name in copyFormats()
     EditRequest edit; ///< edit, weight, drain and undrain; without instances
     QString httpPath; ///< probe; empty: a TCP connect
+    bool probesGrpc = false;
     QString url;
     Moment moment; ///< list --at and history --since; null: not given
     QString until; ///< watch: the event that ends it; empty: none

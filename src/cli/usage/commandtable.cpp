@@ -123,7 +123,7 @@ QList<CommandInfo> CommandTable::commands()
             "proxy or tunnel. Checks 20 at a time, for up to 3 s each, without following redirects "
             "or sending credentials. The exit status is 0 if all are reachable, else 1.\n"
             "JSON fields: layout, namespace, name, url, key, reachable, status, ms and message."),
-         1, 1, QStringList{u"url"_s, u"path"_s} + output},
+         1, 1, QStringList{u"url"_s, u"path"_s, u"grpc"_s} + output},
         {u"status"_s, u"[NAME]"_s, tr("show the state of each service, worst first"),
          tr("Covers all detected registries, unless a layout or a namespace is given. A service is "
             "down if no instance is in traffic. It is degraded if it has lost instances, is "

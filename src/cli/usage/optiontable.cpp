@@ -103,6 +103,11 @@ QList<OptionInfo> CommandTable::options()
          {},
          u"PATH"_s,
          tr("Send an HTTP GET for PATH; a status below 400 counts as reachable.")},
+        {u"grpc"_s,
+         {},
+         {},
+         tr("Call the gRPC health service; only serving counts as reachable. Adds the JSON field "
+            "grpc: serving, not-serving, no-health-service, no-answer or null.")},
         {u"url"_s, {}, u"URL"_s, tr("Select only instances with this URL.")},
         {u"yes"_s, {}, {}, tr("Do not ask for confirmation.")},
         {.name = u"verbose"_s,

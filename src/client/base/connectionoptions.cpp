@@ -51,7 +51,8 @@ public:
     {
         if (!readFlag(u"refresh"_s, m_options.take(u"refresh"_s), m_result.refresh)
             || !readReadOnly() || !readApi() || !readWire() || !readTimes() || !readTls()
-            || !readProxy() || !readTunnel() || !readPath() || !readSocketOptions())
+            || !readProxy() || !readTunnel() || !readKubernetes() || !readPath()
+            || !readSocketOptions())
             return false;
         const auto cache = m_options.take(u"cache"_s);
         bool isNumber = false;
@@ -235,6 +236,42 @@ private:
                    tr("The tunnel must be an ssh destination, such as %1.").arg(u"ops@bastion"_s));
     }
 
+    /// No option has a default, because kubectl's current context may be another cluster tomorrow.
+    bool readKubernetes()
+    {
+        const qsizetype unread = m_options.size();
+        m_result.kubeContext = m_options.take(u"kubecontext"_s);
+        m_result.kubeNamespace = m_options.take(u"kubenamespace"_s);
+        m_result.kubeTarget = m_options.take(u"kubetarget"_s).replace("service/"_L1, "svc/"_L1);
+        static const QRegularExpression misspelt(u"^(kube|k8s)"_s,
+                                                 QRegularExpression::CaseInsensitiveOption);
+        if (const QStringList unknown =
+                QStringList(m_unknown.keyBegin(), m_unknown.keyEnd()).filter(misspelt);
+            !unknown.isEmpty())
+            return fail(tr("Unknown option %1: use kubecontext, kubenamespace and kubetarget.")
+                            .arg(unknown.first()));
+        if (m_options.size() == unread)
+            return true;
+        // Before it parses its arguments, kubectl searches them for texts such as "--kuberc=".
+        static const QRegularExpression context(uR"(^(?!-)[^=\p{C}]+\z)"_s);
+        static const QRegularExpression nameSpace(uR"(^[a-z0-9][a-z0-9-]*\z)"_s);
+        static const QRegularExpression target(uR"(^(svc|pod)/[a-z0-9][a-z0-9.-]*\z)"_s);
+        if (!m_result.kubeContext.contains(context))
+            return fail(tr("Set kubecontext to a context in your kubeconfig. It can't begin with - "
+                           "or contain =."));
+        if (!m_result.kubeNamespace.contains(nameSpace))
+            return fail(tr("Set kubenamespace to a Kubernetes namespace, such as default."));
+        if (!m_result.kubeTarget.contains(target))
+            return fail(tr("Set kubetarget to a service or pod, such as svc/etcd or pod/etcd-0."));
+        if (m_result.endpoints.size() != 1 || isUnixSocket(m_result.endpoints.first())
+            || m_result.refresh || !m_result.proxy.isEmpty() || !m_result.tunnel.isEmpty())
+            return fail(tr("With Kubernetes, write one host, such as etcd:2379, and no proxy, "
+                           "tunnel or refresh."));
+        if (!std::exchange(m_result.portlessHosts, {}).isEmpty())
+            m_result.endpoints.first().setPort(ConnectionString::standardPort);
+        return true;
+    }
+
     /// Reads an option whose value is segments between slashes.
     bool readSegments(const QString &name, const QString &value, QString &joined)
     {
@@ -303,6 +340,12 @@ QList<ConnectionOption> connectionOptions()
         {u"proxy"_s, u"URL"_s,
          OptionsReader::tr("http://HOST:PORT, socks5://HOST:PORT, system or none (default).")},
         {u"tunnel"_s, u"[USER@]HOST[:PORT]"_s, OptionsReader::tr("Connect through this ssh host.")},
+        {u"kubecontext"_s, u"NAME"_s,
+         OptionsReader::tr("Connect through kubectl port-forward, in this context.")},
+        {u"kubenamespace"_s, u"NAME"_s,
+         OptionsReader::tr("Kubernetes namespace. Required with kubecontext.")},
+        {u"kubetarget"_s, u"KIND/NAME"_s,
+         OptionsReader::tr("svc/NAME or pod/NAME. Required with kubecontext.")},
         {u"path"_s, u"PREFIX"_s, OptionsReader::tr("URL path of etcd behind a reverse proxy.")},
         {u"namespace"_s, u"NAME"_s,
          OptionsReader::tr("Namespace, after the path of a Unix socket.")},
@@ -360,6 +403,9 @@ QString optionsOf(const ConnectionString &connection)
           std::pair(u"servername"_s, connection.serverName),
           std::pair(u"pin"_s, QString::fromLatin1(connection.pin.toHex())),
           std::pair(u"proxy"_s, connection.proxy), std::pair(u"tunnel"_s, connection.tunnel),
+          std::pair(u"kubecontext"_s, connection.kubeContext),
+          std::pair(u"kubenamespace"_s, connection.kubeNamespace),
+          std::pair(u"kubetarget"_s, connection.kubeTarget),
           std::pair(u"path"_s, connection.path)}) {
         if (!option.isEmpty())
             add(name, option);

@@ -378,6 +378,16 @@ Result<ConnectionString> ConnectionString::parse(const QString &text)
     return Parser().parse(unwrapped->text, unwrapped->warnings);
 }
 
+bool ConnectionString::usesKubernetes() const
+{
+    return !kubeContext.isEmpty() || !kubeNamespace.isEmpty() || !kubeTarget.isEmpty();
+}
+
+QString ConnectionString::kubeName() const
+{
+    return kubeContext + u'/' + kubeNamespace + u'/' + kubeTarget;
+}
+
 bool ConnectionString::isPlain() const
 {
     return discovery.isEmpty() && originOf(endpoints.value(0)).scheme() == "http"_L1;

@@ -42,6 +42,8 @@ QUrl originOf(const QUrl &endpoint);
 ///   pin         SHA-256 fingerprint of a server certificate that is trusted without an authority
 ///   proxy       http://host:port, socks5://host:port, or system, for every connection (none)
 ///   tunnel      a host that ssh can log in to, [user@]host[:port]: all connections go through it
+///   kubecontext, kubenamespace, kubetarget   reach the only host through `kubectl port-forward`
+///               to svc/NAME or pod/NAME; all three or none
 ///   path        what a reverse proxy expects before etcd's own paths (none)
 ///   readonly    true/false: refuse whatever would change the store; also true without a
 ///               value, misspelt or misplaced
@@ -103,6 +105,13 @@ struct ConnectionString
     QString path{}; ///< such as "/etcd", without a trailing slash; empty: none
     /// Hosts that were written without a port. Their endpoints have `legacyPort`.
     QStringList portlessHosts{};
+    /// For `kubectl port-forward`; empty: none. Since 1.1.0.
+    QString kubeContext{};
+    QString kubeNamespace{};
+    QString kubeTarget{}; ///< "svc/NAME" or "pod/NAME"
+
+    bool usesKubernetes() const;
+    QString kubeName() const; ///< such as "prod/infra/svc/etcd"
 
     static constexpr int legacyPort = 4001; ///< the npm package's default
     static constexpr int standardPort = 2379;

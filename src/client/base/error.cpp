@@ -62,6 +62,12 @@ bool Error::retryable() const
     Q_UNREACHABLE();
 }
 
+bool Error::isTokenRejected() const
+{
+    static const QRegularExpression token(u"invalid auth token|revision .* is old"_s);
+    return code == Code::LoginRefused && detail.contains(token);
+}
+
 QString Error::reason() const
 {
     auto why = withoutFullStop(withoutSecrets(detail));
@@ -96,6 +102,12 @@ QString Error::message() const
                    "Authentication is required by %1%2. Put user:password@ before the host.")
             .arg(where, because);
     case Code::LoginRefused:
+        if (isTokenRejected()) {
+            return ErrorText::tr(
+                       "The authentication token is no longer valid on %1%2. If this persists, "
+                       "check that the cluster has a leader, and etcd's token settings.")
+                .arg(where, because);
+        }
         // v2 has one answer to a wrong password and to a missing right.
         return (
             etcdCode == 110
@@ -113,6 +125,11 @@ QString Error::message() const
                    ? ErrorText::tr("This connection is read-only: nothing was changed.")
                    : detail;
     case Code::Unreachable:
+        if (detail.startsWith("kubectl: "_L1)) {
+            return ErrorText::tr("Can't forward a port to %1%2. Check that kubectl port-forward "
+                                 "works with this context, namespace, target and port.")
+                .arg(where, because);
+        }
         if (detail.startsWith("ssh: "_L1)) {
             return ErrorText::tr("Can't open the SSH tunnel through %1%2. Check that ssh is "
                                  "installed and can log in to that host.")

@@ -43,6 +43,8 @@ struct Error
 
     /// True if another node, or this one later, may carry out the request: it is fine in itself.
     bool retryable() const;
+    /// True for a LoginRefused that is about a v3 token, and not about the password. Since 1.1.0.
+    bool isTokenRejected() const;
 
     /// The reason in a few words: the detail, or else the HTTP status; without passwords.
     QString reason() const;

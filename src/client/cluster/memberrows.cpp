@@ -90,9 +90,10 @@ static void removeSpare(QList<Node> &nodes, const QList<Member> &members, const 
     }
 }
 
-QList<Node> memberRows(QList<Node> nodes, const QList<Member> &members, const QList<QUrl> &pool)
+QList<Node> memberRows(QList<Node> nodes, const QList<Member> &members, const QList<QUrl> &pool,
+                       bool isPortForward)
 {
-    const bool isIndirect = isForwarded(nodes, members, pool);
+    const bool isIndirect = isPortForward || isForwarded(nodes, members, pool);
     if (isIndirect)
         markOutOfReach(nodes, members, pool);
     else
@@ -102,7 +103,7 @@ QList<Node> memberRows(QList<Node> nodes, const QList<Member> &members, const QL
             node.id = member->id;
             node.name = member->name;
             node.advertised = member->endpoints;
-            node.isAdvertisedUnreachable = isIndirect;
+            node.isAdvertisedUnreachable = isIndirect && !isPortForward;
             node.learner |= member->learner;
         } else if (!node.id.isEmpty() && !members.isEmpty()) {
             Members::beForeign(node);

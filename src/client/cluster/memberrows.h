@@ -9,7 +9,9 @@ namespace EtcdRegistry {
 /// `pool`: the addresses in use, each of which keeps its row. The result is sorted by name.
 ///
 /// An advertised address is omitted if its member responds at another one too. If the pool reaches
-/// a member but no advertised address does, the other members are Node::isOutOfReach.
-QList<Node> memberRows(QList<Node> nodes, const QList<Member> &members, const QList<QUrl> &pool);
+/// a member but no advertised address does, the other members are Node::isOutOfReach. They always
+/// are if `isPortForward`.
+QList<Node> memberRows(QList<Node> nodes, const QList<Member> &members, const QList<QUrl> &pool,
+                       bool isPortForward);
 
 } // namespace EtcdRegistry

@@ -291,7 +291,8 @@ QFuture<Node> Members::identify(const Node &node)
                      return node;
                  });
     }
-    if (isUnixSocket(node.endpoint) || !m_connection.text().path.isEmpty())
+    if (isUnixSocket(node.endpoint) || !m_connection.text().path.isEmpty()
+        || m_connection.text().usesKubernetes())
         return ready(node); // the probe would look elsewhere
     return probe(node.endpoint, m_transport.route().proxyTo(node.endpoint),
                  m_transport.timeout(node.endpoint), this)
@@ -381,7 +382,8 @@ QFuture<Result<QList<Node>>> Members::survey()
                const auto askThem = [=, this](const QList<bool> &) { return askAll(endpoints); };
                return verify(members) | then(this, askThem)
                       | then(this, [this, members](QList<Node> nodes) {
-                            nodes = memberRows(nodes, members, m_transport.pool().order());
+                            nodes = memberRows(nodes, members, m_transport.pool().order(),
+                                               m_connection.text().usesKubernetes());
                             for (Node &node : nodes) {
                                 // Only root may see a status, but the member list has the ID too.
                                 if (node.clusterId == 0 && node.reachable && !node.name.isEmpty())

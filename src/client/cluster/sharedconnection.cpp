@@ -113,7 +113,10 @@ void SharedConnection::close()
 QFuture<Result<void>> SharedConnection::reach()
 {
     return m_transport.route().open()
-           | then(this, [this](const Result<void> &open) { return open ? unlock() : ready(open); })
+           | then(this,
+                  [this](const Result<quint16> &open) {
+                      return open ? unlock() : ready(Result<void>(open.error()));
+                  })
            | then(this, [this](const Result<void> &unlocked) {
                  return unlocked && !m_transport.route().fault() ? choosePorts() : ready(unlocked);
              });

@@ -17,7 +17,8 @@ class DialedSocket final : public Socket
 public:
     using Socket::Socket;
 
-    void dial(const QUrl &endpoint, std::shared_ptr<Addresses> addresses, QIODevice::OpenMode mode)
+    void dial(const QUrl &endpoint, std::shared_ptr<Addresses> addresses,
+              const std::optional<Dialer::LocalPort> &forward, QIODevice::OpenMode mode)
     {
         const auto adopt = [this, mode](qintptr descriptor) {
             this->setSocketDescriptor(descriptor, QAbstractSocket::ConnectedState, mode);
@@ -35,7 +36,7 @@ public:
             Q_EMIT this->errorOccurred(error);
         };
         this->setSocketState(QAbstractSocket::HostLookupState);
-        m_dialer = new Dialer(endpoint, std::move(addresses), adopt, fail, this);
+        m_dialer = new Dialer(endpoint, std::move(addresses), forward, adopt, fail, this);
     }
 
     void close() override

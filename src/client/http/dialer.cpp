@@ -15,8 +15,9 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
 
-Dialer::Dialer(const QUrl &endpoint, std::shared_ptr<Addresses> addresses, Connected connected,
-               Failed failed, QObject *parent)
+Dialer::Dialer(const QUrl &endpoint, std::shared_ptr<Addresses> addresses,
+               const std::optional<LocalPort> &forward, Connected connected, Failed failed,
+               QObject *parent)
     : QObject(parent)
     , m_endpoint(endpoint)
     , m_addresses(std::move(addresses))
@@ -26,6 +27,15 @@ Dialer::Dialer(const QUrl &endpoint, std::shared_ptr<Addresses> addresses, Conne
     if (isUnixSocket(endpoint)) {
         QMetaObject::invokeMethod(
             this, [this] { dialPath(); }, Qt::QueuedConnection);
+        return;
+    }
+    if (forward) {
+        *forward | then(this, [this](const Result<quint16> &port) {
+            if (!port)
+                return fail(QAbstractSocket::ConnectionRefusedError, port.error().detail);
+            m_endpoint.setPort(*port);
+            resolved(QList{QHostAddress(QHostAddress::LocalHost)});
+        });
         return;
     }
     connect(&m_stagger, &QTimer::timeout, this, &Dialer::dialNext);

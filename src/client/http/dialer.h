@@ -9,6 +9,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 
 namespace EtcdRegistry {
 
@@ -24,9 +25,12 @@ public:
     using Connected = std::function<void(qintptr descriptor)>; ///< which the function then owns
     using Failed = std::function<void(QAbstractSocket::SocketError, const QString &why)>;
 
-    /// `addresses`: of the endpoint's host.
-    Dialer(const QUrl &endpoint, std::shared_ptr<Addresses> addresses, Connected connected,
-           Failed failed, QObject *parent);
+    using LocalPort = QFuture<Result<quint16>>;
+
+    /// `addresses`: of the endpoint's host. `forward`: a port of 127.0.0.1 to use instead.
+    Dialer(const QUrl &endpoint, std::shared_ptr<Addresses> addresses,
+           const std::optional<LocalPort> &forward, Connected connected, Failed failed,
+           QObject *parent);
 
 private:
     void dialPath();
@@ -35,7 +39,7 @@ private:
     void succeed(qintptr descriptor);
     void fail(QAbstractSocket::SocketError error, const QString &why);
 
-    const QUrl m_endpoint;
+    QUrl m_endpoint;
     const std::shared_ptr<Addresses> m_addresses;
     const Connected m_connected;
     const Failed m_failed;

@@ -31,7 +31,7 @@ Route::Route(const ConnectionString &connection)
     : m_connection(connection)
     , m_isSecure(std::ranges::any_of(connection.endpoints, usesTls) || connection.requiresTls()
                  || usesTls(connection.discovery) || connection.discovery.scheme() == "srv"_L1)
-    , m_tunnel(connection.tunnel.isEmpty() ? nullptr : SshTunnel::through(connection.tunnel))
+    , m_tunnel(Tunnel::of(connection))
     , m_timeouts(connection)
 {
     readFilesIfChanged();
@@ -89,15 +89,19 @@ QString Route::commonName() const
                : QString();
 }
 
-QFuture<Result<void>> Route::open()
+QFuture<Result<quint16>> Route::open()
 {
-    return m_tunnel ? m_tunnel->open(m_timeouts.deadline({})) : ready(Result<void>());
+    const auto limit =
+        m_connection.usesKubernetes() ? m_timeouts.loginDeadline({}) : m_timeouts.deadline({});
+    return m_tunnel ? m_tunnel->open(limit) : ready(Result<quint16>(0));
 }
 
 QNetworkProxy Route::proxyTo(const QUrl &endpoint) const
 {
+    if (m_connection.usesKubernetes())
+        return QNetworkProxy::NoProxy;
     if (m_tunnel)
-        return m_tunnel->proxy();
+        return {QNetworkProxy::Socks5Proxy, u"127.0.0.1"_s, m_tunnel->socksPort()};
     QNetworkProxy proxy = QNetworkProxy::DefaultProxy; // that of the application
     if (m_connection.proxy == "system"_L1) {
         const QNetworkProxy found =
@@ -144,8 +148,11 @@ QTcpSocket *Route::newSocket(const QUrl &endpoint, QObject *parent,
 
 void Route::measureHandshakes(QTcpSocket &socket, const QUrl &endpoint)
 {
-    const auto measure = [this, endpoint,
-                          began = std::make_shared<BootClock::time_point>(BootClock::now())] {
+    const auto began = std::make_shared<BootClock::time_point>(BootClock::now());
+    if (m_connection.usesKubernetes()) // the wait for kubectl is no round trip
+        QObject::connect(&socket, &QTcpSocket::connected, &socket,
+                         [began] { *began = BootClock::now(); });
+    const auto measure = [this, endpoint, began] {
         const auto now = BootClock::now();
         const auto took = now - std::exchange(*began, now);
         m_timeouts.handshakeTook(endpoint, std::chrono::duration_cast<Timeouts::Duration>(took),
@@ -170,7 +177,8 @@ void Route::connect(QTcpSocket &socket, const QUrl &endpoint, QIODevice::OpenMod
     measureHandshakes(socket, endpoint);
     socket.setProxy(proxyTo(endpoint));
     auto *secure = qobject_cast<QSslSocket *>(&socket);
-    if (!isUnixSocket(endpoint) && !isResolvedHere(endpoint, socket.proxy())) {
+    if (!m_connection.usesKubernetes() && !isUnixSocket(endpoint)
+        && !isResolvedHere(endpoint, socket.proxy())) {
         if (secure)
             secure->connectToHostEncrypted(endpoint.host(), portOf(endpoint),
                                            m_connection.serverName, mode);
@@ -181,11 +189,20 @@ void Route::connect(QTcpSocket &socket, const QUrl &endpoint, QIODevice::OpenMod
     std::shared_ptr<Addresses> &addresses = m_addresses[endpoint.authority()];
     if (!addresses)
         addresses = std::make_shared<Addresses>();
+    std::optional<Dialer::LocalPort> forward;
+    if (m_connection.usesKubernetes()) {
+        forward = endpoint == m_connection.endpoints.value(0)
+                      ? m_tunnel->port(m_timeouts.loginDeadline({}))
+                      : ready(Result<quint16>(
+                          Error{.detail = QCoreApplication::translate(
+                                    "Transport", "the port-forward leads to only one member")}));
+    }
     if (!secure)
-        return static_cast<DialedSocket<QTcpSocket> &>(socket).dial(endpoint, addresses, mode);
+        return static_cast<DialedSocket<QTcpSocket> &>(socket).dial(endpoint, addresses, forward,
+                                                                    mode);
     secure->setPeerVerifyName(m_connection.serverName.isEmpty() ? originOf(endpoint).host()
                                                                 : m_connection.serverName);
-    static_cast<DialedSocket<QSslSocket> *>(secure)->dial(endpoint, addresses, mode);
+    static_cast<DialedSocket<QSslSocket> *>(secure)->dial(endpoint, addresses, forward, mode);
 }
 
 QFuture<Result<void>> Route::tryToConnect(const QUrl &endpoint, std::chrono::milliseconds limit,
@@ -215,6 +232,8 @@ QFuture<Result<void>> Route::tryToConnect(const QUrl &endpoint, std::chrono::mil
 
 void Route::useNextAddress(const QUrl &endpoint)
 {
+    if (m_tunnel && endpoint == m_connection.endpoints.value(0))
+        m_tunnel->check(m_connection.timeout * 3 / 2);
     if (const auto addresses = m_addresses.value(endpoint.authority()))
         addresses->rotate();
 }

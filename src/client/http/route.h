@@ -4,8 +4,8 @@
 #include "base/connectionstring.h"
 #include "base/result.h"
 #include "http/addresses.h"
-#include "http/sshtunnel.h"
 #include "http/timeouts.h"
+#include "http/tunnel.h"
 
 #include <QDateTime>
 #include <QDeadlineTimer>
@@ -36,8 +36,8 @@ public:
     QString commonName() const;  ///< of that certificate: the user's name for etcd; may be empty
 
     QNetworkProxy proxyTo(const QUrl &endpoint) const;
-    /// Waits until the tunnel, if there is one, is open: without it no node is reached.
-    QFuture<Result<void>> open();
+    /// Waits until the tunnel, if there is one, is open. Returns its local port, or 0.
+    QFuture<Result<quint16>> open();
 
     Timeouts &timeouts() { return m_timeouts; } ///< which each handshake updates
     const Timeouts &timeouts() const { return m_timeouts; }
@@ -50,7 +50,8 @@ public:
     /// Whether the endpoint accepts a connection, which is closed before any TLS handshake.
     QFuture<Result<void>> tryToConnect(const QUrl &endpoint, std::chrono::milliseconds limit,
                                        QObject *context);
-    /// New connections to the endpoint try the other addresses of its host first.
+    /// New connections to the endpoint try the other addresses of its host first. A port-forward
+    /// is checked, and restarted if it is dead.
     void useNextAddress(const QUrl &endpoint);
 
 private:
@@ -59,8 +60,8 @@ private:
     void measureHandshakes(QTcpSocket &socket, const QUrl &endpoint);
 
     ConnectionString m_connection;
-    bool m_isSecure;                     ///< nodes may speak https: else OpenSSL need not be loaded
-    std::shared_ptr<SshTunnel> m_tunnel; ///< null: none
+    bool m_isSecure;                  ///< nodes may speak https: else OpenSSL need not be loaded
+    std::shared_ptr<Tunnel> m_tunnel; ///< null: none
     std::optional<Result<QSslConfiguration>> m_tls; ///< set if m_isSecure
     QList<QDateTime> m_written;                     ///< when the files of m_tls were
 

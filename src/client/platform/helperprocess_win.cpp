@@ -8,12 +8,12 @@
 
 namespace EtcdRegistry::Platform {
 
-void makeHelper(QProcess &process)
+void makeHelper(QProcess &process, Helper)
 {
     new Job(process);
 }
 
-void stopHelper(QProcess &process)
+void stopHelper(QProcess &process, Helper)
 {
     process.kill();
 }

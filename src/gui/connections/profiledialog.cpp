@@ -13,6 +13,7 @@
 #include <QDialogButtonBox>
 #include <QFileDialog>
 #include <QFormLayout>
+#include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
@@ -169,6 +170,19 @@ void ProfileDialog::addOptions()
     addOption(tr("Pro&xy"), &ConnectionString::proxy,
               tr("e.g. %1").arg("socks5://127.0.0.1:1080"_L1));
     addOption(tr("SS&H tunnel"), &ConnectionString::tunnel, tr("e.g. ops@bastion"));
+
+    auto *heading = new QLabel(tr("Kubernetes"));
+    heading->setTextFormat(Qt::PlainText);
+    QFont strong = font();
+    strong.setWeight(QFont::DemiBold);
+    heading->setFont(strong);
+    auto *help = new FieldMessage;
+    help->setHelp(tr("Runs kubectl port-forward. Needs one host above."));
+    m_form->addRow(heading, help);
+    addOption(tr("Ku&beconfig context"), &ConnectionString::kubeContext, tr("none"));
+    addOption(tr("Namespace"), &ConnectionString::kubeNamespace, tr("e.g. %1").arg("default"_L1));
+    addOption(tr("Service or po&d"), &ConnectionString::kubeTarget,
+              tr("e.g. svc/etcd or pod/etcd-0"));
 }
 
 /// Shows what the user has typed as the connection in the fields below it. They are disabled while

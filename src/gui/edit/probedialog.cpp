@@ -7,6 +7,7 @@
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
 
+#include <QCheckBox>
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QHostAddress>
@@ -22,6 +23,7 @@ ProbeDialog::ProbeDialog(Session &session, const QList<Instance> &instances, Sco
     : QDialog(parent)
     , m_session(session)
     , m_path(new QLineEdit)
+    , m_grpc(new QCheckBox(tr("Call the &gRPC health service instead")))
     , m_pathMessage(new FieldMessage(this))
     , m_list(new InstanceList(tr("Result"), instances))
     , m_summary(new FieldMessage(this))
@@ -43,6 +45,8 @@ ProbeDialog::ProbeDialog(Session &session, const QList<Instance> &instances, Sco
     m_pathMessage->setBuddy(m_path);
     m_pathMessage->setHelp(tr("Leave blank to only open a TCP connection. The check runs from this "
                               "machine, or through the connection's proxy or tunnel."));
+    m_grpc->setObjectName(u"grpc"_s);
+    connect(m_grpc, &QCheckBox::toggled, m_path, &QWidget::setDisabled);
     m_summary->setObjectName(u"outcome"_s);
     auto *form = new QFormLayout;
     form->addRow(tr("HTTP &path"), m_path);
@@ -57,6 +61,7 @@ ProbeDialog::ProbeDialog(Session &session, const QList<Instance> &instances, Sco
     Measures::fitDialog(*layout);
     layout->addLayout(form);
     layout->addWidget(m_pathMessage);
+    layout->addWidget(m_grpc);
     layout->addWidget(m_list, 1);
     layout->addWidget(m_summary);
     layout->addWidget(buttons);
@@ -69,7 +74,8 @@ ProbeDialog::ProbeDialog(Session &session, const QList<Instance> &instances, Sco
 
 void ProbeDialog::start()
 {
-    const QString path = m_path->text().trimmed();
+    const bool isGrpc = m_grpc->isChecked();
+    const QString path = isGrpc ? QString() : m_path->text().trimmed();
     if (!path.isEmpty() && !Probe::isValidPath(path))
         return m_pathMessage->say(FieldMessage::Kind::Error,
                                   tr("Enter a path that begins with /."));
@@ -78,23 +84,25 @@ void ProbeDialog::start()
     for (const qsizetype row : std::as_const(m_rows))
         m_list->setRemark(row, tr("Checking..."));
     m_probe = new Probe(m_session.connection(), m_instances, path, this);
-    connect(m_probe, &Probe::checked, this, [this](qsizetype index, const ProbeResult &result) {
-        m_results += result;
-        m_list->setRemark(m_rows.at(index),
-                          tr("%1: %2").arg(reachText(result.reach), result.detail),
-                          result.reach == Reach::Reachable     ? InstanceState::Alive
-                          : result.reach == Reach::Unreachable ? InstanceState::Broken
-                                                               : InstanceState::Unchecked);
-        const auto count = [this](Reach reach) {
-            return QString::number(std::ranges::count(m_results, reach, &ProbeResult::reach));
-        };
-        m_summary->say(FieldMessage::Kind::Help,
-                       tr("%1 reachable, %2 not reachable, %3 not checked.")
-                           .arg(count(Reach::Reachable), count(Reach::Unreachable),
-                                QString::number(m_list->topLevelItemCount() - m_results.size()
-                                                + std::ranges::count(m_results, Reach::Unknown,
-                                                                     &ProbeResult::reach))));
-    });
+    m_probe->setGrpc(isGrpc);
+    connect(
+        m_probe, &Probe::checked, this, [this, isGrpc](qsizetype index, const ProbeResult &result) {
+            m_results += result;
+            m_list->setRemark(m_rows.at(index), tr("%1: %2").arg(result.verdict(), result.detail),
+                              result.reach == Reach::Reachable     ? InstanceState::Alive
+                              : result.reach == Reach::Unreachable ? InstanceState::Broken
+                                                                   : InstanceState::Unchecked);
+            const auto count = [this](Reach reach) {
+                return QString::number(std::ranges::count(m_results, reach, &ProbeResult::reach));
+            };
+            m_summary->say(FieldMessage::Kind::Help,
+                           (isGrpc ? tr("%1 serving, %2 failed, %3 unknown.")
+                                   : tr("%1 reachable, %2 not reachable, %3 not checked."))
+                               .arg(count(Reach::Reachable), count(Reach::Unreachable),
+                                    QString::number(m_list->topLevelItemCount() - m_results.size()
+                                                    + std::ranges::count(m_results, Reach::Unknown,
+                                                                         &ProbeResult::reach))));
+        });
     connect(m_probe, &Probe::finished, this, &ProbeDialog::stop);
 }
 

@@ -5,6 +5,7 @@
 
 #include <QDialog>
 
+class QCheckBox;
 class QLineEdit;
 class QPushButton;
 
@@ -37,6 +38,7 @@ private:
     QList<ProbeResult> m_results;
     Probe *m_probe = nullptr;
     QLineEdit *m_path;
+    QCheckBox *m_grpc;
     FieldMessage *m_pathMessage;
     InstanceList *m_list;
     FieldMessage *m_summary;

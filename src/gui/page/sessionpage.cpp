@@ -200,7 +200,8 @@ void SessionPage::follow()
     const bool connecting = m_session->freshness() == Session::Freshness::Connecting;
     if (const std::optional<Error> &error = m_session->status().error;
         connecting && error && m_secrets) {
-        if (error->code == Error::Code::LoginRefused && m_secrets->refusePassword())
+        if (error->code == Error::Code::LoginRefused && !error->isTokenRejected()
+            && m_secrets->refusePassword())
             return startSession(m_connection);
         if (error->code == Error::Code::LoginRequired && m_connection.user.isEmpty()) {
             m_session->disconnect(this); // or each retry would prompt

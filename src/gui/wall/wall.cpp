@@ -99,6 +99,8 @@ void Wall::setMasked(bool isMasked)
     if (isMasked) {
         for (const QUrl &node : m_session.connection().endpoints)
             title.replace(node.authority(), tr("cluster"));
+        if (m_session.connection().usesKubernetes())
+            title.replace(m_session.connection().kubeName(), tr("cluster"));
         title = withoutAddresses(title);
     }
     setWindowTitle(title);

@@ -40,12 +40,13 @@ Probe::Probe(const ConnectionString &connection, QList<InstancePtr> instances, Q
     : QObject(parent)
     , m_instances(std::move(instances))
     , m_path(std::move(path))
+    , m_isOutsideCluster(connection.usesKubernetes())
 {
     ConnectionString way;
     way.proxy = connection.proxy;
     way.tunnel = connection.tunnel;
     m_route = std::make_unique<Route>(way);
-    m_route->open() | then(this, [this](const Result<void> &opened) {
+    m_route->open() | then(this, [this](const Result<quint16> &opened) {
         if (!opened)
             m_routeError = opened.error().message();
         if (m_instances.isEmpty())
@@ -62,6 +63,17 @@ bool Probe::isValidPath(const QString &path)
     return path.startsWith(u'/') && QUrl("http://host"_L1 + path, QUrl::StrictMode).isValid();
 }
 
+bool Probe::isLocalFailure(const QAbstractSocket &socket)
+{
+    // A SOCKS proxy closes the connection if it can't reach the target.
+    const QAbstractSocket::SocketError error = socket.error();
+    return error == QAbstractSocket::ProxyConnectionRefusedError
+           || error == QAbstractSocket::ProxyNotFoundError
+           || error == QAbstractSocket::ProxyAuthenticationRequiredError
+           || error == QAbstractSocket::SslHandshakeFailedError
+           || error == QAbstractSocket::SslInternalError;
+}
+
 void Probe::startNext()
 {
     const qsizetype index = m_next++;
@@ -69,11 +81,18 @@ void Probe::startNext()
     QElapsedTimer clock;
     clock.start();
     const auto isReported = std::make_shared<bool>(false);
-    const Report report = [=, this](Reach reach, const QString &detail, int httpStatus) {
+    const auto report = [=, this](Reach reach, QString detail, int httpStatus,
+                                  GrpcHealth grpc = GrpcHealth::Unknown) {
         if (std::exchange(*isReported, true))
             return;
-        const ProbeResult result{m_instances[index], reach, plainLine(detail), httpStatus,
-                                 std::chrono::milliseconds(clock.elapsed())};
+        if (m_isOutsideCluster && reach == Reach::Unreachable)
+            detail = tr("%1 (checked from outside Kubernetes)").arg(detail);
+        const ProbeResult result{m_instances[index],
+                                 reach,
+                                 plainLine(detail),
+                                 httpStatus,
+                                 std::chrono::milliseconds(clock.elapsed()),
+                                 grpc};
         QTimer::singleShot(0, this, [=, this] { // not within a signal of the socket
             delete attempt;
             if (m_next < m_instances.size())
@@ -90,9 +109,20 @@ void Probe::startNext()
         return report(Reach::Unknown, tr("it has no TCP address"), 0);
     if (!m_path.isEmpty() && !isValidPath(m_path))
         return report(Reach::Unknown, tr("the path is invalid"), 0);
-    QTimer::singleShot(timeLimit, attempt, [report] {
-        report(Reach::Unreachable, tr("no response within %1 s").arg(timeLimit.count()), 0);
+    QTimer::singleShot(timeLimit, attempt, [this, report] {
+        report(Reach::Unreachable, tr("no response within %1 s").arg(timeLimit.count()), 0,
+               m_isGrpc ? GrpcHealth::NoAnswer : GrpcHealth::Unknown);
     });
+    if (m_isGrpc) {
+        const auto judge = [report](GrpcHealth health, const QString &detail) {
+            const bool isDown = health == GrpcHealth::NotServing || health == GrpcHealth::NoAnswer;
+            report(health == GrpcHealth::Serving ? Reach::Reachable
+                   : isDown                      ? Reach::Unreachable
+                                                 : Reach::Unknown,
+                   detail, 0, health);
+        };
+        return checkGrpcHealth(target, *m_route, attempt, judge);
+    }
     m_path.isEmpty() ? connectTo(target, attempt, report) : get(target, attempt, report);
 }
 
@@ -101,12 +131,9 @@ void Probe::connectTo(const QUrl &target, QObject *attempt, const Report &report
     auto *socket = new QTcpSocket(attempt);
     connect(socket, &QTcpSocket::connected, attempt,
             [report] { report(Reach::Reachable, tr("connected"), 0); });
-    connect(socket, &QTcpSocket::errorOccurred, attempt, [=](QAbstractSocket::SocketError error) {
-        // A SOCKS proxy closes the connection if it can't reach the target.
-        const bool isProxyDown = error == QAbstractSocket::ProxyConnectionRefusedError
-                                 || error == QAbstractSocket::ProxyNotFoundError
-                                 || error == QAbstractSocket::ProxyAuthenticationRequiredError;
-        report(isProxyDown ? Reach::Unknown : Reach::Unreachable, socket->errorString(), 0);
+    connect(socket, &QTcpSocket::errorOccurred, attempt, [=] {
+        report(isLocalFailure(*socket) ? Reach::Unknown : Reach::Unreachable, socket->errorString(),
+               0);
     });
     socket->setProxy(m_route->proxyTo(target));
     socket->connectToHost(target.host(), quint16(target.port()));
@@ -144,6 +171,15 @@ QString reachText(Reach reach)
     return reach == Reach::Reachable     ? Probe::tr("Reachable")
            : reach == Reach::Unreachable ? Probe::tr("Registered but not reachable")
                                          : Probe::tr("Not checked");
+}
+
+QString ProbeResult::verdict() const
+{
+    return grpc == GrpcHealth::Serving           ? Probe::tr("Serving")
+           : grpc == GrpcHealth::NotServing      ? Probe::tr("Not serving")
+           : grpc == GrpcHealth::NoHealthService ? Probe::tr("No health service")
+           : grpc == GrpcHealth::NoAnswer        ? Probe::tr("No answer")
+                                                 : reachText(reach);
 }
 
 } // namespace EtcdRegistry

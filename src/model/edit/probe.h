@@ -2,11 +2,14 @@
 #pragma once
 
 #include "base/connectionstring.h"
+#include "model/edit/grpchealth.h"
 #include "model/rows/row.h"
 
 #include <QObject>
 
 #include <memory>
+
+class QAbstractSocket;
 
 namespace EtcdRegistry {
 
@@ -20,6 +23,9 @@ struct ProbeResult
     QString detail; ///< plain text in the user's language, such as "HTTP 503"
     int httpStatus = 0;
     std::chrono::milliseconds duration{0};
+    GrpcHealth grpc = GrpcHealth::Unknown;
+
+    QString verdict() const; ///< such as "Reachable" or "Not serving", in the user's language
 };
 
 /// Checks once whether instances accept connections at their first address, through the proxy or
@@ -37,10 +43,15 @@ public:
           QObject *parent = nullptr);
     ~Probe() override;
 
+    /// Checks gRPC health instead: only a server that is serving counts as reachable.
+    void setGrpc(bool isGrpc) { m_isGrpc = isGrpc; }
+
     /// Built from host and port alone, so that nothing else in a registered URL has an effect.
     /// Invalid: the instance has no TCP address.
     static QUrl targetOf(const Instance &instance);
     static bool isValidPath(const QString &path); ///< it can't change the host
+    /// Whether the socket's error says nothing about the instance.
+    static bool isLocalFailure(const QAbstractSocket &socket);
 
 Q_SIGNALS:
     void checked(qsizetype index, const EtcdRegistry::ProbeResult &result);
@@ -57,6 +68,8 @@ private:
     const QList<InstancePtr> m_instances;
     const QString m_path;
     QString m_routeError;
+    const bool m_isOutsideCluster; ///< etcd is reached through kubectl, but the instances are not
+    bool m_isGrpc = false;
     qsizetype m_next = 0;
     qsizetype m_done = 0;
 };

@@ -22,7 +22,8 @@ QString clusterName(const ConnectionString &connection)
 {
     const QUrl url =
         connection.endpoints.isEmpty() ? connection.discovery : connection.endpoints.first();
-    const QString host = isUnixSocket(url)           ? url.path()
+    const QString host = connection.usesKubernetes() ? connection.kubeName()
+                         : isUnixSocket(url)         ? url.path()
                          : connection.lacksPort(url) ? url.adjusted(QUrl::RemovePort).authority()
                                                      : url.authority();
     const QString place = connection.nameSpace.isEmpty()
@@ -57,6 +58,8 @@ QList<Fact> connectionFacts(const ConnectionString &connection)
         {ConnectionFactsText::tr("Credentials"),
          login.contains(u"%1"_s) ? login.arg(connection.user) : login},
     };
+    if (connection.usesKubernetes())
+        facts.insert(1, {ConnectionFactsText::tr("Kubernetes"), connection.kubeName()});
     if (const LayoutDescription *layout = descriptionOf(connection)) {
         const QString &root = connection.root.isEmpty() ? layout->root : connection.root;
         facts.append({ConnectionFactsText::tr("Registry"),

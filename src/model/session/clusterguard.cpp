@@ -131,7 +131,7 @@ std::optional<quint64> ClusterGuard::clusterIdOf(ConnectionString connection)
 {
     const QString key = addressKey(connection);
     if (const quint64 id = m_settings.clusterId(key).value();
-        id != 0 || !connection.tunnel.isEmpty())
+        id != 0 || !connection.tunnel.isEmpty() || connection.usesKubernetes())
         return id;
     if (m_probed.contains(key))
         return m_probed.value(key);

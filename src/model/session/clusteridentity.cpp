@@ -26,6 +26,10 @@ static QString routeSuffix(const ConnectionString &connection)
 
 QSet<QString> addressesOf(const ConnectionString &connection)
 {
+    if (connection.usesKubernetes()) // the host only names the certificate
+        return {u"kubernetes %1:%2%3"_s.arg(connection.kubeName(),
+                                            QString::number(connection.endpoints.value(0).port()),
+                                            connection.path)};
     const QString route = routeSuffix(connection);
     QSet<QString> addresses;
     for (const QUrl &endpoint : connection.endpoints)
@@ -60,14 +64,18 @@ ClusterIdentity ClusterIdentity::of(const Result<QList<Node>> &nodes)
 
 bool ClusterIdentity::hasMemberIn(const ConnectionString &connection) const
 {
-    return std::ranges::any_of(connection.possibleEndpoints(), [this](const QUrl &endpoint) {
-        return members.contains(canonicalAddress(endpoint));
-    });
+    return !connection.usesKubernetes()
+           && std::ranges::any_of(connection.possibleEndpoints(), [this](const QUrl &endpoint) {
+                  return members.contains(canonicalAddress(endpoint));
+              });
 }
 
 QSet<QString> ClusterIdentity::addressesVia(const ConnectionString &connection) const
 {
     QSet<QString> addresses = addressesOf(connection);
+    if (connection.usesKubernetes() && id != 0) // common to a service and its pods
+        addresses.insert(u"kubernetes %1/%2 %3"_s.arg(
+            connection.kubeContext, connection.kubeNamespace, QString::number(id, 16)));
     if (hasMemberIn(connection)) {
         for (const QString &member : members)
             addresses.insert(member + routeSuffix(connection));

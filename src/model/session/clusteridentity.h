@@ -9,7 +9,8 @@
 namespace EtcdRegistry {
 
 /// The addresses of a connection, in a form for comparing: without protocol, user, namespace and
-/// options, but with the proxy or tunnel, behind which an address can be another cluster's.
+/// options, but with the proxy or tunnel, behind which an address can be another cluster's. With
+/// Kubernetes, the address consists of context, namespace, target and port.
 QSet<QString> addressesOf(const ConnectionString &connection);
 QString addressKey(const ConnectionString &connection); ///< the same as one text, for settings
 
