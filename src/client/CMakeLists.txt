@@ -14,6 +14,7 @@ etcd_registry_library(client
         base/jsonedit.cpp base/jsonedit.h
         base/jsonparser.h
         base/jsonpath.cpp base/jsonpath.h
+        base/jsonreader.h
         base/localaddress.cpp base/localaddress.h
         base/log.cpp base/log.h
         base/parallel.h

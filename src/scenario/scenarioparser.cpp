@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "base/duration.h"
-#include "base/json.h"
-#include "base/sentence.h"
+#include "base/jsonreader.h"
 #include "layout/layouts.h"
 #include "scenario/scenario.h"
 
@@ -22,36 +21,7 @@ constexpr int lastPort = 65535;
 constexpr int year = 365 * 24 * 3600; // the longest time, in seconds
 constexpr double blink = double(Scenario::shortestTime.count()) / 1000; // in seconds
 
-/// Replaces comments and trailing commas by blanks, so that positions don't change.
-void blankExtensions(QByteArray &text)
-{
-    char *const end = text.end();
-    char *comma = nullptr; // if it is the last token
-    for (char *at = text.begin(); at < end; ++at) {
-        if (*at == '/' && at + 1 < end && (at[1] == '/' || at[1] == '*')) {
-            const QByteArrayView close = at[1] == '/' ? QByteArrayView("\n") : QByteArrayView("*/");
-            char *last = std::search(at + 2, end, close.begin(), close.end());
-            if (last == end && at[1] == '*')
-                return;
-            last += last == end ? 0 : close.size();
-            std::replace_if(
-                at, last, [](char c) { return c != '\n'; }, ' ');
-            at = last - 1;
-        } else if (uchar(*at) > ' ') {
-            if (comma && (*at == ']' || *at == '}'))
-                *comma = ' ';
-            comma = *at == ',' ? at : nullptr;
-            if (*at != '"')
-                continue;
-            for (++at; at < end && *at != '"'; ++at)
-                at += *at == '\\' && at + 1 < end;
-            if (at == end)
-                return;
-        }
-    }
-}
-
-class Parser
+class Parser : JsonReader
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Scenario)
 public:
@@ -87,95 +57,6 @@ public:
     }
 
 private:
-    using Read = std::function<void(QByteArrayView value)>;
-    enum Need { Optional, Required };
-    struct Member
-    {
-        const char *name;
-        Read read;
-        Need need = Optional;
-    };
-
-    /// Only the first fault counts.
-    void fail(QByteArrayView at, const QString &reason)
-    {
-        if (!m_reason.isEmpty())
-            return;
-        m_reason = reason;
-        m_offset = at.data() - m_text.constData();
-    }
-
-    /// Its message is a sentence of its own, while a fault's reason is a part of one.
-    void fail(QByteArrayView at, const Error &error) { fail(at, withoutFullStop(error.message())); }
-
-    void object(QByteArrayView text, const QList<Member> &members)
-    {
-        if (!text.startsWith('{'))
-            return fail(text, tr("expected an object"));
-        QStringList names, read;
-        for (const Member &member : members)
-            names += QString::fromLatin1(member.name);
-        const auto parsed =
-            Json::forEachField(text, [&](QByteArrayView name, QByteArrayView value) {
-                const QString given = Json::text(name);
-                const auto known = names.indexOf(given);
-                if (known < 0)
-                    return fail(
-                        name,
-                        tr("unknown field %1; expected one of %2").arg(given, names.join(u", "_s)));
-                if (read.contains(given))
-                    return fail(name, tr("duplicate field %1").arg(given));
-                read += given;
-                members[known].read(value);
-            });
-        Q_ASSERT(parsed);
-        for (const Member &member : members) {
-            const QString name = QString::fromLatin1(member.name);
-            if (member.need == Required && !read.contains(name))
-                fail(text, tr("the required field %1 is missing").arg(name));
-        }
-    }
-
-    // ---- readers of single values
-
-    Read list(const Read &each)
-    {
-        return [this, each](QByteArrayView value) {
-            int count = 0;
-            Json::forEachElement(value, [&](QByteArrayView element) {
-                ++count;
-                if (m_reason.isEmpty())
-                    each(element);
-            });
-            if (count == 0)
-                fail(value, tr("expected a non-empty array"));
-        };
-    }
-
-    Read text(QString &to)
-    {
-        return [this, &to](QByteArrayView value) {
-            to = Json::text(value);
-            if (!value.startsWith('"') || to.isEmpty())
-                fail(value, tr("expected a non-empty string"));
-        };
-    }
-
-    Read number(int &to, int least, int most)
-    {
-        return [=, this, &to](QByteArrayView value) {
-            bool ok = false;
-            to = value.toInt(&ok);
-            if (value.startsWith('"') || value.endsWith(".0"))
-                fail(value,
-                     tr("expected an integer from %1 to %2, without quotes or a decimal point")
-                         .arg(least)
-                         .arg(most));
-            if (!ok || to < least || to > most)
-                fail(value, tr("expected an integer from %1 to %2").arg(least).arg(most));
-        };
-    }
-
     template <typename Duration> // milliseconds, or optional ones
     Read seconds(Duration &to, double least = blink)
     {
@@ -237,15 +118,6 @@ private:
         m_scenario.marks += mark;
         if (m_scenario.marks.size() > Scenario::maxListSize)
             fail(text, tr("the scenario has more than %1 marks").arg(Scenario::maxListSize));
-    }
-
-    /// Reads a value, and remembers where it is.
-    static Read placed(const Read &read, QByteArrayView &place)
-    {
-        return [read, &place](QByteArrayView value) {
-            place = value;
-            read(value);
-        };
     }
 
     Read document(QByteArray &to)
@@ -415,12 +287,9 @@ private:
 
     const ConnectionString m_connection;
     const QStringList m_effects;
-    QByteArray m_text;
     Scenario m_scenario;
     QHash<QString, Use> m_keys; ///< of all instances
     int m_values = 0;           ///< of all changes
-    QString m_reason;
-    qsizetype m_offset = 0;
 };
 
 } // namespace
