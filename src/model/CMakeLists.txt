@@ -48,6 +48,7 @@ etcd_registry_library(model
         facts/instancefacts.cpp facts/instancefacts.h
         facts/statustext.cpp facts/statustext.h
         health/causes.cpp health/causes.h
+        health/expectedservices.cpp health/expectedservices.h
         health/healthmonitor.cpp health/healthmonitor.h
         health/processes.cpp health/processes.h
         health/review.cpp health/review.h
@@ -121,6 +122,7 @@ etcd_registry_library(model
         session/batch.cpp session/batch.h
         session/clusterguard.cpp session/clusterguard.h
         session/clusteridentity.cpp session/clusteridentity.h
+        session/expectationsfile.cpp session/expectationsfile.h
         session/registrylist.cpp session/registrylist.h
         session/servicefile.cpp session/servicefile.h
         session/session.cpp session/session.h

@@ -195,6 +195,7 @@ qint64 maxFileSize(FileKind kind)
     case FileKind::Document:
         return 10 * mebibyte;
     case FileKind::Settings:
+    case FileKind::Expectations:
         return 16 * mebibyte;
     case FileKind::Scenario:
         return 32 * mebibyte;

@@ -18,6 +18,7 @@ enum class FileKind {
     Scenario, ///< or a recording
     Services,
     Import,
+    Expectations,
 };
 
 qint64 maxFileSize(FileKind kind); ///< in bytes

@@ -18,6 +18,11 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
+static bool isOneService(const Scope &scope)
+{
+    return !scope.service.isNull() && !scope.registry.isNull();
+}
+
 ServiceMenu::ServiceMenu(Session &session, ServiceTree &tree)
     : QObject(&tree)
     , m_session(session)
@@ -60,7 +65,7 @@ void ServiceMenu::addAlertSwitch(Alerts &alerts)
         alerts.setEnabled(enabled, m_tree.scope().serviceId());
     });
     const auto update = [this, action, &alerts] {
-        action->setEnabled(m_minimum->isEnabled() && !alerts.isEnabled());
+        action->setEnabled(isOneService(m_tree.scope()) && !alerts.isEnabled());
         action->setChecked(alerts.isEnabled() || alerts.isEnabled(m_tree.scope().serviceId()));
     };
     connect(&m_tree, &ServiceTree::scopeChanged, this, update);
@@ -79,10 +84,15 @@ void ServiceMenu::updateActions()
     m_dismiss->setEnabled(std::ranges::any_of(m_session.services(), [&](const ServiceCounts &each) {
         return canDismiss(each) && scope.contains(each.id());
     }));
-    m_minimum->setEnabled(!scope.service.isNull() && !scope.registry.isNull());
-    m_optional->setEnabled(m_minimum->isEnabled());
     const ServiceCounts *service =
-        m_minimum->isEnabled() ? findService(m_session.services(), scope.serviceId()) : nullptr;
+        isOneService(scope) ? findService(m_session.services(), scope.serviceId()) : nullptr;
+    for (QAction *action : {m_minimum, m_optional}) {
+        showRefusal(action, service && service->expectation.isFromFile
+                                ? tr("The connection's file of expected services sets this.")
+                                : QString());
+        if (!isOneService(scope))
+            action->setEnabled(false);
+    }
     m_optional->setChecked(service && service->expectation.isOptional);
     m_hide->setVisible(!scope.registry.isNull() && m_session.registries().shown().size() > 1);
 }

@@ -177,6 +177,7 @@ void SessionPage::startSession(const ConnectionString &connection)
     if (m_demo) // it leaves nothing behind
         return m_session->start();
     m_session->storeServicesIn(m_settings.servicesFolder(), ServiceFile::Access::ReadWrite);
+    m_session->setExpectations({m_profile.expectationsPath(), connection});
     connect(&m_session->registries(), &RegistryList::choicesChanged, this, [this] {
         m_settings.setRegistries(m_profile.name, m_connection, m_session->registries().choices());
     });
@@ -265,6 +266,8 @@ void SessionPage::makeAlerts()
 void SessionPage::setProfile(const Profile &profile)
 {
     m_profile = profile;
+    if (m_session)
+        m_session->setExpectations({profile.expectationsPath(), m_session->connection()});
     if (!m_commands) // it is still connecting
         return;
     makeGuard();

@@ -20,7 +20,7 @@ struct SaveFileText
 
 } // namespace
 
-QString saveFile(const QString &path, const QByteArray &content)
+static QString replaceFile(const QString &path, const QByteArray &content, bool isPrivate)
 {
     const auto failure = [&path](const QString &reason) {
         return SaveFileText::tr("%1 can't be written: %2. Nothing was overwritten. Check the "
@@ -30,13 +30,24 @@ QString saveFile(const QString &path, const QByteArray &content)
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly))
         return failure(file.errorString());
-    Platform::preparePermissions(file);
+    if (isPrivate)
+        Platform::preparePermissions(file);
     // commit() flushes and syncs too, but replaces the file even if that fails.
     if (file.write(content) != content.size() || !file.flush())
         return failure(file.errorString());
     if (const QString error = Platform::syncToDisk(file); !error.isEmpty())
         return failure(error);
     return file.commit() ? QString() : failure(file.errorString());
+}
+
+QString saveFile(const QString &path, const QByteArray &content)
+{
+    return replaceFile(path, content, true);
+}
+
+QString savePublicFile(const QString &path, const QByteArray &content)
+{
+    return replaceFile(path, content, false);
 }
 
 QString withFileLock(const QString &path, const std::function<QString()> &change)

@@ -13,6 +13,8 @@ namespace EtcdRegistry {
 /// contain documents; an existing file keeps its permissions. Returns an empty text, or the error
 /// in the user's language. Waits for the disk; any thread.
 [[nodiscard]] QString saveFile(const QString &path, const QByteArray &content);
+/// The same for a file that other users' programs read: a new one has the default permissions.
+[[nodiscard]] QString savePublicFile(const QString &path, const QByteArray &content);
 
 /// Calls `change`, which reads and saves a file, while no other process does the same. Creates the
 /// file's folder. Returns the result of `change`, or an error if the file stays locked for seconds.

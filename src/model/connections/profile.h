@@ -21,7 +21,11 @@ struct Profile
     QString folder; ///< that groups profiles; may be empty
     QString color;  ///< "red", "blue"...; empty: purple for production, else by the name
     Environment environment = Environment::Development;
-    QString connection; ///< a connection string, without a password
+    QString connection;     ///< a connection string, without a password
+    QString expectations{}; ///< the path of an expectations file, as typed; empty: none
+
+    QString
+    expectationsPath() const; ///< a relative one starts in the folder of the saved connections
 
     QString colorKey() const
     {

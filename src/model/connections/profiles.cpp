@@ -30,7 +30,7 @@ struct ProfilesText
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Profiles)
 };
 
-constexpr int version = 1;
+constexpr int version = 2; ///< adds "expect"; without that field, 1 is written for older releases
 
 QJsonObject toJson(const Profile &profile)
 {
@@ -39,6 +39,8 @@ QJsonObject toJson(const Profile &profile)
         object.insert(u"folder"_s, profile.folder);
     if (!profile.color.isEmpty())
         object.insert(u"color"_s, profile.color);
+    if (!profile.expectations.isEmpty())
+        object.insert(u"expect"_s, profile.expectations);
     object.insert(u"environment"_s, keywordOf(profile.environment));
     return object;
 }
@@ -78,15 +80,18 @@ QString readProfile(const QByteArray &json, Profile &profile)
     const auto fields = Json::fields(json);
     if (!fields)
         return ProfilesText::tr("it is not a JSON object");
-    if (QString error = checkFieldNames(
-            *fields, {u"name"_s, u"connection"_s, u"environment"_s, u"folder"_s, u"color"_s});
+    if (QString error = checkFieldNames(*fields, {u"name"_s, u"connection"_s, u"environment"_s,
+                                                  u"folder"_s, u"color"_s, u"expect"_s});
         !error.isEmpty())
         return error;
     const QJsonObject object = QJsonDocument::fromJson(json).object();
     profile = {.name = object["name"_L1].toString(),
                .folder = object["folder"_L1].toString(),
                .color = object["color"_L1].toString(),
-               .connection = object["connection"_L1].toString()};
+               .connection = object["connection"_L1].toString(),
+               .expectations = object["expect"_L1].toString()};
+    if (object.contains("expect"_L1) && !object["expect"_L1].isString())
+        return ProfilesText::tr("\"expect\" must be the path of a file");
     if (profile.name.isEmpty())
         return ProfilesText::tr("it has no name");
     if (const QJsonValue value = object["environment"_L1]; !value.isUndefined()) {
@@ -117,7 +122,8 @@ bool mergeProfile(Profile &stored, const Profile &before, const Profile &after)
         return stored.*field == after.*field || after.*field == before.*field;
     };
     return merge(&Profile::name) && merge(&Profile::folder) && merge(&Profile::color)
-           && merge(&Profile::environment) && merge(&Profile::connection);
+           && merge(&Profile::environment) && merge(&Profile::connection)
+           && merge(&Profile::expectations);
 }
 
 /// Reads the profiles of a file into `all`. Returns an empty text, or why that is not possible.
@@ -188,6 +194,13 @@ const QList<Environment> &allEnvironments()
     static const QList<Environment> all{Environment::Development, Environment::Staging,
                                         Environment::Production};
     return all;
+}
+
+QString Profile::expectationsPath() const
+{
+    return expectations.isEmpty()
+               ? QString()
+               : QFileInfo(Profiles::defaultFile()).dir().filePath(expandedPath(expectations));
 }
 
 QString Profiles::defaultFile()
@@ -297,7 +310,11 @@ QByteArray Profiles::exported(const QList<Profile> &profiles)
     QJsonArray array;
     for (const Profile &profile : profiles)
         array.append(toJson(profile));
-    return QJsonDocument(QJsonObject{{u"version"_s, version}, {u"profiles"_s, array}}).toJson();
+    const bool fitsFirstVersion =
+        std::ranges::all_of(profiles, &QString::isEmpty, &Profile::expectations);
+    return QJsonDocument(
+               QJsonObject{{u"version"_s, fitsFirstVersion ? 1 : version}, {u"profiles"_s, array}})
+        .toJson();
 }
 
 Result<Profile> loadProfile(const QString &name)

@@ -188,6 +188,29 @@ void HealthMonitor::expect(const ServiceId &id, const Expectation &expectation)
     m_changes.expectations[id] = touch(id).expectation = expectation;
 }
 
+void HealthMonitor::setExpected(const ExpectedServices &entries)
+{
+    m_expected = entries;
+    m_isDirty = true;
+}
+
+ResolvedExpectations HealthMonitor::trackExpected(const QList<ServiceCounts> &registered)
+{
+    if (m_expected.isEmpty())
+        return {};
+    QList<ServiceId> departed;
+    for (const auto &[id, service] : m_services) {
+        const bool isKnown =
+            !service.past.departures.isEmpty() || service.expectation != Expectation();
+        if (isKnown && m_listed.contains(id.registry) && !findService(registered, id))
+            departed += id;
+    }
+    ResolvedExpectations resolved = resolveExpectations(m_expected, registered, departed);
+    for (const auto &entry : resolved.services)
+        m_services.try_emplace(entry.first);
+    return resolved;
+}
+
 /// Reads only the documents that have changed.
 void HealthMonitor::follow(const RowsUpdate &difference, const HealthClock &clock)
 {
@@ -358,6 +381,7 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
     follow(update, clock);
     if (std::ssize(m_services) > update.services.size() + maxAbsentServices)
         dropOldestAbsent();
+    const ResolvedExpectations expected = trackExpected(update.services);
 
     Rows rows = registered;
     for (auto &[id, service] : m_services) {
@@ -389,20 +413,21 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
         const bool isPresent = next != present.cend() && next->id() == id;
         ServiceCounts verdict =
             isPresent ? *next++ : ServiceCounts{id.nameSpace, id.name, {}, id.registry};
-        if (isPresent || m_listed.contains(id.registry)) {
+        const bool isInFile = expected.services.contains(id);
+        if (isPresent || isInFile || m_listed.contains(id.registry)) {
             service.stats.lastChange = service.past.lastChange;
             service.stats.addSample(service.review.trace.running + service.review.testProcesses,
                                     minuteOf(clock.bootNow));
             verdict.stats = service.stats;
-            verdict.expectation = service.expectation;
+            verdict.expectation = isInFile ? expected.services.at(id) : service.expectation;
             const bool isShown = judgeService(verdict, service.review, m_explanation, clock);
             remember(service, verdict, clock);
             if (isShown)
                 services.append(std::move(verdict));
-            else if (service.expectation.isOptional)
+            else if (verdict.expectation.isOptional)
                 dormant.append(id);
         }
-        const bool isUnused = !isPresent && service.past.departures.isEmpty()
+        const bool isUnused = !isPresent && !isInFile && service.past.departures.isEmpty()
                               && service.expectation == Expectation()
                               && service.dismissal.revision == 0;
         each = isUnused ? m_services.erase(each) : std::next(each);
@@ -420,6 +445,7 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
     }
     update.registered = rows;
     update.dormant = dormant;
+    update.ambiguities = expected.ambiguities;
     update.causes = causesOf(services);
     update.services = std::move(services);
     m_nextUpdate = clock.nextChange;

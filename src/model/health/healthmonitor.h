@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/health/expectedservices.h"
 #include "model/health/review.h"
 
 namespace EtcdRegistry {
@@ -29,6 +30,8 @@ public:
     /// Dismisses some departures of a service, by default all, and the minimum of an absent one.
     void dismiss(const ServiceId &id, const QList<Lifetime> &only = {});
     void expect(const ServiceId &id, const Expectation &expectation);
+    void
+    setExpected(const ExpectedServices &entries); ///< they override expect(), and are not stored
 
     /// Returns updateOf() the registered rows and the last instances of down services, with the
     /// verdict. `before`: the rows of the previous update.
@@ -55,9 +58,11 @@ private:
     void remember(Tracked &service, ServiceCounts &verdict, const HealthClock &clock);
     QList<Cause> causesOf(const QList<ServiceCounts> &services) const;
     void dropOldestAbsent();
+    ResolvedExpectations trackExpected(const QList<ServiceCounts> &registered);
 
     std::map<ServiceId, Tracked> m_services;
     QSet<RegistryId> m_listed;
+    ExpectedServices m_expected;
     QHash<RegistryId, qint64> m_firstRevisions;
     QList<EpochMs> m_quorumLosses;
     Rows m_rows; ///< registered, as of the last update

@@ -107,6 +107,12 @@ bool hasSharedKeys(RegistryId registry)
     return layout && layout->servicesField >= 0;
 }
 
+bool isServing(const PackedInstance &instance)
+{
+    return isInTraffic(instance) && hasUsableAddress(instance)
+           && (instance.siblingsView().isEmpty() || !lacksSignOfLife(instance));
+}
+
 std::span<const Row> rowsOfService(const Rows &rows, const ServiceId &id)
 {
     const auto serviceOf = [](const Row &row) { return ServiceId::of(*row.instance); };
@@ -135,7 +141,7 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
             review.testProcesses += isInTraffic(instance) ? 1 : 0;
         else if (!instance.siblingsView().isEmpty() && lacksSignOfLife(instance))
             ++review.lifeless;
-        else if ((isInTraffic(instance) && hasUsableAddress(instance)) || instance.isDrained)
+        else if (isServing(instance) || instance.isDrained)
             all.push_back(runningProcess(row, past, clock.now));
     }
     reviewLayoutRules(review, id.registry, own);

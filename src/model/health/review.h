@@ -28,6 +28,9 @@ struct ServiceReview
 
 /// Whether one key registers several services, whose names together are Instance::service.
 bool hasSharedKeys(RegistryId registry);
+/// Whether clients can decode and dial it, and it is neither drained nor without its sign of life.
+bool isServing(const PackedInstance &instance);
+
 std::span<const Row> rowsOfService(const Rows &rows, const ServiceId &id);
 
 /// `rows`: of the whole cluster. `firstRevision`: see RegistryPast.

@@ -373,6 +373,12 @@ void RowKeeper::setBackground(bool isBackground)
     m_stateTimer.setInterval(factor * stateInterval);
 }
 
+void RowKeeper::flush()
+{
+    if (!m_paused && hasNews())
+        deliverNow();
+}
+
 void RowKeeper::taken()
 {
     m_taken = true;

@@ -48,11 +48,13 @@ public:
     void merge(const RecentPast &past);
     void dismiss(const ServiceId &service, const QList<Lifetime> &only);
     void expect(const ServiceId &service, const Expectation &expectation);
+    void setExpected(const ExpectedServices &entries) { m_services.setExpected(entries); }
     void observe(RegistryId registry, const Observation &observation);
 
     /// While paused, changes are collected and counted, and no updates are emitted.
     void setPaused(bool paused);
     void setBackground(bool isBackground); ///< in the background, updates are less frequent
+    void flush();                          ///< delivers waiting changes now, unless paused
     void taken();                          ///< the last update has been applied: the next may come
 
 Q_SIGNALS:

@@ -85,6 +85,7 @@ struct Expectation
 
     int minimum = 0;         ///< processes in traffic; 0: none
     bool isOptional = false; ///< it may be absent
+    bool isFromFile = false; ///< an expectations file sets it, and overrides the local choice
 
     bool operator==(const Expectation &) const = default;
 };

@@ -165,7 +165,8 @@ QString lostAddressesText(const ServiceCounts &service)
 bool canDismiss(const ServiceCounts &service)
 {
     return service.lost > 0 || service.restarts > 0 || service.isFinished
-           || (service.counts.downServices > 0 && service.counts.total() == 0);
+           || (service.counts.downServices > 0 && service.counts.total() == 0
+               && !service.expectation.isFromFile);
 }
 
 const ServiceCounts *findService(const QList<ServiceCounts> &services, const ServiceId &id)

@@ -181,6 +181,16 @@ bool RegistryList::isComplete() const
            && std::all_of(m_statuses.cbegin(), m_statuses.cend(), isSettled);
 }
 
+bool RegistryList::isCurrent() const
+{
+    using enum LiveStatus::Freshness;
+    return isComplete() && m_status.freshness == Live
+           && std::all_of(m_statuses.cbegin(), m_statuses.cend(), [](const LiveStatus &each) {
+                  return each.freshness == Connecting
+                         || (each.freshness == Live && !each.isSilent(BootClock::now()));
+              });
+}
+
 QMap<RegistryId, bool> RegistryList::readable() const
 {
     QMap<RegistryId, bool> isPartial;

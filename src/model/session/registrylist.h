@@ -46,6 +46,8 @@ public:
     const LiveStatus &status() const { return m_status; }
     /// Whether the first search has ended, and every registry was listed or has failed.
     bool isComplete() const;
+    /// Whether it is complete, and every registry that could be listed is up to date.
+    bool isCurrent() const;
     /// A sentence for each registry that is missing or out of date while others are live.
     QStringList errors() const;
     QStringList notes() const { return m_notes + limits(); } ///< see detectionNotes()

@@ -58,6 +58,7 @@ Session::Session(const ConnectionString &connection, QObject *parent)
     m_registrationsTimer.setSingleShot(true);
     m_registrationsTimer.setInterval(50ms); // many change at once when their lease is renewed
     connect(&m_tickTimer, &QTimer::timeout, this, &Session::tick);
+    connect(&m_expectationsTimer, &QTimer::timeout, this, &Session::rereadExpectations);
     connect(&m_registrationsTimer, &QTimer::timeout, this, &Session::updateRegistrations);
     const auto later = [this] {
         if (!m_registrationsTimer.isActive())
@@ -278,7 +279,8 @@ void Session::identifyCluster()
 
 bool Session::isComplete() const
 {
-    return m_registries.isComplete() && (m_stored == Stored::Unused || m_stored == Stored::Loaded);
+    return m_registries.isComplete() && !m_awaitsExpectations
+           && (m_stored == Stored::Unused || m_stored == Stored::Loaded);
 }
 
 QStringList Session::errors() const
@@ -288,7 +290,10 @@ QStringList Session::errors() const
         errors.append(m_storeError);
     if (m_stored == Stored::Loaded && !m_edits->error().isEmpty())
         errors.append(m_edits->error());
-    return errors;
+    if (!m_expectations.error.isEmpty())
+        errors.append(
+            tr("The expected services could not be loaded. %1").arg(m_expectations.error));
+    return errors + m_update->ambiguities;
 }
 
 // ---- what we hold
@@ -356,8 +361,11 @@ void Session::refresh()
 
 void Session::apply(const RowsUpdatePtr &update)
 {
+    const bool hasOtherErrors = m_update->ambiguities != update->ambiguities;
     m_update = update;
     Q_EMIT updated(update);
+    if (hasOtherErrors)
+        Q_EMIT freshnessChanged();
     Q_EMIT servicesAssessed(update);
     // The timer fires after all that this update makes the window do, painting included.
     QTimer::singleShot(0, this, [this] { QMetaObject::invokeMethod(m_keeper, &RowKeeper::taken); });
@@ -392,6 +400,8 @@ void Session::updateStatus()
         && (m_serviceFile || m_history->isEnabled()))
         identifyCluster();
     m_history->setRegistries(m_registries.readable());
+    if (!m_expectations.path.isEmpty())
+        applyExpectations();
     const bool showsAll = m_registries.isAutomatic() && !connection().api;
     if (freshness() == Freshness::Live && m_registries.isComplete() && rows().isEmpty() && !showsAll
         && !m_lookedElsewhere)

@@ -6,6 +6,7 @@
 #include "model/journal/journalmodel.h"
 #include "model/journal/presence.h"
 #include "model/rows/row.h"
+#include "model/session/expectationsfile.h"
 #include "model/session/registrylist.h"
 #include "model/session/servicefile.h"
 #include "registry.h"
@@ -57,6 +58,10 @@ public:
     void expect(const ServiceId &service, const Expectation &expectation);
     /// Writes what these two have changed now. The result is an error in sentences, or empty.
     QFuture<QString> saveServices();
+    /// Applies the file, and reads it again when it changes. Its faults are among errors().
+    void setExpectations(const ExpectationsFile &file);
+    /// Finishes when rows() has all that was received so far; status() can be ahead of it.
+    QFuture<void> flush();
     /// Also shows the registries that had keys at a v3 revision; see PastDetection::run().
     QFuture<Result<void>> detectAt(qint64 revision);
     /// Whether services() reflect the recent past, as far as it could be read.
@@ -166,6 +171,8 @@ private:
     void startLiveThread();
     void connectHistory();
     void loadPast();
+    void rereadExpectations();
+    void applyExpectations();
     void tick();
     RegistryId registryOf(const Service &service) const;
     QList<Registration> withRegistries(QList<Registration> registrations) const;
@@ -195,6 +202,10 @@ private:
     Stored m_stored = Stored::Unused;
     bool m_isIdentifying = false; ///< it stays set when that has succeeded
     QString m_storeError;
+    ExpectationsFile m_expectations;
+    std::optional<QList<RegistryId>> m_expectedIn; ///< the readable registries when it was applied
+    bool m_awaitsExpectations = false;
+    QTimer m_expectationsTimer;
 
     RowsUpdatePtr m_update = std::make_shared<const RowsUpdate>();
     LiveStatus m_status;

@@ -45,6 +45,62 @@ void Session::expect(const ServiceId &service, const Expectation &expectation)
     QMetaObject::invokeMethod(m_keeper, [=, this] { m_keeper->expect(service, expectation); });
 }
 
+void Session::setExpectations(const ExpectationsFile &file)
+{
+    if (file.path == m_expectations.path)
+        return;
+    m_expectations = file;
+    m_awaitsExpectations = !file.path.isEmpty();
+    m_expectedIn.reset();
+    m_expectationsTimer.start(std::chrono::seconds(1));
+    rereadExpectations();
+}
+
+void Session::rereadExpectations()
+{
+    if (m_expectations.isOutdated()) {
+        m_expectations.read();
+        m_expectedIn.reset();
+    }
+    applyExpectations();
+}
+
+void Session::applyExpectations()
+{
+    const QList<RegistryId> readable = m_registries.readable().keys();
+    if (!m_registries.isComplete() || std::exchange(m_expectedIn, readable) == readable)
+        return;
+    QList<RegistryId> unseen = m_registries.shown() + m_registries.choices().keys(false);
+    unseen.removeIf([&](RegistryId each) { return readable.contains(each); });
+    const QList<RegistryId> homes = QList{mainRegistry()} + readable;
+    ExpectedServices entries = m_expectations.entries;
+    for (ExpectedService &entry : entries) {
+        const auto fits = [&](RegistryId each) { return entry.fits(each); };
+        const auto home = std::ranges::find_if(homes, fits);
+        if (std::ranges::none_of(unseen, fits))
+            entry.home = home != homes.end()
+                             ? *home
+                             : RegistryId(connection().api.value_or(Api::V3), entry.layout,
+                                          entry.root.value_or(QString()));
+    }
+    QMetaObject::invokeMethod(m_keeper, [this, entries] { m_keeper->setExpected(entries); });
+    flush() | then(this, [this] {
+        m_awaitsExpectations = false;
+        Q_EMIT freshnessChanged();
+    });
+}
+
+QFuture<void> Session::flush()
+{
+    const auto promise = std::make_shared<QPromise<void>>();
+    promise->start();
+    QMetaObject::invokeMethod(m_keeper, [this, promise] {
+        m_keeper->flush();
+        QMetaObject::invokeMethod(this, [promise] { promise->finish(); }); // behind the update
+    });
+    return promise->future();
+}
+
 QFuture<QString> Session::saveServices()
 {
     const auto promise = std::make_shared<QPromise<QString>>();

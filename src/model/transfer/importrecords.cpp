@@ -200,7 +200,9 @@ private:
         if (!object.isValid)
             return fail(json, tr("this value has no service name or key: %1").arg(expectation()));
         const bool isNative = object.has("name") && (object.has("host") || object.has("hostname"));
-        if (!isNative) { // whose own fields may have any name
+        if (!isNative) {                                      // whose own fields may have any name
+            if (object.has("event") && object.has("reasons")) // a state of watch --expect
+                return;
             if (object.has("document") || (object.has("key") && object.fields.size() <= 2))
                 return readExport(json, object);
             if (Object(object["header"]).has("revision"))

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: MIT
+#include "model/health/expectedservices.h"
+
+#include "base/plaintext.h"
+#include "layout/servicenames.h"
+#include "layout/titledlayout.h"
+#include "model/health/review.h"
+#include "model/rows/registrytitles.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace EtcdRegistry {
+
+bool ExpectedService::fits(RegistryId registry) const
+{
+    return (layout.isEmpty() || layout == registry.layout()) && (!root || *root == registry.root());
+}
+
+QStringList namesOf(const ServiceId &id)
+{
+    return hasSharedKeys(id.registry) ? id.name.split(serviceSeparator) : QStringList{id.name};
+}
+
+bool isSamePlace(const ServiceId &a, const ServiceId &b)
+{
+    return a.nameSpace == b.nameSpace && a.registry.layout() == b.registry.layout()
+           && a.registry.root() == b.registry.root();
+}
+
+ResolvedExpectations resolveExpectations(const ExpectedServices &entries,
+                                         const QList<ServiceCounts> &registered,
+                                         const QList<ServiceId> &departed)
+{
+    struct Candidate
+    {
+        ServiceId id;
+        int inTraffic = 0;
+        bool isRegistered = false;
+    };
+    QHash<QString, std::vector<Candidate>> byName;
+    const auto add = [&](const Candidate &candidate) {
+        for (const QStringList names = namesOf(candidate.id); const QString &name : names)
+            byName[name].push_back(candidate);
+    };
+    for (const ServiceCounts &service : registered)
+        add({service.id(), service.inTraffic, true});
+    for (const ServiceId &id : departed)
+        add({id});
+
+    ResolvedExpectations resolved;
+    for (const ExpectedService &entry : entries) {
+        const auto fits = [&](const Candidate &each) {
+            return entry.fits(each.id.registry)
+                   && (entry.nameSpace
+                           ? *entry.nameSpace == each.id.nameSpace
+                           : entry.scope.isEmpty() || isBelow(each.id.nameSpace, entry.scope));
+        };
+        std::vector<Candidate> found;
+        std::ranges::copy_if(byName[entry.name], std::back_inserter(found), fits);
+        std::erase_if(byName[entry.name], fits);
+        if (std::ranges::any_of(found, &Candidate::isRegistered))
+            std::erase_if(found, std::not_fn(&Candidate::isRegistered));
+        if (found.empty() && !entry.home.isNull() && !entry.expectation.isOptional)
+            found.push_back({{entry.home, entry.nameSpace.value_or(entry.scope), entry.name}});
+
+        for (const Candidate &each : found) {
+            Expectation share = entry.expectation;
+            for (const Candidate &other : found) {
+                if (&other != &each && share.minimum > 0 && isSamePlace(each.id, other.id))
+                    share.minimum = std::max(share.minimum - other.inTraffic, 1);
+            }
+            if (Expectation &set = resolved.services[each.id]; share.minimum >= set.minimum)
+                set = share;
+        }
+        const auto other = std::ranges::find_if(found, [&](const Candidate &each) {
+            return each.isRegistered && !isSamePlace(each.id, found.front().id);
+        });
+        if (other == found.end())
+            continue;
+        const RegistryTitles titles(registered);
+        resolved.ambiguities +=
+            QCoreApplication::translate(
+                "EtcdRegistry::ExpectationsFile",
+                "%1: %2 could mean %3 or %4. Add layout, namespace or root.")
+                .arg(entry.position, plainLine(entry.name), titles.service(found.front().id),
+                     titles.service(other->id));
+    }
+    return resolved;
+}
+
+} // namespace EtcdRegistry

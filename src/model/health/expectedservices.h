@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/rows/row.h"
+
+#include <map>
+#include <optional>
+
+namespace EtcdRegistry {
+
+// Which services the entries of an expectations file mean. Pure; any thread.
+
+struct ExpectedService
+{
+    QString name;
+    QString layout{};                   ///< empty: any
+    std::optional<QString> root{};      ///< as in RegistryId; no value: any
+    std::optional<QString> nameSpace{}; ///< no value: any in `scope`
+    Expectation expectation{};
+    QString position{}; ///< "FILE:LINE:COLUMN"
+    QString scope{};    ///< the connection's namespace
+    RegistryId home{};  ///< where it is shown if nothing fits; null: its absence can't be known
+
+    bool fits(RegistryId registry) const;
+    bool operator==(const ExpectedService &) const = default;
+};
+using ExpectedServices = QList<ExpectedService>;
+
+struct ResolvedExpectations
+{
+    std::map<ServiceId, Expectation> services;
+    QStringList ambiguities; ///< see RowsUpdate
+};
+
+QStringList namesOf(const ServiceId &id); ///< several if hasSharedKeys()
+
+/// Whether two services that share a name are one: in both stores, or with shared keys.
+bool isSamePlace(const ServiceId &a, const ServiceId &b);
+
+/// Registered services are preferred to departed ones. A service that an entry has matched is not
+/// offered to later entries of the same name.
+ResolvedExpectations resolveExpectations(const ExpectedServices &entries,
+                                         const QList<ServiceCounts> &registered,
+                                         const QList<ServiceId> &departed);
+
+} // namespace EtcdRegistry
