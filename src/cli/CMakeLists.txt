@@ -21,25 +21,30 @@ etcd_registry_library(cli
         commands/portwatch.cpp commands/portwatch.h
         commands/probecommand.cpp commands/probecommand.h
         commands/profilelist.cpp commands/profilelist.h
+        commands/prometheusfiles.cpp commands/prometheusfiles.h
         commands/runcommand.cpp commands/runcommand.h
         commands/scope.cpp commands/scope.h
-        commands/selection.cpp commands/selection.h
         commands/statuscommand.cpp commands/statuscommand.h
         commands/survey.cpp commands/survey.h
         commands/transfer.cpp commands/transfer.h
         commands/transfercommands.cpp commands/transfercommands.h
+        commands/waitcommand.cpp commands/waitcommand.h
         commands/watchcommand.cpp commands/watchcommand.h
         options/diffoptions.cpp options/diffoptions.h
         options/editoptions.cpp options/editoptions.h
         options/environment.cpp options/environment.h
+        options/healthoptions.cpp options/healthoptions.h
         options/options.cpp options/options.h
+        options/selection.cpp options/selection.h
         options/serviceinput.cpp options/serviceinput.h
         output/eventoutput.cpp output/eventoutput.h
         output/historyoutput.cpp output/historyoutput.h
         output/listtext.cpp output/listtext.h
         output/output.cpp output/output.h
+        output/prometheus.cpp output/prometheus.h
         output/registrationreporter.cpp output/registrationreporter.h
         output/resulttable.cpp output/resulttable.h
+        output/servicestatus.cpp output/servicestatus.h
         output/table.cpp output/table.h
         usage/commandtable.cpp usage/commandtable.h
         usage/completion.cpp

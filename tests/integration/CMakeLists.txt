@@ -65,6 +65,9 @@ etcd_registry_tests(integration
         clistatus
         clifindings
         clifailures
+        prometheus
+        wait
+        expectations
         docs
         cliedit
         drains

@@ -21,6 +21,7 @@ struct CommandFixture
         QProcessEnvironment variables = QProcessEnvironment::systemEnvironment();
         variables.insert(QStringLiteral("XDG_DATA_HOME"), data.path());
         cli->setProcessEnvironment(variables);
+        cli->setWorkingDirectory(data.path());
         return cli;
     }
     /// Returns the exit status.
@@ -35,12 +36,21 @@ struct CommandFixture
     {
         return RawKeys::put(etcd, key, value, lease);
     }
+    /// A Kratos instance at /microservices/NAME/ID, on a long lease.
+    bool putService(const QByteArray &name, int id, const QByteArray &version = "1")
+    {
+        const QByteArray number = QByteArray::number(id);
+        QByteArray document = "{'id':'" + number + "','name':'" + name + "','version':'" + version
+                              + "','metadata':{},'endpoints':['grpc://127.0.0.1:" + number + "']}";
+        return put("/microservices/" + name + '/' + number, document.replace('\'', '"'),
+                   RawKeys::grant(etcd, 600));
+    }
     std::optional<QByteArray> get(const QByteArray &key) { return RawKeys::get(etcd, key); }
 
     EtcdCluster etcd{{.v2 = false, .program = newestEtcd()}};
-    QTemporaryDir data;
-    QString login;      ///< "user:password@"
-    QByteArray printed; ///< by the last run(), on both streams
+    QTemporaryDir data{};
+    QString login{};      ///< "user:password@"
+    QByteArray printed{}; ///< by the last run(), on both streams
 };
 
 } // namespace EtcdRegistry

@@ -42,7 +42,7 @@ static bool connectsOnlyTo(const EtcdCluster &etcd, const QString &command)
 static bool addExampleServices(EtcdCluster &etcd)
 {
     const QList<Service> services{{.name = u"orders"_s},
-                                  {.name = u"payment"_s},
+                                  {.name = u"payment"_s, .document = R"({"version":"2.1.0"})"},
                                   {.name = u"orders"_s, .nameSpace = u"shop"_s},
                                   {.name = u"web"_s, .layout = u"kratos"_s}};
     int port = 9000;
@@ -105,12 +105,18 @@ bool DocCommands::writeFiles()
     const QString scenario = DocPage(u"docs/scenarios.md"_s).code.value(u"jsonc"_s);
     return saveFile(m_folder.filePath(u"scenario.json"_s), scenario.toUtf8()).isEmpty()
            && saveFile(m_folder.filePath(u"password.txt"_s), "secret\n").isEmpty()
+           && saveFile(m_folder.filePath(u"prometheus.yml"_s),
+                       DocPage(u"docs/automation.md"_s).code.value(u"yaml"_s).toUtf8())
+                  .isEmpty()
+           && QFile::copy(sourcePath("resources/monitoring/etcd-registry.rules.yml"),
+                          m_folder.filePath(u"etcd-registry.rules.yml"_s))
            && QDir(m_folder.path()).mkdir(u"docs"_s);
 }
 
 QString DocCommands::run(QString command)
 {
-    static const QRegularExpression ours(uR"(^(\w+=\S+ )*etcd-registry(-browser)?( |$))"_s);
+    static const QRegularExpression ours(
+        uR"(^(\w+=\S+ )*(etcd-registry(-browser)?|promtool check)( |$))"_s);
     static const QRegularExpression staysRegistered(
         u" (join|register|apply|import) (?!.*--(dry-run|write-only))"_s);
     if (!command.contains(ours))

@@ -29,6 +29,7 @@ private Q_SLOTS:
     void builtInLayouts();
     void layoutFields();
     void scenarioFields();
+    void expectationFields();
     void filterFields();
     void filterExamples();
     void settingsKeys();
@@ -165,6 +166,18 @@ void TestDocs::scenarioFields()
     }
 }
 
+void TestDocs::expectationFields()
+{
+    const QJsonObject schema = jsonFile(u"resources/expectations.schema.json"_s);
+    const QStringList fields = propertiesOf(schema["$defs"_L1]["service"_L1]);
+    QCOMPARE(mismatch(DocPage(u"docs/automation.md"_s).names(u"Expected services"_s), fields),
+             QString());
+    QCOMPARE(mismatch(fields + propertiesOf(schema),
+                      capturesOf(sourceText(u"src/model/session/expectationsfile.cpp"_s),
+                                 u"\\{\"([$\\w]+)\","_s)),
+             QString());
+}
+
 void TestDocs::filterFields()
 {
     QCOMPARE(mismatch(DocPage(u"docs/filters.md"_s).names(u"Fields"_s),
@@ -265,7 +278,8 @@ void TestDocs::benchmarks()
     const QStringList lists =
         capturesOf(script, u"names=\\(\\n([^)]+)"_s) + capturesOf(script, u"^ +([\\w |-]+)\\)$"_s);
     const QStringList cells =
-        capturesOf(DocPage(u"docs/performance.md"_s).prose, u"^\\| (`[^|]+)"_s);
+        capturesOf(DocPage(u"docs/performance.md"_s).prose, u"^\\| (`[^|]+)"_s)
+        + DocPage(u"docs/performance.md"_s).codeSpans().filter(u"leases-"_s);
     const QString name = u"([\\w-]+)"_s;
     QCOMPARE(mismatch(capturesOf(cells.join(u' '), name), capturesOf(lists.join(u' '), name)),
              QString());
@@ -306,7 +320,7 @@ static QString exemptionOf(const QString &command)
 void TestDocs::exemptionsAreUsed()
 {
     // Any other language, such as "bash", would hide its commands from commandsRun().
-    const QStringList languages = u"sh text json jsonc cmake cpp"_s.split(u' ');
+    const QStringList languages = u"sh text json jsonc cmake cpp yaml"_s.split(u' ');
     QStringList used;
     for (const auto pages = DocPage::all(); const DocPage &page : pages) {
         for (auto block = page.code.cbegin(); block != page.code.cend(); ++block)

@@ -114,12 +114,35 @@ static QString markdownTable(const QList<OptionInfo> &options)
 static QString reference()
 {
     QString text = u"\n## Global options\n"_s + markdownTable(optionsOf(nullptr));
+    const auto isShared = [](const OptionInfo &option) {
+        return std::ranges::count_if(commandTable(),
+                                     [&](const CommandInfo &command) {
+                                         return std::ranges::count(ownOptions(command), option.text,
+                                                                   &OptionInfo::text)
+                                                > 0;
+                                     })
+               > 1;
+    };
+    QList<OptionInfo> shared = optionTable();
+    shared.removeIf(std::not_fn(isShared));
+    text += u"\n## Shared options\n\nEach command names those that it accepts.\n"_s
+            + markdownTable(shared);
     text += u"\n## Commands\n"_s;
     for (const CommandInfo &command : commandTable()) {
         text += u"\n### %1\n\n`%2`\n\n%3\n"_s.arg(
             command.name, u"etcd-registry %1 %2"_s.arg(command.name, command.arguments).trimmed(),
             command.description().replace(u'\n', u"\n\n"_s));
-        text += markdownTable(ownOptions(command));
+        QList<OptionInfo> own;
+        QStringList names;
+        for (const auto options = ownOptions(command); const OptionInfo &each : options) {
+            if (isShared(each))
+                names += u"`--%1`"_s.arg(each.name);
+            else
+                own += each;
+        }
+        text += markdownTable(own);
+        if (!names.isEmpty())
+            text += u"\n[Shared options](#shared-options): %1\n"_s.arg(names.join(u", "));
     }
     text +=
         u"\n## Connection string\n\n`%1`\n\n%2\n"_s.arg(connectionSyntax, connectionDescription());

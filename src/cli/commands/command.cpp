@@ -2,6 +2,7 @@
 #include "cli/commands/command.h"
 
 #include "base/continuation.h"
+#include "base/duration.h"
 #include "base/ready.h"
 #include "cli/commands/scope.h"
 #include "cli/output/output.h"
@@ -160,6 +161,13 @@ QFuture<void> Command::warnIfOnlyNative()
                                                 : m_registry.list())
                         | then(this, warn);
              });
+}
+
+void Command::callAfter(std::chrono::milliseconds time, const std::function<void()> &call)
+{
+    const auto step = std::min<std::chrono::milliseconds>(time, maxTimerDuration);
+    QTimer::singleShot(step, Qt::PreciseTimer, this,
+                       [=, this] { step == time ? call() : callAfter(time - step, call); });
 }
 
 void Command::fail(const Error &error)

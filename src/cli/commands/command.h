@@ -34,6 +34,9 @@ protected:
     /// Prints the layouts' warnings about services that are about to be registered. Some need a
     /// listing; the future finishes when they are printed too.
     QFuture<void> warnAbout(const QList<Service> &services);
+    /// Unlike a QTimer, it accepts any duration.
+    void callAfter(std::chrono::milliseconds time, const std::function<void()> &call);
+
     // The first call of these two decides how the command ends; further ones are ignored.
     void fail(const Error &error);
     void finish(ExitStatus status);

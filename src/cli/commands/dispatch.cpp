@@ -19,6 +19,7 @@
 #include "cli/commands/runcommand.h"
 #include "cli/commands/statuscommand.h"
 #include "cli/commands/transfercommands.h"
+#include "cli/commands/waitcommand.h"
 #include "cli/commands/watchcommand.h"
 #include "model/session/settings.h"
 
@@ -82,6 +83,7 @@ std::unique_ptr<Command> makeCommand(const Options &options)
         {u"undrain"_s, makeAs<EditCommand>},    {u"probe"_s, makeAs<ProbeCommand>},
         {u"history"_s, makeAs<HistoryCommand>}, {u"diff"_s, makeAs<DiffCommand>},
         {u"dismiss"_s, makeAs<ExpectCommand>},  {u"expect"_s, makeAs<ExpectCommand>},
+        {u"wait"_s, makeAs<WaitCommand>},
     };
     static decltype(makers) forAllLayouts{{u"export"_s, makeAs<ExportAllCommand>},
                                           {u"list"_s, makeAs<ListAllCommand>},

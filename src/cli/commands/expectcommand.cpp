@@ -16,7 +16,8 @@ namespace EtcdRegistry::Cli {
 ExpectCommand::ExpectCommand(const Options &options)
     : SurveyCommand(options)
 {
-    readPast(m_session, ServiceFile::Access::ReadWrite);
+    readPast(m_session, options.printsExpectations ? ServiceFile::Access::ReadOnly
+                                                   : ServiceFile::Access::ReadWrite);
 }
 
 QList<ServiceId> ExpectCommand::namedServices() const
@@ -49,6 +50,8 @@ void ExpectCommand::surveyed()
 {
     if (!reportGaps())
         return finish(Failed);
+    if (m_options.printsExpectations)
+        return printFile();
     const QList<ServiceId> services = namedServices();
     if (services.isEmpty()) {
         complain(tr("No service named %1 has a loss or an outage to dismiss. Run status to see the "
@@ -64,6 +67,10 @@ void ExpectCommand::surveyed()
                      .arg(m_options.name(), plainText(names.join(u", "), 300)));
         return finish(WrongUsage);
     }
+    if (const ServiceCounts *service = findService(m_session.services(), services.first());
+        service && service->expectation.isFromFile)
+        complain(
+            tr("%1 lists this service, and takes precedence.").arg(m_options.expectations.path));
     if (!m_options.expectation) {
         m_session.dismiss(services.first());
         return save(services.first(), tr("Dismissed the losses of %1.").arg(names.first()));
@@ -75,6 +82,26 @@ void ExpectCommand::surveyed()
                                ? tr("%1 is expected to have at least %2.")
                                      .arg(names.first(), instancesText(expectation.minimum))
                                : tr("%1 has no minimum and is not optional.").arg(names.first()));
+}
+
+void ExpectCommand::printFile()
+{
+    QList<ServiceCounts> services = m_session.services();
+    QList<ServiceId> dormant = m_session.update()->dormant;
+    services.removeIf(
+        [this](const ServiceCounts &each) { return !isSelected(each.id(), m_options); });
+    dormant.removeIf([this](const ServiceId &id) { return !isSelected(id, m_options); });
+    for (const ServiceCounts &each : std::as_const(services)) {
+        if (stateOf(each) >= ServiceState::Degraded)
+            complain(
+                tr("Check the entry of %1, which is not healthy now.").arg(servicePath(each.id())));
+    }
+    const bool isEmpty = services.isEmpty() && dormant.isEmpty();
+    if (isEmpty)
+        reportNothingFound();
+    finish(!print(ExpectationsFile::describe(services, dormant)) ? Failed
+           : isEmpty                                             ? NothingFound
+                                                                 : Done);
 }
 
 void ExpectCommand::save(const ServiceId &id, const QString &confirmation)

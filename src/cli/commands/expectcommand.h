@@ -16,6 +16,7 @@ public:
 private:
     void surveyed() override;
     QList<ServiceId> namedServices() const;
+    void printFile();
     void save(const ServiceId &id, const QString &confirmation);
 };
 

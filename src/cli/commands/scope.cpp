@@ -45,6 +45,10 @@ QFuture<Options> withScope(Options options, QObject *context)
     const QString command = options.command;
     const bool coversAll = options.scope == Options::Scope::Detected;
     options.allLayouts |= coversAll && (command == "watch"_L1 || command == "doctor"_L1);
+    if (command == "doctor"_L1 && options.detectsRegistries()) {
+        options.allLayouts |= options.scope != Options::Scope::Named;
+        return ready(options);
+    }
     // Without other registries, list and lookup keep the columns of the native one.
     const bool needsSearch =
         coversAll ? command == "list"_L1 || command == "lookup"_L1 || command == "leave"_L1

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/commands/survey.h"
+#include "cli/output/servicestatus.h"
 
 namespace EtcdRegistry::Cli {
 
@@ -14,7 +15,9 @@ public:
 
 private:
     void surveyed() override;
+    void surveyFailed(const Error &error) override;
     void report();
+    bool printMetrics(const std::vector<ServiceStatus> &services) const;
 };
 
 } // namespace EtcdRegistry::Cli

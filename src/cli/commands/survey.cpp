@@ -32,6 +32,7 @@ void SurveyCommand::start()
 {
     m_totalLimit.setRemainingTime(30s);
     m_historyLimit.setRemainingTime(2 * m_options.connection.deadline);
+    m_session.setExpectations(m_options.expectations);
     m_session.start();
 }
 

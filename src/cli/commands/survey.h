@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cli/commands/command.h"
-#include "cli/commands/selection.h"
+#include "cli/options/selection.h"
 #include "model/session/session.h"
 
 #include <QDeadlineTimer>

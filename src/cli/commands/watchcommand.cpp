@@ -7,6 +7,7 @@
 #include "base/plaintext.h"
 #include "cli/commands/historycommands.h"
 #include "cli/commands/scope.h"
+#include "cli/options/selection.h"
 #include "cli/output/eventoutput.h"
 #include "cli/output/output.h"
 #include "cli/output/table.h"
@@ -15,6 +16,7 @@
 #include "model/base/translation.h"
 #include "model/history/history.h"
 #include "model/rows/instancestate.h"
+#include "model/rows/registrytitles.h"
 #include "model/session/clusteridentity.h"
 #include "model/session/sessionedits.h"
 #include "process/terminationsignals.h"
@@ -32,7 +34,7 @@ constexpr auto reconnectPatience = 1s; ///< a move to another node takes less, a
 
 WatchCommand::WatchCommand(const Options &options)
     : Command(options)
-    , m_session(options.records ? std::make_unique<Session>(scopeOf(options)) : nullptr)
+    , m_session(options.detectsRegistries() ? std::make_unique<Session>(scopeOf(options)) : nullptr)
     , m_ownLive(m_session ? nullptr : std::make_unique<LiveCluster>(scopeOf(options)))
     , m_live(m_session ? m_session->live() : *m_ownLive)
     , m_ownRegistries(m_session ? nullptr
@@ -71,11 +73,26 @@ void WatchCommand::start()
     connect(termination, &TerminationSignals::received, this,
             [this] { finishStored(m_options.until.isEmpty() ? Done : NothingFound); });
     if (m_options.lasts)
-        endAfter(*m_options.lasts);
+        callAfter(*m_options.lasts, [this] { end(); });
     if (!m_session)
         return m_registries.start({});
-    recordHistory(*m_session);
-    connect(&m_session->history(), &History::statusChanged, this, &WatchCommand::checkRecorder);
+    if (m_options.records) {
+        recordHistory(*m_session);
+        connect(&m_session->history(), &History::statusChanged, this, &WatchCommand::checkRecorder);
+    } else if (!m_options.metricsFile.isEmpty() || !m_options.expectations.path.isEmpty()) {
+        readPast(*m_session);
+    }
+    if (m_options.publishes()) {
+        m_files = std::make_unique<PrometheusFiles>(*m_session, m_options);
+        connect(m_files.get(), &PrometheusFiles::failed, this, [this](const QString &error) {
+            complain(error);
+            finish(Failed);
+        });
+    }
+    connect(m_session.get(), &Session::freshnessChanged, this, &WatchCommand::reportGaps);
+    if (!m_options.expectations.path.isEmpty())
+        connect(m_session.get(), &Session::ticked, this, &WatchCommand::reportStates);
+    m_session->setExpectations(m_options.expectations);
     m_session->start();
 }
 
@@ -98,21 +115,18 @@ void WatchCommand::finishStored(ExitStatus status)
 {
     if (!m_session || std::exchange(m_result, status))
         return finish(status);
+    m_session->flush() | then(this, [this, status] {
+        if (m_files)
+            m_files->write();
+        m_options.records ? checkRecorder() : finish(status);
+    });
+    if (!m_options.records)
+        return;
     QTimer::singleShot(recorderPatience, this, [this, status] {
         if (!m_session->history().isOpen())
             complain(tr("Nothing was recorded: the history could not be opened in time."));
         finish(m_session->history().isOpen() ? status : Failed);
     });
-    checkRecorder();
-}
-
-void WatchCommand::endAfter(std::chrono::milliseconds time)
-{
-    if (time <= maxTimerDuration)
-        QTimer::singleShot(time, Qt::PreciseTimer, this, &WatchCommand::end);
-    else
-        QTimer::singleShot(maxTimerDuration, Qt::PreciseTimer, this,
-                           [this, time] { endAfter(time - maxTimerDuration); });
 }
 
 /// The time of --for is over, and the event of --until, if there is one, has not happened.
@@ -249,9 +263,10 @@ void WatchCommand::tellLate()
 
 void WatchCommand::reportGaps()
 {
-    const QStringList before = std::exchange(
-        m_reportedGaps, m_registries.errors() + m_registries.gaps() + m_registries.limits()
-                            + (m_session ? m_session->history().problems() : QStringList()));
+    const QStringList before =
+        std::exchange(m_reportedGaps, (m_session ? m_session->errors() + m_session->pastProblems()
+                                                 : m_registries.errors())
+                                          + m_registries.gaps() + m_registries.limits());
     for (const QString &gap : std::as_const(m_reportedGaps)) {
         if (!before.contains(gap))
             complain(gap);
@@ -339,7 +354,45 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
             parts += tr("(back after %1 s)").arg(double(change->away->count()) / 1000, 0, 'f', 1);
         line = plainText(parts.join(u"  "_s)).toUtf8();
     }
-    if (!print(m_options.output == Output::Names ? names(line + '\n', m_options) : line + '\n'))
+    printEvent(event, line);
+}
+
+void WatchCommand::reportStates()
+{
+    if (isEnding() || m_result || !m_session->isComplete() || !m_session->knowsPast())
+        return;
+    m_states.removeIf([this](QHash<ServiceId, ServiceState>::iterator each) {
+        return !findService(m_session->services(), each.key());
+    });
+    const auto hasChanged = [this](const ServiceCounts &service) {
+        const ServiceState state = stateOf(service);
+        return state != ServiceState::Unknown && state != ServiceState::Finished
+               && state != m_states.value(service.id(), ServiceState::Healthy);
+    };
+    if (m_session->status().error || std::ranges::none_of(m_session->services(), hasChanged))
+        return;
+    const QString time = QDateTime::currentDateTime().toString(Qt::ISODateWithMs);
+    for (const ServiceStatus &each : serviceStatuses(*m_session, m_options)) {
+        if (!hasChanged(each.service))
+            continue;
+        m_states.insert(each.service.id(), each.state);
+        const QString event = stateWord(each.state);
+        const Json::Fields fields{{u"time"_s, Json::quoted(time)},
+                                  {u"event"_s, Json::quoted(event)}};
+        const QStringList columns =
+            m_options.output == Options::Output::Names
+                ? QStringList{each.service.service}
+                : QStringList{time, event.leftJustified(7), servicePath(each.service.id()),
+                              each.details()};
+        printEvent(event, m_options.isJson() ? plainJson(Json::object(fields + each.fields()))
+                                             : plainText(columns.join(u"  ")).toUtf8());
+    }
+}
+
+void WatchCommand::printEvent(const QString &event, const QByteArray &line)
+{
+    if (!print(m_options.output == Options::Output::Names ? names(line + '\n', m_options)
+                                                          : line + '\n'))
         finish(Failed);
     else if (!hasReader() || ends(event))
         finishStored(Done);

@@ -2,6 +2,8 @@
 #pragma once
 
 #include "cli/commands/command.h"
+#include "cli/commands/prometheusfiles.h"
+#include "cli/output/servicestatus.h"
 #include "live/livecluster.h"
 #include "model/edit/ownchanges.h"
 #include "model/session/session.h"
@@ -32,7 +34,8 @@ private:
     void reportOutage(const LiveStatus &status, bool isNewState = false);
     void reportGaps();
     void tellEvent(const LiveEvent &event);
-    void endAfter(std::chrono::milliseconds time);
+    void reportStates();
+    void printEvent(const QString &event, const QByteArray &line);
     void end();
     void checkRecorder();
     void finishStored(ExitStatus status);
@@ -41,12 +44,14 @@ private:
     bool isWanted(const Instance &instance) const;
     void lookAtLeases();
 
-    // With --record the session has the cluster, in another thread, and its registries.
+    // For a history or a verdict, a session has the cluster, in another thread, and its registries.
     std::unique_ptr<Session> m_session;
     std::unique_ptr<LiveCluster> m_ownLive;
     LiveCluster &m_live;
     std::unique_ptr<RegistryList> m_ownRegistries;
     RegistryList &m_registries;
+    std::unique_ptr<PrometheusFiles> m_files;
+    QHash<ServiceId, ServiceState> m_states; ///< as last reported
     OwnChanges m_ownChanges;
     QTimer m_lateTimer;
     QTimer m_reconnectTimer;                           ///< runs while the watch is being replaced

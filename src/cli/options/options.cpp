@@ -5,6 +5,7 @@
 #include "base/version.h"
 #include "cli/options/editoptions.h"
 #include "cli/options/environment.h"
+#include "cli/options/healthoptions.h"
 #include "cli/options/serviceinput.h"
 #include "cli/usage/commandtable.h"
 #include "cli/usage/help.h"
@@ -65,8 +66,9 @@ public:
             fail(parserError(words.value(0)));
         else if (words.value(0) == "diff"_L1)
             readDiff(words);
-        else if (readCommand(words) && readOutput() && readNumbers() && readConnection())
-            readServices();
+        else if (readCommand(words) && readOutput() && readNumbers() && readConnection()
+                 && succeeds(readExpectationsFile(m_result)))
+            succeeds(readServices(m_parser, m_result));
         if (m_error.isEmpty())
             return m_result;
         return Message{WrongUsage, m_error};
@@ -163,7 +165,8 @@ private:
         }
         if (m_result.writeOnly && (!m_result.program.isEmpty() || m_result.arguments.size() > 1))
             return fail(tr("--write-only and --no-ttl can't be used with a command."));
-        if (!readEdit() || !readExpectation() || !readMoment(u"at"_s) || !readMoment(u"since"_s))
+        if (!readEdit() || !succeeds(readHealthOptions(m_parser, m_result)) || !readMoment(u"at"_s)
+            || !readMoment(u"since"_s))
             return false;
         return command->name == "join"_L1 ? readProgram()
                : command->name == "leave"_L1
@@ -171,24 +174,6 @@ private:
                    : m_result.program.isEmpty()
                          || fail(tr("%1 does not run a command: remove the arguments after --.")
                                      .arg(words[0]));
-    }
-
-    bool readExpectation()
-    {
-        if (m_result.command != "expect"_L1)
-            return true;
-        const QStringList choices{u"min"_s, u"optional"_s, u"clear"_s};
-        if (std::ranges::count_if(choices,
-                                  [this](const QString &each) { return m_parser.isSet(each); })
-            != 1)
-            return fail(tr("expect needs exactly one of --min N, --optional and --clear."));
-        const int minimum = value(u"min"_s).toInt();
-        if (m_parser.isSet(u"min"_s) && (minimum < 1 || minimum > Expectation::maxMinimum))
-            return fail(tr("--min must be a whole number from 1 to %1. Use --optional for a "
-                           "service that may be absent.")
-                            .arg(Expectation::maxMinimum));
-        m_result.expectation = Expectation{minimum, m_parser.isSet(u"optional"_s)};
-        return true;
     }
 
     bool readMoment(const QString &option)
@@ -277,8 +262,8 @@ private:
     bool readOutput()
     {
         using Output = Options::Output;
-        constexpr Output outputs[] = {Output::Table, Output::Json, Output::JsonLines, Output::Names,
-                                      Output::Names};
+        constexpr Output outputs[] = {Output::Table, Output::Json,  Output::JsonLines,
+                                      Output::Names, Output::Names, Output::Prometheus};
         const auto output = choice(u"output"_s);
         const auto color = choice(u"color"_s);
         if (!output || !color)
@@ -289,6 +274,8 @@ private:
             m_result.output = Output::Json;
         else if (m_result.command == "list"_L1 && isTerminal(stdout) && !m_result.verbose)
             m_result.output = Output::Table; // for people; scripts get names
+        if (m_result.output == Output::Prometheus && m_result.command != "status"_L1)
+            return fail(tr("--output prometheus is only for status. watch has --metrics FILE."));
         m_result.forShells = value(u"output"_s) == "names0"_L1;
         // https://no-color.org: NO_COLOR counts whatever its value, unless it is empty
         const bool automatic = isTerminal(stdout) && qEnvironmentVariableIsEmpty("NO_COLOR")
@@ -367,10 +354,10 @@ private:
 
     bool readAllLayouts()
     {
-        const QStringList commands{u"status"_s, u"list"_s,   u"lookup"_s, u"watch"_s,
-                                   u"export"_s, u"doctor"_s, u"detect"_s, u"members"_s,
-                                   u"probe"_s,  u"history"_s};
-        if (!commands.contains(m_result.command))
+        const QStringList commands{u"status"_s, u"list"_s,    u"lookup"_s, u"watch"_s,
+                                   u"export"_s, u"doctor"_s,  u"detect"_s, u"members"_s,
+                                   u"probe"_s,  u"history"_s, u"wait"_s};
+        if (!commands.contains(m_result.command) && !m_result.printsExpectations)
             return fail(tr("%1 needs one layout. --layout all is for %2.")
                             .arg(m_result.command, commands.join(u", "_s)));
         if (m_parser.isSet(u"root"_s))
@@ -408,11 +395,7 @@ private:
         return {};
     }
 
-    bool readServices()
-    {
-        const Result<void> read = Cli::readServices(m_parser, m_result);
-        return read || fail(read.error().detail);
-    }
+    bool succeeds(const Result<void> &result) { return result || fail(result.error().detail); }
 
     /// Qt's text, and for a flag of etcdctl how to pass it.
     QString parserError(const QString &command) const
@@ -444,7 +427,8 @@ bool Options::isEdit() const
 bool Options::detectsRegistries() const
 {
     return isEdit() || command == "status"_L1 || command == "probe"_L1 || command == "history"_L1
-           || records || command == "dismiss"_L1 || command == "expect"_L1;
+           || records || command == "dismiss"_L1 || command == "expect"_L1 || command == "wait"_L1
+           || publishes() || !expectations.path.isEmpty();
 }
 
 Message usageError(const QString &reason, const QString &command)

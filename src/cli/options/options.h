@@ -7,7 +7,9 @@
 #include "layout/service.h"
 #include "model/edit/editplan.h"
 #include "model/history/moment.h"
+#include "model/rows/instancefilter.h"
 #include "model/rows/past.h"
+#include "model/session/expectationsfile.h"
 #include "scenario/scenario.h"
 
 #include <QStringList>
@@ -31,10 +33,19 @@ enum ExitStatus : int {
     Failed = 3, ///< the cluster was not reachable or refused; also an output that can't be written
 };
 
+/// When the command `wait` ends.
+struct WaitCondition
+{
+    InstanceFilter filter;
+    int minimum = 1;          ///< matching processes in traffic
+    bool isExclusive = false; ///< --only
+    bool isGone = false;
+};
+
 /// What the user asked for. Options that the command does not have keep their defaults.
 struct Options
 {
-    enum class Output { Default, Names, Table, Json, JsonLines };
+    enum class Output { Default, Names, Table, Json, JsonLines, Prometheus };
     /// Which registries list, lookup, watch, leave and doctor cover.
     enum class Scope {
         Named,    ///< the user gave a layout or a namespace
@@ -77,6 +88,12 @@ struct Options
     QByteArray importText;   ///< import: the file, which prepareCommand() turns into services
     Service importPreset;
     DiffRequest diff;
+    WaitCondition condition;
+    QString profile;     ///< the name of the saved connection; empty: none
+    QString metricsFile; ///< watch; empty: none
+    QString targetsFile;
+    ExpectationsFile expectations; ///< already read
+    bool printsExpectations = false;
     std::optional<Expectation> expectation; ///< expect
     Scenario scenario;                      ///< apply: what is to be registered, and its behaviour
     QStringList warnings; ///< for standard error, in addition to those of the connection
@@ -85,6 +102,7 @@ struct Options
     bool isJson() const { return output == Output::Json || output == Output::JsonLines; }
     /// Programs connect to what lookup prints.
     Secrets secrets() const { return command == u"lookup" ? Secrets::Shown : Secrets::Masked; }
+    bool publishes() const { return !metricsFile.isEmpty() || !targetsFile.isEmpty(); }
     bool isEdit() const;            ///< the command is edit, weight, drain or undrain
     bool detectsRegistries() const; ///< unless it is given a layout or a namespace
 };

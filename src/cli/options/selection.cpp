@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "cli/commands/selection.h"
+#include "cli/options/selection.h"
 
 #include "layout/layoutdescription.h"
 #include "layout/layouts.h"

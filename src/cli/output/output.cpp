@@ -280,6 +280,7 @@ QByteArray text(const QList<Instance> &instances, const Options &options, Option
     case Output::JsonLines:
         return jsonLines(instances);
     case Output::Default:
+    case Output::Prometheus:
         break;
     }
     return urls(instances, options.color);
@@ -341,8 +342,15 @@ void tellProgress(qsizetype done, qsizetype all, const QString &activity)
     sinceLast.start();
     const QString text = (activity.isEmpty() ? activity : activity + u": "_s)
                          + CommandText::tr("%1 of %2").arg(done).arg(all);
-    isProgressShown = done < all;
-    writeError('\r' + text.toUtf8() + (done < all ? "" : "\r\x1b[K"));
+    showProgress(done < all ? text : QString());
+}
+
+void showProgress(const QString &text)
+{
+    constexpr qsizetype maxLength = 79; // a wrapped line could not be replaced
+    isProgressShown = isTerminal(stderr) && !text.isEmpty();
+    if (isTerminal(stderr))
+        writeError('\r' + plainText(text, maxLength).toUtf8() + "\x1b[K");
 }
 
 QString ask(const QString &question)

@@ -52,6 +52,7 @@ bool hasReader(); ///< false: the reader of standard output has gone away
 
 /// Shows on standard error, if that is a terminal, how many are done; clears the line at the end.
 void tellProgress(qsizetype done, qsizetype all, const QString &activity = {});
+void showProgress(const QString &text); ///< the same for any text; an empty one clears the line
 
 QString ask(const QString &question);     ///< on standard error; returns the trimmed answer
 bool askYesOrNo(const QString &question); ///< the default is no

@@ -137,16 +137,23 @@ QList<CommandInfo> CommandTable::commands()
             "JSON fields: layout, namespace, name, state, instances, late (including expiring), "
             "unchecked, broken, drained, versions (a count per version), root, expected and "
             "reasons (an array)."),
-         0, 1, output},
+         0, 1, QStringList{u"expect"_s} + output},
+        {u"wait"_s, u"NAME"_s, tr("wait until a service has the wanted instances"),
+         tr("Finds the service in any detected registry, even if neither exists yet, and continues "
+            "through a failover. Without --for, there is no time limit.\n"
+            "The exit status is 0 once the condition holds. At the time limit it is 1, or 3 if the "
+            "cluster can't be read. It is 2 if NAME fits several services.\n"
+            "JSON fields: name, met, matching, others and message."),
+         1, 1, QStringList{u"min"_s, u"where"_s, u"only"_s, u"gone"_s, u"for"_s} + output},
         {u"dismiss"_s, u"NAME"_s, tr("accept a service's losses, or that it is gone"),
          tr("Ends the alarm for the instances that it has lost so far, here and in the window. "
             "Later losses count again. An absent service also loses its minimum. Nothing is "
             "written to etcd. The exit status is 1 if there is nothing to dismiss."),
          1, 1, output},
-        {u"expect"_s, u"NAME"_s, tr("set a service's minimum, or mark it as optional"),
+        {u"expect"_s, u"[NAME]"_s, tr("set a service's minimum, or mark it as optional"),
          tr("The choice is stored on this machine, and applies to status, doctor and the window. "
             "Nothing is written to etcd."),
-         1, 1, QStringList{u"min"_s, u"optional"_s, u"clear"_s} + output},
+         0, 1, QStringList{u"min"_s, u"optional"_s, u"clear"_s, u"print"_s} + output},
         {u"list"_s, u"[NAME]"_s, tr("list registered instances"),
          tr("Prints the service name of each instance in or under the connection's namespace. NAME "
             "selects one service. On a terminal, prints a table with URLs and, for up to 1,000 "
@@ -173,8 +180,14 @@ QList<CommandInfo> CommandTable::commands()
             "JSON fields: time, event, namespace, name, url, key and document. A change adds "
             "before (the previous document), a returning instance adds awayMs (its absence in "
             "milliseconds), and --layout all adds layout. A change made from this machine adds "
-            "action: edited, drained, restored or deregistered."),
-         0, 1, QStringList{u"for"_s, u"until"_s, u"record"_s, u"verbose"_s} + output},
+            "action: edited, drained, restored or deregistered.")
+             + u'\n'
+             + tr("With --expect, a change in a service's state is an event too: down, degraded or "
+                  "healthy. Its JSON has time, event and the fields of status."),
+         0, 1,
+         QStringList{u"for"_s, u"until"_s, u"record"_s, u"expect"_s, u"metrics"_s, u"targets"_s,
+                     u"verbose"_s}
+             + output},
         {u"history"_s, u"[NAME]"_s, tr("print past registry events"),
          tr("First adds to the history what happened since the last recording, as far as etcd can "
             "replay it without delaying writes. Then prints one line per event, the oldest first, "
@@ -212,7 +225,7 @@ QList<CommandInfo> CommandTable::commands()
             "In a pipe, examines only the native registry, unless that is empty.\n"
             "The exit status is 0 if no problem is found, 1 if there are warnings or errors, and 3 "
             "if no node is reachable."),
-         0, 0, QStringList{u"verbose"_s} + output},
+         0, 0, QStringList{u"expect"_s, u"verbose"_s} + output},
         {u"export"_s, u"[NAME]"_s, tr("export instances as JSON lines"),
          tr("Prints one JSON object per instance, with its key, TTL in seconds and document, and "
             "its layout unless that is native. The v2 API does not report the original TTL, so the "
@@ -336,10 +349,11 @@ QList<Definition> exitStatusTable()
 {
     return {
         {u"0"_s, CommandTable::tr("Success.")},
-        {u"1"_s, CommandTable::tr(
-                     "Nothing was found, a confirmation was declined, the event of --until "
-                     "did not occur, status, doctor or probe reported a problem, or diff found "
-                     "a difference.")},
+        {u"1"_s,
+         CommandTable::tr("Nothing was found, a confirmation was declined, the event of --until "
+                          "did not occur, wait timed out, status, doctor or probe reported a "
+                          "problem, or diff found "
+                          "a difference.")},
         {u"2"_s, CommandTable::tr("Invalid command line or input file.")},
         {u"3"_s, CommandTable::tr("The cluster was unreachable, the request was refused, or the "
                                   "output could not be written.")},

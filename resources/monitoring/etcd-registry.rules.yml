@@ -1,0 +1,49 @@
+# Alert rules for the metrics of etcd-registry watch --metrics
+groups:
+  - name: etcd-registry
+    rules:
+      - alert: EtcdRegistryServiceDown
+        expr: etcd_registry_service_state{state="down"} == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.service }} has no instance in traffic on {{ $labels.connection }}."
+
+      # A crash loop alternates between down and degraded, so both count.
+      - alert: EtcdRegistryServiceDegraded
+        expr: sum without (state) (etcd_registry_service_state{state=~"degraded|down"}) == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.service }} is not healthy on {{ $labels.connection }}."
+
+      - alert: EtcdRegistryUnreachable
+        expr: etcd_registry_up == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "etcd at {{ $labels.connection }} can't be read or has no leader."
+
+      - alert: EtcdRegistryIncomplete
+        expr: etcd_registry_complete == 0 and etcd_registry_up == 1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Outages on {{ $labels.connection }} may go unnoticed. Read the recorder's log."
+
+      - alert: EtcdRegistryRecorderDead
+        expr: time() - etcd_registry_last_update_timestamp_seconds > 120
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "The metrics of {{ $labels.connection }} are no longer updated."
+
+      # The second part notices one missing recorder among several, for a day.
+      - alert: EtcdRegistryMetricsMissing
+        expr: >-
+          absent(etcd_registry_up) or
+          (group by (connection) (last_over_time(etcd_registry_up[1d])) unless on (connection) etcd_registry_up)
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "Metrics of etcd-registry are missing. Check the recorder and node_exporter."

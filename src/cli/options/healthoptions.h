@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cli/options/options.h"
+
+#include <QCommandLineParser>
+
+namespace EtcdRegistry::Cli {
+
+// The detail of an error is a sentence for the user.
+
+/// Reads the options about expectations, `wait` and Prometheus. Needs the command and its
+/// arguments.
+Result<void> readHealthOptions(const QCommandLineParser &parser, Options &options);
+
+/// Reads Options::expectations, if it has a path. Needs the connection.
+Result<void> readExpectationsFile(Options &options);
+
+} // namespace EtcdRegistry::Cli

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: MIT
+#include "cli/output/servicestatus.h"
+
+#include "cli/options/selection.h"
+#include "cli/output/output.h"
+#include "layout/layouts.h"
+#include "model/base/translation.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry::Cli {
+
+Json::Fields ServiceStatus::fields() const
+{
+    Json::Fields counted;
+    for (auto each = versions.cbegin(); each != versions.cend(); ++each)
+        counted.append({each.key(), QByteArray::number(*each)});
+    const LayoutDescription *layout = descriptionOf(service.registry);
+    const QString root =
+        layout && service.registry.root().isEmpty() ? layout->root : service.registry.root();
+    return {{u"layout"_s, Json::quoted(service.registry.layout())},
+            {u"namespace"_s, Json::quoted(service.nameSpace)},
+            {u"name"_s, Json::quoted(service.service)},
+            {u"state"_s, Json::quoted(stateWord(state))},
+            {u"instances"_s, QByteArray::number(service.counts.total())},
+            {u"late"_s, QByteArray::number(late())},
+            {u"unchecked"_s, QByteArray::number(service.counts[InstanceState::Unchecked])},
+            {u"broken"_s, QByteArray::number(service.counts[InstanceState::Broken])},
+            {u"drained"_s, QByteArray::number(drained)},
+            {u"versions"_s, Json::object(counted)},
+            {u"root"_s, Json::quoted(root)},
+            {u"expected"_s, QByteArray::number(service.expected)},
+            {u"reasons"_s, jsonStrings(reasonWords(service.reasons))}};
+}
+
+QString ServiceStatus::versionsText() const
+{
+    if (versions.size() == 1 && versions.first() == service.counts.total())
+        return versions.firstKey();
+    QStringList parts;
+    for (auto each = versions.cbegin(); each != versions.cend(); ++each)
+        parts.append(u"%1 (%2)"_s.arg(each.key(), QString::number(*each)));
+    return parts.join(u", "_s);
+}
+
+QString ServiceStatus::details() const
+{
+    const InEnglish english;
+    return (shortageTexts(service).mid(0, 1) + stateCountTexts(service.counts) + noteTexts(service))
+        .join(u", "_s);
+}
+
+std::vector<ServiceStatus> serviceStatuses(const Session &session, const Options &options)
+{
+    std::vector<ServiceStatus> all;
+    auto row = session.rows().begin();
+    for (const ServiceCounts &service : session.services()) {
+        const auto first = std::exchange(row, row + service.counts.total());
+        if (!isSelected(service.id(), options))
+            continue;
+        ServiceStatus &status = all.emplace_back(ServiceStatus{service, stateOf(service)});
+        if (service.isFinished && !options.name().isEmpty()
+            && !service.expectation.isFromFile) { // whoever names a service expects it
+            status.state = ServiceState::Down;
+            status.service.reasons = Reason::Absent;
+        }
+        if (session.status().error && status.state != ServiceState::Finished) {
+            status.state = std::max(status.state, ServiceState::Unknown);
+            status.service.reasons |= Reason::Stale;
+        }
+        status.drained = int(
+            std::count_if(first, row, [](const Row &each) { return each.instance->isDrained; }));
+        status.versions = service.stats.versions;
+        status.versions.remove({});
+    }
+    std::ranges::stable_sort(all, std::greater(), &ServiceStatus::state);
+    return all;
+}
+
+bool isSearchComplete(const Session &session)
+{
+    return descriptionOf(session.connection()) || session.registries().gaps().isEmpty();
+}
+
+} // namespace EtcdRegistry::Cli
