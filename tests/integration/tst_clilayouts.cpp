@@ -24,6 +24,8 @@ private Q_SLOTS:
     void dnsNames();
     void findsTheOnlyStore();
     void nestedFields();
+    void seata();
+    void dolphinScheduler();
 
 private:
     QStringList arguments(const QString &line, const QString &options = {}) const
@@ -140,6 +142,42 @@ void TestCliLayouts::nestedFields()
     QVERIFY2(join.cli.output.contains(R"("metadata":{"weight":"5"})"), join.cli.output);
     QCOMPARE(join.end(SIGTERM), 0);
     QCOMPARE(join.cli.error, QByteArray());
+}
+
+void TestCliLayouts::seata()
+{
+    // Other keys without a directory must not use up the samples.
+    for (int i = 0; i < 60; ++i)
+        QVERIFY(m_etcd.put(Api::V3, u"session:%1"_s.arg(i), "x", 3600));
+    QVERIFY(m_etcd.put(Api::V3, u"lock"_s, "x", 3600));
+    QVERIFY(m_etcd.put(Api::V3, u"registry-seata-eu-10.0.0.1:8091"_s, "10.0.0.1:8091", 3600));
+    QVERIFY(m_etcd.put(Api::V3, u"registry-seata-eu-2-10.0.0.2:8091"_s, "10.0.0.2:8091", 3600));
+    QVERIFY(output(u"all lookup eu-2"_s).contains("10.0.0.2:8091"));
+    const QByteArray listed = output(u"seata list eu --json"_s);
+    QVERIFY2(listed.contains("10.0.0.1:8091") && !listed.contains("10.0.0.2"), listed);
+
+    Cli leave(arguments(u"seata leave eu --yes"_s));
+    QVERIFY2(leave.run().error.contains("read-only"), leave.error);
+
+    QVERIFY(m_etcd.put(Api::V3, u"registry-seata-eu-10.0.0.3:8091"_s, "oops", 3600));
+    Cli status(arguments(u"seata status"_s));
+    QVERIFY2(status.run().output.contains("broken"), status.output);
+}
+
+void TestCliLayouts::dolphinScheduler()
+{
+    const auto report = [this](const QByteArray &status) {
+        return m_etcd.put(Api::V3, u"dolphinscheduler/nodes/worker/10.0.0.1:1234"_s,
+                          R"({"startupTime":1,"reportTime":2,"serverStatus":")" + status + "\"}",
+                          3600);
+    };
+    QVERIFY(m_etcd.put(Api::V3, u"dolphinscheduler/nodes/worker"_s, ""));
+    QVERIFY(report("NORMAL"));
+    QVERIFY(output(u"all lookup worker"_s).contains("10.0.0.1:1234"));
+    QVERIFY(report("BUSY"));
+    Cli none(arguments(u"dolphinscheduler lookup worker"_s));
+    QCOMPARE(none.run().status(), 1);
+    QVERIFY2(none.error.contains("serverStatus is BUSY"), none.error);
 }
 
 QTEST_GUILESS_MAIN(TestCliLayouts)

@@ -128,8 +128,9 @@ void TestDocs::builtInLayouts()
         const QStringList expected{layout.name,
                                    layout.title,
                                    file["api"_L1].toString(u"v2, v3"_s),
-                                   layout.root.isEmpty() ? u"any"_s
-                                                         : layout.usualRoots().join(", "_L1),
+                                   layout.root.isEmpty()
+                                       ? (layout.isRootFixed ? u"none"_s : u"any"_s)
+                                       : layout.usualRoots().join(", "_L1),
                                    file["key"_L1].toString(),
                                    isReadOnly ? u"read-only"_s : u"%1 s"_s.arg(layout.ttl.count())};
         QCOMPARE(unquoted(rows[documented.indexOf(layout.name)].join(u'|')), expected.join(u'|'));

@@ -197,6 +197,17 @@ void TestCaptures::isFoundAndRead_data()
     row("ShenYu", "/shenyu/register/instance/gateway/10.0.0.5:9195",
         R"({"appName":"gateway","host":"10.0.0.5","port":9195})",
         "shenyu@/shenyu/register/instance", "|gateway", "10.0.0.5:9195");
+    row("Seata", "registry-seata-default-10.0.0.5:8091", "10.0.0.5:8091", "seata@", "|default",
+        "10.0.0.5:8091");
+    row("Seata, dashes and IPv6", "registry-seata-eu-west-1-2001:db8:0:0:0:0:0:1:8091",
+        "2001:db8:0:0:0:0:0:1:8091", "seata@", "|eu-west-1", "2001:db8:0:0:0:0:0:1:8091");
+    row("DolphinScheduler 3.2", "dolphinscheduler/nodes/alert-server/10.0.0.5:50052",
+        R"({"startupTime":1700000000000,"reportTime":1700000010000,"serverStatus":"NORMAL",)"
+        R"("host":"10.0.0.5","port":50052})",
+        "dolphinscheduler@dolphinscheduler", "|alert-server", "10.0.0.5:50052");
+    row("DolphinScheduler 3.1.0 elsewhere", "/jobs/nodes/worker/default/ds-0:1234",
+        R"({"startupTime":1700000000000,"reportTime":1700000010000,"serverStatus":0})",
+        "dolphinscheduler@/jobs", "|worker/default", "ds-0:1234");
     row("Dynamo", "v1/instances/dynamo/backend/generate/694d9a1b2c",
         R"({"type":"Endpoint","component":"backend","endpoint":"generate","namespace":"dynamo",)"
         R"("instance_id":452345674540,"transport":{"nats_tcp":"x"}})",
@@ -284,6 +295,9 @@ void TestCaptures::isNobodys_data()
     row("/app/urls/home", "http://example.org/");
     row("leader/7587868", "candidate-1");
     row("by-dev/meta/session/id", "5");
+    row("dolphinscheduler/nodes/master", "");
+    row("dolphinscheduler/nodes/failover-finish-nodes/10.0.0.5:5678-unknown-unknown", "17");
+    row("cache-eu-10.0.0.5:6379", "10.0.0.5:6379");
     row("/rpcx_test", "rpcx_path");
     row("/rpcx_test/Arith", "Arith");
     row("/service/batman/leader", "pg0");

@@ -18,9 +18,27 @@ constexpr int surveyPageSize = 1000;
 constexpr int maxSurveyPages = 30;  ///< then only the usual roots are read, for as many again
 constexpr int readWholeUpTo = 5000; ///< keys
 
+/// The fixed text that starts the keys of layouts without a root, such as "registry-seata-".
+static const QStringList &flatPrefixes()
+{
+    static const QStringList prefixes = [] {
+        QStringList all;
+        for (const LayoutDescription &each : describedLayouts()) {
+            if (const QString start = each.key.make({}); each.root.isEmpty() && !start.isEmpty())
+                all += start;
+        }
+        return all;
+    }();
+    return prefixes;
+}
+
 QString subtreeOf(const QString &key)
 {
-    return key.first(key.indexOf(u'/', 1) + 1);
+    if (const qsizetype slash = key.indexOf(u'/', 1); slash >= 0)
+        return key.first(slash + 1);
+    const auto found = std::ranges::find_if(
+        flatPrefixes(), [&](const QString &each) { return key.startsWith(each); });
+    return found == flatPrefixes().end() ? QString() : *found;
 }
 
 QString directoryOf(const QString &key)
@@ -46,6 +64,8 @@ static QList<KeyRange> usualRootsIn(const QList<KeyRange> &ranges)
         for (const QString &root : usual)
             roots += intersected(ranges, rangeOf(root + u'/'));
     }
+    for (const QString &prefix : flatPrefixes())
+        roots += intersected(ranges, rangeOf(prefix));
     return intersected(roots, rangeOf({}));
 }
 

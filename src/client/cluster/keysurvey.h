@@ -8,7 +8,8 @@
 
 namespace EtcdRegistry {
 
-/// A key's top-level directory with its slash, such as "/registry/"; empty: it has none.
+/// A key's top-level directory with its slash, such as "/registry/", or else the fixed prefix of
+/// its layout; empty: it has neither.
 QString subtreeOf(const QString &key);
 QString directoryOf(const QString &key); ///< up to and including the last slash
 /// The well-known program that owns the key (see knownPrefixes()); empty: none.

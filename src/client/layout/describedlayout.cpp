@@ -158,7 +158,8 @@ bool DescribedLayout::owns(const Entry &entry) const
     const bool mayBeLock = m_about.value == Value::Text
                                ? looksLikeLock(entry)
                                : isSessionKey(entry) || isElectionKey(entry.key);
-    const bool isDistinct = m_root.size() > 1 && !m_about.key.lacksLast(parts) && !mayBeLock;
+    const bool hasOwnPrefix = m_root.size() > 1 || (m_about.isRootFixed && prefix({}).size() > 1);
+    const bool isDistinct = hasOwnPrefix && !m_about.key.lacksLast(parts) && !mayBeLock;
     if (isDistinct && m_about.servicesField < 0)
         return true;
     const EntryReader reader(m_about, belowRoot(entry.key), entry.value);
