@@ -26,7 +26,12 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Network)
+# Installed programs get a run path only for libraries outside the system's folders. Qt would add
+# the installation's own folders, which hold no shared library.
+set(requested_rpath "${CMAKE_INSTALL_RPATH}")
 qt_standard_project_setup()
+set(CMAKE_INSTALL_RPATH "${requested_rpath}")
+option(CMAKE_INSTALL_RPATH_USE_LINK_PATH "Find libraries where the build found them" ON)
 set(CMAKE_AUTOUIC OFF) # only src/gui has forms
 etcd_registry_precompile(core HEADERS ${core_headers} LIBRARIES Qt6::Network)
 

@@ -116,7 +116,8 @@ static void checkValue(const QByteArray &value)
     HOLDS(page && more && page->revision == 7 && page->entries == QList<Entry>{expected});
     const Message events{header, {V3::Watch::events, Message{{V3::Watch::eventKv, kv}}}};
     const auto told = WatchV3::decodeMessage(events.protobuf());
-    HOLDS(told && told->events == QList<Event>{{.entry = expected}});
+    const QList<Event> expectedEvents{{.entry = expected}};
+    HOLDS(told && told->events == expectedEvents);
 }
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

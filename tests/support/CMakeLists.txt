@@ -20,6 +20,7 @@ if(WIN32) # for advanceBootClock()
     target_link_options(testsupport INTERFACE LINKER:--wrap=${clock},--undefined=__wrap_${clock})
 else() # every reading of the time goes through it
     set_source_files_properties(testclock_unix.cpp PROPERTIES COMPILE_OPTIONS -O1)
+    target_link_libraries(testsupport PRIVATE ${CMAKE_DL_LIBS})
 endif()
 set_target_properties(testsupport PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 # The only source that names the checkout, and so the only one that ccache compiles in each clone

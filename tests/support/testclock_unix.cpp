@@ -68,7 +68,7 @@ std::vector<pid_t> otherThreads()
     std::vector<pid_t> threads;
     for (const auto &entry : std::filesystem::directory_iterator("/proc/self/task"))
         threads.push_back(std::stoi(entry.path().filename().string()));
-    std::erase(threads, gettid());
+    std::erase(threads, pid_t(syscall(SYS_gettid))); // glibc 2.28 has no wrapper
     return threads;
 }
 
@@ -85,7 +85,7 @@ void skip(nanoseconds time, const std::vector<pid_t> &threads)
     [[maybe_unused]] static const auto formerHandler = std::signal(SIGURG, [](int) {});
     skipped += time.count();
     for (const pid_t thread : threads)
-        tgkill(getpid(), thread, SIGURG);
+        syscall(SYS_tgkill, getpid(), thread, SIGURG);
 }
 
 void settle()

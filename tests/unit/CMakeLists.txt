@@ -84,6 +84,10 @@ etcd_registry_tests(unit
     ${grpc}
 )
 
+if(NOT WIN32)
+    target_link_libraries(unit_tests PRIVATE util) # forkpty(), before glibc 2.34
+endif()
+
 # Which room may include which; and that a wrong include is seen.
 set(layers ${PROJECT_SOURCE_DIR}/tests/layers.cmake)
 add_test(NAME layers COMMAND ${CMAKE_COMMAND} -DSOURCES=${PROJECT_SOURCE_DIR}/src -P ${layers})

@@ -34,7 +34,7 @@ QFont farFont(const QSize &window)
     constexpr int lines = 33; // of text, one below the other
     QFont font = QApplication::font();
     const int height = std::min(window.height(), window.width() * 9 / 16);
-    font.setPixelSize(std::max(height / lines, 1));
+    font.setPixelSize(height / lines + 1); // rounding down would make names too small
     return font;
 }
 

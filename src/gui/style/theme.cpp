@@ -7,6 +7,7 @@
 #include "gui/style/stylesheet.h"
 
 #include <QApplication>
+#include <QDialogButtonBox>
 #include <QEvent>
 #include <QLabel>
 #include <QPointer>
@@ -32,11 +33,31 @@ public:
     }
 };
 
-void keepLabelsPlain()
+/// Makes Tab reach every button of a button box. Recent versions of Qt make the default button the
+/// box's focus proxy whenever they lay it out, and Tab then skips the buttons before that one.
+class ReachableButtons : public QObject
+{
+public:
+    using QObject::QObject;
+
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        const bool isLaidOut =
+            event->type() == QEvent::Show || event->type() == QEvent::LayoutRequest;
+        if (auto *box = isLaidOut ? qobject_cast<QDialogButtonBox *>(watched) : nullptr) {
+            box->setFocusProxy(nullptr);
+            box->setFocusPolicy(Qt::NoFocus);
+        }
+        return false;
+    }
+};
+
+void installWidgetFilters()
 {
     qApp->installEventFilter(new PlainLabels(qApp));
+    qApp->installEventFilter(new ReachableButtons(qApp));
 }
-Q_COREAPP_STARTUP_FUNCTION(keepLabelsPlain) // before there is any window
+Q_COREAPP_STARTUP_FUNCTION(installWidgetFilters) // before there is any window
 
 } // namespace
 

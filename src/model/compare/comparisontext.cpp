@@ -130,9 +130,10 @@ public:
     static QByteArray json(const InstanceDifference &difference)
     {
         const auto identity = [](const InstancePtr &instance) {
-            return instance ? Json::object({{u"url"_s, Json::quoted(instance->url)},
-                                            {u"key"_s, Json::quoted(instance->key)}})
-                            : "null"_ba;
+            if (!instance)
+                return "null"_ba;
+            return Json::object(
+                {{u"url"_s, Json::quoted(instance->url)}, {u"key"_s, Json::quoted(instance->key)}});
         };
         QByteArrayList fields;
         for (const FieldChange &each : difference.fields) {
