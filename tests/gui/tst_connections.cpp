@@ -19,6 +19,7 @@
 #include "gui/window/pagetabs.h"
 #include "isolatedtest.h"
 #include "layout/nativelayout.h"
+#include "model/base/savefile.h"
 #include "model/connections/keychain.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
@@ -137,6 +138,9 @@ void TestConnections::savesWhatIsTyped()
     QTest::mouseClick(button(*dialog, u"Save"_s), Qt::LeftButton); // without a name
     QVERIFY(dialog->isVisible());
     QTest::keyClicks(dialog->findChild<QLineEdit *>(), u"My shop"_s); // the first field
+    const QString expected = m_folder.filePath(u"expected.json"_s);
+    QCOMPARE(saveFile(expected, R"({"version":1,"services":[{"name":"never"}]})"), QString());
+    QTest::keyClicks(child(*dialog, u"expectations"_s), expected);
     const QPointer<QDialog> open = dialog;
     QTest::mouseClick(button(*dialog, u"Save"_s), Qt::LeftButton);
     QTRY_VERIFY(!open);
@@ -150,6 +154,11 @@ void TestConnections::savesWhatIsTyped()
     QVERIFY(connected.wait(hangLimit));
     QCOMPARE(the<SessionPage>()->title(), u"My shop"_s);
     QVERIFY(m_settings->recent.value().isEmpty());
+    const Session &session = *m_window->session();
+    QTRY_COMPARE(session.counts().downServices, 1);
+    QVERIFY(QFile::remove(expected));
+    QTRY_VERIFY(session.errors().join(u' ').contains(expected));
+    QCOMPARE(session.counts().downServices, 1);
 }
 
 void TestConnections::editsAndFinds()

@@ -112,6 +112,9 @@ void ProfileDialog::addMain(const Profile &profile, const QStringList &folders)
     connect(m_readOnly, &QCheckBox::clicked, this, [this](bool on) {
         change([on](ConnectionString &connection) { connection.readOnly = on; });
     });
+    m_expectations = addFile(tr("Expected services fi&le"));
+    m_expectations->setObjectName(u"expectations"_s);
+    m_expectations->setText(profile.expectations);
 }
 
 QLineEdit *ProfileDialog::addOption(const QString &label, QString ConnectionString::*option,
@@ -125,9 +128,9 @@ QLineEdit *ProfileDialog::addOption(const QString &label, QString ConnectionStri
     return line;
 }
 
-void ProfileDialog::addFile(const QString &label, QString ConnectionString::*option)
+QLineEdit *ProfileDialog::addFile(const QString &label, QString ConnectionString::*option)
 {
-    QLineEdit *line = addOption(label, option);
+    QLineEdit *line = option ? addOption(label, option) : addLine(label, tr("none"));
     auto *browse = new QPushButton(tr("Browse..."));
     browse->setProperty("small", true);
     browse->setAccessibleName(tr("Browse for %1").arg(withoutMnemonic(label)));
@@ -145,10 +148,12 @@ void ProfileDialog::addFile(const QString &label, QString ConnectionString::*opt
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         connect(dialog, &QFileDialog::fileSelected, this, [=, this](const QString &path) {
             line->setText(path);
-            change([&](ConnectionString &connection) { connection.*option = path; });
+            if (option)
+                change([&](ConnectionString &connection) { connection.*option = path; });
         });
         dialog->open();
     });
+    return line;
 }
 
 void ProfileDialog::addOptions()
@@ -245,7 +250,8 @@ Profile ProfileDialog::profile() const
             .folder = m_folder->currentText().trimmed(),
             .color = m_color->currentData().toString(),
             .environment = Environment(m_environment->currentData().toInt()),
-            .connection = connection ? connection->toString() : m_connection->text()};
+            .connection = connection ? connection->toString() : m_connection->text(),
+            .expectations = m_expectations->text().trimmed()};
 }
 
 void ProfileDialog::test()

@@ -47,7 +47,8 @@ private:
     QLineEdit *addLine(const QString &label, const QString &placeholder = {});
     QLineEdit *addOption(const QString &label, QString ConnectionString::*option,
                          const QString &placeholder = {});
-    void addFile(const QString &label, QString ConnectionString::*option);
+    /// Without an option, the file is not part of the connection string.
+    QLineEdit *addFile(const QString &label, QString ConnectionString::*option = nullptr);
     void addMain(const Profile &profile, const QStringList &folders);
     void addOptions();
 
@@ -66,6 +67,7 @@ private:
     QComboBox *m_color;
     QLineEdit *m_connection;
     FieldMessage *m_message; ///< below m_connection
+    QLineEdit *m_expectations = nullptr;
     QLineEdit *m_password;
     QLineEdit *m_passphrase;
     QCheckBox *m_readOnly;
