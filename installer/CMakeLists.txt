@@ -8,9 +8,9 @@ set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME programs)
 # install_pages(FOLDER install options...): the documentation, and the files that it links to
 function(install_pages folder)
     file(GLOB files RELATIVE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/*.md
-        ${PROJECT_SOURCE_DIR}/resources/layouts/*.json)
+        ${PROJECT_SOURCE_DIR}/resources/layouts/*.json ${PROJECT_SOURCE_DIR}/resources/monitoring/*)
     foreach(file ${files} LICENSE resources/scenario.schema.json resources/demo/scenario.json
-            tests/compat/README.md)
+            resources/expectations.schema.json tests/compat/README.md)
         cmake_path(GET file PARENT_PATH parent)
         install(FILES ${PROJECT_SOURCE_DIR}/${file} DESTINATION ${folder}/${parent} ${ARGN})
     endforeach()
@@ -71,7 +71,8 @@ foreach(completion bash-completion/completions/etcd-registry zsh/vendor-completi
     generate(${shell}/${name} etcd-registry completion ${shell} DEPENDS etcd-registry)
     install_with_command(${built}/${shell}/${name} ${data}/${folder})
 endforeach()
-foreach(file scenario.schema.json layouts/layout.schema.json demo/scenario.json)
+foreach(file scenario.schema.json layouts/layout.schema.json demo/scenario.json expectations.schema.json
+        monitoring/etcd-registry.rules.yml monitoring/etcd-registry-watch.service)
     install_with_command(${PROJECT_SOURCE_DIR}/resources/${file} ${data}/${PROJECT_NAME})
 endforeach()
 

@@ -37,6 +37,7 @@ for option in "$@"; do
             ccache curl dbus-daemon etcd-client fish libnss-wrapper lld openssh-client openssl zsh
         )
         servers+=([gnome-keyring-daemon]=gnome-keyring [nginx]=nginx [sshd]=openssh-server)
+        servers+=([prometheus]=prometheus [promtool]=prometheus)
         command -v npm >/dev/null || packages+=(nodejs npm)
         [ "$option" = --peers ] || continue
         packages+=(bind9-dnsutils golang-etcd-server-dev golang-go python3-etcd)
@@ -119,6 +120,9 @@ for program in "${!servers[@]}"; do
     command -v "$program" >/dev/null && continue
     update_lists
     further=()
+    if [ "$program" = promtool ] && [ -n "$(apt-cache pkgnames promtool)" ]; then
+        servers[promtool]=promtool # a package of its own from Debian 13 on
+    fi
     if [ "$program" = patroni ]; then
         version=$(LC_ALL=C apt-cache depends postgresql | sed -n 's/.*Depends: postgresql-\([0-9]*\)$/\1/p')
         further=("postgresql-$version" "postgresql-client-$version")
