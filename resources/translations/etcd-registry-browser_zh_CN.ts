@@ -603,6 +603,14 @@
         <source>%1 has no minimum and is not optional.</source>
         <translation>%1 没有最少实例数，也不是可选服务。</translation>
     </message>
+    <message>
+        <source>%1 lists this service, and takes precedence.</source>
+        <translation>%1 列出了此服务，以该文件为准。</translation>
+    </message>
+    <message>
+        <source>Check the entry of %1, which is not healthy now.</source>
+        <translation>%1 当前不健康，请检查它的条目。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::ExportAtCommand</name>
@@ -883,6 +891,53 @@
     <message>
         <source>No matching service could be read from %1. Its current state is unknown.</source>
         <translation>未能从 %1 读取到匹配的服务。其当前状态未知。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::WaitCommand</name>
+    <message>
+        <source>%1 s: %2</source>
+        <translation>%1 秒：%2</translation>
+    </message>
+    <message>
+        <source>Waiting for etcd.</source>
+        <translation>正在等待 etcd。</translation>
+    </message>
+    <message>
+        <source>%1 could mean %2. Select one with --layout, --root or a namespace.</source>
+        <translation>%1 可能指 %2。请用 --layout、--root 或命名空间选择一个。</translation>
+    </message>
+    <message>
+        <source>%1 may be among the keys that could not be read. Name its layout and namespace, or ask for read access.</source>
+        <translation>%1 可能位于无法读取的键中。请指定它的布局和命名空间，或申请读取权限。</translation>
+    </message>
+    <message>
+        <source>Timed out without a current view of %1. %2</source>
+        <translation>已超时，未能获得 %1 的当前状态。%2</translation>
+    </message>
+    <message>
+        <source>Last seen: %1</source>
+        <translation>最后看到的状态：%1</translation>
+    </message>
+    <message>
+        <source>%1 is not registered.</source>
+        <translation>%1 未注册。</translation>
+    </message>
+    <message>
+        <source>%1: %2 matching, %3 not matching.</source>
+        <translation>%1：%2 个匹配，%3 个不匹配。</translation>
+    </message>
+    <message>
+        <source>%1: %2 matching in traffic (%3 needed), %4 not matching.</source>
+        <translation>%1：%2 个匹配且接收流量（需要 %3 个），%4 个不匹配。</translation>
+    </message>
+    <message>
+        <source>Timed out. %1</source>
+        <translation>已超时。%1</translation>
+    </message>
+    <message>
+        <source>No instance of %1 was seen. Check the name if you expected one.</source>
+        <translation>未看到 %1 的任何实例。如果本应有实例，请检查名称。</translation>
     </message>
 </context>
 <context>
@@ -1421,16 +1476,44 @@
         <translation>文件 %1 不存在。若指的是集群，请写 now、profile:NAME 或 http://HOST:PORT；若指的是时刻，请写 rev:N 或 18:02 这样的时间。</translation>
     </message>
     <message>
-        <source>expect needs exactly one of --min N, --optional and --clear.</source>
-        <translation>expect 需要且只能指定 --min N、--optional 和 --clear 中的一个。</translation>
-    </message>
-    <message>
-        <source>--min must be a whole number from 1 to %1. Use --optional for a service that may be absent.</source>
-        <translation>--min 必须是 1 到 %1 的整数。对可以不存在的服务请使用 --optional。</translation>
-    </message>
-    <message>
         <source>--field %1 is stored under that literal name. Write %2:=[...] for an array.</source>
         <translation>--field %1 将按此字面名称存储。如需数组，请写 %2:=[...]。</translation>
+    </message>
+    <message>
+        <source>expect needs exactly one of --min N, --optional, --clear and --print.</source>
+        <translation>expect 需要且只能使用 --min N、--optional、--clear 和 --print 中的一个。</translation>
+    </message>
+    <message>
+        <source>--gone can&apos;t be used with --min or --only.</source>
+        <translation>--gone 不能与 --min 或 --only 同时使用。</translation>
+    </message>
+    <message>
+        <source>--where ends without a value. For any value, write FIELD:/./.</source>
+        <translation>--where 末尾缺少值。要匹配任意值，请写 FIELD:/./。</translation>
+    </message>
+    <message>
+        <source>--expect takes one file.</source>
+        <translation>--expect 只接受一个文件。</translation>
+    </message>
+    <message>
+        <source>--expect, --metrics and --targets need different files.</source>
+        <translation>--expect、--metrics 和 --targets 必须使用不同的文件。</translation>
+    </message>
+    <message>
+        <source>--min must be a whole number from 1 to %1. Use %2 for an absent service.</source>
+        <translation>--min 必须是 1 到 %1 的整数。对于不存在的服务，请使用 %2。</translation>
+    </message>
+    <message>
+        <source>Skipped %1 of the entries in %2, which are for another layout or namespace.</source>
+        <translation>已跳过 %2 中的 %1 个条目，它们属于其他布局或命名空间。</translation>
+    </message>
+    <message>
+        <source>Use either --path or --grpc, not both.</source>
+        <translation>--path 和 --grpc 不能同时使用。</translation>
+    </message>
+    <message>
+        <source>--output prometheus is only for status. watch has --metrics FILE.</source>
+        <translation>--output prometheus 仅用于 status。watch 请使用 --metrics FILE。</translation>
     </message>
 </context>
 <context>
@@ -1726,10 +1809,6 @@ With --layout all, the JSON object has the same fields as in list.</source>
         <translation>同时列出已通过或无法执行的检查。</translation>
     </message>
     <message>
-        <source>Output format: table, json, jsonl (one value per line), names, or names0 (NUL-terminated; omits unprintable names).</source>
-        <translation>输出格式：table、json、jsonl（每行一个值）、names 或 names0（以 NUL 结尾；省略不可打印的名称）。</translation>
-    </message>
-    <message>
         <source>Exit after TIME, such as 500ms, 30s, 1h30m or 1d (default unit: seconds).</source>
         <translation>经过 TIME 后退出，如 500ms、30s、1h30m 或 1d（默认单位：秒）。</translation>
     </message>
@@ -1854,10 +1933,6 @@ JSON 字段：layout、namespace、name、differences、a、b、fields 和 insta
         <translation>忽略此点分路径所指的字段；可重复使用。</translation>
     </message>
     <message>
-        <source>Nothing was found, a confirmation was declined, the event of --until did not occur, status, doctor or probe reported a problem, or diff found a difference.</source>
-        <translation>未找到任何内容、确认被拒绝、--until 的事件未发生、status、doctor 或 probe 报告了问题，或 diff 发现了差异。</translation>
-    </message>
-    <message>
         <source>First adds to the history what happened since the last recording, as far as etcd can replay it without delaying writes. Then prints one line per event, the oldest first, from all detected registries. Gaps are reported on stderr. The exit status is 1 if there is no event.
 JSON fields: those of watch, and revision. etcd stores no times, so time is null for an event that was not observed; earliest and latest then give its bounds, if known. Inside a gap, the revision of a departure is null too.</source>
         <translation>先在不延迟 etcd 写入的限度内，把自上次记录以来的事件补入历史记录，然后按从旧到新的顺序，为所有检测到的注册中心的每个事件输出一行。缺口在 stderr 上报告。没有事件时退出状态为 1。
@@ -1942,6 +2017,66 @@ JSON 字段：time、event、namespace、name、url、key 和 document。变更�
     <message>
         <source>SHELL is bash, zsh or fish. For zsh, save it as _etcd-registry in a folder of fpath. For bash: source &lt;(etcd-registry completion bash)</source>
         <translation>SHELL 为 bash、zsh 或 fish。zsh 请将输出保存为 fpath 某个目录中的 _etcd-registry。bash 请运行：source &lt;(etcd-registry completion bash)</translation>
+    </message>
+    <message>
+        <source>wait until a service has the wanted instances</source>
+        <translation>等待服务具有所需的实例</translation>
+    </message>
+    <message>
+        <source>Finds the service in any detected registry, even if neither exists yet, and continues through a failover. Without --for, there is no time limit.
+The exit status is 0 once the condition holds. At the time limit it is 1, or 3 if the cluster can&apos;t be read. It is 2 if NAME fits several services.
+JSON fields: name, met, matching, others and message.</source>
+        <translation>在所有检测到的注册中心中查找该服务，即使二者尚不存在；故障转移期间继续等待。不指定 --for 则没有时间限制。
+条件满足时退出状态为 0。超时为 1；若无法读取集群则为 3。NAME 对应多个服务时为 2。
+JSON 字段：name、met、matching、others 和 message。</translation>
+    </message>
+    <message>
+        <source>With --expect, a change in a service&apos;s state is an event too: down, degraded or healthy. Its JSON has time, event and the fields of status.</source>
+        <translation>使用 --expect 时，服务状态的变化也是事件：down、degraded 或 healthy。其 JSON 包含 time、event 以及 status 的字段。</translation>
+    </message>
+    <message>
+        <source>Nothing was found, a confirmation was declined, the event of --until did not occur, wait timed out, status, doctor or probe reported a problem, or diff found a difference.</source>
+        <translation>未找到任何内容，确认被拒绝，--until 的事件未发生，wait 超时，status、doctor 或 probe 报告了问题，或 diff 发现了差异。</translation>
+    </message>
+    <message>
+        <source>Call the gRPC health service; only serving counts as reachable. Adds the JSON field grpc: serving, not-serving, no-health-service, no-answer or null.</source>
+        <translation>调用 gRPC 健康检查服务；仅正在服务的实例视为可达。JSON 中增加 grpc 字段：serving、not-serving、no-health-service、no-answer 或 null。</translation>
+    </message>
+    <message>
+        <source>Output format: table, json, jsonl (one value per line), names, or names0 (NUL-terminated; omits unprintable names). status also has prometheus.</source>
+        <translation>输出格式：table、json、jsonl（每行一个值）、names 或 names0（以 NUL 结尾；省略不可打印的名称）。status 还支持 prometheus。</translation>
+    </message>
+    <message>
+        <source>Wait for N matching instances in traffic (default: 1).</source>
+        <translation>等待 N 个匹配且接收流量的实例（默认：1）。</translation>
+    </message>
+    <message>
+        <source>Count only instances that match the window&apos;s filter, such as version=2.1.0; may be repeated.</source>
+        <translation>只统计与窗口筛选语法匹配的实例，例如 version=2.1.0；可重复使用。</translation>
+    </message>
+    <message>
+        <source>Also wait until no other instance is registered, even a drained one.</source>
+        <translation>还要等到没有其他已注册的实例，包括已摘流的。</translation>
+    </message>
+    <message>
+        <source>Wait until no matching instance is registered, even a drained one.</source>
+        <translation>等到没有匹配的已注册实例，包括已摘流的。</translation>
+    </message>
+    <message>
+        <source>Print a file for --expect that has today&apos;s services and counts.</source>
+        <translation>输出供 --expect 使用的文件，包含当前的服务和实例数。</translation>
+    </message>
+    <message>
+        <source>Apply the expected services in FILE (default: the saved connection&apos;s file). Covers all detected registries.</source>
+        <translation>应用 FILE 中的预期服务（默认：已保存连接的文件）。涵盖所有检测到的注册中心。</translation>
+    </message>
+    <message>
+        <source>Keep Prometheus metrics of all detected registries in FILE, for a textfile collector.</source>
+        <translation>在 FILE 中持续更新所有检测到的注册中心的 Prometheus 指标，供 textfile 收集器使用。</translation>
+    </message>
+    <message>
+        <source>Keep the instances in traffic of all detected registries in FILE, for Prometheus&apos;s file_sd.</source>
+        <translation>在 FILE 中持续更新所有检测到的注册中心中接收流量的实例，供 Prometheus 的 file_sd 使用。</translation>
     </message>
 </context>
 <context>
@@ -2428,6 +2563,10 @@ JSON 字段：time、event、namespace、name、url、key 和 document。变更�
         <source>4001 if omitted, then 2379</source>
         <translation>省略时先尝试 4001，再尝试 2379</translation>
     </message>
+    <message>
+        <source>Kubernetes</source>
+        <translation>Kubernetes 集群</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ConnectionString</name>
@@ -2743,6 +2882,38 @@ JSON 字段：time、event、namespace、name、url、key 和 document。变更�
         <source>A closing quote is missing.</source>
         <translation>缺少右引号。</translation>
     </message>
+    <message>
+        <source>Unknown option %1: use kubecontext, kubenamespace and kubetarget.</source>
+        <translation>未知选项 %1：请使用 kubecontext、kubenamespace 和 kubetarget。</translation>
+    </message>
+    <message>
+        <source>Set kubecontext to a context in your kubeconfig. It can&apos;t begin with - or contain =.</source>
+        <translation>请将 kubecontext 设为 kubeconfig 中的上下文，不能以 - 开头或包含 =。</translation>
+    </message>
+    <message>
+        <source>Set kubenamespace to a Kubernetes namespace, such as default.</source>
+        <translation>请将 kubenamespace 设为 Kubernetes 命名空间，例如 default。</translation>
+    </message>
+    <message>
+        <source>Set kubetarget to a service or pod, such as svc/etcd or pod/etcd-0.</source>
+        <translation>请将 kubetarget 设为 Service 或 Pod，例如 svc/etcd 或 pod/etcd-0。</translation>
+    </message>
+    <message>
+        <source>With Kubernetes, write one host, such as etcd:2379, and no proxy, tunnel or refresh.</source>
+        <translation>使用 Kubernetes 时只能填写一个主机（例如 etcd:2379），且不能使用 proxy、tunnel 或 refresh。</translation>
+    </message>
+    <message>
+        <source>Connect through kubectl port-forward, in this context.</source>
+        <translation>在此上下文中通过 kubectl port-forward 连接。</translation>
+    </message>
+    <message>
+        <source>Kubernetes namespace. Required with kubecontext.</source>
+        <translation>Kubernetes 命名空间。使用 kubecontext 时必填。</translation>
+    </message>
+    <message>
+        <source>svc/NAME or pod/NAME. Required with kubecontext.</source>
+        <translation>svc/NAME 或 pod/NAME。使用 kubecontext 时必填。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ConnectionTest</name>
@@ -2829,6 +3000,10 @@ JSON 字段：time、event、namespace、name、url、key 和 document。变更�
     <message>
         <source>%1 of %2 available</source>
         <translation>%2 个中有 %1 个可用</translation>
+    </message>
+    <message>
+        <source>not needed with kubectl</source>
+        <translation>使用 kubectl 时无需解析</translation>
     </message>
 </context>
 <context>
@@ -4316,6 +4491,14 @@ JSON 字段：time、event、namespace、name、url、key 和 document。变更�
         <source>Unexpected response from %1%2. Check that the address is an etcd client URL.</source>
         <translation>%1 返回了意外的响应%2。请确认该地址是 etcd 的客户端 URL。</translation>
     </message>
+    <message>
+        <source>The authentication token is no longer valid on %1%2. If this persists, check that the cluster has a leader, and etcd&apos;s token settings.</source>
+        <translation>认证令牌在 %1 上已失效%2。如果问题持续，请检查集群是否有 Leader，以及 etcd 的令牌设置。</translation>
+    </message>
+    <message>
+        <source>Can&apos;t forward a port to %1%2. Check that kubectl port-forward works with this context, namespace, target and port.</source>
+        <translation>无法将端口转发到 %1%2。请检查 kubectl port-forward 能否使用此上下文、命名空间、目标和端口。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::EtcdctlVariables</name>
@@ -4365,6 +4548,41 @@ JSON 字段：time、event、namespace、name、url、key 和 document。变更�
     <message>
         <source>Registry</source>
         <translation>注册中心</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ExpectationsFile</name>
+    <message>
+        <source>%1: %2 could mean %3 or %4. Add layout, namespace or root.</source>
+        <translation>%1：%2 可能指 %3 或 %4。请添加 layout、namespace 或 root。</translation>
+    </message>
+    <message>
+        <source>invalid JSON: %1</source>
+        <translation>JSON 无效：%1</translation>
+    </message>
+    <message>
+        <source>this version of the format needs a newer release of the program</source>
+        <translation>此格式版本需要更新版本的程序</translation>
+    </message>
+    <message>
+        <source>expected a string</source>
+        <translation>应为字符串</translation>
+    </message>
+    <message>
+        <source>expected true or false</source>
+        <translation>应为 true 或 false</translation>
+    </message>
+    <message>
+        <source>an optional service has no minimum: remove min or optional</source>
+        <translation>可选服务没有最小实例数：请删除 min 或 optional</translation>
+    </message>
+    <message>
+        <source>root needs a layout other than native</source>
+        <translation>root 需要 native 以外的布局</translation>
+    </message>
+    <message>
+        <source>%1 is listed twice</source>
+        <translation>%1 重复列出</translation>
     </message>
 </context>
 <context>
@@ -6578,6 +6796,41 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::JsonReader</name>
+    <message>
+        <source>expected an object</source>
+        <translation>应为对象</translation>
+    </message>
+    <message>
+        <source>unknown field %1; expected one of %2</source>
+        <translation>未知字段 %1；应为 %2 之一</translation>
+    </message>
+    <message>
+        <source>duplicate field %1</source>
+        <translation>字段 %1 重复</translation>
+    </message>
+    <message>
+        <source>the required field %1 is missing</source>
+        <translation>缺少必填字段 %1</translation>
+    </message>
+    <message>
+        <source>expected a non-empty array</source>
+        <translation>应为非空数组</translation>
+    </message>
+    <message>
+        <source>expected a non-empty string</source>
+        <translation>应为非空字符串</translation>
+    </message>
+    <message>
+        <source>expected an integer from %1 to %2, without quotes or a decimal point</source>
+        <translation>应为 %1 到 %2 之间的整数，不带引号或小数点</translation>
+    </message>
+    <message>
+        <source>expected an integer from %1 to %2</source>
+        <translation>应为 %1 到 %2 之间的整数</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::KeyCommands</name>
     <message>
         <source>New key on %1</source>
@@ -7288,6 +7541,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Clients with the weighted selector crash if the active weights add up to 0 or less.</source>
         <translation>如果活动实例的权重之和小于或等于 0，使用加权选择器的客户端会崩溃。</translation>
+    </message>
+    <message>
+        <source>One invalid value stops clients from reading any server of that cluster.</source>
+        <translation>只要有一个值无效，客户端就无法读取该集群的任何服务器。</translation>
     </message>
 </context>
 <context>
@@ -8822,6 +9079,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Confirm it with etcdctl endpoint hashkv --cluster, then replace the member that has the wrong data.</source>
         <translation>请用 etcdctl endpoint hashkv --cluster 确认，然后替换数据有误的成员。</translation>
     </message>
+    <message>
+        <source>Check that kubectl port-forward works with this context, namespace, target and port.</source>
+        <translation>请检查 kubectl port-forward 能否使用此上下文、命名空间、目标和端口。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::NodeModel</name>
@@ -9384,6 +9645,34 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Not checked</source>
         <translation>未检查</translation>
     </message>
+    <message>
+        <source>invalid response</source>
+        <translation>响应无效</translation>
+    </message>
+    <message>
+        <source>the server reports %1</source>
+        <translation>服务器报告 %1</translation>
+    </message>
+    <message>
+        <source>%1 (checked from outside Kubernetes)</source>
+        <translation>%1（从 Kubernetes 集群外检查）</translation>
+    </message>
+    <message>
+        <source>Serving</source>
+        <translation>正在服务</translation>
+    </message>
+    <message>
+        <source>Not serving</source>
+        <translation>未提供服务</translation>
+    </message>
+    <message>
+        <source>No health service</source>
+        <translation>无健康检查服务</translation>
+    </message>
+    <message>
+        <source>No answer</source>
+        <translation>无响应</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ProbeDialog</name>
@@ -9434,6 +9723,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1 reachable, %2 not reachable, %3 not checked.</source>
         <translation>%1 个可达，%2 个不可达，%3 个未检查。</translation>
+    </message>
+    <message>
+        <source>Call the &amp;gRPC health service instead</source>
+        <translation>改为调用 gRPC 健康检查服务(&amp;G)</translation>
+    </message>
+    <message>
+        <source>%1 serving, %2 failed, %3 unknown.</source>
+        <translation>%1 个正在服务，%2 个失败，%3 个未知。</translation>
     </message>
 </context>
 <context>
@@ -9707,6 +10004,34 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>&amp;Keep editing</source>
         <translation>继续编辑(&amp;K)</translation>
     </message>
+    <message>
+        <source>Expected services fi&amp;le</source>
+        <translation>预期服务文件(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Kubernetes</source>
+        <translation>Kubernetes 集群</translation>
+    </message>
+    <message>
+        <source>Runs kubectl port-forward. Needs one host above.</source>
+        <translation>将运行 kubectl port-forward。请在上方填写一个主机。</translation>
+    </message>
+    <message>
+        <source>Ku&amp;beconfig context</source>
+        <translation>Kubeconfig 上下文(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>命名空间</translation>
+    </message>
+    <message>
+        <source>Service or po&amp;d</source>
+        <translation>Service 或 Pod(&amp;D)</translation>
+    </message>
+    <message>
+        <source>e.g. svc/etcd or pod/etcd-0</source>
+        <translation>例如 svc/etcd 或 pod/etcd-0</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ProfileList</name>
@@ -9792,6 +10117,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>No saved connection is named &quot;%1&quot;. It may have been renamed or removed.</source>
         <translation>没有名为“%1”的已保存连接。它可能已被重命名或移除。</translation>
+    </message>
+    <message>
+        <source>&quot;expect&quot; must be the path of a file</source>
+        <translation>&quot;expect&quot; 必须是文件路径</translation>
     </message>
 </context>
 <context>
@@ -10589,30 +10918,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>应为对象</translation>
     </message>
     <message>
-        <source>unknown field %1; expected one of %2</source>
-        <translation>未知字段 %1；应为 %2 之一</translation>
-    </message>
-    <message>
-        <source>duplicate field %1</source>
-        <translation>字段 %1 重复</translation>
-    </message>
-    <message>
-        <source>expected a non-empty array</source>
-        <translation>应为非空数组</translation>
-    </message>
-    <message>
-        <source>expected a non-empty string</source>
-        <translation>应为非空字符串</translation>
-    </message>
-    <message>
-        <source>expected an integer from %1 to %2, without quotes or a decimal point</source>
-        <translation>应为 %1 到 %2 之间的整数，不带引号或小数点</translation>
-    </message>
-    <message>
-        <source>expected an integer from %1 to %2</source>
-        <translation>应为 %1 到 %2 之间的整数</translation>
-    </message>
-    <message>
         <source>expected a number of seconds from %1 to %2</source>
         <translation>应为 %1 到 %2 之间的秒数</translation>
     </message>
@@ -11063,6 +11368,10 @@ If fewer instances receive traffic, the service is degraded.</source>
         <source>Op&amp;tional: may be absent</source>
         <translation>可选：可以不存在(&amp;T)</translation>
     </message>
+    <message>
+        <source>The connection&apos;s file of expected services sets this.</source>
+        <translation>此项由连接的预期服务文件设定。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ServiceModel</name>
@@ -11221,6 +11530,10 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>The past has not been read yet.</source>
         <translation>尚未读取历史。</translation>
+    </message>
+    <message>
+        <source>The expected services could not be loaded. %1</source>
+        <translation>无法加载预期服务。%1</translation>
     </message>
 </context>
 <context>
@@ -13052,6 +13365,30 @@ Production clusters always require confirmation.</source>
     <message>
         <source>no response in time</source>
         <translation>未及时响应</translation>
+    </message>
+    <message>
+        <source>the pod does not respond</source>
+        <translation>Pod 无响应</translation>
+    </message>
+    <message>
+        <source>not ready within %1 s</source>
+        <translation>%1 秒内未就绪</translation>
+    </message>
+    <message>
+        <source>the pod refuses connections for port %1</source>
+        <translation>Pod 拒绝端口 %1 的连接</translation>
+    </message>
+    <message>
+        <source>the service has no running pod</source>
+        <translation>该 Service 没有运行中的 Pod</translation>
+    </message>
+    <message>
+        <source>the port-forward leads to only one member</source>
+        <translation>端口转发只能到达一个成员</translation>
+    </message>
+    <message>
+        <source>exit status %1</source>
+        <translation>退出状态 %1</translation>
     </message>
 </context>
 </TS>
