@@ -939,6 +939,14 @@
         <source>No instance of %1 was seen. Check the name if you expected one.</source>
         <translation>未看到 %1 的任何实例。如果本应有实例，请检查名称。</translation>
     </message>
+    <message>
+        <source>matching</source>
+        <translation>匹配</translation>
+    </message>
+    <message>
+        <source>not matching</source>
+        <translation>不匹配</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::WatchCommand</name>
@@ -4803,6 +4811,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Check its log for crashes, and that its heartbeat interval is shorter than its TTL.</source>
         <translation>请检查其日志中是否有崩溃，以及心跳间隔是否短于 TTL。</translation>
     </message>
+    <message>
+        <source>Check the service&apos;s processes and hosts, and its entry in the file of expected services.</source>
+        <translation>请检查该服务的进程和主机，以及它在预期服务文件中的条目。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::HeldPanel</name>
@@ -5517,6 +5529,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>*** stands for a hidden secret. Search for another part.</source>
         <translation>*** 代表已隐藏的敏感信息。请搜索其他部分。</translation>
+    </message>
+    <message>
+        <source>&lt; and &gt; do not compare. Write field=value or field!=value.</source>
+        <translation>&lt; 和 &gt; 不用于比较。请写 field=value 或 field!=value。</translation>
     </message>
 </context>
 <context>

@@ -23,6 +23,9 @@ static QString serviceAdvice(const ServiceCounts &service)
                                       "a valid document and address.");
     if (service.reasons.testFlag(Reason::NoLeader))
         return HealthFindingsText::tr("Check why no member can take the leader key.");
+    if (service.expectation.isFromFile && service.expectation.minimum > 0)
+        return HealthFindingsText::tr("Check the service's processes and hosts, and its entry in "
+                                      "the file of expected services.");
     if (service.counts.downServices > 0)
         return HealthFindingsText::tr("Check the service's processes and hosts. Dismiss it if it "
                                       "was retired, or mark it as optional if it is a job.");

@@ -41,6 +41,8 @@ void TestWait::decides()
     QVERIFY2(f.run("wait pay --gone --where version:1|2") == 2
                  && f.printed.contains("alternatives"),
              f.printed);
+    QVERIFY2(f.run("wait pay --gone --where version<2") == 2 && f.printed.contains("compare"),
+             f.printed);
     QVERIFY2(f.run("wait pay --gone --only") == 2 && f.printed.contains("--gone"), f.printed);
 
     std::vector<std::unique_ptr<Cli>> closed;

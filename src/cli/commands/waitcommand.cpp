@@ -204,8 +204,9 @@ void WaitCommand::report(ExitStatus status)
             return m_options.condition.filter.matches(row) == m_options.condition.isGone;
         });
         for (const Rows listed = rows.mid(0, maxListed); const Row &row : listed)
-            notes += u"  %1  %2  %3"_s.arg(addressText(*row.instance), stateWord(row.state),
-                                           versionOf(*row.instance));
+            notes += u"  %1: %2  %3  %4"_s.arg(
+                m_options.condition.filter.matches(row) ? tr("matching") : tr("not matching"),
+                addressText(*row.instance), stateWord(row.state), versionOf(*row.instance));
         notes += m_session.registries().gaps() + m_session.registries().limits();
     } else if (!m_wasSeen) {
         notes += tr("No instance of %1 was seen. Check the name if you expected one.")

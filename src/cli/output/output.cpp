@@ -347,10 +347,10 @@ void tellProgress(qsizetype done, qsizetype all, const QString &activity)
 
 void showProgress(const QString &text)
 {
-    constexpr qsizetype maxLength = 79; // a wrapped line could not be replaced
+
     isProgressShown = isTerminal(stderr) && !text.isEmpty();
-    if (isTerminal(stderr))
-        writeError('\r' + plainText(text, maxLength).toUtf8() + "\x1b[K");
+    if (isTerminal(stderr)) // with wrapping off, as a wrapped line could not be replaced
+        writeError("\r\x1b[?7l" + plainLine(text).toUtf8() + "\x1b[K\x1b[?7h");
 }
 
 QString ask(const QString &question)

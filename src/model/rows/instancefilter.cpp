@@ -376,6 +376,8 @@ QString InstanceFilter::Term::hint(const Rows &rows) const
     if (isLiteral && word.contains(u'*'))
         return InstanceFilterText::tr(
             "* is not a wildcard. Leave it out, or write a regular expression such as /a.*b/.");
+    if (isLiteral && (word.contains(u'<') || word.contains(u'>')))
+        return InstanceFilterText::tr("< and > do not compare. Write field=value or field!=value.");
     if (word == "="_L1 || word == "=="_L1 || word == "!="_L1 || word == ":"_L1)
         return InstanceFilterText::tr("Write field:value without spaces.");
     const auto hasField = [this](const Row &row) { return !textOf(row).isNull(); };

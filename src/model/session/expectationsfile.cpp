@@ -102,6 +102,8 @@ private:
             fail(json, tr("an optional service has no minimum: remove min or optional"));
         if (!expectation.isOptional)
             expectation.minimum = std::max(expectation.minimum, 1);
+        if (entry.nameSpace)
+            entry.nameSpace = entry.nameSpace->split(u'/', Qt::SkipEmptyParts).join(u'/');
         if (!entry.layout.isEmpty()) {
             if (const Result<void> known = checkLayout({.layout = entry.layout}); !known)
                 fail(layout, known.error());
@@ -192,8 +194,8 @@ QByteArray ExpectationsFile::describe(QList<ServiceCounts> services,
                                 {u"layout"_s, Json::quoted(service.second)}};
             if (!hasOneRoot)
                 fields.append({u"root"_s, Json::quoted(place.first)});
-            if (places.size() > 1 || !place.second.isEmpty())
-                fields.append({u"namespace"_s, Json::quoted(place.second)});
+
+            fields.append({u"namespace"_s, Json::quoted(place.second)});
             fields += minimum == 0 ? Json::Field{u"optional"_s, "true"}
                                    : Json::Field{u"min"_s, QByteArray::number(minimum)};
             lines += "\n    " + plainJson(Json::object(fields));
