@@ -342,7 +342,8 @@ void tellProgress(qsizetype done, qsizetype all, const QString &activity)
     sinceLast.start();
     const QString text = (activity.isEmpty() ? activity : activity + u": "_s)
                          + CommandText::tr("%1 of %2").arg(done).arg(all);
-    showProgress(done < all ? text : QString());
+    isProgressShown = done < all;
+    writeError('\r' + text.toUtf8() + (done < all ? "" : "\r\x1b[K"));
 }
 
 void showProgress(const QString &text)
