@@ -88,6 +88,7 @@ static void checkValue(const QByteArray &value)
                          .modRevision = 5,
                          .lease = 6,
                          .hasTtl = true};
+    const QList<Event> expectedEvents{{.entry = expected}};
     for (const auto options : {QByteArray::Base64Encoding | QByteArray::KeepTrailingEquals,
                                QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals}) {
         const QByteArray kv = R"({"key":"c2VydmljZXMvd2ViLzE=","create_revision":"4",)"
@@ -100,7 +101,7 @@ static void checkValue(const QByteArray &value)
         const auto line = WatchV3::decode(R"({"result":{"header":{"cluster_id":"1"},"events":[)"
                                           R"({"kv":)"
                                           + kv + "}]}}");
-        HOLDS(line && line->events == QList<Event>{{.entry = expected}});
+        HOLDS(line && line->events == expectedEvents);
     }
     namespace V3 = ApiV3;
     const Message kv{{V3::KeyValue::key, expected.key.toUtf8()},
@@ -116,7 +117,6 @@ static void checkValue(const QByteArray &value)
     HOLDS(page && more && page->revision == 7 && page->entries == QList<Entry>{expected});
     const Message events{header, {V3::Watch::events, Message{{V3::Watch::eventKv, kv}}}};
     const auto told = WatchV3::decodeMessage(events.protobuf());
-    const QList<Event> expectedEvents{{.entry = expected}};
     HOLDS(told && told->events == expectedEvents);
 }
 

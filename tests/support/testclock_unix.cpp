@@ -151,7 +151,13 @@ extern "C" Q_DECL_EXPORT int clock_gettime(clockid_t clock, timespec *time) noex
     return 0;
 }
 
-extern "C" Q_DECL_EXPORT int gettimeofday(timeval *time, void * /*zone*/) noexcept
+#if __GLIBC_PREREQ(2, 31)
+using TimeZoneArgument = void *;
+#else
+using TimeZoneArgument = struct timezone *;
+#endif
+
+extern "C" Q_DECL_EXPORT int gettimeofday(timeval *time, TimeZoneArgument /*zone*/) noexcept
 {
     using namespace EtcdRegistry::TestClock;
     const nanoseconds value = now(CLOCK_REALTIME);

@@ -1,5 +1,6 @@
 if(ETCD_REGISTRY_GRPC)
     set(grpc CLASSES grpchealth grpcnodes SOURCES http2server.cpp http2server.h LIBRARIES nghttp2)
+    set_source_files_properties(http2server.cpp PROPERTIES INCLUDE_DIRECTORIES ${NGHTTP2_INCLUDE_DIR})
 endif()
 if(NOT WIN32)
     set(shells hostileshells) # runs bash, zsh and fish on a pseudo-terminal
