@@ -3,8 +3,8 @@
 # Builds every package of a release into an empty folder, with their checksums in SHA256SUMS:
 #   installer/release.sh [--linux] [--preset NAME] OUTPUT_DIR
 #   --linux   only the Debian packages and the Linux archive
-#   --preset  the CMake preset of the Linux programs; the default is release
-# Run it on the oldest supported Debian, whose glibc the archive then requires.
+#   --preset  the CMake preset of the Debian packages; the default is release
+# Run it on the oldest supported Debian. The archive needs micromamba.
 set -euo pipefail
 
 linux_only=false preset=release
@@ -33,7 +33,7 @@ cmake --preset "$preset" >/dev/null
 cmake --build --preset "$preset" --target etcd-registry-browser documentation
 cpack --config "build/$preset/CPackConfig.cmake" -B "$output" >/dev/null
 rm -r "$output/_CPack_Packages"
-installer/linux/archive.sh "build/$preset" "$output" >/dev/null
+installer/linux/archive.sh "$output"
 $linux_only || installer/windows/build.sh "$output"
 
 cd "$output"

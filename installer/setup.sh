@@ -49,8 +49,8 @@ for option in "$@"; do
     --valgrind) packages+=(valgrind) ;;
     --packaging)
         packages+=(
-            appstream debootstrap desktop-file-utils fonts-wqy-microhei git lintian
-            patchelf qt6-translations-l10n qt6-wayland weston xvfb
+            appstream debootstrap desktop-file-utils fonts-wqy-microhei git libsecret-tools
+            lintian patchelf weston xdotool xvfb
         )
         ;;
     --windows | --wine)

@@ -10,7 +10,7 @@ export SEED=${SEED-$RANDOM} # other runs use a fixed seed
 export SOAK_SEED=$SEED
 echo "SEED=$SEED"
 
-steps=(sanitizers fuzz stress etcds chaos packages windows tools chinese minimal trixie)
+steps=(sanitizers fuzz stress etcds chaos packages windows tools chinese minimal trixie qt)
 
 step_sanitizers() {
     tests/peers.sh
@@ -43,6 +43,7 @@ step_minimal() {
         return 1
     fi
 }
+step_qt() { tests/newestqt.sh; }
 step_trixie() { tests/debian.sh trixie || [ $? -eq 77 ]; } # 77: it has printed why it cannot run
 
 build() { # PRESET TARGET...

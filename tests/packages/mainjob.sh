@@ -4,7 +4,7 @@
 set -euo pipefail
 trap 'echo "FAILED: $BASH_COMMAND" >&2' ERR
 
-[ "$(id -u)" -ne 0 ]
+[ $EUID -ne 0 ]
 [[ $ETCD_REGISTRY == https://* ]]
 [[ $(etcd-registry list --layout kratos) == *payment* ]]
 
