@@ -69,7 +69,7 @@ private Q_SLOTS:
         row("scale", {{Tree, u"catalog: 20 instances"_s}});
         row("roll-out", {{Journal, u"orders .*version.*2\\.15\\.0\\b"_s}});
         row("crash-loop", {{Banner, u"search is restarting"_s}});
-        row("put-back", {{Tree, u"auth: 2 instances"_s}, {Journal, u"auth .* joined"_s}});
+        row("put-back", {{Journal, u"auth .* joined(.*\n)+.*auth .* left"_s}});
         row("fight", {{Journal, u"gateway .*1\\.28\\.0(.*\n)*.*gateway .*1\\.28\\.0"_s}});
         row("bad-entries",
             {{Tree,
