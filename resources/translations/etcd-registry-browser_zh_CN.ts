@@ -10048,6 +10048,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>e.g. svc/etcd or pod/etcd-0</source>
         <translation>例如 svc/etcd 或 pod/etcd-0</translation>
     </message>
+    <message>
+        <source>e.g. default</source>
+        <translation>例如 default</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ProfileList</name>

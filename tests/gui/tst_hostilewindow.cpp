@@ -189,7 +189,7 @@ void TestHostileWindow::documentIsBounded()
     DocumentView view;
     view.setDocument("{\"a\":\"" + QByteArray(5'000'000, 'x') + "\"}");
     QVERIFY(view.toPlainText().size() < 2'100'000);
-    QVERIFY(view.toPlainText().right(100).contains(QLocale().toString(5'000'000).chopped(2)));
+    QVERIFY(view.toPlainText().last(100).contains(QLocale().toString(5'000'000).chopped(2)));
     view.setDocument(instanceWithFields(100'000).document);
     QVERIFY(view.toPlainText().contains(u"field99999"_s));
     QVERIFY(view.document()->blockCount() <= 100'010);

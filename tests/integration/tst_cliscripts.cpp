@@ -802,7 +802,7 @@ void TestCliScripts::completes_data()
     row("--color always co", "completion copy-as");
     row("-e list:1 co", "completion copy-as");
     row("copy-as cu", "curl-v2 curl-v3");
-    row("help w", "watch weight");
+    row("help w", "wait watch weight");
     row("reg", "register");
     row("deregister --y", "--yes");
     row("leave --y", "--yes");

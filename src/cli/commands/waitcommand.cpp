@@ -200,7 +200,7 @@ void WaitCommand::report(ExitStatus status)
     if (!isMet) {
         notes += tr("Timed out. %1").arg(summary());
         Rows rows = m_rows; // those that keep the gate closed come first
-        std::ranges::stable_partition(rows, [this](const Row &row) {
+        std::stable_partition(rows.begin(), rows.end(), [this](const Row &row) {
             return m_options.condition.filter.matches(row) == m_options.condition.isGone;
         });
         for (const Rows listed = rows.mid(0, maxListed); const Row &row : listed)

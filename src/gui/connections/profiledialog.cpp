@@ -185,7 +185,7 @@ void ProfileDialog::addOptions()
     help->setHelp(tr("Runs kubectl port-forward. Needs one host above."));
     m_form->addRow(heading, help);
     addOption(tr("Ku&beconfig context"), &ConnectionString::kubeContext, tr("none"));
-    addOption(tr("Namespace"), &ConnectionString::kubeNamespace, tr("e.g. %1").arg("default"_L1));
+    addOption(tr("Namespace"), &ConnectionString::kubeNamespace, tr("e.g. default"));
     addOption(tr("Service or po&d"), &ConnectionString::kubeTarget,
               tr("e.g. svc/etcd or pod/etcd-0"));
 }
