@@ -34,6 +34,7 @@ ColumnFitter::ColumnFitter(TableView &table, std::vector<Yielding> yielding, std
     connect(table.model(), &QAbstractItemModel::rowsRemoved, this, later);
     connect(table.model(), &QAbstractItemModel::layoutChanged, this, later);
     connect(table.model(), &QAbstractItemModel::dataChanged, this, later);
+    connect(table.model(), &QAbstractItemModel::headerDataChanged, this, later);
     connect(table.verticalScrollBar(), &QScrollBar::valueChanged, this, later);
 }
 
@@ -62,7 +63,9 @@ void ColumnFitter::grow()
     for (auto &[column, widest] : m_contents) {
         if (!view.isVisible() || m_table.isColumnHidden(column))
             continue;
-        const int width = std::min(view.sizeHintForColumn(column), Measures::characters(70));
+        const int width =
+            std::max(std::min(view.sizeHintForColumn(column), Measures::characters(70)),
+                     m_table.header()->sectionSizeHint(column));
         if (width / m_unit <= widest)
             continue;
         widest = width / m_unit;
