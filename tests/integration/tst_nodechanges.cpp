@@ -75,7 +75,7 @@ void TestNodeChanges::followsQuickReplacements()
     QVERIFY2(etcd.start(), qPrintable(etcd.error()));
     Registry registry(
         *ConnectionString::parse(etcd.connectionString(u"/failover?refresh=true&api=v3&ttl=60"_s)));
-    QVERIFY(await(registry.join({.name = u"web"_s, .nameSpace = u"failover"_s})));
+    QVERIFY(await(registry.join(registry.makeService(u"web"_s))));
     QTest::qWait(1500);
     for (int member = 0; member < 3; ++member) {
         QVERIFY(etcd.replace(member));

@@ -21,6 +21,7 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
 
 namespace PortForwardTests {
 
@@ -43,10 +44,12 @@ private Q_SLOTS:
     {
         QVERIFY(forwardTo(0));
         {
-            Registry registry(*ConnectionString::parse(connection() + "&ttl=60&heartbeat=1"_L1));
+            Registry registry(*ConnectionString::parse(connection()));
             Seen seen(connection());
             QVERIFY(seen.start());
-            const auto joined = await(registry.join({.name = u"web"_s, .port = 80}));
+            // Two hangs in a row last about as long as the default TTL.
+            const auto joined =
+                await(registry.join({.name = u"web"_s, .port = 80, .ttl = 60s, .heartbeat = 1s}));
             QVERIFY2(joined, qPrintable(joined ? QString() : joined.error().message()));
             QVERIFY(lastRun().endsWith(" port-forward|--context=arn:a/b "
                                        "c|--namespace=infra|--address=127.0.0.1|--pod-running-"
@@ -75,8 +78,8 @@ private Q_SLOTS:
                         && seen.status.error->message().contains("no such pod"_L1));
             QVERIFY(forwardTo(0));
             QVERIFY(recovers(u"services/failed/1"_s));
-            QVERIFY(std::ranges::none_of(seen.changes,
-                                         [](const Change &each) { return isGone(each.kind); }));
+            for (const Change &each : std::as_const(seen.changes))
+                QVERIFY2(!isGone(each.kind), qPrintable(each.live.instance->key));
             QVERIFY(await(registry.leaveAll()));
         }
         QTRY_VERIFY(!isRunning(kubectl()));
