@@ -287,6 +287,7 @@ void TestConnectionString::bad_data()
     row("a?kubecontext=c&kubenamespace=n&kubetarget=--help", "Set kubetarget");
     row("a?kubecontext=c&kubenamespace=n&kubetarget=pod/a%20-v", "Set kubetarget");
     row("a?kube-context=c", "Unknown option");
+    row("a?kubecontext=c&kubenamespace=n&kubetarget=svc/e&kubeconfig=f", "Unknown option");
     row("a,b?kubecontext=c&kubenamespace=n&kubetarget=svc/e", "one host");
     row("a?kubecontext=c&kubenamespace=n&kubetarget=svc/e&tunnel=b", "one host");
     row("a?tunnel=b%20c", "must be an ssh destination");
@@ -444,6 +445,7 @@ void TestConnectionString::warnings_data()
     QTest::addColumn<QString>("text");
     QTest::addColumn<QStringList>("words"); // one of each warning
     QTest::newRow("unknown") << u"a?colour=red&x"_s << QStringList{u"colour"_s, u"x"_s};
+    QTest::newRow("ignored by 1.0.0") << u"a?kubeconfig=f"_s << QStringList{u"kubeconfig"_s};
     QTest::newRow("wrong case") << u"a?Refresh=true"_s << QStringList{u"Refresh"_s};
     QTest::newRow("cache") << u"a?cache=big"_s << QStringList{u"cache"_s};
     QTest::newRow("key") << u"a/services/shop"_s << QStringList{u"write /shop after"_s};

@@ -243,14 +243,17 @@ private:
         m_result.kubeContext = m_options.take(u"kubecontext"_s);
         m_result.kubeNamespace = m_options.take(u"kubenamespace"_s);
         m_result.kubeTarget = m_options.take(u"kubetarget"_s).replace("service/"_L1, "svc/"_L1);
-        static const QRegularExpression misspelt(u"^(kube|k8s)"_s,
-                                                 QRegularExpression::CaseInsensitiveOption);
+        const bool isUsed = m_options.size() != unread;
+        // Ignoring these could lead to another cluster.
+        const QRegularExpression misspelt(
+            isUsed ? u"^(kube|k8s)"_s : u"^(kube(rnetes)?|k8s)[-_.]?(context|namespace|target)$"_s,
+            QRegularExpression::CaseInsensitiveOption);
         if (const QStringList unknown =
                 QStringList(m_unknown.keyBegin(), m_unknown.keyEnd()).filter(misspelt);
             !unknown.isEmpty())
             return fail(tr("Unknown option %1: use kubecontext, kubenamespace and kubetarget.")
                             .arg(unknown.first()));
-        if (m_options.size() == unread)
+        if (!isUsed)
             return true;
         // Before it parses its arguments, kubectl searches them for texts such as "--kuberc=".
         static const QRegularExpression context(uR"(^(?!-)[^=\p{C}]+\z)"_s);
