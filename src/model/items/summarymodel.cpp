@@ -170,7 +170,7 @@ QString SummaryModel::spokenRow(int row) const
         .join(u", ");
 }
 
-QList<SummaryModel::ColumnSpec> SummaryModel::columns(const SummaryModel *model, bool areHosts)
+QList<SummaryModel::ColumnSpec> SummaryModel::columns(SummaryModel *model, bool areHosts)
 {
     using Item = const Summary &;
     const auto name = [](Item each) {

@@ -38,7 +38,7 @@ public:
     void sort(int, Qt::SortOrder) override {} ///< summarize() sorts, in another thread
 
 private:
-    static QList<ColumnSpec> columns(const SummaryModel *model, bool areHosts);
+    static QList<ColumnSpec> columns(SummaryModel *model, bool areHosts);
     QString spokenRow(int row) const override;
     void updateTitles();
     QString statusText(const Summary &summary) const;

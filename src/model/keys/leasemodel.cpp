@@ -243,7 +243,7 @@ QString LeaseModel::spokenRow(int row) const
     return tr("Lease %1, remaining: %2, %3").arg(leaseIdText(id), remainingText(id), usedBy(id));
 }
 
-QList<LeaseModel::ColumnSpec> LeaseModel::columns(const LeaseModel *model)
+QList<LeaseModel::ColumnSpec> LeaseModel::columns(LeaseModel *model)
 {
     using Lease = const LeaseDetails &;
     const auto ifRead = [model](auto get) {

@@ -55,7 +55,7 @@ private:
     QString usedBy(qint64 id) const;
     QString remainingText(qint64 id) const;
     QString spokenRow(int row) const override;
-    static QList<ColumnSpec> columns(const LeaseModel *model);
+    static QList<ColumnSpec> columns(LeaseModel *model);
 
     ClusterKeys &m_keys;
     LeaseReader m_reader;
