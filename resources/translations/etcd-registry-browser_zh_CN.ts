@@ -4592,6 +4592,10 @@ JSON 字段：name、met、matching、others 和 message。</translation>
         <source>%1 is listed twice</source>
         <translation>%1 重复列出</translation>
     </message>
+    <message>
+        <source>These expected services are absent, or in a hidden or unreadable registry: %1.</source>
+        <translation>这些预期服务不存在，或位于已隐藏或无法读取的注册中心：%1。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::FilterField</name>

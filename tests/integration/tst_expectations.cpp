@@ -26,6 +26,7 @@ private Q_SLOTS:
     void printsAmbiguousNames();
     void followsTheSavedConnection();
     void watchReloads();
+    void reportsWhatAHiddenRegistryMayHold();
 };
 
 static bool expectServices(const CommandFixture &f, QByteArray entries)
@@ -154,8 +155,30 @@ void TestExpectations::watchReloads()
     QVERIFY2(imported && imported->records.size() == 1, output);
 }
 
+void TestExpectations::reportsWhatAHiddenRegistryMayHold()
+{
+    CommandFixture f;
+    QVERIFY2(f.etcd.start(), qPrintable(f.etcd.error()));
+    QVERIFY(f.putService("pay", 1)
+            && expectServices(f, "{'name':'pay'},{'name':'never'},{'name':'job','optional':true}"));
+    Session session(*ConnectionString::parse(f.etcd.connectionString(u"?api=v3"_s)));
+    session.setExpectations({f.data.filePath(u"e.json"_s), session.connection()});
+    session.start();
+    QTRY_COMPARE(session.counts().downServices, 1);
+
+    const RegistryId other(Api::V3, u"go-zero"_s, {});
+    session.registries().setShown(other, true);
+    QTRY_VERIFY(session.isComplete());
+    session.registries().setShown(other, false);
+    QTRY_VERIFY(session.errors().value(0).endsWith("hidden or unreadable registry: never."_L1));
+    session.registries().setShown(other, true);
+    QTRY_COMPARE(session.errors(), QStringList());
+    QTRY_COMPARE(session.counts().downServices, 1);
+}
+
 QTEST_GUILESS_MAIN(TestExpectations)
 
 } // namespace ExpectationsTests
 
+#include "model/session/session.h"
 #include "tst_expectations.moc"

@@ -50,6 +50,7 @@ ResolvedExpectations resolveExpectations(const ExpectedServices &entries,
         add({id});
 
     ResolvedExpectations resolved;
+    QStringList unchecked;
     for (const ExpectedService &entry : entries) {
         const auto fits = [&](const Candidate &each) {
             return entry.fits(each.id.registry)
@@ -62,8 +63,12 @@ ResolvedExpectations resolveExpectations(const ExpectedServices &entries,
         std::erase_if(byName[entry.name], fits);
         if (std::ranges::any_of(found, &Candidate::isRegistered))
             std::erase_if(found, std::not_fn(&Candidate::isRegistered));
-        if (found.empty() && !entry.home.isNull() && !entry.expectation.isOptional)
-            found.push_back({{entry.home, entry.nameSpace.value_or(entry.scope), entry.name}});
+        if (found.empty() && !entry.expectation.isOptional) {
+            if (entry.home.isNull())
+                unchecked += entry.name;
+            else
+                found.push_back({{entry.home, entry.nameSpace.value_or(entry.scope), entry.name}});
+        }
 
         for (const Candidate &each : found) {
             Expectation share = entry.expectation;
@@ -87,6 +92,12 @@ ResolvedExpectations resolveExpectations(const ExpectedServices &entries,
                 .arg(entry.position, plainLine(entry.name), titles.service(found.front().id),
                      titles.service(other->id));
     }
+    if (!unchecked.isEmpty())
+        resolved.ambiguities +=
+            QCoreApplication::translate(
+                "EtcdRegistry::ExpectationsFile",
+                "These expected services are absent, or in a hidden or unreadable registry: %1.")
+                .arg(plainLine(unchecked.join(u", ")));
     return resolved;
 }
 

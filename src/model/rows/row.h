@@ -101,7 +101,7 @@ struct RowsUpdate
     StateCounts counts;
     QList<Cause> causes;      ///< the worst first
     QList<ServiceId> dormant; ///< optional services that are absent, and no longer shown
-    QStringList ambiguities;  ///< a sentence for each expected name that fits several services
+    QStringList ambiguities;  ///< sentences about expected names that could not be resolved
 };
 using RowsUpdatePtr = std::shared_ptr<const RowsUpdate>;
 
