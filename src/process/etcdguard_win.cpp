@@ -35,7 +35,7 @@ EtcdGuard::EtcdGuard(const QString &program, const QStringList &arguments,
     m_process.setProcessEnvironment(environment);
     m_process.setProcessChannelMode(QProcess::MergedChannels);
     m_process.setStandardOutputFile(folder + u"/etcd.log"_s, QIODevice::Append);
-    Platform::makeHelper(m_process);
+    Platform::makeHelper(m_process, Platform::Helper::Detached);
     connect(&m_process, &QProcess::started, this, [this] {
         m_pid = m_process.processId();
         Q_EMIT started(m_pid);
