@@ -153,7 +153,7 @@ check_window() {
     ! wine "$cli" --profile '生产 Shop' list &>/dev/null </dev/null || fail "no password is needed"
 
     drive "$gui" --profile '生产 Shop'
-    focus '^Connect - '
+    focus '^Sign in - '
     xdotool type "$password"
     xdotool key alt+k
     sleep 1
@@ -188,7 +188,7 @@ check_window_log_off() {
     focus '(Shop|127.0.0.1).*etcd registry browser'
     sleep 3
     xdotool key ctrl+j
-    focus ' - etcd registry browser' # a dialog
+    focus '^Join'
     xdotool type from-window
     sleep 1
     picture join
