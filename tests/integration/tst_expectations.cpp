@@ -2,6 +2,7 @@
 #include "commandfixture.h"
 #include "model/base/savefile.h"
 #include "model/connections/profiles.h"
+#include "model/session/session.h"
 #include "model/transfer/importrecords.h"
 #include "testmain.h"
 #include "waiting.h"
@@ -180,5 +181,4 @@ QTEST_GUILESS_MAIN(TestExpectations)
 
 } // namespace ExpectationsTests
 
-#include "model/session/session.h"
 #include "tst_expectations.moc"
