@@ -97,7 +97,7 @@ void TestDnsPeer::survivesWhatWeWrite()
         join.cli.terminate();
         QCOMPARE(join.cli.end().status(), join.joined ? 0 : 2);
     }
-    QCOMPARE(accepted, 11);
+    QCOMPARE(accepted, 10);
 }
 
 void TestDnsPeer::drainsUnderLoad()
@@ -120,6 +120,8 @@ void TestDnsPeer::drainsUnderLoad()
 
 void TestDnsPeer::healthyHasNoFinding()
 {
+    // Its only address has left in resolvesWhatWeJoin(), which is an outage.
+    QVERIFY(m_etcd.put(Api::V3, u"/skydns/test/six"_s, R"({"host":"::1"})"));
     QCOMPARE(findingsInTwoMinutes(u"skydns"_s), QByteArray());
 }
 
