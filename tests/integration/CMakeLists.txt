@@ -81,6 +81,7 @@ etcd_registry_tests(integration
         restore
         sharedstore
         replay
+        textrecords
 )
 if(ETCD_REGISTRY_SANITIZE)
     target_compile_definitions(integration_tests PRIVATE ETCD_REGISTRY_SANITIZED)

@@ -387,8 +387,7 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
     for (auto &[id, service] : m_services) {
         if (!m_listed.contains(id.registry))
             continue;
-        if (clock.now >= service.review.validUntil
-            || (m_isDirty && !service.review.hasKeys && hasSharedKeys(id.registry)))
+        if (clock.now >= service.review.validUntil || (m_isDirty && service.review.dependsOnOthers))
             review(id, service, clock);
         clock.nextChange = std::min(clock.nextChange, service.review.validUntil);
         if (service.review.replacedKeys.isEmpty())

@@ -6,6 +6,8 @@
 #include "layout/usability.h"
 #include "layout/valuerules.h"
 
+#include <QRegularExpression>
+
 namespace EtcdRegistry {
 
 namespace {
@@ -26,6 +28,42 @@ bool isServedElsewhere(const ServiceId &id, const Rows &rows)
                              && hasName(*row.instance, name);
                   });
               });
+}
+
+bool isTextRecord(const PackedInstance &instance)
+{
+    if (!instance.view(PackedInstance::Hostname).isEmpty() || !isInTraffic(instance))
+        return false;
+    const LayoutDescription *layout = descriptionOf(instance.registry);
+    return layout && layout->dns && !hasUsableAddress(instance);
+}
+
+bool hasOnlyTextRecords(std::span<const Row> rows)
+{
+    return std::ranges::all_of(rows, [](const Row &row) { return isTextRecord(*row.instance); });
+}
+
+/// external-dns writes such a TXT record for each name that it manages.
+bool hasOwnershipRecord(std::span<const Row> rows)
+{
+    return std::ranges::any_of(rows, [](const Row &row) {
+        return row.instance->documentView().contains("heritage=external-dns");
+    });
+}
+
+/// An ownership record implies an address, unless it is that of another name. Its own name then has
+/// the record type, as in a-web.example.com, or a prefix that the operator chose.
+void reviewTextRecords(ServiceReview &review, const ServiceId &id, const Rows &rows)
+{
+    static const QRegularExpression recordType(
+        QStringLiteral(R"((^|[._-])(a|aaaa|cname|mx|ns|ptr|srv|txt)-)"));
+    review.isTextOnly =
+        !hasOwnershipRecord(rowsOfService(rows, id)) || id.name.contains(recordType);
+    review.dependsOnOthers = !review.isTextOnly;
+    for (qsizetype prefix = 1; prefix < id.name.size() && !review.isTextOnly; ++prefix) {
+        const auto owned = rowsOfService(rows, {id.registry, id.nameSpace, id.name.sliced(prefix)});
+        review.isTextOnly = !hasOnlyTextRecords(owned) && !hasOwnershipRecord(owned);
+    }
 }
 
 void reviewLayoutRules(ServiceReview &review, RegistryId registry, std::span<const Row> rows)
@@ -68,7 +106,7 @@ bool judgeAbsence(ServiceCounts &service, const ServiceReview &review,
     };
     const bool hasCrashed =
         std::ranges::any_of(service.missing, isRecent) && (last.hasFailed() || !review.trace.isJob);
-    if (review.hasKeys && !hasCrashed)
+    if (review.hasKeys && !review.isTextOnly && !hasCrashed)
         return false;
     const bool isOld = explanation.old.contains(last.instance.get());
     if (review.trace.isJob || service.expectation.isOptional || isOld) {
@@ -145,11 +183,15 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
             all.push_back(runningProcess(row, past, clock.now));
     }
     reviewLayoutRules(review, id.registry, own);
+    review.dependsOnOthers = !review.hasKeys && hasSharedKeys(id.registry);
+    if (!own.empty() && hasOnlyTextRecords(own))
+        reviewTextRecords(review, id, rows);
     const bool hasMoved = own.empty() && isServedElsewhere(id, rows);
     for (const Lifetime &each : past.departures) {
         const PackedInstance &instance = *each.instance;
         const auto isItsRow = [&](const Row &row) { return isSameRow(*row.instance, instance); };
-        if (hasMoved || isIdleNode(instance) || (!instance.isDrained && !isInTraffic(instance))
+        if (hasMoved || isIdleNode(instance) || isTextRecord(instance)
+            || (!instance.isDrained && !isInTraffic(instance))
             || (drainedKeys.contains(instance.createRevision)
                 && std::ranges::any_of(own, isItsRow)))
             continue;
@@ -224,8 +266,10 @@ bool judgeService(ServiceCounts &service, const ServiceReview &review,
     service.lost = mayRestart ? 0 : int(service.missing.size()) + review.lifeless + old;
     service.expected = minimum > 0 ? minimum : service.inTraffic + counts[Drained] + service.lost;
 
+    const bool needsAddress = !review.isTextOnly || minimum > 0 || !service.missing.isEmpty();
     reasons.setFlag(Reason::Unusable,
-                    review.lacksWeight || (service.inTraffic == 0 && counts.total() > 0));
+                    review.lacksWeight
+                        || (needsAddress && service.inTraffic == 0 && counts.total() > 0));
     reasons.setFlag(Reason::Absent, minimum > 0 && counts.total() == 0 && !reasons && !mayRestart);
     counts.downServices = !reasons ? 0 : 1;
     if (counts.downServices == 0 && !mayRestart) {

@@ -19,6 +19,8 @@ struct ServiceReview
     int testProcesses = 0;        ///< ours, which neither cause an outage nor end one
     int lifeless = 0;             ///< see lacksSignOfLife()
     bool hasKeys = false;         ///< other than ours
+    bool isTextOnly = false;      ///< a DNS name whose records imply no address
+    bool dependsOnOthers = false; ///< outdated when the rows of any service change
     bool lacksWeight = false;
     bool lacksLeader = false;
     std::optional<Cause> restarts{};

@@ -177,7 +177,9 @@ QByteArray ExpectationsFile::describe(QList<ServiceCounts> services,
     using Pair = std::pair<QString, QString>;
     std::map<Pair, std::map<Pair, int>> minimums;
     for (const ServiceCounts &each : std::as_const(services)) {
-        const int minimum = each.isFinished || each.expectation.isOptional ? 0
+        const bool isTextOnly =
+            each.inTraffic == 0 && each.counts.total() > 0 && each.counts.downServices == 0;
+        const int minimum = each.isFinished || isTextOnly || each.expectation.isOptional ? 0
                             : each.expectation.minimum > 0 ? each.expectation.minimum
                                                            : std::max(each.inTraffic, 1);
         for (const QStringList names = namesOf(each.id()); const QString &name : names) {
