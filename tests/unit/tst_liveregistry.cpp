@@ -452,7 +452,7 @@ void TestLiveRegistry::saysWhyItCanNotConnect()
     node.set(version, FakeServer::reply(200, R"({"etcdserver":"3.4.23"})"));
     node.set(rangeV3,
              FakeServer::reply(403, R"({"code":7,"message":"etcdserver: permission denied"})"));
-    QTRY_COMPARE(listener.status.error->code, Error::Code::PermissionDenied);
+    QTRY_COMPARE(listener.status.error.value_or(Error{}).code, Error::Code::PermissionDenied);
     QCOMPARE(listener.status.freshness, Freshness::Connecting);
     QVERIFY(listener.events.isEmpty());
     node.hasV3(10, one);
