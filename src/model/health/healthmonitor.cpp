@@ -74,8 +74,12 @@ void HealthMonitor::record(const Change &change, const Stamp &when, qint64 lastS
         return;
     const Instance &instance = *change.live.instance;
     const bool isRenamed = change.before && change.before->service != instance.service;
-    if (isGone(change.kind) || isRenamed) {
-        Instance last = isRenamed ? *change.before : instance;
+    const bool isReplaced =
+        isRenamed
+        || (change.before && !change.before->hostname.isEmpty() && instance.hostname.isEmpty()
+            && isTextRecord(*PackedInstancePtr(instance)));
+    if (isGone(change.kind) || isReplaced) {
+        Instance last = isReplaced ? *change.before : instance;
         last.expires.reset();
         last.cutShort = {};
         ServicePast &past = touch(ServiceId::of(last)).past;

@@ -30,14 +30,6 @@ bool isServedElsewhere(const ServiceId &id, const Rows &rows)
               });
 }
 
-bool isTextRecord(const PackedInstance &instance)
-{
-    if (!instance.view(PackedInstance::Hostname).isEmpty() || !isInTraffic(instance))
-        return false;
-    const LayoutDescription *layout = descriptionOf(instance.registry);
-    return layout && layout->dns && !hasUsableAddress(instance);
-}
-
 bool hasOnlyTextRecords(std::span<const Row> rows)
 {
     return std::ranges::all_of(rows, [](const Row &row) { return isTextRecord(*row.instance); });
@@ -109,7 +101,7 @@ bool judgeAbsence(ServiceCounts &service, const ServiceReview &review,
     if (review.hasKeys && !review.isTextOnly && !hasCrashed)
         return false;
     const bool isOld = explanation.old.contains(last.instance.get());
-    if (review.trace.isJob || service.expectation.isOptional || isOld) {
+    if (service.expectation.isOptional || (!review.isTextOnly && (review.trace.isJob || isOld))) {
         service.missing.clear();
         service.isFinished = service.counts.total() == 0 && service.expectation.minimum == 0
                              && clock.isWithin(last.ended.latest, HealthRules::finishedShown);
@@ -143,6 +135,14 @@ bool hasSharedKeys(RegistryId registry)
 {
     const LayoutDescription *layout = descriptionOf(registry);
     return layout && layout->servicesField >= 0;
+}
+
+bool isTextRecord(const PackedInstance &instance)
+{
+    if (!instance.view(PackedInstance::Hostname).isEmpty() || !isInTraffic(instance))
+        return false;
+    const LayoutDescription *layout = descriptionOf(instance.registry);
+    return layout && layout->dns && !hasUsableAddress(instance);
 }
 
 bool isServing(const PackedInstance &instance)

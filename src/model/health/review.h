@@ -32,6 +32,8 @@ struct ServiceReview
 bool hasSharedKeys(RegistryId registry);
 /// Whether clients can decode and dial it, and it is neither drained nor without its sign of life.
 bool isServing(const PackedInstance &instance);
+/// Whether it is a DNS record with text and no address, and so not a process.
+bool isTextRecord(const PackedInstance &instance);
 
 std::span<const Row> rowsOfService(const Rows &rows, const ServiceId &id);
 

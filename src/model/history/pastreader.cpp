@@ -3,6 +3,7 @@
 
 #include "etcd/gatewayjson.h"
 #include "layout/layouts.h"
+#include "model/health/review.h"
 #include "model/health/rules.h"
 #include "model/history/historyreader.h"
 #include "model/history/journaltable.h"
@@ -53,6 +54,32 @@ static Lifetime storedDeparture(Database &database, const Feed &feed,
     return gone;
 }
 
+/// An address has also left if its DNS record was overwritten with a TXT record.
+static void addOverwrittenAddresses(RegistryPast &past, Database &database, const Feed &feed,
+                                    const QHash<qint64, ServiceId> &services)
+{
+    QSet<QByteArray> found;
+    for (auto row = database.query(
+             "SELECT new.key, new.value, new.created, new.revision, new.lease, old.ending, "
+             "old.ended, old.until, old.id, old.service FROM versions old INDEXED BY "
+             "versions_by_end CROSS JOIN versions new INDEXED BY versions_by_key WHERE old.feed = "
+             "? AND old.until > ? AND old.until < ? AND old.ending < 3 AND new.hash = old.hash AND "
+             "new.revision = (SELECT max(revision) FROM versions WHERE hash = old.hash) AND "
+             "new.key = old.key ORDER BY old.until DESC LIMIT ?",
+             {feed.id, past.firstRevision, openEnd, maxPastKeys});
+         row.next();) {
+        if (found.contains(row.bytes(0)) || !services.contains(row.integer(9))
+            || !isTextRecord(*PackedInstancePtr(*storedEnding(feed, row).instance)))
+            continue;
+        Lifetime gone = storedDeparture(database, feed, {}, row.integer(8));
+        if (!gone.instance || isTextRecord(*gone.instance))
+            continue;
+        gone.exit = Exit::Clean;
+        past.services[services[row.integer(9)]].departures += gone;
+        found.insert(row.bytes(0));
+    }
+}
+
 static RegistryPast readRegistryPast(Database &database, const Feed &feed,
                                      const QHash<qint64, ServiceId> &services, EpochMs since)
 {
@@ -101,6 +128,8 @@ static RegistryPast readRegistryPast(Database &database, const Feed &feed,
             known.lastChange = std::ranges::max(
                 known.lastChange, known.departures.constLast().ended, {}, &Stamp::revision);
     }
+    if (const LayoutDescription *layout = descriptionOf(past.registry); layout && layout->dns)
+        addOverwrittenAddresses(past, database, feed, services);
     return past;
 }
 
