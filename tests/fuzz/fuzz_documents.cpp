@@ -2,6 +2,7 @@
 #include "fuzz.h"
 
 #include "base/json.h"
+#include "base/secrets.h"
 #include "layout/nativelayout.h"
 #include "layout/snapshot.h"
 
@@ -86,7 +87,7 @@ static void checkService(const Service &service)
         HOLDS(instance.service == service.name);
         HOLDS(nativeLayout().prefix(instance.nameSpace)
               == nativeLayout().prefix(service.nameSpace));
-        HOLDS(instance.hostname == service.hostname);
+        HOLDS(instance.hostname == withoutLogin(service.hostname));
         HOLDS(!instance.host.isEmpty() && !instance.url.isEmpty());
         HOLDS(instance.document == record->value && instance.key == record->key);
     }
