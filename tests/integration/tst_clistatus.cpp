@@ -127,7 +127,8 @@ void TestCliStatus::doctorNamesWhatItSkips()
 
 void TestCliStatus::reportsALateInstance()
 {
-    QVERIFY(m_cluster.stopInstance(perLayout) && m_cluster.restartInstance(perLayout, 40s));
+    // Three commands must see it between its missed heartbeat and its expiry.
+    QVERIFY(m_cluster.stopInstance(perLayout) && m_cluster.restartInstance(perLayout, 80s));
     m_cluster.crashInstance(perLayout);
     QCOMPARE(run(u"watch --layout all --until late --json"_s), 0);
     const QJsonObject event = QJsonDocument::fromJson(m_output).object();

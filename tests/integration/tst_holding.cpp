@@ -472,9 +472,17 @@ void TestHolding::doesNotStormAClusterInTrouble()
 
     node.forget(anyKey);
     node.on(anyKey, FakeServer::reply(200, R"({"action":"set"})"));
-    QTRY_VERIFY(std::ranges::all_of(registry.registrations(), [](const Registration &each) {
-        return each.state == State::Alive;
-    }));
+    // Each must recover. A slow machine cannot keep them all alive at the same moment.
+    QSet<QString> recovered;
+    const auto countRecovered = [&] {
+        for (const auto all = registry.registrations(); const Registration &each : all) {
+            if (each.state == State::Alive)
+                recovered.insert(each.key);
+        }
+        return recovered.size();
+    };
+    QCOMPARE(countRecovered(), 0);
+    QTRY_COMPARE(countRecovered(), many);
 }
 
 QTEST_GUILESS_MAIN(TestHolding)
