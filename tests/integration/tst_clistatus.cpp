@@ -128,10 +128,14 @@ void TestCliStatus::doctorNamesWhatItSkips()
 void TestCliStatus::reportsALateInstance()
 {
     // Three commands must see it between its missed heartbeat and its expiry.
-    QVERIFY(m_cluster.stopInstance(perLayout) && m_cluster.restartInstance(perLayout, 80s));
+    constexpr auto ttl = 80s;
+    QVERIFY(m_cluster.stopInstance(perLayout) && m_cluster.restartInstance(perLayout, ttl));
     m_cluster.crashInstance(perLayout);
-    QCOMPARE(run(u"watch --layout all --until late --json"_s), 0);
-    const QJsonObject event = QJsonDocument::fromJson(m_output).object();
+    Cli watch(arguments(u"watch --layout all --until late --json"_s));
+    watch.start();
+    QVERIFY(watch.waitForFinished(int(ttl / 1ms))); // it becomes late after the hang limit
+    QCOMPARE(watch.end().status(), 0);
+    const QJsonObject event = QJsonDocument::fromJson(watch.output).object();
     QCOMPARE(event["key"_L1].toString(), m_cluster.instances().at(perLayout).key);
     QCOMPARE(event["layout"_L1].toString(), u"kratos"_s);
     QTRY_COMPARE(run(u"status --json"_s), 1); // etcd reports whole seconds
