@@ -2,6 +2,7 @@
 #include "cluster/candidates.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "layout/usability.h"
 #include "live/livetable.h"
 #include "model/join/joinlike.h"
 #include "model/join/joinplan.h"
@@ -20,6 +21,8 @@ class TestSemantics : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void outOfTraffic();
+    void leaseHabits();
+    void ownershipRecords();
     void fieldsAndEndpoints();
     void noise();
     void locksAreNotServices();
@@ -74,6 +77,28 @@ void TestSemantics::outOfTraffic()
     };
     QVERIFY(dns(R"({"host":""})").isDrained);
     QVERIFY(!dns(R"({"text":"x"})").isDrained && !dns(R"({"host":"h","weight":0})").isDrained);
+}
+
+void TestSemantics::leaseHabits()
+{
+    const auto id = [](const QString &layout) { return RegistryId(Api::V3, layout); };
+    QVERIFY(keepsOneLease(id(u"native"_s)) && keepsOneLease(id(u"kitex"_s)));
+    QVERIFY(!keepsOneLease(id(u"dubbo-app"_s)) && !keepsOneLease(id(u"skydns"_s)));
+    QVERIFY(mayStayUnregistered(id(u"kratos"_s)));
+    QVERIFY(!mayStayUnregistered(id(u"native"_s)) && !mayStayUnregistered(id(u"go-zero"_s)));
+}
+
+void TestSemantics::ownershipRecords()
+{
+    const auto isOwnership = [](const QByteArray &value) {
+        return isOwnershipRecord(*PackedInstancePtr(decoded(u"skydns"_s, u"/skydns/a/b"_s, value)));
+    };
+    QVERIFY(isOwnership(R"({"text":"heritage=external-dns,external-dns/owner=default"})"));
+    QVERIFY(!isOwnership(R"({"text":"v=spf1"})"));
+    const RegistryId dns(Api::V3, u"skydns"_s);
+    QVERIFY(namesRecordType(dns, u"a-web.shop.test"_s));
+    QVERIFY(!namesRecordType(dns, u"beta-web.shop.test"_s));
+    QVERIFY(!namesRecordType(RegistryId(Api::V3, u"kratos"_s), u"a-web"_s));
 }
 
 void TestSemantics::fieldsAndEndpoints()

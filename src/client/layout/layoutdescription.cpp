@@ -156,6 +156,10 @@ private:
             readKeyFields(value);
         else if (name == "drained"_L1)
             forEachItem(value, [&](QByteArrayView each) { to.drained += ruleIn(each); });
+        else if (name == "keepsLease"_L1)
+            to.keepsLease = boolean(value);
+        else if (name == "reregisters"_L1)
+            to.reregisters = boolean(value);
         else if (name == "warnings"_L1)
             forEachItem(value, [&](QByteArrayView each) { to.warnings += ruleIn(each); });
         else if (name == "refusals"_L1)
@@ -256,14 +260,24 @@ private:
             if (name == "strip"_L1)
                 readSource(value, dns.strip);
             else if (name == "instanceLabel"_L1)
-                dns.instanceLabel.setPattern(
-                    QRegularExpression::anchoredPattern(Json::text(value)));
+                dns.instanceLabel =
+                    expression(value, QRegularExpression::anchoredPattern(Json::text(value)));
+            else if (name == "ownership"_L1)
+                dns.ownership = Json::text(value).toUtf8();
+            else if (name == "recordType"_L1)
+                dns.recordType = expression(value, Json::text(value));
             else
                 fail(at, tr("unknown field %1").arg(name));
         });
-        if (!dns.instanceLabel.isValid())
-            fail(object, tr("invalid regular expression: %1").arg(dns.instanceLabel.errorString()));
         return dns;
+    }
+
+    QRegularExpression expression(QByteArrayView at, const QString &pattern)
+    {
+        QRegularExpression result(pattern);
+        if (!result.isValid())
+            fail(at, tr("invalid regular expression: %1").arg(result.errorString()));
+        return result;
     }
 
     Control controlIn(QByteArrayView object, bool isDrain)

@@ -87,7 +87,9 @@ struct LayoutDescription
     struct Dns
     {
         QRegularExpression instanceLabel; ///< last segments that only tell instances apart
-        Source strip; ///< positive if the record says that it has such a segment
+        Source strip;         ///< positive if the record says that it has such a segment
+        QByteArray ownership; ///< text in a record that only says who manages a name; may be empty
+        std::optional<QRegularExpression> recordType; ///< in the name of such a record
     };
 
     QString name;             ///< as in `layout=NAME`
@@ -147,6 +149,8 @@ struct LayoutDescription
     QString addressSetting;   ///< the framework's settings for that address; may be empty
     QString signOfLife;       ///< a key beside an instance's that exists while it runs; empty: none
     QString leader; ///< a key beside the instances' directory that names one of them; empty: none
+    bool keepsLease = false; ///< a running client keeps one lease
+    bool reregisters = true; ///< a running client registers again after losing its lease
 
     bool readsOtherKeys() const ///< than an instance's own, to describe it
     {

@@ -99,6 +99,18 @@ bool isNoise(const Instance &before, const Instance &after)
     return former != current && significant(former) == significant(current);
 }
 
+bool keepsOneLease(RegistryId registry)
+{
+    const LayoutDescription *about = descriptionOf(registry);
+    return !about || about->keepsLease;
+}
+
+bool mayStayUnregistered(RegistryId registry)
+{
+    const LayoutDescription *about = descriptionOf(registry);
+    return about && !about->reregisters;
+}
+
 QString deleteConsequence(RegistryId registry)
 {
     const LayoutDescription *about = descriptionOf(registry);

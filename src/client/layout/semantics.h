@@ -27,6 +27,11 @@ QStringList endpointsOf(const Instance &instance);   ///< all URLs, Instance::ur
 /// Whether the documents differ, and only in fields that change all the time.
 bool isNoise(const Instance &before, const Instance &after);
 
+/// Whether a running client keeps one lease, so that the same key on a new lease means a restart.
+bool keepsOneLease(RegistryId registry);
+/// Whether a running client may fail to register again after it has lost its lease.
+bool mayStayUnregistered(RegistryId registry);
+
 QString deleteConsequence(RegistryId registry); ///< of deleting a running instance's key
 QString brokenConsequence(RegistryId registry); ///< of a value that clients cannot decode
 

@@ -65,6 +65,20 @@ bool lacksSignOfLife(const Instance &instance)
     return hasSiblingField(instance, &LayoutDescription::signOfLife);
 }
 
+bool isOwnershipRecord(const PackedInstance &instance)
+{
+    const LayoutDescription *about = descriptionOf(instance.registry);
+    return about && about->dns && !about->dns->ownership.isEmpty()
+           && instance.documentView().contains(about->dns->ownership);
+}
+
+bool namesRecordType(RegistryId registry, const QString &service)
+{
+    const LayoutDescription *about = descriptionOf(registry);
+    return about && about->dns && about->dns->recordType
+           && service.contains(*about->dns->recordType);
+}
+
 bool needsLeader(RegistryId registry)
 {
     const LayoutDescription *about = descriptionOf(registry);

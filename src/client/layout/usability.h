@@ -17,6 +17,12 @@ bool isWildcardHost(QStringView host); ///< an IPv6 address may have brackets
 /// without the keys around it, as in the history.
 bool lacksSignOfLife(const Instance &instance);
 
+/// Whether the instance is a DNS record that only says which program manages a name.
+bool isOwnershipRecord(const PackedInstance &instance);
+/// Whether the name has a record type, as that of an ownership record for another name does:
+/// "a-web.example.com".
+bool namesRecordType(RegistryId registry, const QString &service);
+
 bool needsLeader(RegistryId registry);
 /// Whether the layout's `leader` key names the instance. False if that key was not read.
 bool isLeader(const Instance &instance);
