@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/candidates.h"
+#include "etcd/leaseid.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/usability.h"
@@ -82,8 +83,12 @@ void TestSemantics::outOfTraffic()
 void TestSemantics::leaseHabits()
 {
     const auto id = [](const QString &layout) { return RegistryId(Api::V3, layout); };
-    QVERIFY(keepsOneLease(id(u"native"_s)) && keepsOneLease(id(u"kitex"_s)));
-    QVERIFY(!keepsOneLease(id(u"dubbo-app"_s)) && !keepsOneLease(id(u"skydns"_s)));
+    const qint64 lease = newLeaseId({});
+    QVERIFY(isRestart(id(u"native"_s), lease, newLeaseId({})));
+    QVERIFY(isRestart(id(u"kitex"_s), lease, lease + 2)); // as etcd numbers them
+    QVERIFY(!isRestart(id(u"dubbo-app"_s), lease, lease + 2));
+    QVERIFY(!isRestart(id(u"native"_s), lease, newLeaseId({.predecessor = lease})));
+    QVERIFY(!isRestart(id(u"native"_s), lease, newLeaseId({WriteMode::RestoreOnce})));
     QVERIFY(mayStayUnregistered(id(u"kratos"_s)));
     QVERIFY(!mayStayUnregistered(id(u"native"_s)) && !mayStayUnregistered(id(u"go-zero"_s)));
 }

@@ -13,12 +13,17 @@ namespace EtcdRegistry {
 constexpr qint64 leaseSignature = 0x65720;
 constexpr int signatureShift = 44, modeShift = 42, intervalShift = 37;
 constexpr qint64 modeMask = 3, intervalMask = 31, serialMask = (1LL << intervalShift) - 1;
+// An unmarked lease inherits these bits from its predecessor. etcd's own IDs count in them.
+constexpr qint64 lineageMask = (1LL << 28) - 1;
 
 qint64 newLeaseId(const LeaseMark &mark)
 {
-    const qint64 random = QRandomGenerator::system()->generate64() >> 1 | 1;
+    qint64 random = QRandomGenerator::system()->generate64() >> 1 | 1;
+    if (random >> signatureShift == leaseSignature)
+        random >>= 1;
     if (mark.mode == WriteMode::Join)
-        return random >> signatureShift == leaseSignature ? random >> 1 : random;
+        return mark.predecessor == 0 ? random
+                                     : (random & ~lineageMask) | (mark.predecessor & lineageMask);
     // Counted, because a million random numbers of this size would collide.
     static std::atomic<qint64> serial = random & serialMask;
     const qint64 interval = mark.interval.count() <= intervalMask ? mark.interval.count() : 0;
@@ -32,6 +37,13 @@ LeaseMark markOf(qint64 lease)
         return {};
     return {WriteMode(lease >> modeShift & modeMask),
             std::chrono::seconds(lease >> intervalShift & intervalMask)};
+}
+
+bool isSuccessor(qint64 lease, qint64 former)
+{
+    // A marked lease belongs to a restore or a single write, neither of which is a new process.
+    return lease >> signatureShift == leaseSignature
+           || (former > lineageMask && ((lease ^ former) & lineageMask) == 0);
 }
 
 } // namespace EtcdRegistry

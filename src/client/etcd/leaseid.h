@@ -11,11 +11,14 @@ struct LeaseMark
 {
     WriteMode mode = WriteMode::Join; ///< Join: any lease without a mark, including other programs'
     std::chrono::seconds interval{0}; ///< Restore: between two renewals; 0: not recorded
+    qint64 predecessor = 0;           ///< the lease whose keys move to this one; see isSuccessor()
 
     bool isRenewed() const { return mode == WriteMode::Join || mode == WriteMode::Restore; }
 };
 
 qint64 newLeaseId(const LeaseMark &mark); ///< positive
 LeaseMark markOf(qint64 lease);
+/// Whether a running client of ours moved its keys from `former` to `lease`, which is no restart.
+bool isSuccessor(qint64 lease, qint64 former);
 
 } // namespace EtcdRegistry

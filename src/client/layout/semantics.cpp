@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "etcd/leaseid.h"
 #include "layout/semantics.h"
 
 #include "base/jsonpath.h"
@@ -99,8 +100,10 @@ bool isNoise(const Instance &before, const Instance &after)
     return former != current && significant(former) == significant(current);
 }
 
-bool keepsOneLease(RegistryId registry)
+bool isRestart(RegistryId registry, qint64 formerLease, qint64 lease)
 {
+    if (lease == formerLease || lease == 0 || formerLease == 0 || isSuccessor(lease, formerLease))
+        return false;
     const LayoutDescription *about = descriptionOf(registry);
     return !about || about->keepsLease;
 }

@@ -27,8 +27,8 @@ QStringList endpointsOf(const Instance &instance);   ///< all URLs, Instance::ur
 /// Whether the documents differ, and only in fields that change all the time.
 bool isNoise(const Instance &before, const Instance &after);
 
-/// Whether a running client keeps one lease, so that the same key on a new lease means a restart.
-bool keepsOneLease(RegistryId registry);
+/// Whether a key that moves from one lease to another shows that its process has restarted.
+bool isRestart(RegistryId registry, qint64 formerLease, qint64 lease);
 /// Whether a running client may fail to register again after it has lost its lease.
 bool mayStayUnregistered(RegistryId registry);
 
