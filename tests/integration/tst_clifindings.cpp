@@ -29,6 +29,8 @@ private Q_SLOTS:
     void followsSignsOfLifeAndLeaders();
     void showsAnOverdueLease();
     void detectsWithoutQuorum();
+    void ignoresTheDeadlineWithoutQuorum_data();
+    void ignoresTheDeadlineWithoutQuorum();
     void coversAllOnATerminal();
 
 private:
@@ -192,6 +194,40 @@ void TestCliFindings::detectsWithoutQuorum()
     QTRY_VERIFY(run(u"status"_s).contains("orders"));
     const QByteArray output = run(u"status other"_s);
     QVERIFY2(output.contains("state is unknown"), output);
+}
+
+void TestCliFindings::ignoresTheDeadlineWithoutQuorum_data()
+{
+    QTest::addColumn<bool>("isFrozen");
+    QTest::newRow("killed, survivor named") << false;
+    QTest::newRow("frozen, all named") << true;
+}
+
+void TestCliFindings::ignoresTheDeadlineWithoutQuorum()
+{
+    QFETCH(bool, isFrozen);
+    QVERIFY(start({.members = 3, .v2 = false}));
+    QVERIFY(put(u"/service/orders/members/a"_s, patroniMember));
+    // The survivor must have applied the write, as it cannot catch up later.
+    QVERIFY(m_etcd->isHealthy(2));
+    for (const int member : {0, 1}) {
+        if (isFrozen)
+            m_etcd->suspend(member);
+        else
+            QVERIFY(m_etcd->kill(member));
+    }
+    const QString options = u"?deadline=600000"_s; // far above hangLimit
+    const QString connection = isFrozen ? m_etcd->connectionString(options)
+                                        : m_etcd->endpoints().last().toString() + options;
+    Cli status({u"-e"_s, connection, u"status"_s});
+    Cli list({u"-e"_s, connection, u"list"_s, u"--layout"_s, u"all"_s});
+    status.start();
+    list.start();
+    for (Cli *cli : {&status, &list}) {
+        QCOMPARE(cli->end().status(), cli == &status ? 1 : 3);
+        QVERIFY2(cli->output.contains("orders"), cli->output);
+        QVERIFY2(cli->error.contains("out of date"), cli->error);
+    }
 }
 
 void TestCliFindings::coversAllOnATerminal()

@@ -38,6 +38,7 @@ private Q_SLOTS:
     void keepsTheAnswer_data();
     void keepsTheAnswer();
     void goesRoundUntilOneAnswers();
+    void waitsForOneElectionBeforeAFallback();
     void asksAgainWhereTooMuchIsAsked();
     void endsByTheDeadline();
     void keepsTheAnswerIfARetryIsCutShort();
@@ -176,6 +177,36 @@ void TestTransport::goesRoundUntilOneAnswers()
     QVERIFY(reply);
     QCOMPARE(reply->body, "elected");
     QCOMPARE(a.requests().size() + b.requests().size(), 5);
+}
+
+void TestTransport::waitsForOneElectionBeforeAFallback()
+{
+    constexpr char cutOff[] = "/cut-off";
+    constexpr char election[] = "/election";
+    FakeServer a;
+    FakeServer b;
+    const auto noLeader = FakeServer::reply(503, R"({"error":"no leader","code":14})");
+    const auto success = FakeServer::reply(200, R"({"header":{"cluster_id":"1"}})");
+    for (FakeServer *server : {&a, &b}) {
+        server->on(path, noLeader);
+        server->on(election, noLeader);
+        server->on(election, success);
+    }
+    a.on(cutOff, noLeader);
+    b.on(cutOff, success);
+    FakeServer notEtcd; // ends each round with another error
+    Transport transport(nodes({&a, &b, &notEtcd}, u"timeout=600000&deadline=600000"_s));
+    transport.setClassifier(etcdClassifier());
+    const auto read = [&](const char *from) {
+        return await(transport.send({.path = from, .hasFallback = true}));
+    };
+    const auto lost = read(path);
+    QVERIFY(!lost);
+    QCOMPARE(lost.error().code, Error::Code::NoLeader);
+
+    transport.pool().succeeded(a.url()); // so that it is asked first
+    QVERIFY(read(cutOff));
+    QVERIFY(read(election)); // the outage has ended, so this one is awaited again
 }
 
 /// etcd refuses so what comes while it is far behind.

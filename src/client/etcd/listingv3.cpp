@@ -173,7 +173,8 @@ struct ListingV3::Pages
     PageCursor cursor;
     const std::shared_ptr<PageReader> reader;
     Listing listing;
-    int full = 0; ///< pages that the limit has cut short
+    bool mayFallBack = false; ///< see HttpRequest::hasFallback
+    int full = 0;             ///< pages that the limit has cut short
     qsizetype bytes = 0;
     qint64 limit = entriesInProbe; ///< of the next page, by the size of the values
     QDeadlineTimer deadline{Attempt::longestTime};
@@ -256,6 +257,7 @@ QFuture<Result<Listing>> ListingV3::pagesOf(const QList<KeyRange> &ranges,
                                             const std::shared_ptr<PageReader> &reader, int begins)
 {
     auto pages = std::make_shared<Pages>(ranges, reader);
+    pages->mayFallBack = true;
     return allOf(pages) | then(this, [=, this](const Result<Listing> &listing) {
                const bool compacted =
                    !listing && pages->listing.revision > 0 && isCompacted(listing.error());
@@ -285,6 +287,7 @@ QFuture<Result<HttpReply>> ListingV3::ask(const Pages &pages, const KeyRange &ra
         request.header.clear(); // which asks for a leader
     request.large = true;
     request.page = true;
+    request.hasFallback = pages.mayFallBack;
     return m_calls.call(request);
 }
 

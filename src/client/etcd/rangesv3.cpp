@@ -27,7 +27,9 @@ static QFuture<Result<Listing>> readRange(CallsV3 &calls, const KeyRange &range,
         request.header.clear(); // it requires a leader
         return calls.call(request) | then(&calls, decode);
     };
-    return calls.call(calls.requestOf(ApiV3::range, query)) | then(&calls, readLocally);
+    HttpRequest request = calls.requestOf(ApiV3::range, query);
+    request.hasFallback = true;
+    return calls.call(request) | then(&calls, readLocally);
 }
 
 QFuture<Result<Listing>> readKeys(CallsV3 &calls, const KeyRange &range, int limit, qint64 revision)

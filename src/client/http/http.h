@@ -51,6 +51,9 @@ struct HttpRequest
     /// The request and its answer are small, and there are many like it: they may go through a
     /// Pipeline, several in one write.
     bool frequent = false;
+    /// The read needs a leader, and its caller falls back to a serializable read on NoLeader. It
+    /// waits for an election, but not for the deadline.
+    bool hasFallback = false;
 
     /// The API whose credentials the request carries.
     Api api() const { return grpcMethod.isEmpty() ? Api::V2 : Api::V3; }

@@ -28,7 +28,8 @@ class Stream;
 /// answers 5xx, and goes round the nodes until one answers or the deadline is over. An endpoint may
 /// be a balancer or a name with several addresses, so a failure also replaces the connections to
 /// it. It ends after one round if another would not help, as when no node even accepts a
-/// connection.
+/// connection. A read that `hasFallback` also ends once the cluster has had no leader for longer
+/// than an election takes. That time counts across requests, so a series of reads waits only once.
 ///
 /// Hedging: where an answer takes unusually long, another node is asked as well, up to three at
 /// once; the first answer counts, and the other requests are dropped. A read takes unusually long
@@ -168,6 +169,9 @@ private:
                   Result<HttpReply> result);
     void answered(const Run &run, const std::shared_ptr<Operation> &operation, HttpReply reply);
     void failed(const Run &run, const std::shared_ptr<Operation> &operation, const Error &error);
+    bool lacksLeader() const;
+    void noteNoLeader(Operation &operation);
+    bool isQuorumLost(const Operation &operation) const;
     void release(const Run &run);
     void hedge(const std::shared_ptr<Operation> &operation);
     void startAnother(const std::shared_ptr<Operation> &operation);
@@ -182,6 +186,9 @@ private:
     Time m_lastResponse{}; ///< from any node
     Time m_lastSilence{};  ///< when m_silences last grew
     int m_silences = 0;    ///< timeouts of ask() in a row, during which no node responded
+    /// The first and the latest NoLeader for reads that have a fallback, since one last succeeded.
+    Time m_firstNoLeader{};
+    std::optional<Time> m_lastNoLeader;
     QHash<QUrl, int> m_streamTimeouts; ///< in a row
     QHash<QUrl, Error> m_defectors;    ///< see strangerFound()
 

@@ -4,6 +4,8 @@
 #include "http/exchange.h"
 #include "http/transport.h"
 
+#include <QTimer>
+
 #include <algorithm>
 
 using namespace std::chrono_literals;
@@ -47,7 +49,11 @@ void Transport::dispatch()
 /// their tiers before any node that is not healthy.
 std::optional<std::pair<QUrl, int>> Transport::freeNode(const Operation &operation) const
 {
-    const QList<QUrl> order = m_pool.order();
+    QList<QUrl> order = m_pool.order();
+    if (lacksLeader()) { // the nodes that said so are backing off, but they do respond
+        std::stable_partition(order.begin(), order.end(),
+                              [this](const QUrl &node) { return !m_pool.isDoubted(node); });
+    }
     const auto firstOthers = std::ranges::find_if_not(
         order, [this](const QUrl &endpoint) { return m_pool.isHealthy(endpoint); });
     for (const auto &[first, last] :
@@ -106,6 +112,30 @@ void Transport::start(const QUrl &endpoint, int tier, const std::shared_ptr<Oper
     if (request.large)
         beLarge(*attempt, endpoint, *operation->deadline, request.page);
     started(operation, {endpoint, attempt, tier, now}, timeout);
+    if (!request.large || !request.hasFallback)
+        return;
+
+    // A node that loses its leader during a read keeps the read waiting, and refuses only new ones.
+    const auto endIfLeaderless = [=, this](const Result<HttpReply> &reply) {
+        const Run *run = operation->runOn(endpoint);
+        if (!reply || reply->status < 500 || run == operation->running.end() || run->started != now
+            || run->attempt->isComing())
+            return;
+        if (const Error error = m_judge.classifier().errorOf(*reply);
+            error.code == Error::Code::NoLeader) {
+            delete run->attempt;
+            finished(endpoint, operation, error);
+        }
+    };
+    const auto limit = this->timeout(endpoint);
+    auto *timer = new QTimer(attempt);
+    connect(timer, &QTimer::timeout, attempt, [=, this] {
+        HttpRequest check = m_leaderCheck;
+        check.withLogin = true; // etcd would count a refusal as a failed call
+        if (!attempt->isComing())
+            ask(endpoint, check, limit) | then(this, endIfLeaderless);
+    });
+    timer->start(limit / 2);
 }
 
 void Transport::beLarge(Attempt &attempt, const QUrl &endpoint, QDeadlineTimer deadline, bool page)

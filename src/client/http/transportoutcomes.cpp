@@ -12,6 +12,9 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
 
+/// With etcd's defaults, a member repeats a failed election within 2 s.
+constexpr auto maxElectionTime = 2500ms;
+
 /// A random pause between two rounds, so that requests that failed together come again apart.
 static std::chrono::milliseconds restBetweenRounds()
 {
@@ -111,6 +114,8 @@ void Transport::answered(const Run &run, const std::shared_ptr<Operation> &opera
         m_hedging.overtake(run.started, age);
     m_pings.ping();
     m_lastAnswered = run.endpoint;
+    if (operation->request.hasFallback)
+        m_lastNoLeader.reset();
     const QHash<QUrl, Error> defectors = std::exchange(m_defectors, {});
     for (const auto &[defector, error] : defectors.asKeyValueRange()) {
         if (m_pool.isForeign(defector))
@@ -157,6 +162,8 @@ void Transport::failed(const Run &run, const std::shared_ptr<Operation> &operati
         m_defectors.insert(endpoint, error);
     else if (error.code == Error::Code::OtherCluster)
         Q_EMIT strangerFound(endpoint, error);
+    if (error.code == Error::Code::NoLeader && operation->request.hasFallback)
+        noteNoLeader(*operation);
     if (!operation->running.empty()) {
         startAnother(operation);
         dispatch();
@@ -171,7 +178,8 @@ void Transport::failed(const Run &run, const std::shared_ptr<Operation> &operati
         m_identityCheck.check();
     const auto pause = roundOver ? restBetweenRounds() : 0ms;
     const QDeadlineTimer &deadline = roundOver ? operation->lastRound : *operation->deadline;
-    if ((roundOver && !operation->reached) || deadline.remainingTimeAsDuration() <= pause) {
+    if ((roundOver && (!operation->reached || isQuorumLost(*operation)))
+        || deadline.remainingTimeAsDuration() <= pause) {
         dispatch();
         return giveUp(*operation);
     }
@@ -190,6 +198,36 @@ void Transport::failed(const Run &run, const std::shared_ptr<Operation> &operati
     }
     m_waiting.push_front(operation);
     dispatch();
+}
+
+bool Transport::lacksLeader() const
+{
+    return m_lastNoLeader && BootClock::now() - *m_lastNoLeader < maxElectionTime;
+}
+
+/// The round goes on to all nodes that respond, because this one may be cut off from a working
+/// majority. It skips the silent ones, which cost a timeout each; pings find out when they return.
+void Transport::noteNoLeader(Operation &operation)
+{
+    const Time now = BootClock::now();
+    if (!lacksLeader())
+        m_firstNoLeader = now;
+    m_lastNoLeader = now;
+    for (const QUrl &node : m_pool.order()) {
+        if (m_pool.isDoubted(node) && !operation.tried.contains(node)) {
+            operation.tried.append(node);
+            operation.failures.add({.code = Error::Code::Unreachable, .endpoint = node.toString()});
+        }
+    }
+}
+
+/// Whether the operation found no leader, and there has been none for longer than an election
+/// takes.
+bool Transport::isQuorumLost(const Operation &operation) const
+{
+    return operation.request.hasFallback && lacksLeader()
+           && *m_lastNoLeader - m_firstNoLeader >= maxElectionTime
+           && operation.failures.summary({}, {}).code == Error::Code::NoLeader;
 }
 
 /// Counts the run's connection as free again.

@@ -31,12 +31,14 @@ std::unique_ptr<KeyPager> KeyspaceV3::list(const QString &prefix, KeyPager::Mode
     return std::make_unique<PagerV3>(*this, prefix, mode);
 }
 
-QFuture<Result<HttpReply>> KeyspaceV3::read(const V3::Method &method, const Message &message)
+QFuture<Result<HttpReply>> KeyspaceV3::read(const V3::Method &method, const Message &message,
+                                            bool hasFallback)
 {
-    return m_connection.withStore<HttpReply>([this, method, message] {
+    return m_connection.withStore<HttpReply>([=, this] {
         HttpRequest request = m_connection.calls()->requestOf(method, message);
         request.effect = Effect::Read;
         request.large = true;
+        request.hasFallback = hasFallback;
         return m_connection.calls()->call(request);
     });
 }
@@ -71,7 +73,7 @@ QFuture<Result<Listing>> KeyspaceV3::range(const KeyRange &range, const Message 
                      return Result<Listing>(stale);
                  });
     };
-    return read(V3::range, message) | then(this, decode) | then(this, readLocally);
+    return read(V3::range, message, true) | then(this, decode) | then(this, readLocally);
 }
 
 QFuture<QList<KeyRange>> KeyspaceV3::readableIn(const KeyRange &range)

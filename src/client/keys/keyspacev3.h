@@ -43,7 +43,8 @@ public:
 private:
     friend class PagerV3;
 
-    QFuture<Result<HttpReply>> read(const ApiV3::Method &method, const Message &message);
+    QFuture<Result<HttpReply>> read(const ApiV3::Method &method, const Message &message,
+                                    bool hasFallback = false);
     /// One Range request. Without a leader it returns what one node has: see Listing::noLeader.
     QFuture<Result<Listing>> range(const KeyRange &range, const Message &options);
     /// The parts of the range that the user may read, as far as that is known.
