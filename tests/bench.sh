@@ -43,6 +43,8 @@
 #                  100. Only if named: leases-election, leases-follower, leases-restricted and
 #                  leases-100k; see docs/leases.md
 #   status-follower  status on 4,000 leases through one follower, and with every member named
+#   no-quorum      `status` and `list --layout all` with two of three members killed or frozen,
+#                  through the survivor and with every member named, against 5 s
 #   undrain-1k     the CPU time of undrain for 1,000 instances, against 12 times that for 100
 #   idle-guest     five minutes of an idle session with 100 registrations on the reference cluster,
 #                  by etcd's metrics: failed gRPC calls, and traffic against 10 kB a second
@@ -65,7 +67,7 @@ names=("$@")
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
     compare-20k undrain-1k
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
-    status-follower
+    status-follower no-quorum
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
     shared-store history-growth
 )
@@ -107,6 +109,10 @@ for name in "${names[@]}"; do
     status-follower)
         build bench_status
         build/ci/bin/bench_status
+        ;;
+    no-quorum)
+        build bench_noquorum
+        build/ci/bin/bench_noquorum
         ;;
     undrain-1k)
         build bench_undrain
