@@ -277,10 +277,6 @@
         <translation>etcd 的 %2 个实例中有 %1 个</translation>
     </message>
     <message>
-        <source>After etcd lost quorum, %1 instances</source>
-        <translation>etcd 失去法定人数后，%1 个实例</translation>
-    </message>
-    <message>
         <source>%1 are late</source>
         <translation>%1心跳延迟</translation>
     </message>
@@ -340,6 +336,22 @@
         <source>; </source>
         <translation>；</translation>
     </message>
+    <message>
+        <source>After etcd was unavailable, %1 instances</source>
+        <translation>etcd 不可用之后，%1 个实例</translation>
+    </message>
+    <message>
+        <source>%1 are gone</source>
+        <translation>%1已消失</translation>
+    </message>
+    <message>
+        <source>%1. %2. Restart the processes that did not register again.</source>
+        <translation>%1。%2。请重启没有重新注册的进程。</translation>
+    </message>
+    <message>
+        <source>%1. Services gone: %2; smaller: %3.</source>
+        <translation>%1。消失的服务：%2 个；实例减少的服务：%3 个。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::CauseBar</name>
@@ -350,6 +362,155 @@
     <message>
         <source>Show</source>
         <translation>查看</translation>
+    </message>
+    <message>
+        <source>Review...</source>
+        <translation>查看...</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Your answer is stored.</source>
+        <translation>已保存你的选择。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ChangesDialog</name>
+    <message>
+        <source>Kind</source>
+        <translation>类别</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>待确认</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Registry</source>
+        <translation>注册中心</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>变化</translation>
+    </message>
+    <message>
+        <source>When</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>&amp;Expected</source>
+        <translation>符合预期(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Comes and &amp;goes</source>
+        <translation>时有时无(&amp;G)</translation>
+    </message>
+    <message>
+        <source>&amp;Must run...</source>
+        <translation>必须运行(&amp;M)...</translation>
+    </message>
+    <message>
+        <source>Use today as the &amp;baseline</source>
+        <translation>以当前状态为基线(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Undo</source>
+        <translation>撤销(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>变化</translation>
+    </message>
+    <message>
+        <source>Dismiss this change. Later ones count again.</source>
+        <translation>忽略这次变化。之后的变化仍会计入。</translation>
+    </message>
+    <message>
+        <source>Mark the service as optional: it may be absent.</source>
+        <translation>将服务标记为可选：它可以不存在。</translation>
+    </message>
+    <message>
+        <source>Set a minimum, below which the service raises an alarm.</source>
+        <translation>设置最少实例数，低于该值时服务会告警。</translation>
+    </message>
+    <message>
+        <source>Dismiss every change in this list.</source>
+        <translation>忽略此列表中的所有变化。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>1 service is gone</source>
+        <translation>1 个服务已消失</translation>
+    </message>
+    <message>
+        <source>%L1 services are gone</source>
+        <translation>%L1 个服务已消失</translation>
+    </message>
+    <message>
+        <source>1 service is smaller</source>
+        <translation>1 个服务的实例减少</translation>
+    </message>
+    <message>
+        <source>%L1 services are smaller</source>
+        <translation>%L1 个服务的实例减少</translation>
+    </message>
+    <message>
+        <source>1 service is restarting</source>
+        <translation>1 个服务反复重启</translation>
+    </message>
+    <message>
+        <source>%L1 services are restarting</source>
+        <translation>%L1 个服务反复重启</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>Since %1: %2.</source>
+        <translation>自 %1 以来：%2。</translation>
+    </message>
+    <message>
+        <source>%1 Nothing points to a failure.</source>
+        <translation>%1没有故障迹象。</translation>
+    </message>
+    <message>
+        <source>No change needs an answer.</source>
+        <translation>没有需要确认的变化。</translation>
+    </message>
+    <message>
+        <source>Select a change to see what is known about it.</source>
+        <translation>选择一项变化以查看已知情况。</translation>
+    </message>
+    <message>
+        <source>Minimum instances</source>
+        <translation>最小实例数</translation>
+    </message>
+    <message>
+        <source>&amp;Minimum for %1 (0 for none).
+If fewer instances receive traffic, the service is degraded.</source>
+        <translation>%1 的最小实例数(&amp;M)，0 表示不限。
+接收流量的实例少于此数时，服务即为降级。</translation>
+    </message>
+    <message>
+        <source>&amp;Set minimum</source>
+        <translation>设置最小值(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -611,6 +772,18 @@
         <source>Check the entry of %1, which is not healthy now.</source>
         <translation>%1 当前不健康，请检查它的条目。</translation>
     </message>
+    <message>
+        <source>No service named %1 has been dismissed.</source>
+        <translation>没有名为 %1 的服务被忽略过。</translation>
+    </message>
+    <message>
+        <source>The losses of %1 count again.</source>
+        <translation>%1 的实例丢失重新计入。</translation>
+    </message>
+    <message>
+        <source>There is no question or note to dismiss.</source>
+        <translation>没有可忽略的待确认项或备注。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::ExportAtCommand</name>
@@ -868,6 +1041,22 @@
     <message>
         <source>Services in undetected registries may be unhealthy. Use --layout NAME to check a single registry.</source>
         <translation>未检测到的注册中心里可能有不健康的服务。使用 --layout NAME 可检查单个注册中心。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 个</translation>
+    </message>
+    <message>
+        <source>No longer registered, with no sign of a failure: %1.</source>
+        <translation>已不再注册，但没有故障迹象：%1。</translation>
+    </message>
+    <message>
+        <source>Some changes are not confirmed as failures. See why with status -v, and answer with dismiss or expect.</source>
+        <translation>部分变化未被确认为故障。可用 status -v 查看原因，并用 dismiss 或 expect 作出答复。</translation>
+    </message>
+    <message>
+        <source>%1 (was %2)</source>
+        <translation>%1（原有 %2 个）</translation>
     </message>
 </context>
 <context>
@@ -1523,6 +1712,10 @@
         <source>--output prometheus is only for status. watch has --metrics FILE.</source>
         <translation>--output prometheus 仅用于 status。watch 请使用 --metrics FILE。</translation>
     </message>
+    <message>
+        <source>--baseline can&apos;t be used with NAME or --undo.</source>
+        <translation>--baseline 不能与 NAME 或 --undo 同时使用。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::CommandTable</name>
@@ -1965,16 +2158,6 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
         <translation>重放 etcd 仍保留的全部事件。这可能使其写入阻塞数秒。会先输出估算值，在终端上还会请求确认。</translation>
     </message>
     <message>
-        <source>Covers all detected registries, unless a layout or a namespace is given. A service is down if no instance is in traffic. It is degraded if it has lost instances, is restarting, has late or broken instances, or has fewer than expected. It is unknown if some leases could not be checked.
-It finds earlier losses in the stored history and in etcd&apos;s past revisions, and writes nothing. What they have in common, such as a host, is printed on stderr.
-The exit status is 0 if all services are healthy. It is 1 if a service is not healthy, none is found or the search for registries was incomplete, and 3 if the cluster can&apos;t be read.
-JSON fields: layout, namespace, name, state, instances, late (including expiring), unchecked, broken, drained, versions (a count per version), root, expected and reasons (an array).</source>
-        <translation>除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。没有实例接收流量的服务为 down。丢失实例、反复重启、有心跳延迟或损坏的实例，或实例少于预期的服务为 degraded。部分租约无法检查时为 unknown。
-此命令从已保存的历史和 etcd 的历史修订版本中查找此前丢失的实例，不写入任何内容。它们的共同点（例如主机）输出到 stderr。
-所有服务都健康时退出状态为 0。有服务不健康、未找到服务或注册中心搜索不完整时为 1，无法读取集群时为 3。
-JSON 字段：layout、namespace、name、state、instances、late（含 expiring）、unchecked、broken、drained、versions（各版本的数量）、root、expected 和 reasons（数组）。</translation>
-    </message>
-    <message>
         <source>accept a service&apos;s losses, or that it is gone</source>
         <translation>忽略服务的实例丢失或消失</translation>
     </message>
@@ -2085,6 +2268,28 @@ JSON 字段：name、met、matching、others 和 message。</translation>
     <message>
         <source>Keep the instances in traffic of all detected registries in FILE, for Prometheus&apos;s file_sd.</source>
         <translation>在 FILE 中持续更新所有检测到的注册中心中接收流量的实例，供 Prometheus 的 file_sd 使用。</translation>
+    </message>
+    <message>
+        <source>Covers all detected registries, unless a layout or a namespace is given. A service is down if no instance is in traffic. It is degraded if it has lost instances, is restarting, has late or broken instances, or has fewer than expected. It is unknown if some leases could not be checked.
+It finds earlier losses in the stored history and in etcd&apos;s past revisions, and writes nothing. What they have in common, such as a host, is printed on stderr.
+The exit status is 0 if all services are healthy. It is 1 if a service is not healthy, none is found or the search for registries was incomplete, and 3 if the cluster can&apos;t be read.
+JSON fields: layout, namespace, name, state, instances, late (including expiring), unchecked, broken, drained, versions (a count per version), root, expected, reasons (an array) and confirmed (false if nothing shows that a change is a failure).</source>
+        <translation>除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。没有实例接收流量的服务为 down。丢失实例、反复重启、有心跳延迟或损坏的实例，或实例少于预期的服务为 degraded。部分租约无法检查时为 unknown。
+此命令从已保存的历史和 etcd 的历史修订版本中查找此前丢失的实例，不写入任何内容。它们的共同点（例如主机）输出到 stderr。
+所有服务都健康时退出状态为 0。有服务不健康、未找到服务或注册中心搜索不完整时为 1，无法读取集群时为 3。
+JSON 字段：layout、namespace、name、state、instances、late（含 expiring）、unchecked、broken、drained、versions（各版本的数量）、root、expected、reasons（数组）和 confirmed（没有证据表明变化是故障时为 false）。</translation>
+    </message>
+    <message>
+        <source>Print the rule and evidence of each verdict on stderr.</source>
+        <translation>将每项判定的规则和依据输出到 stderr。</translation>
+    </message>
+    <message>
+        <source>Instead of NAME: dismiss every question and note, but no alarm.</source>
+        <translation>代替 NAME：忽略所有待确认项和备注，但不忽略告警。</translation>
+    </message>
+    <message>
+        <source>Take back all dismissals of NAME.</source>
+        <translation>撤销对 NAME 的所有忽略。</translation>
     </message>
 </context>
 <context>
@@ -5696,10 +5901,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>所有实例都已注销或过期。新实例注册后会显示在这里。</translation>
     </message>
     <message>
-        <source>The last instance stopped receiving traffic on %1 at %2.</source>
-        <translation>最后一个实例于 %1 %2 停止接收流量。</translation>
-    </message>
-    <message>
         <source>Dismiss</source>
         <translation>忽略</translation>
     </message>
@@ -5734,10 +5935,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Filter stopped</source>
         <translation>筛选已停止</translation>
-    </message>
-    <message>
-        <source>The last instance went %1, while nothing was recording. See History.</source>
-        <translation>最后一个实例消失的时间：%1，当时没有在记录。参见“历史”。</translation>
     </message>
 </context>
 <context>
@@ -6536,6 +6733,22 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>cluster</source>
         <translation>集群</translation>
+    </message>
+    <message>
+        <source>the departures from %1 were dismissed</source>
+        <translation>已忽略 %1 的实例离开</translation>
+    </message>
+    <message>
+        <source>%1 was marked as optional</source>
+        <translation>%1 已标记为可选</translation>
+    </message>
+    <message>
+        <source>the minimum of %1 was set to %2</source>
+        <translation>%1 的最少实例数已设为 %2</translation>
+    </message>
+    <message>
+        <source>the last answer about %1 was undone</source>
+        <translation>已撤销对 %1 的上一次答复</translation>
     </message>
 </context>
 <context>
@@ -9881,6 +10094,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Show nodes</source>
         <translation>显示节点</translation>
     </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>忽略</translation>
+    </message>
+    <message>
+        <source>No confirmed problems, but changes to review</source>
+        <translation>没有已确认的问题，但有变化待查看</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ProfileDialog</name>
@@ -10145,6 +10366,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>&quot;expect&quot; must be the path of a file</source>
         <translation>&quot;expect&quot; 必须是文件路径</translation>
+    </message>
+    <message>
+        <source>Not set</source>
+        <translation>未设置</translation>
     </message>
 </context>
 <context>
@@ -11375,26 +11600,20 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>接收此服务的通知(&amp;N)</translation>
     </message>
     <message>
-        <source>Minimum instances</source>
-        <translation>最小实例数</translation>
-    </message>
-    <message>
-        <source>&amp;Minimum for %1 (0 for none).
-If fewer instances receive traffic, the service is degraded.</source>
-        <translation>%1 的最小实例数(&amp;M)，0 表示不限。
-接收流量的实例少于此数时，服务即为降级。</translation>
-    </message>
-    <message>
-        <source>&amp;Set minimum</source>
-        <translation>设置最小值(&amp;S)</translation>
-    </message>
-    <message>
         <source>Op&amp;tional: may be absent</source>
         <translation>可选：可以不存在(&amp;T)</translation>
     </message>
     <message>
         <source>The connection&apos;s file of expected services sets this.</source>
         <translation>此项由连接的预期服务文件设定。</translation>
+    </message>
+    <message>
+        <source>&amp;Undo last answer</source>
+        <translation>撤销上一次答复(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Review changes...</source>
+        <translation>查看变化(&amp;R)...</translation>
     </message>
 </context>
 <context>
@@ -11500,6 +11719,79 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>Lost: %1.</source>
         <translation>已丢失：%1。</translation>
+    </message>
+    <message>
+        <source>Gone, was %L1</source>
+        <translation>已消失，原有 %L1 个</translation>
+    </message>
+    <message>
+        <source>Restarted %L1 times unobserved</source>
+        <translation>在未观察期间重启了 %L1 次</translation>
+    </message>
+    <message>
+        <source>Stopped, was %1</source>
+        <translation>已停止，原有 %1 个</translation>
+    </message>
+    <message>
+        <source>Gone, was %1</source>
+        <translation>已消失，原有 %1 个</translation>
+    </message>
+    <message>
+        <source>Optional: it may be absent.</source>
+        <translation>可选：它可以不存在。</translation>
+    </message>
+    <message>
+        <source>Ours: this program deregistered it.</source>
+        <translation>本程序：由本程序注销。</translation>
+    </message>
+    <message>
+        <source>Job: it ran for a short time and left cleanly.</source>
+        <translation>任务：短时间运行后正常退出。</translation>
+    </message>
+    <message>
+        <source>Clean: its key was deleted, and did not expire.</source>
+        <translation>正常退出：它的键被删除，而不是过期。</translation>
+    </message>
+    <message>
+        <source>Unknown: etcd does not show whether it left or expired.</source>
+        <translation>未知：etcd 无法表明它是注销还是过期。</translation>
+    </message>
+    <message>
+        <source>Shared: no healthy instance is left with the same host, subnet or field.</source>
+        <translation>共同点：同一主机、子网或字段上已没有健康的实例。</translation>
+    </message>
+    <message>
+        <source>Expired: heartbeats stopped.</source>
+        <translation>过期：心跳已停止。</translation>
+    </message>
+    <message>
+        <source>Stored: it has not run for 10 minutes since it went.</source>
+        <translation>已保存：它消失后还没有连续运行满 10 分钟。</translation>
+    </message>
+    <message>
+        <source>%1 Last departure: %2.</source>
+        <translation>%1最近一次离开：%2。</translation>
+    </message>
+    <message>
+        <source>Restarting: one process started %L1 times in a row.</source>
+        <translation>反复重启：一个进程连续启动了 %L1 次。</translation>
+    </message>
+    <message>
+        <source>A development cluster raises no alarm for this.</source>
+        <translation>开发集群不会为此告警。</translation>
+    </message>
+    <message>
+        <source>Minimum: %L1.</source>
+        <translation>最少实例数：%L1。</translation>
+    </message>
+    <message>
+        <source> </source>
+        <comment>between sentences</comment>
+        <translation> </translation>
+    </message>
+    <message>
+        <source>Usual: it was not observed, and the service has often been this small or absent while others started.</source>
+        <translation>常见：未观察到这次变化，且其他服务启动时该服务经常处于这种规模或不存在。</translation>
     </message>
 </context>
 <context>
@@ -12397,6 +12689,10 @@ Production clusters always require confirmation.</source>
     <message>
         <source>%1 restarted %2</source>
         <translation>%1 重启了 %2</translation>
+    </message>
+    <message>
+        <source>%1 %2.</source>
+        <translation>%1%2。</translation>
     </message>
 </context>
 <context>

@@ -57,9 +57,10 @@ public:
     QString advice;              ///< what to do about it; empty if `what` makes that clear
     PackedInstances instances{}; ///< that are affected
     QString nameSpace{};
-    QString service{};      ///< of these instances; empty if they have several
-    QString causeKind{};    ///< see Cause::kindWord(); empty: it is no cause
-    QStringList services{}; ///< that a cause affects
+    QString service{};       ///< of these instances; empty if they have several
+    QString causeKind{};     ///< see Cause::kindWord(); empty: it is no cause
+    QStringList services{};  ///< that a cause affects
+    bool isConfirmed = true; ///< false: it is a question, with no evidence of a failure
 
     bool operator==(const Finding &) const = default;
 };

@@ -26,7 +26,7 @@ static QString serviceAdvice(const ServiceCounts &service)
     if (service.expectation.isFromFile && service.expectation.minimum > 0)
         return HealthFindingsText::tr("Check the service's processes and hosts, and its entry in "
                                       "the file of expected services.");
-    if (service.counts.downServices > 0)
+    if (releasedStateOf(service) == ServiceState::Down)
         return HealthFindingsText::tr("Check the service's processes and hosts. Dismiss it if it "
                                       "was retired, or mark it as optional if it is a job.");
     return service.expectation.minimum > 0
@@ -37,7 +37,7 @@ static QString serviceAdvice(const ServiceCounts &service)
 
 std::optional<Finding> serviceFinding(const ServiceCounts &service)
 {
-    const bool isDown = service.counts.downServices > 0;
+    const bool isDown = releasedStateOf(service) == ServiceState::Down;
     if (!isDown
         && !service.reasons.testAnyFlags({Reason::Lost, Reason::BelowMinimum, Reason::NoLeader}))
         return std::nullopt;
@@ -45,8 +45,10 @@ std::optional<Finding> serviceFinding(const ServiceCounts &service)
     shortage.reasons.setFlag(Reason::Restarting, false); // that is a finding of its own
     const QString had = instancesText(service.lost);
     const QString what =
-        service.wentDown ? HealthFindingsText::tr("Went down %1. It had %2.")
-                               .arg(service.wentDown->text(dateTimeText), had)
+        isQuestion(service)
+            ? QString(withFullStop(shortageText(shortage)) + u' ' + evidenceText(service))
+        : service.wentDown ? HealthFindingsText::tr("Went down %1. It had %2.")
+                                 .arg(service.wentDown->text(dateTimeText), had)
         : service.reasons.testFlag(Reason::Stopped)
             ? HealthFindingsText::tr("Stopped cleanly at %1. It had %2.")
                   .arg(dateTimeText(service.downSince), had)
@@ -61,7 +63,8 @@ std::optional<Finding> serviceFinding(const ServiceCounts &service)
                    .where = servicePath(service.id()),
                    .advice = serviceAdvice(service),
                    .nameSpace = service.nameSpace,
-                   .service = service.service};
+                   .service = service.service,
+                   .isConfirmed = service.counts.questions == 0};
 }
 
 Finding causeFinding(const Cause &cause)
@@ -72,7 +75,8 @@ Finding causeFinding(const Cause &cause)
                                                      : Finding::Severity::Error,
                     .what = cause.text(),
                     .where = cause.where,
-                    .causeKind = cause.kindWord()};
+                    .causeKind = cause.kindWord(),
+                    .isConfirmed = cause.isConfirmed};
     for (const ServiceId &id : services)
         finding.services += id.name;
     finding.services.removeDuplicates();

@@ -81,6 +81,7 @@ etcd_registry_library(gui
         scenario/scenariofile.cpp scenario/scenariofile.h
         scenario/scenarios.cpp scenario/scenarios.h
         overview/causebar.cpp overview/causebar.h
+        overview/changesdialog.cpp overview/changesdialog.h
         overview/summarydelegate.cpp overview/summarydelegate.h
         overview/summaryview.cpp overview/summaryview.h
         browser/browser.cpp browser/browser.h

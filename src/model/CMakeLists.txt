@@ -50,6 +50,7 @@ etcd_registry_library(model
         health/causes.cpp health/causes.h
         health/expectedservices.cpp health/expectedservices.h
         health/healthmonitor.cpp health/healthmonitor.h
+        health/judgement.cpp health/judgement.h
         health/processes.cpp health/processes.h
         health/review.cpp health/review.h
         health/rowkeeper.cpp health/rowkeeper.h
@@ -90,7 +91,6 @@ etcd_registry_library(model
         journal/journalexport.cpp journal/journalexport.h
         journal/journaljson.cpp
         journal/journalmodel.cpp journal/journalmodel.h
-        journal/presence.cpp journal/presence.h
         keys/clusterkeys.cpp keys/clusterkeys.h
         keys/keyhistory.cpp keys/keyhistory.h
         keys/keylistmodel.cpp keys/keylistmodel.h
@@ -109,6 +109,7 @@ etcd_registry_library(model
         rows/instancefilter.cpp rows/instancefilter.h
         rows/instancestate.cpp rows/instancestate.h
         rows/past.cpp rows/past.h
+        rows/presence.cpp rows/presence.h
         rows/registrytitles.cpp rows/registrytitles.h
         rows/row.cpp rows/row.h
         rows/rowoverlay.cpp rows/rowoverlay.h
@@ -123,6 +124,7 @@ etcd_registry_library(model
         session/clusterguard.cpp session/clusterguard.h
         session/clusteridentity.cpp session/clusteridentity.h
         session/expectationsfile.cpp session/expectationsfile.h
+        session/ownexits.cpp session/ownexits.h
         session/registrylist.cpp session/registrylist.h
         session/servicefile.cpp session/servicefile.h
         session/session.cpp session/session.h

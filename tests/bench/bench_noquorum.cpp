@@ -53,7 +53,7 @@ int main(int argc, char *argv[])
 
         const QString fault = isFrozen ? u"frozen"_s : u"killed"_s;
         for (const QString &connection :
-             {etcd.endpoints().last().toString(), etcd.connectionString()}) {
+             {etcd.endpoints().constLast().toString(), etcd.connectionString()}) {
             for (const QString &command : {u"status"_s, u"list --layout all"_s})
                 isMet &= measure(fault, connection, command);
         }

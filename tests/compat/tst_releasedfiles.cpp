@@ -100,13 +100,14 @@ private Q_SLOTS:
 
     void connections()
     {
-        const QList<Profile> expected{
-            {.name = u"Shop test"_s, .connection = m_shop + u"?api=v3&ttl=30"_s},
-            {.name = u"Shop live"_s,
-             .folder = u"Europe"_s,
-             .color = u"red"_s,
-             .environment = Environment::Production,
-             .connection = m_shop + u"?readonly=true"_s}};
+        const QList<Profile> expected{{.name = u"Shop test"_s,
+                                       .environment = Environment::Development,
+                                       .connection = m_shop + u"?api=v3&ttl=30"_s},
+                                      {.name = u"Shop live"_s,
+                                       .folder = u"Europe"_s,
+                                       .color = u"red"_s,
+                                       .environment = Environment::Production,
+                                       .connection = m_shop + u"?readonly=true"_s}};
         Profiles opened(copyOf(u"connections.json"_s, u"opened.json"_s));
         QCOMPARE(opened.load(), QString());
         QCOMPARE(opened.all(), expected);

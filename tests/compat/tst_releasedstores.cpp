@@ -25,10 +25,47 @@ using namespace Qt::StringLiterals;
 
 namespace ReleasedStoresTests {
 
-static QString sample(const char *name)
+static QString sample(const char *name, const char *release = "1.0.0")
 {
-    return sourcePath("tests/compat/1.0.0/") + QLatin1StringView(name);
+    return sourcePath("tests/compat/") + QLatin1StringView(release) + u'/'
+           + QLatin1StringView(name);
 }
+
+/// A release's etcd store, with its history and services file in a new home folder.
+struct ReleasedHome
+{
+    bool restore(const char *release)
+    {
+        qputenv("XDG_DATA_HOME", home.path().toUtf8());
+        const QString script =
+            uR"(cd "$0" && zcat "$1" >db && etcdctl snapshot restore db --data-dir etcd)"_s;
+        if (QProcess::execute(
+                u"sh"_s, {u"-c"_s, script, home.path(), sample("etcd-snapshot.db.gz", release)})
+                != 0
+            || !etcd.start())
+            return false;
+        id = RawKeys::range(etcd, "a").value(u"header")[u"cluster_id"].toString().toULongLong();
+        address = u"localhost:%1  "_s.arg(etcd.endpoints().constFirst().port());
+        name = QString::number(id, 16) + u'-'
+               + QString::fromLatin1(
+                   QCryptographicHash::hash(address.toUtf8(), QCryptographicHash::Sha1)
+                       .toHex()
+                       .first(12));
+        history = data.filePath(u"etcd-registry-browser/journal/%1.sqlite"_s.arg(name));
+        return data.mkpath(u"services/edits"_s) && data.mkpath(u"etcd-registry-browser/journal"_s)
+               && QFile::copy(sample("history.sqlite", release), history)
+               && QFile::copy(sample("services.json", release),
+                              data.filePath(u"services/%1.json"_s.arg(name)));
+    }
+
+    QTemporaryDir home;
+    QDir data{home.filePath(u"etcd-registry-browser"_s)};
+    EtcdCluster etcd{{.v2 = false, .arguments = {u"--data-dir"_s, home.filePath(u"etcd"_s)}}};
+    quint64 id = 0;
+    QString address;
+    QString name;
+    QString history;
+};
 
 static QByteArray run(const EtcdCluster &etcd, const QString &words)
 {
@@ -37,12 +74,13 @@ static QByteArray run(const EtcdCluster &etcd, const QString &words)
     return cli.output + cli.error;
 }
 
-/// The files of release 1.0.0 open whole, beside the etcd store that they belong to.
+/// The files of earlier releases open whole, beside the etcd store that they belong to.
 class TestReleasedStores : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
     void opensHistoryServicesAndDrains();
+    void opensTheVerdictsOfRelease110();
     void importsExportsAndScenarios();
     void opensSettingsAndConnections();
     void keepsEveryOption();
@@ -50,39 +88,22 @@ private Q_SLOTS:
 
 void TestReleasedStores::opensHistoryServicesAndDrains()
 {
-    const QTemporaryDir home;
-    qputenv("XDG_DATA_HOME", home.path().toUtf8());
-    QCOMPARE(QProcess::execute(
-                 u"sh"_s,
-                 {u"-c"_s,
-                  uR"(cd "$0" && zcat "$1" >db && etcdctl snapshot restore db --data-dir etcd)"_s,
-                  home.path(), sample("etcd-snapshot.db.gz")}),
-             0);
-    EtcdCluster etcd({.v2 = false, .arguments = {u"--data-dir"_s, home.filePath(u"etcd"_s)}});
-    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    const quint64 id =
-        RawKeys::range(etcd, "a").value(u"header")[u"cluster_id"].toString().toULongLong();
-    const QString address = u"localhost:%1  "_s.arg(etcd.endpoints().constFirst().port());
-    const QString name =
-        QString::number(id, 16) + u'-'
-        + QString::fromLatin1(
-            QCryptographicHash::hash(address.toUtf8(), QCryptographicHash::Sha1).toHex().first(12));
-    const QDir data(home.filePath(u"etcd-registry-browser"_s));
-    const QString history = data.filePath(u"etcd-registry-browser/journal/%1.sqlite"_s.arg(name));
-    QVERIFY(data.mkpath(u"services/edits"_s) && data.mkpath(u"etcd-registry-browser/journal"_s));
-    QVERIFY(QFile::copy(sample("history.sqlite"), history));
-    QVERIFY(QFile::copy(sample("services.json"), data.filePath(u"services/%1.json"_s.arg(name))));
-    QVERIFY(
-        QFile::copy(sample("edits.json"), data.filePath(u"services/edits/%1.json"_s.arg(name))));
+    ReleasedHome released;
+    EtcdCluster &etcd = released.etcd;
+    QVERIFY2(released.restore("1.0.0"), qPrintable(etcd.error()));
+    const QDir &data = released.data;
+    QVERIFY(QFile::copy(sample("edits.json"),
+                        data.filePath(u"services/edits/%1.json"_s.arg(released.name))));
 
-    Database database(history, Database::Mode::ReadOnly);
+    Database database(released.history, Database::Mode::ReadOnly);
     const QList<JournalEntry> entries = JournalTable().last(database, 1000);
     QCOMPARE(entries.size(), 199);
     QCOMPARE(
         Released::loss(Released::values(bytesInFile(sample("journal-export.jsonl"))) << u"<more>"_s,
                        Released::values(journalAs(u"jsonl"_s, entries))),
         QString());
-    const Edits edits = *EditLog(data.filePath(u"services/edits"_s), id, {address}).read();
+    const Edits edits =
+        *EditLog(data.filePath(u"services/edits"_s), released.id, {released.address}).read();
     QCOMPARE(edits.size(), 8);
     QCOMPARE(std::ranges::count_if(edits, &Edit::isOpenDrain), 3);
 
@@ -120,6 +141,31 @@ void TestReleasedStores::opensHistoryServicesAndDrains()
     const QByteArray exported = run(etcd, u"export --layout all"_s);
     QVERIFY2(exported.contains("grpc://10.0.3.92:9000") && exported.contains("10.0.2.1:80"),
              exported);
+}
+
+void TestReleasedStores::opensTheVerdictsOfRelease110()
+{
+    ReleasedHome released;
+    const EtcdCluster &etcd = released.etcd;
+    QVERIFY2(released.restore("1.1.0"), qPrintable(etcd.error()));
+    const QByteArray events = run(etcd, u"history --json"_s);
+    const auto count = [&events](const QByteArray &word) {
+        return events.count(R"("event":")" + word);
+    };
+    QCOMPARE((QList{count(""), count("joined"), count("changed"), count("expired"), count("left"),
+                    events.count(R"({"time":")")}),
+             (QList<qsizetype>{25, 14, 5, 4, 2, 11}));
+    QCOMPARE(run(etcd, u"list --layout all --at rev:15"_s).count('\n'), 14);
+    for (const QString &words :
+         {u"status"_s, u"status --expect "_s + sample("expectations.json", "1.1.0")}) {
+        const QString status = QString::fromUtf8(run(etcd, words));
+        for (const QString &row :
+             {u"down .* payment .*Down for .*, was 2"_s, u"degraded .* web .*minimum 3"_s})
+            QVERIFY2(status.contains(QRegularExpression(row)), qPrintable(status));
+        QVERIFY2(!status.contains(u"legacy")
+                     && !status.contains(QRegularExpression(u"down .* report-job"_s)),
+                 qPrintable(status));
+    }
 }
 
 void TestReleasedStores::importsExportsAndScenarios()

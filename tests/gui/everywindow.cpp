@@ -18,6 +18,7 @@
 #include "gui/history/timelineview.h"
 #include "gui/keys/keytree.h"
 #include "gui/keys/removaldialog.h"
+#include "gui/overview/changesdialog.h"
 #include "gui/overview/summaryview.h"
 #include "gui/page/secretdialog.h"
 #include "gui/page/secretprompter.h"
@@ -393,6 +394,8 @@ const QList<Step> &laterSteps()
                  qFatal("nothing is down");
              window.findChild<ServiceTree *>()->setScope(Scope::of(absent));
          }},
+        {"changes",
+         [](MainWindow &window) { (new ChangesDialog(*window.session(), &window))->open(); }},
         {"minimum",
          [](MainWindow &window) {
              auto *tree = window.findChild<ServiceTree *>();

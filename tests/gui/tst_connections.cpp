@@ -373,8 +373,8 @@ void TestConnections::showsRegistriesSideBySide()
     QTRY_COMPARE(places().size(), 1);
     the<Browser>()->setScope({u"Kratos"_s, {}});
     const auto actions = the<ServiceTree>()->actions();
-    actions.at(5)->trigger();
-    QCOMPARE(actions.at(5)->text(), u"&Hide this registry"_s);
+    actions.at(7)->trigger();
+    QCOMPARE(actions.at(7)->text(), u"&Hide this registry"_s);
     QTRY_COMPARE(places(), QStringList());
     QCOMPARE(session->registries().shown(), QList{session->registries().own()});
     QVERIFY(m_open.remove(Api::V3, kratos));

@@ -86,7 +86,7 @@ private Q_SLOTS:
 
         const TestWindow window;
         QVERIFY(window.open(etcd.connectionString()));
-        QTRY_COMPARE(window->session()->counts().downServices, 1);
+        QTRY_COMPARE(window->session()->counts().questions, 1);
         window.trigger("showHistory");
         HistoryView &view = window.page().browser()->historyView();
         const auto *events = child<QTreeView>(view, u"historyEvents"_s);

@@ -89,8 +89,12 @@ bool TestIncident::open(const QString &connection)
     m_window = std::make_unique<MainWindow>(*m_settings);
     m_window->show();
     m_window->connectTo(connection);
+    if (!eventually([this] { return m_window->session() != nullptr; }))
+        return false;
+    session().setDevelopment(false); // although the instances are on this machine
+    const QFuture<void> applied = session().flush();
     return eventually(
-        [this] { return m_window->session() && session().isComplete() && session().knowsPast(); });
+        [&] { return applied.isFinished() && session().isComplete() && session().knowsPast(); });
 }
 
 QString TestIncident::stateOfService(const ServiceId &id) const

@@ -338,8 +338,7 @@ void TestJournalPanel::browserSaysThatItHasGone()
 void TestJournalPanel::detailsShowTheHour()
 {
     Session session(connectionTo(u"http://127.0.0.1:1"_s));
-    Presence presence;
-    DetailsPanel details(session, presence);
+    DetailsPanel details(session);
     details.resize(900, 300);
     details.show();
     const auto facts = [&] { return details.findChild<QTextEdit *>()->toPlainText(); };
@@ -359,9 +358,8 @@ void TestJournalPanel::detailsShowTheHour()
     QVERIFY(!facts().contains(u"not since"));
     const auto *strip = details.findChild<PresenceStrip *>();
     QVERIFY(strip->isVisible());
-    QVERIFY2(strip->accessibleDescription().startsWith(u"The last hour: present for "),
-             qPrintable(strip->accessibleDescription()));
-    QVERIFY(strip->accessibleDescription().contains(u"unknown for"));
+    // This session has never heard etcd.
+    QCOMPARE(strip->textAt(strip->width() - 1).section(u' ', -1), u"unknown"_s);
 }
 
 void TestJournalPanel::stripTellsTimes()

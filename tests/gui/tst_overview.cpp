@@ -48,6 +48,7 @@ void TestOverview::answersWithoutAClick()
     const TestWindow window;
     window->resize(1440, 900);
     QVERIFY(window.open(cluster.connectionString()));
+    window->session()->setDevelopment(false); // although its instances are on this machine
     InstancePanel &panel = *window.page().browser()->instances();
     SummaryView &overview = *panel.overview();
     const QAbstractItemModelTester tester(overview.model());

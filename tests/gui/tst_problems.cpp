@@ -86,6 +86,7 @@ void TestProblems::incidentOnTheReferenceCluster()
     NodesPanel nodes(session);
     showPage(nodes);
     showPage(view);
+    session.setDevelopment(false); // although its instances are on this machine
     session.start();
     TRY_SHOWS(view, u"No problems");
     TRY_SHOWS(nodes, u"Alarms\nNone");

@@ -410,9 +410,8 @@ void TestTabs::notifiesWhilePaused()
     const QString web = service({}).nameSpace + "/web"_L1;
     QVERIFY(put(m_first, u"web"_s, 2));
     QTRY_COMPARE(m_desktop.shown, QStringList{"Down on eu: "_L1 + web});
-    QVERIFY(put(m_first, u"web"_s));
+    QVERIFY(put(m_first, u"web"_s, 10)); // a third lease would be a restart loop
     QTRY_COMPARE(m_desktop.shown, QStringList{"Recovered on eu: "_L1 + web});
-    QVERIFY(put(m_first, u"web"_s, 2));
     QTRY_COMPARE(m_desktop.shown, QStringList{"Down on eu: "_L1 + web});
     QCOMPARE(session.counts().downServices, 0); // the view stands still
     window.trigger("pause");

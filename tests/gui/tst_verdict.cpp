@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: MIT
 // clazy:excludeall=lambda-in-connect,use-static-qregularexpression
+#include "await.h"
 #include "cli.h"
+#include "gui/browser/instancepanel.h"
+#include "gui/browser/servicemenu.h"
+#include "gui/overview/changesdialog.h"
+#include "gui/overview/summaryview.h"
 #include "gui/problems/problemfinder.h"
 #include "gui/style/theme.h"
 #include "gui/window/mainwindow.h"
+#include "historyrecords.h"
 #include "model/history/history.h"
 #include "model/rows/servicestate.h"
 #include "model/session/alerts.h"
@@ -18,6 +24,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLabel>
+#include <QPushButton>
 #include <QTest>
 
 using namespace EtcdRegistry;
@@ -53,10 +60,18 @@ static States statesOf(const Session &session)
 {
     States states;
     for (const ServiceCounts &each : session.services()) {
-        if (stateOf(each) > ServiceState::Healthy)
-            states[each.registry.layout() + u' ' + each.service] = stateWord(stateOf(each));
+        if (releasedStateOf(each) > ServiceState::Healthy)
+            states[each.registry.layout() + u' ' + each.service] = stateWord(releasedStateOf(each));
     }
     return states;
+}
+
+static void photograph(QWidget &widget, const QString &name)
+{
+    if (const QString folder = qEnvironmentVariable("VERDICT_PICTURES"); !folder.isEmpty()) {
+        QTest::qWait(1500); // the overview follows a moment later
+        QVERIFY(widget.grab().save(u"%1/%2.png"_s.arg(folder, name)));
+    }
 }
 
 /// The window, status, doctor and the history on one cluster. VERDICT_PICTURES names a folder for
@@ -86,7 +101,6 @@ private Q_SLOTS:
         QTest::newRow("zone") << "z1 (native|kratos)" << true << "zone=z1";
         QTest::newRow("unseen-zone") << "z1 (native|kratos)" << false << "zone=z1";
         QTest::newRow("etcd") << "kratos|go-zero" << true << "120 of the 180";
-        QTest::newRow("unseen-etcd") << "kratos|go-zero" << false << "120 of the 180";
         QTest::newRow("two-hosts") << "^127.4.[03].1 " << true << "All 27 instances on 127.4.0.1";
         QTest::newRow("host-and-service")
             << "^127.4.3.1 |mail.rpc" << true << "All 17 instances on 127.4.3.1";
@@ -144,18 +158,21 @@ private Q_SLOTS:
                 QVERIFY(cluster.restartInstance(chosen[i], 9s));
             QTRY_VERIFY(!loops || session.rows().size() == cluster.instances().size());
         }
-        const auto *line = window.findChild<QLabel *>(u"cause"_s);
+        const auto *line = window.findChild<InstancePanel *>()->findChild<QLabel *>(
+            isWatched ? u"cause"_s : u"changesLine"_s);
         QTRY_VERIFY2(line->isVisible() && line->text().contains(cause), qPrintable(line->text()));
-        QCOMPARE(notified.join(u' ').contains(cause), isWatched);
+        QVERIFY2(notified.join(u' ').contains(cause) == isWatched,
+                 qPrintable(notified.join(u'|') + line->text()));
 
         const auto span = session.history().span({});
         QTRY_VERIFY(span.isFinished());
-        QCOMPARE(span.result()->summaries.value(0).text, line->text());
+        QCOMPARE(span.result()->summaries.value(0).text, session.update()->causes.first().text());
+        QCOMPARE(session.counts().worst() == InstanceState::Unchecked, !isWatched);
         QTRY_COMPARE(statusOf(connection), statesOf(session));
         const auto problems = ProblemFinder().find({session.connection(), session.update()});
         QVERIFY(std::ranges::count(problems, line->text(),
                                    [](const Problem &each) { return each.finding.what; })
-                == 1);
+                == (isWatched ? 1 : 0));
         QStringList inProblems;
         for (const Problem &each : problems) {
             if (each.service)
@@ -166,16 +183,15 @@ private Q_SLOTS:
         for (const auto &value : findings) {
             const QJsonObject each = value.toObject();
             if (QStringList{u"down"_s, u"degraded"_s, u"restarting"_s, u"cause"_s}.contains(
-                    each[u"check"].toString()))
+                    each[u"check"].toString())
+                && each[u"confirmed"].toBool(true))
                 inDoctor += each[u"where"].toString();
         }
         inProblems.sort();
         inDoctor.sort();
         QCOMPARE(inDoctor, inProblems);
         QVERIFY2(findings[0][u"what"].toString().contains(cause), QJsonDocument(findings).toJson());
-        if (const QString folder = qEnvironmentVariable("VERDICT_PICTURES"); !folder.isEmpty())
-            QVERIFY(window.grab().save(
-                u"%1/%2.png"_s.arg(folder, QLatin1StringView(QTest::currentDataTag()))));
+        photograph(window, QString::fromLatin1(QTest::currentDataTag()));
 
         const QStringList service = statesOf(session).firstKey().split(u' ');
         QCOMPARE(Cli({u"-e"_s, connection, u"dismiss"_s, service[1], u"--layout"_s, service[0]})
@@ -197,10 +213,19 @@ private Q_SLOTS:
         };
         const auto dies = [&] {
             Held held({u"-e"_s, connection, u"--layout=kratos"_s, u"join"_s, u"pay"_s, u"-p80"_s});
-            return held.joined && held.end(SIGTERM) == 0;
+            // In another home folder, which does not know that the exit was ours.
+            return held.joined && held.end(SIGTERM) == 0
+                   && QFile::remove(
+                       m_home->filePath(u"etcd-registry-browser/services/own-exits.json"_s));
         };
         const States down{{u"kratos pay"_s, u"down"_s}};
         QVERIFY(dies());
+        QCOMPARE(statusOf(connection), down);
+        QCOMPARE(jsonOf(connection, u"status"_s).at(0)[u"confirmed"], false);
+        QCOMPARE(run(u"dismiss --baseline"_s), 0);
+        QCOMPARE(statusOf(connection), States());
+        QCOMPARE(run(u"dismiss --baseline"_s), 1);
+        QCOMPARE(run(u"dismiss pay --undo"_s), 0);
         QCOMPARE(statusOf(connection), down);
         QCOMPARE(run(u"diff rev:2 now"_s), 1);
         QCOMPARE(run(u"doctor"_s), 1);
@@ -217,8 +242,135 @@ private Q_SLOTS:
         QCOMPARE(run(u"expect mail --min 2"_s), 0);
         QCOMPARE(jsonOf(connection, u"status mail"_s).at(0)[u"reasons"].toArray(),
                  QJsonArray{u"absent"_s});
+        QCOMPARE(run(u"dismiss mail"_s), 0);
+        QCOMPARE(run(u"dismiss mail --undo"_s), 0);
+        QCOMPARE(jsonOf(connection, u"status mail"_s).at(0)[u"expected"], 2);
         for (const QString &wrong : {u"--min 0"_s, u"--min x"_s, u"--min 1 --optional"_s})
             QCOMPARE(run(u"expect pay "_s + wrong), 2);
+    }
+
+    void anUnobservedDeployLeavesNothing()
+    {
+        EtcdCluster etcd({.v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        using HistoryRecords::record;
+        const Layout::Record old = record(u"web"_s, u"a"_s, "v1");
+        for (const Layout::Record &each : {old, record(u"web"_s, u"b"_s, "v2")})
+            QVERIFY(etcd.put(Api::V3, each.key, each.value, 600));
+        QVERIFY(etcd.remove(Api::V3, old.key));
+        Cli status({u"-e"_s, etcd.connectionString(), u"status"_s});
+        QCOMPARE(status.run().status(), 0);
+        QVERIFY2(!status.output.contains("was"), status.output);
+    }
+
+    void ourCleanExitsAreNotes()
+    {
+        EtcdCluster etcd({.v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const auto words = [&](const QString &text) {
+            return QStringList{u"-e"_s, etcd.connectionString()} + text.split(u' ');
+        };
+        const Held web(words(u"join web -h 10.0.0.1 -p 80"_s));
+        for (const QString &join : {u"join a -h 10.0.9.1 -p 80"_s, u"join b -h 10.0.9.2 -p 80"_s})
+            QCOMPARE(Held(words(join)).end(SIGINT), 0);
+        Cli status(words(u"status"_s));
+        QCOMPARE(status.run().status(), 0);
+        QVERIFY2(status.error.contains("no sign of a failure: b (was 1), a (was 1)."),
+                 status.error);
+        QVERIFY(Cli(words(u"status -v"_s)).run().error.contains("a: Ours:"));
+    }
+
+    /// A healthy cluster that changed while the window was closed, and then a real crash.
+    void asksAboutUnobservedChanges()
+    {
+        ReferenceCluster cluster;
+        QVERIFY2(cluster.start([](ReferenceCluster::Instance &each) {
+            each.host = u"127.4.0.%1"_s.arg(each.port % 10 + 1);
+        }),
+                 qPrintable(cluster.error()));
+        constexpr int size = ReferenceCluster::instancesPerService;
+        Settings settings;
+        {
+            MainWindow earlier(settings);
+            earlier.connectTo(cluster.connectionString());
+            QTRY_VERIFY(earlier.session() && earlier.session()->knowsPast());
+        }
+        for (int i = 0; i < size; ++i)
+            QVERIFY(cluster.stopInstance(i) && (i < 5 || cluster.stopInstance(size + i)));
+        QVERIFY(cluster.stopInstance(2 * size));
+        MainWindow window(settings);
+        window.resize(1280, 800);
+        window.show();
+        window.connectTo(cluster.connectionString());
+        QTRY_VERIFY(window.session() && window.session()->knowsPast());
+        Session &session = *window.session();
+        const auto *line =
+            window.findChild<InstancePanel *>()->findChild<QLabel *>(u"changesLine"_s);
+        QTRY_VERIFY2(line->text().endsWith(u"1 service is gone, 1 service is smaller."),
+                     qPrintable(line->text()));
+        QTRY_COMPARE(session.counts()[InstanceState::Unchecked], 0);
+        QCOMPARE(session.counts().worst(), InstanceState::Unchecked);
+        photograph(window, u"reopened"_s);
+
+        // Dismiss takes the selected row alone.
+        auto *overview = window.findChild<InstancePanel *>()->overview();
+        QAction *dismiss = nullptr;
+        for (const QList<QAction *> all = window.findChild<ServiceMenu *>()->actions();
+             QAction * each : all)
+            dismiss = each->text() == u"&Dismiss alerts" ? each : dismiss;
+        QVERIFY(dismiss && !dismiss->isEnabled());
+        QTRY_VERIFY(overview->model()->rowCount() > 0
+                    && overview->summaries().at(0).totals.counts.questions == 1);
+        overview->setCurrentIndex(overview->model()->index(0, 0));
+        dismiss->trigger();
+        QTRY_COMPARE(session.counts().questions, 1);
+
+        auto *dialog = new ChangesDialog(session, &window);
+        dialog->open();
+        const auto click = [dialog](const QString &text) {
+            for (const auto all = dialog->findChildren<QPushButton *>(); QPushButton * each : all) {
+                if (each->text().remove(u'&') == text)
+                    each->click();
+            }
+        };
+        const QAbstractItemModel *changes = dialog->findChild<QTreeView *>(u"changes"_s)->model();
+        click(u"Undo"_s);
+        QTRY_COMPARE(changes->rowCount(), 3);
+        QCOMPARE(changes->index(2, 3).data().toString(), u"9 up, was 10"_s);
+        photograph(*dialog, u"changes"_s);
+        click(u"Use today as the baseline"_s);
+        QTRY_COMPARE(changes->rowCount(), 0);
+        QTRY_COMPARE(statusOf(cluster.connectionString()), States());
+        click(u"Undo"_s);
+        QTRY_COMPARE(statusOf(cluster.connectionString()).size(), 2);
+        const auto entries = [&session](JournalEntry::What what) {
+            return std::ranges::count(await(session.history().span({}))->notes, what,
+                                      &JournalEntry::what);
+        };
+        QTRY_COMPARE(entries(JournalEntry::What::Dismissed), 4);
+    }
+
+    void staysGreyOnADevelopersMachine()
+    {
+        ReferenceCluster cluster; // all of whose instances are on 127.0.0.1
+        QVERIFY2(cluster.start(), qPrintable(cluster.error()));
+        constexpr int size = ReferenceCluster::instancesPerService;
+        for (int i = 0; i < 3 * size; ++i)
+            QVERIFY(cluster.stopInstance(i) && cluster.restartInstance(i, 5s));
+        Settings settings;
+        MainWindow window(settings);
+        window.resize(1280, 800);
+        window.show();
+        window.connectTo(cluster.connectionString());
+        QTRY_VERIFY(window.session() && window.session()->knowsPast());
+        const Session &session = *window.session();
+        for (int i = 0; i < 3 * size; ++i)
+            cluster.crashInstance(i);
+        QTRY_COMPARE(session.rows().size(), cluster.instances().size() - 3 * size);
+        QTRY_COMPARE(session.counts().questions, 3);
+        QCOMPARE(session.counts().worst(), InstanceState::Unchecked);
+        QVERIFY(session.update()->causes.isEmpty());
+        photograph(window, u"developer"_s);
     }
 
 private:

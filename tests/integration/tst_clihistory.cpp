@@ -65,7 +65,7 @@ private Q_SLOTS:
         QVERIFY(run({u"history"_s}).error.contains("web went down"));
         QCOMPARE(run({u"history"_s, u"nothing"_s}).status, 1);
         QCOMPARE(run({u"history"_s, u"--since"_s, u"12"_s}).status, 2);
-        QVERIFY(run({u"status"_s, u"web"_s}).output.contains("Down before"));
+        QVERIFY(run({u"status"_s, u"web"_s}).output.contains("Gone, was 1"));
     }
 
     void listsPastRevisionsWithoutWriting()
@@ -89,7 +89,7 @@ private Q_SLOTS:
         const Layout::Record cart = record(u"cart"_s, u"c"_s, "v1", u"shop"_s); // revision 5
         QVERIFY(m_etcd->put(Api::V3, cart.key, cart.value) && m_etcd->remove(Api::V3, cart.key));
         QVERIFY(run({u"history"_s, u"shop/cart"_s}).error.contains("shop/cart went down"));
-        QVERIFY(run({u"status"_s, u"shop/cart"_s}).output.contains("Down before"));
+        QVERIFY(run({u"status"_s, u"shop/cart"_s}).output.contains("Gone, was 1"));
         QCOMPARE(run({u"list"_s, u"shop/cart"_s, u"--at"_s, u"rev:5"_s}).output, "cart\n");
     }
 
@@ -113,7 +113,7 @@ private Q_SLOTS:
         watch.start();
         // It stores the outage after its backfill.
         QTRY_VERIFY(!QDir(ServiceFile::defaultFolder()).entryList({u"*.json"_s}).isEmpty());
-        QCOMPARE(run({u"status"_s, u"web"_s}).output.count("Down"), 1);
+        QCOMPARE(run({u"status"_s, u"web"_s}).output.count("Gone"), 1);
         QVERIFY(m_etcd->put(Api::V3, m_web.key, m_web.value));
         QTRY_VERIFY(watch.canReadLine());
         watch.terminate();

@@ -69,7 +69,7 @@ void TestCliStatus::reportsAHealthyCluster()
     QCOMPARE(m_output.trimmed(),
              R"([{"layout":"go-zero","namespace":"","name":"payment.rpc","state":"healthy",)"
              R"("instances":10,"late":0,"unchecked":0,"broken":0,"drained":0,"versions":{},)"
-             R"("root":"","expected":10,"reasons":[]}])");
+             R"("root":"","expected":10,"reasons":[],"confirmed":true}])");
     QCOMPARE(run(u"status --layout native --json"_s), 0);
     QCOMPARE(array().size(), ReferenceCluster::servicesPerLayout);
     QCOMPARE(run(u"status nothing --json"_s), 1);
@@ -156,6 +156,7 @@ void TestCliStatus::includesStoredOutages()
         Session window(oneNode);
         window.storeServicesIn(m_data.filePath(u"etcd-registry-browser/services"_s),
                                ServiceFile::Access::ReadWrite);
+        window.setDevelopment(false); // although its instances are on this machine
         window.start();
         QTRY_VERIFY(window.isComplete());
         for (int i = 0; i < ReferenceCluster::instancesPerService; ++i)
@@ -164,11 +165,11 @@ void TestCliStatus::includesStoredOutages()
         QTRY_COMPARE(window.counts().downServices, 1);
     }
     QCOMPARE(run(u"status"_s), 1);
-    QVERIFY2(QString::fromUtf8(m_output)
-                 .section(u'\n', 1, 1)
-                 .contains(QRegularExpression(
-                     u"^down +kratos .*%1 +0 .*(Down for|Stopped) .*, was 10"_s.arg(name))),
-             m_output);
+    QVERIFY2(
+        QString::fromUtf8(m_output)
+            .section(u'\n', 1, 1)
+            .contains(QRegularExpression(u"^down +kratos .*%1 +0 .*Stopped, was 10"_s.arg(name))),
+        m_output);
     for (int i = 0; i < ReferenceCluster::instancesPerService; ++i)
         QVERIFY(m_cluster.restartInstance(perLayout + i));
     QVERIFY2(run(u"status"_s) == 0, m_output);

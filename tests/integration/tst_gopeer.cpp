@@ -4,6 +4,9 @@
 #include "conditions.h"
 #include "etcdcluster.h"
 #include "isolatedtest.h"
+#include "model/history/history.h"
+#include "model/rows/servicestate.h"
+#include "model/session/session.h"
 #include "paths.h"
 #include "registry.h"
 #include "testmain.h"
@@ -30,6 +33,7 @@ private Q_SLOTS:
     void seesOurs();
     void isSeen();
     void followsADrain();
+    void deploysAndCrashes();
 
 private:
     static constexpr auto target = "shop/hello"_L1;
@@ -142,6 +146,54 @@ void TestGoPeer::followsADrain()
     QVERIFY(!resolver.output.contains("[]"));
     first.kill();
     QTRY_COMPARE(resolved(), "[127.0.0.1:2]"); // it is on its owner's lease again
+}
+
+void TestGoPeer::deploysAndCrashes()
+{
+    const auto start = [this](const QString &address) {
+        auto peer = std::make_unique<Cli>(QStringList{m_etcd.endpoints().constFirst().toString(),
+                                                      u"hold"_s, u"deploy/web"_s, address});
+        peer->setProgram(m_program);
+        peer->startAndRead(1);
+        return peer;
+    };
+    const auto crash = [](const std::unique_ptr<Cli> &peer) {
+        peer->kill();
+        peer->waitForFinished();
+    };
+    auto old = start(u"10.0.0.1:1"_s);
+    const QTemporaryDir folder;
+    Session session(
+        *ConnectionString::parse(m_etcd.connectionString(u"/deploy?api=v3&layout=etcd-naming"_s)));
+    session.history().setOptions({.folder = folder.path()});
+    session.start();
+    QTRY_VERIFY(session.rows().size() == 1 && session.knowsPast());
+    auto peer = start(u"10.0.0.2:1"_s);
+    QVERIFY(waitForTtl(m_etcd, Api::V3, 4s));
+    crash(old);
+    QTRY_VERIFY(session.rows().size() == 1
+                && session.rows().first().instance->hostname() == u"10.0.0.2");
+    QTRY_COMPARE(serviceSummary(session.services().first()), u"1 instance"_s);
+
+    for (int i = 0; i < 3; ++i) {
+        crash(peer);
+        peer = start(u"10.0.0.2:1"_s);
+    }
+    QTRY_COMPARE(session.update()->causes.size(), 1);
+    QCOMPARE(session.update()->causes.first().text().section(u" in "_s, 0, 0),
+             u"deploy/web is restarting: 3 times"_s);
+    const auto joins = [&session] {
+        return std::ranges::count(await(session.history().span({}))->events, Change::Kind::Joined,
+                                  &HistoryEvent::kind);
+    };
+    QTRY_COMPARE(joins(), 5);
+
+    crash(peer);
+    QTRY_COMPARE(session.counts().downServices, 1);
+    peer = start(u"10.0.0.3:1"_s);
+    QTRY_COMPARE(session.counts().downServices, 0);
+    crash(peer);
+    QTRY_COMPARE(session.counts().downServices, 1);
 }
 
 QTEST_GUILESS_MAIN(TestGoPeer)

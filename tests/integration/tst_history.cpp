@@ -60,7 +60,10 @@ struct Recording : Session
         return reasons;
     }
 
-    qsizetype downServices() const { return counts().downServices; }
+    qsizetype downServices() const
+    {
+        return std::ranges::count(services(), ServiceState::Down, releasedStateOf);
+    }
 };
 
 bool put(EtcdCluster &etcd, const Layout::Record &record, Api api = Api::V3)
@@ -126,16 +129,14 @@ private Q_SLOTS:
             Recording session(cluster.connectionString(), *home);
             QVERIFY(session.settle());
             QTRY_COMPARE(session.downServices(), 1);
+            const ServiceCounts down =
+                *std::ranges::find(session.services(), ServiceState::Down, releasedStateOf);
             QSet<QByteArray> last;
-            for (const Row &row : session.update()->rows) {
-                if (row.state == InstanceState::Down)
-                    last += row.instance->document();
-            }
+            for (const Lifetime &each : down.missing)
+                last += each.instance->document();
             QCOMPARE(last, documents);
-            const ServiceCounts down = *std::ranges::find(
-                session.services(), ServiceState::Down, qOverload<const ServiceCounts &>(stateOf));
             QVERIFY(down.wentDown && down.wentDown->earliest.isValid() == (home == &known));
-            QVERIFY2(shortageText(down).startsWith(u"Down before"), qPrintable(shortageText(down)));
+            QCOMPARE(shortageText(down), u"Gone, was 10"_s);
 
             const HistorySpan span = session.span();
             QCOMPARE(span.summaries.size(), 2);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "etcdcluster.h"
 #include "isolatedtest.h"
+#include "model/rows/servicestate.h"
 #include "model/session/session.h"
 #include "peer.h"
 #include "testmain.h"
@@ -23,6 +24,8 @@ class TestNpmLife : public IsolatedTest
 private Q_SLOTS:
     void initTestCase();
     void beatsQuietlyThenCrashes();
+    void deploys_data();
+    void deploys();
 
 private:
     EtcdCluster m_etcd;
@@ -79,6 +82,56 @@ void TestNpmLife::beatsQuietlyThenCrashes()
     const auto life = gone - lastBeatSeen;
     QVERIFY(late < gone);
     QVERIFY2(life > 9900ms, qPrintable(QString::number(life / 1ms)));
+}
+
+void TestNpmLife::deploys_data()
+{
+    QTest::addColumn<bool>("leaves");
+    QTest::newRow("with leave") << true;
+    QTest::newRow("without") << false;
+}
+
+void TestNpmLife::deploys()
+{
+    QFETCH(bool, leaves);
+    const QString nameSpace = leaves ? u"/leaving"_s : u"/expiring"_s;
+    const auto start = [&](int port) {
+        auto peer = std::make_unique<NpmPeer>(m_etcd.connectionString(nameSpace));
+        peer->ask(
+            {u"join"_s, u"web"_s, QJsonObject{{u"hostname"_s, u"10.0.0.1"_s}, {u"port"_s, port}}});
+        return peer;
+    };
+    Session session(*ConnectionString::parse(m_etcd.connectionString(nameSpace + u"?api=v2"_s)));
+    const auto stop = [&](std::unique_ptr<NpmPeer> peer) {
+        if (leaves)
+            peer->ask({u"leave"_s, u"web"_s});
+        peer->kill();
+    };
+    const auto hasBeaten = [&session] {
+        return std::ranges::all_of(session.rows(), [](const Row &row) { return row.beats > 0; });
+    };
+    bool hasAlarmed = false;
+    connect(&session, &Session::updated, this, [&](const RowsUpdatePtr &update) {
+        hasAlarmed |=
+            update->counts.downServices + update->counts.shortServices + update->counts.questions
+            > 0;
+    });
+    auto old = start(1);
+    session.start();
+    QTRY_COMPARE(session.rows().size(), 1);
+    auto next = start(2);
+    QTRY_VERIFY(session.rows().size() == 2 && hasBeaten()); // the old one beats after its start
+    stop(std::move(old));
+    QTRY_COMPARE(session.rows().size(), 1);
+    QCOMPARE(serviceSummary(session.services().first()), u"1 instance"_s);
+    QVERIFY(!hasAlarmed);
+
+    stop(std::move(next));
+    QTRY_COMPARE(session.counts().downServices, 1);
+    auto failing = start(3);
+    QTRY_COMPARE(session.counts().downServices, 0);
+    stop(std::move(failing));
+    QTRY_COMPARE(session.counts().downServices, 1);
 }
 
 QTEST_GUILESS_MAIN(TestNpmLife)

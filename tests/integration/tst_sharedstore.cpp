@@ -112,7 +112,7 @@ private Q_SLOTS:
                  full->error);
         QVERIFY2(full->output.count('\n') == 7 && full->output.contains("rev:" + lost + ' '),
                  full->output);
-        QVERIFY(run(u"status job"_s)->output.contains("Down before"));
+        QVERIFY(run(u"status job"_s)->output.contains("Gone, was 1"));
     }
 
     void downloadsNoOtherValues()

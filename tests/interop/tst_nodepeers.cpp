@@ -88,6 +88,7 @@ void TestNodePeers::listsWhatMoleculerCalls()
 
 void TestNodePeers::healthyHasNoFinding()
 {
+    Cli(ours(u"dismiss --baseline"_s)).run(); // a node was stopped above
     QCOMPARE(findingsInTwoMinutes(u"moleculer"_s), QByteArray());
 }
 

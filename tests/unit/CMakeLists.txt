@@ -9,6 +9,7 @@ etcd_registry_tests(unit
     PRECOMPILED tests
     LIBRARIES EtcdRegistry::CommandLine
     SOURCES hostile.h hostileanswers.cpp hostileoperations.cpp hostiletexts.cpp hostiletexts.h
+        healthstory.cpp healthstory.h
         simulatedfleet.cpp simulatedfleet.h
     CLASSES
         captures
@@ -72,6 +73,7 @@ etcd_registry_tests(unit
         semantics
         leaseschedule
         health
+        invariants
         simulation
         summary
         nestedfields

@@ -11,34 +11,110 @@ using namespace Qt::StringLiterals;
 
 constexpr int simulatedZones = 4;
 
-SimulatedFleet::SimulatedFleet(quint32 seed)
+SimulatedFleet::SimulatedFleet(quint32 seed, Span span)
     : m_random(seed)
 {
-    const int size = int(10 * std::pow(200.0, m_random.generateDouble()));
+    const int size =
+        int(10 * std::pow(span == Span::Month ? 20.0 : 200.0, m_random.generateDouble()));
     m_isKubernetes = random(0, 1) == 1;
     m_nodes = std::clamp(size / random(4, 15), simulatedZones, 200);
     ttl = 5 * random(2, 6);
+    m_firstFramework = random(0, 8);
     for (; std::ssize(keys) < size; ++services) {
         for (int count = random(1, std::clamp(size / 5, 2, 24)); count > 0; --count)
             start(services, 1);
     }
-    for (int service = 0; service < services; ++service) {
-        if (random(0, 3) == 0)
-            after(random(5, 300), [=, this] { churn(service, random(0, 5)); });
-        if (service > 2 && random(0, 9) == 0) // the first three are kept for faults
-            after(calmUntil + random(5, 200), [=, this] { churn(service, random(0, 2)); });
-    }
-    for (int time = random(20, 900); time < end; time += 180)
-        after(time, [this] { after(20, [this, job = start(services, 1)] { stop(job); }); });
+    span == Span::Month ? planMonth() : planMinutes();
     std::array kinds{0, 1, 2, 3, 4, 5};
     std::shuffle(kinds.begin(), kinds.end(), m_random);
     for (int i = random(0, 2); i >= 0; --i)
         after(calmUntil + random(5, 240), [=, this] { injectFault(kinds.at(i), i, i); });
     while (!m_agenda.empty() && m_agenda.begin()->first <= end) {
         const auto next = m_agenda.extract(m_agenda.begin());
-        m_revision += next.key() - std::exchange(m_now, next.key()); // other programs write too
+        m_now = next.key();
         next.mapped()();
     }
+}
+
+void SimulatedFleet::planMinutes()
+{
+    for (int service = 0; service < services; ++service) {
+        // Where a stop leaves the key to expire, an observed scale-down is a loss by design.
+        if (random(0, 3) == 0)
+            after(random(5, 300),
+                  [=, this] { churn(service, random(0, habitsOf(service).deletes ? 5 : 2)); });
+        if (service > 2 && random(0, 9) == 0) // the first three are kept for faults
+            after(calmUntil + random(5, 200), [=, this] { churn(service, random(0, 2)); });
+    }
+    for (int time = random(20, 900); time < end; time += 180)
+        after(time, [this] { runFor(services, 20); });
+}
+
+/// Deploys, daily autoscaling, single crashes, retirements, scheduled jobs and previews.
+void SimulatedFleet::planMonth()
+{
+    calmUntil = 30 * day + random(0, day);
+    end = calmUntil + random(400, 20 * hour);
+    for (int service = 0; service < services; ++service) {
+        const auto isOwn = [service](const Key &each) { return each.service == service; };
+        const int style = random(0, 1);
+        const int pause = day * random(1, 14);
+        for (int time = random(hour, pause); time < end; time += random(hour, 2 * pause))
+            after(time, [=, this] { churn(service, style); });
+        for (int time = random(hour, 40 * day); time < end; time += random(hour, 40 * day))
+            after(time, [=, this] { churn(service, 2); });
+        const qsizetype extra = random(0, 3) == 0 ? alive(isOwn).size() * random(1, 4) / 2 : 0;
+        for (int time = 8 * hour; time < end && extra > 0; time += day) {
+            after(time + random(0, hour), [=, this] {
+                for (qsizetype i = 0; i < extra && !alive(isOwn).isEmpty(); ++i)
+                    start(service, keys[alive(isOwn).constLast()].version);
+            });
+            after(time + 10 * hour + random(0, hour), [=, this] {
+                QList<int> own = alive(isOwn);
+                std::shuffle(own.begin(), own.end(), m_random);
+                for (qsizetype i = 0; i < std::min(extra, own.size() - 1); ++i)
+                    stop(own.at(i));
+            });
+        }
+        if (service > 2 && random(0, 49) == 0) {
+            after(random(day, calmUntil), [=, this] {
+                retired.insert(u"s%1"_s.arg(service));
+                for (const QList<int> own = alive(isOwn); const int key : own)
+                    stop(key);
+            });
+        }
+    }
+    int next = services;
+    for (const int period : {6 * hour, day}) {
+        for (int time = random(hour, period); time < end; time += period)
+            after(time, [this, next] { runFor(next, random(20, 500)); });
+        ++next;
+    }
+    for (int time = random(hour, day); time < end; time += random(hour, 2 * day))
+        after(time, [this, preview = next++] { runFor(preview, random(hour, 2 * day)); });
+}
+
+void SimulatedFleet::runFor(int service, int seconds)
+{
+    after(seconds, [this, key = start(service, 1)] { stop(key); });
+}
+
+SimulatedFleet::Habits SimulatedFleet::habitsOf(int service) const
+{
+    static constexpr std::array frameworks{
+        Habits{.deletes = false, .keysByAddress = true},                   // npm etcd-registry
+        Habits{},                                                          // go-zero
+        Habits{.returns = false},                                          // Kratos
+        Habits{.returns = false, .keysByAddress = true},                   // Kitex
+        Habits{.returns = false, .keysByAddress = true},                   // Hertz
+        Habits{},                                                          // go-micro
+        Habits{.keysByAddress = true},                                     // GoFrame
+        Habits{.deletes = false, .keysByAddress = true},                   // rpcx
+        Habits{.deletes = false, .returns = false, .keysByAddress = true}, // gRPC naming
+    };
+    return service < services || m_now == 0
+               ? frameworks.at((m_firstFramework + service) % frameworks.size())
+               : Habits();
 }
 
 void SimulatedFleet::after(int seconds, std::function<void()> action)
@@ -46,9 +122,12 @@ void SimulatedFleet::after(int seconds, std::function<void()> action)
     m_agenda.emplace(m_now + seconds, std::move(action));
 }
 
-void SimulatedFleet::note(Change::Kind kind, int key)
+void SimulatedFleet::remove(Change::Kind kind, int key)
 {
-    events.append({m_now, kind, key, ++m_revision});
+    if (keys[key].removedAt == never) {
+        keys[key].removedAt = m_now;
+        events.append({m_now, kind, key, ++m_revision});
+    }
 }
 
 QList<int> SimulatedFleet::alive(const std::function<bool(const Key &)> &is) const
@@ -76,16 +155,21 @@ int SimulatedFleet::start(int service, int version, int like)
     if (m_deadNodes.contains(node))
         return -1;
     const int index = int(keys.size());
+    const bool keepsKey = like >= 0 && habitsOf(service).keysByAddress;
+    if (keepsKey && keys[like].isAlive())
+        return -1;
+    const bool takesOver = keepsKey && keys[like].removedAt == never;
     Instance instance{.service = u"s%1"_s.arg(service),
-                      .key = QString::number(index),
+                      .key = keepsKey ? keys[like].instance->key : QString::number(index),
                       .api = Api::V3,
-                      .createRevision = m_revision + 1,
+                      .createRevision =
+                          takesOver ? keys[like].instance->createRevision : m_revision + 1,
                       .modRevision = m_revision + 1,
                       .lease = index + 1,
                       .hasTtl = true,
                       .ttl = std::chrono::seconds(ttl),
                       .registry = nativeLayout().id(Api::V3)};
-    const auto host = m_isKubernetes ? std::ranges::count(keys, node, &Key::node) : node;
+    const int host = m_isKubernetes ? m_podsByNode[node]++ % 250 : node;
     instance.hostname =
         like < 0 ? subnetOf(node) + QString::number(host + 1) : keys[like].instance->hostname;
     instance.url =
@@ -96,23 +180,28 @@ int SimulatedFleet::start(int service, int version, int like)
                             .arg(node % simulatedZones)
                             .toUtf8();
     keys.push_back({PackedInstancePtr(instance), service, node, version});
-    note(Change::Kind::Joined, index);
+    if (takesOver)
+        keys[like].removedAt = m_now;
+    events.append({m_now, takesOver ? Change::Kind::Changed : Change::Kind::Joined, index,
+                   ++m_revision, takesOver ? like : -1});
     return index;
 }
 
 void SimulatedFleet::stop(int key)
 {
-    if (keys[key].isAlive()) {
-        keys[key].stoppedAt = m_now;
-        note(Change::Kind::Left, key);
-    }
+    if (!keys[key].isAlive())
+        return;
+    if (!habitsOf(keys[key].service).deletes)
+        return crash(key, -1);
+    keys[key].stoppedAt = m_now;
+    remove(Change::Kind::Left, key);
 }
 
 void SimulatedFleet::crash(int key, int fault)
 {
     keys[key].stoppedAt = m_now;
     keys[key].fault = fault;
-    after(ttl - random(0, ttl / 3), [=, this] { note(Change::Kind::Expired, key); });
+    after(ttl - random(0, ttl / 3), [=, this] { remove(Change::Kind::Expired, key); });
 }
 
 void SimulatedFleet::loop(int key, int fault, int period)
@@ -185,13 +274,12 @@ void SimulatedFleet::injectFault(int kind, int zone, int service)
     for (const int key : std::as_const(victims)) {
         if (place == Restarts) {
             stop(key);
-            loop(start(service, 99, key), fault, random(8, 30));
+            loop(start(service, loopingVersion, key), fault, random(8, 30));
             continue;
         }
         crash(key, fault);
-        // Some frameworks never register again.
-        if (place == Etcd && keys[key].service % 3 != 1 && keys[key].service < services
-            && keys[key].version != 99)
+        if (place == Etcd && habitsOf(keys[key].service).returns && keys[key].service < services
+            && keys[key].version != loopingVersion)
             after(ttl + random(1, 10),
                   [=, this] { start(keys[key].service, keys[key].version, key); });
     }

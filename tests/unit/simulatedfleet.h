@@ -11,22 +11,33 @@
 namespace EtcdRegistry {
 
 /// A seeded fleet with ordinary churn throughout, and up to three faults after `calmUntil`. It
-/// knows what really happened. Times are in seconds.
+/// knows what really happened. Only its writes make revisions. Times are in seconds.
 class SimulatedFleet
 {
 public:
-    static constexpr int calmUntil = 600;
-    static constexpr int end = 1000;
+    enum class Span : quint8 { Minutes, Month };
+    static constexpr int hour = 3600;
+    static constexpr int day = 24 * hour;
+    static constexpr int loopingVersion = 99;
+    static constexpr int never = std::numeric_limits<int>::max();
 
+    /// What a framework's real client does.
+    struct Habits
+    {
+        bool deletes = true; ///< its key, when it is stopped
+        bool returns = true; ///< after it has lost its lease
+        bool keysByAddress = false;
+    };
     struct Key
     {
         InstancePtr instance;
         int service = 0;
         int node = 0;
         int version = 1;
-        int stoppedAt = end + 1;
-        int fault = -1; ///< that stopped it
-        bool isAlive() const { return stoppedAt > end; }
+        int stoppedAt = never;
+        int removedAt = never; ///< from etcd
+        int fault = -1;        ///< that stopped it
+        bool isAlive() const { return stoppedAt == never; }
     };
     struct Event
     {
@@ -34,6 +45,7 @@ public:
         Change::Kind kind = Change::Kind::Joined;
         int key = 0;
         qint64 revision = 0;
+        int before = -1; ///< the key that had its name, on another lease
     };
     struct Fault
     {
@@ -41,18 +53,25 @@ public:
         QString where;
     };
 
-    explicit SimulatedFleet(quint32 seed);
+    SimulatedFleet(quint32 seed, Span span);
 
+    int calmUntil = 600;
+    int end = 1000;
     std::deque<Key> keys;
     QList<Event> events; ///< the first ones are at time 0
     QList<Fault> faults;
     int services = 0; ///< that run all the time; jobs have higher numbers
     int ttl = 0;
+    QSet<QString> retired; ///< services that were stopped for good
 
 private:
     int random(int low, int high) { return m_random.bounded(low, high + 1); }
     void after(int seconds, std::function<void()> action);
-    void note(Change::Kind kind, int key);
+    void remove(Change::Kind kind, int key);
+    Habits habitsOf(int service) const;
+    void planMinutes();
+    void planMonth();
+    void runFor(int service, int seconds);
     QList<int> alive(const std::function<bool(const Key &)> &is) const;
     QString subnetOf(int node) const;
     int start(int service, int version, int like = -1);
@@ -69,6 +88,8 @@ private:
     bool m_isKubernetes = false;
     int m_nodes = 0;
     QSet<int> m_deadNodes;
+    QHash<int, int> m_podsByNode;
+    int m_firstFramework = 0;
 };
 
 } // namespace EtcdRegistry

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "layout/nativelayout.h"
+#include "healthstory.h"
 #include "model/base/savefile.h"
-#include "model/health/healthmonitor.h"
 #include "model/rows/servicestate.h"
+#include "model/session/ownexits.h"
 #include "model/session/servicefile.h"
 #include "model/session/settings.h"
 #include "paths.h"
@@ -18,107 +18,12 @@ using namespace Qt::StringLiterals;
 
 namespace HealthTests {
 
+using Story = HealthStory;
+
 static ServiceId web()
 {
-    return {nativeLayout().id(Api::V3), {}, u"web"_s};
+    return Story::serviceId();
 }
-
-/// Plays a story about one service. Each word is a letter and a number: instance n joins (j), is
-/// joined by us (o), leaves (l), expires (x), is gone (g), is drained (d) or undrained (u); n
-/// seconds pass (t); the minimum is n (m); the user dismisses the service (k) or makes it optional
-/// (p); instance n is late (s); n revisions pass (r); we watch or not (w). 1, 11 and 21 have one
-/// address.
-struct Story
-{
-    HealthMonitor tracker;
-    std::map<int, Row> instances;
-    RowsUpdate update;
-    qint64 revision = 1;
-    bool isWatched = true;
-    QDateTime now = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
-
-    explicit Story(const QString &words)
-    {
-        tracker.setListed(web().registry, true);
-        play(words);
-    }
-
-    void play(const QString &words)
-    {
-        const QStringList steps = words.split(u' ');
-        for (const QString &step : steps) {
-            const char letter = step[0].toLatin1();
-            const int n = QStringView(step).sliced(1).toInt();
-            if (letter == 't')
-                now = now.addSecs(n);
-            else if (letter == 'm')
-                tracker.expect(web(), {n});
-            else if (letter == 'p')
-                tracker.expect(web(), {.isOptional = true});
-            else if (letter == 'w')
-                isWatched = n == 1;
-            else if (letter == 'r')
-                revision += n;
-            else if (letter == 's')
-                instances[n].state = InstanceState::Late;
-            else if (letter == 'k')
-                tracker.dismiss(web());
-            else
-                change(letter, n);
-            Rows rows;
-            for (const auto &[number, row] : instances)
-                rows.append(row);
-            std::ranges::sort(rows, {}, [](const Row &row) { return row.instance->key(); });
-            if (isWatched
-                && (rows != update.registered || tracker.isUpdateDue(now.toMSecsSinceEpoch())))
-                update = tracker.update(update.rows, rows, {now.toMSecsSinceEpoch()});
-        }
-    }
-
-    void change(char letter, int n)
-    {
-        using enum Change::Kind;
-        const QMap<char, Change::Kind> kinds{
-            {'l', Left}, {'x', Expired}, {'g', Gone}, {'d', Changed}, {'u', Changed}};
-        Row &row = instances[n];
-        ++revision;
-        Change change{.kind = kinds.value(letter, Joined)};
-        if (!isGone(change.kind)) {
-            const auto [key, value] =
-                nativeLayout().encode({.name = u"web"_s, .hostname = u"h"_s, .port = n}).value();
-            Instance instance = nativeLayout().decode(
-                {.key = key,
-                 .value = value,
-                 .createRevision = row.instance ? row.instance->createRevision : revision,
-                 .modRevision = revision,
-                 .lease = (1LL << 62) + n,
-                 .hasTtl = true},
-                Api::V3, {});
-            if (n > 10)
-                instance.url = u"http://h:%1"_s.arg(n % 10);
-            instance.isDrained = letter == 'd';
-            change.before = std::exchange(row.instance, std::make_shared<const Instance>(instance));
-            row.state = letter == 'd' ? InstanceState::Drained : InstanceState::Alive;
-            row.ours = letter == 'o';
-        }
-        change.live.instance = row.instance;
-        if (!row.ours)
-            tracker.record(change, {revision, isWatched ? now.toMSecsSinceEpoch() : 0,
-                                    now.toMSecsSinceEpoch()});
-        if (isGone(change.kind))
-            instances.erase(n);
-    }
-
-    QString outcome() const
-    {
-        const ServiceCounts *service = findService(update.services, web());
-        if (!service)
-            return u"absent"_s;
-        const QString text = shortageText(*service, now);
-        return text.isEmpty() ? stateWord(stateOf(*service))
-                              : stateWord(stateOf(*service)) + u": "_s + text;
-    }
-};
 
 static ServiceRecords openFile(ServiceFile &file, const QString &address, quint64 clusterId = 7)
 {
@@ -145,13 +50,13 @@ private Q_SLOTS:
         row("stays down", "j1 x1 t1200", "down: Down for 20 min, was 1", 1);
         row("cause unknown", "j1 j2 g1 g2", "down: Down for 0 s, was 2", 2);
         row("one crashes", "j1 j2 j3 j4 x2 t899", "degraded: 3 up, was 4", 1);
-        row("a loss ages", "j1 j2 j3 x2 t900", "healthy");
+        row("a loss ages", "j1 j2 j3 x2 t900", "healthy: 2 up, was 3");
         row("a loss is replaced", "j1 j2 x2 j3", "healthy");
         row("recovers in part", "j1 j2 x1 x2 j3", "degraded: 1 up, was 2", 1);
         row("recovers", "j1 j2 x1 x2 j2 j1", "healthy");
         row("dismissed", "j1 m1 x1 k0", "absent");
-        row("rolling update", "j1 j2 j3 l1 j4 l2", "healthy");
-        row("scale-down", "j1 j2 j3 l3 l2", "healthy");
+        row("rolling update", "j1 j2 j3 l1 j4 l2 j5", "healthy");
+        row("scale-down", "j1 j2 j3 l3 l2", "healthy: 1 up, was 3");
         row("crash after a scale-down", "j1 j2 j3 l3 t5 x1 x2", "down: Down for 0 s, was 2", 2);
         row("may be restarting", "j1 t700 l1 t9", "unknown");
         row("restarted", "j1 t700 l1 t9 j2 t9", "healthy");
@@ -168,16 +73,16 @@ private Q_SLOTS:
         row("half are lost", "j1 j2 x2 t80000", "degraded: 1 up, was 2", 1);
         row("a day later", "j1 j2 x2 t86400", "healthy");
         row("down for days", "j1 x1 t172800 t1", "down: Down for 2 d, was 1", 1);
-        row("a minimum replaces the count", "j1 j2 m1 x2", "healthy");
+        row("a minimum replaces the count", "j1 j2 m1 x2", "healthy: 1 up, was 2");
         row("a loss after a dismissal", "j1 j2 j3 x1 k0 x2", "degraded: 1 up, was 2", 1);
         row("job", "j1 t20 l1 t60", "finished");
-        row("job, an hour later", "j1 t20 l1 t3600", "absent");
+        row("job, an hour later", "j1 t20 l1 t3600", "note: Finished");
         row("frequent job", "j1 t20 l1 t9 j1 t20 l1 t9 j1 t20 l1 t9 j1", "healthy");
         row("optional", "j1 p0 t700 x1 t60", "finished");
         row("quick restart", "j1 j2 t60 j11 s1", "healthy");
         row("quick restart, expired", "j1 j2 t60 j11 t9 x1", "healthy");
         row("replaced before the expiry", "j1 j2 t60 j3 t9 x1", "healthy");
-        row("scaled up long before", "j1 j2 t60 j3 t60 x1", "degraded: 2 up, was 3", 1);
+        row("scaled up long before", "j1 j2 t600 j3 t600 x1", "degraded: 2 up, was 3", 1);
         row("crash loop", "j1 t9 j11 x1 t9 j21 x11 t9 j31", "degraded: Restarting, 3 times");
         row("interval above the TTL", "j1 t2 x1 t2 j1 t2 x1 t2 j1 t2 x1 t2 j1",
             "degraded: Restarting, 3 times");
@@ -186,12 +91,52 @@ private Q_SLOTS:
         row("fast loop on new ports", "j1 t7 j2 t7 j3 x1 t7 j4 x2 t7 j5 x3",
             "degraded: Restarting, 3 times");
         row("a loop ends", "j1 x1 j1 x1 j1 x1 j1 t600", "healthy");
-        row("unseen fall", "w0 j1 j2 j3 j4 j5 g1 g2 g3 g4 w1", "degraded: 1 up, was 5", 4);
-        row("unseen small loss", "w0 j1 j2 j3 g1 w1", "healthy");
-        row("unseen surge", "w0 j1 r50 j2 g1 w1", "healthy");
+        row("unseen fall", "w0 j1 j2 j3 j4 j5 g1 g2 g3 g4 w1", "question: 1 up, was 5");
+        row("unseen small loss", "w0 j1 j2 j3 g1 w1", "healthy: 2 up, was 3");
+        row("unseen surge", "j1 t60 w0 t60 j2 g1 w1", "healthy");
         row("unseen deployments", "w0 j1 g1 j1 g1 j1 g1 j1 w1", "healthy");
         row("unseen loop", "w0 j1 j11 g1 j21 g11 j31 w1", "degraded: Restarting, 3 times");
-        row("unseen scheduled job", "w0 j1 g1 r9 j2 g2 r9 j3 g3 w1", "finished");
+        row("unseen scheduled job", "w0 j1 g1 j101 j201 j301 j2 g2 w1", "note: Gone, was 1");
+        row("unseen mass expiry",
+            "w0 j1 j101 j201 j301 j401 g1 g101 g201 g301 g401 j101 j201 j301 j401 w1",
+            "question: Gone, was 1");
+        row("unseen third death", "w0 j101 j1 g1 r9 j2 g2 r9 j3 g3 w1", "question: Gone, was 1");
+        row("unseen growth and fall", "w0 j1 j2 r100 j3 j4 j5 j6 g3 g4 g5 g6 w1",
+            "question: 2 up, was 6");
+        row("unseen autoscaling", "w0 j1 j2 j3 j4 g3 g4 j3 j4 g3 g4 w1", "healthy: 2 up, was 4");
+        row("unseen first of two", "w0 j1 j2 g1 w1", "question: 1 up, was 2");
+        row("unseen new version", "w0 j1 v2 j2 g1 w1", "healthy");
+        row("unseen two surges", "w0 j1 j2 g1 j3 g2 w1", "healthy: 1 up, was 2");
+        row("unseen with a minimum", "m1 w0 j1 j2 j3 g2 g3 w1", "healthy: 1 up, was 3");
+        row("failed deploy", "j1 t700 x1 t50 j2 t60 l2 t60", "down: Stopped 1 min ago, was 1", 1);
+        row("failed deploy, restarted", "j1 t700 x1 t50 j2 z0 t60 l2 t60",
+            "down: Stopped 1 min ago, was 1", 1);
+        row("overlapping deploy without leave", "j1 t60 j2 t42 x1", "healthy");
+        row("a deploy repays no loss", "j1 j2 t700 x1 t180 j3 t9 l2", "degraded: 1 up, was 2", 1);
+        row("nor does an unseen one", "j1 j2 t700 x1 w0 t180 j3 t9 l2 w1", "degraded: 1 up, was 2",
+            1);
+        row("deploy after a scale-down", "j1 j2 t700 l2 t700 j3 t42 x1", "healthy: 1 up, was 2");
+        row("new leases", "j1 t700 n1 t13 n1 t13 n1", "degraded: Restarting, 3 times");
+        row("new leases with back-off", "j1 t700 n1 t160 n1 t300 n1",
+            "degraded: Restarting, 3 times");
+        row("one new lease", "j1 j2 t700 n1 t9", "healthy");
+        row("unseen new leases", "w0 j1 n1 n1 n1 w1", "healthy: Restarted 3 times unobserved");
+        row("new leases after outages", "h1 j1 t700 h0 h1 n1 t50 h0 h1 n1 t50 h0 h1 n1", "healthy");
+        row("clean exits", "j1 t700 l1 j1 t15 l1 j1 t15 l1 j1 t15 l1 j1",
+            "degraded: Restarting, 4 times");
+        row("clean exits of one", "j1 j2 t15 l1 j1 t15 l1 j1 t15 l1 j1",
+            "degraded: Restarting, 3 times");
+        row("a job that crashed once", "j1 t9 x1 k0 j1 t9 l1 t99 j1 t9 l1 t99 j1 t9 l1 t99",
+            "finished");
+        row("no job with a minimum", "m1 j1 t2 l1 t5 j1 t2 l1 t5 j1 t2 l1 t5 j1",
+            "degraded: Restarting, 3 times");
+        row("a deploy amid returns", "j1 j2 j3 t700 x1 x2 v2 j4 v0 j12 t3 l3",
+            "degraded: 2 up, was 3", 1);
+        row("failed deploy of a new service", "j1 j2 t9 x1 x2 j3 j4 t9 l3 l4 t60",
+            "down: Down for 1 min, was 2", 2);
+        row("our leave", "j1 t700 e1 t60", "note: Gone, was 1");
+        row("our unseen leave", "w0 j1 j2 j3 j4 e1 e2 w1", "healthy: 2 up, was 4");
+        row("our join hides no outage", "j1 x1 t60 j2 t9 e2 t60", "down: Down for 2 min, was 1", 1);
     }
 
     void judges()
@@ -201,6 +146,87 @@ private Q_SLOTS:
         QTEST(played.outcome(), "outcome");
         QTEST(played.update.counts[InstanceState::Down], "lastInstances");
         QCOMPARE(played.update.counts.total(), int(played.instances.size()));
+    }
+
+    void undoesAnAnswer()
+    {
+        Story story(u"j1 m1 x1 t60"_s);
+        const ServiceRecords before = story.tracker.recordsOf({web()});
+        story.play(u"k0"_s);
+        QCOMPARE(story.outcome(), u"absent"_s);
+        story.tracker.undo(before);
+        story.play(u"t0 z0"_s);
+        QCOMPARE(story.outcome(), u"down: Down for 1 min, was 1"_s);
+        QCOMPARE(story.verdict()->expectation.minimum, 1);
+    }
+
+    void onlyAsksInDevelopment()
+    {
+        Story story(u"j1 j2 j101 j102 j201 t700 n201 n201 n201 x1 x2 x101 x102 t1"_s);
+        QCOMPARE(story.update.counts.downServices, 2);
+        QCOMPARE(story.update.causes.size(), 1); // the loop: one host does not point to etcd
+        story.tracker.setDevelopment(true);
+        story.play(u"t1"_s);
+        QCOMPARE(story.outcome(), u"question: Stopped, was 2"_s);
+        QCOMPARE(story.outcome(2), u"question: Restarting, 3 times"_s);
+        QCOMPARE(story.update.counts.worst(), InstanceState::Unchecked);
+        QCOMPARE(releasedStateOf(*story.verdict()), ServiceState::Down);
+        story.play(u"m1"_s);
+        QCOMPARE(stateOf(*story.verdict()), ServiceState::Down);
+    }
+
+    void blamesAnObservedOutage()
+    {
+        const Story story(u"h1 j1 j101 j201 j301 j401 t700 h0 h1 t20 x1 x101"_s);
+        QCOMPARE(story.update.causes.size(), 1);
+        QCOMPARE(story.update.causes.first().evidence(),
+                 u"After etcd was unavailable, 2 instances expired within 1 s"_s);
+    }
+
+    void aForgottenPastIsNoAbsence()
+    {
+        Story story(u"w0 j101 g101 j201 j301 j401"_s);
+        for (int i = 0; i <= HealthRules::minKeptDepartures; ++i)
+            story.play(u"j1 g1"_s);
+        story.play(u"w1"_s);
+        QCOMPARE(story.outcome(), u"question: Gone, was 1"_s);
+    }
+
+    void countsEachProcessOnce()
+    {
+        Story story(u"h1 j1 j101 j201 j301 j401 t700 h0 h1 x1 x101 t5 j1 j101 t5 x1 x101"_s);
+        QCOMPARE(story.update.causes.size(), 1);
+        QCOMPARE(story.update.causes.first().members.size(), 2);
+    }
+
+    void matchesOptionalPatterns()
+    {
+        Story story(u"j1 j101 t700 x1 x101"_s);
+        story.tracker.setExpected(
+            {{.name = u"*b1*"_s, .expectation = {.isOptional = true}, .isPattern = true}});
+        story.play(u"t1"_s);
+        QCOMPARE(story.outcome(1), u"finished"_s);
+        QCOMPARE(story.update.counts.downServices, 1);
+    }
+
+    void countsNodesByKey()
+    {
+        const auto hashOf = [](const QString &key) {
+            return addressHash(*PackedInstancePtr(Instance{
+                .key = key, .url = u"tcp://10.0.0.1"_s, .registry = {Api::V3, u"moleculer"_s}}));
+        };
+        QVERIFY(hashOf(u"info/node-1"_s) != hashOf(u"info/node-2"_s));
+    }
+
+    void keepsADamagedFileOfOwnExits()
+    {
+        const QTemporaryDir folder;
+        const Instance instance{.key = u"k"_s, .lease = (1LL << 62) + 1};
+        QCOMPARE(addOwnExits(folder.path(), {instance}, 5), QString());
+        QCOMPARE(readOwnExits(folder.path())->value(u"k"_s), std::pair(instance.lease, EpochMs(5)));
+        QCOMPARE(saveFile(folder.filePath(u"own-exits.json"_s), "{"), QString());
+        QVERIFY(addOwnExits(folder.path(), {instance}, 6).contains("own-exits.json"_L1));
+        QVERIFY(!readOwnExits(folder.path()));
     }
 
     void keepsALossBesideALongLoop()
@@ -304,7 +330,7 @@ private Q_SLOTS:
         ServiceFile first(folder.path(), ServiceFile::Access::ReadWrite),
             second(folder.path(), ServiceFile::Access::ReadWrite);
         openFile(second, u"b:1"_s);
-        first.store(before.tracker.takeChanges());
+        first.store(before.file);
         openFile(first, u"a:1"_s);
         second.store({.expectations = {{web(), {2}}}}); // another window, which keeps the outage
         second.flush();
@@ -319,8 +345,8 @@ private Q_SLOTS:
 
         after.play(u"j3"_s);
         QCOMPARE(after.outcome(), u"degraded: 1 up, minimum 2"_s);
-        after.play(u"j4"_s);
-        first.store(after.tracker.takeChanges());
+        after.play(u"j4 t600"_s);
+        first.store(after.file);
         QVERIFY(openFile(first, u"a:1"_s).shortages.empty());
     }
 

@@ -52,6 +52,13 @@ struct Story
     qint64 time = 1'000'000;
 };
 
+RecordedChange left(const Layout::Record &record, qint64 revision, qint64 time)
+{
+    RecordedChange change = expired(record, revision, time);
+    change.kind = Change::Kind::Left;
+    return change;
+}
+
 Layout::Record checkout(int host, const QByteArray &version)
 {
     return record(u"checkout"_s, u"10.0.0.%1"_s.arg(host), version);
@@ -151,7 +158,9 @@ private Q_SLOTS:
         Story story({checkout(0, "v1.41.3"), checkout(1, "v1.41.3"), checkout(2, "v1.41.3")});
         for (int i = 0; i < 2 * replaced; ++i) {
             const bool joins = (i % 2 == 0) == joinsFirst;
-            story.happen(joins ? joined : expired,
+            story.happen(joins        ? joined
+                         : joinsFirst ? expired
+                                      : left,
                          joins ? checkout(10 + i, "v1.42.0") : checkout(i / 2, "v1.41.3"), 1min,
                          isObserved);
         }
@@ -165,12 +174,29 @@ private Q_SLOTS:
         story.happen(joined, checkout(1, "1"), 1s);
         story.happen(expired, checkout(0, "1"), 1s);
         story.happen(expired, checkout(1, "1"), 1s);
-        story.happen(joined, checkout(2, "2"), 2min);
+        story.happen(joined, checkout(2, "2"), 20s);
         QCOMPARE(
             story.summaries(),
             QStringList{
-                u"checkout went from version 1 to 2 in 2 min; checkout went down and came back after 2 min"_s});
+                u"checkout went from version 1 to 2 in 20 s; checkout went down and came back after 20 s"_s});
         QVERIFY(spanOf(story.store).summaries.first().isTrouble);
+    }
+
+    void aLaterDeployKeepsAnIncident()
+    {
+        QList<Layout::Record> lost;
+        for (const QString &service : {u"cart"_s, u"mail"_s})
+            lost += record(service, u"10.4.2.7"_s, "v1");
+        const Layout::Record survivor = record(u"cart"_s, u"b"_s, "v1");
+        Story story(lost + QList{survivor, record(u"mail"_s, u"b"_s, "v1")});
+        for (const Layout::Record &each : std::as_const(lost))
+            story.happen(expired, each, 1s);
+        const QString incident = u"All 2 instances on 10.4.2.7 expired within 1 s"_s;
+        QCOMPARE(story.summaries(), QStringList{incident});
+        story.happen(joined, record(u"cart"_s, u"c"_s, "v2"), 3min);
+        story.happen(left, survivor, 5s);
+        story.happen(joined, record(u"cart"_s, u"d"_s, "v2"), 1min);
+        QCOMPARE(story.summaries(), (QStringList{incident, u"cart went from v1 to v2 in 5 s"_s}));
     }
 
     void tellsWhichServicesCameBack()

@@ -131,12 +131,13 @@ void TestJournal::knowsWhatIsOurs()
     const auto now = Clock::now();
     using State = Registration::State;
     fixture.journal.recordRegistrations({ours(State::Joining)}); // before the store tells
+    const QSet<InstanceId> held{change(Change::Kind::Joined, now).live.instance->id()};
     fixture.journal.recordChanges(
-        {change(Change::Kind::Joined, now), change(Change::Kind::Joined, now, u"b:80"_s)});
+        {change(Change::Kind::Joined, now), change(Change::Kind::Joined, now, u"b:80"_s)}, held);
     fixture.journal.recordRegistrations({ours(State::Alive)});
     fixture.journal.recordRegistrations({ours(State::Leaving)});
     fixture.journal.recordRegistrations({ours(State::Left)});
-    fixture.journal.recordChanges({change(Change::Kind::Left, now + 1s)}); // after
+    fixture.journal.recordChanges({change(Change::Kind::Left, now + 1s)}, held);
     QCOMPARE(fixture.texts(), (QStringList{u"joined: a:80 joined, TTL 10 s (this app)"_s,
                                            u"joined: b:80 joined, TTL 10 s"_s,
                                            u"left: a:80 left after 41 s (this app)"_s}));
@@ -275,28 +276,18 @@ void TestJournal::tellsOfNodesWhatIsNew()
 void TestJournal::tellsOfFlappingOnce()
 {
     Fixture fixture;
-    auto now = Clock::now();
-    const auto bounce = [&](Clock::duration pause) {
-        fixture.journal.recordChanges({change(Change::Kind::Expired, now)});
-        now += pause;
-        fixture.journal.recordChanges({change(Change::Kind::Joined, now)});
-        QStringList texts = fixture.texts();
-        texts.removeIf([](const QString &text) { return !text.startsWith(u"flapping"); });
-        return texts;
+    const PackedInstancePtr instance(*change(Change::Kind::Expired, Clock::now()).live.instance);
+    const Cause loop{.kind = Cause::Kind::Restarts, .members = {{instance}}, .count = 3};
+    const auto textsAfter = [&](const QList<Cause> &causes) {
+        fixture.journal.recordLoops(causes);
+        return fixture.texts();
     };
     const QStringList flaps{u"flapping: a:80 rejoined 3 times within 10 minutes"_s};
-    fixture.journal.recordChanges({change(Change::Kind::Joined, now)}); // not again
-    QCOMPARE(bounce(2min), QStringList());
-    QCOMPARE(bounce(2min), QStringList());
-    QCOMPARE(bounce(2min), flaps);
-    QCOMPARE(bounce(2min), QStringList());
-    now += 11min;
-    QCOMPARE(bounce(1s), QStringList()); // it has been calm
-    QCOMPARE(bounce(1s), QStringList());
-    QCOMPARE(bounce(1s), flaps);
-    now += 20min;
-    for (int i = 0; i < 10; ++i) // often, and yet never three times within ten minutes
-        QCOMPARE(bounce(6min), QStringList());
+    QCOMPARE(textsAfter({{.members = loop.members}}), QStringList());
+    QCOMPARE(textsAfter({loop}), flaps);
+    QCOMPARE(textsAfter({loop}), QStringList());
+    QCOMPARE(textsAfter({}), QStringList());
+    QCOMPARE(textsAfter({loop}), flaps);
 }
 
 void TestJournal::comesInBatches()

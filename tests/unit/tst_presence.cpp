@@ -1,32 +1,16 @@
 // SPDX-License-Identifier: MIT
-#include "model/journal/presence.h"
+#include "healthstory.h"
+#include "model/rows/presence.h"
 #include "testmain.h"
 
 #include <QTest>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
-using namespace std::chrono_literals;
 
 namespace PresenceTests {
 
-using Clock = Instance::Clock;
-
 namespace {
-
-const Clock::time_point began = Clock::time_point(10h);
-
-LiveInstance live(Clock::time_point firstSeen, bool older, const QString &key = u"k"_s)
-{
-    return {.instance = std::make_shared<const Instance>(Instance{.key = key}),
-            .firstSeen = firstSeen,
-            .older = older};
-}
-
-QList<Change> changes(Change::Kind kind, const LiveInstance &live, Clock::time_point at)
-{
-    return {{.kind = kind, .live = live, .at = at}};
-}
 
 /// Steps in runs, the last one last: "80 unknown, 20 present, 1 absent+present".
 QString textOf(const Presence::Steps &steps)
@@ -57,108 +41,40 @@ class TestPresence : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init()
+    void showsTheHour_data()
     {
-        m_presence = std::make_unique<Presence>();
-        m_presence->record(LiveEvent{.kind = LiveEvent::Kind::Connected, .at = began});
+        QTest::addColumn<QString>("story");
+        QTest::addColumn<QString>("steps");
+        const auto row = [](const char *name, const char *story, const char *steps) {
+            QTest::newRow(name) << QString::fromLatin1(story) << QString::fromLatin1(steps);
+        };
+        row("nothing before", "j1 t600", "99 unknown, 21 present");
+        row("all the time", "j1 t7200", "120 present");
+        row("absent before", "t1200 j1 t600", "59 unknown, 40 absent, 21 present");
+        row("gone", "j1 t600 l1 t300", "89 unknown, 20 present, 1 absent+present, 10 absent");
+        row("back", "j1 t600 l1 t300 j1 t60",
+            "87 unknown, 20 present, 1 absent+present, 9 absent, 3 present");
+        row("back within a step", "j1 t601 x1 t1 j1 t58",
+            "97 unknown, 20 present, 1 absent+present, 2 present");
+        row("ours", "o1 t600 x1 t300", "89 unknown, 20 present, 1 absent+present, 10 absent");
+        row("late", "j1 t601 s1 t59", "97 unknown, 20 present, 1 present+late, 2 late");
+        row("late until a beat", "j1 t601 s1 t120 u1 t59",
+            "93 unknown, 20 present, 1 present+late, 3 late, 1 present+late, 2 present");
+        row("not heard", "j1 t600 h0 t300", "89 unknown, 21 present, 10 unknown");
+        row("heard again", "j1 t600 h0 t300 h1 t300",
+            "79 unknown, 21 present, 9 unknown, 11 present");
     }
 
-    void knowsNothingOfTheTimeBefore()
+    void showsTheHour()
     {
-        const LiveInstance old = live(began, true);
-        QCOMPARE(hour(old, began), u"119 unknown, 1 present"_s);
-        QCOMPARE(hour(old, began + 10min), u"99 unknown, 21 present"_s);
-        QCOMPARE(hour(old, began + 2h), u"120 present"_s);
+        QFETCH(QString, story);
+        const HealthStory played(u"h1 "_s + story);
+        const HealthStory joined(u"j1"_s);
+        QTEST(textOf(Presence::lastHour(played.update, *joined.instances.at(1).instance,
+                                        played.instances.contains(1),
+                                        played.now.toMSecsSinceEpoch())),
+              "steps");
     }
-
-    void wasAbsentBeforeItJoined()
-    {
-        const LiveInstance joined = live(began + 20min, false);
-        m_presence->record(changes(Change::Kind::Joined, joined, began + 20min));
-        QCOMPARE(hour(joined, began + 30min), u"59 unknown, 40 absent, 21 present"_s);
-    }
-
-    void remembersComingAndGoing()
-    {
-        LiveInstance each = live(began, true);
-        m_presence->record(changes(Change::Kind::Left, each, began + 10min));
-        QCOMPARE(hour(each, began + 15min, false),
-                 u"89 unknown, 20 present, 1 absent+present, 10 absent"_s);
-        each = live(began + 15min, false); // a new one, as far as the registry knows
-        m_presence->record(changes(Change::Kind::Joined, each, began + 15min));
-        QCOMPARE(hour(each, began + 16min),
-                 u"87 unknown, 20 present, 1 absent+present, 9 absent, 1 absent+present, "
-                 "2 present"_s);
-        // Within one step.
-        m_presence->record(changes(Change::Kind::Expired, each, began + 20min + 1s));
-        m_presence->record(changes(Change::Kind::Joined, each, began + 20min + 2s));
-        QVERIFY(hour(each, began + 21min).endsWith(u"9 present, 1 absent+present, 2 present"_s));
-    }
-
-    void isLateUntilTheNextBeat()
-    {
-        const LiveInstance each = live(began, true);
-        m_presence->recordLate(each, began + 10min);
-        QCOMPARE(hour(each, began + 11min), u"97 unknown, 20 present, 1 present+late, 2 late"_s);
-        m_presence->record(changes(Change::Kind::DeadlineRead, each, began + 11min));
-        m_presence->record(changes(Change::Kind::Renewed, each, began + 12min));
-        m_presence->record(changes(Change::Kind::Renewed, each, began + 13min));
-        QCOMPARE(hour(each, began + 13min),
-                 u"93 unknown, 20 present, 1 present+late, 3 late, 1 present+late, 2 present"_s);
-    }
-
-    void forgetsAfterAnHour()
-    {
-        const LiveInstance each = live(began, true);
-        m_presence->record(changes(Change::Kind::Gone, each, began + 1min));
-        QCOMPARE(hour(each, began + 1h, false), u"1 present, 1 present, 1 absent+present, "
-                                                "118 absent"_s.sliced(11));
-        m_presence->record(changes(Change::Kind::Gone, live(began, true, u"x"_s), began + 3h));
-        QCOMPARE(hour(each, began + 3h, false), u"120 unknown"_s);
-    }
-
-    void knowsNothingOfTheTimeWithoutAnswers()
-    {
-        const LiveInstance each = live(began, true);
-        m_presence->record(LiveEvent{.kind = LiveEvent::Kind::CutOff, .at = began + 10min});
-        m_presence->record(LiveEvent{.kind = LiveEvent::Kind::CutOff, .at = began + 11min});
-        QCOMPARE(hour(each, began + 15min), u"89 unknown, 21 present, 10 unknown"_s);
-        m_presence->record(LiveEvent{.kind = LiveEvent::Kind::Recovered, .at = began + 15min});
-        QCOMPARE(hour(each, began + 20min), u"79 unknown, 21 present, 9 unknown, 11 present"_s);
-    }
-
-    void isBounded()
-    {
-        for (int i = 0; i < 50'000; ++i)
-            m_presence->record(
-                changes(Change::Kind::Left, live(began, true, QString::number(i)), began + 1min));
-        QVERIFY(hour(live(began, true, u"7"_s), began + 2min, false).contains(u"absent"));
-        QCOMPARE(hour(live(began, true, u"49999"_s), began + 2min, false), u"120 unknown"_s);
-        QCOMPARE(hour(live(began, true, u"49999"_s), began + 2min), u"115 unknown, 5 present"_s);
-        m_presence->record(changes(Change::Kind::Left, live(began, true, u"new"_s), began + 90min));
-        QVERIFY(hour(live(began, true, u"new"_s), began + 90min, false).contains(u"absent"));
-    }
-
-    /// Heartbeats must not use up the limited number of histories.
-    void isCheapForBeats()
-    {
-        for (int i = 0; i < 20'001; ++i) {
-            m_presence->record(
-                changes(Change::Kind::Renewed, live(began, true, QString::number(i)), began));
-        }
-        const LiveInstance late = live(began, true);
-        m_presence->recordLate(late, began + 1min);
-        const QString steps = hour(late, began + 2min);
-        QVERIFY2(steps.endsWith("late"_L1), qPrintable(steps));
-    }
-
-private:
-    QString hour(const LiveInstance &live, Clock::time_point now, bool here = true) const
-    {
-        return textOf(m_presence->lastHour(live, here, now));
-    }
-
-    std::unique_ptr<Presence> m_presence;
 };
 
 QTEST_GUILESS_MAIN(TestPresence)

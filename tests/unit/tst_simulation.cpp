@@ -17,83 +17,174 @@ static EpochMs epochOf(int seconds)
     return (1800000000LL + seconds) * 1000;
 }
 
-/// Follows a fleet until `watchedUntil` (negative: never), and reads the rest from etcd at `until`.
-struct Observer
+/// Our program, which either watches a fleet or visits it and reads what etcd has kept.
+class Observer
 {
-    Observer(const SimulatedFleet &fleet, int watchedUntil, int until)
+public:
+    explicit Observer(const SimulatedFleet &fleet)
+        : m_fleet(fleet)
+        , m_registry(fleet.keys.front().instance->registry)
     {
-        const RegistryId registry = fleet.keys.front().instance->registry;
-        HealthMonitor monitor;
-        monitor.setListed(registry, true);
-        std::map<std::pair<QString, QString>, std::pair<int, Row>> registered;
-        const auto *event = fleet.events.constData();
-        for (int now = 0; now <= until; now += 5) {
-            for (; event != fleet.events.constData() + fleet.events.size() && event->time <= now;
-                 ++event) {
-                const InstancePtr &instance = fleet.keys[event->key].instance;
-                const bool isSeen = event->time <= watchedUntil;
-                const int seenUntil = std::min(event->time, watchedUntil);
-                monitor.record(
-                    {isSeen || !isGone(event->kind) ? event->kind : Change::Kind::Gone, {instance}},
-                    {event->revision, seenUntil > 0 ? epochOf(seenUntil) : 0,
-                     epochOf(isSeen ? event->time : until)});
-                if (registered.erase({instance->service, instance->key}) == 0)
-                    registered[{instance->service, instance->key}] = {event->key,
-                                                                      Row{LiveInstance{instance}}};
+        m_monitor.setListed(m_registry, true);
+    }
+
+    void watch()
+    {
+        visit(0, 0);
+        for (int now = 5; now <= m_fleet.end; now += 5) {
+            for (; hasEvent(now); ++m_next) {
+                const Event &event = m_fleet.events[m_next];
+                apply(event, event.kind,
+                      {event.revision, epochOf(event.time), epochOf(event.time)});
             }
-            const bool isQuiet = now - std::prev(event)->time > fleet.ttl && now % 30 != 0;
-            if ((now > watchedUntil || isQuiet) && now < until)
-                continue;
-            Rows rows;
-            for (const auto &[name, entry] : registered) {
-                const bool isLate = now - fleet.keys[entry.first].stoppedAt > fleet.ttl / 3;
-                rows.emplaceBack(entry.second).state =
-                    isLate ? InstanceState::Late : InstanceState::Alive;
-            }
-            update =
-                monitor.update(update.rows, rows, {epochOf(now), BootClock::time_point(1s * now)});
-            for (const ServiceCounts &service : std::as_const(update.services)) {
-                if (now <= SimulatedFleet::calmUntil && stateOf(service) >= ServiceState::Degraded)
-                    falseAlarm = service.service + u' ' + serviceSummary(service);
-            }
+            if (now - m_fleet.events[m_next - 1].time <= m_fleet.ttl || now % 30 == 0
+                || now == m_fleet.end)
+                assess(now);
+            if (now <= m_fleet.calmUntil && falseAlarm.isEmpty())
+                falseAlarm = firstService(hasAlarm);
         }
+    }
+
+    void visit(int now, int kept)
+    {
+        const int floor = now - kept;
+        qint64 floorRevision = 0;
+        for (qsizetype i = 0; i < m_fleet.events.size() && m_fleet.events[i].time < floor; ++i)
+            floorRevision = m_fleet.events[i].revision;
+        for (; hasEvent(now); ++m_next) {
+            const Event &event = m_fleet.events[m_next];
+            const bool isCompacted = event.time < floor;
+            if (isCompacted && !isGone(event.kind) && m_fleet.keys[event.key].removedAt < floor)
+                continue;
+            apply(event, isGone(event.kind) ? Change::Kind::Gone : event.kind,
+                  {isCompacted && isGone(event.kind) ? floorRevision : event.revision, m_lastVisit,
+                   epochOf(now)});
+        }
+        if (m_lastVisit == 0)
+            m_monitor.merge({{{.registry = m_registry, .firstRevision = floorRevision}}},
+                            {epochOf(now)});
+        m_lastVisit = epochOf(now);
+        assess(now);
+    }
+
+    void dismissAll() ///< "Use today as the baseline"
+    {
+        for (const QList<ServiceCounts> changes = changesOf(update);
+             const ServiceCounts &each : changes)
+            m_monitor.dismiss(each.id());
+    }
+
+    static bool hasAlarm(const ServiceCounts &service)
+    {
+        return service.counts.downServices + service.counts.shortServices > 0;
+    }
+
+    QString firstService(const std::function<bool(const ServiceCounts &)> &is) const
+    {
+        const auto found = std::ranges::find_if(update.services, is);
+        return found == update.services.end()
+                   ? QString()
+                   : found->service + u' ' + serviceSummary(*found) + u' ' + evidenceText(*found);
     }
 
     RowsUpdate update;
     QString falseAlarm;
+    QSet<int> seenEnds; ///< the keys whose end left a trace
+
+private:
+    using Event = SimulatedFleet::Event;
+
+    bool hasEvent(int now) const
+    {
+        return m_next < m_fleet.events.size() && m_fleet.events[m_next].time <= now;
+    }
+
+    void apply(const Event &event, Change::Kind kind, const Stamp &when)
+    {
+        InstancePtr instance = m_fleet.keys[event.key].instance;
+        const auto known = m_registered.find({instance->service, instance->key});
+        const InstancePtr before =
+            known == m_registered.end() ? nullptr : m_fleet.keys[known->second.first].instance;
+        if (isGone(kind) && before) {
+            m_monitor.record({kind, {before}}, when);
+            seenEnds.insert(known->second.first);
+            m_registered.erase(known);
+        } else if (!isGone(kind)) {
+            m_monitor.record({before ? kind : Change::Kind::Joined, {instance}, before}, when);
+            m_registered[{instance->service, instance->key}] = {event.key,
+                                                                Row{LiveInstance{instance}}};
+        }
+    }
+
+    void assess(int now)
+    {
+        Rows rows;
+        for (const auto &[name, entry] : m_registered) {
+            const bool isLate = now - m_fleet.ttl / 3 > m_fleet.keys[entry.first].stoppedAt;
+            rows.emplaceBack(entry.second).state =
+                isLate ? InstanceState::Late : InstanceState::Alive;
+        }
+        update =
+            m_monitor.update(update.rows, rows, {epochOf(now), BootClock::time_point(1s * now)});
+    }
+
+    const SimulatedFleet &m_fleet;
+    const RegistryId m_registry;
+    HealthMonitor m_monitor;
+    std::map<std::pair<QString, QString>, std::pair<int, Row>> m_registered;
+    qsizetype m_next = 0;
+    EpochMs m_lastVisit = 0;
 };
 
-/// A service that a fault left without a process, but that is not shown as down or restarting.
-static QString missedOutage(const SimulatedFleet &fleet, const RowsUpdate &update)
+/// The first service that a fault was seen to leave without a process, or with fewer than it has
+/// ever had at rest, and whose verdict `isEnough` rejects.
+static QString missedOutage(const SimulatedFleet &fleet, const Observer &seen,
+                            const std::function<bool(const ServiceCounts &)> &isEnough)
 {
-    QSet<ServiceId> dead;
-    for (const SimulatedFleet::Key &key : fleet.keys) {
-        if (key.fault >= 0 && key.service < fleet.services
+    QHash<ServiceId, int> lacking;
+    QSet<ServiceId> hit;
+    for (int i = 0; i < std::ssize(fleet.keys); ++i) {
+        const SimulatedFleet::Key &key = fleet.keys[i];
+        if (key.service >= fleet.services)
+            continue;
+        const ServiceId id = ServiceId::of(*key.instance);
+        lacking[id] += fleet.events[i].time == 0 ? 1 : 0;
+        if (key.fault >= 0 && seen.seenEnds.contains(i)
             && fleet.faults[key.fault].kind != Cause::Kind::Restarts)
-            dead.insert(ServiceId::of(*key.instance));
+            hit.insert(id);
     }
-    for (const Row &row : update.registered)
-        dead.remove(ServiceId::of(*row.instance));
-    for (const ServiceId &id : std::as_const(dead)) {
-        if (const ServiceCounts *service = findService(update.services, id);
-            !service || stateOf(*service) != ServiceState::Down)
-            return id.name;
+    for (const Row &row : seen.update.registered)
+        --lacking[ServiceId::of(*row.instance)];
+    for (const ServiceId &id : std::as_const(hit)) {
+        const ServiceCounts *service = findService(seen.update.services, id);
+        if (!service)
+            service = findService(seen.update.unlisted, id);
+        if (lacking[id] > 0 && (!service || !isEnough(*service)))
+            return id.name + (service ? u' ' + serviceSummary(*service) : QString());
     }
     return {};
 }
 
+static bool isMentioned(const ServiceCounts &service)
+{
+    return service.departed > 0 || Observer::hasAlarm(service);
+}
+
 /// A narrower place counts if it has all the victims, as nothing could tell the two apart.
+/// Crash loops are named separately.
 static bool names(const SimulatedFleet &fleet, const Cause &cause, int fault)
 {
     const auto &[kind, where] = fleet.faults[fault];
     const auto covered = std::ranges::count(cause.members, fault, [&](const Lifetime &each) {
-        return fleet.keys[each.instance->key().toInt()].fault;
+        return fleet.keys[each.instance->lease - 1].fault;
     });
     if (!kind || kind == Cause::Kind::Restarts || kind == Cause::Kind::Etcd)
         return cause.kind == kind && covered > 0;
     return cause.where == where
            || (cause.kind < kind && covered > 0
-               && covered == std::ranges::count(fleet.keys, fault, &SimulatedFleet::Key::fault));
+               && covered == std::ranges::count_if(fleet.keys, [fault](const auto &key) {
+                      return key.fault == fault && key.version != SimulatedFleet::loopingVersion;
+                  }));
 }
 
 /// Whether the fault is large enough to have a cause, and has left something missing.
@@ -112,7 +203,7 @@ static bool isNameable(const SimulatedFleet &fleet, int fault)
         }
     }
     if (fleet.faults[fault].kind == Cause::Kind::Restarts)
-        return lastStop > SimulatedFleet::end - 40; // no other fault has ended it
+        return lastStop > fleet.end - 40; // no other fault has ended it
     return fleet.faults[fault].kind && (services.size() >= 2 || victims >= 3)
            && std::any_of(lastAt.cbegin(), lastAt.cend(), [&](const auto *key) {
                   return key->fault == fault && key->service < fleet.services;
@@ -123,67 +214,116 @@ static bool isNameable(const SimulatedFleet &fleet, int fault)
 class TestSimulation : public QObject
 {
     Q_OBJECT
-private Q_SLOTS:
-    void judgesIncidents_data()
+    const int m_incidents = std::max(qEnvironmentVariableIntValue("INCIDENTS"), 20);
+    QMap<QByteArray, int> m_errors;
+
+    void count(const char *kind, const QString &what)
     {
-        QTest::addColumn<int>("watchedUntil");
-        QTest::newRow("live") << SimulatedFleet::end;
-        QTest::newRow("on return") << 5;
-        QTest::newRow("first visit") << -1;
+        m_errors[kind] += what.isEmpty() ? 0 : 1;
+        if (!what.isEmpty() && qEnvironmentVariableIsSet("INCIDENTS_LOG"))
+            qInfo().noquote() << kind << what;
     }
-    void judgesIncidents()
+
+    void countCauses(const SimulatedFleet &fleet, const QList<Cause> &causes)
     {
-        QFETCH(int, watchedUntil);
-        const int incidents = std::max(qEnvironmentVariableIntValue("INCIDENTS"), 20);
-        QRandomGenerator random = seededRandom();
-        QMap<QByteArray, QSet<quint32>> errors;
-        for (int i = 0; i < incidents; ++i) {
-            const quint32 seed = random.generate();
-            const SimulatedFleet fleet(seed);
-            const Observer seen(fleet, watchedUntil, SimulatedFleet::end);
-            const QList<Cause> &causes = seen.update.causes;
-            QString story;
-            for (int fault = 0; fault < fleet.faults.size(); ++fault)
-                story +=
-                    u" [%1: %2]"_s.arg(fleet.faults[fault].where)
-                        .arg(std::ranges::count(fleet.keys, fault, &SimulatedFleet::Key::fault));
-            for (const Cause &cause : causes)
-                story += u" <%1>"_s.arg(cause.evidence());
-            const auto note = [&](const char *kind, const QString &what) {
-                if (what.isEmpty())
-                    return;
-                errors[kind].insert(seed);
-                if (qEnvironmentVariableIsSet("INCIDENTS_LOG"))
-                    qInfo().noquote()
-                        << kind << what << "| left:" << seen.update.registered.size() << story;
-            };
-            note("missed", missedOutage(fleet, seen.update));
-            note("alarm",
-                 watchedUntil == SimulatedFleet::end
-                     ? seen.falseAlarm
-                     : Observer(fleet, watchedUntil, SimulatedFleet::calmUntil).falseAlarm);
-            QList<Cause> wrong = causes;
-            for (int fault = 0; fault < fleet.faults.size(); ++fault) {
-                if (wrong.removeIf([&](const Cause &each) { return names(fleet, each, fault); })
-                        == 0
-                    && isNameable(fleet, fault))
-                    note("unnamed", QString::number(fault));
-            }
-            note("wrong", wrong.isEmpty() ? QString() : wrong.first().kindWord());
+        QList<Cause> wrong = causes;
+        QString unnamed;
+        for (int fault = 0; fault < fleet.faults.size(); ++fault) {
+            if (wrong.removeIf([&](const Cause &each) { return names(fleet, each, fault); }) == 0
+                && isNameable(fleet, fault))
+                unnamed += u" [%1]"_s.arg(fleet.faults[fault].where);
         }
-        const auto percent = [&](const char *kind) {
-            return 100.0 * double(errors[kind].size()) / incidents;
+        for (const Cause &cause : causes)
+            unnamed += unnamed.isEmpty() ? QString() : u" <%1>"_s.arg(cause.evidence());
+        count("unnamed cause", unnamed);
+        count("wrong cause", wrong.isEmpty() ? QString() : wrong.first().evidence());
+    }
+
+    /// Allows for two standard deviations of a sample of this size.
+    bool isAtMost(const char *kind, double percent) const
+    {
+        const double expected = m_incidents * percent / 100;
+        return m_errors[kind] <= expected + 2 * std::sqrt(expected * (1 - percent / 100));
+    }
+
+private Q_SLOTS:
+    void cleanup()
+    {
+        for (const auto &[kind, count] : m_errors.asKeyValueRange())
+            qInfo("%5.1f %% of %d: %s", 100.0 * count / m_incidents, m_incidents, kind.constData());
+        m_errors.clear();
+    }
+
+    void judgesLive()
+    {
+        QRandomGenerator random = seededRandom();
+        for (int i = 0; i < m_incidents; ++i) {
+            const SimulatedFleet fleet(random.generate(), SimulatedFleet::Span::Minutes);
+            Observer seen(fleet);
+            seen.watch();
+            count("alarm from churn", seen.falseAlarm);
+            count("unmentioned outage", missedOutage(fleet, seen, isMentioned));
+            count("absence without an alarm",
+                  missedOutage(fleet, seen, [](const ServiceCounts &each) {
+                      return each.inTraffic > 0 || Observer::hasAlarm(each);
+                  }));
+            countCauses(fleet, seen.update.causes);
+        }
+        QVERIFY(isAtMost("unmentioned outage", 0));
+        QVERIFY(isAtMost("absence without an alarm", 0));
+        QVERIFY(isAtMost("alarm from churn", 0));
+        QVERIFY(isAtMost("unnamed cause", 1));
+        QVERIFY(isAtMost("wrong cause", 1));
+    }
+
+    void judgesVisits_data()
+    {
+        QTest::addColumn<int>("kept");
+        QTest::addColumn<bool>("isReturn");
+        QTest::addColumn<double>("needlessPercent");
+        const auto rows = [](const char *name, int kept, double first, double onReturn) {
+            QTest::addRow("%s, first visit", name) << kept << false << first;
+            QTest::addRow("%s, return", name) << kept << true << onReturn;
         };
-        qInfo("%d incidents: %.1f %% missed outages, %.1f %% right causes, %.1f %% wrong causes, "
-              "%.1f %% false alarms",
-              incidents, percent("missed"), 100 - percent("unnamed"), percent("wrong"),
-              percent("alarm"));
-        const bool isLive = watchedUntil == SimulatedFleet::end;
-        const double chance = 10 / std::sqrt(incidents) * 2; // two standard deviations at 1 %
-        QCOMPARE_LE(percent("missed"), isLive ? 0 : 5);
-        QCOMPARE_LE(percent("alarm"), isLive ? 0 : 70);
-        QCOMPARE_LE(percent("unnamed"), isLive ? 1 + chance : 50);
-        QCOMPARE_LE(percent("wrong"), isLive ? 1 + chance : 15);
+        rows("all", 40 * SimulatedFleet::day, 1, 1);
+        rows("week", 7 * SimulatedFleet::day, 1, 1);
+        rows("day", SimulatedFleet::day, 32, 45);
+        rows("hour", SimulatedFleet::hour, 30, 78);
+    }
+
+    void judgesVisits()
+    {
+        QFETCH(int, kept);
+        QFETCH(bool, isReturn);
+        QFETCH(double, needlessPercent);
+        QRandomGenerator random = seededRandom();
+        for (int i = 0; i < m_incidents; ++i) {
+            const SimulatedFleet fleet(random.generate(), SimulatedFleet::Span::Month);
+            Observer calm(fleet);
+            if (isReturn) {
+                calm.visit(fleet.calmUntil - random.bounded(8, 72) * SimulatedFleet::hour, kept);
+                calm.dismissAll();
+            }
+            Observer hit = calm;
+            calm.visit(fleet.calmUntil, kept);
+            count("alarm from churn", calm.firstService(Observer::hasAlarm));
+            for (const bool isRetired : {false, true}) {
+                count(isRetired ? "question about a retired service" : "needless question",
+                      calm.firstService([&](const ServiceCounts &each) {
+                          return each.counts.questions > 0
+                                 && fleet.retired.contains(each.service) == isRetired;
+                      }));
+            }
+            hit.visit(fleet.end, kept);
+            count("unmentioned outage", missedOutage(fleet, hit, isMentioned));
+            count("absence that is only a note",
+                  missedOutage(fleet, hit, [](const ServiceCounts &each) {
+                      return each.inTraffic > 0 || releasedStateOf(each) == ServiceState::Down;
+                  }));
+        }
+        QVERIFY(isAtMost("unmentioned outage", 0));
+        QVERIFY(isAtMost("alarm from churn", 0));
+        QVERIFY(isAtMost("needless question", needlessPercent));
     }
 };
 

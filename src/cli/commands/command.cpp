@@ -10,6 +10,8 @@
 #include "layout/semantics.h"
 #include "layout/valuerules.h"
 #include "model/facts/detectionnotes.h"
+#include "model/session/ownexits.h"
+#include "model/session/servicefile.h"
 
 #include <QTimer>
 
@@ -73,6 +75,24 @@ void Command::finishEmpty(const QList<Instance> &others)
             complain(sentence);
         finishBeside(keysOf(others), NothingFound);
     });
+}
+
+void Command::noteOwnExits(const QList<Instance> &instances)
+{
+    // Without a writable home folder they become questions, which is no reason to fail or warn.
+    std::ignore =
+        addOwnExits(ServiceFile::defaultFolder(), instances, QDateTime::currentMSecsSinceEpoch());
+}
+
+void Command::noteOwnExits() const
+{
+    QList<Instance> held;
+    for (const QList<Registration> all = m_registry.registrations();
+         const Registration &each : all) {
+        if (each.isHeld())
+            held += Instance{.key = each.key, .lease = each.lease};
+    }
+    noteOwnExits(held);
 }
 
 QSet<QString> Command::keysOf(const QList<Instance> &instances)

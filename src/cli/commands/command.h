@@ -42,6 +42,9 @@ protected:
     void finish(ExitStatus status);
     bool isEnding() const { return m_isEnding; }
 
+    /// Call it before ending these instances, so that their departure raises no alarm here.
+    static void noteOwnExits(const QList<Instance> &instances);
+    void noteOwnExits() const; ///< of the registrations that it holds
     static QSet<QString> keysOf(const QList<Instance> &instances);
     static ExitStatus statusOf(const Error &error);
 

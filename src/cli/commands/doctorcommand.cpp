@@ -7,6 +7,7 @@
 #include "cli/commands/historycommands.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
+#include "cli/output/servicestatus.h"
 #include "cluster/detection.h"
 #include "doctor/healthfindings.h"
 #include "doctor/registrychecks.h"
@@ -56,6 +57,8 @@ QByteArray jsonOf(const Finding &finding)
     if (!finding.causeKind.isEmpty())
         fields += Json::Fields{{u"kind"_s, Json::quoted(finding.causeKind)},
                                {u"services"_s, jsonStrings(finding.services)}};
+    if (!finding.isConfirmed)
+        fields.append({u"confirmed"_s, "false"});
     return Json::object(fields);
 }
 
@@ -211,6 +214,7 @@ void DoctorCommand::reportServices()
                          where,
                          {}};
     m_report.findings += found;
+    reportAbsentServices(m_session, m_options);
 }
 
 void DoctorCommand::partDone()

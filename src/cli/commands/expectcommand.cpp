@@ -31,6 +31,14 @@ QList<ServiceId> ExpectCommand::namedServices() const
             !possible.contains(id))
             possible += id;
     }
+    for (const ServiceCounts &service : m_session.update()->unlisted) {
+        if (named.isEmpty() && isSelected(service.id(), m_options))
+            named += service.id();
+    }
+    if (m_options.undoes) {
+        named = m_session.update()->dismissed;
+        named.removeIf([this](const ServiceId &id) { return !isSelected(id, m_options); });
+    }
     if (!m_options.expectation)
         return named;
     for (const ServiceId &id : m_session.update()->dormant) {
@@ -52,7 +60,13 @@ void ExpectCommand::surveyed()
         return finish(Failed);
     if (m_options.printsExpectations)
         return printFile();
+    if (m_options.setsBaseline)
+        return setBaseline();
     const QList<ServiceId> services = namedServices();
+    if (services.isEmpty() && m_options.undoes) {
+        complain(tr("No service named %1 has been dismissed.").arg(m_options.name()));
+        return finish(NothingFound);
+    }
     if (services.isEmpty()) {
         complain(tr("No service named %1 has a loss or an outage to dismiss. Run status to see the "
                     "services.")
@@ -71,17 +85,41 @@ void ExpectCommand::surveyed()
         service && service->expectation.isFromFile)
         complain(
             tr("%1 lists this service, and takes precedence.").arg(m_options.expectations.path));
+    if (m_options.undoes) {
+        m_session.undismiss(services.first());
+        return save({{services.first(), tr("The losses of %1 count again.").arg(names.first())}});
+    }
     if (!m_options.expectation) {
         m_session.dismiss(services.first());
-        return save(services.first(), tr("Dismissed the losses of %1.").arg(names.first()));
+        return save({{services.first(), tr("Dismissed the losses of %1.").arg(names.first())}});
     }
     const Expectation expectation = *m_options.expectation;
     m_session.expect(services.first(), expectation);
-    save(services.first(), expectation.isOptional ? tr("%1 may be absent.").arg(names.first())
-                           : expectation.minimum > 0
-                               ? tr("%1 is expected to have at least %2.")
-                                     .arg(names.first(), instancesText(expectation.minimum))
-                               : tr("%1 has no minimum and is not optional.").arg(names.first()));
+    save({{services.first(),
+           expectation.isOptional ? tr("%1 may be absent.").arg(names.first())
+           : expectation.minimum > 0
+               ? tr("%1 is expected to have at least %2.")
+                     .arg(names.first(), instancesText(expectation.minimum))
+               : tr("%1 has no minimum and is not optional.").arg(names.first())}});
+}
+
+void ExpectCommand::setBaseline()
+{
+    const RegistryTitles titles(m_session.services());
+    QMap<ServiceId, QString> confirmations;
+    for (const QList<ServiceCounts> changes = changesOf(*m_session.update());
+         const ServiceCounts &each : changes) {
+        if (isSelected(each.id(), m_options))
+            confirmations.insert(
+                each.id(),
+                tr("Dismissed the losses of %1.").arg(plainLine(titles.service(each.id()))));
+    }
+    if (confirmations.isEmpty()) {
+        complain(tr("There is no question or note to dismiss."));
+        return finish(NothingFound);
+    }
+    m_session.answer(confirmations.keys());
+    save(confirmations);
 }
 
 void ExpectCommand::printFile()
@@ -92,7 +130,7 @@ void ExpectCommand::printFile()
         [this](const ServiceCounts &each) { return !isSelected(each.id(), m_options); });
     dormant.removeIf([this](const ServiceId &id) { return !isSelected(id, m_options); });
     for (const ServiceCounts &each : std::as_const(services)) {
-        if (stateOf(each) >= ServiceState::Degraded)
+        if (releasedStateOf(each) >= ServiceState::Degraded)
             complain(
                 tr("Check the entry of %1, which is not healthy now.").arg(servicePath(each.id())));
     }
@@ -104,17 +142,22 @@ void ExpectCommand::printFile()
                                                                  : Done);
 }
 
-void ExpectCommand::save(const ServiceId &id, const QString &confirmation)
+void ExpectCommand::save(const QMap<ServiceId, QString> &confirmations)
 {
     ResultTable table(m_options, {u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s, u"RESULT"_s});
-    table.add(id.name, {id.registry.layout(), id.nameSpace, id.name, confirmation}, [&] {
-        return Json::object({{u"layout"_s, Json::quoted(id.registry.layout())},
-                             {u"namespace"_s, Json::quoted(id.nameSpace)},
-                             {u"name"_s, Json::quoted(id.name)},
-                             {u"message"_s, Json::quoted(confirmation)}});
-    });
+    for (auto each = confirmations.cbegin(); each != confirmations.cend(); ++each) {
+        const ServiceId &id = each.key();
+        table.add(id.name, {id.registry.layout(), id.nameSpace, id.name, *each}, [&] {
+            return Json::object({{u"layout"_s, Json::quoted(id.registry.layout())},
+                                 {u"namespace"_s, Json::quoted(id.nameSpace)},
+                                 {u"name"_s, Json::quoted(id.name)},
+                                 {u"message"_s, Json::quoted(*each)}});
+        });
+    }
     const QByteArray output =
-        m_options.output == Options::Output::Default ? confirmation.toUtf8() + '\n' : table.text();
+        m_options.output == Options::Output::Default
+            ? QStringList(confirmations.cbegin(), confirmations.cend()).join(u'\n').toUtf8() + '\n'
+            : table.text();
     m_session.saveServices() | then(this, [this, output](const QString &error) {
         if (!error.isEmpty())
             complain(error);

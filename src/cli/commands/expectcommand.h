@@ -17,7 +17,8 @@ private:
     void surveyed() override;
     QList<ServiceId> namedServices() const;
     void printFile();
-    void save(const ServiceId &id, const QString &confirmation);
+    void setBaseline();
+    void save(const QMap<ServiceId, QString> &confirmations);
 };
 
 } // namespace EtcdRegistry::Cli

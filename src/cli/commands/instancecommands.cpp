@@ -252,6 +252,7 @@ void LeaveCommand::leave(QList<Instance> instances)
 {
     if (m_options.yes && descriptionOf(m_options.connection)) // else the prompt has said it
         complain(deleteConsequence(instances.constFirst().registry));
+    noteOwnExits(instances);
     m_instances = std::move(instances);
     m_isGone.resize(m_instances.size());
     for (qsizetype i = 0; i < std::min(writesAtOnce, m_instances.size()); ++i)

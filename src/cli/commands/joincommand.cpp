@@ -104,6 +104,8 @@ void JoinCommand::stopHolding(ExitStatus status)
     if (std::exchange(m_stopping, true))
         return;
     m_standby.reset();
+    if (status == Done)
+        noteOwnExits();
     m_reporter.shutDown()
         | then(this, [this, status](bool left) { finish(left ? status : Failed); });
 }

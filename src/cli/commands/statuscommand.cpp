@@ -55,6 +55,27 @@ bool StatusCommand::printMetrics(const std::vector<ServiceStatus> &services) con
     return print(lines.join('\n'));
 }
 
+/// The notes about services without a row; with --verbose, also the evidence for each row.
+void StatusCommand::explain(const std::vector<ServiceStatus> &rows) const
+{
+    if (!m_options.verbose) {
+        reportAbsentServices(m_session, m_options);
+        if (std::ranges::any_of(rows, isQuestion, &ServiceStatus::service))
+            complain(tr("Some changes are not confirmed as failures. See why with status -v, and "
+                        "answer with dismiss or expect."));
+        return;
+    }
+    QList<ServiceCounts> services;
+    for (const ServiceStatus &each : rows)
+        services += each.service;
+    services += absentServices(m_session, m_options);
+    const RegistryTitles titles(m_session.services() + services);
+    for (const ServiceCounts &each : std::as_const(services)) {
+        if (const QString evidence = evidenceText(each); !evidence.isEmpty())
+            complain(u"%1: %2"_s.arg(plainLine(titles.service(each.id())), evidence));
+    }
+}
+
 void StatusCommand::report()
 {
     std::vector<ServiceStatus> all = serviceStatuses(m_session, m_options);
@@ -84,6 +105,7 @@ void StatusCommand::report()
                                 [this](const ServiceId &id) { return isSelected(id, m_options); }))
             complain(cause.text());
     }
+    explain(all);
     bool isWhole = reportGaps();
     if (!isSearchComplete(m_session)) {
         complain(tr("Services in undetected registries may be unhealthy. Use --layout NAME to "

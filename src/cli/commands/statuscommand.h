@@ -17,6 +17,7 @@ private:
     void surveyed() override;
     void surveyFailed(const Error &error) override;
     void report();
+    void explain(const std::vector<ServiceStatus> &rows) const;
     bool printMetrics(const std::vector<ServiceStatus> &services) const;
 };
 

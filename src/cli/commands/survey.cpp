@@ -33,6 +33,8 @@ void SurveyCommand::start()
     m_totalLimit.setRemainingTime(30s);
     m_historyLimit.setRemainingTime(2 * m_options.connection.deadline);
     m_session.setExpectations(m_options.expectations);
+    if (m_options.isDevelopment)
+        m_session.setDevelopment(*m_options.isDevelopment);
     m_session.start();
 }
 

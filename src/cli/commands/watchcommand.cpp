@@ -82,6 +82,8 @@ void WatchCommand::start()
     } else if (!m_options.metricsFile.isEmpty() || !m_options.expectations.path.isEmpty()) {
         readPast(*m_session);
     }
+    if (m_options.isDevelopment)
+        m_session->setDevelopment(*m_options.isDevelopment);
     if (m_options.publishes()) {
         m_files = std::make_unique<PrometheusFiles>(*m_session, m_options);
         connect(m_files.get(), &PrometheusFiles::failed, this, [this](const QString &error) {
@@ -365,7 +367,7 @@ void WatchCommand::reportStates()
         return !findService(m_session->services(), each.key());
     });
     const auto hasChanged = [this](const ServiceCounts &service) {
-        const ServiceState state = stateOf(service);
+        const ServiceState state = releasedStateOf(service);
         return state != ServiceState::Unknown && state != ServiceState::Finished
                && state != m_states.value(service.id(), ServiceState::Healthy);
     };

@@ -67,11 +67,22 @@ Result<void> readHealthOptions(const QCommandLineParser &parser, Options &option
         return invalidHealthOption(HealthOptionsText::tr("--expect takes one file."));
     QString &path = options.expectations.path = parser.value(u"expect"_s);
     const QStringList judging{u"status"_s, u"doctor"_s, u"watch"_s, u"expect"_s, u"dismiss"_s};
-    if (path.isEmpty() && !options.profile.isEmpty() && judging.contains(options.command)
-        && !options.printsExpectations) {
-        if (const Result<Profile> profile = loadProfile(options.profile))
-            path = profile->expectationsPath();
+    if (!options.profile.isEmpty() && judging.contains(options.command)) {
+        if (const Result<Profile> profile = loadProfile(options.profile)) {
+            if (profile->environment != Environment::Unset)
+                options.isDevelopment = profile->environment == Environment::Development;
+            if (path.isEmpty() && !options.printsExpectations)
+                path = profile->expectationsPath();
+        }
     }
+    options.setsBaseline = parser.isSet(u"baseline"_s);
+    options.undoes = parser.isSet(u"undo"_s);
+    if (options.setsBaseline && (options.undoes || !options.name().isEmpty()))
+        return invalidHealthOption(
+            HealthOptionsText::tr("--baseline can't be used with NAME or --undo."));
+    if (options.command == "dismiss"_L1 && !options.setsBaseline && options.name().isEmpty())
+        return invalidHealthOption(
+            HealthOptionsText::tr("%1 needs %2.").arg(options.command, u"NAME"_s));
     QStringList files;
     for (const QString &file : {expandedPath(path), options.metricsFile, options.targetsFile}) {
         if (!file.isEmpty())

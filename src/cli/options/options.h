@@ -72,6 +72,9 @@ struct Options
     bool mayUseV2 = false;     ///< the command only reads, and v3 is just its layout's default
     bool allLayouts = false;   ///< --layout all; the connection has the native layout then
     bool isProduction = false; ///< by its saved connection
+    std::optional<bool> isDevelopment; ///< by its saved connection; no value: that does not say
+    bool setsBaseline = false;         ///< dismiss --baseline
+    bool undoes = false;               ///< dismiss --undo
     int count = 1;
     int port = 0;     ///< join; 0: none
     QString format;   ///< copy-as: a name in copyFormats()

@@ -134,6 +134,8 @@ QByteArray prometheusMetrics(const std::vector<ServiceStatus> &services, const S
     perService("service_instances_late", "Instances with an overdue heartbeat.",
                &ServiceStatus::late);
     perService("service_instances_drained", "Instances that are drained.", &ServiceStatus::drained);
+    perService("service_confirmed", "0 if it is down or degraded with no evidence of a failure.",
+               [](const ServiceStatus &each) { return isQuestion(each.service) ? 0 : 1; });
     gauge("service_state", "1 for the state of the service, and 0 for the others.");
     for (const auto &[labels, status] : labelled) {
         using enum ServiceState;

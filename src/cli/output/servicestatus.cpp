@@ -1,16 +1,23 @@
 // SPDX-License-Identifier: MIT
 #include "cli/output/servicestatus.h"
 
+#include "base/plaintext.h"
 #include "cli/options/selection.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
 #include "model/base/translation.h"
+#include "model/rows/registrytitles.h"
 
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {
+
+struct ServiceStatusText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Cli::StatusCommand)
+};
 
 Json::Fields ServiceStatus::fields() const
 {
@@ -32,7 +39,8 @@ Json::Fields ServiceStatus::fields() const
             {u"versions"_s, Json::object(counted)},
             {u"root"_s, Json::quoted(root)},
             {u"expected"_s, QByteArray::number(service.expected)},
-            {u"reasons"_s, jsonStrings(reasonWords(service.reasons))}};
+            {u"reasons"_s, jsonStrings(reasonWords(service.reasons))},
+            {u"confirmed"_s, isQuestion(service) ? "false" : "true"}};
 }
 
 QString ServiceStatus::versionsText() const
@@ -48,8 +56,11 @@ QString ServiceStatus::versionsText() const
 QString ServiceStatus::details() const
 {
     const InEnglish english;
-    return (shortageTexts(service).mid(0, 1) + stateCountTexts(service.counts) + noteTexts(service))
-        .join(u", "_s);
+    QStringList parts =
+        shortageTexts(service).mid(0, 1) + stateCountTexts(service.counts) + noteTexts(service);
+    if (isQuestion(service))
+        parts += u"not confirmed"_s;
+    return parts.join(u", "_s);
 }
 
 std::vector<ServiceStatus> serviceStatuses(const Session &session, const Options &options)
@@ -60,7 +71,7 @@ std::vector<ServiceStatus> serviceStatuses(const Session &session, const Options
         const auto first = std::exchange(row, row + service.counts.total());
         if (!isSelected(service.id(), options))
             continue;
-        ServiceStatus &status = all.emplace_back(ServiceStatus{service, stateOf(service)});
+        ServiceStatus &status = all.emplace_back(ServiceStatus{service, releasedStateOf(service)});
         if (service.isFinished && !options.name().isEmpty()
             && !service.expectation.isFromFile) { // whoever names a service expects it
             status.state = ServiceState::Down;
@@ -75,8 +86,40 @@ std::vector<ServiceStatus> serviceStatuses(const Session &session, const Options
         status.versions = service.stats.versions;
         status.versions.remove({});
     }
+    for (const ServiceCounts &service : session.update()->unlisted) {
+        if (all.empty() && !options.name().isEmpty() && isSelected(service.id(), options))
+            all.emplace_back(ServiceStatus{service, ServiceState::Down}).service.reasons =
+                Reason::Absent;
+    }
     std::ranges::stable_sort(all, std::greater(), &ServiceStatus::state);
     return all;
+}
+
+QList<ServiceCounts> absentServices(const Session &session, const Options &options)
+{
+    QList<ServiceCounts> absent = changesOf(*session.update());
+    absent.removeIf([&](const ServiceCounts &each) {
+        return each.counts.total() + each.counts.questions > 0 || !options.name().isEmpty()
+               || !isSelected(each.id(), options);
+    });
+    return absent;
+}
+
+void reportAbsentServices(const Session &session, const Options &options)
+{
+    constexpr qsizetype maxNames = 10;
+    const QList<ServiceCounts> absent = absentServices(session, options);
+    const RegistryTitles titles(session.services() + absent);
+    QStringList names;
+    for (const ServiceCounts &each : absent.first(std::min(absent.size(), maxNames)))
+        names += ServiceStatusText::tr("%1 (was %2)")
+                     .arg(plainLine(titles.service(each.id())), QString::number(each.departed));
+    if (absent.size() > maxNames)
+        names.last() = ServiceStatusText::tr("%1 and %2 more")
+                           .arg(names.last(), QString::number(absent.size() - maxNames));
+    if (!names.isEmpty())
+        complain(ServiceStatusText::tr("No longer registered, with no sign of a failure: %1.")
+                     .arg(names.join(u", ")));
 }
 
 bool isSearchComplete(const Session &session)

@@ -28,6 +28,10 @@ struct ServiceStatus
 /// The selected services, the worst first, including finished ones.
 std::vector<ServiceStatus> serviceStatuses(const Session &session, const Options &options);
 
+/// The notes about services that status does not list, unless one is named.
+QList<ServiceCounts> absentServices(const Session &session, const Options &options);
+void reportAbsentServices(const Session &session, const Options &options); ///< on stderr
+
 /// Whether the search for registries has covered all that the verdict depends on.
 bool isSearchComplete(const Session &session);
 

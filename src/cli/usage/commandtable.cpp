@@ -135,9 +135,10 @@ QList<CommandInfo> CommandTable::commands()
             "healthy, none is found or the search for registries was incomplete, and 3 if the "
             "cluster can't be read.\n"
             "JSON fields: layout, namespace, name, state, instances, late (including expiring), "
-            "unchecked, broken, drained, versions (a count per version), root, expected and "
-            "reasons (an array)."),
-         0, 1, QStringList{u"expect"_s} + output},
+            "unchecked, broken, drained, versions (a count per version), root, expected, "
+            "reasons (an array) and confirmed (false if nothing shows that a change is a "
+            "failure)."),
+         0, 1, QStringList{u"expect"_s, u"verbose"_s} + output},
         {u"wait"_s, u"NAME"_s, tr("wait until a service has the wanted instances"),
          tr("Finds the service in any detected registry, even if neither exists yet, and continues "
             "through a failover. Without --for, there is no time limit.\n"
@@ -145,11 +146,11 @@ QList<CommandInfo> CommandTable::commands()
             "cluster can't be read. It is 2 if NAME fits several services.\n"
             "JSON fields: name, met, matching, others and message."),
          1, 1, QStringList{u"min"_s, u"where"_s, u"only"_s, u"gone"_s, u"for"_s} + output},
-        {u"dismiss"_s, u"NAME"_s, tr("accept a service's losses, or that it is gone"),
+        {u"dismiss"_s, u"[NAME]"_s, tr("accept a service's losses, or that it is gone"),
          tr("Ends the alarm for the instances that it has lost so far, here and in the window. "
             "Later losses count again. An absent service also loses its minimum. Nothing is "
             "written to etcd. The exit status is 1 if there is nothing to dismiss."),
-         1, 1, output},
+         0, 1, QStringList{u"baseline"_s, u"undo"_s} + output},
         {u"expect"_s, u"[NAME]"_s, tr("set a service's minimum, or mark it as optional"),
          tr("The choice is stored on this machine, and applies to status, doctor and the window. "
             "Nothing is written to etcd."),

@@ -57,14 +57,14 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     , m_tabs(m_panels->tabs())
     , m_tree(new ServiceTree)
     , m_instances(new InstancePanel(session))
-    , m_details(new DetailsPanel(session, session.presence()))
+    , m_details(new DetailsPanel(session))
     , m_journal(new JournalPanel(session.journal()))
     , m_held(new HeldPanel(session))
     , m_nodes(new NodesPanel(session))
     , m_problems(new ProblemsView(session))
     , m_keyPages(std::make_unique<KeyPages>(session, settings))
     , m_historyPage(new QWidget)
-    , m_serviceMenu(new ServiceMenu(session, *m_tree))
+    , m_serviceMenu(new ServiceMenu(session, *m_tree, *m_instances))
 {
     setUpRail(); // in the order of the Tab key
     m_panels->setPanels(m_tree, m_instances, m_details,

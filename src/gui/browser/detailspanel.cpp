@@ -23,10 +23,9 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-DetailsPanel::DetailsPanel(Session &session, const Presence &presence, QWidget *parent)
+DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
-    , m_presence(presence)
     , m_title(new ElidedLabel)
     , m_splitter(new QSplitter)
     , m_document(new DocumentView)
@@ -216,7 +215,7 @@ void DetailsPanel::showState()
     m_state->setSign(m_here && !silentSince ? std::optional(m_row->state) : std::nullopt);
     if (m_here)
         return m_state->setText(stateSentence(*m_row, m_session.now(), silentSince));
-    const QString gone = goneText(m_session.howItWent(m_row->instance->id()));
+    const QString gone = goneText(m_session.howItWent(*m_row->instance));
     m_state->setText(m_row->instance->document().isEmpty()
                          ? gone
                          : gone + u' ' + tr("Showing last known value."));
@@ -250,13 +249,12 @@ void DetailsPanel::showButtons()
 void DetailsPanel::showPresence()
 {
     // Session::now() stands still while the cluster is not heard, and the last hour goes on.
-    const auto now = m_session.isPaused() ? m_session.now() : Instance::Clock::now();
-    const auto intoStep = now.time_since_epoch() % Presence::stepTime;
-    const auto rest =
-        std::chrono::duration_cast<std::chrono::milliseconds>(Presence::stepTime - intoStep);
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch()
+                        - (m_session.isPaused() ? since(m_session.now()).count() : 0);
+    const qint64 step = inMs(Presence::stepTime);
     m_stripLabel->setFixedWidth(m_facts->labelWidth());
-    m_strip->setSteps(m_presence.lastHour(*m_row, m_here, now),
-                      QDateTime::currentDateTimeUtc().addMSecs(rest.count()),
+    m_strip->setSteps(Presence::lastHour(*m_session.update(), *m_row->instance, m_here, now),
+                      storedTime((now / step + 1) * step),
                       m_row->state == InstanceState::Broken || m_session.silentSince());
 }
 

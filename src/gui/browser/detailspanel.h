@@ -13,7 +13,6 @@ namespace EtcdRegistry {
 
 class DocumentView;
 class FactsView;
-class Presence;
 class PresenceStrip;
 class Session;
 class SignLabel;
@@ -25,7 +24,7 @@ class DetailsPanel : public QWidget
 {
     Q_OBJECT
 public:
-    DetailsPanel(Session &session, const Presence &presence, QWidget *parent = nullptr);
+    explicit DetailsPanel(Session &session, QWidget *parent = nullptr);
 
     /// Sets the chosen instance; none: nothing is chosen.
     void setRow(const std::optional<Row> &row);
@@ -54,7 +53,6 @@ private:
     void showPresence();
 
     Session &m_session;
-    const Presence &m_presence;
     QLabel *m_title;
     QSplitter *m_splitter;
     DocumentView *m_document;

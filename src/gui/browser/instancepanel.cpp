@@ -373,20 +373,10 @@ void InstancePanel::summarize()
 void InstancePanel::showOutage()
 {
     const ServiceCounts *service = serviceInScope(m_model);
-    if (!service || service->counts.downServices + service->counts.shortServices == 0)
+    if (!service || shortageText(*service).isEmpty())
         return m_outage->setState({});
-    QString text = withFullStop(shortageText(*service));
-    if (service->wentDown)
-        text += u' '
-                + tr("The last instance went %1, while nothing was recording. See History.")
-                      .arg(service->wentDown->text());
-    else if (service->downSince.isValid())
-        text += u' '
-                + tr("The last instance stopped receiving traffic on %1 at %2.")
-                      .arg(shownTime(service->downSince).date().toString(Qt::ISODate),
-                           clockText(service->downSince));
-    else if (!service->missing.isEmpty())
-        text += u' ' + lostAddressesText(*service);
+    const QString text =
+        QString(withFullStop(shortageText(*service)) + u'\n' + evidenceText(*service)).trimmed();
     m_outage->setSign(signOf(stateOf(*service)));
     m_outage->setNextStep(canDismiss(*service) ? tr("Dismiss") : QString(),
                           [this, id = service->id()] { m_session.dismiss(id); });

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/journal/presence.h"
+#include "model/rows/presence.h"
 
 #include <QDateTime>
 #include <QWidget>

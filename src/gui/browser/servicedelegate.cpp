@@ -22,7 +22,9 @@ static ServiceModel::News newsOf(const QModelIndex &index)
 void ServiceDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                             const QModelIndex &index) const
 {
-    if (newsOf(index) == ServiceModel::News::Come)
+    // A service that appears because it is missing is no good news.
+    if (newsOf(index) == ServiceModel::News::Come
+        && index.data(ServiceModel::CountsRole).value<StateCounts>().total() > 0)
         paintFresh(*painter, option, 1);
     RowDelegate::paint(painter, option, index);
 }
@@ -50,7 +52,8 @@ void ServiceDelegate::paintCell(QPainter &painter, const QRect &rect,
 
     const ServiceState state = stateOf(ServiceCounts{.counts = counts});
     const InstanceState worst = state >= ServiceState::Degraded ? signOf(state) : counts.worst();
-    const bool isFinished = counts.total() == 0 && state != ServiceState::Down;
+    const bool isFinished =
+        counts.total() == 0 && state != ServiceState::Down && counts.questions == 0;
     if (worst != InstanceState::Alive && !isFinished
         && index.data(ServiceModel::NameSpaceRole).isValid())
         Theme::paintState(painter,

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/servicemenu.h"
 
-#include "base/plaintext.h"
+#include "gui/browser/instancepanel.h"
 #include "gui/browser/servicetree.h"
+#include "gui/overview/changesdialog.h"
+#include "gui/overview/summaryview.h"
 #include "gui/widgets/writeguards.h"
 #include "model/rows/servicestate.h"
 #include "model/session/alerts.h"
 #include "model/session/session.h"
 
 #include <QAction>
-#include <QInputDialog>
-#include <QLabel>
 
 #include <algorithm>
 
@@ -23,29 +23,42 @@ static bool isOneService(const Scope &scope)
     return !scope.service.isNull() && !scope.registry.isNull();
 }
 
-ServiceMenu::ServiceMenu(Session &session, ServiceTree &tree)
+ServiceMenu::ServiceMenu(Session &session, ServiceTree &tree, const InstancePanel &panel)
     : QObject(&tree)
     , m_session(session)
     , m_tree(tree)
+    , m_panel(panel)
     , m_join(tree.addAction(tr("&Join here..."), this, &ServiceMenu::joinRequested))
     , m_leave(tree.addAction(tr("Deregister a&ll shown..."), this, &ServiceMenu::leaveRequested))
-    , m_dismiss(tree.addAction(tr("&Dismiss alerts"), this, &ServiceMenu::dismiss))
-    , m_minimum(tree.addAction(tr("Set &minimum instances..."), this, &ServiceMenu::askForMinimum))
+    , m_dismiss(
+          tree.addAction(tr("&Dismiss alerts"), this, [this] { m_session.answer(dismissable()); }))
+    , m_minimum(tree.addAction(
+          tr("Set &minimum instances..."), this,
+          [this] {
+              const ServiceId id = m_tree.scope().serviceId();
+              const ServiceCounts *service = findService(m_session.services(), id);
+              askForMinimum(m_session, {id}, service ? service->expectation.minimum : 0, &m_tree);
+          }))
     , m_optional(tree.addAction(tr("Op&tional: may be absent"), this,
                                 [this](bool isOptional) {
                                     m_session.expect(m_tree.scope().serviceId(),
                                                      {.isOptional = isOptional});
                                 }))
-    , m_hide(tree.addAction(tr("&Hide this registry"), this, [this] {
-        m_session.registries().setShown(m_tree.scope().registry, false);
-    }))
+    , m_undo(tree.addAction(tr("&Undo last answer"), &session, &Session::undoAnswer))
 {
+    tree.addAction(tr("&Review changes..."), this,
+                   [this] { (new ChangesDialog(m_session, &m_tree))->open(); });
+    m_hide = tree.addAction(tr("&Hide this registry"), this, [this] {
+        m_session.registries().setShown(m_tree.scope().registry, false);
+    });
     m_optional->setObjectName(u"optionalService"_s);
     m_optional->setCheckable(true);
     m_leave->setShortcut(Qt::Key_Delete);
     m_leave->setShortcutContext(Qt::WidgetShortcut);
     tree.setContextMenuPolicy(Qt::ActionsContextMenu);
     connect(&tree, &ServiceTree::scopeChanged, this, &ServiceMenu::updateActions);
+    connect(&panel, &InstancePanel::selectionChanged, this, &ServiceMenu::updateActions);
+    connect(&session, &Session::answered, this, &ServiceMenu::updateActions);
     connect(&session, &Session::guardsChanged, this, &ServiceMenu::updateActions);
     connect(&session, &Session::updated, this, &ServiceMenu::updateActions);
     updateActions();
@@ -81,9 +94,8 @@ void ServiceMenu::updateActions()
     showRefusal(m_leave, refusal);
     if (!scope.nameSpace) // not all of the cluster at once
         m_leave->setEnabled(false);
-    m_dismiss->setEnabled(std::ranges::any_of(m_session.services(), [&](const ServiceCounts &each) {
-        return canDismiss(each) && scope.contains(each.id());
-    }));
+    m_dismiss->setEnabled(!dismissable().isEmpty());
+    m_undo->setEnabled(m_session.canUndoAnswer());
     const ServiceCounts *service =
         isOneService(scope) ? findService(m_session.services(), scope.serviceId()) : nullptr;
     for (QAction *action : {m_minimum, m_optional}) {
@@ -97,32 +109,24 @@ void ServiceMenu::updateActions()
     m_hide->setVisible(!scope.registry.isNull() && m_session.registries().shown().size() > 1);
 }
 
-void ServiceMenu::dismiss()
+/// The service that is open, or the one that is selected in the overview; never a whole scope.
+QList<ServiceId> ServiceMenu::dismissable() const
 {
-    for (const ServiceCounts &each : m_session.services()) {
-        if (canDismiss(each) && m_tree.scope().contains(each.id()))
-            m_session.dismiss(each.id());
+    QList<ServiceId> ids;
+    if (const SummaryView *overview = m_panel.overview(); !m_tree.scope().service.isNull()) {
+        for (const ServiceCounts &each : m_session.services()) {
+            if (canDismiss(each) && m_tree.scope().contains(each.id()))
+                ids += each.id();
+        }
+    } else if (m_panel.mode() == InstancePanel::Mode::Services) {
+        for (const QModelIndexList rows = overview->selectionModel()->selectedRows();
+             const QModelIndex &index : rows) {
+            if (const ServiceCounts &each = overview->summaries().at(index.row()).totals;
+                canDismiss(each))
+                ids += each.id();
+        }
     }
-}
-
-void ServiceMenu::askForMinimum()
-{
-    constexpr int maxNameLength = 40;
-    const ServiceId id = m_tree.scope().serviceId();
-    const ServiceCounts *service = findService(m_session.services(), id);
-    auto *dialog = new QInputDialog(&m_tree);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("Minimum instances"));
-    dialog->setLabelText(tr("&Minimum for %1 (0 for none).\nIf fewer instances receive traffic, "
-                            "the service is degraded.")
-                             .arg(plainText(id.name, maxNameLength).replace(u'&', u"&&"_s)));
-    dialog->findChild<QLabel *>()->setTextFormat(Qt::PlainText);
-    dialog->setIntRange(0, Expectation::maxMinimum);
-    dialog->setIntValue(service ? service->expectation.minimum : 0);
-    dialog->setOkButtonText(tr("&Set minimum"));
-    connect(dialog, &QInputDialog::intValueSelected, this,
-            [this, id](int minimum) { m_session.expect(id, {minimum}); });
-    dialog->open();
+    return ids;
 }
 
 } // namespace EtcdRegistry

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/rows/serviceid.h"
+
 #include <QObject>
 
 class QAction;
@@ -8,6 +10,7 @@ class QAction;
 namespace EtcdRegistry {
 
 class Alerts;
+class InstancePanel;
 class ServiceTree;
 class Session;
 
@@ -16,7 +19,7 @@ class ServiceMenu : public QObject
 {
     Q_OBJECT
 public:
-    ServiceMenu(Session &session, ServiceTree &tree);
+    ServiceMenu(Session &session, ServiceTree &tree, const InstancePanel &panel);
 
     QList<QAction *> actions() const;
     void addAlertSwitch(Alerts &alerts); ///< which must outlive the menu
@@ -27,17 +30,18 @@ Q_SIGNALS:
 
 private:
     void updateActions();
-    void dismiss();
-    void askForMinimum();
+    QList<ServiceId> dismissable() const;
 
     Session &m_session;
     ServiceTree &m_tree;
+    const InstancePanel &m_panel;
     QAction *m_join;
     QAction *m_leave;
     QAction *m_dismiss;
     QAction *m_minimum;
     QAction *m_optional;
-    QAction *m_hide;
+    QAction *m_undo;
+    QAction *m_hide = nullptr;
 };
 
 } // namespace EtcdRegistry

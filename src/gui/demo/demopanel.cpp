@@ -10,6 +10,7 @@
 #include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/scrollview.h"
 #include "gui/widgets/signlabel.h"
+#include "model/rows/servicestate.h"
 #include "model/session/session.h"
 
 #include <QEvent>
@@ -269,8 +270,8 @@ void DemoPanel::dismissRemoved()
     if (m_resetEcho.hasExpired())
         return;
     for (const ServiceCounts &service : m_session.services()) {
-        if (service.counts.total() == 0 || service.lost > 0 || service.restarts > 0)
-            m_session.dismiss(service.id());
+        if (service.counts.total() == 0 || canDismiss(service))
+            m_session.forget(service.id());
     }
 }
 

@@ -227,13 +227,13 @@ void TimelineView::paintSeries(QPainter &painter, const Timeline::Series &series
 {
     const QRect chart = chartRect();
     const int height = seriesHeight();
-    const QColor error = Theme::color(series.wentDown ? Role::Error : Role::Dim, palette());
+    const QColor error = Theme::color(series.isConfirmed ? Role::Error : Role::Dim, palette());
     const QRect name(Measures::cellPadding(), top, Measures::units(m_nameWidth + 1), height);
     const QRect registry(name.right() + Measures::wideGap(), top, Measures::characters(18), height);
     painter.setPen(Theme::color(Role::Dim, palette()));
     painter.drawText(registry, Qt::AlignVCenter,
                      Theme::elided(painter, registryPath(series.service), registry.width()));
-    painter.setPen(series.wentDown ? error : Theme::color(Role::Text, palette()));
+    painter.setPen(series.isConfirmed ? error : Theme::color(Role::Text, palette()));
     painter.drawText(name, Qt::AlignVCenter,
                      Theme::elided(painter, plainLine(series.service.name), name.width()));
     const int shown = series.counts[hasSelection() ? m_cursor : series.counts.size() - 1];

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/overview/causebar.h"
 
+#include "gui/overview/changesdialog.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/signlabel.h"
 #include "model/session/session.h"
@@ -12,38 +13,51 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-CauseBar::CauseBar(Session &session, QWidget *parent)
+CauseBar::CauseBar(Session &session, Lines lines, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
 {
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(0);
-    for (qsizetype i = 0; i < std::ssize(m_lines); ++i) {
-        const Line line =
-            m_lines.at(i) = {new QFrame, new SignLabel, new QPushButton(tr("Dismiss"))};
-        line.frame->setObjectName(u"notice"_s);
-        line.text->setObjectName(u"cause"_s);
-        auto *show = new QPushButton(tr("Show"));
-        auto *row = new QHBoxLayout(line.frame);
-        row->setContentsMargins(Measures::wideGap(), Measures::smallGap(), Measures::cellPadding(),
-                                Measures::smallGap());
-        row->setSpacing(Measures::gap());
-        row->addWidget(line.text, 1, Qt::AlignVCenter);
-        row->addWidget(show);
-        row->addWidget(line.dismiss);
-        layout->addWidget(line.frame);
-        connect(show, &QPushButton::clicked, this,
+    constexpr qsizetype maxCauses = 3;
+    for (qsizetype i = 0; i < maxCauses && lines == Lines::All; ++i) {
+        const Line line = m_lines.emplaceBack(addLine(u"cause"_s, tr("Show"), tr("Dismiss")));
+        connect(line.show, &QPushButton::clicked, this,
                 [this, i] { Q_EMIT opened(m_session.update()->causes.value(i)); });
-        connect(line.dismiss, &QPushButton::clicked, this, [this, i] {
+        connect(line.answer, &QPushButton::clicked, this, [this, i] {
             const Cause cause = m_session.update()->causes.value(i);
-            for (const QList<ServiceId> services = cause.down + cause.degraded;
-                 const ServiceId &service : services)
-                m_session.dismiss(service, cause.members);
+            m_session.answer(cause.down + cause.degraded, {}, cause.members);
         });
     }
+    m_changes = addLine(u"changesLine"_s, tr("Review..."), tr("Undo"));
+    connect(m_changes.show, &QPushButton::clicked, this,
+            [this] { (new ChangesDialog(m_session, this))->open(); });
+    connect(m_changes.answer, &QPushButton::clicked, &session, &Session::undoAnswer);
+    m_undoOffer.setSingleShot(true);
+    connect(&m_undoOffer, &QTimer::timeout, this, &CauseBar::refresh);
+    connect(&session, &Session::answered, this, [this](bool isUndone) {
+        isUndone ? m_undoOffer.stop() : m_undoOffer.start(std::chrono::seconds(15));
+        refresh();
+    });
     connect(&session, &Session::updated, this, &CauseBar::refresh);
     refresh();
+}
+
+CauseBar::Line CauseBar::addLine(const QString &name, const QString &show, const QString &answer)
+{
+    const Line line{new QFrame, new SignLabel, new QPushButton(show), new QPushButton(answer)};
+    line.frame->setObjectName(u"notice"_s);
+    line.text->setObjectName(name);
+    auto *row = new QHBoxLayout(line.frame);
+    row->setContentsMargins(Measures::wideGap(), Measures::smallGap(), Measures::cellPadding(),
+                            Measures::smallGap());
+    row->setSpacing(Measures::gap());
+    row->addWidget(line.text, 1, Qt::AlignVCenter);
+    row->addWidget(line.show);
+    row->addWidget(line.answer);
+    layout()->addWidget(line.frame);
+    return line;
 }
 
 void CauseBar::refresh()
@@ -51,14 +65,26 @@ void CauseBar::refresh()
     const QList<Cause> &causes = m_session.update()->causes;
     for (qsizetype i = 0; i < std::ssize(m_lines); ++i) {
         const Line &line = m_lines.at(i);
-        line.frame->setVisible(i < causes.size());
-        line.text->setText(i < causes.size() ? causes[i].text() : QString());
-        if (i < causes.size()) {
+        const bool isShown = i < causes.size() && causes[i].isConfirmed;
+        line.frame->setVisible(isShown);
+        line.text->setText(isShown ? causes[i].text() : QString());
+        if (isShown) {
             line.text->setSign(causes[i].down.isEmpty() ? InstanceState::Late
                                                         : InstanceState::Down);
-            line.dismiss->setEnabled(std::ranges::any_of(causes[i].members, &Lifetime::hasFailed));
+            line.answer->setEnabled(
+                std::ranges::any_of(causes[i].members, [](const Lifetime &each) {
+                    return each.exit != Exit::Running;
+                }));
         }
     }
+    const QString changes = ChangesDialog::summary(*m_session.update());
+    m_changes.frame->setVisible(!changes.isEmpty() || m_undoOffer.isActive());
+    m_changes.text->setText(
+        changes.isEmpty() && m_undoOffer.isActive() ? tr("Your answer is stored.") : changes);
+    m_changes.text->setSign(
+        m_session.counts().questions > 0 ? std::optional(InstanceState::Unchecked) : std::nullopt);
+    m_changes.show->setVisible(!changes.isEmpty());
+    m_changes.answer->setVisible(m_undoOffer.isActive());
 }
 
 } // namespace EtcdRegistry

@@ -3,9 +3,8 @@
 
 #include "model/rows/verdict.h"
 
+#include <QTimer>
 #include <QWidget>
-
-#include <array>
 
 class QPushButton;
 
@@ -14,14 +13,16 @@ namespace EtcdRegistry {
 class Session;
 class SignLabel;
 
-/// One line for each of a session's worst causes. It takes no room while there is none. The session
-/// must outlive it.
+/// One line for each of a session's worst causes, and one for its questions and notes. It takes no
+/// room while there is none. The session must outlive it.
 class CauseBar : public QWidget
 {
     Q_OBJECT
 
 public:
-    explicit CauseBar(Session &session, QWidget *parent = nullptr);
+    enum class Lines : quint8 { All, ChangesOnly };
+
+    explicit CauseBar(Session &session, Lines lines = Lines::All, QWidget *parent = nullptr);
 
 Q_SIGNALS:
     void opened(const EtcdRegistry::Cause &cause);
@@ -31,13 +32,17 @@ private:
     {
         QWidget *frame = nullptr;
         SignLabel *text = nullptr;
-        QPushButton *dismiss = nullptr;
+        QPushButton *show = nullptr;
+        QPushButton *answer = nullptr;
     };
 
+    Line addLine(const QString &name, const QString &show, const QString &answer);
     void refresh();
 
     Session &m_session;
-    std::array<Line, 3> m_lines;
+    QList<Line> m_lines;
+    Line m_changes;
+    QTimer m_undoOffer; ///< runs after an answer
 };
 
 } // namespace EtcdRegistry

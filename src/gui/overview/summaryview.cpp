@@ -108,6 +108,7 @@ void SummaryView::refresh()
     SummaryRequest request{.kind = m_model.kind(),
                            .rows = arrangement.rows(),
                            .services = arrangement.services(),
+                           .causes = m_session.update()->causes,
                            .scope = arrangement.scope(),
                            .filter = arrangement.filter(),
                            .state = arrangement.stateFilter(),

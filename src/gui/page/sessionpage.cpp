@@ -174,6 +174,8 @@ void SessionPage::startSession(const ConnectionString &connection)
     applySettings();
     connect(m_session.get(), &Session::freshnessChanged, this, &SessionPage::follow);
     followLoading();
+    if (m_demo || m_profile.environment != Environment::Unset)
+        m_session->setDevelopment(!m_demo && m_profile.environment == Environment::Development);
     if (m_demo) // it leaves nothing behind
         return m_session->start();
     m_session->storeServicesIn(m_settings.servicesFolder(), ServiceFile::Access::ReadWrite);

@@ -106,7 +106,7 @@ qsizetype SessionPage::registrationsAtStake() const
         return 0;
     return std::ranges::count_if(m_session->registrations(), [this](const Registration &each) {
         const bool hasExpired = each.state == Registration::State::Paused
-                                && m_session->howItWent(idOf(each))
+                                && m_session->howItWent(m_session->instanceOf(each))
                                 && !m_session->row(m_session->instanceOf(each));
         return !hasExpired && !m_abandoned.contains(each.id);
     });

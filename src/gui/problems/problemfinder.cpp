@@ -160,11 +160,14 @@ void ProblemFinder::checkServices(const RowsUpdate &update)
 {
     const RegistryTitles titles(update.services);
     for (const ServiceCounts &service : update.services) {
-        if (const std::optional<Finding> finding = serviceFinding(service))
+        if (const std::optional<Finding> finding = serviceFinding(service);
+            finding && finding->isConfirmed)
             m_inRows.emplace_back(problemOf(*finding, service.registry, titles)).service =
                 service.id();
     }
     for (const Cause &cause : update.causes) {
+        if (!cause.isConfirmed) // the list of changes has it
+            continue;
         const ServiceId worst = (cause.down + cause.degraded).constFirst();
         m_inRows.emplace_back(problemOf(causeFinding(cause), worst.registry, titles)).service =
             worst;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/problems/problemsview.h"
 
+#include "gui/overview/causebar.h"
 #include "gui/problems/problemmodel.h"
 #include "gui/problems/problemmonitor.h"
 #include "gui/problems/titleline.h"
@@ -11,6 +12,8 @@
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/rowdelegate.h"
 #include "gui/widgets/tableview.h"
+#include "model/rows/servicestate.h"
+#include "model/session/session.h"
 
 #include <QApplication>
 #include <QBoxLayout>
@@ -86,6 +89,7 @@ private:
 
 ProblemsView::ProblemsView(Session &session, QWidget *parent)
     : QWidget(parent)
+    , m_session(session)
     , m_model(new ProblemModel(this))
     , m_monitor(new ProblemMonitor(session, this))
     , m_title(new TitleLine(tr("Problems")))
@@ -94,6 +98,7 @@ ProblemsView::ProblemsView(Session &session, QWidget *parent)
     , m_table(new TableView)
     , m_details(new FactsView)
     , m_show(new QPushButton)
+    , m_dismiss(new QPushButton(tr("Dismiss")))
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
@@ -101,6 +106,7 @@ ProblemsView::ProblemsView(Session &session, QWidget *parent)
     layout->setContentsMargins({});
     layout->setSpacing(0);
     layout->addWidget(m_title);
+    layout->addWidget(new CauseBar(session, CauseBar::Lines::ChangesOnly));
     layout->addLayout(m_pages, 1);
     m_pages->addWidget(m_empty);
     m_pages->addWidget(createList());
@@ -136,6 +142,7 @@ QWidget *ProblemsView::createList()
             activate(index);
     });
     connect(m_show, &QPushButton::clicked, this, [this] { activate(m_table->currentIndex()); });
+    connect(m_dismiss, &QPushButton::clicked, this, &ProblemsView::dismissCurrent);
 
     auto *list = new QWidget;
     auto *layout = new QVBoxLayout(list);
@@ -150,6 +157,7 @@ QWidget *ProblemsView::createList()
     row->setSpacing(Measures::gap());
     row->addWidget(m_details, 1);
     row->addWidget(m_show, 0, Qt::AlignTop);
+    row->addWidget(m_dismiss, 0, Qt::AlignTop);
     layout->addWidget(footer);
     list->setFocusProxy(m_table);
     return list;
@@ -189,10 +197,12 @@ void ProblemsView::showSummary()
     if (m_model->count(Finding::Severity::Unknown) > 0)
         parts += tr("Some checks are incomplete");
     m_title->setSummary(parts.join(u" · "));
+    const QString none = m_session.counts().questions > 0
+                             ? tr("No confirmed problems, but changes to review")
+                             : tr("No problems found");
     m_empty->setText(
-        tr("No problems found"),
-        tr("Nodes, services, heartbeats, documents and addresses are checked continuously."));
-    m_empty->setAccessibleName(tr("No problems found"));
+        none, tr("Nodes, services, heartbeats, documents and addresses are checked continuously."));
+    m_empty->setAccessibleName(none);
     m_pages->setCurrentIndex(parts.isEmpty() ? 0 : 1);
 }
 
@@ -201,6 +211,7 @@ void ProblemsView::showDetails()
     const QModelIndex current = m_table->currentIndex();
     QList<Fact> facts{{tr("Details"), tr("Select a problem to see what to do about it.")}};
     QString action;
+    const ServiceCounts *service = nullptr;
     if (current.isValid() && !m_model->problem(current.row()).isHeading()) {
         const Problem &problem = m_model->problem(current.row());
         const Finding &finding = problem.finding;
@@ -208,6 +219,8 @@ void ProblemsView::showDetails()
         if (!finding.advice.isEmpty())
             facts.append({tr("What to do"), finding.advice});
         facts.append({tr("Location"), finding.where.isEmpty() ? problem.subject : finding.where});
+        if (problem.service)
+            service = findService(m_session.services(), *problem.service);
         if (problem.service)
             action = tr("Show service");
         else if (const qsizetype size = problem.finding.instances.size(); size > 0)
@@ -218,6 +231,20 @@ void ProblemsView::showDetails()
     m_details->setFacts(facts);
     m_show->setText(action);
     m_show->setVisible(!action.isEmpty());
+    m_dismiss->setVisible(service && canDismiss(*service));
+}
+
+void ProblemsView::dismissCurrent()
+{
+    if (!m_table->currentIndex().isValid())
+        return;
+    const Problem &problem = m_model->problem(m_table->currentIndex().row());
+    for (const Cause &cause : m_session.update()->causes) {
+        if (problem.finding.check == Finding::Check::Cause && cause.where == problem.finding.where)
+            return m_session.answer(cause.down + cause.degraded, {}, cause.members);
+    }
+    if (problem.service && problem.finding.check != Finding::Check::Cause)
+        m_session.dismiss(*problem.service);
 }
 
 void ProblemsView::activate(const QModelIndex &index)

@@ -45,8 +45,10 @@ private:
     void showPending();
     void showSummary();
     void showDetails();
+    void dismissCurrent();
     void activate(const QModelIndex &index);
 
+    Session &m_session;
     ProblemModel *m_model;
     ProblemMonitor *m_monitor;
     TitleLine *m_title;
@@ -55,6 +57,7 @@ private:
     TableView *m_table;
     FactsView *m_details;
     QPushButton *m_show;
+    QPushButton *m_dismiss;
 };
 
 } // namespace EtcdRegistry

@@ -38,7 +38,7 @@ QString tileText(const ServiceCounts &service)
         return text(InstanceState::Expiring, WallText::tr("%1 of %2 expiring"));
     if (counts[InstanceState::Late])
         return text(InstanceState::Late, WallText::tr("%1 of %2 late"));
-    if (counts.shortServices > 0)
+    if (counts.shortServices + counts.questions > 0)
         return shortageText(service);
     if (counts[InstanceState::NoTtl])
         return text(InstanceState::NoTtl, WallText::tr("%1 of %2 without TTL"));

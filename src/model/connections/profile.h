@@ -7,10 +7,10 @@
 namespace EtcdRegistry {
 
 /// What a cluster is for. In production, what writes is asked for once more.
-enum class Environment { Development, Staging, Production };
+enum class Environment { Development, Staging, Production, Unset };
 
 QString nameOf(Environment environment);    ///< for users, in their language
-QString keywordOf(Environment environment); ///< "production", as files have it
+QString keywordOf(Environment environment); ///< "production"; for scripts, Unset is "development"
 const QList<Environment> &allEnvironments();
 
 /// A connection that the user has saved under a name. It has no secrets: these are in the
@@ -20,7 +20,7 @@ struct Profile
     QString name;   ///< unique, also in another folder
     QString folder; ///< that groups profiles; may be empty
     QString color;  ///< "red", "blue"...; empty: purple for production, else by the name
-    Environment environment = Environment::Development;
+    Environment environment = Environment::Unset;
     QString connection;     ///< a connection string, without a password
     QString expectations{}; ///< the path of an expectations file, as typed; empty: none
 

@@ -41,7 +41,8 @@ QJsonObject toJson(const Profile &profile)
         object.insert(u"color"_s, profile.color);
     if (!profile.expectations.isEmpty())
         object.insert(u"expect"_s, profile.expectations);
-    object.insert(u"environment"_s, keywordOf(profile.environment));
+    if (profile.environment != Environment::Unset)
+        object.insert(u"environment"_s, keywordOf(profile.environment));
     return object;
 }
 
@@ -172,6 +173,8 @@ QString nameOf(Environment environment)
         return ProfilesText::tr("Staging");
     case Environment::Production:
         return ProfilesText::tr("Production");
+    case Environment::Unset:
+        return ProfilesText::tr("Not set");
     }
     Q_UNREACHABLE();
 }
@@ -179,6 +182,7 @@ QString nameOf(Environment environment)
 QString keywordOf(Environment environment)
 {
     switch (environment) {
+    case Environment::Unset:
     case Environment::Development:
         return u"development"_s;
     case Environment::Staging:
@@ -192,7 +196,7 @@ QString keywordOf(Environment environment)
 const QList<Environment> &allEnvironments()
 {
     static const QList<Environment> all{Environment::Development, Environment::Staging,
-                                        Environment::Production};
+                                        Environment::Production, Environment::Unset};
     return all;
 }
 

@@ -84,7 +84,12 @@ QHash<ServiceId, qsizetype> countsByService(const ProcessGroup &group)
 
 bool needsCause(const Process *process)
 {
-    return process->isLate || (process->isOpenLoss() && !process->isSurplus);
+    return process->isLate || process->isOpenLoss();
+}
+
+bool hasExpired(const Process *process)
+{
+    return process->isLate || process->exit == Exit::Expired;
 }
 
 bool isLargeEnough(const ProcessGroup &group)
@@ -100,15 +105,31 @@ public:
     explicit CauseFinder(const Fleet &fleet)
         : m_fleet(fleet)
     {
-        for (const PackedInstance *each : fleet.healthy)
+        for (const PackedInstance *each : fleet.healthy) {
             ++m_healthy[ServiceId::of(*each)];
+            if (each->api == Api::V3) // only it has the order of the starts
+                m_starts.push_back(each->createRevision);
+        }
+        std::ranges::sort(m_starts);
+        // A process that expired again and again counts once.
+        const auto identityOf = [](const Process *each) {
+            return std::pair(ServiceId::of(*each->instance), addressHash(*each->instance));
+        };
+        QHash<std::pair<ServiceId, size_t>, const Process *> latest;
+        for (const Process *each : fleet.troubled) {
+            if (const Process *&known = latest[identityOf(each)]; !known || !known->isLate)
+                known = each;
+        }
+        std::ranges::copy_if(fleet.troubled, std::back_inserter(m_troubled),
+                             [&](const Process *each) {
+                                 return needsCause(each) || latest.value(identityOf(each)) == each;
+                             });
     }
 
     Explanation run()
     {
         const ProcessGroup burst = largestBurst();
         const bool mayBeMassLoss = isMassLoss(burst, {});
-        findOld(mayBeMassLoss ? burst : ProcessGroup());
         findDeadPlaces();
         if (mayBeMassLoss) {
             // One large zone can hold half of all leases, and a mass expiry can empty a host.
@@ -122,7 +143,12 @@ public:
                 addMassLoss(burst);
         }
         addPlaces({});
-        if (const ProcessGroup group = afterQuorumLoss(); isLargeEnough(group))
+        ProcessGroup group = m_troubled;
+        std::erase_if(group, [this](const Process *each) {
+            return each->isSuperseded || m_result.explained.contains(each->instance.get())
+                   || !followsOutage(*each, m_fleet.outages);
+        });
+        if (isLargeEnough(group))
             add(Cause::Kind::Etcd, u"etcd"_s, group);
         return m_result;
     }
@@ -131,10 +157,12 @@ private:
     void add(Cause::Kind kind, const QString &where, const ProcessGroup &group, int count = 0)
     {
         Cause cause{.kind = kind, .where = where, .count = count};
+        cause.isConfirmed = kind == Cause::Kind::Etcd || std::ranges::any_of(group, hasExpired);
         for (const Process *each : group) {
-            if (!m_result.explained.contains(each->instance.get()))
-                cause.members.append(*each);
-            m_result.explained.insert(each->instance.get());
+            if (m_result.explained.contains(each->instance.get()))
+                continue;
+            cause.members.append(*each);
+            m_result.explained.insert(each->instance.get(), cause.isConfirmed);
         }
         if (!cause.members.isEmpty())
             m_result.causes.append(cause);
@@ -143,7 +171,8 @@ private:
     void addPlaces(QSet<const PackedInstance *> ignored)
     {
         for (;;) {
-            const auto [trait, group] = bestPlace(ignored += m_result.explained);
+            ignored += QSet(m_result.explained.keyBegin(), m_result.explained.keyEnd());
+            const auto [trait, group] = bestPlace(ignored);
             if (group.empty())
                 return;
             add(trait.kind, trait.path.isEmpty() ? trait.value : trait.path + u'=' + trait.value,
@@ -177,23 +206,14 @@ private:
         add(Cause::Kind::Etcd, u"etcd"_s, burst, int(populationOf(burst)));
     }
 
-    /// The most processes that failed together.
+    /// The most processes that were seen to fail together.
     ProcessGroup largestBurst() const
     {
-        ProcessGroup timed;
-        std::vector<std::pair<qint64, const Process *>> untimed; // null: a replacement
-        for (const Process *each : m_fleet.troubled) {
-            if (each->isLate
-                || (each->ended.isExact()
-                    && (each->exit == Exit::Expired || !each->isSuperseded))) {
-                timed.push_back(each);
-            } else if (!each->isSuperseded
-                       && (each->replacedAt == 0 || each->replacedAt > each->ended.revision)) {
-                untimed.emplace_back(each->ended.revision, each);
-                if (each->replacedAt != 0)
-                    untimed.emplace_back(each->replacedAt, nullptr);
-            }
-        }
+        ProcessGroup timed = m_troubled;
+        std::erase_if(timed, [](const Process *each) {
+            return !each->isLate
+                   && (!each->ended.isExact() || (each->isSuperseded && !hasExpired(each)));
+        });
         std::ranges::stable_sort(timed, {}, [](const Process *each) { return each->ended.latest; });
         std::span<const Process *> window;
         qsizetype open = 0;
@@ -204,25 +224,12 @@ private:
             if (open > 0 && last - first >= std::ssize(window))
                 window = {first, last + 1};
         }
-        // Without times, the steepest fall: a rollout replaces each process before the next goes.
-        std::ranges::stable_sort(untimed, {}, [](const auto &each) { return each.first; });
-        std::span<std::pair<qint64, const Process *>> fall;
-        qsizetype depth = 0;
-        qsizetype maxDepth = std::ssize(window);
-        for (auto first = untimed.begin(), last = first; last != untimed.end(); ++last) {
-            depth = std::max<qsizetype>(depth + (last->second ? 1 : -2), 0);
-            if (depth == 0)
-                first = last + 1;
-            else if (depth > maxDepth)
-                fall = {first, last + 1};
-            maxDepth = std::max(maxDepth, depth);
+        QSet<QString> hosts;
+        for (const Process *each : window) {
+            if (hasExpired(each))
+                hosts.insert(each->instance->hostname());
         }
-        ProcessGroup burst(window.begin(), fall.empty() ? window.end() : window.begin());
-        for (const auto &[revision, process] : fall) {
-            if (process)
-                burst.push_back(process);
-        }
-        return burst;
+        return hosts.size() > 1 ? ProcessGroup(window.begin(), window.end()) : ProcessGroup();
     }
 
     qsizetype populationOf(const ProcessGroup &burst) const
@@ -245,27 +252,6 @@ private:
         const auto largest = std::max_element(counts.cbegin(), counts.cend());
         return std::ssize(burst) >= unaffected
                && std::ssize(burst) - *largest >= unaffected - m_healthy.value(largest.key());
-    }
-
-    /// Without times, the starts of today's processes serve as a clock. Only v3 has their order.
-    void findOld(const ProcessGroup &massLoss)
-    {
-        QSet<qint64> returns;
-        for (const Process *each : massLoss)
-            returns.insert(each->replacedAt);
-        for (const PackedInstance *each : m_fleet.healthy) {
-            if (each->api == Api::V3 && !returns.contains(each->createRevision))
-                m_starts.push_back(each->createRevision);
-        }
-        std::ranges::sort(m_starts);
-        for (const Process *each : m_fleet.troubled) {
-            const qsizetype newer = startsAfter(*each);
-            if (each->missingAt == 0
-                && each->ended.latest - each->ended.earliest > inMs(HealthRules::lossLifetime)
-                && newer >= HealthRules::minCauseProcesses
-                && 2 * newer > std::ssize(m_fleet.healthy))
-                m_result.old.insert(each->instance.get());
-        }
     }
 
     qsizetype startsAfter(const Process &process) const
@@ -299,10 +285,8 @@ private:
         for (const Cause::Kind kind :
              {Cause::Kind::Host, Cause::Kind::Subnet, Cause::Kind::Field}) {
             std::map<Trait, ProcessGroup> places;
-            for (const Process *each : m_fleet.troubled) {
-                const bool isEvidence =
-                    !each->isSuperseded && (each->replacedAt == 0 || each->exit == Exit::Expired);
-                if (!isEvidence || m_result.old.contains(each->instance.get()))
+            for (const Process *each : m_troubled) {
+                if (each->isSuperseded || (each->replacedAt != 0 && each->exit != Exit::Expired))
                     continue;
                 for (const Trait &trait : traitsOf(*each->instance, kind))
                     places[trait].push_back(each);
@@ -329,10 +313,17 @@ private:
     /// What only a dead service had, such as its version, does not explain its death.
     bool isPlausible(const Trait &trait, ProcessGroup group) const
     {
+        // Jobs and previews end all the time, and one service that scales down can empty a host.
+        std::erase_if(group, [this](const Process *each) {
+            return each->isUsual && !m_healthy.contains(ServiceId::of(*each->instance));
+        });
+        if (std::ranges::all_of(group, &Process::isUsual)
+            && countsByService(group).size() < HealthRules::minCauseProcesses)
+            return false;
         const bool isLocation = trait.kind != Cause::Kind::Field || locationRank(trait.name) >= 0;
-        if (!isLocation)
-            std::erase_if(group, [](const Process *each) { return each->isSurplus; });
-        if (!isLargeEnough(group))
+        // A deploy replaces a version, also where the old keys are left to expire.
+        const auto isReplaced = [](const Process *each) { return each->replacedAt != 0; };
+        if (!isLargeEnough(group) || (!isLocation && std::ranges::any_of(group, isReplaced)))
             return false;
         const auto services = countsByService(group);
         return trait.kind == Cause::Kind::Host || (isLocation && services.size() > 1)
@@ -344,8 +335,7 @@ private:
     std::pair<Trait, ProcessGroup> bestPlace(const QSet<const PackedInstance *> &explained) const
     {
         const auto rank = [](const Trait &trait, const ProcessGroup &group) {
-            return std::tuple(-std::ranges::count(group, false, &Process::isSurplus), trait.kind,
-                              size_t(locationRank(trait.name)));
+            return std::tuple(-std::ssize(group), trait.kind, size_t(locationRank(trait.name)));
         };
         std::pair<Trait, ProcessGroup> best;
         for (const auto &[trait, all] : m_places) {
@@ -361,24 +351,8 @@ private:
         return best;
     }
 
-    /// A new leader renews all leases once, so they expire a TTL later.
-    ProcessGroup afterQuorumLoss() const
-    {
-        ProcessGroup group;
-        for (const Process *each : m_fleet.troubled) {
-            const auto follows = [each](EpochMs time) {
-                const qint64 delay = inMs(HealthRules::together + each->ttl);
-                return time <= each->ended.latest && each->ended.latest - time <= delay;
-            };
-            if (each->hasFailed() && !each->isSuperseded
-                && !m_result.explained.contains(each->instance.get())
-                && std::ranges::any_of(m_fleet.quorumLosses, follows))
-                group.push_back(each);
-        }
-        return group;
-    }
-
     const Fleet &m_fleet;
+    ProcessGroup m_troubled;
     QHash<ServiceId, qsizetype> m_healthy;
     std::vector<qint64> m_starts;
     std::map<Trait, ProcessGroup> m_places;

@@ -11,15 +11,13 @@ struct Fleet
 {
     std::vector<const Process *> troubled{};       ///< failed or late, and not in a crash loop
     std::vector<const PackedInstance *> healthy{}; ///< registered, and not late
-    QList<EpochMs> quorumLosses{};                 ///< see RecentPast
+    QList<EpochMs> outages{};                      ///< see RecentPast
 };
 
 struct Explanation
 {
-    QList<Cause> causes{}; ///< the largest first, without their services
-    QSet<const PackedInstance *> explained{};
-    /// Losses without a time, after which most of today's processes started.
-    QSet<const PackedInstance *> old{};
+    QList<Cause> causes{};                           ///< the largest first, without their services
+    QHash<const PackedInstance *, bool> explained{}; ///< with Cause::isConfirmed
 };
 
 /// Groups the open losses and late processes by what they share. Each has at most one cause. Pure;

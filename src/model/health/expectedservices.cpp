@@ -8,10 +8,13 @@
 #include "model/rows/registrytitles.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include <algorithm>
 
 namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
 
 bool ExpectedService::fits(RegistryId registry) const
 {
@@ -58,6 +61,17 @@ ResolvedExpectations resolveExpectations(const ExpectedServices &entries,
                            ? *entry.nameSpace == each.id.nameSpace
                            : entry.scope.isEmpty() || isBelow(each.id.nameSpace, entry.scope));
         };
+        if (entry.isPattern) {
+            const QRegularExpression pattern(QRegularExpression::anchoredPattern(
+                QRegularExpression::escape(entry.name).replace(u"\\*"_s, u".*"_s)));
+            for (const auto &[name, candidates] : std::as_const(byName).asKeyValueRange()) {
+                for (const Candidate &each : candidates) {
+                    if (fits(each) && name.contains(pattern))
+                        resolved.services.try_emplace(each.id, entry.expectation);
+                }
+            }
+            continue;
+        }
         std::vector<Candidate> found;
         std::ranges::copy_if(byName[entry.name], std::back_inserter(found), fits);
         std::erase_if(byName[entry.name], fits);

@@ -17,9 +17,10 @@ struct ExpectedService
     std::optional<QString> root{};      ///< as in RegistryId; no value: any
     std::optional<QString> nameSpace{}; ///< no value: any in `scope`
     Expectation expectation{};
-    QString position{}; ///< "FILE:LINE:COLUMN"
-    QString scope{};    ///< the connection's namespace
-    RegistryId home{};  ///< where it is shown if nothing fits; null: its absence can't be known
+    QString position{};     ///< "FILE:LINE:COLUMN"
+    QString scope{};        ///< the connection's namespace
+    RegistryId home{};      ///< where it is shown if nothing fits; null: its absence can't be known
+    bool isPattern = false; ///< `name` has wildcards; only for optional services
 
     bool fits(RegistryId registry) const;
     bool operator==(const ExpectedService &) const = default;

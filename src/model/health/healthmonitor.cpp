@@ -2,7 +2,10 @@
 #include "model/health/healthmonitor.h"
 
 #include "layout/semantics.h"
+#include "model/health/judgement.h"
 #include "model/rows/servicestate.h"
+
+#include <QNetworkInterface>
 
 #include <set>
 
@@ -12,11 +15,11 @@ using namespace std::chrono_literals;
 
 constexpr qsizetype maxDepartures = 50'000; ///< that are closed, in all services
 constexpr qsizetype maxDeparturesPerService = 500;
-constexpr qsizetype minDeparturesPerService = 20;
 
 static bool showsLostInstances(const ServiceCounts &service)
 {
-    return service.downSince.isValid() || service.reasons.testFlag(Reason::Lost);
+    return service.counts.questions == 0
+           && (service.downSince.isValid() || service.reasons.testFlag(Reason::Lost));
 }
 
 static Rows withLastInstances(const Rows &registered, const QList<ServiceCounts> &services)
@@ -68,14 +71,17 @@ void HealthMonitor::setListed(RegistryId registry, bool isListed)
     m_isDirty = m_needsExplanation = true;
 }
 
-void HealthMonitor::record(const Change &change, const Stamp &when, qint64 lastSeen)
+void HealthMonitor::record(const Change &change, const Stamp &when, qint64 lastSeen, bool isTest)
 {
-    if (!isNews(change.kind) && !isGone(change.kind))
-        return;
     const Instance &instance = *change.live.instance;
+    const bool hasRestarted =
+        change.before && isRestart(instance.registry, change.before->lease, instance.lease);
+    if (!isNews(change.kind) && !isGone(change.kind) && !hasRestarted)
+        return;
+    m_needsSamples |= !when.isExact();
     const bool isRenamed = change.before && change.before->service != instance.service;
     const bool isReplaced =
-        isRenamed
+        isRenamed || hasRestarted
         || (change.before && !change.before->hostname.isEmpty() && instance.hostname.isEmpty()
             && isTextRecord(*PackedInstancePtr(instance)));
     if (isGone(change.kind) || isReplaced) {
@@ -86,27 +92,42 @@ void HealthMonitor::record(const Change &change, const Stamp &when, qint64 lastS
         Lifetime gone{.instance = PackedInstancePtr(last),
                       .began = past.starts.take(last.key),
                       .ended = when,
-                      .lastSeen = lastSeen};
+                      .lastSeen = lastSeen,
+                      .isTest = isTest};
         gone.exit =
-            exitOf(change.kind == Change::Kind::Forgotten ? Change::Kind::Gone : change.kind,
+            exitOf(change.kind == Change::Kind::Forgotten || hasRestarted ? Change::Kind::Gone
+                                                                          : change.kind,
                    *gone.instance);
         if (last.api == Api::V3)
             gone.began.revision = last.createRevision;
         past.departures.append(gone);
     }
     ServicePast &past = touch(ServiceId::of(instance)).past;
-    if (change.kind == Change::Kind::Joined || isRenamed)
+    if (change.kind == Change::Kind::Joined || isRenamed || hasRestarted)
         past.starts.insert(instance.key, when);
-    if (!change.before || !isNoise(*change.before, instance))
+    if (!change.before || hasRestarted || !isNoise(*change.before, instance))
         past.lastChange = when;
 }
 
-void HealthMonitor::recordQuorumLoss(EpochMs time)
+void HealthMonitor::recordOutage(EpochMs end)
 {
-    m_quorumLosses.removeIf([time](EpochMs each) {
-        return time - each > inMs(HealthRules::lossLifetime) || each == time;
-    });
-    m_quorumLosses.append(time);
+    m_cluster.outages.removeIf(
+        [end](EpochMs each) { return end - each > inMs(HealthRules::memory) || each == end; });
+    m_cluster.outages.append(end);
+}
+
+void HealthMonitor::setHeard(bool isHeard, EpochMs now)
+{
+    if (isHeard == (!m_observed.isEmpty() && m_observed.last().second == HealthClock::never))
+        return;
+    if (isHeard && !m_observed.isEmpty())
+        recordOutage(now);
+    m_observed.removeIf([now](TimeSpan each) { return each.second < now - inMs(1h); });
+    if (isHeard)
+        m_observed.append({now, HealthClock::never});
+    else
+        m_observed.last().second = now;
+    m_isDirty = true;
 }
 
 void HealthMonitor::rewind(RegistryId registry, qint64 revision, EpochMs now)
@@ -116,7 +137,7 @@ void HealthMonitor::rewind(RegistryId registry, qint64 revision, EpochMs now)
             if (id.registry == registry && each.ended.revision > revision
                 && each.ended.latest <= now) {
                 each.began.revision = -1;
-                each.ended.revision = each.lastSeen = each.missingAt = 0;
+                each.ended.revision = each.lastSeen = each.checkpoint = 0;
                 touch(id);
             }
         }
@@ -128,7 +149,7 @@ void HealthMonitor::merge(const RecentPast &past, const HealthClock &clock)
     QHash<RegistryId, const RegistryPast *> latest;
     for (const RegistryPast &registry : past.registries) {
         latest.insert(registry.registry, &registry);
-        m_firstRevisions.insert(registry.registry, registry.firstRevision);
+        m_cluster.firstRevisions.insert(registry.registry, registry.firstRevision);
         for (const auto &[id, stored] : registry.services) {
             ServicePast added = stored;
             added.departures.removeIf(
@@ -146,10 +167,10 @@ void HealthMonitor::merge(const RecentPast &past, const HealthClock &clock)
         if (const RegistryPast *registry = latest.value(id.registry))
             service.stats.addPast(service.past, registry->observed, clock);
     }
-    for (const EpochMs time : past.quorumLosses)
-        recordQuorumLoss(time);
+    for (const EpochMs time : past.outages)
+        recordOutage(time);
     m_explainedAt = 0;
-    m_isDirty = true;
+    m_isDirty = m_needsSamples = true;
 }
 
 void HealthMonitor::restore(const ServiceRecords &records)
@@ -164,7 +185,46 @@ void HealthMonitor::restore(const ServiceRecords &records)
         touch(id).expectation = expectation;
     for (const auto &[id, dismissal] : records.dismissals)
         touch(id).dismissal = dismissal;
+    if (records.ownExits) {
+        m_cluster.ownExits = *records.ownExits;
+        for (const auto &[id, service] : m_services) {
+            if (!service.past.departures.isEmpty())
+                touch(id);
+        }
+    }
     m_explainedAt = 0;
+}
+
+ServiceRecords HealthMonitor::recordsOf(const QList<ServiceId> &services)
+{
+    ServiceRecords records;
+    for (const ServiceId &id : services) {
+        const Tracked &service = touch(id);
+        records.shortages[id] = service.stored;
+        records.expectations[id] = service.expectation;
+        records.dismissals[id] = service.dismissal;
+    }
+    return records;
+}
+
+void HealthMonitor::undo(const ServiceRecords &before)
+{
+    for (const auto &[id, dismissal] : before.dismissals) {
+        if (Tracked &service = touch(id); service.expectation == Expectation())
+            service.expectation.minimum = service.dismissal.removedMinimum;
+    }
+    restore(before);
+    for (const auto &[id, dismissal] : before.dismissals) {
+        m_changes.shortages[id] = m_services[id].stored;
+        m_changes.expectations[id] = m_services[id].expectation;
+        m_changes.dismissals[id] = dismissal;
+    }
+}
+
+void HealthMonitor::setDevelopment(std::optional<bool> isDevelopment)
+{
+    m_isDevelopment = isDevelopment;
+    m_isDirty = true;
 }
 
 void HealthMonitor::dismiss(const ServiceId &id, const QList<Lifetime> &only)
@@ -181,9 +241,12 @@ void HealthMonitor::dismiss(const ServiceId &id, const QList<Lifetime> &only)
             dismissal.revision = std::max(dismissal.revision, each.instance->modRevision + 1);
         }
     }
-    m_changes.dismissals[id] = dismissal;
-    if (isAbsent && only.isEmpty() && service.expectation.minimum > 0)
+    if (isAbsent && only.isEmpty() && service.expectation.minimum > 0) {
+        dismissal.removedMinimum = service.expectation.minimum;
+        dismissal.revision = std::max<qint64>(dismissal.revision, 1);
         expect(id, {});
+    }
+    m_changes.dismissals[id] = dismissal;
     m_explainedAt = 0;
 }
 
@@ -223,8 +286,13 @@ void HealthMonitor::follow(const RowsUpdate &difference, const HealthClock &cloc
         if (const ServiceId id = ServiceId::of(*row.instance); !last.second || id != last.first)
             last = {id, &touch(id)};
         last.second->stats.countVersion(*row.instance, delta);
-        if (row.ours && clock.bootNow - row.changed < 2s) // record() is not called for it
-            last.second->past.lastChange = {0, clock.now, clock.now};
+        if (row.state != InstanceState::Late && row.state != InstanceState::Expiring)
+            return;
+        auto &spans = last.second->past.lateSpans;
+        if (delta > 0)
+            spans.insert(row.instance->key(), {clock.now, HealthClock::never});
+        else if (const auto latest = spans.find(row.instance->key()); latest != spans.end())
+            latest->second = clock.now;
     };
     auto changed = difference.changed.cbegin();
     for (qsizetype i = 0; i < m_rows.size(); ++i) {
@@ -246,11 +314,72 @@ void HealthMonitor::review(const ServiceId &id, Tracked &service, const HealthCl
     if (std::exchange(service.isRestored, false) && id.registry.api() == Api::V2) {
         qsizetype open = service.stored.expected - std::ssize(rowsOfService(m_rows, id));
         service.past.departures.removeIf(
-            [&](const Lifetime &each) { return each.missingAt != 0 && --open < 0; });
+            [&](const Lifetime &each) { return each.checkpoint != 0 && --open < 0; });
     }
-    service.review = reviewService(id, m_rows, service.past, service.dismissal,
-                                   m_firstRevisions.value(id.registry), clock);
+    // Its start may not be known, but a process that follows an absence must prove itself.
+    for (const Row &row :
+         service.stored.isAbsence() ? rowsOfService(m_rows, id) : std::span<const Row>()) {
+        if (Stamp &start = service.past.starts[row.instance->key()]; start.latest == 0)
+            start.latest = clock.now;
+    }
+    service.past.lateSpans.removeIf([&](QMultiHash<QString, TimeSpan>::iterator each) {
+        return each->second < clock.now - inMs(1h);
+    });
+    m_pasts.insert(id, service.past);
+    service.review = reviewService(id, m_rows, service, m_cluster, clock);
     m_needsExplanation = true;
+}
+
+/// v2 has no past from which to learn what is usual.
+void HealthMonitor::sampleStarts()
+{
+    std::vector<ClusterEvent> events;
+    if (std::ranges::all_of(m_services,
+                            [](const auto &each) { return each.second.past.departures.isEmpty(); }))
+        return;
+    int number = 0;
+    for (auto &[id, service] : m_services) {
+        if (id.registry.api() != Api::V3)
+            continue;
+        for (const Lifetime &each : std::as_const(service.past.departures)) {
+            events.push_back({each.began.revision, true, number, addressHash(*each.instance)});
+            events.push_back({each.ended.revision, false, number, addressHash(*each.instance)});
+            service.review.validUntil = 0;
+        }
+        for (const Row &row : rowsOfService(m_rows, id))
+            events.push_back(
+                {row.instance->createRevision, true, number, addressHash(*row.instance)});
+        ++number;
+    }
+    m_cluster.samples = startSamples(std::move(events));
+}
+
+bool HealthMonitor::isAllLocal() const
+{
+    static const QList<QHostAddress> addresses = QNetworkInterface::allAddresses();
+    static const QString machine = QSysInfo::machineHostName();
+    bool hasHost = false;
+    QString known;
+    const auto isLocal = [&](const PackedInstance &instance) {
+        const QString host = instance.hostname();
+        if (host.isEmpty() || host == known)
+            return true;
+        hasHost = true;
+        known = host;
+        return host == u"localhost" || host == machine
+               || addresses.contains(QHostAddress(QString(host).remove(u'[').remove(u']')));
+    };
+    return std::ranges::all_of(m_rows,
+                               [&](const Row &row) { return row.ours || isLocal(*row.instance); })
+           && std::ranges::all_of(m_services,
+                                  [&](const auto &service) {
+                                      return std::ranges::all_of(
+                                          service.second.past.departures,
+                                          [&](const Lifetime &each) {
+                                              return each.isTest || isLocal(*each.instance);
+                                          });
+                                  })
+           && hasHost;
 }
 
 void HealthMonitor::explainLosses(const Rows &rows, HealthClock &clock)
@@ -258,11 +387,13 @@ void HealthMonitor::explainLosses(const Rows &rows, HealthClock &clock)
     constexpr qsizetype manyRows = 5000; // it may read all their documents
     if (!m_needsExplanation || (rows.size() > manyRows && clock.isWithin(m_explainedAt, 1s)))
         return;
-    Fleet fleet{.quorumLosses = m_quorumLosses};
+    Fleet fleet{.outages = m_cluster.outages};
     for (const auto &[id, service] : m_services) {
         for (const Process &each : service.review.notable) {
-            if ((each.isLate || each.hasFailed()) && !each.isLooping
-                && (!service.review.trace.isJob || each.exit == Exit::Expired)
+            if ((each.isLate || each.hasFailed()) && !each.isLooping && !each.isJobRun
+                && !each.isOurs
+                && (each.isStored
+                    || clock.now - each.ended.latest < inMs(HealthRules::lossLifetime))
                 && m_listed.contains(id.registry))
                 fleet.troubled.push_back(&each);
         }
@@ -287,59 +418,65 @@ void HealthMonitor::remember(Tracked &service, ServiceCounts &verdict, const Hea
         return;
     Shortage shortage{verdict.missing.last(std::min(verdict.missing.size(), maxLastInstances)),
                       verdict.inTraffic + int(verdict.missing.size())};
-    if (std::ranges::equal(shortage.departures, service.stored.departures, {}, &Lifetime::instance,
-                           &Lifetime::instance)) {
+    // An absence stays stored until the service has recovered.
+    const bool isOnProbation = service.stored.isAbsence() && service.review.trace.running > 0
+                               && std::ranges::any_of(service.review.notable, &Process::isStored);
+    const bool isSame = std::ranges::equal(shortage.departures, service.stored.departures, {},
+                                           &Lifetime::instance, &Lifetime::instance)
+                        && (shortage.isAbsence() == service.stored.isAbsence()
+                            || shortage.departures.size() == maxLastInstances);
+    if (isOnProbation || isSame) {
         if (verdict.downSince.isValid() && verdict.inTraffic == 0
             && shortage.departures.size() == maxLastInstances)
             verdict.lost = std::max(verdict.lost, service.stored.expected - verdict.inTraffic);
     } else {
         for (Lifetime &each : shortage.departures)
-            each.missingAt = service.review.lastRevision;
+            each.checkpoint = service.review.lastRevision;
         m_changes.shortages[verdict.id()] = service.stored = shortage;
+        service.review.validUntil = 0;
     }
 
     const qsizetype limit =
         std::clamp<qsizetype>(maxDepartures / std::ssize(m_services) + verdict.inTraffic,
-                              minDeparturesPerService, maxDeparturesPerService);
+                              HealthRules::minKeptDepartures, maxDeparturesPerService);
     const auto isOutdated = [&](const Lifetime &each) {
-        return clock.now - each.ended.latest > inMs(HealthRules::lossLifetime + 1h);
+        return clock.now - each.ended.latest > inMs(HealthRules::memory);
     };
-    const auto isUnsettled = [](const Lifetime &each) {
-        return !each.ended.isExact() && each.missingAt == 0;
+    const auto isKept = [&](const Process &each) {
+        return each.isStored || (each.isOpen() && !each.isDismissed && !isOutdated(each));
     };
-    const qsizetype closed = departures.size() - verdict.missing.size();
-    const bool prunes = closed > 2 * limit
-                        || std::ranges::count_if(departures, isOutdated)
-                               > std::ranges::count_if(verdict.missing, isOutdated);
-    // A loss that was reported must not turn old just because other processes restart.
-    if (!prunes && (m_needsExplanation || std::ranges::none_of(verdict.missing, isUnsettled)))
+    qsizetype excess =
+        departures.size() - std::ranges::count_if(service.review.notable, isKept) - limit;
+    if (service.review.validUntil == 0 // the review lacks what was just stored
+        || (excess <= limit
+            && std::ranges::count_if(departures, isOutdated) <= service.stored.departures.size()))
         return;
-    QSet<const PackedInstance *> missing;
-    for (const Lifetime &each : std::as_const(verdict.missing))
-        missing.insert(each.instance.get());
+    QHash<const PackedInstance *, bool> kept; // whether it is open
+    for (const Process &each : service.review.notable) {
+        if (isKept(each))
+            kept.insert(each.instance.get(), each.isOpen());
+    }
+    std::ranges::stable_sort(departures, {},
+                             [](const Lifetime &each) { return each.ended.revision; });
     for (Lifetime &each : departures) {
-        if (missing.contains(each.instance.get()))
-            each.missingAt = std::max<qint64>(service.review.lastRevision, 1);
+        if (kept.value(each.instance.get()))
+            each.checkpoint = std::max<qint64>(service.review.lastRevision, 1);
     }
-    if (prunes) {
-        std::ranges::stable_sort(departures, {},
-                                 [](const Lifetime &each) { return each.ended.revision; });
-        qsizetype excess = closed - limit;
-        departures.removeIf([&](const Lifetime &each) {
-            return !missing.contains(each.instance.get()) && (excess-- > 0 || isOutdated(each));
-        });
-    }
+    departures.removeIf([&](const Lifetime &each) {
+        return !kept.contains(each.instance.get()) && (excess-- > 0 || isOutdated(each));
+    });
     service.review.validUntil = 0;
 }
 
-/// A cause is shown for as long as it explains an alarm.
-QList<Cause> HealthMonitor::causesOf(const QList<ServiceCounts> &services) const
+/// A cause is shown for as long as it explains an alarm or a question.
+QList<Cause> HealthMonitor::causesOf(const QList<ServiceCounts> &services, bool isDevelopment) const
 {
-    QList<Cause> causes = m_explanation.causes;
+    QList<Cause> causes = isDevelopment ? QList<Cause>() : m_explanation.causes;
     QSet<const PackedInstance *> alarming;
     for (const ServiceCounts &service : services) {
         if (service.reasons.testFlag(Reason::Restarting))
-            causes += m_services.at(service.id()).review.restarts.value_or(Cause());
+            causes.emplaceBack(m_services.at(service.id()).review.restarts.value_or(Cause()))
+                .isConfirmed = !service.isDevelopment;
         for (qsizetype i = 0; i < service.missing.size() && service.reasons.testFlag(Reason::Lost);
              ++i)
             alarming.insert(service.missing[i].instance.get());
@@ -353,12 +490,15 @@ QList<Cause> HealthMonitor::causesOf(const QList<ServiceCounts> &services) const
         }
         for (const ServiceId &id : affected) {
             if (const ServiceCounts *service = findService(services, id))
-                (service->counts.downServices > 0 ? cause.down : cause.degraded).append(id);
+                (releasedStateOf(*service) == ServiceState::Down ? cause.down : cause.degraded)
+                    .append(id);
         }
     }
     causes.removeIf(
         [](const Cause &each) { return each.down.isEmpty() && each.degraded.isEmpty(); });
-    std::ranges::stable_sort(causes, {}, [](const Cause &each) { return each.down.isEmpty(); });
+    std::ranges::stable_sort(causes, {}, [](const Cause &each) {
+        return std::pair(!each.isConfirmed, each.down.isEmpty());
+    });
     return causes;
 }
 
@@ -367,13 +507,14 @@ void HealthMonitor::dropOldestAbsent()
     std::vector<std::pair<EpochMs, ServiceId>> absent;
     for (const auto &[id, service] : m_services) {
         if (!service.review.hasKeys && service.review.validUntil != 0
-            && service.review.testProcesses == 0 && !service.review.notable.empty()
+            && service.review.testProcesses == 0 && !service.past.departures.isEmpty()
             && service.expectation == Expectation())
-            absent.emplace_back(-service.review.notable.back().ended.latest, id);
+            absent.emplace_back(-service.past.departures.constLast().ended.latest, id);
     }
     std::ranges::sort(absent, {}, [](const auto &each) { return each.first; });
     for (size_t i = maxAbsentServices; i < absent.size(); ++i) {
         m_services.erase(absent[i].second);
+        m_pasts.remove(absent[i].second);
         m_changes.shortages[absent[i].second] = {};
     }
 }
@@ -387,11 +528,20 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
         dropOldestAbsent();
     const ResolvedExpectations expected = trackExpected(update.services);
 
+    if (std::exchange(m_needsSamples, false))
+        sampleStarts();
+    const bool isDevelopment = m_isDevelopment ? *m_isDevelopment : isAllLocal();
+
     Rows rows = registered;
     for (auto &[id, service] : m_services) {
         if (!m_listed.contains(id.registry))
             continue;
-        if (clock.now >= service.review.validUntil || (m_isDirty && service.review.dependsOnOthers))
+        const auto inFile = expected.services.find(id);
+        const bool hasMinimum =
+            (inFile == expected.services.end() ? service.expectation : inFile->second).minimum > 0;
+        if (std::exchange(service.hasMinimum, hasMinimum) != hasMinimum
+            || clock.now >= service.review.validUntil
+            || (m_isDirty && service.review.dependsOnOthers))
             review(id, service, clock);
         clock.nextChange = std::min(clock.nextChange, service.review.validUntil);
         if (service.review.replacedKeys.isEmpty())
@@ -409,6 +559,8 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
                                              : updateOf(rows, rows).services;
     auto next = present.cbegin();
     QList<ServiceId> dormant;
+    QList<ServiceId> dismissed;
+    QList<ServiceCounts> unlisted;
     QList<ServiceCounts> services;
     services.reserve(std::ssize(m_services));
     for (auto each = m_services.begin(); each != m_services.end();) {
@@ -423,16 +575,24 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
                                     minuteOf(clock.bootNow));
             verdict.stats = service.stats;
             verdict.expectation = isInFile ? expected.services.at(id) : service.expectation;
-            const bool isShown = judgeService(verdict, service.review, m_explanation, clock);
+            const bool isShown =
+                judgeService(verdict, service.review, m_explanation, isDevelopment, clock);
             remember(service, verdict, clock);
             if (isShown)
                 services.append(std::move(verdict));
             else if (verdict.expectation.isOptional)
                 dormant.append(id);
+            else if (verdict.departed > 0
+                     && clock.isWithin(verdict.lastDeparture.latest, HealthRules::lossLifetime))
+                unlisted.append(std::move(verdict));
         }
+        if (service.dismissal.revision != 0)
+            dismissed += id;
         const bool isUnused = !isPresent && !isInFile && service.past.departures.isEmpty()
                               && service.expectation == Expectation()
                               && service.dismissal.revision == 0;
+        if (isUnused)
+            m_pasts.remove(id);
         each = isUnused ? m_services.erase(each) : std::next(each);
     }
 
@@ -445,11 +605,16 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
             service.counts.of = shown->counts.of;
         update.counts.downServices += service.counts.downServices;
         update.counts.shortServices += service.counts.shortServices;
+        update.counts.questions += service.counts.questions;
     }
     update.registered = rows;
     update.dormant = dormant;
+    update.pasts = m_pasts;
+    update.observed = m_observed;
+    update.dismissed = dismissed;
+    update.unlisted = unlisted;
     update.ambiguities = expected.ambiguities;
-    update.causes = causesOf(services);
+    update.causes = causesOf(services, isDevelopment);
     update.services = std::move(services);
     m_nextUpdate = clock.nextChange;
     m_isDirty = false;

@@ -19,9 +19,9 @@ public:
     const QSet<RegistryId> &listed() const { return m_listed; }
     void invalidate() { m_isDirty = true; } ///< makes an update due
 
-    /// Not for our own test registrations. `lastSeen`: see Lifetime.
-    void record(const Change &change, const Stamp &when, qint64 lastSeen = 0);
-    void recordQuorumLoss(EpochMs time);
+    /// `lastSeen` and `isTest`: see Lifetime.
+    void record(const Change &change, const Stamp &when, qint64 lastSeen = 0, bool isTest = false);
+    void setHeard(bool isHeard, EpochMs now); ///< whether etcd responds and has a leader
     /// The registry was restored or rebuilt and is now at `revision`, so later ones are void.
     void rewind(RegistryId registry, qint64 revision, EpochMs now);
     void merge(const RecentPast &past, const HealthClock &clock);
@@ -30,6 +30,11 @@ public:
     /// Dismisses some departures of a service, by default all, and the minimum of an absent one.
     void dismiss(const ServiceId &id, const QList<Lifetime> &only = {});
     void expect(const ServiceId &id, const Expectation &expectation);
+    /// What the last two change, for undo().
+    ServiceRecords recordsOf(const QList<ServiceId> &services);
+    void undo(const ServiceRecords &before);
+    /// By default, it is one if all processes have one host, which is this machine.
+    void setDevelopment(std::optional<bool> isDevelopment);
     void
     setExpected(const ExpectedServices &entries); ///< they override expect(), and are not stored
 
@@ -40,12 +45,9 @@ public:
     ServiceRecords takeChanges() { return std::exchange(m_changes, {}); } ///< since the last call
 
 private:
-    struct Tracked
+    struct Tracked : ServiceRecord
     {
-        ServicePast past;
         Expectation expectation;
-        Dismissal dismissal;
-        Shortage stored;
         ServiceStats stats;
         ServiceReview review;
         bool isRestored = false; ///< and not reviewed since
@@ -54,17 +56,23 @@ private:
     Tracked &touch(const ServiceId &id);
     void follow(const RowsUpdate &difference, const HealthClock &clock);
     void review(const ServiceId &id, Tracked &service, const HealthClock &clock);
+    void recordOutage(EpochMs end);
+    void sampleStarts();
+    bool isAllLocal() const;
     void explainLosses(const Rows &rows, HealthClock &clock);
     void remember(Tracked &service, ServiceCounts &verdict, const HealthClock &clock);
-    QList<Cause> causesOf(const QList<ServiceCounts> &services) const;
+    QList<Cause> causesOf(const QList<ServiceCounts> &services, bool isDevelopment) const;
     void dropOldestAbsent();
     ResolvedExpectations trackExpected(const QList<ServiceCounts> &registered);
 
     std::map<ServiceId, Tracked> m_services;
     QSet<RegistryId> m_listed;
     ExpectedServices m_expected;
-    QHash<RegistryId, qint64> m_firstRevisions;
-    QList<EpochMs> m_quorumLosses;
+    ClusterPast m_cluster;
+    QHash<ServiceId, ServicePast> m_pasts; ///< as of their last review; see RowsUpdate
+    QList<TimeSpan> m_observed;
+    bool m_needsSamples = false; ///< only unobserved departures do, so observed events add none
+    std::optional<bool> m_isDevelopment;
     Rows m_rows; ///< registered, as of the last update
     Explanation m_explanation;
     EpochMs m_explainedAt = 0;

@@ -2,6 +2,7 @@
 #include "model/health/processes.h"
 
 #include "layout/semantics.h"
+#include "model/health/review.h"
 
 #include <set>
 #include <unordered_map>
@@ -10,37 +11,57 @@ namespace EtcdRegistry {
 
 namespace {
 
+bool isInPlace(const Process &a, const Process &b)
+{
+    return addressHash(*a.instance) == addressHash(*b.instance);
+}
+
+bool isShortLife(const Process &process, std::chrono::minutes limit)
+{
+    return process.began.isExact() && process.ended.isExact() && process.exit != Exit::Running
+           && process.ended.latest - process.began.latest <= inMs(limit);
+}
+
 /// Replays the arrivals and departures of a service in etcd's order.
 class ProcessTracer
 {
 public:
-    ProcessTracer(Processes &all, qint64 firstRevision)
+    ProcessTracer(Processes &all, const ClusterPast &cluster)
         : m_all(all)
-        , m_revision(firstRevision)
-        , m_newestAtEnd(all.size(), -1)
+        , m_cluster(cluster)
+        , m_emptiesService(all.size())
     {}
 
     ProcessTrace run(HealthClock *clock)
     {
+        markTakeovers();
         std::vector<std::tuple<qint64, bool, int>> events; // revision, arrives, index
         for (int i = 0; i < std::ssize(m_all); ++i) {
             const Process &each = m_all[i];
             events.emplace_back(each.began.revision, true, i);
-            if (each.exit != Exit::Running)
-                events.emplace_back(std::max(each.ended.revision, each.began.revision + 1), false,
-                                    i);
+            if (each.exit == Exit::Running)
+                continue;
+            events.emplace_back(std::max(each.ended.revision, each.began.revision + 1), false, i);
+            m_wasSeen |= each.began.latest != 0 && each.began.latest <= each.ended.earliest;
+            m_wasSeen |= each.ended.isExact();
         }
         std::ranges::sort(events);
+        // A long past may have been cut off, which must not look like an absence.
+        bool mayBeCut = std::ssize(events) - std::ssize(m_all) >= HealthRules::minKeptDepartures;
         for (const auto &[revision, arrives, index] : events) {
-            m_revisionsAtCount.resize(std::max<size_t>(m_revisionsAtCount.size(), m_running + 1));
-            if (revision > m_revision && m_newest >= 0)
-                m_revisionsAtCount[m_running] += revision - m_revision;
-            m_revision = std::max(m_revision, revision);
+            if (mayBeCut) {
+                m_revision = revision;
+                mayBeCut = arrives;
+            }
+            countSamples(revision);
             arrives ? arrive(index) : depart(index);
         }
-        markSurplus();
-        const bool isJob = m_running == 0 && m_isJob;
-        return {m_running, isJob, isJob ? 0 : markLoops(clock)};
+        if (!m_wasSeen)
+            countSamples(std::numeric_limits<qint64>::max());
+        m_trace.isUsual = isUsual();
+        markJobs();
+        markLoops(clock);
+        return m_trace;
     }
 
 private:
@@ -51,10 +72,39 @@ private:
     };
     using Ordered = std::set<std::pair<qint64, int>>; ///< revision, index
 
+    /// A key that moved to a new lease keeps its createRevision, although a new process began.
+    void markTakeovers()
+    {
+        std::map<std::tuple<qint64, QString, qint64>, Process *> byKey;
+        for (Process &each : m_all) {
+            const PackedInstance &instance = *each.instance;
+            if (instance.api == Api::V3 && instance.modRevision > instance.createRevision)
+                byKey[{instance.createRevision, instance.key(), instance.modRevision}] = &each;
+        }
+        for (Process &each : m_all) {
+            if (each.exit != Exit::Unknown || byKey.empty())
+                continue;
+            const PackedInstance &instance = *each.instance;
+            const auto next =
+                byKey.upper_bound({instance.createRevision, instance.key(), instance.modRevision});
+            each.isTakenOver = next != byKey.end()
+                               && std::get<0>(next->first) == instance.createRevision
+                               && std::get<1>(next->first) == instance.key()
+                               && std::get<2>(next->first) >= each.ended.revision;
+            if (each.isTakenOver)
+                next->second->began = each.ended;
+        }
+    }
+
+    /// A process replaces only one, so whichever it replaced before is open again.
     void link(int former, int replacement)
     {
+        if (const int reopened = std::exchange(m_all[replacement].predecessor, former);
+            reopened >= 0) {
+            m_all[reopened].replacedAt = 0;
+            m_open.emplace(m_all[reopened].ended.revision, reopened);
+        }
         m_all[former].replacedAt = std::max<qint64>(m_all[replacement].began.revision, 1);
-        m_all[replacement].predecessor = former;
         m_open.erase({m_all[former].ended.revision, former});
         m_spare.erase({m_all[replacement].began.revision, replacement});
     }
@@ -62,160 +112,191 @@ private:
     void arrive(int index)
     {
         const Process &process = m_all[index];
+        const qint64 revision = process.began.revision;
+        const bool mayGrow = !std::exchange(m_isArriving, true)
+                             || std::ranges::binary_search(m_cluster.samples, revision);
+        if (mayGrow && m_trace.running >= std::max(m_lastSampled, 1))
+            m_grownFrom = std::min(m_grownFrom, m_trace.running);
+        m_alive.emplace(revision, index);
         Address &address = m_addresses[addressHash(*process.instance)];
         const int previous = std::exchange(address.last, index);
         if (address.keys++ > 0) {
             m_all[previous].isSuperseded = true;
             return link(previous, index);
         }
-        if (m_running++ == 0)
-            beginRun(process.began);
-        m_newest = index;
-        if (previous >= 0 && m_all[previous].replacedAt == 0
-            && (m_all[previous].isOpenLoss()
-                || process.began.earliest - m_all[previous].ended.latest
-                       < inMs(HealthRules::restartWindow)))
+        ++m_trace.running;
+        if (previous >= 0 && m_all[previous].isOpen()) {
+            m_all[previous].isSuperseded = m_all[previous].isTakenOver;
             return link(previous, index);
-        if (!m_open.empty() && m_all[m_open.rbegin()->second].missingAt < process.began.revision)
-            return link(m_open.rbegin()->second, index);
-        m_spare.emplace(process.began.revision, index);
+        }
+        const auto open = std::find_if(m_open.rbegin(), m_open.rend(), [&](const auto &each) {
+            return m_all[each.second].checkpoint < revision;
+        });
+        if (open != m_open.rend())
+            return link(open->second, index);
+        m_spare.emplace(revision, index);
     }
 
     void depart(int index)
     {
         Process &process = m_all[index];
+        m_isArriving = false;
         m_spare.erase({process.began.revision, index});
-        if (--m_addresses[addressHash(*process.instance)].keys == 0 && --m_running == 0)
-            endRun(process);
-        m_newestAtEnd[index] = m_newest;
-        if (!process.isOpenLoss())
-            return;
-        auto first = m_spare.end();
-        while (process.missingAt == 0 && first != m_spare.begin()
-               && followsLastSign(m_all[std::prev(first)->second].began, process))
-            --first;
-        if (first != m_spare.end())
-            link(index, first->second);
+        m_alive.erase({process.began.revision, index});
+        if (--m_addresses[addressHash(*process.instance)].keys > 0)
+            process.isSuperseded = true;
         else
-            m_open.emplace(process.ended.revision, index);
-    }
-
-    static bool followsLastSign(const Stamp &start, const Process &lost)
-    {
-        if (!lost.ended.isExact())
-            return lost.lastSeen != 0 && start.revision > lost.lastSeen;
-        // If it may have left cleanly, its replacement may have overlapped with it.
-        const EpochMs lastSign = lost.ended.latest - lost.ttl.count()
-                                 - (lost.exit == Exit::Unknown ? inMs(HealthRules::together) : 0);
-        return start.isExact() && start.latest >= lastSign && start.revision > lost.began.revision
-               && start.latest - lost.began.earliest >= inMs(HealthRules::minLifetime);
-    }
-
-    /// A run lasts for as long as the service has a process, apart from quick restarts.
-    void beginRun(const Stamp &start)
-    {
-        m_followsJob = m_isJob;
-        if (!m_runEnd || m_isJob || m_runEnd->isDismissed || !start.isExact()
-            || start.latest - m_runEnd->ended.latest > inMs(HealthRules::together))
-            m_runStart = start;
-        if (m_runEnd)
-            m_longestPause = std::max(m_longestPause, start.revision - m_runEnd->ended.revision);
-        ++m_runs;
-    }
-
-    void endRun(Process &last)
-    {
-        m_runEnd = &last;
-        const bool isShort =
-            last.ended.latest - m_runStart.earliest <= inMs(HealthRules::maxJobDuration);
-        m_longestRun = std::max(m_longestRun, last.ended.revision - m_runStart.revision);
-        const bool recurs =
-            m_longestRun * (m_runs < HealthRules::minRestarts ? HealthRules::peakFactor : 1)
-                <= m_longestPause
-            && m_runs > 1;
-        if (last.missingAt != 0 || last.exit == Exit::Expired)
-            m_isJob = false;
-        else if (last.ended.isExact())
-            m_isJob = isShort && (last.exit == Exit::Clean || m_followsJob);
-        else
-            m_isJob = m_followsJob || recurs;
-        last.endsJob = m_isJob;
-    }
-
-    /// Without times a scale-down looks like a crash, so only a fall below the usual count is a
-    /// loss.
-    void markSurplus()
-    {
-        std::vector<int> untimed;
-        for (const auto &[revision, index] : m_open) {
-            if (!m_all[index].ended.isExact() && m_all[index].missingAt == 0)
-                untimed.push_back(index);
-        }
-        if (untimed.empty())
+            m_emptiesService[index] = --m_trace.running == 0;
+        if (!process.isOpen())
             return;
-        const int peak = m_running + int(m_open.size());
-        const int earlier = countObservedAt(m_all[untimed.front()].ended.earliest);
-        int surplus = peak - (earlier > 0 ? earlier : usualCount(peak));
-        const QString firstVersion =
-            versionOf(*std::ranges::min(m_all, {}, [](const Process &each) {
-                           return each.began.revision;
-                       }).instance);
-        auto surge = std::ranges::count_if(m_all, [&](const Process &each) {
-            return each.predecessor < 0
-                   && each.began.earliest >= m_all[untimed.front()].ended.earliest
-                   && versionOf(*each.instance) != firstVersion;
-        });
-        for (const int index : untimed) {
-            const bool isRolledOut =
-                m_running > 0 && surge > 0
-                && versionOf(*m_all[index].instance)
-                       != versionOf(*m_all[m_newestAtEnd[index]].instance)
-                && std::ranges::none_of(
-                    m_all, [version = versionOf(*m_all[index].instance)](const Process &each) {
-                        return each.exit == Exit::Running && versionOf(*each.instance) == version;
-                    });
-            surge -= isRolledOut ? 1 : 0;
-            m_all[index].isSurplus = surplus-- > 0 || isRolledOut;
+        m_open.emplace(process.ended.revision, index);
+        if (process.checkpoint != 0)
+            return;
+        int first = -1;
+        for (auto each = m_alive.rbegin();
+             each != m_alive.rend() && overlaps(process, m_all[each->second]); ++each) {
+            const Process &arrival = m_all[each->second];
+            if (arrival.predecessor < 0
+                || ((first < 0 || m_all[first].predecessor >= 0) && isDeployed(process, arrival)))
+                first = each->second;
+        }
+        first >= 0 ? link(index, first) : closeGeneration(index);
+    }
+
+    /// Whether it was seen to start beside `old`, and nearer to its end than to its start.
+    static bool overlaps(const Process &old, const Process &arrival)
+    {
+        const qint64 age = arrival.began.latest - old.began.earliest;
+        const qint64 overlap =
+            old.ended.latest - (old.hasFailed() ? old.ttl.count() : 0) - arrival.began.latest;
+        return old.ended.isExact() && arrival.began.isExact()
+               && arrival.began.revision > old.began.revision
+               && age >= std::max(inMs(HealthRules::minLifetime), overlap)
+               && overlap <= inMs(HealthRules::maxOverlap);
+    }
+
+    /// Whether an arrival that seemed to repay an earlier departure came to replace `old` instead.
+    bool isDeployed(const Process &old, const Process &arrival) const
+    {
+        const Process &repaid = m_all[arrival.predecessor];
+        if (repaid.isSuperseded || old.isOurs || repaid.ended.revision > arrival.began.revision)
+            return false;
+        if (arrival.began.earliest - repaid.ended.latest > inMs(HealthRules::maxOverlap))
+            return repaid.hasFailed() || old.hasFailed();
+        return repaid.hasFailed() && !isInPlace(repaid, arrival)
+               && (!old.hasFailed() || versionOf(*old.instance) != versionOf(*arrival.instance));
+    }
+
+    /// Order alone shows a deploy once the last old process has gone and the count is back.
+    void closeGeneration(int index)
+    {
+        const Process &last = m_all[index];
+        if (m_alive.empty() || m_alive.begin()->first <= last.began.revision)
+            return;
+        const int oldest = m_alive.begin()->second;
+        const Process &first = m_all[oldest];
+        if (!startedApart(last, first))
+            return;
+        if (first.predecessor >= 0) {
+            const Process &repaid = m_all[first.predecessor];
+            if (!last.ended.isExact() && repaid.exit == Exit::Expired && !repaid.isSuperseded
+                && repaid.ended.revision < first.began.revision && !isInPlace(repaid, first))
+                link(index, oldest);
+            return;
+        }
+        auto open = m_open.rbegin();
+        for (size_t i = 0; i < m_spare.size(); ++i, ++open) {
+            if (open == m_open.rend() || open->first < first.began.revision
+                || m_all[open->second].checkpoint != 0)
+                return;
+        }
+        while (!m_spare.empty())
+            link(m_open.rbegin()->second, m_spare.begin()->second);
+    }
+
+    /// Otherwise both may be the first processes of the service, of which one is now missing.
+    bool startedApart(const Process &old, const Process &arrival) const
+    {
+        if (old.ended.isExact() && arrival.began.isExact())
+            return arrival.began.latest - old.began.earliest >= inMs(HealthRules::minLifetime)
+                   && old.ended.latest - arrival.began.latest
+                          <= inMs(HealthRules::maxOverlap + old.ttl);
+        if (old.ended.isExact()
+            || (old.ended.earliest != 0 && arrival.began.latest <= old.ended.earliest))
+            return false; // both were seen running
+        const qint64 floor = m_cluster.firstRevisions.value(old.instance->registry);
+        const auto sample = std::ranges::upper_bound(m_cluster.samples, old.began.revision);
+        return (sample != m_cluster.samples.end() && *sample <= arrival.began.revision)
+               || (old.began.revision <= floor && floor < arrival.began.revision)
+               || (old.began.latest != 0 && old.began.latest <= arrival.began.earliest)
+               || versionOf(*old.instance) != versionOf(*arrival.instance);
+    }
+
+    /// Counts the samples since the previous event, which are those of other services.
+    void countSamples(qint64 revision)
+    {
+        const auto &samples = m_cluster.samples;
+        const auto count = std::ranges::lower_bound(samples, revision)
+                           - std::ranges::upper_bound(samples, std::exchange(m_revision, revision));
+        if (count > 0) {
+            m_samplesByCount[m_trace.running] += count;
+            m_lastSampled = m_trace.running;
         }
     }
 
-    /// Including the losses that were open then.
-    int countObservedAt(EpochMs time) const
+    bool isUsual() const
     {
-        QSet<size_t> addresses;
-        for (const Process &each : m_all) {
-            const bool hadBegun = each.began.earliest < time || each.began.latest <= time;
-            if (time != 0 && hadBegun
-                && (each.exit == Exit::Running || each.ended.latest > time || each.isOpenLoss()))
-                addresses.insert(addressHash(*each.instance));
+        const int now = m_trace.running;
+        qsizetype all = 0;
+        qsizetype asLow = 0;
+        for (const auto &[count, samples] : m_samplesByCount) {
+            all += now == 0 || count > 0 ? samples : 0;
+            asLow += count <= now && (now == 0 || count > 0) ? samples : 0;
         }
-        return int(addresses.size());
+        return m_grownFrom < 2 * now
+               || (asLow >= HealthRules::minUsualSamples && asLow * HealthRules::usualShare >= all);
     }
 
-    int usualCount(int peak) const
+    void markJobs()
     {
-        int usual = peak;
-        qint64 above = 0;
-        for (int count = int(m_revisionsAtCount.size()) - 1;
-             count >= m_running && count * HealthRules::peakFactor >= peak; --count) {
-            if (m_revisionsAtCount[count] > HealthRules::peakFactor * above)
-                usual = std::min(usual, count);
-            above += m_revisionsAtCount[count];
+        const bool isTransient = m_trace.running == 0 && m_trace.isUsual;
+        bool hasFinished = false;
+        for (Process &each : m_all) {
+            each.isUsual =
+                m_trace.isUsual && !each.ended.isExact() && !each.isStored && !each.isLate;
+            each.isJobRun = isShortLife(each, HealthRules::maxJobDuration)
+                            && (each.exit == Exit::Clean
+                                || (each.exit == Exit::Unknown && (hasFinished || isTransient)
+                                    && !each.isTakenOver));
+            hasFinished |= each.isJobRun;
+            const bool wasLong =
+                each.began.latest != 0
+                && each.ended.earliest - each.began.latest > inMs(HealthRules::maxJobDuration);
+            const bool mayBeJob =
+                each.isJobRun || isTransient || each.isDismissed
+                || (each.exit == Exit::Expired && isShortLife(each, HealthRules::maxJobDuration));
+            m_trace.isStanding |= each.isRequired;
+            m_trace.isStanding |= !each.isOurs && each.exit != Exit::Running
+                                  && (wasLong || (each.ended.isExact() && !mayBeJob));
         }
-        return usual;
+        for (Process &each : m_all)
+            each.isJobRun &= !m_trace.isStanding;
     }
 
-    int markLoops(HealthClock *clock)
+    void markLoops(HealthClock *clock)
     {
-        int restarts = 0;
         for (Process &last : m_all) {
-            if (last.replacedAt != 0 || last.predecessor < 0 || (clock && last.exit == Exit::Clean))
+            if (last.replacedAt != 0 || last.predecessor < 0)
                 continue;
+            for (const Process *each = predecessorOf(last);
+                 each && each->isTakenOver && !each->ended.isExact() && !each->isDismissed
+                 && versionOf(*each->instance) == versionOf(*last.instance);
+                 each = predecessorOf(*each))
+                ++m_trace.unobservedRestarts;
             // The history also wants the loops that have ended.
             for (Process *head = &last; head; head = clock ? nullptr : predecessorOf(*head))
-                restarts += head->isLooping ? 0 : markLoop(*head, clock);
+                m_trace.restarts += head->isLooping ? 0 : markLoop(*head, clock);
         }
-        return restarts;
     }
 
     Process *predecessorOf(const Process &process) const
@@ -223,52 +304,61 @@ private:
         return process.predecessor < 0 ? nullptr : &m_all[process.predecessor];
     }
 
-    /// Follows the unbroken line of crashes that led to `head`. Returns its restarts if it is a
+    /// Whether the end of a process may be part of a restart loop.
+    bool mayRestart(const Process &process) const
+    {
+        return !process.isDismissed && !process.isOurs
+               && !(process.isJobRun && m_emptiesService[&process - m_all.data()])
+               && !followsOutage(process, m_cluster.outages);
+    }
+
+    /// Follows the unbroken line of restarts that led to `head`. Returns their number if it is a
     /// loop.
     int markLoop(Process &head, HealthClock *clock) const
     {
-        const auto isRecent = [&](const Process &each) {
-            return clock
-                       ? clock->isWithin(each.ended.latest, HealthRules::restartWindow)
-                       : head.began.earliest - each.ended.latest < inMs(HealthRules::restartWindow);
+        const auto isRecent = [&](EpochMs time) {
+            return clock ? clock->isWithin(time, HealthRules::restartWindow)
+                         : head.began.earliest - time < inMs(HealthRules::restartWindow);
         };
         const auto diedYoung = [&](const Process &each) {
-            return each.exit == Exit::Expired && isRecent(each)
-                   && each.ended.latest - each.began.earliest <= inMs(HealthRules::shortLife);
+            return isShortLife(each, HealthRules::shortLife) && isRecent(each.ended.latest);
         };
         std::vector<Process *> line{&head};
         int inPlace = 0;
-        int young = diedYoung(head) ? 1 : 0;
+        int young = head.hasFailed() && diedYoung(head) && mayRestart(head) ? 1 : 0;
         bool hasStaleKey = !clock;
-        bool hasDeadKey = false;
-        for (Process *each = predecessorOf(head); each && !each->isDismissed;
+        bool hasEnded = false; // or they are only several keys with one address
+        for (Process *each = predecessorOf(head); each && mayRestart(*each);
              each = predecessorOf(*each)) {
-            const bool isInPlace =
-                addressHash(*each->instance) == addressHash(*line.back()->instance);
+            const Process &next = *line.back();
             hasStaleKey |= each->exit == Exit::Running;
-            const bool hasCrashed =
-                each->ended.isExact()
-                    ? each->hasFailed() && (isInPlace || each->exit == Exit::Expired)
-                          && line.back()->began.latest - each->ended.latest
-                                 < inMs(HealthRules::restartWindow)
-                    : each->isSuperseded && hasStaleKey && each->exit != Exit::Clean;
-            // A short gap in the observation does not end a loop.
-            const bool isInGap =
-                !hasCrashed && !each->ended.isExact() && each->hasFailed()
-                && each->ended.latest - each->ended.earliest < inMs(HealthRules::restartWindow);
-            if ((!hasCrashed && !isInGap)
+            const bool isPrompt =
+                each->ended.earliest != 0
+                && next.began.latest - each->ended.earliest < inMs(HealthRules::restartWindow);
+            const bool isStale = !each->ended.isExact() && hasStaleKey && each->isSuperseded
+                                 && !each->isTakenOver && each->exit != Exit::Clean;
+            // A deploy starts the new process first and then stops the old one.
+            const bool isDeploy =
+                each->replacedAt < each->ended.revision
+                && (each->exit == Exit::Clean
+                    || (!isInPlace(*each, next) && !isShortLife(*each, HealthRules::shortLife)));
+            if ((!isPrompt && !isStale) || isDeploy
                 || versionOf(*each->instance) != versionOf(*head.instance))
                 break;
-            hasDeadKey |= each->isLate || each->hasFailed();
-            inPlace +=
-                hasCrashed && isInPlace && (each->exit == Exit::Running || isRecent(*each)) ? 1 : 0;
+            hasEnded |= each->isLate || each->exit != Exit::Running;
+            const bool hasCrashed = each->hasFailed() && !each->isJobRun
+                                    && (each->ended.isExact() || each->isTakenOver)
+                                    && isRecent(each->ended.earliest);
+            inPlace += isInPlace(*each, next)
+                       && (each->exit == Exit::Running || hasCrashed
+                           || (isStale && isRecent(each->ended.latest)));
             young += diedYoung(*each) ? 1 : 0;
             line.push_back(each);
             if (each->ended.earliest - each->began.latest > inMs(HealthRules::restartWindow)
                 && each->began.latest != 0)
                 break;
         }
-        if (!hasDeadKey || std::max(inPlace, young) < HealthRules::minRestarts)
+        if (!hasEnded || std::max(inPlace, young) < HealthRules::minRestarts)
             return 0;
         for (Process *each : line)
             each->isLooping = true;
@@ -276,35 +366,67 @@ private:
     }
 
     Processes &m_all;
+    const ClusterPast &m_cluster;
+    ProcessTrace m_trace;
     std::unordered_map<size_t, Address> m_addresses;
-    Ordered m_open;  ///< losses
-    Ordered m_spare; ///< running processes that replaced none
-    int m_running = 0;
-    int m_newest = -1;
-    qint64 m_revision;
-    std::vector<int> m_newestAtEnd;
-    std::vector<qint64> m_revisionsAtCount;
-    Stamp m_runStart;
-    const Process *m_runEnd = nullptr;
-    int m_runs = 0;
-    qint64 m_longestRun = 0;   ///< in revisions
-    qint64 m_longestPause = 0; ///< in revisions
-    bool m_isJob = false;
-    bool m_followsJob = false;
+    Ordered m_alive; ///< by their start
+    Ordered m_spare; ///< those of them that replaced none
+    Ordered m_open;  ///< departures that none has replaced, by their end
+    std::vector<bool> m_emptiesService;
+    bool m_wasSeen = false; ///< a departed process was observed while it ran
+    qint64 m_revision = 0;
+    std::map<int, qsizetype> m_samplesByCount;
+    bool m_isArriving = false; ///< the last event was an arrival
+    int m_lastSampled = 0;
+    int m_grownFrom = std::numeric_limits<int>::max(); ///< the lowest count
 };
 
 } // namespace
 
+std::vector<qint64> startSamples(std::vector<ClusterEvent> events)
+{
+    std::ranges::sort(events, {}, [](const ClusterEvent &each) {
+        return std::tuple(each.revision, each.isStart, each.service);
+    });
+    std::vector<qint64> samples;
+    QSet<std::pair<int, size_t>> departed;
+    int previous = -1;
+    bool followsStart = false;
+    for (const auto &[revision, isStart, service, address] : events) {
+        const bool isMassReturn =
+            std::exchange(followsStart, isStart) && departed.contains({service, address});
+        if (!isStart)
+            departed.insert({service, address});
+        else if (!departed.isEmpty() && std::exchange(previous, service) != service
+                 && !isMassReturn)
+            samples.push_back(revision);
+    }
+    return samples;
+}
+
+bool followsOutage(const Process &process, const QList<EpochMs> &outages)
+{
+    // A new leader renews all leases once, so they expire a TTL later.
+    return process.hasFailed() && process.ended.isExact()
+           && std::ranges::any_of(outages, [&](EpochMs time) {
+                  const qint64 delay = process.ended.latest - time;
+                  return delay >= 0 && delay <= inMs(HealthRules::together + process.ttl);
+              });
+}
+
 size_t addressHash(const PackedInstance &instance)
 {
     const QAnyStringView url = instance.view(PackedInstance::Url);
-    const QAnyStringView address = url.isEmpty() ? keyView(instance) : url;
+    // The nodes of a framework with shared keys have a host, but no port of their own.
+    const bool isNode =
+        instance.view(PackedInstance::Port).isEmpty() && hasSharedKeys(instance.registry);
+    const QAnyStringView address = url.isEmpty() || isNode ? keyView(instance) : url;
     return qHashBits(address.data(), address.size_bytes());
 }
 
-ProcessTrace traceProcesses(Processes &processes, qint64 firstRevision, HealthClock *clock)
+ProcessTrace traceProcesses(Processes &processes, const ClusterPast &cluster, HealthClock *clock)
 {
-    return ProcessTracer(processes, firstRevision).run(clock);
+    return ProcessTracer(processes, cluster).run(clock);
 }
 
 } // namespace EtcdRegistry

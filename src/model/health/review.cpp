@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "model/health/review.h"
 
+#include "etcd/leaseid.h"
 #include "layout/layouts.h"
 #include "layout/servicenames.h"
 #include "layout/usability.h"
 #include "layout/valuerules.h"
-
-#include <QRegularExpression>
 
 namespace EtcdRegistry {
 
@@ -35,22 +34,18 @@ bool hasOnlyTextRecords(std::span<const Row> rows)
     return std::ranges::all_of(rows, [](const Row &row) { return isTextRecord(*row.instance); });
 }
 
-/// external-dns writes such a TXT record for each name that it manages.
 bool hasOwnershipRecord(std::span<const Row> rows)
 {
-    return std::ranges::any_of(rows, [](const Row &row) {
-        return row.instance->documentView().contains("heritage=external-dns");
-    });
+    return std::ranges::any_of(rows,
+                               [](const Row &row) { return isOwnershipRecord(*row.instance); });
 }
 
 /// An ownership record implies an address, unless it is that of another name. Its own name then has
 /// the record type, as in a-web.example.com, or a prefix that the operator chose.
 void reviewTextRecords(ServiceReview &review, const ServiceId &id, const Rows &rows)
 {
-    static const QRegularExpression recordType(
-        QStringLiteral(R"((^|[._-])(a|aaaa|cname|mx|ns|ptr|srv|txt)-)"));
     review.isTextOnly =
-        !hasOwnershipRecord(rowsOfService(rows, id)) || id.name.contains(recordType);
+        !hasOwnershipRecord(rowsOfService(rows, id)) || namesRecordType(id.registry, id.name);
     review.dependsOnOthers = !review.isTextOnly;
     for (qsizetype prefix = 1; prefix < id.name.size() && !review.isTextOnly; ++prefix) {
         const auto owned = rowsOfService(rows, {id.registry, id.nameSpace, id.name.sliced(prefix)});
@@ -84,49 +79,34 @@ Process runningProcess(const Row &row, const ServicePast &past, EpochMs now)
     return process;
 }
 
-/// For a service without a process in traffic. Returns whether it may just be restarting.
-bool judgeAbsence(ServiceCounts &service, const ServiceReview &review,
-                  const Explanation &explanation, HealthClock &clock)
+/// Whether a process has run for longer than a job since the absence.
+bool hasRecovered(const Processes &all, const Shortage &absence, HealthClock &clock)
 {
-    const auto found = std::find_if(review.notable.rbegin(), review.notable.rend(),
-                                    [](const Process &each) { return each.exit != Exit::Running; });
-    if (found == review.notable.rend() || found->isDismissed)
+    return std::ranges::any_of(all, [&](const Process &each) {
+        if (each.isStored
+            || each.began.latest < std::max<EpochMs>(absence.departures.last().ended.latest, 1))
+            return false;
+        return each.exit == Exit::Running
+                   ? !clock.isWithin(each.began.latest, HealthRules::maxJobDuration)
+                   : each.ended.earliest - each.began.latest >= inMs(HealthRules::maxJobDuration);
+    });
+}
+
+bool isOwnExit(const Lifetime &departure, const OwnExits &exits)
+{
+    const PackedInstance &instance = *departure.instance;
+    if (departure.exit == Exit::Expired)
         return false;
-    const Process &last = *found;
-    const auto isRecent = [&](const Lifetime &each) {
-        return last.ended.latest - each.ended.latest <= inMs(HealthRules::shutdownWindow);
-    };
-    const bool hasCrashed =
-        std::ranges::any_of(service.missing, isRecent) && (last.hasFailed() || !review.trace.isJob);
-    if (review.hasKeys && !review.isTextOnly && !hasCrashed)
-        return false;
-    const bool isOld = explanation.old.contains(last.instance.get());
-    if (service.expectation.isOptional || (!review.isTextOnly && (review.trace.isJob || isOld))) {
-        service.missing.clear();
-        service.isFinished = service.counts.total() == 0 && service.expectation.minimum == 0
-                             && clock.isWithin(last.ended.latest, HealthRules::finishedShown);
-        return false;
-    }
-    // Those that left cleanly before a crash were scaled down or replaced.
-    const qint64 since = hasCrashed ? service.missing.constFirst().ended.revision
-                                    : std::ranges::max(review.notable, {}, [](const Process &each) {
-                                          return each.began.revision;
-                                      }).began.revision;
-    for (const Process &each : review.notable) {
-        if (each.exit == Exit::Clean && each.replacedAt == 0 && !each.isDismissed && isRecent(each)
-            && each.ended.revision >= since)
-            service.missing.append(each);
-    }
-    if (service.missing.isEmpty())
-        service.missing.append(last);
-    if (!hasCrashed && last.ended.isExact()
-        && clock.isWithin(last.ended.latest, HealthRules::restartGrace))
+    if (markOf(instance.lease).mode == WriteMode::Restore // a scenario, on any machine
+        && (departure.exit == Exit::Clean || !departure.ended.isExact()))
         return true;
-    service.reasons |= hasCrashed || last.hasFailed() ? Reason::Lost : Reason::Stopped;
-    service.downSince = storedTime(last.ended.latest);
-    if (!last.ended.isExact())
-        service.wentDown = last.ended.bounds();
-    return false;
+    const auto [first, last] = exits.equal_range(exits.isEmpty() ? QString() : instance.key());
+    return std::any_of(first, last, [&](const std::pair<qint64, EpochMs> &exit) {
+        const qint64 margin = inMs(HealthRules::shutdownWindow);
+        return exit.first == instance.lease && exit.second >= departure.began.earliest
+               && exit.second >= departure.ended.earliest - margin
+               && exit.second <= departure.ended.latest;
+    });
 }
 
 } // namespace
@@ -160,9 +140,10 @@ std::span<const Row> rowsOfService(const Rows &rows, const ServiceId &id)
     return {first, std::ranges::upper_bound(first, end, id, std::less(), serviceOf)};
 }
 
-ServiceReview reviewService(const ServiceId &id, const Rows &rows, const ServicePast &past,
-                            const Dismissal &dismissal, qint64 firstRevision, HealthClock clock)
+ServiceReview reviewService(const ServiceId &id, const Rows &rows, const ServiceRecord &record,
+                            const ClusterPast &cluster, HealthClock clock)
 {
+    const auto &[past, dismissal, stored, hasMinimum] = record;
     ServiceReview review;
     const std::span<const Row> own = rowsOfService(rows, id);
     Processes all;
@@ -190,7 +171,7 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
     for (const Lifetime &each : past.departures) {
         const PackedInstance &instance = *each.instance;
         const auto isItsRow = [&](const Row &row) { return isSameRow(*row.instance, instance); };
-        if (hasMoved || isIdleNode(instance) || isTextRecord(instance)
+        if (each.isTest || hasMoved || isIdleNode(instance) || isTextRecord(instance)
             || (!instance.isDrained && !isInTraffic(instance))
             || (drainedKeys.contains(instance.createRevision)
                 && std::ranges::any_of(own, isItsRow)))
@@ -198,12 +179,22 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
         all.push_back({each});
         all.back().isDismissed = instance.modRevision < dismissal.revision
                                  && dismissal.fingerprints.contains(each.fingerprint());
+        all.back().isOurs = isOwnExit(each, cluster.ownExits);
+        all.back().isStored =
+            std::ranges::count(stored.departures, each.instance, &Lifetime::instance) > 0;
     }
-    for (Process &each : all)
+    for (Process &each : all) {
         each.ttl = each.instance->ttl.value_or(usualTtl.value_or(HealthRules::assumedTtl));
+        each.isRequired = hasMinimum || review.isTextOnly; // its name should still resolve
+    }
 
     clock.nextChange = HealthClock::never;
-    review.trace = traceProcesses(all, firstRevision, &clock);
+    review.trace = traceProcesses(all, cluster, &clock);
+    review.wasAbsent = stored.isAbsence();
+    if (review.wasAbsent && hasRecovered(all, stored, clock)) {
+        for (Process &each : all)
+            each.isStored = false;
+    }
     review.validUntil = clock.nextChange;
     if (review.trace.restarts > 0)
         review.restarts = restartCause(all, review.trace.restarts);
@@ -224,7 +215,7 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
         const bool isAlive = !live.isEmpty() && live.contains(addressHash(*each.instance));
         if (each.isLate && each.isSuperseded && isAlive)
             review.replacedKeys.insert(each.instance->key());
-        each.isSuperseded |= isAlive && each.replacedAt == 0; // an older key has outlived it
+        each.isSuperseded |= each.isLate && isAlive; // an older key has outlived it
         each.isLate &= !each.isSuperseded;
         if (each.exit != Exit::Running || each.isLate)
             review.notable.push_back(each);
@@ -232,64 +223,6 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
     std::ranges::stable_sort(review.notable, {},
                              [](const Process &each) { return each.ended.revision; });
     return review;
-}
-
-bool judgeService(ServiceCounts &service, const ServiceReview &review,
-                  const Explanation &explanation, HealthClock &clock)
-{
-    using enum InstanceState;
-    StateCounts &counts = service.counts;
-    Reasons &reasons = service.reasons;
-    const int minimum = service.expectation.minimum;
-    const bool isUp = review.trace.running > 0;
-    service.inTraffic = review.trace.running + review.testProcesses;
-    service.lacksWeight = review.lacksWeight;
-    service.restarts = review.trace.restarts;
-
-    bool isAlarming = review.lifeless > 0;
-    int old = 0;
-    for (const Process &each : review.notable) {
-        const bool hasCause = explanation.explained.contains(each.instance.get());
-        if (!each.isOpenLoss() || (each.isSurplus && !hasCause)
-            || (isUp && !clock.isWithin(each.ended.latest, HealthRules::lossLifetime)))
-            continue;
-        if (explanation.old.contains(each.instance.get())) {
-            old += isUp ? 1 : 0;
-            continue;
-        }
-        service.missing.append(each);
-        isAlarming |= hasCause
-                      || (each.exit == Exit::Expired
-                          && clock.isWithin(each.ended.latest, HealthRules::smallLossAlarm));
-    }
-    const bool mayRestart = !isUp && judgeAbsence(service, review, explanation, clock);
-    service.lost = mayRestart ? 0 : int(service.missing.size()) + review.lifeless + old;
-    service.expected = minimum > 0 ? minimum : service.inTraffic + counts[Drained] + service.lost;
-
-    const bool needsAddress = !review.isTextOnly || minimum > 0 || !service.missing.isEmpty();
-    reasons.setFlag(Reason::Unusable,
-                    review.lacksWeight
-                        || (needsAddress && service.inTraffic == 0 && counts.total() > 0));
-    reasons.setFlag(Reason::Absent, minimum > 0 && counts.total() == 0 && !reasons && !mayRestart);
-    counts.downServices = !reasons ? 0 : 1;
-    if (counts.downServices == 0 && !mayRestart) {
-        isAlarming |= 2 * service.missing.size() >= service.expected - old;
-        reasons.setFlag(Reason::Lost,
-                        service.lost > old
-                            && (minimum > 0 ? service.inTraffic < minimum : isAlarming));
-        reasons.setFlag(Reason::BelowMinimum, service.inTraffic < minimum);
-        reasons.setFlag(Reason::NoLeader, review.lacksLeader);
-    }
-    reasons.setFlag(Reason::Restarting, service.restarts > 0 && (isUp || counts.downServices > 0));
-    counts.shortServices = !reasons ? 0 : 1 - counts.downServices;
-    reasons.setFlag(Reason::Late, counts[Late] + counts[Expiring] > 0);
-    reasons.setFlag(Reason::Broken, counts[Broken] > 0);
-    reasons.setFlag(Reason::Unchecked, !reasons && (counts[Unchecked] > 0 || mayRestart));
-
-    const EpochMs changed = service.stats.lastChange.latest;
-    service.isRolloutStalled = service.stats.versions.size() > 1 && changed != 0
-                               && !clock.isWithin(changed, HealthRules::stalledRollout);
-    return counts.total() > 0 || reasons.toInt() != 0 || service.isFinished;
 }
 
 } // namespace EtcdRegistry

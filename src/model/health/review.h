@@ -8,7 +8,15 @@
 
 namespace EtcdRegistry {
 
-// The rules for one service. Pure; any thread.
+// The evidence about one service. Pure; any thread.
+
+struct ServiceRecord
+{
+    ServicePast past;
+    Dismissal dismissal;
+    Shortage stored; ///< in the services file
+    bool hasMinimum = false;
+};
 
 /// What follows from a service's own rows and past, which is costly enough to keep.
 struct ServiceReview
@@ -21,6 +29,7 @@ struct ServiceReview
     bool hasKeys = false;         ///< other than ours
     bool isTextOnly = false;      ///< a DNS name whose records imply no address
     bool dependsOnOthers = false; ///< outdated when the rows of any service change
+    bool wasAbsent = false;       ///< the stored departures left it without a process
     bool lacksWeight = false;
     bool lacksLeader = false;
     std::optional<Cause> restarts{};
@@ -37,13 +46,8 @@ bool isTextRecord(const PackedInstance &instance);
 
 std::span<const Row> rowsOfService(const Rows &rows, const ServiceId &id);
 
-/// `rows`: of the whole cluster. `firstRevision`: see RegistryPast.
-ServiceReview reviewService(const ServiceId &id, const Rows &rows, const ServicePast &past,
-                            const Dismissal &dismissal, qint64 firstRevision, HealthClock clock);
-
-/// Completes a service whose counts, expectation and statistics are set. Returns false if there is
-/// nothing to show of it.
-bool judgeService(ServiceCounts &service, const ServiceReview &review,
-                  const Explanation &explanation, HealthClock &clock);
+/// `rows`: of the whole cluster.
+ServiceReview reviewService(const ServiceId &id, const Rows &rows, const ServiceRecord &record,
+                            const ClusterPast &cluster, HealthClock clock);
 
 } // namespace EtcdRegistry

@@ -113,16 +113,21 @@ void RowKeeper::merge(const RecentPast &past)
         deliverNow();
 }
 
-void RowKeeper::dismiss(const ServiceId &service, const QList<Lifetime> &only)
+ServiceRecords RowKeeper::answer(const QList<ServiceId> &services,
+                                 const std::optional<Expectation> &expectation,
+                                 const QList<Lifetime> &only)
 {
-    m_services.dismiss(service, only);
+    ServiceRecords before = m_services.recordsOf(services);
+    for (const ServiceId &id : services)
+        expectation ? m_services.expect(id, *expectation) : m_services.dismiss(id, only);
     Q_EMIT recordsChanged(m_services.takeChanges());
     schedule();
+    return before;
 }
 
-void RowKeeper::expect(const ServiceId &service, const Expectation &expectation)
+void RowKeeper::undo(const ServiceRecords &before)
 {
-    m_services.expect(service, expectation);
+    m_services.undo(before);
     Q_EMIT recordsChanged(m_services.takeChanges());
     schedule();
 }
@@ -146,13 +151,15 @@ void RowKeeper::apply(const QList<Change> &changes)
 {
     const auto now = this->now();
     const EpochMs wallTime = QDateTime::currentMSecsSinceEpoch();
+    QSet<InstanceId> ours;
     for (const Change &change : changes) {
         const Stamp seen = m_lastCurrent.value(change.live.instance->registry);
         const bool isMissed = seen.latest != 0 && wallTime - seen.latest >= Observation::maxPauseMs;
-        if (!isClaimed(change))
-            m_services.record(change,
-                              {change.revision, isMissed ? seen.latest : wallTime, wallTime},
-                              isMissed ? seen.revision : 0);
+        const bool isTest = isClaimed(change);
+        if (isTest)
+            ours.insert(change.live.instance->id());
+        m_services.record(change, {change.revision, isMissed ? seen.latest : wallTime, wallTime},
+                          isMissed ? seen.revision : 0, isTest);
         if (m_paused && isNews(change.kind)) {
             m_waiting.insert(change.live.instance->id());
             m_isAssessed = false;
@@ -168,6 +175,7 @@ void RowKeeper::apply(const QList<Change> &changes)
             remove(change.before);
         set(change.live, now);
     }
+    Q_EMIT recorded(changes, ours);
     schedule();
 }
 
@@ -207,7 +215,7 @@ void RowKeeper::set(const PackedLiveInstance &live, Clock::time_point now)
 void RowKeeper::tellLate(const Row &before, const Row &row, Clock::time_point now)
 {
     if (isLate(row.state) && !isLate(before.state))
-        Q_EMIT late(row, now);
+        Q_EMIT late(row, now, row.ours);
 }
 
 InstanceState RowKeeper::stateOf(const PackedLiveInstance &live, Clock::time_point now) const
@@ -234,11 +242,6 @@ RowKeeper::Clock::time_point RowKeeper::now() const
 
 void RowKeeper::setStatus(const LiveStatus &status, RegistryId registry)
 {
-    const auto lacksLeader = [](const LiveStatus &each) {
-        return each.error && each.error->code == Error::Code::NoLeader;
-    };
-    if (lacksLeader(m_statuses.value(registry)) && !lacksLeader(status))
-        m_services.recordQuorumLoss(QDateTime::currentMSecsSinceEpoch());
     m_statuses.insert(registry, status);
     QSet<RegistryId> stale;
     bool isAnyLive = false;
@@ -247,6 +250,8 @@ void RowKeeper::setStatus(const LiveStatus &status, RegistryId registry)
         if (each->freshness == LiveStatus::Freshness::Stale)
             stale.insert(each.key());
     }
+    if (isAnyLive || !stale.isEmpty())
+        m_services.setHeard(isAnyLive, QDateTime::currentMSecsSinceEpoch());
     if (!isAnyLive) // the whole view is marked as stale then
         stale.clear();
     if (std::exchange(m_stale, stale) != stale)

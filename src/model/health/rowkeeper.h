@@ -46,8 +46,12 @@ public:
     // See HealthMonitor.
     void restore(const ServiceRecords &records);
     void merge(const RecentPast &past);
-    void dismiss(const ServiceId &service, const QList<Lifetime> &only);
-    void expect(const ServiceId &service, const Expectation &expectation);
+    /// Sets the expectation; without one, dismisses. Returns what undo() needs.
+    ServiceRecords answer(const QList<ServiceId> &services,
+                          const std::optional<Expectation> &expectation,
+                          const QList<Lifetime> &only);
+    void undo(const ServiceRecords &before);
+    void setDevelopment(bool isDevelopment) { m_services.setDevelopment(isDevelopment); }
     void setExpected(const ExpectedServices &entries) { m_services.setExpected(entries); }
     void observe(RegistryId registry, const Observation &observation);
 
@@ -62,7 +66,11 @@ Q_SIGNALS:
     void waiting(int changes); ///< while paused: instances that joined, left or changed
     /// While paused: what an update would show.
     void assessed(const EtcdRegistry::RowsUpdatePtr &update);
-    void late(const EtcdRegistry::LiveInstance &live, EtcdRegistry::Instance::Clock::time_point at);
+    void late(const EtcdRegistry::LiveInstance &live, EtcdRegistry::Instance::Clock::time_point at,
+              bool isOurs);
+    /// The changes of apply(), and which of their instances this client registered.
+    void recorded(const QList<EtcdRegistry::Change> &changes,
+                  const QSet<EtcdRegistry::InstanceId> &ours);
     void recordsChanged(const EtcdRegistry::ServiceRecords &changes);
 
 private:

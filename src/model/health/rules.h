@@ -12,9 +12,11 @@ struct HealthRules
     static constexpr std::chrono::seconds together{30};       ///< plus the TTL
     static constexpr std::chrono::seconds assumedTtl{30};     ///< if no instance shows one
     static constexpr std::chrono::seconds minLifetime{2};     ///< closer starts are one deployment
+    static constexpr std::chrono::minutes maxOverlap{5};      ///< of a process and its replacement
     static constexpr std::chrono::minutes shutdownWindow{1};  ///< clean exits that belong together
     static constexpr std::chrono::minutes smallLossAlarm{15}; ///< then it is a note
     static constexpr std::chrono::hours lossLifetime{24};     ///< unless the service is down
+    static constexpr std::chrono::days memory{8};             ///< of departures, for what is usual
     static constexpr std::chrono::minutes maxJobDuration{10};
     static constexpr std::chrono::hours finishedShown{1};
     static constexpr std::chrono::minutes restartWindow{10};
@@ -23,9 +25,9 @@ struct HealthRules
     static constexpr int minRestarts = 3;
     static constexpr int minCauseServices = 2;
     static constexpr int minCauseProcesses = 3;
-    /// Without times, a count is the usual one if it lasted this many times as long as the higher
-    /// counts, which were at most this many times as high.
-    static constexpr int peakFactor = 3;
+    static constexpr int minKeptDepartures = 20; ///< of a service; older ones may be forgotten
+    static constexpr int minUsualSamples = 3;
+    static constexpr int usualShare = 4; ///< one in so many samples
 };
 
 } // namespace EtcdRegistry

@@ -4,6 +4,7 @@
 #include "cluster/keyscope.h"
 #include "etcd/gatewayjson.h"
 #include "layout/layouts.h"
+#include "layout/semantics.h"
 
 #include <QSet>
 
@@ -112,7 +113,7 @@ bool FeedWriter::contradicts(const Baseline &baseline, qint64 time)
 FeedWriter::Version FeedWriter::latest(const QByteArray &key, qint64 upTo)
 {
     auto row = m_database.query(
-        "SELECT id, revision, until, created, beginning, began, ending, value FROM versions "
+        "SELECT id, revision, until, created, beginning, began, ending, value, lease FROM versions "
         "INDEXED BY versions_by_key"
         " WHERE hash = ? AND revision <= ? AND feed = ? AND key = ? ORDER BY revision DESC LIMIT 1",
         {storedKeyHash(m_feed.id, key), upTo, m_feed.id, key});
@@ -125,7 +126,8 @@ FeedWriter::Version FeedWriter::latest(const QByteArray &key, qint64 upTo)
             Beginning(row.integer(4)),
             row.integer(5),
             Ending(row.integer(6)),
-            row.bytes(7)};
+            row.bytes(7),
+            row.integer(8)};
 }
 
 std::optional<Instance> FeedWriter::lastVersion(const QString &key)
@@ -225,17 +227,22 @@ void FeedWriter::put(const Instance &instance, Beginning beginning, qint64 time,
         before = latest(key, revision - 1);
     }
     // In v2 each heartbeat creates the key again.
-    const bool continues =
+    const bool isSameKey =
         before.until >= revision && (isV2() || before.created == instance.createRevision);
+    const bool hasRestarted =
+        isSameKey && isRestart(instance.registry, before.lease, instance.lease);
+    const bool continues = isSameKey && !hasRestarted;
     const bool isRenewal = continues && before.value == instance.document;
     if (isRenewal && isV2() && same.id == 0)
         return;
     if (continues)
         end(before, revision, Ending::Replaced, 0);
+    else if (hasRestarted)
+        end(before, revision, Ending::Gone, isEvent ? time : 0);
     else if (before.until > revision)
         end(before, std::max(before.revision + 1, instance.createRevision - 1), Ending::Vanished,
             0);
-    if (beginning != Beginning::Listed
+    if (beginning != Beginning::Listed && !hasRestarted
         && (continues || (isEvent && !isV2() && instance.createRevision < revision)))
         beginning = isRenewal ? Beginning::Renewed
                     : isEvent ? Beginning::Changed

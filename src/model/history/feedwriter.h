@@ -76,6 +76,7 @@ private:
         qint64 began = 0;
         Ending ending = Ending::Open;
         QByteArray value{};
+        qint64 lease = 0;
     };
 
     using SpanStarts = std::map<QByteArray, std::set<qint64>>; ///< first revisions, by key prefix

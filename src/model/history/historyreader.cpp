@@ -89,7 +89,8 @@ QList<Instance> storedState(Database &database, const Feed &feed, qint64 revisio
 QList<HistoryEvent> inHistoryOrder(QList<HistoryEvent> events)
 {
     std::ranges::stable_sort(events, {}, [](const HistoryEvent &each) {
-        return std::tie(each.era, each.revision, each.isRevisionExact, each.instance->key);
+        return std::tuple(each.era, each.revision, each.isRevisionExact,
+                          QStringView(each.instance->key), !isGone(each.kind));
     });
     if (events.isEmpty() || events.first().era == events.last().era)
         return events;

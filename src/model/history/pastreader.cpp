@@ -135,7 +135,7 @@ static RegistryPast readRegistryPast(Database &database, const Feed &feed,
 
 RecentPast readRecentPast(Database &database, const QList<HistorySource> &sources, EpochMs now)
 {
-    const EpochMs since = now - inMs(HealthRules::lossLifetime);
+    const EpochMs since = now - inMs(HealthRules::memory);
     const HistoryReader reader(database, sources);
     RecentPast past;
     for (const Feed &feed : reader.feeds()) {
@@ -145,8 +145,8 @@ RecentPast readRecentPast(Database &database, const QList<HistorySource> &source
     }
     for (const auto notes = JournalTable::notes(database, since, openEnd, maxPastKeysPerService);
          const JournalEntry &note : notes) {
-        if (note.what == JournalEntry::What::Led)
-            past.quorumLosses += note.time.toMSecsSinceEpoch();
+        if (note.what == JournalEntry::What::Led || note.what == JournalEntry::What::Recovered)
+            past.outages += note.time.toMSecsSinceEpoch();
     }
     past.testKeys = JournalTable::testKeys(database);
     return past;

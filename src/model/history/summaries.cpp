@@ -41,10 +41,14 @@ public:
 
     QList<HistorySummary> run()
     {
-        const QList<HistorySummary> current = currentCauses();
         findSurvived();
+        const QHash<ServiceId, EventIndexes> byService = indexEvents();
+        const QList<HistorySummary> current = currentCauses();
         findOwnActions();
-        findRollouts();
+        for (const EventIndexes &indexes : byService) {
+            findLoops(indexes);
+            findRollouts(indexes);
+        }
         findLosses();
         std::ranges::sort(m_summaries, {}, &HistorySummary::firstEvent);
         return current + m_summaries.last(std::min(m_summaries.size(), maxSummaries));
@@ -100,7 +104,7 @@ private:
                && m_context.serviceAfter(m_events[departure]).isEmpty();
     }
 
-    void findRollouts()
+    QHash<ServiceId, EventIndexes> indexEvents()
     {
         QHash<ServiceId, EventIndexes> byService;
         for (qsizetype i = 0; i < m_events.size(); ++i) {
@@ -108,12 +112,11 @@ private:
             if (!indexes.isEmpty() && isGone(m_events[indexes.last()].kind)
                 && m_events[i].kind == Change::Kind::Joined)
                 m_nextJoins.insert(indexes.last(), i);
+            if (m_events[i].kind == Change::Kind::Joined)
+                m_joins.insert(m_events[i].revision, i);
             indexes.append(i);
         }
-        for (const EventIndexes &indexes : std::as_const(byService)) {
-            findLoops(indexes);
-            findRollouts(indexes);
-        }
+        return byService;
     }
 
     QList<HistorySummary> currentCauses()
@@ -124,13 +127,23 @@ private:
             for (const Lifetime &each : cause.members)
                 departures.insert({each.ended.revision, each.instance->key()});
             qsizetype first = -1;
+            EventIndexes recovered;
             for (qsizetype i = m_events.size() - 1; i >= 0; --i) {
-                if (departures.contains({m_events[i].revision, m_events[i].instance->key}))
-                    first = *m_explained.insert(i);
+                if (!isGone(m_events[i].kind)
+                    || !departures.contains({m_events[i].revision, m_events[i].instance->key}))
+                    continue;
+                first = *m_explained.insert(i);
+                if (cause.kind != Cause::Kind::Restarts && m_nextJoins.contains(i)
+                    && wasLastInstance(i))
+                    recovered.prepend(i);
             }
+            const bool isOutage = !cause.down.isEmpty() || !recovered.isEmpty();
             if (first >= 0)
-                summaries.append({HistorySummary::Kind::Cause, true, cause.text(), cause.when(),
-                                  first, !cause.down.isEmpty()});
+                summaries.append({HistorySummary::Kind::Cause, cause.isConfirmed,
+                                  recovered.isEmpty() ? cause.text()
+                                                      : SummariesText::tr("%1 %2.").arg(
+                                                          cause.text(), recoveryText(recovered)),
+                                  cause.when(), first, cause.isConfirmed && isOutage});
         }
         return summaries;
     }
@@ -208,13 +221,13 @@ private:
                 process.exit = exitOf(event.kind, *PackedInstancePtr(event.instance));
             }
         }
-        const int restarts = traceProcesses(processes, 0, nullptr).restarts;
+        const int restarts = traceProcesses(processes, {}, nullptr).restarts;
         EventIndexes loop;
         for (qsizetype i = 0; i < eventsOf.size(); ++i) {
             const Process &process = processes[i];
             if (process.isLooping && (process.replacedAt != 0 || process.exit == Exit::Running))
                 loop += eventsOf[i];
-            else if (process.endsJob || (process.isSuperseded && process.exit != Exit::Running))
+            else if (process.isJobRun || (process.isSuperseded && process.exit != Exit::Running))
                 m_replaced.insert(eventsOf[i].last());
             else if (process.hasFailed())
                 m_departures.insert(eventsOf[i].last(), process);
@@ -286,6 +299,17 @@ private:
             addLoss(group, {});
     }
 
+    /// An expiry belongs to a rollout only if its replacement had started or came at once, as with
+    /// clients that never deregister.
+    bool isCrash(qsizetype event) const
+    {
+        const auto departure = m_departures.constFind(event);
+        if (departure == m_departures.cend() || !departure->ended.isExact())
+            return false;
+        const qsizetype join = m_joins.value(departure->replacedAt, -1);
+        return join < 0 || !areClose(event, join, HealthRules::together);
+    }
+
     /// A rollout is a run in which one version arrives and others depart, in either order.
     void findRollouts(const EventIndexes &indexes)
     {
@@ -297,7 +321,7 @@ private:
                                      : event.before     ? versionOf(*event.before)
                                                         : QString();
             const QString arrived = isGone(event.kind) ? QString() : version;
-            if (arrived == departed || m_explained.contains(i))
+            if (arrived == departed || m_explained.contains(i) || isCrash(i))
                 continue;
             if (arrived.isEmpty() && departed == rollout.version) {
                 rollout.stopped.append(i);
@@ -335,10 +359,18 @@ private:
         return next;
     }
 
-    void addRollout(const Rollout &rollout)
+    void addRollout(Rollout rollout)
     {
         if (rollout.version.isEmpty() || rollout.former.isEmpty())
             return;
+        // Further instances at the end only scale it up, or make up for an earlier loss.
+        const auto isJoin = [this](qsizetype i) {
+            return m_events[i].kind == Change::Kind::Joined;
+        };
+        qsizetype surplus =
+            2 * std::ranges::count_if(rollout.events, isJoin) - rollout.events.size();
+        while (surplus-- > 0 && isJoin(rollout.events.last()))
+            rollout.events.removeLast();
         const HistoryEvent &last = m_events[rollout.events.last()];
         const QList<Instance> after = m_context.serviceAfter(last);
         const auto updated = std::ranges::count(after, rollout.version, versionOf<Instance>);
@@ -441,8 +473,11 @@ private:
             text = SummariesText::tr("%1; %2 went down").arg(text, servicesText(down));
         if (!recovered.isEmpty())
             text = SummariesText::tr("%1; %2").arg(text, recoveryText(recovered));
-        add(HistorySummary::Kind::Loss, kind != Change::Kind::Left || isOutage, text, group);
-        m_summaries.last().isOutage = isOutage;
+        const bool hasEvidence =
+            kinds.contains(Change::Kind::Expired) || m_events[group.last()].when.isExact();
+        add(HistorySummary::Kind::Loss, hasEvidence && (kind != Change::Kind::Left || isOutage),
+            text, group);
+        m_summaries.last().isOutage = hasEvidence && isOutage;
     }
 
     QString servicesText(const EventIndexes &oneEach) const
@@ -476,6 +511,7 @@ private:
     QSet<qsizetype> m_replaced; ///< departures that a rollout, a restart or a job explains
     QSet<qsizetype> m_survived; ///< departures after which their service still had an instance
     QHash<qsizetype, qsizetype> m_nextJoins; ///< by departure, if that is its service's next event
+    QHash<qint64, qsizetype> m_joins;        ///< by revision
     QList<HistorySummary> m_summaries;
 };
 

@@ -238,7 +238,9 @@ void addCounts(Timeline &timeline, Database &database, const Feed &feed,
             const TimeBounds &when = timeline.columns[i].when;
             const bool isJob = !failed.contains(service.key()) && emptyAt.isValid()
                                && emptyAt.msecsTo(when.latest) <= inMs(HealthRules::maxJobDuration);
-            series.wentDown |= delta->hasLosses[i] && count == 0 && !isJob;
+            const bool wentDown = delta->hasLosses[i] && count == 0 && !isJob;
+            series.wentDown |= wentDown;
+            series.isConfirmed |= wentDown && when.isExact();
             if (count == 0)
                 emptyAt = when.earliest;
         }

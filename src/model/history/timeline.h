@@ -24,6 +24,7 @@ struct Timeline
         QList<int> counts{};     ///< at the end of each column; -1: not known
         QList<bool> hasLosses{}; ///< an instance went within the column
         bool wentDown = false;
+        bool isConfirmed = false; ///< it was seen to go down
         bool hasChanged = false;
     };
 

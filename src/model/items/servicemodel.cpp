@@ -370,7 +370,8 @@ QVariant ServiceModel::data(const QModelIndex &index, int role) const
     const bool isAll =
         nameSpace.rank == rankOfAll
         || (!service && m_isFlat && nameSpace.name.isEmpty() && isNative(nameSpace.registry));
-    const bool isShort = service && item.counts.downServices + item.counts.shortServices > 0;
+    const bool isShort =
+        service && item.counts.downServices + item.counts.shortServices + item.counts.questions > 0;
     const ServiceCounts *shortage =
         isShort ? findService(m_services, {nameSpace.registry, nameSpace.name, service->name})
                 : nullptr;

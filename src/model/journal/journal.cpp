@@ -17,12 +17,6 @@ using What = JournalEntry::What;
 namespace {
 
 constexpr auto batchTime = 100ms;
-constexpr auto flappingTime = 10min;
-constexpr size_t flappingJoins = 3;
-constexpr qsizetype mostRejoins = 20'000; ///< keys that are watched for flapping
-/// For so long after this client has left a key, the key's end counts as ours: the store tells of
-/// it a moment later.
-constexpr auto leavingTime = 10s;
 /// Within this time the owner of an instance that this window deleted puts it back, with a beat.
 constexpr auto comingBackTime = 60s;
 
@@ -150,7 +144,7 @@ void Journal::recordStoreError(const QString &error)
                    Error{.code = Error::Code::OutOfSpace, .detail = error});
 }
 
-void Journal::recordChanges(const QList<Change> &changes)
+void Journal::recordChanges(const QList<Change> &changes, const QSet<InstanceId> &ours)
 {
     const qint64 offset = wallOffset();
     if (std::ranges::any_of(changes, isNews, &Change::kind))
@@ -159,17 +153,17 @@ void Journal::recordChanges(const QList<Change> &changes)
         const bool isNoisy = change.kind == Change::Kind::Changed && change.before
                              && isNoise(*change.before, *change.live.instance);
         if (isNews(change.kind) && !isNoisy)
-            recordChange(change, offset);
+            recordChange(change, ours.contains(change.live.instance->id()), offset);
     }
 }
 
-void Journal::recordChange(const Change &change, qint64 clockOffset)
+void Journal::recordChange(const Change &change, bool isOurs, qint64 clockOffset)
 {
     const Instance &instance = *change.live.instance;
     const bool lostAddress = instance.hostname.isEmpty() && change.before; // as by a drain
     JournalEntry entry = entryOf(lostAddress ? withAddressOf(instance, *change.before) : instance,
                                  kindOf(change.kind), wallTime(change.at, clockOffset));
-    entry.ours = isOurs(instance.id(), change.at);
+    entry.ours = isOurs;
     entry.duration = durationOf(change);
     entry.ownChange = m_ownChanges.match(change);
     const bool isOwn = entry.ownChange != OwnChange::None;
@@ -189,8 +183,6 @@ void Journal::recordChange(const Change &change, qint64 clockOffset)
     if (change.kind == Change::Kind::Changed && change.before)
         entry.difference = instanceDifference(*change.before, instance);
     record(entry);
-    if (change.kind != Change::Kind::Changed && !isOwn)
-        watchFlapping(change, entry);
 }
 
 void Journal::setEditLog(const std::shared_ptr<EditLog> &log)
@@ -205,50 +197,39 @@ void Journal::recordOverwritten(const Instance &instance, bool wasDrain)
     record(entry);
 }
 
-bool Journal::isOurs(const InstanceId &id, Clock::time_point at) const
+void Journal::recordLoops(const QList<Cause> &causes)
 {
-    const auto found = m_ours.find(id);
-    return found != m_ours.end() && at <= *found;
+    const QSet<ServiceId> known = std::exchange(m_looping, {});
+    for (const Cause &cause : causes) {
+        if (cause.kind != Cause::Kind::Restarts)
+            continue;
+        const Instance instance = *cause.members.constFirst().instance;
+        m_looping.insert(ServiceId::of(instance));
+        JournalEntry entry = entryOf(instance, Kind::Flapping, QDateTime::currentDateTimeUtc());
+        entry.count = cause.count;
+        if (!known.contains(ServiceId::of(instance)))
+            record(entry);
+    }
 }
 
-/// Adds an entry for an instance that joins again and again. Only keys that have gone are watched:
-/// most joins are of new keys, and cost nothing here.
-void Journal::watchFlapping(const Change &change, const JournalEntry &entry)
+void Journal::recordAnswer(const QList<ServiceId> &services, What what, int minimum)
 {
-    const auto forget = [this, &change] {
-        m_rejoinsPruned = change.at;
-        m_rejoins.removeIf([&](auto each) { return change.at - each.value().last > flappingTime; });
-    };
-    if (change.at - m_rejoinsPruned > 1min)
-        forget();
-    // By address, as most frameworks take a new key at each start.
-    const std::pair process(ServiceId::of(*change.live.instance),
-                            addressText(*change.live.instance));
-    auto found = m_rejoins.find(process);
-    if (isGone(change.kind) && found == m_rejoins.end() && m_rejoins.size() < mostRejoins)
-        found = m_rejoins.insert(process, {});
-    if (found == m_rejoins.end())
-        return;
-    if (change.at - found->last > flappingTime)
-        *found = {}; // the instance has been calm
-    found->last = change.at;
-    if (isGone(change.kind))
-        return;
-    std::erase_if(found->joins, [&](auto join) { return change.at - join > flappingTime; });
-    found->joins.push_back(change.at);
-    if (found->joins.size() < flappingJoins || std::exchange(found->told, true))
-        return;
-    JournalEntry flapping = entry;
-    flapping.kind = Kind::Flapping;
-    flapping.duration.reset();
-    flapping.count = int(found->joins.size());
-    record(flapping);
+    for (const ServiceId &id : services) {
+        record({.time = QDateTime::currentDateTimeUtc(),
+                .kind = Kind::Ours,
+                .what = what,
+                .nameSpace = id.nameSpace,
+                .service = id.name,
+                .instance = id.name,
+                .count = minimum,
+                .registry = id.registry});
+    }
 }
 
-void Journal::recordLate(const LiveInstance &live, Clock::time_point at)
+void Journal::recordLate(const LiveInstance &live, Clock::time_point at, bool isOurs)
 {
     JournalEntry entry = entryOf(*live.instance, Kind::Late, wallTime(at, wallOffset()));
-    entry.ours = isOurs(live.instance->id(), at);
+    entry.ours = isOurs;
     if (hasCadence(live))
         entry.duration = live.cadence;
     record(entry);
@@ -308,14 +289,8 @@ void Journal::recordRegistration(const Registration &registration)
     using State = Registration::State;
     using Cause = Registration::Cause;
     const Registration known = std::exchange(m_registrations[registration.id], registration);
-    if (registration.isHeld()) {
-        if (known.id == 0)
-            m_ours.insert(idOf(registration), Clock::time_point::max());
-    } else {
+    if (!registration.isHeld())
         m_registrations.remove(registration.id);
-        m_ours.removeIf([now = Clock::now()](auto each) { return each.value() < now; });
-        m_ours.insert(idOf(registration), Clock::now() + leavingTime);
-    }
     if (registration.contested && !known.contested)
         recordOurs(What::TwoOwners, registration); // and from now on none of its rejoins
     if (registration.rejoins > known.rejoins && !known.contested)

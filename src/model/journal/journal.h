@@ -5,13 +5,11 @@
 #include "holding/registration.h"
 #include "live/liveregistry.h"
 #include "model/journal/journalentry.h"
-#include "model/rows/serviceid.h"
+#include "model/rows/verdict.h"
 
 #include <QHash>
 #include <QObject>
 #include <QTimer>
-
-#include <vector>
 
 namespace EtcdRegistry {
 
@@ -25,11 +23,16 @@ public:
     explicit Journal(QObject *parent = nullptr);
 
 public Q_SLOTS:
-    void recordChanges(const QList<EtcdRegistry::Change> &changes); ///< only news, see isNews()
+    /// Only news; see isNews() and RowKeeper::recorded().
+    void recordChanges(const QList<EtcdRegistry::Change> &changes,
+                       const QSet<EtcdRegistry::InstanceId> &ours = {});
     /// What several registries report alike, such as an election, is recorded once.
     void recordEvent(const EtcdRegistry::LiveEvent &event, EtcdRegistry::RegistryId registry = {});
     void recordLate(const EtcdRegistry::LiveInstance &live,
-                    EtcdRegistry::Instance::Clock::time_point at);
+                    EtcdRegistry::Instance::Clock::time_point at, bool isOurs = false);
+    void recordLoops(const QList<EtcdRegistry::Cause> &causes); ///< each restart loop once
+    void recordAnswer(const QList<EtcdRegistry::ServiceId> &services,
+                      EtcdRegistry::JournalEntry::What what, int minimum = 0);
     /// The registrations of this client that have changed; see idOf() for their registries.
     void recordRegistrations(const QList<EtcdRegistry::Registration> &registrations);
     /// From now on, entries say which changes these edits caused.
@@ -47,32 +50,20 @@ Q_SIGNALS:
     void recorded(const QList<EtcdRegistry::JournalEntry> &entries); ///< the oldest first
 
 private:
-    struct Rejoins ///< how often a key that had gone has come back
-    {
-        std::vector<Clock::time_point> joins; ///< within the last ten minutes
-        Clock::time_point last;               ///< when the key came or went last
-        bool told = false;                    ///< whether there is an entry that the instance flaps
-    };
-
     void record(JournalEntry entry);
-    void recordChange(const Change &change, qint64 clockOffset);
+    void recordChange(const Change &change, bool isOurs, qint64 clockOffset);
     void recordWhat(JournalEntry::Kind kind, JournalEntry::What what, const QString &who,
                     const std::optional<Error> &error = {});
     void recordRegistration(const Registration &registration);
     void recordOurs(JournalEntry::What what, const Registration &registration);
-    void watchFlapping(const Change &change, const JournalEntry &entry);
-    bool isOurs(const InstanceId &id, Clock::time_point at) const;
 
     QList<JournalEntry> m_waiting;
     QTimer m_timer;
     OwnChanges m_ownChanges;
 
-    QHash<qint64, Registration> m_registrations; ///< those that this client holds, by id
-    QHash<InstanceId, Clock::time_point>
-        m_ours; ///< until when a key counts as ours; held: for ever
+    QHash<qint64, Registration> m_registrations;    ///< those that this client holds, by id
     QHash<InstanceId, Clock::time_point> m_removed; ///< when this window deleted keys of others
-    QHash<std::pair<ServiceId, QString>, Rejoins> m_rejoins;
-    Clock::time_point m_rejoinsPruned;
+    QSet<ServiceId> m_looping;
     QHash<QUrl, Node> m_nodes;
     QUrl m_leader;
     QHash<LiveEvent::Kind, std::pair<RegistryId, Clock::time_point>> m_lastEvents;

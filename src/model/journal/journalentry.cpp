@@ -81,6 +81,15 @@ QString oursText(const JournalEntry &entry)
     case What::EditOverwritten:
     case What::DrainEnded:
         return overwrittenText(who, entry.what == What::DrainEnded);
+    case What::Dismissed:
+        return JournalEntryText::tr("the departures from %1 were dismissed").arg(who);
+    case What::MadeOptional:
+        return JournalEntryText::tr("%1 was marked as optional").arg(who);
+    case What::MinimumSet:
+        return JournalEntryText::tr("the minimum of %1 was set to %2")
+            .arg(who, QString::number(entry.count));
+    case What::AnswerUndone:
+        return JournalEntryText::tr("the last answer about %1 was undone").arg(who);
     case What::TwoOwners:
         return JournalEntryText::tr("write conflict on %1: this app and another process write "
                                     "different documents to its key")
@@ -242,7 +251,7 @@ bool JournalEntry::isTrouble() const
         return true;
     case Kind::Ours:
         return what != What::BeatPaused && what != What::BeatResumed && what != What::BeatsAgain
-               && what != What::Rejoined;
+               && what != What::Rejoined && what < What::Dismissed;
     case Kind::Node:
         return what == What::NoAnswer;
     case Kind::Watch:

@@ -65,6 +65,11 @@ struct JournalEntry
         // Kind::Ours, about an instance of another client that was changed from this machine
         EditOverwritten,
         DrainEnded,
+        // Kind::Ours, the user's answer about a service
+        Dismissed,
+        MadeOptional,
+        MinimumSet, ///< to `count`
+        AnswerUndone,
     };
 
     QDateTime time; ///< UTC, milliseconds

@@ -44,10 +44,13 @@ void ServicePast::merge(const ServicePast &other)
         const auto [first, last] = std::as_const(byKey).equal_range(added.instance->key());
         const auto same = std::find_if(first, last, [&](qsizetype i) {
             const Lifetime &known = departures.at(i);
-            return known.began.revision < added.ended.revision
-                   && added.began.revision < known.ended.revision
-                   && (known.instance->api == Api::V2
-                       || known.instance->createRevision == added.instance->createRevision);
+            const bool isV3 = known.instance->api == Api::V3; // its key can have several lives
+            const auto startOf = [isV3](const Lifetime &each) {
+                return isV3 && each.began.revision >= 0 ? each.instance->modRevision
+                                                        : each.began.revision;
+            };
+            return startOf(known) < added.ended.revision && startOf(added) < known.ended.revision
+                   && (!isV3 || known.instance->createRevision == added.instance->createRevision);
         });
         if (same == last) {
             departures.append(added);
@@ -64,7 +67,7 @@ void ServicePast::merge(const ServicePast &other)
             known.ended.revision = added.ended.revision;
             known.lastSeen = 0;
         }
-        known.missingAt = std::max(known.missingAt, added.missingAt);
+        known.checkpoint = std::max(known.checkpoint, added.checkpoint);
     }
     for (const auto &[key, start] : other.starts.asKeyValueRange()) {
         if (Stamp &known = starts[key]; known.revision < start.revision)

@@ -14,6 +14,8 @@ namespace EtcdRegistry {
 
 // What is known of a cluster's recent past. Values; any thread.
 
+using TimeSpan = std::pair<EpochMs, EpochMs>; ///< one that lasts ends at HealthClock::never
+
 /// When something happened, by etcd's order and by the clock.
 struct Stamp
 {
@@ -40,9 +42,9 @@ struct Lifetime
     Exit exit = Exit::Running;
     /// If only a listing showed that it had gone: the last revision that had it. Else 0.
     qint64 lastSeen = 0;
-    /// The revision at which it was judged to be missing, so that the events that led to this are
-    /// no longer needed; 0: it was not.
-    qint64 missingAt = 0;
+    /// Events up to this revision are no longer known, but none of them replaced it; 0: all are.
+    qint64 checkpoint = 0;
+    bool isTest = false; ///< the window registered it, so it plays no part in the verdict
 
     bool hasFailed() const { return exit == Exit::Expired || exit == Exit::Unknown; }
     /// Identifies it in every program. Unlike a revision, a rebuilt cluster does not reuse it.
@@ -55,6 +57,7 @@ struct ServicePast
     QList<Lifetime> departures{};
     QHash<QString, Stamp> starts{}; ///< of registered keys, where known
     Stamp lastChange{};
+    QMultiHash<QString, TimeSpan> lateSpans{}; ///< of the last hour, by key
 
     /// Adds what another source knows. If both have a departure, observed times win.
     void merge(const ServicePast &other);
@@ -67,7 +70,7 @@ struct RegistryPast
     qint64 era = 0;
     qint64 firstRevision = 0; ///< earlier departures are not known
     qint64 lastRevision = 0;
-    QList<std::pair<EpochMs, EpochMs>> observed{};
+    QList<TimeSpan> observed{};
     std::map<ServiceId, ServicePast> services{};
 };
 
@@ -75,7 +78,7 @@ struct RecentPast
 {
     QList<RegistryPast> registries{}; ///< a registry can occur once for each source
     QSet<InstanceId> testKeys{};      ///< that a window registered
-    QList<EpochMs> quorumLosses{};    ///< times at which etcd had no leader
+    QList<EpochMs> outages{};         ///< when etcd was seen to respond again with a leader
 };
 
 /// What the user expects of a service.
@@ -95,6 +98,7 @@ struct Dismissal
 {
     qint64 revision = 0;
     QSet<QString> fingerprints{};
+    int removedMinimum = 0; ///< for undoing it
 
     bool operator==(const Dismissal &) const = default;
 };
@@ -104,9 +108,13 @@ struct Shortage
 {
     QList<Lifetime> departures{}; ///< the latest ones
     int expected = 0;
+    bool isAbsence() const { return expected > 0 && expected == departures.size(); }
 
     bool operator==(const Shortage &) const = default;
 };
+
+/// The lease and the time at which a program on this machine ended a key, by the key.
+using OwnExits = QMultiHash<QString, std::pair<qint64, EpochMs>>;
 
 /// What is kept about a cluster's services between runs. As a change, a default value removes the
 /// entry.
@@ -115,8 +123,12 @@ struct ServiceRecords
     std::map<ServiceId, Shortage> shortages{};
     std::map<ServiceId, Expectation> expectations{};
     std::map<ServiceId, Dismissal> dismissals{};
+    std::optional<OwnExits> ownExits{}; ///< all of them, if they have changed
 
-    bool isEmpty() const { return shortages.empty() && expectations.empty() && dismissals.empty(); }
+    bool isEmpty() const
+    {
+        return shortages.empty() && expectations.empty() && dismissals.empty() && !ownExits;
+    }
 };
 
 } // namespace EtcdRegistry

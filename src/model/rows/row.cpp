@@ -51,6 +51,7 @@ StateCounts &StateCounts::operator+=(const StateCounts &other)
     std::ranges::transform(of, other.of, of.begin(), std::plus());
     downServices += other.downServices;
     shortServices += other.shortServices;
+    questions += other.questions;
     return *this;
 }
 
@@ -67,7 +68,8 @@ InstanceState StateCounts::worst() const
     for (const InstanceState state : statesBySeverity) {
         if (state == InstanceState::Down && shortServices > 0)
             continue; // the lost instances of a service that is still up
-        if ((*this)[state] > 0 || (state == InstanceState::Late && shortServices > 0))
+        if ((*this)[state] > 0 || (state == InstanceState::Late && shortServices > 0)
+            || (state == InstanceState::Unchecked && questions > 0))
             worst = state;
     }
     return worst;

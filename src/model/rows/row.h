@@ -42,6 +42,7 @@ struct StateCounts
     std::array<int, statesBySeverity.size()> of{};
     int downServices = 0;
     int shortServices = 0; ///< degraded for a reason that the states of their instances lack
+    int questions = 0;     ///< services that are gone or smaller, with no evidence of a failure
 
     int operator[](InstanceState state) const { return of[size_t(state)]; }
     void add(InstanceState state) { ++of[size_t(state)]; }
@@ -76,10 +77,15 @@ struct ServiceCounts
     bool isFinished = false;  ///< it is absent, and that is no outage
     bool isRolloutStalled = false;
     Reasons reasons{};
-    int expected = 0; ///< the user's minimum, else the registered and lost processes
-    int restarts = 0; ///< in its current crash loops
+    int expected = 0;           ///< the user's minimum, else the registered and lost processes
+    int restarts = 0;           ///< in its current crash loops
+    int unobservedRestarts = 0; ///< if they are as many as in a loop
+    Rule rule = Rule::None;     ///< the strongest of its departures that were not replaced
+    int departed = 0;           ///< how many those are, including clean exits
+    Stamp lastDeparture{};      ///< of those
+    bool isDevelopment = false; ///< only that makes it a question instead of an alarm
     Expectation expectation{};
-    QList<Lifetime> missing{}; ///< the departures behind `lost`, except old ones
+    QList<Lifetime> missing{}; ///< the departures behind `lost`
     ServiceStats stats{};
 
     ServiceId id() const { return {registry, nameSpace, service}; }
@@ -99,9 +105,13 @@ struct RowsUpdate
     std::vector<int> changed;
     QList<ServiceCounts> services; ///< in the order of the rows
     StateCounts counts;
-    QList<Cause> causes;      ///< the worst first
-    QList<ServiceId> dormant; ///< optional services that are absent, and no longer shown
-    QStringList ambiguities;  ///< sentences about expected names that could not be resolved
+    QList<Cause> causes;                 ///< the worst first
+    QList<ServiceId> dormant;            ///< optional services that are absent, and no longer shown
+    QHash<ServiceId, ServicePast> pasts; ///< the record of lifetimes
+    QList<TimeSpan> observed;            ///< when this program heard etcd
+    QList<ServiceId> dismissed;          ///< services with a dismissal
+    QList<ServiceCounts> unlisted;       ///< absent services that have a note, but no row
+    QStringList ambiguities; ///< sentences about expected names that could not be resolved
 };
 using RowsUpdatePtr = std::shared_ptr<const RowsUpdate>;
 

@@ -33,8 +33,21 @@ ServiceState stateOf(const ServiceCounts &service)
         return ServiceState::Down;
     if (severityOf(counts.worst()) >= severityOf(InstanceState::Late))
         return ServiceState::Degraded;
-    return counts[InstanceState::Unchecked] > 0 || counts.total() == 0 ? ServiceState::Unknown
-                                                                       : ServiceState::Healthy;
+    return counts[InstanceState::Unchecked] + counts.questions > 0 || counts.total() == 0
+               ? ServiceState::Unknown
+               : ServiceState::Healthy;
+}
+
+ServiceState releasedStateOf(const ServiceCounts &service)
+{
+    return service.counts.questions == 0 ? stateOf(service)
+           : service.downSince.isValid() ? ServiceState::Down
+                                         : ServiceState::Degraded;
+}
+
+bool isQuestion(const ServiceCounts &service)
+{
+    return releasedStateOf(service) != stateOf(service);
 }
 
 InstanceState signOf(ServiceState state)
@@ -63,21 +76,27 @@ QStringList reasonWords(Reasons reasons)
     return set;
 }
 
-static QString lossText(const ServiceCounts &service)
+static QString lossText(const ServiceCounts &service, int departed)
 {
+    if (service.inTraffic == 0)
+        return ServiceStateText::tr("Gone, was %L1").arg(departed);
     return ServiceStateText::tr("%L1 up, was %L2")
         .arg(service.inTraffic)
-        .arg(service.inTraffic + service.lost);
+        .arg(service.inTraffic + departed);
 }
 
 QStringList noteTexts(const ServiceCounts &service, const QDateTime &now)
 {
     QStringList notes;
-    if (service.isFinished)
+    if (service.isFinished || (service.rule == Rule::Job && service.inTraffic == 0))
         notes += ServiceStateText::tr("Finished");
-    if (service.lost > 0 && service.inTraffic > 0
-        && service.counts.shortServices + service.counts.downServices == 0)
-        notes += lossText(service);
+    else if (const int departed = std::max(service.lost, service.departed);
+             departed > 0 && shortageTexts(service, now).isEmpty()
+             && (service.inTraffic > 0 || !service.reasons || service.reasons == Reason::Absent))
+        notes += lossText(service, departed);
+    if (service.unobservedRestarts > 0)
+        notes +=
+            ServiceStateText::tr("Restarted %L1 times unobserved").arg(service.unobservedRestarts);
     if (service.isRolloutStalled) {
         const QMap<QString, int> &versions = service.stats.versions;
         const auto newest = std::max_element(
@@ -97,6 +116,10 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
 {
     const QLocale locale;
     const QString lost = locale.toString(service.lost), up = locale.toString(service.inTraffic);
+    if (service.counts.questions > 0 && service.downSince.isValid())
+        return {(service.isDevelopment ? ServiceStateText::tr("Stopped, was %1")
+                                       : ServiceStateText::tr("Gone, was %1"))
+                    .arg(lost)};
     if (service.counts.downServices > 0) {
         const QString down = stateName(InstanceState::Down);
         const LayoutDescription *layout = descriptionOf(service.registry);
@@ -122,7 +145,7 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
                     .arg(time, lost),
                 ServiceStateText::tr("Down %1").arg(time), down};
     }
-    if (service.counts.shortServices == 0)
+    if (service.counts.shortServices + service.counts.questions == 0)
         return {};
     if (service.reasons.testFlag(Reason::Restarting))
         return {ServiceStateText::tr("Restarting, %L1 times").arg(service.restarts),
@@ -130,7 +153,7 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
     if (service.reasons.testFlag(Reason::NoLeader))
         return {ServiceStateText::tr("No leader")};
     if (!service.reasons.testFlag(Reason::BelowMinimum))
-        return {lossText(service)};
+        return {lossText(service, service.lost)};
     const QString minimum = locale.toString(service.expectation.minimum);
     return {ServiceStateText::tr("%1 up, minimum %2").arg(up, minimum),
             ServiceStateText::tr("%1 up, min. %2").arg(up, minimum)};
@@ -162,9 +185,68 @@ QString lostAddressesText(const ServiceCounts &service)
                                : ServiceStateText::tr("Lost: %1.").arg(addresses.join(u", "));
 }
 
+QString evidenceText(const ServiceCounts &service)
+{
+    static constexpr std::array texts{
+        "",
+        "",
+        QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState", "Optional: it may be absent."),
+        QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState", "Ours: this program deregistered it."),
+        QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
+                          "Job: it ran for a short time and left cleanly."),
+        QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
+                          "Clean: its key was deleted, and did not expire."),
+        QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
+                          "Usual: it was not observed, and the service has often been this small "
+                          "or absent while others started."),
+        QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
+                          "Unknown: etcd does not show whether it left or expired."),
+        QT_TRANSLATE_NOOP(
+            "EtcdRegistry::ServiceState",
+            "Shared: no healthy instance is left with the same host, subnet or field."),
+        QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState", "Expired: heartbeats stopped."),
+        QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
+                          "Stored: it has not run for 10 minutes since it went."),
+    };
+    static_assert(texts.size() == size_t(Rule::Stored) + 1);
+    QStringList parts;
+    if (service.departed > 0)
+        parts += ServiceStateText::tr("%1 Last departure: %2.")
+                     .arg(ServiceStateText::tr(texts.at(size_t(service.rule))),
+                          service.lastDeparture.bounds().text());
+    if (service.restarts > 0)
+        parts += ServiceStateText::tr("Restarting: one process started %L1 times in a row.")
+                     .arg(service.restarts + 1);
+    if (service.isDevelopment)
+        parts += ServiceStateText::tr("A development cluster raises no alarm for this.");
+    if (service.expectation.minimum > 0)
+        parts += ServiceStateText::tr("Minimum: %L1.").arg(service.expectation.minimum);
+    if (!service.missing.isEmpty())
+        parts += lostAddressesText(service);
+    return parts.join(ServiceStateText::tr(" ", "between sentences"));
+}
+
+QList<ServiceCounts> changesOf(const RowsUpdate &update)
+{
+    QList<ServiceCounts> changes = update.unlisted;
+    std::ranges::copy_if(update.services, std::back_inserter(changes),
+                         [](const ServiceCounts &each) {
+                             return each.counts.questions > 0
+                                    || (each.departed > 0
+                                        && each.counts.downServices + each.counts.shortServices == 0
+                                        && (each.inTraffic > 0 || each.isFinished));
+                         });
+    std::ranges::stable_sort(changes, std::greater(), [](const ServiceCounts &each) {
+        return std::tuple(each.counts.questions, each.lastDeparture.latest,
+                          each.lastDeparture.revision);
+    });
+    return changes;
+}
+
 bool canDismiss(const ServiceCounts &service)
 {
-    return service.lost > 0 || service.restarts > 0 || service.isFinished
+    return service.lost > 0 || service.departed > 0 || service.unobservedRestarts > 0
+           || service.restarts > 0 || service.isFinished
            || (service.counts.downServices > 0 && service.counts.total() == 0
                && !service.expectation.isFromFile);
 }

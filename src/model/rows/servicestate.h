@@ -9,14 +9,17 @@ namespace EtcdRegistry {
 enum class ServiceState {
     Finished, ///< see ServiceCounts::isFinished
     Healthy,
-    Unknown,  ///< nothing is known to be wrong, but not all is checked, or it may be restarting
+    Unknown,  ///< it is a question, not all is checked, or it may be restarting
     Degraded, ///< see Reason
     Down,     ///< no instance is in traffic
 };
 
 ServiceState stateOf(const ServiceCounts &service);
-InstanceState signOf(ServiceState state); ///< the instance state whose sign and colour it has
-QString stateWord(ServiceState state);    ///< for scripts, in every language: "healthy", ...
+/// For scripts, to which a question is down or degraded, but not confirmed.
+ServiceState releasedStateOf(const ServiceCounts &service);
+bool isQuestion(const ServiceCounts &service); ///< and no alarm
+InstanceState signOf(ServiceState state);      ///< the instance state whose sign and colour it has
+QString stateWord(ServiceState state);         ///< for scripts, in every language: "healthy", ...
 
 QStringList reasonWords(Reasons reasons); ///< for scripts: "lost", "below-minimum", ...
 
@@ -36,6 +39,12 @@ QStringList shortageTexts(const ServiceCounts &service,
 QString serviceSummary(const ServiceCounts &service);
 
 QString lostAddressesText(const ServiceCounts &service); ///< "Lost: 10.0.0.1:80."; empty: none
+
+/// The rule that judged its departures, and the evidence, as sentences. Empty: it has none.
+QString evidenceText(const ServiceCounts &service);
+
+/// The questions, then the notes about departures, the latest first.
+QList<ServiceCounts> changesOf(const RowsUpdate &update);
 
 /// Whether HealthMonitor::dismiss() has anything to forget.
 bool canDismiss(const ServiceCounts &service);

@@ -81,25 +81,41 @@ QList<Summary> hostSummaries(const SummaryRequest &request)
             ++host->services[row.instance->service];
         }
     }
+    QSet<const PackedInstance *> missing;
     for (const ServiceCounts &service : request.services) {
         for (const Lifetime &each : service.missing) {
             if (Summary *host = hostOf(*each.instance, each.ended); host && each.hasFailed()) {
+                missing.insert(each.instance.get());
                 ++host->totals.lost;
                 ++host->lostServices[service.service];
-                host->totals.reasons |= service.reasons & Reason::Lost;
+                if (service.reasons.testFlag(Reason::Lost))
+                    (service.counts.questions > 0 ? host->totals.counts.questions
+                                                  : host->totals.counts.shortServices) = 1;
             }
         }
     }
-    hosts.removeIf([](QHash<QString, Summary>::iterator host) {
-        return host->totals.counts.total() == 0 && !host->totals.reasons;
-    });
-    for (auto host = hosts.begin(); host != hosts.end(); ++host) {
-        ServiceCounts &totals = host->totals;
-        totals.service = host.key();
-        totals.counts.downServices = totals.counts.total() == 0;
-        totals.counts.shortServices =
-            totals.counts.total() > 0 && totals.reasons.testFlag(Reason::Lost);
+    // A cause also counts the instances that have been replaced on other hosts.
+    for (const Cause &cause : request.causes) {
+        for (const Lifetime &each : cause.members) {
+            if (Summary *host = hostOf(*each.instance, {});
+                host && host->totals.counts.total() == 0 && cause.kind < Cause::Kind::Etcd
+                && each.hasFailed() && !missing.contains(each.instance.get())) {
+                ++host->totals.lost;
+                ++host->lostServices[each.instance->service];
+            }
+        }
     }
+    for (auto host = hosts.begin(); host != hosts.end(); ++host) {
+        StateCounts &counts = host->totals.counts;
+        host->totals.service = host.key();
+        counts.questions &= 1 - counts.shortServices;
+        if (counts.total() == 0)
+            counts.downServices = std::exchange(counts.shortServices, 0);
+    }
+    hosts.removeIf([](QHash<QString, Summary>::iterator host) {
+        const StateCounts &counts = host->totals.counts;
+        return counts.total() + counts.downServices + counts.questions == 0;
+    });
     return hosts.values();
 }
 

@@ -39,6 +39,7 @@ struct SummaryRequest
     Summary::Kind kind = Summary::Kind::Service;
     Rows rows;
     QList<ServiceCounts> services; ///< in the order of the rows
+    QList<Cause> causes{};
     Scope scope;
     InstanceFilter filter;
     StateFilter state;

@@ -2,6 +2,7 @@
 #include "model/rows/verdict.h"
 
 #include "base/plaintext.h"
+#include "layout/semantics.h"
 #include "model/base/durationtext.h"
 
 #include <QCoreApplication>
@@ -82,7 +83,7 @@ QString Cause::evidence() const
         : kind == Kind::Subnet ? CauseText::tr("All %1 instances in %2").arg(size, place)
         : kind == Kind::Field  ? CauseText::tr("All %1 instances with %2").arg(size, place)
         : count > 0 ? CauseText::tr("%1 of the %2 instances in etcd").arg(size).arg(count)
-                    : CauseText::tr("After etcd lost quorum, %1 instances").arg(size);
+                    : CauseText::tr("After etcd was unavailable, %1 instances").arg(size);
     const auto countOf = [this](Exit exit) {
         return std::ranges::count(members, exit, &Lifetime::exit);
     };
@@ -90,6 +91,8 @@ QString Cause::evidence() const
         return (late == members.size() ? CauseText::tr("%1 are late")
                                        : CauseText::tr("%1 are late or gone"))
             .arg(subject);
+    if (!isConfirmed)
+        return CauseText::tr("%1 are gone").arg(subject);
     const QString gone =
         (countOf(Exit::Expired) == members.size() ? CauseText::tr("%1 expired")
                                                   : CauseText::tr("%1 left or expired"))
@@ -107,6 +110,9 @@ QString Cause::text() const
         std::ranges::count(members, Exit::Running, &Lifetime::exit) == 0)
         facts = (time.isExact() ? CauseText::tr("%1, at %2") : CauseText::tr("%1, %2"))
                     .arg(facts, time.text());
+    if (!isConfirmed)
+        return CauseText::tr("%1. Services gone: %2; smaller: %3.")
+            .arg(facts, QString::number(down.size()), QString::number(degraded.size()));
     QStringList effects;
     if (!down.isEmpty())
         effects += (down.size() == 1 ? CauseText::tr("%1 is down") : CauseText::tr("%1 are down"))
@@ -117,7 +123,11 @@ QString Cause::text() const
         effects += (degraded.size() == 1 ? CauseText::tr("%1 is degraded")
                                          : CauseText::tr("%1 are degraded"))
                        .arg(causeServiceNames(degraded));
-    return CauseText::tr("%1. %2.").arg(facts, effects.join(CauseText::tr("; ")));
+    const auto staysAway = [](const ServiceId &id) { return mayStayUnregistered(id.registry); };
+    return (kind == Kind::Etcd && std::ranges::any_of(down + degraded, staysAway)
+                ? CauseText::tr("%1. %2. Restart the processes that did not register again.")
+                : CauseText::tr("%1. %2."))
+        .arg(facts, effects.join(CauseText::tr("; ")));
 }
 
 } // namespace EtcdRegistry

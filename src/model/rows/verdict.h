@@ -23,6 +23,21 @@ enum class Reason : quint16 {
 };
 using Reasons = QFlags<Reason>;
 
+/// What decided about the departures of a service; see docs/service-states.md. The weakest first.
+enum class Rule : quint8 {
+    None,
+    Replaced,
+    Optional,
+    Ours,
+    Job,
+    Clean,
+    Usual,
+    Unknown,
+    Shared,
+    Expired,
+    Stored, ///< an earlier absence, from which it has not recovered
+};
+
 /// What several losses have in common. A value; any thread.
 struct Cause
 {
@@ -33,9 +48,10 @@ struct Cause
     /// only one is affected.
     QString where{};
     QList<Lifetime> members{}; ///< also those that are late, or were replaced since
-    int count = 0; ///< Etcd: of all processes; 0 after a loss of quorum. Restarts: of these
+    int count = 0;             ///< Etcd: of all processes; 0 after an outage. Restarts: of these
     QList<ServiceId> down{};
     QList<ServiceId> degraded{};
+    bool isConfirmed = true; ///< false: it heads a question, as no failure was observed
 
     TimeBounds
     when() const; ///< of the first departure, or the bounds of all; invalid: there is none

@@ -60,7 +60,9 @@ void Alerts::checkCauses(const QList<Cause> &causes)
             return each.ended.earliest >= m_started;
         };
         // Late processes may recover yet.
-        const bool isCertain = isLoop || std::ranges::all_of(cause.members, &Lifetime::hasFailed);
+        const bool isCertain =
+            cause.isConfirmed
+            && (isLoop || std::ranges::all_of(cause.members, &Lifetime::hasFailed));
         if (!known.contains(identity) && (!isCertain || std::ranges::none_of(cause.members, isNew)))
             continue;
         m_causes.insert(identity);
@@ -84,7 +86,8 @@ void Alerts::checkServices(const RowsUpdatePtr &update)
             const ServiceCounts *other =
                 service.counts.downServices > 0 ? findService(up, service.id()) : nullptr;
             if (other && other->counts.downServices == 0
-                && (!other->isFinished || kind == Alert::Kind::ServiceDown))
+                && ((!other->isFinished && other->counts.questions == 0)
+                    || kind == Alert::Kind::ServiceDown))
                 raise(kind, service.id());
         }
     };

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/expectationsfile.h"
+#include "model/rows/servicestate.h"
 
 #include "base/jsonpath.h"
 #include "base/jsonreader.h"
@@ -47,7 +48,8 @@ public:
             };
             object(all, {{"$schema", [](QByteArrayView) {}},
                          {"version", number(version, 1, ExpectationsFile::formatVersion), Required},
-                         {"services", services, Required}});
+                         {"services", services, Required},
+                         {"optional", list([this](QByteArrayView each) { pattern(each); })}});
         }
         if (m_reason.isEmpty())
             return m_entries;
@@ -79,6 +81,13 @@ private:
             if (!value.startsWith('"'))
                 fail(value, tr("expected a string"));
         };
+    }
+
+    void pattern(QByteArrayView json)
+    {
+        m_entries += {
+            .name = {}, .expectation = {.isOptional = true, .isFromFile = true}, .isPattern = true};
+        text(m_entries.last().name)(json);
     }
 
     void entry(QByteArrayView json)
@@ -154,7 +163,7 @@ void ExpectationsFile::read()
     for (ExpectedService &each : entries)
         each.scope = scope;
     std::ranges::stable_sort(entries, {}, [](const ExpectedService &each) {
-        return std::tuple(!each.nameSpace, !each.root, each.layout.isEmpty());
+        return std::tuple(each.isPattern, !each.nameSpace, !each.root, each.layout.isEmpty());
     });
 }
 
@@ -177,8 +186,8 @@ QByteArray ExpectationsFile::describe(QList<ServiceCounts> services,
     using Pair = std::pair<QString, QString>;
     std::map<Pair, std::map<Pair, int>> minimums;
     for (const ServiceCounts &each : std::as_const(services)) {
-        const bool isTextOnly =
-            each.inTraffic == 0 && each.counts.total() > 0 && each.counts.downServices == 0;
+        const bool isTextOnly = each.inTraffic == 0 && each.counts.total() > 0
+                                && releasedStateOf(each) != ServiceState::Down;
         const int minimum = each.isFinished || isTextOnly || each.expectation.isOptional ? 0
                             : each.expectation.minimum > 0 ? each.expectation.minimum
                                                            : std::max(each.inTraffic, 1);

@@ -4,6 +4,7 @@
 #include "layout/layouts.h"
 #include "model/base/clusterfile.h"
 #include "model/base/savefile.h"
+#include "model/session/ownexits.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -107,7 +108,7 @@ QJsonValue shortageJson(const Shortage &shortage)
                         {u"began"_s, stampJson(each->began)},
                         {u"ended"_s, stampJson(each->ended)},
                         {u"exit"_s, exitWords.at(size_t(each->exit))},
-                        {u"missingAt"_s, each->missingAt}});
+                        {u"missingAt"_s, each->checkpoint}});
     }
     return valueIf(!instances.isEmpty(),
                    QJsonObject{{u"was"_s, shortage.expected}, {u"instances"_s, instances}});
@@ -133,7 +134,7 @@ void completeFormerOutage(Shortage &shortage, const QJsonObject &json)
         each.ended =
             Stamp::of(revision, {timeOf(json.contains("after"_L1) ? "after"_L1 : "since"_L1),
                                  timeOf("since"_L1)});
-        each.missingAt = revision;
+        each.checkpoint = revision;
     }
 }
 
@@ -242,10 +243,16 @@ ServiceRecords ServiceFile::load(bool withShortages)
                                     entry["optional"_L1].toBool()};
         const QJsonValue dismissed = entry["dismissed"_L1];
         const QStringList keys = dismissed["keys"_L1].toVariant().toStringList();
-        records.dismissals[id] = {dismissed["revision"_L1].toInteger(), {keys.begin(), keys.end()}};
+        records.dismissals[id] = {dismissed["revision"_L1].toInteger(),
+                                  {keys.begin(), keys.end()},
+                                  std::max(dismissed["minimum"_L1].toInt(), 0)};
     }
+    if (const Result<OwnExits> exits = readOwnExits(m_folder); !exits)
+        setError(exits.error().detail);
+    else if (*exits != m_loaded.ownExits.value_or(OwnExits()))
+        records.ownExits = m_loaded.ownExits = *exits;
     return {records.shortages, replaceEntries(m_loaded.expectations, records.expectations),
-            replaceEntries(m_loaded.dismissals, records.dismissals)};
+            replaceEntries(m_loaded.dismissals, records.dismissals), records.ownExits};
 }
 
 void ServiceFile::store(const ServiceRecords &changes)
@@ -285,6 +292,7 @@ void ServiceFile::flush()
         for (const auto &[id, dismissal] : m_unsaved.dismissals) {
             const QJsonObject json{
                 {u"revision"_s, dismissal.revision},
+                {u"minimum"_s, dismissal.removedMinimum},
                 {u"keys"_s, QJsonArray::fromStringList(dismissal.fingerprints.values())}};
             stored.services[id].insert("dismissed"_L1, valueIf(dismissal.revision > 0, json));
         }

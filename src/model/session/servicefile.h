@@ -30,10 +30,11 @@ public:
     /// Merges the changes into the file a moment later, but not before open().
     void store(const ServiceRecords &changes);
     void flush();
+    const QString &folder() const { return m_folder; }
     const QString &error() const { return m_error; }
 
 Q_SIGNALS:
-    /// Also later, with the expectations and dismissals that have changed in the file.
+    /// Also later, with the expectations, dismissals and own exits that have changed.
     void loaded(const EtcdRegistry::ServiceRecords &records);
     void errorChanged(const QString &error); ///< in the user's language; empty: it works again
 

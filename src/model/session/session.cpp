@@ -23,7 +23,6 @@ namespace {
 
 constexpr auto nodesInterval = 5000ms;
 constexpr auto tickInterval = 200ms;
-constexpr qsizetype mostGone = 20'000;
 
 /// The object lives in the thread from now on, and as long as that runs.
 void moveTo(QThread &thread, QObject &object)
@@ -86,7 +85,8 @@ void Session::startLiveThread()
                 m_keeper->begin(all, registry);
             });
     connect(m_live, &LiveCluster::changed, m_keeper, &RowKeeper::apply);
-    connect(m_live, &LiveCluster::changed, this, &Session::remember);
+    connect(m_live, &LiveCluster::changed, this,
+            [this](const QList<Change> &changes) { m_edits->notice(changes); });
     connect(m_live, &LiveCluster::deadlinesRead, m_keeper,
             [this](RegistryId registry, Clock::time_point at) {
                 m_keeper->setDeadlinesRead(at, registry);
@@ -103,7 +103,7 @@ void Session::startLiveThread()
     connect(m_keeper, &RowKeeper::assessed, this, &Session::servicesAssessed);
     connect(m_keeper, &RowKeeper::waiting, this, &Session::setWaiting);
 
-    connect(m_live, &LiveCluster::changed, m_journal, &Journal::recordChanges);
+    connect(m_keeper, &RowKeeper::recorded, m_journal, &Journal::recordChanges);
     connect(m_keeper, &RowKeeper::late, m_journal, &Journal::recordLate);
     connect(&m_registry, &Registry::registrationsChanged, this,
             [this](const QList<Registration> &changed) {
@@ -130,18 +130,9 @@ void Session::startLiveThread()
     });
     connect(this, &Session::nodeSeen, m_journal, &Journal::recordNode);
     connect(m_journal, &Journal::recorded, &m_journalModel, &JournalModel::append);
-
-    // m_presence may be used by several threads, and outlives them.
-    connect(m_live, &LiveCluster::changed, m_journal,
-            [this](const QList<Change> &changes) { m_presence.record(changes); });
     connect(m_live, &LiveCluster::happened, m_journal,
             [this](RegistryId registry, const LiveEvent &event) {
                 m_journal->recordEvent(event, registry);
-                m_presence.record(event);
-            });
-    connect(m_keeper, &RowKeeper::late, m_journal,
-            [this](const LiveInstance &live, Clock::time_point at) {
-                m_presence.recordLate(live, at);
             });
     m_journalThread.start();
     m_thread.start();
@@ -179,6 +170,8 @@ void Session::connectHistory()
     connect(this, &Session::freshnessChanged, this, &Session::loadPast);
     connect(this, &Session::servicesAssessed, this,
             [this](const RowsUpdatePtr &update) { m_history->setCauses(update->causes); });
+    connect(this, &Session::servicesAssessed, m_journal,
+            [this](const RowsUpdatePtr &update) { m_journal->recordLoops(update->causes); });
 }
 
 Session::~Session()
@@ -371,22 +364,16 @@ void Session::apply(const RowsUpdatePtr &update)
     QTimer::singleShot(0, this, [this] { QMetaObject::invokeMethod(m_keeper, &RowKeeper::taken); });
 }
 
-void Session::remember(const QList<Change> &changes)
+std::optional<Change::Kind> Session::howItWent(const Instance &instance) const
 {
-    m_edits->notice(changes);
-    for (const Change &change : changes) {
-        if (!isGone(change.kind))
-            continue;
-        if (m_gone.size() >= mostGone)
-            m_gone.clear();
-        m_gone.insert(change.live.instance->id(), change.kind);
-    }
-}
-
-std::optional<Change::Kind> Session::howItWent(const InstanceId &id) const
-{
-    const auto gone = m_gone.constFind(id);
-    return gone == m_gone.cend() ? std::nullopt : std::optional(*gone);
+    using enum Change::Kind;
+    const QList<Lifetime> departures = m_update->pasts.value(ServiceId::of(instance)).departures;
+    const auto last =
+        std::find_if(departures.rbegin(), departures.rend(),
+                     [&](const Lifetime &each) { return each.instance->key() == instance.key; });
+    if (last == departures.rend())
+        return std::nullopt;
+    return last->exit == Exit::Clean ? Left : last->exit == Exit::Expired ? Expired : Gone;
 }
 
 void Session::updateStatus()

@@ -4,7 +4,6 @@
 #include "live/liveregistry.h"
 #include "model/edit/writeguard.h"
 #include "model/journal/journalmodel.h"
-#include "model/journal/presence.h"
 #include "model/rows/row.h"
 #include "model/session/expectationsfile.h"
 #include "model/session/registrylist.h"
@@ -54,9 +53,22 @@ public:
     /// Loads down services and minimums from a folder and, unless read-only, keeps them there.
     /// Edits and drains are stored below it in any case. Call it before start().
     void storeServicesIn(const QString &folder, ServiceFile::Access access);
-    void dismiss(const ServiceId &service, const QList<Lifetime> &only = {}); ///< see HealthMonitor
-    void expect(const ServiceId &service, const Expectation &expectation);
-    /// Writes what these two have changed now. The result is an error in sentences, or empty.
+    /// Sets the expectation; without one, dismisses. See HealthMonitor. It is journalled.
+    void answer(const QList<ServiceId> &services,
+                const std::optional<Expectation> &expectation = {},
+                const QList<Lifetime> &only = {});
+    void dismiss(const ServiceId &service) { answer({service}); }
+    void expect(const ServiceId &service, const Expectation &expected)
+    {
+        answer({service}, expected);
+    }
+    bool canUndoAnswer() const { return !m_answers.empty(); }
+    void undoAnswer();                       ///< takes back the last answer()
+    void setDevelopment(bool isDevelopment); ///< see HealthMonitor
+    void forget(const ServiceId &service);   ///< dismisses it without a trace
+    /// Forgets all dismissals of a service, also those of other programs.
+    void undismiss(const ServiceId &service);
+    /// Writes what the answers have changed now. The result is an error in sentences, or empty.
     QFuture<QString> saveServices();
     /// Applies the file, and reads it again when it changes. Its faults are among errors().
     void setExpectations(const ExpectationsFile &file);
@@ -92,7 +104,7 @@ public:
     bool isSilent() const { return m_isSilent; } ///< whether it had a value when it last ticked
 
     /// How the instance went last; no value: it has not gone, or too long ago.
-    std::optional<Change::Kind> howItWent(const InstanceId &id) const;
+    std::optional<Change::Kind> howItWent(const Instance &instance) const;
     /// If nothing is registered here: sentences that say where else something is.
     const QString &elsewhere() const { return m_elsewhere; }
 
@@ -100,7 +112,6 @@ public:
     History &history() const { return *m_history; }
     LiveCluster &live() const { return *m_live; } ///< in another thread
     JournalModel &journal() { return m_journalModel; }
-    const Presence &presence() const { return m_presence; }
 
     /// Those of registry(), each of whose services names its layout, root and store.
     QList<Registration> registrations() const;
@@ -162,6 +173,7 @@ Q_SIGNALS:
     void freshnessChanged();            ///< or the registries, isComplete() or errors()
     void silenceChanged(bool isSilent); ///< see isSilent()
     void registrationsChanged();
+    void answered(bool isUndone);
     void nodesChanged();
     void nodeSeen(const EtcdRegistry::Node &node); ///< for each node, when one has changed
 
@@ -183,12 +195,10 @@ private:
     void lookElsewhere();
     void setWaiting(int changes);
     void updateRegistrations();
-    void remember(const QList<Change> &changes);
 
     Registry m_registry;
     WriteGuard m_writeGuard{connection().readOnly};
     JournalModel m_journalModel;
-    Presence m_presence;
     QThread m_thread;
     QThread m_journalThread; ///< the journal's own, as it waits for the disk
     LiveCluster *m_live;     ///< in m_thread, as is m_keeper
@@ -202,6 +212,8 @@ private:
     Stored m_stored = Stored::Unused;
     bool m_isIdentifying = false; ///< it stays set when that has succeeded
     QString m_storeError;
+    /// The records before each answer, which only m_thread reads and writes.
+    std::vector<std::shared_ptr<ServiceRecords>> m_answers;
     ExpectationsFile m_expectations;
     std::optional<QList<RegistryId>> m_expectedIn; ///< the readable registries when it was applied
     bool m_awaitsExpectations = false;
@@ -209,7 +221,6 @@ private:
 
     RowsUpdatePtr m_update = std::make_shared<const RowsUpdate>();
     LiveStatus m_status;
-    QHash<InstanceId, Change::Kind> m_gone; ///< how keys went last; some may be back
     Stored m_past = Stored::Waiting;
     Stored m_pastRegistries = Stored::Waiting;
     int m_pastReads = 0;

@@ -5,6 +5,7 @@
 #include "model/health/rowkeeper.h"
 #include "model/history/history.h"
 #include "model/history/pastdetection.h"
+#include "model/journal/journal.h"
 #include "registryaccess.h"
 
 namespace EtcdRegistry {
@@ -35,14 +36,53 @@ void Session::restore(ServiceRecords records)
     });
 }
 
-void Session::dismiss(const ServiceId &service, const QList<Lifetime> &only)
+void Session::answer(const QList<ServiceId> &services,
+                     const std::optional<Expectation> &expectation, const QList<Lifetime> &only)
 {
-    QMetaObject::invokeMethod(m_keeper, [=, this] { m_keeper->dismiss(service, only); });
+    using enum JournalEntry::What;
+    if (services.isEmpty())
+        return;
+    const auto before = m_answers.emplace_back(std::make_shared<ServiceRecords>());
+    QMetaObject::invokeMethod(
+        m_keeper, [=, this] { *before = m_keeper->answer(services, expectation, only); });
+    const auto what = !expectation              ? Dismissed
+                      : expectation->isOptional ? MadeOptional
+                                                : MinimumSet;
+    QMetaObject::invokeMethod(m_journal, [=, this] {
+        m_journal->recordAnswer(services, what, expectation.value_or(Expectation()).minimum);
+    });
+    Q_EMIT answered(false);
 }
 
-void Session::expect(const ServiceId &service, const Expectation &expectation)
+void Session::undoAnswer()
 {
-    QMetaObject::invokeMethod(m_keeper, [=, this] { m_keeper->expect(service, expectation); });
+    if (m_answers.empty())
+        return;
+    QMetaObject::invokeMethod(m_keeper, [this, before = m_answers.back()] {
+        m_keeper->undo(*before);
+        QMetaObject::invokeMethod(m_journal, [this, undone = QMap(before->dismissals).keys()] {
+            m_journal->recordAnswer(undone, JournalEntry::What::AnswerUndone);
+        });
+    });
+    m_answers.pop_back();
+    Q_EMIT answered(true);
+}
+
+void Session::forget(const ServiceId &service)
+{
+    QMetaObject::invokeMethod(m_keeper, [=, this] { m_keeper->answer({service}, {}, {}); });
+}
+
+void Session::undismiss(const ServiceId &service)
+{
+    QMetaObject::invokeMethod(m_keeper, [=, this] {
+        m_keeper->undo({.dismissals = {{service, {}}}});
+    });
+}
+
+void Session::setDevelopment(bool isDevelopment)
+{
+    QMetaObject::invokeMethod(m_keeper, [=, this] { m_keeper->setDevelopment(isDevelopment); });
 }
 
 void Session::setExpectations(const ExpectationsFile &file)

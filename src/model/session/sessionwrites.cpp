@@ -5,6 +5,7 @@
 #include "layout/editrules.h"
 #include "model/journal/journal.h"
 #include "model/session/batch.h"
+#include "model/session/ownexits.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
 
@@ -98,6 +99,11 @@ Batch *Session::leave(const QList<Instance> &instances, Consent consent)
     const auto step = [this, instances, consent, remove, deletions](int i) {
         if (i > 0 || !m_writeGuard.check(consent))
             return remove(instances[i]);
+        if (m_serviceFile)
+            QMetaObject::invokeMethod(m_serviceFile, [file = m_serviceFile, instances,
+                                                      now = QDateTime::currentMSecsSinceEpoch()] {
+                std::ignore = addOwnExits(file->folder(), instances, now); // they become questions
+            });
         const QString actionId = newActionId();
         for (const Instance &each : instances) {
             if (!m_ours.contains(each.id()) && writeRefusal(each.registry).isEmpty())

@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: MIT
+#include "model/health/judgement.h"
+
+namespace EtcdRegistry {
+
+namespace {
+
+enum class Outcome : quint8 { Note, Question, Alarm };
+
+struct Evidence
+{
+    const ProcessTrace &trace;
+    const Explanation &explanation;
+
+    bool isReplaced(const Process &each) const { return !each.isOpen() || each.isDismissed; }
+    bool isOurs(const Process &each) const { return each.isOurs; }
+    bool isJob(const Process &each) const { return each.isJobRun; }
+    /// Permanent and drained keys never expire, but an unobserved end of all is still unexplained.
+    bool isClean(const Process &each) const
+    {
+        return each.exit == Exit::Clean && (each.ended.isExact() || trace.running > 0);
+    }
+    bool hasExpired(const Process &each) const
+    {
+        return each.exit == Exit::Expired || explanation.explained.value(each.instance.get());
+    }
+    bool isShared(const Process &each) const
+    {
+        return explanation.explained.contains(each.instance.get());
+    }
+    bool isUsual(const Process &each) const { return each.isUsual; }
+
+    /// The first rule that fits decides.
+    Rule classify(const Process &departure) const
+    {
+        static constexpr std::array rules{
+            std::pair(Rule::Replaced, &Evidence::isReplaced),
+            std::pair(Rule::Ours, &Evidence::isOurs),
+            std::pair(Rule::Job, &Evidence::isJob),
+            std::pair(Rule::Clean, &Evidence::isClean),
+            std::pair(Rule::Expired, &Evidence::hasExpired),
+            std::pair(Rule::Shared, &Evidence::isShared),
+            std::pair(Rule::Usual, &Evidence::isUsual),
+        };
+        for (const auto &[rule, fits] : rules) {
+            if ((this->*fits)(departure))
+                return rule;
+        }
+        return Rule::Unknown;
+    }
+
+    /// What a departure means if it leaves its service without a process.
+    Outcome asLast(const Process &departure, Rule rule) const
+    {
+        if (rule == Rule::Expired
+            || (departure.ended.isExact()
+                && (rule > Rule::Clean || (rule == Rule::Clean && trace.isStanding))))
+            return Outcome::Alarm;
+        return rule >= Rule::Unknown ? Outcome::Question : Outcome::Note;
+    }
+};
+
+void countDeparture(ServiceCounts &service, const Process &departure, Rule rule)
+{
+    service.rule = std::max(service.rule, rule);
+    service.lastDeparture = departure.ended;
+    ++service.departed;
+}
+
+/// For a service that still has a process in traffic.
+Outcome judgeLosses(ServiceCounts &service, const ServiceReview &review, const Evidence &evidence,
+                    HealthClock &clock)
+{
+    bool isAlarming = review.lifeless > 0;
+    for (const Process &each : review.notable) {
+        const Rule rule = evidence.classify(each);
+        if (rule == Rule::Replaced || !clock.isWithin(each.ended.latest, HealthRules::lossLifetime))
+            continue;
+        countDeparture(service, each, rule);
+        if (rule >= Rule::Unknown)
+            service.missing.append(each);
+        isAlarming |= rule == Rule::Expired
+                      && (evidence.isShared(each)
+                          || clock.isWithin(each.ended.latest, HealthRules::smallLossAlarm));
+    }
+    const qsizetype rest =
+        service.inTraffic + service.counts[InstanceState::Drained] + review.lifeless;
+    const auto unobserved = std::ranges::count_if(
+        service.missing, [](const Lifetime &each) { return !each.ended.isExact(); });
+    if (isAlarming
+        || (service.rule == Rule::Expired && service.missing.size() - unobserved >= rest))
+        return Outcome::Alarm;
+    return service.rule == Rule::Shared
+                   || (!service.missing.isEmpty() && service.missing.size() >= rest)
+               ? Outcome::Question
+               : Outcome::Note;
+}
+
+/// For a service without a process in traffic, by the departures that ended it.
+Outcome judgeAbsence(ServiceCounts &service, const ServiceReview &review, const Evidence &evidence)
+{
+    const auto last = std::find_if(review.notable.rbegin(), review.notable.rend(),
+                                   [](const Process &each) { return each.exit != Exit::Running; });
+    if (last == review.notable.rend() || last->isDismissed)
+        return Outcome::Note;
+    const auto isRecent = [&](const Process &each) {
+        return last->ended.latest - each.ended.latest <= inMs(HealthRules::shutdownWindow);
+    };
+    const auto firstLoss = std::ranges::find_if(review.notable, [&](const Process &each) {
+        return each.isOpenLoss() && !each.isJobRun && isRecent(each);
+    });
+    const bool hasCrashed = firstLoss != review.notable.end();
+    if (review.hasKeys && !review.isTextOnly && !hasCrashed)
+        return Outcome::Note;
+    // Those that left cleanly before a crash or the last start were scaled down.
+    const qint64 since = hasCrashed ? firstLoss->ended.revision
+                                    : std::ranges::max(review.notable, {}, [](const Process &each) {
+                                          return each.began.revision;
+                                      }).began.revision;
+    Outcome outcome = Outcome::Note;
+    Outcome storedOutcome = Outcome::Note;
+    QList<Lifetime> stored;
+    for (const Process &each : review.notable) {
+        if (review.wasAbsent && each.isStored && !each.isDismissed && !each.isOurs) {
+            stored.append(each);
+            storedOutcome =
+                std::max(storedOutcome, each.ended.isExact() ? Outcome::Alarm : Outcome::Question);
+        }
+        Rule rule = evidence.classify(each);
+        if (&each == &*last && rule == Rule::Replaced) // by a key that is not in traffic
+            rule = each.exit == Exit::Clean ? Rule::Clean : Rule::Unknown;
+        if (rule == Rule::Replaced
+            || !((isRecent(each) && each.ended.revision >= since)
+                 || (each.isOpenLoss() && !last->isOurs
+                     && (each.isStored || each.exit == Exit::Expired))))
+            continue;
+        countDeparture(service, each, rule);
+        service.missing.append(each);
+        outcome = std::max(outcome, evidence.asLast(each, rule));
+    }
+    if (service.expectation.isOptional) {
+        service.rule = Rule::Optional;
+        return Outcome::Note;
+    }
+    if (outcome == Outcome::Question) // an observed end is stored only with an alarm
+        service.missing.removeIf([](const Lifetime &each) { return each.ended.isExact(); });
+    if (storedOutcome > outcome) { // a short restart is no recovery
+        service.rule = Rule::Stored;
+        service.missing = stored;
+        service.departed = int(stored.size());
+        service.lastDeparture = stored.constLast().ended;
+    }
+    return std::max(outcome, storedOutcome);
+}
+
+} // namespace
+
+bool judgeService(ServiceCounts &service, const ServiceReview &review,
+                  const Explanation &explanation, bool isDevelopment, HealthClock &clock)
+{
+    using enum InstanceState;
+    StateCounts &counts = service.counts;
+    Reasons &reasons = service.reasons;
+    const int minimum = service.expectation.minimum;
+    const bool isUp = review.trace.running > 0;
+    service.inTraffic = review.trace.running + review.testProcesses;
+    service.lacksWeight = review.lacksWeight;
+    service.restarts = review.trace.restarts;
+    if (review.trace.unobservedRestarts >= HealthRules::minRestarts && service.restarts == 0)
+        service.unobservedRestarts = review.trace.unobservedRestarts;
+
+    const Evidence evidence{review.trace, explanation};
+    Outcome outcome = isUp ? judgeLosses(service, review, evidence, clock)
+                           : judgeAbsence(service, review, evidence);
+    const Stamp &last = service.lastDeparture;
+    bool mayRestart = false;
+    if (!isUp && outcome == Outcome::Note) {
+        service.missing.clear();
+        service.isFinished = counts.total() == 0 && minimum == 0
+                             && (service.rule == Rule::Job || service.rule == Rule::Optional)
+                             && clock.isWithin(last.latest, HealthRules::finishedShown);
+    } else if (!isUp) {
+        const bool hasCrashed = std::ranges::any_of(service.missing, [&](const Lifetime &each) {
+            return each.hasFailed()
+                   && last.latest - each.ended.latest <= inMs(HealthRules::shutdownWindow);
+        });
+        mayRestart =
+            !hasCrashed && last.isExact() && clock.isWithin(last.latest, HealthRules::restartGrace);
+        if (!mayRestart) {
+            reasons |= hasCrashed ? Reason::Lost : Reason::Stopped;
+            service.downSince = storedTime(last.latest);
+            service.wentDown = last.isExact() ? std::nullopt : std::optional(last.bounds());
+        }
+    }
+    service.lost = mayRestart ? 0 : int(service.missing.size()) + review.lifeless;
+    service.expected = minimum > 0 ? minimum : service.inTraffic + counts[Drained] + service.lost;
+    if (minimum > 0) // it overrides the rules in both directions
+        outcome = isUp && service.inTraffic >= minimum ? Outcome::Note : Outcome::Alarm;
+
+    const bool needsAddress = !review.isTextOnly || minimum > 0 || !service.missing.isEmpty();
+    reasons.setFlag(Reason::Unusable,
+                    review.lacksWeight
+                        || (needsAddress && service.inTraffic == 0 && counts.total() > 0));
+    reasons.setFlag(Reason::Absent, minimum > 0 && counts.total() == 0 && !reasons && !mayRestart);
+    const bool isDown = reasons.toInt() != 0;
+    if (!isDown && !mayRestart) {
+        reasons.setFlag(Reason::Lost, service.lost > 0 && outcome != Outcome::Note);
+        reasons.setFlag(Reason::BelowMinimum, service.inTraffic < minimum);
+        reasons.setFlag(Reason::NoLeader, review.lacksLeader);
+    }
+    reasons.setFlag(Reason::Restarting, service.restarts > 0 && (isUp || isDown));
+
+    const bool isAboutDepartures =
+        reasons.toInt() != 0
+        && !(reasons & ~Reasons{Reason::Lost, Reason::Stopped, Reason::Restarting});
+    const bool isAlarm = outcome == Outcome::Alarm || reasons.testFlag(Reason::Restarting);
+    service.isDevelopment = isDevelopment && isAboutDepartures && isAlarm && minimum == 0;
+    if (isAboutDepartures && (!isAlarm || service.isDevelopment))
+        counts.questions = 1;
+    else if (reasons.toInt() != 0)
+        (isDown ? counts.downServices : counts.shortServices) = 1;
+    reasons.setFlag(Reason::Late, counts[Late] + counts[Expiring] > 0);
+    reasons.setFlag(Reason::Broken, counts[Broken] > 0);
+    reasons.setFlag(Reason::Unchecked, !reasons && (counts[Unchecked] > 0 || mayRestart));
+
+    const EpochMs changed = service.stats.lastChange.latest;
+    service.isRolloutStalled = service.stats.versions.size() > 1 && changed != 0
+                               && !clock.isWithin(changed, HealthRules::stalledRollout);
+    return counts.total() > 0 || reasons.toInt() != 0 || service.isFinished;
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "base/result.h"
+#include "model/rows/past.h"
+
+namespace EtcdRegistry {
+
+// etcd does not record who deleted a key, so the programs on one machine note the keys that they
+// end in a file in the folder of the services files. These wait for the disk; any thread.
+
+Result<OwnExits> readOwnExits(const QString &folder);
+/// `time`: before the first was deleted. Returns an error in sentences, or nothing.
+[[nodiscard]] QString addOwnExits(const QString &folder, const QList<Instance> &instances,
+                                  EpochMs time);
+
+} // namespace EtcdRegistry

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/health/healthmonitor.h"
+
+namespace EtcdRegistry {
+
+/// Plays a story about a cluster. Each word is a letter and a number.
+///
+/// Instance n joins (j), is joined by us (o), leaves (l), is ended by us (e), expires (x), is gone
+/// (g), moves to a new lease (n), is drained (d), undrained (u) or late (s). 1, 11 and 21 have one
+/// address. Those below 100 belong to service 0, "web"; those below 200 to service 1, and so on.
+///
+/// n seconds pass (t); other programs write n times (r); new instances have version n (v); we watch
+/// or not (w); etcd responds or not (h); our program restarts, with its history or without
+/// (z). The user sets web's minimum (m), dismisses service n (k) or makes web optional (p).
+struct HealthStory
+{
+    explicit HealthStory(const QString &words);
+
+    static ServiceId serviceId(int number = 0);
+    void play(const QString &words);
+    void change(char letter, int n); ///< without an update
+    /// Null: it has neither a row nor a note.
+    const ServiceCounts *verdict(int service = 0) const;
+    QString outcome(int service = 0) const; ///< "degraded: 1 up, was 2"
+
+    HealthMonitor tracker;
+    std::map<int, Row> instances;
+    RowsUpdate update;
+    ServiceRecords file;
+    QList<std::pair<Change, Stamp>> history;
+    qint64 revision = 1;
+    qint64 leases = 0;
+    int version = 0;
+    bool isWatched = true;
+    EpochMs lastWatched = 0;
+    QDateTime now = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
+
+private:
+    void restart(bool withHistory);
+    void assess();
+};
+
+} // namespace EtcdRegistry
