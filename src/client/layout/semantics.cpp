@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "etcd/leaseid.h"
 #include "layout/semantics.h"
+#include "etcd/leaseid.h"
 
 #include "base/jsonpath.h"
 #include "layout/entryreader.h"
