@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/ownkeys.h"
 
+#include "etcd/answer.h"
+#include "etcd/callsv3.h"
 #include "etcd/gatewayjson.h"
 #include "etcd/keyranges.h"
 #include "layout/nativelayout.h"
@@ -11,6 +13,52 @@ namespace EtcdRegistry {
 constexpr qsizetype maxUnusedRanges = 8;
 constexpr qsizetype maxOwnRanges = 48;
 
+/// Those of the keys that have a lease, found by bisection and without reading a value. A key that
+/// cannot be checked counts as permanent.
+static QFuture<QStringList> leasedAmong(CallsV3 &calls, const QStringList &keys)
+{
+    constexpr qsizetype maxCompares = 128; // etcd's default for --max-txn-ops
+    const auto split = [&calls, keys] {
+        const QList halves{leasedAmong(calls, keys.first(keys.size() / 2)),
+                           leasedAmong(calls, keys.sliced(keys.size() / 2))};
+        return whenAll(halves, &calls)
+               | then(&calls, [](const QList<QStringList> &found) { return found[0] + found[1]; });
+    };
+    if (keys.isEmpty() || keys.size() > maxCompares)
+        return keys.isEmpty() ? ready(keys) : split();
+    QList<Message> arePermanent;
+    for (const QString &key : keys)
+        arePermanent += Message{{ApiV3::Compare::key, GatewayJson::bytesOf(key)},
+                                {ApiV3::Compare::target, ApiV3::Compare::byLease},
+                                {ApiV3::Compare::lease, qint64(0)}};
+    HttpRequest request = calls.requestOf(ApiV3::txn, {ApiV3::Txn::compare, arePermanent});
+    request.effect = Effect::Read;
+    request.hasFallback = true;
+    return calls.call(request) | then(&calls, [keys, split](const Result<HttpReply> &reply) {
+               const Result<Answer> answer = Answer::of(reply);
+               if (!answer || answer->integer(ApiV3::Txn::succeeded) != 0)
+                   return ready(QStringList());
+               return keys.size() == 1 ? ready(keys) : split();
+           });
+}
+
+/// From etcd 3.7 on, a survey shows no leases. Returns the keys for which that matters: the newest
+/// in each directory of a well-known program.
+static QStringList keysWithUnknownLease(const QMap<QString, Entry> &keys, const Layout &layout)
+{
+    QMap<QString, QString> byDirectory;
+    for (const Entry &entry : keys) {
+        if (entry.lease != 0)
+            return {};
+        if (programOf(entry.key).isEmpty() || !layout.has(entry.key))
+            continue;
+        if (QString &newest = byDirectory[directoryOf(entry.key)];
+            keys.value(newest).modRevision <= entry.modRevision)
+            newest = entry.key;
+    }
+    return byDirectory.values();
+}
+
 OwnKeys::OwnKeys(Connection &connection, const Layout &layout)
     : m_connection(connection)
     , m_layout(layout)
@@ -20,16 +68,15 @@ OwnKeys::OwnKeys(Connection &connection, const Layout &layout)
 QFuture<Result<void>> OwnKeys::search(const QList<KeyRange> &readable, qint64 revision)
 {
     m_survey = std::make_unique<KeySurvey>(m_connection, readable, revision);
-    const auto sample = [this, revision](const Result<void> &surveyed) {
-        if (!surveyed)
-            return ready(surveyed);
+    const auto sample = [this, revision](const QStringList &leased) {
         // The first key of every directory comes before any second one.
         std::map<qsizetype, QList<Entry>> byRank;
         QHash<QString, qsizetype> ranks;
         for (const Entry &entry : overview().keys) {
             // A well-known program's permanent values may be secrets.
             if (m_layout.has(entry.key) && !NativeLayout::isInstanceKey(entry.key)
-                && (entry.lease != 0 || programOf(entry.key).isEmpty()))
+                && (entry.lease != 0 || programOf(entry.key).isEmpty()
+                    || leased.contains(entry.key)))
                 byRank[ranks[directoryOf(entry.key)]++] += entry;
         }
         QList<Entry> candidates;
@@ -61,7 +108,13 @@ QFuture<Result<void>> OwnKeys::search(const QList<KeyRange> &readable, qint64 re
         }
         return sampled;
     };
-    return m_survey->run() | then(this, sample) | then(this, note);
+    const auto read = [this, sample](const Result<void> &surveyed) {
+        if (!surveyed)
+            return ready(surveyed);
+        return leasedAmong(*m_connection.calls(), keysWithUnknownLease(overview().keys, m_layout))
+               | then(this, sample);
+    };
+    return m_survey->run() | then(this, read) | then(this, note);
 }
 
 bool OwnKeys::isOwn(const QString &key) const
