@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/nodechecks.h"
 
+#include "cluster/memberrows.h"
 #include "cluster/nodelimits.h"
 #include "doctor/addressfaults.h"
 
@@ -166,6 +167,17 @@ Findings divergedMembers(const Observations &seen)
 {
     Findings found;
     for (const Node &node : seen.nodes) {
+        if (const Node *rival = rivalOf(node, seen.nodes))
+            return {Finding{
+                .check = Check::Membership,
+                .severity = Severity::Error,
+                .what = NodeChecksText::tr("The cluster is split: this node and %1 have different "
+                                           "leaders, so their clients see different data.")
+                            .arg(rival->endpoint.toString()),
+                .where = node.endpoint.toString(),
+                .advice = NodeChecksText::tr(
+                    "Look for a member that was started with --force-new-cluster or restored "
+                    "alone. Stop the side with the wrong data, and add its members again.")}};
         const auto other = std::ranges::find_if(
             seen.nodes, [&](const Node &each) { return lacksRevisionsOf(node, each); });
         if (other == seen.nodes.end())

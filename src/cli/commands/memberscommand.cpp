@@ -6,6 +6,7 @@
 #include "base/plaintext.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
+#include "cluster/memberrows.h"
 #include "model/base/translation.h"
 
 #include <algorithm>
@@ -36,6 +37,8 @@ QString status(const Node &node, const QList<Node> &all)
         told += node.lastError->reason();
     if (const QString condition = conditionOf(node); !condition.isEmpty())
         told += condition;
+    if (const Node *rival = rivalOf(node, all))
+        told += MembersCommand::tr("split: %1 has another leader").arg(rival->endpoint.toString());
     if (lacksV2(node, all))
         told += MembersCommand::tr("v2 API disabled");
     return told.isEmpty() ? u"ok"_s : told.join("; "_L1);

@@ -122,4 +122,22 @@ QList<Node> memberRows(QList<Node> nodes, const QList<Member> &members, const QL
     return nodes;
 }
 
+const Node *rivalOf(const Node &node, const QList<Node> &all)
+{
+    // A follower may not have heard of an election yet, so it counts only if it is not a member.
+    const auto leaderOf = [](const Node &each) {
+        const bool counts = each.leaderId == each.id || each.kind == Node::Kind::Foreign;
+        return !each.reachable ? QString()
+               : each.leader   ? each.id
+               : counts        ? each.leaderId
+                               : QString();
+    };
+    const auto rival = std::ranges::find_if(all, [&](const Node &other) {
+        return other.clusterId == node.clusterId && !leaderOf(other).isEmpty()
+               && leaderOf(other) != leaderOf(node);
+    });
+    return node.clusterId == 0 || leaderOf(node).isEmpty() || rival == all.end() ? nullptr
+                                                                                 : &*rival;
+}
+
 } // namespace EtcdRegistry

@@ -14,4 +14,8 @@ namespace EtcdRegistry {
 QList<Node> memberRows(QList<Node> nodes, const QList<Member> &members, const QList<QUrl> &pool,
                        bool isPortForward);
 
+/// Another of `all` that has the cluster ID of `node` but a leader of its own, as after
+/// --force-new-cluster. Null: there is none.
+const Node *rivalOf(const Node &node, const QList<Node> &all);
+
 } // namespace EtcdRegistry

@@ -181,6 +181,12 @@ void Nodes::askNode(const QUrl &endpoint, bool asksFormerLeader)
             if (answer.appliedIndex > 0 && answer.kind == Node::Kind::Etcd)
                 answer.raftLag = std::max({committed, answer.committedIndex, answer.appliedIndex})
                                  - answer.appliedIndex;
+            // A deposed leader may hang, and its last response must not make it a rival.
+            for (Node &former : m_nodes) {
+                if (&former != &asked && former.id == asked.leaderId
+                    && former.id != answer.leaderId)
+                    former.leaderId.clear();
+            }
             const NodeLimits limits = asked.limits;
             asked = answer;
             asked.limits = limits;
