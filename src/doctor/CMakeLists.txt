@@ -11,5 +11,6 @@ etcd_registry_library(doctor
         healthfindings.cpp healthfindings.h
         nodechecks.cpp nodechecks.h
         registrychecks.cpp registrychecks.h
+        takenkeys.cpp takenkeys.h
         watchtrial.cpp watchtrial.h
 )

@@ -5,6 +5,7 @@
 #include "base/json.h"
 #include "cluster/nodelimits.h"
 #include "doctor/registrychecks.h"
+#include "doctor/takenkeys.h"
 #include "doctor/watchtrial.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
@@ -133,6 +134,10 @@ void Doctor::take(const Result<Listing> &listing)
     m_seen.misshapen = misshapenKeys(registry, listing->entries);
     if (!listing->noLeader)
         countKeylessLeases(listing->entries);
+    if (m_leases)
+        question(
+            findTakenKeys(*m_leases, layoutOf(registry).ownOf(listing->entries)),
+            [this](const QStringList &keys) { (m_seen.contested += keys).removeDuplicates(); });
     if (listing->entries.isEmpty())
         findOtherNamespaces();
     if (m_connection.cluster().api == Api::V2)
