@@ -18,6 +18,10 @@ static QString serviceAdvice(const ServiceCounts &service)
 {
     if (service.lacksWeight)
         return HealthFindingsText::tr("Set a weight above 0.");
+    if (service.reasons.testFlag(Reason::Failed))
+        return HealthFindingsText::tr("Check the logs of the instances that report a failure.");
+    if (service.reasons.testFlag(Reason::Busy))
+        return HealthFindingsText::tr("Reduce the load, or start more instances.");
     if (service.reasons.testFlag(Reason::Unusable))
         return HealthFindingsText::tr("Check that its processes run, are not drained, and register "
                                       "a valid document and address.");
@@ -39,13 +43,14 @@ std::optional<Finding> serviceFinding(const ServiceCounts &service)
 {
     const bool isDown = releasedStateOf(service) == ServiceState::Down;
     if (!isDown
-        && !service.reasons.testAnyFlags({Reason::Lost, Reason::BelowMinimum, Reason::NoLeader}))
+        && !service.reasons.testAnyFlags(
+            {Reason::Lost, Reason::BelowMinimum, Reason::NoLeader, Reason::Failed, Reason::Busy}))
         return std::nullopt;
     ServiceCounts shortage = service;
     shortage.reasons.setFlag(Reason::Restarting, false); // that is a finding of its own
     const QString had = instancesText(service.lost);
     const QString what =
-        isQuestion(service)
+        isQuestion(service) || service.reasons.testFlag(Reason::Failed)
             ? QString(withFullStop(shortageText(shortage)) + u' ' + evidenceText(service))
         : service.wentDown ? HealthFindingsText::tr("Went down %1. It had %2.")
                                  .arg(service.wentDown->text(dateTimeText), had)

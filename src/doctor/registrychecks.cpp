@@ -5,6 +5,7 @@
 #include "layout/layouts.h"
 #include "layout/lockkeys.h"
 #include "layout/semantics.h"
+#include "layout/usability.h"
 #include "layout/valuerules.h"
 
 #include <QCoreApplication>
@@ -116,8 +117,16 @@ Findings brokenDocuments(const PackedInstances &registry)
                                         "cannot be deregistered or exported by that name."),
          .advice = RegistryChecksText::tr("Delete the key with etcdctl.")},
         isGarbled);
+    const Findings ignored =
+        onePerPlace(registry,
+                    {.check = Check::Document,
+                     .severity = Severity::Warning,
+                     .what = RegistryChecksText::tr(
+                         "The key starts with a slash, so the framework does not see it."),
+                     .advice = RegistryChecksText::tr("Write the key without the leading slash.")},
+                    hasIgnoredKey);
     const QString consequence = u' ' + brokenConsequence(registry.first()->registry);
-    return unreadable
+    return unreadable + ignored
            + having(Problem::NotAnObject, Severity::Error,
                     RegistryChecksText::tr("The value is not a JSON object.") + consequence,
                     RegistryChecksText::tr(
@@ -297,6 +306,7 @@ Findings AddressCheck::run(const PackedInstances &registry, const ConnectionStri
     QMap<Host, PackedInstances> hosts;
     std::vector<std::pair<size_t, const PackedInstancePtr *>> processes;
     QMap<Form, PackedInstances> malformed;
+    PackedInstances partlyUsable;
     const auto before = std::exchange(m_cache, {});
     m_cache.reserve(before.size());
     for (const PackedInstancePtr &instance : registry) {
@@ -314,6 +324,9 @@ Findings AddressCheck::run(const PackedInstances &registry, const ConnectionStri
             continue; // a TXT record
         if (faults.form != Form::Valid)
             malformed[faults.form] += instance;
+        else if (layout && instance->problem == Instance::Problem::None && !instance->isDrained
+                 && hasUnusableEndpoint(*instance))
+            partlyUsable += instance;
     }
 
     constexpr int keysAfterRestart = 2; // the former key stays until its TTL ends
@@ -360,6 +373,10 @@ Findings AddressCheck::run(const PackedInstances &registry, const ConnectionStri
         RegistryChecksText::tr(
             "The address has no host, or has port 0, so clients cannot connect to it."),
         useReachable);
+    add(partlyUsable,
+        RegistryChecksText::tr("One of the endpoints has a wildcard host, no host or port 0, so "
+                               "clients cannot connect to it."),
+        useReachable);
     add(repeated,
         RegistryChecksText::tr("The same address is registered under three or more keys."),
         RegistryChecksText::tr("Check whether a process keeps registering again, or several "
@@ -405,10 +422,10 @@ Findings contestedKeys(const QStringList &keys)
             .check = Check::Owner,
             .severity = Severity::Error,
             .what = RegistryChecksText::tr(
-                "Write conflict: two clients keep overwriting this key with different documents."),
+                "Write conflict: two running clients register this key, so one hides the other."),
             .where = key,
-            .advice =
-                RegistryChecksText::tr("Register one of them with a different port or name.")};
+            .advice = RegistryChecksText::tr(
+                "Register one of them with a different instance ID, port or name.")};
     }
     return findings;
 }

@@ -41,7 +41,7 @@ private:
 /// Directories of v2 that expire. `ttls`: the seconds left of each.
 Findings mortalDirectories(const QMap<QString, int> &ttls);
 
-/// Keys whose values two owners write in turns.
+/// Keys whose values two owners write in turns, or see findTakenKeys().
 Findings contestedKeys(const QStringList &keys);
 
 // These describe what the caller has found by watching.

@@ -26,6 +26,7 @@ etcd_registry_tests(integration
         demosession
         doctor
         failover
+        frameworks
         gopeer
         holding
         holdingfaults

@@ -24,6 +24,7 @@ private Q_SLOTS:
     void initTestCase();
     void inV3();
     void inV2();
+    void replicasThatCannotStart();
 
 private:
     struct Member
@@ -43,6 +44,7 @@ private:
     Member startMember(const QString &store, const QString &name) const;
     void examine(const QString &store); ///< Patroni's name of the API
 
+    QString m_scope = u"shopdb"_s;
     QString m_tree;     ///< above usr/
     QString m_postgres; ///< the folder of its programs
 };
@@ -65,7 +67,7 @@ TestPatroniPeer::Member TestPatroniPeer::startMember(const QString &store,
 {
     Member member;
     const QString configuration =
-        u"scope: shopdb\n"
+        u"scope: %8\n"
         "name: %1\n"
         "log: {level: WARNING}\n"
         "%2: {host: '%3'}\n"
@@ -81,7 +83,7 @@ TestPatroniPeer::Member TestPatroniPeer::startMember(const QString &store,
         "  authentication: {superuser: {username: postgres}, replication: {username: copy}}\n"
         "  parameters: {unix_socket_directories: ., fsync: 'off'}\n"_s.arg(
             name, store, etcdAddress(), QString::number(member.apiPort),
-            QString::number(member.port), m_folder.filePath(store + name), m_postgres);
+            QString::number(member.port), m_folder.filePath(store + name), m_postgres, m_scope);
     member.patroni =
         program({m_tree + u"/usr/bin/patroni"_s, save(name + u".yml"_s, configuration)});
     member.patroni->setProcessChannelMode(QProcess::ForwardedChannels);
@@ -120,6 +122,33 @@ void TestPatroniPeer::inV2()
         QSKIP("This etcd has no v2 API");
     QTRY_COMPARE(output(u"--layout patroni list"_s), QString()); // the former members expire
     examine(u"etcd"_s);
+}
+
+void TestPatroniPeer::replicasThatCannotStart()
+{
+    m_scope = u"faultydb"_s;
+    const QString store = u"etcd3"_s;
+    const Member primary = startMember(store, u"a"_s);
+    QTRY_COMPARE(primary.ask({"GET", "/primary"}).status, 200);
+    const std::array replicas{startMember(store, u"b"_s), startMember(store, u"c"_s)};
+    QTRY_COMPARE(lookedUp(u"patroni"_s, m_scope).size(), 3);
+    for (const QString &name : {u"b"_s, u"c"_s}) {
+        QVERIFY(!save(store + name + u"/postgresql.auto.conf"_s,
+                      u"shared_preload_libraries = 'missing'\n"_s)
+                     .isEmpty());
+        QCOMPARE(program({m_postgres + u"/pg_ctl"_s, u"stop"_s, u"-mimmediate"_s, u"-D"_s,
+                          m_folder.filePath(store + name)})
+                     ->run()
+                     .status(),
+                 0);
+    }
+    const QString quote = u"1 of 3 up (state is start failed)"_s;
+    QString text;
+    QTRY_VERIFY2(
+        (text = output(u"--layout patroni status faultydb"_s)).contains(quote + u", 2 failed"_s),
+        qPrintable(text));
+    QVERIFY2(text.contains(u"degraded"_s), qPrintable(text));
+    QTRY_VERIFY2((text = output(u"--layout patroni doctor"_s)).contains(quote), qPrintable(text));
 }
 
 void TestPatroniPeer::examine(const QString &store)

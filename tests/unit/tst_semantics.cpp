@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/candidates.h"
 #include "etcd/leaseid.h"
+#include "layout/describedlayout.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/usability.h"
 #include "live/livetable.h"
 #include "model/join/joinlike.h"
 #include "model/join/joinplan.h"
+#include "model/rows/instancestate.h"
+#include "model/rows/past.h"
 #include "testmain.h"
 
 #include <QTest>
@@ -26,6 +29,8 @@ private Q_SLOTS:
     void ownershipRecords();
     void fieldsAndEndpoints();
     void noise();
+    void minimalLayouts();
+    void exitsAfterSelfReports();
     void locksAreNotServices();
     void followsSiblingKeys();
     void nestsTypedFields();
@@ -60,6 +65,44 @@ static JoinPlan planned(const QString &layout, const QString &fields)
     return JoinPlan::make(
         {.name = u"web"_s, .hostname = u"h"_s, .port = u"80"_s, .ttl = u"10"_s, .document = fields},
         {.layout = layout});
+}
+
+void TestSemantics::minimalLayouts()
+{
+    const auto hostOf = [](const QByteArray &pattern, const QString &key, const QByteArray &value) {
+        const auto about = LayoutDescription::parse(R"({"name":"x","root":"/x","key":"{service}/)"
+                                                    + pattern + "\"}");
+        const Instance instance =
+            DescribedLayout(*about, about->root)
+                .decode({.key = "/x/web/"_L1 + key, .value = value}, Api::V3, {});
+        return instance.problem == Instance::Problem::None ? instance.host : u"broken"_s;
+    };
+    for (const char *value : {"", "up", "h:80", "{}"})
+        QCOMPARE(hostOf("{address}", u"h:80"_s, value), u"h:80"_s);
+    QCOMPARE(hostOf("{host}/{port}", u"h/80"_s, ""), u"h:80"_s);
+    for (const char *value :
+         {"h:80", "http://h:80/", R"({"Addr":"h:80","port":80})", R"({"ip":"h","port":80})"})
+        QCOMPARE(hostOf("{instance}", u"1"_s, value), u"h:80"_s);
+    QCOMPARE(hostOf("{instance}", u"1"_s, "up"), QString());
+    QCOMPARE(LayoutDescription::parse(R"({"name":"x","key":"{service}"})")->title, u"x"_s);
+}
+
+void TestSemantics::exitsAfterSelfReports()
+{
+    using namespace std::chrono_literals;
+    const auto now = BootClock::now();
+    for (const QByteArray &state : {"stopped"_ba, "start failed"_ba, "starting"_ba}) {
+        Instance member = patroni(R"("state":")" + state + '"');
+        member.hasTtl = true;
+        member.ttl = 30s;
+        member.expires = now + 1s;
+        PackedLiveInstance live;
+        live.instance = PackedInstancePtr(member);
+        const bool isClean = state == "stopped";
+        QCOMPARE(stateWord(stateOf(live, now, now)), isClean ? u"drained"_s : u"expiring"_s);
+        QCOMPARE(exitOf(Change::Kind::Expired, *live.instance),
+                 isClean ? Exit::Clean : Exit::Expired);
+    }
 }
 
 void TestSemantics::outOfTraffic()

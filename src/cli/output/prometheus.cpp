@@ -49,25 +49,6 @@ QByteArray labelsText(const Labels &labels)
     return pairs.join(',');
 }
 
-/// An HTTP endpoint if there is one, as Prometheus can scrape no other. Empty: it has no address.
-QUrl scrapeUrl(const Instance &instance)
-{
-    QUrl first;
-    for (const QStringList all = endpointsOf(instance) << instance.host;
-         const QString &each : all) {
-        QUrl url(each.contains("://"_L1) ? each : "//"_L1 + each);
-        if (!url.isValid() || url.host().isEmpty() || isWildcardHost(url.host()) || url.port() == 0)
-            continue;
-        if (url.scheme() == "http"_L1 || url.scheme() == "https"_L1) {
-            url.setPort(url.port(url.scheme() == "http"_L1 ? 80 : 443));
-            return url;
-        }
-        if (first.isEmpty())
-            first = url;
-    }
-    return first;
-}
-
 /// One invalid name would make Prometheus reject the whole list.
 void addFieldLabels(Labels &labels, const Instance &instance)
 {
@@ -153,8 +134,10 @@ QByteArray prometheusTargets(const Rows &rows, const Options &options)
     std::map<std::pair<ServiceId, QString>, std::pair<qint64, QByteArray>> groups;
     for (const Row &row : rows) {
         const Instance instance = *row.instance;
-        const QUrl url = isServing(*row.instance) && isSelected(instance, options)
-                             ? scrapeUrl(instance)
+        const bool isUp =
+            isServing(*row.instance) || selfReportOf(*row.instance) == SelfReport::Busy;
+        const QUrl url = isUp && isSelected(instance, options)
+                             ? endpointFor(instance, EndpointKind::Http)
                              : QUrl();
         if (url.isEmpty())
             continue;
@@ -170,6 +153,8 @@ QByteArray prometheusTargets(const Rows &rows, const Options &options)
         Json::Fields fields;
         for (const auto &[name, value] : labels.asKeyValueRange())
             fields.append({"__meta_etcd_registry_"_L1 + name, Json::quoted(value)});
+        if (url.scheme() == "https"_L1) // otherwise the job's own scheme applies
+            fields.append({u"__scheme__"_s, Json::quoted(url.scheme())});
         auto &group = groups[{ServiceId::of(instance), address}];
         if (instance.createRevision >= group.first)
             group = {instance.createRevision, Json::object({{u"targets"_s, jsonStrings({address})},

@@ -5,6 +5,7 @@
 #include "cli/options/selection.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
+#include "layout/usability.h"
 #include "model/base/translation.h"
 #include "model/rows/registrytitles.h"
 
@@ -81,8 +82,9 @@ std::vector<ServiceStatus> serviceStatuses(const Session &session, const Options
             status.state = std::max(status.state, ServiceState::Unknown);
             status.service.reasons |= Reason::Stale;
         }
-        status.drained = int(
-            std::count_if(first, row, [](const Row &each) { return each.instance->isDrained; }));
+        status.drained = int(std::count_if(first, row, [](const Row &each) {
+            return each.instance->isDrained && selfReportOf(*each.instance) != SelfReport::Failed;
+        }));
         status.versions = service.stats.versions;
         status.versions.remove({});
     }

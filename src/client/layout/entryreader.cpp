@@ -101,6 +101,21 @@ QByteArray joinedObjects(const QByteArray &first, const QByteArray &second)
     return a && b ? Json::object(*a + *b) : first;
 }
 
+/// For a minimal layout: the value itself, or fields with the usual names. Empty: none fits.
+QString guessedAddress(const QByteArray &value, bool isText)
+{
+    static const QRegularExpression address(uR"(^(\w+://\S+|([\w.-]+|\[\S+\]):\d{1,5})$)"_s);
+    const auto field = [&](QStringView name) {
+        return Json::text(Json::valueAt(value, name, Qt::CaseInsensitive));
+    };
+    if (isText)
+        return address.match(QString::fromUtf8(value)).captured();
+    QStringList candidates;
+    for (const char16_t *name : {u"url", u"address", u"addr", u"endpoint", u"host", u"ip"})
+        candidates << field(name) << Layout::addressOf(field(name), field(u"port"));
+    return candidates.value(candidates.indexOf(address));
+}
+
 QStringView keyBelowRoot(const LayoutDescription &about, const Instance &instance)
 {
     const auto withoutSlash = [](QStringView text) {
@@ -124,7 +139,8 @@ EntryReader::EntryReader(const LayoutDescription &about, QStringView key, const 
     , m_found(about.fields.size())
     , m_hasKeyShape(about.key.match(key, m_parts))
     , m_isText(about.value != LayoutDescription::Value::Json
-               || (about.mayLackValue && isNull(value)))
+               || (about.mayLackValue && isNull(value))
+               || (about.isMinimal && !value.trimmed().startsWith('{')))
 {
     std::ranges::fill(m_found, QByteArrayView()); // which Qt leaves as the memory was
     if (!m_hasKeyShape)
@@ -275,6 +291,8 @@ void EntryReader::describeAddress(Instance &instance) const
         instance.host = Layout::addressOf(instance.host, port);
     if (const auto comma = instance.host.indexOf(u','); comma > 0) // the first of several
         instance.host.truncate(comma);
+    if (m_about.isMinimal && instance.url.isEmpty() && instance.host.isEmpty())
+        instance.url = guessedAddress(m_value, m_isText);
     const auto scheme = instance.url.indexOf("://"_L1);
     if (instance.host.isEmpty() && scheme > 0)
         instance.host =

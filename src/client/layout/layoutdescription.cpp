@@ -43,8 +43,12 @@ public:
             take(each.key(), *each);
         if (m_result.name.isEmpty() || m_result.key.indexOf(u"service") < 0)
             fail(m_text, tr("name and key are required"));
-        m_result.needsAddress &= fields.contains(u"url"_s) || fields.contains(u"address"_s)
-                                 || fields.contains(u"host"_s);
+        if (m_result.title.isEmpty())
+            m_result.title = m_result.name;
+        if (!fields.contains(u"url"_s) && !fields.contains(u"address"_s)
+            && !fields.contains(u"host"_s))
+            setDefaultAddress(fields.contains(u"value"_s));
+        m_result.drained += m_result.failed + m_result.busy + m_result.stopped;
         const bool isObject = m_result.written.startsWith('{');
         if (!m_result.written.isEmpty()
             && (m_result.value == Value::Json ? !isObject : !m_result.written.startsWith('"')))
@@ -65,6 +69,23 @@ private:
             return;
         const auto place = Json::position(m_text, at.data() - m_text.data());
         m_error = tr("line %1, column %2: %3").arg(place.line).arg(place.column).arg(why);
+    }
+
+    void setDefaultAddress(bool hasValueFormat)
+    {
+        LayoutDescription &to = m_result;
+        to.needsAddress = false; // a guess must not raise an alarm
+        to.isMinimal =
+            !hasValueFormat && to.fields.isEmpty() && to.written.isEmpty() && !to.root.isEmpty();
+        to.mayLackValue |= to.isMinimal;
+        to.url.part = to.key.indexOf(u"url");
+        to.address.part = to.key.indexOf(u"address");
+        if (to.url.part >= 0 || to.address.part >= 0)
+            return;
+        to.port.part = to.key.indexOf(u"port");
+        if (to.port.part >= 0)
+            to.host.part = to.key.indexOf(u"host");
+        to.url.isValue = to.value == Value::Text && to.host.part < 0;
     }
 
     void take(const QString &name, QByteArrayView value)
@@ -156,6 +177,20 @@ private:
             readKeyFields(value);
         else if (name == "drained"_L1)
             forEachItem(value, [&](QByteArrayView each) { to.drained += ruleIn(each); });
+        else if (name == "failed"_L1)
+            forEachItem(value, [&](QByteArrayView each) { to.failed += ruleIn(each); });
+        else if (name == "busy"_L1)
+            forEachItem(value, [&](QByteArrayView each) { to.busy += ruleIn(each); });
+        else if (name == "stopped"_L1)
+            forEachItem(value, [&](QByteArrayView each) { to.stopped += ruleIn(each); });
+        else if (name == "maxLag"_L1)
+            forEach(value, [&](auto at, const QString &, auto limit) {
+                to.maxLag.insert(pathIn(at), positiveInteger(limit));
+            });
+        else if (name == "http"_L1)
+            readSource(value, to.http);
+        else if (name == "leadingSlash"_L1)
+            to.allowsLeadingSlash = boolean(value);
         else if (name == "keepsLease"_L1)
             to.keepsLease = boolean(value);
         else if (name == "reregisters"_L1)
@@ -217,12 +252,12 @@ private:
         return pointer;
     }
 
+    QString pathIn(QByteArrayView value) { return pointerIn(value).mid(1).replace(u'/', u'.'); }
+
     QStringList pathsIn(QByteArrayView list)
     {
         QStringList paths;
-        forEachItem(list, [&](QByteArrayView each) {
-            paths += pointerIn(each).mid(1).replace(u'/', u'.');
-        });
+        forEachItem(list, [&](QByteArrayView each) { paths += pathIn(each); });
         return paths;
     }
 
@@ -285,7 +320,7 @@ private:
         LayoutDescription::Control control;
         forEach(object, [&](QByteArrayView at, const QString &name, QByteArrayView value) {
             if (name == "field"_L1)
-                control.path = pointerIn(value).mid(1).replace(u'/', u'.');
+                control.path = pathIn(value);
             else if (name == "note"_L1)
                 control.note = Json::text(value);
             else if (name == "zero"_L1 && !isDrain)

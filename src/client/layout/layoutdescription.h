@@ -4,6 +4,7 @@
 #include "base/api.h"
 #include "layout/keypattern.h"
 
+#include <QMap>
 #include <QRegularExpression>
 
 #include <chrono>
@@ -96,7 +97,7 @@ struct LayoutDescription
     QString title;            ///< of the framework
     std::optional<Api> api;   ///< unset: either store, v3 unless the connection says v2
     QString root;             ///< where its keys usually are; empty: anywhere
-    QStringList formerRoots;  ///< where other versions have them
+    QStringList formerRoots;  ///< where other versions or common set-ups have them
     bool isRootFixed = false; ///< the framework can't have them elsewhere
     KeyPattern key;
     Value value = Value::Json;
@@ -109,10 +110,13 @@ struct LayoutDescription
     Source port;
     Source protocol;
     Source endpoints; ///< all addresses, where an instance can have several
+    Source http;      ///< the URL or port of an HTTP endpoint beside those
     QString defaultProtocol;
 
     bool isBuiltIn = false;
     bool isKeyAnyCase = false; ///< the fixed text of `key` matches in any letter case
+    bool isMinimal = false;    ///< the file says nothing about values, so any value is accepted
+    bool allowsLeadingSlash = true; ///< clients see v3 keys that start with one
     bool allowsIpv6 = true;
     bool mayBePermanent = false;
     bool needsScalars = false;       ///< an array or object in any field crashes clients
@@ -125,7 +129,11 @@ struct LayoutDescription
     std::optional<Dns> dns;
     QStringList siblings; ///< keys beside an instance's that count as its fields
     QList<std::pair<QString, Source>> keyFields; ///< parts of the key that count as fields
-    QList<Rule> drained;
+    QList<Rule> drained;                         ///< includes the next three; see SelfReport
+    QList<Rule> failed;
+    QList<Rule> busy;
+    QList<Rule> stopped;
+    QMap<QString, qint64> maxLag;       ///< behind the leader, by dotted path
     QList<Rule> warnings;               ///< about a value that would surprise clients
     QList<Rule> refusals;               ///< values that are never written
     std::optional<QStringList> columns; ///< dotted paths

@@ -2,6 +2,7 @@
 #include "layout/servicenames.h"
 
 #include "layout/layouts.h"
+#include "layout/usability.h"
 
 #include <QCoreApplication>
 #include <QUrl>
@@ -98,7 +99,8 @@ QList<Instance> lookupCandidates(QList<Instance> listed, const QString &name)
         listed.removeIf([](const Instance &each) { return each.url.isEmpty(); }); // TXT records
     }
     listed.removeIf([](const Instance &each) {
-        return each.isDrained || each.problem == Instance::Problem::NotAnObject
+        return each.isDrained || lacksSignOfLife(each)
+               || each.problem == Instance::Problem::NotAnObject
                || each.problem == Instance::Problem::Unfit;
     });
     if (about)

@@ -2,6 +2,8 @@
 #include "layout/usability.h"
 
 #include "base/jsonpath.h"
+#include "layout/entryreader.h"
+#include "layout/layout.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 
@@ -51,6 +53,79 @@ bool hasUsableAddress(const Instance &instance)
 bool hasUsableAddress(const PackedInstance &instance)
 {
     return isDialable(instance.url()) || hasUsableAddress(Instance(instance));
+}
+
+bool hasUnusableEndpoint(const PackedInstance &instance)
+{
+    const LayoutDescription *about = descriptionOf(instance.registry);
+    if (!hasUsableAddress(instance))
+        return true;
+    if (!about || !about->needsAddress || (about->endpoints.field < 0 && about->endpoints.part < 0))
+        return false;
+    // Few instances have any of these, which spares decoding the rest of a large registry.
+    static constexpr std::array signs{"0.0.0.0", "::", ":0", "/:", ",:"};
+    const QByteArray text =
+        about->endpoints.part < 0 ? instance.document() : instance.key().toUtf8();
+    return std::ranges::any_of(signs, [&](const char *sign) { return text.contains(sign); })
+           && !std::ranges::all_of(endpointsOf(instance), isDialable);
+}
+
+bool hasIgnoredKey(const PackedInstance &instance)
+{
+    const LayoutDescription *about = descriptionOf(instance.registry);
+    return about && !about->allowsLeadingSlash && instance.key().startsWith(u'/');
+}
+
+QUrl endpointFor(const Instance &instance, EndpointKind kind)
+{
+    QStringList all = endpointsOf(instance) << instance.host;
+    if (const LayoutDescription *about = descriptionOf(instance.registry);
+        about && kind == EndpointKind::Http && instance.problem == Instance::Problem::None
+        && (about->http.field >= 0 || about->http.part >= 0 || !about->http.constant.isEmpty())) {
+        const QString http = EntryReader(*about, instance).text(about->http);
+        bool isPort = false;
+        http.toLongLong(&isPort);
+        const QString address = isPort ? Layout::addressOf(instance.hostname, http) : http;
+        all.prepend(address.contains("://"_L1) ? address : "http://"_L1 + address);
+    }
+    QUrl first;
+    for (const QString &each : std::as_const(all)) {
+        QUrl url(each.contains("://"_L1) ? each : "//"_L1 + each);
+        if (!url.isValid() || url.host().isEmpty() || !isDialable(each))
+            continue;
+        const QString scheme = url.scheme();
+        const bool isHttp = scheme == "http"_L1 || scheme == "https"_L1;
+        const bool isGrpc = scheme.startsWith("grpc"_L1) || scheme == "tri"_L1; // Dubbo's Triple
+        if (isHttp)
+            url.setPort(url.port(scheme == "http"_L1 ? 80 : 443));
+        if (kind == EndpointKind::First || (kind == EndpointKind::Http ? isHttp : isGrpc))
+            return url;
+        if (first.isEmpty())
+            first = url;
+    }
+    return first;
+}
+
+SelfReport selfReportOf(const PackedInstance &instance)
+{
+    const auto *about = instance.isDrained ? descriptionOf(instance.registry) : nullptr;
+    if (!about || about->failed.size() + about->busy.size() + about->stopped.size() == 0)
+        return SelfReport::None;
+    const Instance unpacked = instance;
+    const EntryReader reader(*about, unpacked);
+    return !reader.reasons(about->failed).isEmpty()    ? SelfReport::Failed
+           : !reader.reasons(about->busy).isEmpty()    ? SelfReport::Busy
+           : !reader.reasons(about->stopped).isEmpty() ? SelfReport::Stopped
+                                                       : SelfReport::None;
+}
+
+bool isExpectedToEnd(const PackedInstance &instance)
+{
+    if (!instance.isDrained)
+        return false;
+    const LayoutDescription *about = descriptionOf(instance.registry);
+    const bool announcesStops = about && !about->stopped.isEmpty();
+    return selfReportOf(instance) == (announcesStops ? SelfReport::Stopped : SelfReport::None);
 }
 
 static bool hasSiblingField(const Instance &instance, QString LayoutDescription::*name)

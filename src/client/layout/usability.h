@@ -3,6 +3,8 @@
 
 #include "layout/packedinstance.h"
 
+#include <QUrl>
+
 namespace EtcdRegistry {
 
 // Whether clients can use an instance, as its layout declares it. Pure functions; any thread.
@@ -12,6 +14,22 @@ namespace EtcdRegistry {
 bool hasUsableAddress(const Instance &instance);
 bool hasUsableAddress(const PackedInstance &instance);
 bool isWildcardHost(QStringView host); ///< an IPv6 address may have brackets
+
+/// Whether clients cannot connect to at least one of its endpoints, by the same rules.
+bool hasUnusableEndpoint(const PackedInstance &instance);
+/// Whether its key starts with a slash, and its layout's clients do not see such keys.
+bool hasIgnoredKey(const PackedInstance &instance);
+
+enum class EndpointKind : quint8 { First, Http, Grpc };
+/// The first usable endpoint of that kind, or else of any. An HTTP URL always has a port; other
+/// URLs may lack the port or the scheme. Empty: it has no usable host.
+QUrl endpointFor(const Instance &instance, EndpointKind kind);
+
+/// Why an instance has taken itself out of traffic, by the layout's rules of these names.
+enum class SelfReport : quint8 { None, Failed, Busy, Stopped };
+SelfReport selfReportOf(const PackedInstance &instance);
+/// Whether it is out of traffic on purpose, so that even the expiry of its key is no failure.
+bool isExpectedToEnd(const PackedInstance &instance);
 
 /// Whether the layout's `signOfLife` key was missing. False for an instance that was decoded
 /// without the keys around it, as in the history.

@@ -31,8 +31,12 @@ ProbeDialog::ProbeDialog(Session &session, const QList<Instance> &instances, Sco
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Check reachability"));
     for (qsizetype row = 0; row < instances.size(); ++row) {
+        const auto isLocal = [&](EndpointKind kind) {
+            return QHostAddress(Probe::targetOf(instances[row], kind).host()).isLoopback();
+        };
         if (scope == Scope::Loopback
-            && !QHostAddress(Probe::targetOf(instances[row]).host()).isLoopback()) {
+            && !(isLocal(EndpointKind::First) && isLocal(EndpointKind::Http)
+                 && isLocal(EndpointKind::Grpc))) {
             m_list->setRemark(row, tr("The demo checks only loopback addresses."),
                               InstanceState::Unchecked);
             continue;

@@ -70,6 +70,7 @@ constexpr Shade shadeOf(InstanceState state)
     case InstanceState::Expiring:
         return {0xffbc4c00, 0xffe0823d};
     case InstanceState::Broken:
+    case InstanceState::Failed:
     case InstanceState::Down:
         return {0xffcf222e, 0xfff9544c};
     }

@@ -53,6 +53,9 @@ void paintState(QPainter &painter, const QRectF &rect, InstanceState state, cons
     case InstanceState::Broken:
         paintCross(painter, ink);
         break;
+    case InstanceState::Failed:
+        painter.drawPolygon(QPolygonF{QPointF(0, 5), QPointF(5.5, -4.5), QPointF(-5.5, -4.5)});
+        break;
     case InstanceState::Down:
         painter.drawPolygon(QPolygonF{QPointF(-2.3, -5.5), QPointF(2.3, -5.5), QPointF(5.5, -2.3),
                                       QPointF(5.5, 2.3), QPointF(2.3, 5.5), QPointF(-2.3, 5.5),

@@ -17,12 +17,12 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
 
-QUrl Probe::targetOf(const Instance &instance)
+QUrl Probe::targetOf(const Instance &instance, EndpointKind kind)
 {
-    const QString scheme =
-        instance.url.contains("://"_L1) ? instance.url.section(u':', 0, 0).toLower() : QString();
-    const QUrl address(u"//"_s
-                       + (scheme.isEmpty() ? instance.host : instance.url.section("://"_L1, 1)));
+    QUrl address = endpointFor(instance, kind);
+    if (address.isEmpty()) // a wildcard host still works on the instance's own machine
+        address = QUrl(instance.url.contains("://"_L1) ? instance.url : "//"_L1 + instance.host);
+    const QString scheme = address.scheme();
     const bool isSecure = scheme == "https"_L1 || scheme == "grpcs"_L1 || scheme == "wss"_L1;
     const int port = address.port(scheme == "https"_L1 ? 443 : scheme == "http"_L1 ? 80 : 0);
     const QStringList notTcp{u"udp"_s, u"quic"_s, u"kcp"_s, u"unix"_s};
@@ -80,11 +80,16 @@ void Probe::startNext()
     auto *attempt = new QObject(this);
     QElapsedTimer clock;
     clock.start();
+    const QUrl target = targetOf(*m_instances[index], m_isGrpc           ? EndpointKind::Grpc
+                                                      : m_path.isEmpty() ? EndpointKind::First
+                                                                         : EndpointKind::Http);
     const auto isReported = std::make_shared<bool>(false);
     const auto report = [=, this](Reach reach, QString detail, int httpStatus,
                                   GrpcHealth grpc = GrpcHealth::Unknown) {
         if (std::exchange(*isReported, true))
             return;
+        if (target.isValid() && target != targetOf(*m_instances[index], EndpointKind::First))
+            detail = tr("%1 at %2").arg(detail, target.authority());
         if (m_isOutsideCluster && reach == Reach::Unreachable)
             detail = tr("%1 (checked from outside Kubernetes)").arg(detail);
         const ProbeResult result{m_instances[index],
@@ -102,7 +107,6 @@ void Probe::startNext()
                 Q_EMIT finished();
         });
     };
-    const QUrl target = targetOf(*m_instances[index]);
     if (!m_routeError.isEmpty())
         return report(Reach::Unknown, m_routeError, 0);
     if (!target.isValid())

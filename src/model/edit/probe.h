@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/connectionstring.h"
+#include "layout/usability.h"
 #include "model/edit/grpchealth.h"
 #include "model/rows/row.h"
 
@@ -28,9 +29,9 @@ struct ProbeResult
     QString verdict() const; ///< such as "Reachable" or "Not serving", in the user's language
 };
 
-/// Checks once whether instances accept connections at their first address, through the proxy or
-/// tunnel of a connection. It follows no redirect, reads no body, and never uses etcd's credentials
-/// or certificates. Begins from the event loop; deleting it cancels it.
+/// Checks once whether instances accept connections at the address for the protocol, through the
+/// proxy or tunnel of a connection. It follows no redirect, reads no body, and never uses etcd's
+/// credentials or certificates. Begins from the event loop; deleting it cancels it.
 class Probe : public QObject
 {
     Q_OBJECT
@@ -48,7 +49,7 @@ public:
 
     /// Built from host and port alone, so that nothing else in a registered URL has an effect.
     /// Invalid: the instance has no TCP address.
-    static QUrl targetOf(const Instance &instance);
+    static QUrl targetOf(const Instance &instance, EndpointKind kind);
     static bool isValidPath(const QString &path); ///< it can't change the host
     /// Whether the socket's error says nothing about the instance.
     static bool isLocalFailure(const QAbstractSocket &socket);

@@ -326,7 +326,10 @@ void HealthMonitor::review(const ServiceId &id, Tracked &service, const HealthCl
         return each->second < clock.now - inMs(1h);
     });
     m_pasts.insert(id, service.past);
-    service.review = reviewService(id, m_rows, service, m_cluster, clock);
+    const ServiceReview before =
+        std::exchange(service.review, reviewService(id, m_rows, service, m_cluster, clock));
+    if (service.review.lacksLeader && before.hasKeys)
+        service.review.leaderLostAt = before.lacksLeader ? before.leaderLostAt : clock.now;
     m_needsExplanation = true;
 }
 

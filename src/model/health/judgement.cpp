@@ -162,7 +162,11 @@ bool judgeService(ServiceCounts &service, const ServiceReview &review,
     StateCounts &counts = service.counts;
     Reasons &reasons = service.reasons;
     const int minimum = service.expectation.minimum;
-    const bool isUp = review.trace.running > 0;
+    const Symptoms &symptoms = service.symptoms = review.symptoms;
+    const bool isAllBusy = review.trace.running == 0 && !symptoms.busy.isEmpty();
+    const bool isUp = review.trace.running > 0 || isAllBusy;
+    const bool maySwitchOver = review.leaderLostAt != 0 && symptoms.failed.isEmpty()
+                               && clock.isWithin(review.leaderLostAt, HealthRules::leaderGrace);
     service.inTraffic = review.trace.running + review.testProcesses;
     service.lacksWeight = review.lacksWeight;
     service.restarts = review.trace.restarts;
@@ -193,21 +197,26 @@ bool judgeService(ServiceCounts &service, const ServiceReview &review,
         }
     }
     service.lost = mayRestart ? 0 : int(service.missing.size()) + review.lifeless;
-    service.expected = minimum > 0 ? minimum : service.inTraffic + counts[Drained] + service.lost;
+    service.expected = minimum > 0 ? minimum
+                                   : service.inTraffic + counts[Drained]
+                                         + int(symptoms.failed.size()) + service.lost;
     if (minimum > 0) // it overrides the rules in both directions
         outcome = isUp && service.inTraffic >= minimum ? Outcome::Note : Outcome::Alarm;
 
     const bool needsAddress = !review.isTextOnly || minimum > 0 || !service.missing.isEmpty();
     reasons.setFlag(Reason::Unusable,
                     review.lacksWeight
-                        || (needsAddress && service.inTraffic == 0 && counts.total() > 0));
+                        || (needsAddress && !isUp && service.inTraffic == 0 && counts.total() > 0));
     reasons.setFlag(Reason::Absent, minimum > 0 && counts.total() == 0 && !reasons && !mayRestart);
     const bool isDown = reasons.toInt() != 0;
     if (!isDown && !mayRestart) {
         reasons.setFlag(Reason::Lost, service.lost > 0 && outcome != Outcome::Note);
         reasons.setFlag(Reason::BelowMinimum, service.inTraffic < minimum);
-        reasons.setFlag(Reason::NoLeader, review.lacksLeader);
+        reasons.setFlag(Reason::NoLeader, review.lacksLeader && !maySwitchOver);
+        reasons.setFlag(Reason::Busy, isAllBusy);
+        reasons.setFlag(Reason::PartlyUsable, symptoms.unusable > 0);
     }
+    reasons.setFlag(Reason::Failed, !symptoms.failed.isEmpty());
     reasons.setFlag(Reason::Restarting, service.restarts > 0 && (isUp || isDown));
 
     const bool isAboutDepartures =
@@ -221,7 +230,8 @@ bool judgeService(ServiceCounts &service, const ServiceReview &review,
         (isDown ? counts.downServices : counts.shortServices) = 1;
     reasons.setFlag(Reason::Late, counts[Late] + counts[Expiring] > 0);
     reasons.setFlag(Reason::Broken, counts[Broken] > 0);
-    reasons.setFlag(Reason::Unchecked, !reasons && (counts[Unchecked] > 0 || mayRestart));
+    reasons.setFlag(Reason::Unchecked,
+                    !reasons && (counts[Unchecked] > 0 || mayRestart || maySwitchOver));
 
     const EpochMs changed = service.stats.lastChange.latest;
     service.isRolloutStalled = service.stats.versions.size() > 1 && changed != 0

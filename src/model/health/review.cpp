@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "model/health/review.h"
 
+#include "base/jsonpath.h"
 #include "etcd/leaseid.h"
 #include "layout/layouts.h"
+#include "layout/semantics.h"
 #include "layout/servicenames.h"
 #include "layout/usability.h"
 #include "layout/valuerules.h"
@@ -53,6 +55,37 @@ void reviewTextRecords(ServiceReview &review, const ServiceId &id, const Rows &r
     }
 }
 
+void addSymptoms(Symptoms &symptoms, const PackedInstancePtr &instance)
+{
+    if (const SelfReport report = selfReportOf(*instance); report == SelfReport::Failed)
+        symptoms.failed += instance;
+    else if (report == SelfReport::Busy)
+        symptoms.busy += instance;
+    else if (!instance->isDrained && instance->problem == Instance::Problem::None
+             && !isTextRecord(*instance))
+        ++(hasUnusableEndpoint(*instance) || hasIgnoredKey(*instance) ? symptoms.unusable
+                                                                      : symptoms.usable);
+}
+
+QMap<QString, qint64> lagBehind(const PackedInstance &leader, std::span<const Row> rows)
+{
+    QMap<QString, qint64> lag;
+    const LayoutDescription &layout = *descriptionOf(leader.registry);
+    for (auto limit = layout.maxLag.cbegin(); limit != layout.maxLag.cend(); ++limit) {
+        const auto positionOf = [&](const PackedInstance &each) {
+            return Json::text(Json::valueAt(fieldsOf(each), limit.key(), layout.sensitivity()))
+                .toLongLong();
+        };
+        const qint64 ahead = positionOf(leader);
+        for (const Row &row : rows) {
+            if (const qint64 own = positionOf(*row.instance);
+                own > 0 && own < ahead && ahead - own > lag.value(limit.key(), *limit))
+                lag[limit.key()] = ahead - own;
+        }
+    }
+    return lag;
+}
+
 void reviewLayoutRules(ServiceReview &review, RegistryId registry, std::span<const Row> rows)
 {
     if (const LayoutDescription *layout = descriptionOf(registry);
@@ -62,9 +95,13 @@ void reviewLayoutRules(ServiceReview &review, RegistryId registry, std::span<con
             instances += row.instance;
         review.lacksWeight = lacksWeight(instances);
     }
-    review.lacksLeader =
-        review.hasKeys && needsLeader(registry)
-        && std::ranges::none_of(rows, [](const Row &row) { return isLeader(*row.instance); });
+    if (!review.hasKeys || !needsLeader(registry))
+        return;
+    const auto leader = std::ranges::find_if(
+        rows, [](const Row &row) { return isLeader(*row.instance) && !row.instance->isDrained; });
+    review.lacksLeader = leader == rows.end();
+    if (!review.lacksLeader)
+        review.symptoms.lag = lagBehind(*leader->instance, rows);
 }
 
 Process runningProcess(const Row &row, const ServicePast &past, EpochMs now)
@@ -154,6 +191,8 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
         const PackedInstance &instance = *row.instance;
         usualTtl = std::max(usualTtl, instance.ttl);
         review.hasKeys |= !row.ours;
+        if (!row.ours)
+            addSymptoms(review.symptoms, row.instance);
         if (instance.isDrained)
             drainedKeys.insert(instance.createRevision);
         if (row.ours)

@@ -32,6 +32,8 @@ struct ServiceReview
     bool wasAbsent = false;       ///< the stored departures left it without a process
     bool lacksWeight = false;
     bool lacksLeader = false;
+    EpochMs leaderLostAt = 0; ///< set by HealthMonitor; 0: that was not observed
+    Symptoms symptoms{};
     std::optional<Cause> restarts{};
     qint64 lastRevision = 0; ///< of an arrival or a departure
     EpochMs validUntil = 0;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/health/rowkeeper.h"
 
+#include "layout/usability.h"
+
 #include <algorithm>
 
 namespace EtcdRegistry {
@@ -22,6 +24,9 @@ Instance::Clock::time_point nextState(const Row &row)
     switch (row.state) {
     case InstanceState::Alive:
     case InstanceState::Drained:
+    case InstanceState::Failed:
+        if (selfReportOf(*row.instance) == SelfReport::Stopped)
+            return never;
         return row.instance->cutShort > 0ms ? std::min(due, directoryEndsSoon(*row.instance)) : due;
     case InstanceState::Late:
         return *row.instance->expires - *row.instance->ttl / 5;

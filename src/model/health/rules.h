@@ -9,6 +9,7 @@ namespace EtcdRegistry {
 struct HealthRules
 {
     static constexpr std::chrono::seconds restartGrace{10};   ///< after the last clean exit
+    static constexpr std::chrono::seconds leaderGrace{10};    ///< for a switchover
     static constexpr std::chrono::seconds together{30};       ///< plus the TTL
     static constexpr std::chrono::seconds assumedTtl{30};     ///< if no instance shows one
     static constexpr std::chrono::seconds minLifetime{2};     ///< closer starts are one deployment

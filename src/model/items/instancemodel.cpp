@@ -327,7 +327,7 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
         if (isGone)
             return tr(
                 "Deregistered or expired. The row is removed when the pointer leaves the table.");
-        if (row.state == InstanceState::Drained) // its sentence quotes the document
+        if (row.instance->isDrained) // its sentence quotes the document
             return plainTip(stateSentence(row, m_now, m_silentSince));
         return row.ours
                    ? tr("%1 Registered by this app.").arg(stateSentence(row, m_now, m_silentSince))

@@ -140,6 +140,8 @@ QString SummaryModel::statusText(const Summary &summary) const
         parts.prepend(shortage);
     if (stateOf(totals) == ServiceState::Healthy)
         parts.prepend(m_knowsPast ? tr("Healthy") : tr("Checking..."));
+    else if (parts.isEmpty() && totals.counts.total() > 0) // as during a switchover
+        parts += tr("Checking...");
     QString text = parts.isEmpty() ? tr("No instances") : parts.join(u" · ");
     if (stateOf(totals) == ServiceState::Degraded)
         text = tr("Degraded: %1").arg(text);

@@ -3,6 +3,7 @@
 
 #include "base/plaintext.h"
 #include "layout/semantics.h"
+#include "layout/usability.h"
 #include "model/base/durationtext.h"
 #include "model/base/timetext.h"
 #include "model/rows/countdown.h"
@@ -72,11 +73,17 @@ InstanceState stateOf(const PackedLiveInstance &live, Instance::Clock::time_poin
         return InstanceState::Broken;
     if (paused)
         return InstanceState::Paused;
+    const SelfReport report = selfReportOf(instance);
+    if (report == SelfReport::Stopped) // no heartbeat is due
+        return InstanceState::Drained;
     if (endsWithItsDirectory(instance, now))
         return InstanceState::Expiring;
     if (const auto due = beatDue(live); instance.hasTtl && due && looked >= *due)
         return (*instance.expires - now) * 5 < *instance.ttl ? InstanceState::Expiring
                                                              : InstanceState::Late;
+    if (report == SelfReport::Failed
+        || (!instance.siblingsView().isEmpty() && lacksSignOfLife(instance)))
+        return InstanceState::Failed;
     if (instance.isDrained)
         return InstanceState::Drained;
     if (!instance.hasTtl && !instance.mayBePermanent)
@@ -110,15 +117,17 @@ QString stateName(InstanceState state)
         return InstanceStateText::tr("Not checked");
     case InstanceState::Down:
         return InstanceStateText::tr("Down");
+    case InstanceState::Failed:
+        return InstanceStateText::tr("Failed");
     }
     Q_UNREACHABLE();
 }
 
 QString stateWord(InstanceState state)
 {
-    static constexpr std::array words{"alive"_L1,   "paused"_L1,    "no TTL"_L1,
-                                      "late"_L1,    "expiring"_L1,  "broken"_L1,
-                                      "drained"_L1, "unchecked"_L1, "down"_L1};
+    static constexpr std::array words{"alive"_L1,    "paused"_L1, "no TTL"_L1,  "late"_L1,
+                                      "expiring"_L1, "broken"_L1, "drained"_L1, "unchecked"_L1,
+                                      "down"_L1,     "failed"_L1};
     return words[size_t(state)];
 }
 
@@ -147,6 +156,8 @@ QString stateMeaning(InstanceState state)
         return InstanceStateText::tr("Its lease has not been checked recently, so it may be late.");
     case InstanceState::Down:
         return InstanceStateText::tr("A lost instance, or a service with no instance in traffic.");
+    case InstanceState::Failed:
+        return InstanceStateText::tr("It is registered, but reports a failure or no longer runs.");
     }
     Q_UNREACHABLE();
 }
@@ -172,7 +183,9 @@ static QString registrationSentence(const Row &row, Instance::Clock::time_point 
     if (row.isReplaced)
         return InstanceStateText::tr(
             "Replaced: this key will expire, but a newer one has its address.");
-    if (row.state == InstanceState::Drained)
+    if (row.state == InstanceState::Failed && !instance.isDrained)
+        return sentence(InstanceStateText::tr("the key that shows that it runs is missing."));
+    if (row.state == InstanceState::Drained || row.state == InstanceState::Failed)
         return sentence(InstanceStateText::tr("it gets no traffic (%1).")
                             .arg(plainText(drainReason(instance), 100)));
     if (row.state == InstanceState::Unchecked)
@@ -288,6 +301,7 @@ QStringList stateCountTexts(const StateCounts &counts)
     add(InstanceState::Expiring, InstanceStateText::tr("%1 expiring"));
     add(InstanceState::NoTtl, InstanceStateText::tr("%1 without TTL"));
     add(InstanceState::Broken, InstanceStateText::tr("%1 broken"));
+    add(InstanceState::Failed, InstanceStateText::tr("%1 failed"));
     add(InstanceState::Paused, InstanceStateText::tr("%1 paused"));
     add(InstanceState::Drained, InstanceStateText::tr("%1 drained"));
     add(InstanceState::Unchecked, InstanceStateText::tr("%1 not checked"));

@@ -25,13 +25,15 @@ enum class InstanceState {
     Drained,   ///< see Instance::isDrained
     Unchecked, ///< it is not known whether its lease is being renewed
     Down,      ///< no longer registered: a down or degraded service has lost it
+    Failed,    ///< it reports a failure, or lacks its sign of life
 };
 
 /// All states, the worst last.
-inline constexpr std::array statesBySeverity{
-    InstanceState::Alive,    InstanceState::Drained, InstanceState::Unchecked,
-    InstanceState::Paused,   InstanceState::NoTtl,   InstanceState::Late,
-    InstanceState::Expiring, InstanceState::Broken,  InstanceState::Down};
+inline constexpr std::array statesBySeverity{InstanceState::Alive,     InstanceState::Drained,
+                                             InstanceState::Unchecked, InstanceState::Paused,
+                                             InstanceState::NoTtl,     InstanceState::Failed,
+                                             InstanceState::Late,      InstanceState::Expiring,
+                                             InstanceState::Broken,    InstanceState::Down};
 int severityOf(InstanceState state); ///< its index there
 
 /// Whether clients of its registry would send requests to a registered instance.

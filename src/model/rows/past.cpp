@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/rows/past.h"
 
+#include "layout/usability.h"
+
 #include <QCryptographicHash>
 
 namespace EtcdRegistry {
@@ -20,11 +22,12 @@ TimeBounds Stamp::bounds() const
 
 Exit exitOf(Change::Kind kind, const PackedInstance &instance)
 {
-    if (kind == Change::Kind::Expired && !instance.isDrained)
+    if (isExpectedToEnd(instance))
+        return Exit::Clean;
+    if (kind == Change::Kind::Expired)
         return Exit::Expired;
     const bool canExpire = instance.hasTtl || instance.api == Api::V2; // its TTL is not stored
-    return kind == Change::Kind::Gone && !instance.isDrained && canExpire ? Exit::Unknown
-                                                                          : Exit::Clean;
+    return kind == Change::Kind::Gone && canExpire ? Exit::Unknown : Exit::Clean;
 }
 
 QString Lifetime::fingerprint() const

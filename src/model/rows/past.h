@@ -30,7 +30,7 @@ struct Stamp
 };
 
 enum class Exit : quint8 { Running, Clean, Expired, Unknown };
-/// The departure of a drained instance or a permanent key is always clean.
+/// The departure of a permanent key, or of one that isExpectedToEnd(), is always clean.
 Exit exitOf(Change::Kind kind, const PackedInstance &instance);
 
 /// A key from its registration to its end.

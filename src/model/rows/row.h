@@ -87,6 +87,7 @@ struct ServiceCounts
     Expectation expectation{};
     QList<Lifetime> missing{}; ///< the departures behind `lost`
     ServiceStats stats{};
+    Symptoms symptoms{};
 
     ServiceId id() const { return {registry, nameSpace, service}; }
     bool operator==(const ServiceCounts &) const = default;

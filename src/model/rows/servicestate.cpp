@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "model/rows/servicestate.h"
 
+#include "base/plaintext.h"
 #include "layout/layouts.h"
+#include "layout/semantics.h"
 #include "model/base/durationtext.h"
 #include "model/base/naturalorder.h"
 #include "model/rows/rowoverlay.h"
@@ -34,6 +36,7 @@ ServiceState stateOf(const ServiceCounts &service)
     if (severityOf(counts.worst()) >= severityOf(InstanceState::Late))
         return ServiceState::Degraded;
     return counts[InstanceState::Unchecked] + counts.questions > 0 || counts.total() == 0
+                   || service.reasons.testFlag(Reason::Unchecked)
                ? ServiceState::Unknown
                : ServiceState::Healthy;
 }
@@ -66,8 +69,9 @@ QString stateWord(ServiceState state)
 QStringList reasonWords(Reasons reasons)
 {
     static constexpr std::array words{
-        "lost"_L1,   "stopped"_L1,       "unusable"_L1,  "absent"_L1,    "restarting"_L1, "late"_L1,
-        "broken"_L1, "below-minimum"_L1, "no-leader"_L1, "unchecked"_L1, "stale"_L1};
+        "lost"_L1,  "stopped"_L1, "unusable"_L1,      "absent"_L1,       "restarting"_L1,
+        "late"_L1,  "broken"_L1,  "below-minimum"_L1, "no-leader"_L1,    "unchecked"_L1,
+        "stale"_L1, "failed"_L1,  "busy"_L1,          "partly-usable"_L1};
     QStringList set;
     for (size_t bit = 0; bit < words.size(); ++bit) {
         if (reasons.testFlag(Reason(1U << bit)))
@@ -85,6 +89,17 @@ static QString lossText(const ServiceCounts &service, int departed)
         .arg(service.inTraffic + departed);
 }
 
+/// "state is crashed"
+static QString selfReportsText(const PackedInstances &instances)
+{
+    constexpr qsizetype maxQuoted = 3;
+    QStringList reports;
+    for (qsizetype i = 0; i < std::min(instances.size(), maxQuoted); ++i)
+        reports += plainLine(drainReason(*instances[i]));
+    reports.removeDuplicates();
+    return reports.join(u"; ");
+}
+
 QStringList noteTexts(const ServiceCounts &service, const QDateTime &now)
 {
     QStringList notes;
@@ -97,6 +112,9 @@ QStringList noteTexts(const ServiceCounts &service, const QDateTime &now)
     if (service.unobservedRestarts > 0)
         notes +=
             ServiceStateText::tr("Restarted %L1 times unobserved").arg(service.unobservedRestarts);
+    for (auto lag = service.symptoms.lag.cbegin(); lag != service.symptoms.lag.cend(); ++lag)
+        notes += ServiceStateText::tr("A member's %1 is %2 behind")
+                     .arg(lag.key(), QLocale().toString(*lag));
     if (service.isRolloutStalled) {
         const QMap<QString, int> &versions = service.stats.versions;
         const auto newest = std::max_element(
@@ -116,6 +134,7 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
 {
     const QLocale locale;
     const QString lost = locale.toString(service.lost), up = locale.toString(service.inTraffic);
+    const Symptoms &symptoms = service.symptoms;
     if (service.counts.questions > 0 && service.downSince.isValid())
         return {(service.isDevelopment ? ServiceStateText::tr("Stopped, was %1")
                                        : ServiceStateText::tr("Gone, was %1"))
@@ -125,6 +144,8 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
         const LayoutDescription *layout = descriptionOf(service.registry);
         if (service.lacksWeight)
             return {ServiceStateText::tr("Down, weights add up to 0 or less"), down};
+        if (service.reasons.testFlag(Reason::Failed))
+            return {ServiceStateText::tr("Down (%1)").arg(selfReportsText(symptoms.failed)), down};
         if (service.reasons.testFlag(Reason::Absent))
             return {ServiceStateText::tr("Down, not registered"), down};
         if (!service.downSince.isValid() && service.counts[InstanceState::Drained] == 0)
@@ -150,8 +171,25 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
     if (service.reasons.testFlag(Reason::Restarting))
         return {ServiceStateText::tr("Restarting, %L1 times").arg(service.restarts),
                 ServiceStateText::tr("Restarting")};
+    const auto quoting = [](const QString &text, const PackedInstances &instances) {
+        return instances.isEmpty()
+                   ? QStringList{text}
+                   : QStringList{
+                       ServiceStateText::tr("%1 (%2)").arg(text, selfReportsText(instances)), text};
+    };
     if (service.reasons.testFlag(Reason::NoLeader))
-        return {ServiceStateText::tr("No leader")};
+        return quoting(ServiceStateText::tr("No leader"), symptoms.failed);
+    if (service.reasons.testFlag(Reason::Failed))
+        return quoting(ServiceStateText::tr("%1 of %2 up")
+                           .arg(up, locale.toString(service.counts.total() + service.lost)),
+                       symptoms.failed);
+    if (service.reasons.testFlag(Reason::Busy))
+        return quoting(ServiceStateText::tr("All busy"), symptoms.busy);
+    if (symptoms.unusable > 0
+        && !service.reasons.testAnyFlags({Reason::Lost, Reason::BelowMinimum}))
+        return {ServiceStateText::tr("%L1 of %L2 fully usable")
+                    .arg(symptoms.usable)
+                    .arg(symptoms.usable + symptoms.unusable)};
     if (!service.reasons.testFlag(Reason::BelowMinimum))
         return {lossText(service, service.lost)};
     const QString minimum = locale.toString(service.expectation.minimum);
@@ -217,6 +255,12 @@ QString evidenceText(const ServiceCounts &service)
     if (service.restarts > 0)
         parts += ServiceStateText::tr("Restarting: one process started %L1 times in a row.")
                      .arg(service.restarts + 1);
+    if (const PackedInstances &failed = service.symptoms.failed; !failed.isEmpty())
+        parts += ServiceStateText::tr("Failed: %1 reports that %2.")
+                     .arg(plainLine(failed.first()->host()), selfReportsText(failed.first(1)));
+    if (service.reasons.testFlag(Reason::PartlyUsable))
+        parts += ServiceStateText::tr(
+            "Clients cannot use some addresses or keys. Problems and doctor list them.");
     if (service.isDevelopment)
         parts += ServiceStateText::tr("A development cluster raises no alarm for this.");
     if (service.expectation.minimum > 0)

@@ -125,8 +125,8 @@ qint64 urgencyOf(const Summary &summary)
     using enum InstanceState;
     const ServiceCounts &totals = summary.totals;
     const qint64 missing = std::max(totals.lost, totals.expectation.minimum - totals.inTraffic);
-    const qint64 affected =
-        missing + totals.counts[Late] + totals.counts[Expiring] + totals.counts[Broken];
+    const qint64 affected = missing + totals.counts[Late] + totals.counts[Expiring]
+                            + totals.counts[Broken] + totals.symptoms.failed.size();
     const qint64 percent = 100 * affected / std::max<qint64>(missing + totals.counts.total(), 1);
     const int oddity =
         summary.totals.stats.versions.size() > 1 ? 2 : int(totals.counts.worst() != Alive);

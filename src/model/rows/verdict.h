@@ -4,6 +4,7 @@
 #include "model/rows/past.h"
 
 #include <QFlags>
+#include <QMap>
 
 namespace EtcdRegistry {
 
@@ -20,6 +21,9 @@ enum class Reason : quint16 {
     NoLeader = 0x100,
     Unchecked = 0x200,
     Stale = 0x400,
+    Failed = 0x800,
+    Busy = 0x1000,
+    PartlyUsable = 0x2000,
 };
 using Reasons = QFlags<Reason>;
 
@@ -36,6 +40,18 @@ enum class Rule : quint8 {
     Shared,
     Expired,
     Stored, ///< an earlier absence, from which it has not recovered
+};
+
+/// What the documents of a service's registered instances show. A value; any thread.
+struct Symptoms
+{
+    PackedInstances failed{}; ///< see SelfReport
+    PackedInstances busy{};
+    int unusable = 0; ///< see hasUnusableEndpoint() and hasIgnoredKey()
+    int usable = 0;
+    QMap<QString, qint64> lag{}; ///< the largest of each field, if it is over the layout's maxLag
+
+    bool operator==(const Symptoms &) const = default;
 };
 
 /// What several losses have in common. A value; any thread.
