@@ -4,7 +4,6 @@ etcd_registry_library(cli
     LIBRARIES EtcdRegistry::Model EtcdRegistry::Doctor EtcdRegistry::Scenario EtcdRegistry::Process
     SOURCES
         commands/applycommand.cpp commands/applycommand.h
-        commands/clustercommands.cpp commands/clustercommands.h
         commands/command.cpp commands/command.h
         commands/diffcommand.cpp commands/diffcommand.h
         commands/dispatch.cpp commands/dispatch.h
@@ -22,8 +21,10 @@ etcd_registry_library(cli
         commands/probecommand.cpp commands/probecommand.h
         commands/profilelist.cpp commands/profilelist.h
         commands/prometheusfiles.cpp commands/prometheusfiles.h
+        commands/renewalcheck.cpp commands/renewalcheck.h
         commands/runcommand.cpp commands/runcommand.h
         commands/scope.cpp commands/scope.h
+        commands/selectingcommand.cpp commands/selectingcommand.h
         commands/statuscommand.cpp commands/statuscommand.h
         commands/survey.cpp commands/survey.h
         commands/transfer.cpp commands/transfer.h

@@ -35,30 +35,21 @@ int main(int argc, char *argv[])
         if (message->status == Done)
             return print(message->text.toUtf8()) ? Done : Failed;
         complain(message->text);
+        print(message->result);
         return message->status;
     }
-    Options options = std::get<Options>(parsed);
+    const Options options = std::get<Options>(parsed);
     const QStringList warnings = options.connection.warnings + options.warnings;
     for (const QString &warning : warnings)
         complain(warning);
     QObject context;
     std::unique_ptr<Command> command;
-    const auto start = [&](bool usesV2) {
-        if (usesV2) {
-            options.connection.api = EtcdRegistry::Api::V2;
-            complain(Command::tr("Using api=v2: only the v2 store has this registry."));
-        }
-        command = makeCommand(options);
+    const auto start = [&](const Options &scoped) {
+        command = makeCommand(scoped);
         QObject::connect(command.get(), &Command::finished, &application, &QCoreApplication::exit,
                          Qt::QueuedConnection);
         command->start();
     };
-    if (options.mayUseV2)
-        isOnlyInV2(options.connection, &context) | EtcdRegistry::then(&context, start);
-    else
-        withScope(options, &context) | EtcdRegistry::then(&context, [&](const Options &scoped) {
-            options = scoped;
-            start(false);
-        });
+    withScope(options, &context) | EtcdRegistry::then(&context, start);
     return QCoreApplication::exec();
 }

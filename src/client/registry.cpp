@@ -390,6 +390,13 @@ QFuture<Result<Snapshot>> Registry::listWithTtls(const QString &name, qsizetype 
            });
 }
 
+QFuture<Result<Snapshot>> RegistryAccess::withTtls(Registry &client, const Snapshot &snapshot,
+                                                   qsizetype maxLeases)
+{
+    return client.d->connection.withStore<Snapshot>(
+        [&client, snapshot, maxLeases] { return client.d->withTtls(snapshot, maxLeases); });
+}
+
 QFuture<Result<Snapshot>> Registry::Private::withTtls(const Snapshot &snapshot,
                                                       qsizetype mostLeases)
 {

@@ -25,6 +25,9 @@ struct RegistryAccess
     /// never all in memory. Pages come one at a time, in etcd's order.
     static QFuture<Result<Snapshot>> listByPages(Registry &client, const QString &name,
                                                  const TakePage &take);
+    /// Adds the TTLs as Registry::listWithTtls() does. The client's store must be v3.
+    static QFuture<Result<Snapshot>> withTtls(Registry &client, const Snapshot &snapshot,
+                                              qsizetype maxLeases);
 };
 
 } // namespace EtcdRegistry

@@ -108,6 +108,7 @@ etcd_registry_library(model
         rows/instancecolumn.h
         rows/instancefilter.cpp rows/instancefilter.h
         rows/instancestate.cpp rows/instancestate.h
+        rows/namefit.cpp rows/namefit.h
         rows/past.cpp rows/past.h
         rows/presence.cpp rows/presence.h
         rows/registrytitles.cpp rows/registrytitles.h

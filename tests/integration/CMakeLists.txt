@@ -68,6 +68,8 @@ etcd_registry_tests(integration
         clifailures
         prometheus
         wait
+        gate
+        names
         expectations
         docs
         cliedit

@@ -620,12 +620,11 @@ void TestCli::saysWhereANameIs()
                  "service name lamp."));
 
     const QStringList both{u"lookup"_s, u"there/lamp"_s};
-    QVERIFY(says(u"v3"_s, {}, both, there + ", and use the service name lamp."));
-    QVERIFY(says(u"v3"_s, u"there"_s, both, there + ", and use the service name lamp."));
+    QCOMPARE(Cli(at(u"v3"_s, {}, both)).run().error, "Using native/there/lamp.\n");
+    QCOMPARE(Cli(at(u"v3"_s, u"there"_s, both)).run().error, "Using native/there/lamp.\n");
     QVERIFY(says(u"v2"_s, {}, both, there + "?api=v3, and use the service name lamp."));
-    QVERIFY(says(u"v3"_s, u"there"_s, {u"list"_s, u"eu/lamp"_s},
-                 "there/eu is a namespace. Write it after the hosts, as in HOST/there/eu, and use "
-                 "the service name lamp."));
+    QCOMPARE(Cli(at(u"v3"_s, u"there"_s, {u"list"_s, u"eu/lamp"_s})).run().error,
+             "Using native/there/eu/lamp.\n");
 }
 
 /// Who leaves what lives elsewhere learns that it did not last.

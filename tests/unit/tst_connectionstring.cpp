@@ -112,6 +112,8 @@ void TestConnectionString::good_data()
     row("a?refresh=1&cache=100", "http://a?refresh=true&cache=100");
     row("a/ns?refresh=false&cache=", "http://a/ns");
     row("a?refresh=&api=&layout=", "http://a");
+    row("a:1，b:2/ns", "http://a:1,b:2/ns");
+    row("http://a:1，http://b:2", "http://a:1,b:2");
     row("a/ns?api=v2", "http://a/ns?api=v2");
     row("a?api=v3&api=auto", "http://a");
     row("a?layout=native&api=auto&wire=auto", "http://a?layout=native");

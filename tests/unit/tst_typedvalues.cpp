@@ -142,6 +142,9 @@ void TestTypedValues::fieldsKeepTheirTypes()
                                               {u"tags=b"_s, "refused"},
                                               {u"tags=[]"_s, "[]"},
                                               {u"m=1"_s, "refused"},
+                                              {u"/m/k=2"_s, "refused"},
+                                              {u".m.k=2"_s, "refused"},
+                                              {u"$.m.k=2"_s, "refused"},
                                               {u"token=***"_s, "refused"},
                                               {u"q=a://u:***@h"_s, "refused"},
                                               {u"q=***"_s, "\"***\""}};

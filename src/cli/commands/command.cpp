@@ -211,6 +211,15 @@ void Command::finish(ExitStatus status)
         Q_EMIT finished(status);
 }
 
+bool Command::refuse(const QString &reason)
+{
+    if (reason.isEmpty())
+        return false;
+    complain(reason);
+    finish(WrongUsage);
+    return true;
+}
+
 ExitStatus Command::statusOf(const Error &error)
 {
     const bool isOurs = error.code == Error::Code::InvalidArgument && error.endpoint.isEmpty();

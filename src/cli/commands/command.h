@@ -37,9 +37,10 @@ protected:
     /// Unlike a QTimer, it accepts any duration.
     void callAfter(std::chrono::milliseconds time, const std::function<void()> &call);
 
-    // The first call of these two decides how the command ends; further ones are ignored.
+    // The first call of these decides how the command ends; further ones are ignored.
     void fail(const Error &error);
     void finish(ExitStatus status);
+    bool refuse(const QString &reason); ///< ends with WrongUsage, unless `reason` is empty
     bool isEnding() const { return m_isEnding; }
 
     /// Call it before ending these instances, so that their departure raises no alarm here.
@@ -48,7 +49,7 @@ protected:
     static QSet<QString> keysOf(const QList<Instance> &instances);
     static ExitStatus statusOf(const Error &error);
 
-    const Options m_options;
+    Options m_options;
     Registry m_registry;
 
 private:

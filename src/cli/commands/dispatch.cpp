@@ -2,7 +2,6 @@
 #include "cli/commands/dispatch.h"
 
 #include "cli/commands/applycommand.h"
-#include "cli/commands/clustercommands.h"
 #include "cli/commands/diffcommand.h"
 #include "cli/commands/doctorcommand.h"
 #include "cli/commands/editcommand.h"
@@ -85,15 +84,10 @@ std::unique_ptr<Command> makeCommand(const Options &options)
         {u"dismiss"_s, makeAs<ExpectCommand>},  {u"expect"_s, makeAs<ExpectCommand>},
         {u"wait"_s, makeAs<WaitCommand>},
     };
-    static decltype(makers) forAllLayouts{{u"export"_s, makeAs<ExportAllCommand>},
-                                          {u"list"_s, makeAs<ListAllCommand>},
-                                          {u"lookup"_s, makeAs<LookupAllCommand>}};
     if (options.command == "list"_L1 && !options.moment.isNull())
         return makeAs<ListAtCommand>(options);
     if (options.command == "export"_L1 && !options.moment.isNull())
         return makeAs<ExportAtCommand>(options);
-    if (options.allLayouts && forAllLayouts.contains(options.command))
-        return forAllLayouts[options.command](options);
     if (!options.program.isEmpty())
         return makeAs<RunCommand>(options);
     if (options.writeOnly)

@@ -80,21 +80,8 @@ void EditCommand::surveyed()
     m_request.instances = preferOwnNamespace(instances, m_options);
     if (m_request.instances.isEmpty())
         return finishWithoutMatch(!named.isEmpty());
-    QStringList places;
-    for (const Instance &each : std::as_const(m_request.instances)) {
-        const QString root = each.registry.root();
-        places += u"--layout "_s + each.registry.layout()
-                  + (root.isEmpty() ? root : " --root "_L1 + root)
-                  + (each.api == Api::V2 ? u" (api=v2)"_s : QString())
-                  + (each.nameSpace.isEmpty() ? QString()
-                                              : tr(" with the namespace %1").arg(each.nameSpace));
-    }
-    places.removeDuplicates();
-    if (places.size() > 1) {
-        complain(tr("%1 is registered in several places. Select one with --url, or with: %2.")
-                     .arg(m_options.name(), places.join(u"; "_s)));
-        return finish(WrongUsage);
-    }
+    if (refuse(ambiguity(servicesOf(m_request.instances), m_options)))
+        return;
     if (m_session.isReadOnly() && !m_options.dryRun)
         return fail({.code = Error::Code::ReadOnly});
     if (m_request.action == Edit::Action::Edit && m_request.fields.isEmpty() && !readFromEditor())

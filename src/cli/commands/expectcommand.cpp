@@ -45,9 +45,12 @@ QList<ServiceId> ExpectCommand::namedServices() const
         if (isSelected(id, m_options))
             named += id;
     }
+    if (named.isEmpty() && m_options.hasPath())
+        named = placesFor(m_options.name(), possible);
     const ServiceId own{m_session.registries().own(), m_options.connection.nameSpace,
                         m_options.name()};
-    if (possible.isEmpty() || (!m_session.registries().isAutomatic() && possible.contains(own)))
+    if (possible.isEmpty() || m_options.isWidened
+        || (!m_session.registries().isAutomatic() && possible.contains(own)))
         possible = {own};
     if (named.size() > 1 && !m_session.registries().isAutomatic() && named.contains(own))
         return {own};
@@ -73,12 +76,10 @@ void ExpectCommand::surveyed()
                      .arg(m_options.name()));
         return finish(NothingFound);
     }
-    QStringList names;
-    for (const ServiceId &id : services)
-        names += RegistryTitles(m_session.services()).service(id);
+    const QString name = RegistryTitles(m_session.services()).service(services.first());
     if (services.size() > 1) {
-        complain(tr("%1 could mean %2. Select one with --layout, --root or a namespace.")
-                     .arg(m_options.name(), plainText(names.join(u", "), 300)));
+        complain(tr("%1 could mean %2. Use one of these names.")
+                     .arg(m_options.name(), fullNames(services)));
         return finish(WrongUsage);
     }
     if (const ServiceCounts *service = findService(m_session.services(), services.first());
@@ -87,20 +88,19 @@ void ExpectCommand::surveyed()
             tr("%1 lists this service, and takes precedence.").arg(m_options.expectations.path));
     if (m_options.undoes) {
         m_session.undismiss(services.first());
-        return save({{services.first(), tr("The losses of %1 count again.").arg(names.first())}});
+        return save({{services.first(), tr("The losses of %1 count again.").arg(name)}});
     }
     if (!m_options.expectation) {
         m_session.dismiss(services.first());
-        return save({{services.first(), tr("Dismissed the losses of %1.").arg(names.first())}});
+        return save({{services.first(), tr("Dismissed the losses of %1.").arg(name)}});
     }
     const Expectation expectation = *m_options.expectation;
     m_session.expect(services.first(), expectation);
-    save({{services.first(),
-           expectation.isOptional ? tr("%1 may be absent.").arg(names.first())
-           : expectation.minimum > 0
-               ? tr("%1 is expected to have at least %2.")
-                     .arg(names.first(), instancesText(expectation.minimum))
-               : tr("%1 has no minimum and is not optional.").arg(names.first())}});
+    save({{services.first(), expectation.isOptional ? tr("%1 may be absent.").arg(name)
+                             : expectation.minimum > 0
+                                 ? tr("%1 is expected to have at least %2.")
+                                       .arg(name, instancesText(expectation.minimum))
+                                 : tr("%1 has no minimum and is not optional.").arg(name)}});
 }
 
 void ExpectCommand::setBaseline()

@@ -2,6 +2,7 @@
 #include "cli/commands/historycommands.h"
 
 #include "base/plaintext.h"
+#include "cli/commands/scope.h"
 #include "cli/output/historyoutput.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
@@ -134,7 +135,7 @@ HistoryQuery HistoryCommand::query() const
     HistoryQuery query{.from = m_options.moment,
                        .maxEvents = maxPrinted,
                        .withSummaries = m_options.output == Options::Output::Default};
-    if (!m_options.name().isEmpty() || m_options.allLayouts)
+    if (!m_options.name().isEmpty() || m_options.allLayouts || m_options.isWidened)
         query.isWanted = [options = m_options](const ServiceId &service) {
             return isSelected(service, options);
         };
@@ -208,17 +209,23 @@ void ListAtCommand::surveyed()
         return detectPastRegistries();
     m_session.history().stateAt(m_options.moment)
         | then(this, [this](const Result<PastState> &state) {
-              if (state)
-                  return report(*state);
-              complain(state.error().message());
-              finish(Failed);
+              if (!state) {
+                  complain(state.error().message());
+                  finish(Failed);
+              } else if (resolveAmong(servicesOf(state->instances))) {
+                  reportSkipped(m_options, this) | then(this, [this, state] { report(*state); });
+              }
           });
 }
 
 void ListAtCommand::report(PastState state)
 {
     QList<Instance> &instances = state.instances;
-    instances.removeIf([this](const Instance &each) { return !isSelected(each, m_options); });
+    instances.removeIf([this](const Instance &each) {
+        return !isSelected(each, m_options) || !matchesFilter(each, m_options);
+    });
+    if (refuse(m_options.filter.fault()))
+        return;
     tellBroken(instances);
     instances.removeIf(
         [](const Instance &each) { return each.problem == Instance::Problem::NotAnObject; });
@@ -232,7 +239,7 @@ void ListAtCommand::report(PastState state)
                         "rev:N."));
     } else if (instances.isEmpty()) {
         complain(tr("No matching instance was registered at %1.").arg(m_options.moment.toString()));
-        if (!m_options.allLayouts)
+        if (!m_options.allLayouts && !m_options.isWidened)
             complain(tr("Add --layout all to include other frameworks."));
     }
     const bool hasOutput =

@@ -46,6 +46,7 @@ protected:
 
 private:
     void surveyed() override;
+    QList<ServiceId> knownServices() const override { return {}; } ///< only past ones count
     void detectPastRegistries();
     virtual QByteArray output(const QList<Instance> &instances) const;
 

@@ -5,18 +5,20 @@
 #include "base/plaintext.h"
 #include "base/ready.h"
 #include "cli/commands/scope.h"
-#include "cli/commands/survey.h"
-#include "cli/output/listtext.h"
 #include "cli/output/output.h"
+#include "cli/output/resulttable.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
+#include "model/base/translation.h"
+#include "model/rows/countdown.h"
+#include "model/rows/registrytitles.h"
 #include "model/session/servicefile.h"
 #include "model/session/sessionedits.h"
-#include "process/terminal.h"
 #include "registryaccess.h"
 
 #include <QLocale>
+#include <QRandomGenerator>
 #include <QTimer>
 
 #include <algorithm>
@@ -26,73 +28,136 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry::Cli {
 
+/// Whether the results of a search are printed with their layouts and states.
+static bool showsStates(const Options &options)
+{
+    return options.output == Options::Output::Table || (options.allLayouts && options.isJson());
+}
+
+static QByteArray rowsWithStates(const Rows &rows, const Session &session, const Options &options)
+{
+    const InEnglish english;
+    const RegistryTitles titles(session.services());
+    QStringList header{u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s, u"URL"_s, u"STATE"_s, u"VERSION"_s};
+    if (!options.namesLayout) // scripts may read the table of --layout all
+        header += u"EXPIRES IN"_s;
+    ResultTable table(options, header, 3);
+    for (const Row &row : rows) {
+        const Instance &instance = *row.instance;
+        const QStringList cells{
+            titles.layout(instance.registry),
+            instance.nameSpace,
+            instance.service,
+            instance.url,
+            stateName(row.state),
+            versionOf(instance),
+            !instance.hasTtl || hasCountdown(row, session.now()) ? timeLeft(instance) : u"-"_s};
+        table.add(instance.service, cells.first(header.size()), [&] {
+            return Json::object(identityFields(instance)
+                                + Json::Fields{{u"state"_s, Json::quoted(stateWord(row.state))},
+                                               {u"document"_s, documentJson(instance)}}
+                                + permanenceFields(instance));
+        });
+    }
+    return table.text();
+}
+
 // ---- list
 
-void ListCommand::start()
+QFuture<Result<Snapshot>> ListCommand::listOwn()
 {
-    using Output = Options::Output;
-    if (m_options.output == Output::Table)
-        return printTable();
+    if (m_options.output == Options::Output::Table)
+        return SelectingCommand::listOwn() | then(this, [this](const Result<Snapshot> &all) {
+                   return withDrainedAddresses(all);
+               });
+    if (!m_options.filter.isEmpty())
+        return SelectingCommand::listOwn();
     // Nothing is printed before the listing is complete: it may fail or start again.
-    const auto output = std::make_shared<ListText>(m_options, mentionsOtherStore());
-    const auto take = [output](const QList<Instance> &page, bool isFirst) {
+    m_pages = std::make_shared<ListText>(m_options, mentionsOtherStore());
+    const auto take = [pages = m_pages](const QList<Instance> &page, bool isFirst) {
         if (isFirst)
-            output->clear();
-        output->add(page);
+            pages->clear();
+        pages->add(page);
     };
-    RegistryAccess::listByPages(m_registry, m_options.name(), take)
-        | then(this, [this, output](const Result<Snapshot> &listed) {
-              if (!listed)
-                  return fail(listed.error());
-              if (!output->isEmpty() && m_options.output != Output::Json
-                  && m_options.output != Output::JsonLines)
-                  tellBroken(output->broken());
-              bool isPrinted = true;
-              output->writeTo([&](const QByteArray &part) {
-                  isPrinted = print(part);
-                  return isPrinted && hasReader();
-              });
-              if (!isPrinted)
-                  finish(Failed);
-              else if (output->isEmpty())
-                  finishEmpty(output->broken());
-              else
-                  finishListing(output->keys());
-          });
+    return RegistryAccess::listByPages(m_registry, m_options.name(), take);
 }
 
-void ListCommand::printTable()
+bool ListCommand::hasMatch(const Snapshot &own) const
 {
-    constexpr qsizetype mostLeases = 1000; // the user waits, and each is a request to the leader
-    m_registry.listWithTtls(m_options.name(), mostLeases)
-        | then(this, [this](const Result<Snapshot> &all) { return withDrainedAddresses(all); })
-        | then(this, [this](const Result<Snapshot> &snapshot) {
-              if (!snapshot)
-                  return fail(snapshot.error());
-              QList<Instance> instances = snapshot->instances;
-              instances.removeIf([](const Instance &instance) {
-                  return instance.problem == Instance::Problem::NotAnObject;
-              });
-              if (instances.isEmpty())
-                  return finishEmpty(snapshot->instances);
-              tellBroken(snapshot->instances);
-              if (!print(text(instances, m_options, Options::Output::Table)))
-                  return finish(Failed);
-              finishListing(keysOf(snapshot->instances));
-          });
+    return m_pages ? !m_pages->isEmpty() || !m_pages->broken().isEmpty() : !own.instances.isEmpty();
 }
 
-void ListCommand::finishListing(const QSet<QString> &shownKeys)
+void ListCommand::selected(const Snapshot &snapshot)
 {
-    reportSkipped(m_options, this) | then(this, [this, shownKeys] {
-        mentionsOtherStore() ? finishBeside(shownKeys, Done) : finish(Done);
+    constexpr qsizetype maxLeases = 1000; // the user waits, and each is a request to the leader
+    const auto printAll = [this](const Snapshot &timed) { printInstances(timed.instances); };
+    if (m_search && showsStates(m_options))
+        m_search->checkLeases(
+            [this, services = servicesOf(snapshot.instances)] { printRows(services); });
+    else if (!m_search && m_pages)
+        printPages();
+    else if (m_options.filter.dependsOnState())
+        readTtls(snapshot, printAll);
+    else if (m_options.output == Options::Output::Table)
+        readTtls(snapshot, printAll, maxLeases);
+    else
+        printAll(snapshot);
+}
+
+void ListCommand::printPages()
+{
+    if (m_pages->isEmpty())
+        return finishUnlisted(m_pages->broken());
+    if (!m_options.isJson())
+        tellBroken(m_pages->broken());
+    bool isPrinted = true;
+    m_pages->writeTo([&](const QByteArray &part) {
+        isPrinted = print(part);
+        return isPrinted && hasReader();
     });
+    isPrinted ? finishListing(m_pages->keys()) : finish(Failed);
 }
 
-/// Only a terminal gets the note about the other store, so that scripts need not wait for it.
-bool ListCommand::mentionsOtherStore() const
+void ListCommand::printInstances(const QList<Instance> &all)
 {
-    return !m_options.connection.api && isTerminal(stderr);
+    QList<Instance> shown = all;
+    shown.removeIf([this](const Instance &each) {
+        return each.problem == Instance::Problem::NotAnObject || !matchesFilter(each, m_options);
+    });
+    if (refuse(m_options.filter.fault()))
+        return;
+    if (shown.isEmpty())
+        return finishUnlisted(all);
+    tellBroken(all);
+    print(text(shown, m_options, Options::Output::Names)) ? finishListing(keysOf(all))
+                                                          : finish(Failed);
+}
+
+void ListCommand::printRows(const QList<ServiceId> &services)
+{
+    Rows rows = m_search->selectedRows();
+    rows.removeIf([&](const Row &row) {
+        return !m_options.filter.matches(row)
+               || !std::binary_search(services.begin(), services.end(),
+                                      ServiceId::of(*row.instance));
+    });
+    if (refuse(m_options.filter.fault()))
+        return;
+    if (rows.isEmpty())
+        return finishUnlisted(instancesOf(m_search->selectedRows()));
+    print(rowsWithStates(rows, m_search->session(), m_options)) ? finishListing({})
+                                                                : finish(Failed);
+}
+
+void ListCommand::finishUnlisted(const QList<Instance> &all)
+{
+    if (m_options.output == Options::Output::Json && !print(jsonArray({})))
+        return finish(Failed);
+    if (all.isEmpty() || m_options.filter.isEmpty())
+        return finishWithoutMatch(all);
+    complain(
+        (QStringList{tr("No instance matches --where.")} + m_options.filter.hints({})).join(u' '));
+    finishListing(keysOf(all), NothingFound);
 }
 
 /// Some frameworks are drained by removing the address, which is then only in the stored drain.
@@ -124,53 +189,25 @@ QFuture<Result<Snapshot>> ListCommand::withDrainedAddresses(const Result<Snapsho
 
 // ---- lookup
 
-void LookupCommand::start()
+void LookupCommand::selected(const Snapshot &snapshot)
 {
-    m_registry.lookup(m_options.name())
-        | then(this, [this](const Result<std::optional<Instance>> &found) {
-              if (!found)
-                  return fail(found.error());
-              if (!*found)
-                  return tellEmpty();
-              if (m_options.count == 1)
-                  return tell(**found);
-              if (m_times[(*found)->key]++ == 0)
-                  m_found += **found;
-              lookUpAgain();
-          });
-}
-
-void LookupCommand::tellEmpty()
-{
-    m_registry.list(m_options.name()) | then(this, [this](const Result<Snapshot> &snapshot) {
-        const QList<Instance> all = snapshot ? snapshot->instances : QList<Instance>();
-        const auto drained = std::ranges::find_if(all, &Instance::isDrained);
-        if (drained != all.end())
-            complain(tr("No instance of %1 is in traffic. %2: %3.")
-                         .arg(m_options.name(), drained->key, drainReason(*drained)));
-        else if (std::ranges::count(all, Instance::Problem::NotAnObject, &Instance::problem)
-                 < all.size())
-            complain(tr("No instance of %1 has a usable address: see list and doctor.")
-                         .arg(m_options.name()));
-        else
-            return finishEmpty(all);
-        finish(NothingFound);
-    });
-}
-
-void LookupCommand::tell(const Instance &instance)
-{
-    using Output = Options::Output;
-    const bool isRaw = m_options.output == Output::Json && instance.isObject();
-    finishWith(
-        m_options.isJson() ? plainJson(isRaw ? instance.document : documentJson(instance)) + '\n'
-        : m_options.output == Output::Default ? trees({instance}, m_options.color, Secrets::Shown)
-                                              : text({instance}, m_options, Output::Default));
-}
-
-void LookupCommand::lookUpAgain()
-{
-    tellProgress(++m_lookups, m_options.count);
+    const QList<Instance> &all = snapshot.instances;
+    const bool isPath = m_search && m_options.hasPath() && !all.isEmpty();
+    const QList<Instance> candidates =
+        lookupCandidates(all, isPath ? all.first().service : m_options.name());
+    if (candidates.isEmpty())
+        return tellEmpty(all);
+    if (m_search)
+        m_search->reportGaps();
+    do { // a search is too costly to repeat
+        const Instance &chosen =
+            candidates.at(QRandomGenerator::global()->bounded(candidates.size()));
+        if (m_options.count == 1)
+            return tell(chosen);
+        if (m_times[chosen.key]++ == 0)
+            m_found += chosen;
+        tellProgress(++m_lookups, m_options.count);
+    } while (m_search && m_lookups < m_options.count);
     if (m_lookups < m_options.count)
         return start();
     std::ranges::stable_sort(m_found, std::greater(),
@@ -178,63 +215,104 @@ void LookupCommand::lookUpAgain()
     finishWith(lookups(m_found, m_times, m_options));
 }
 
+void LookupCommand::tellEmpty(const QList<Instance> &all)
+{
+    const auto drained = std::ranges::find_if(all, &Instance::isDrained);
+    if (drained != all.end())
+        complain(tr("No instance of %1 is in traffic. %2: %3.")
+                     .arg(m_options.name(), drained->key, drainReason(*drained)));
+    else if (std::ranges::count(all, Instance::Problem::NotAnObject, &Instance::problem)
+             < all.size())
+        complain(tr("No instance of %1 has a usable address: see list and doctor.")
+                     .arg(m_options.name()));
+    else
+        return finishWithoutMatch(all);
+    finish(!m_search || m_search->reportGaps() ? NothingFound : Failed);
+}
+
+void LookupCommand::tell(const Instance &instance)
+{
+    using Output = Options::Output;
+    if (m_search && showsStates(m_options)) {
+        if (m_options.isJson()) // an object, not an array
+            m_options.output = Output::JsonLines;
+        const auto report = [this, instance] {
+            if (const std::optional<Row> row = m_search->session().row(instance))
+                finishWith(rowsWithStates({*row}, m_search->session(), m_options));
+            else // it has gone meanwhile
+                selected({.instances = instancesOf(m_search->selectedRows())});
+        };
+        return m_search->checkLeases(
+            report, [instance](const Row &row) { return isSameRow(*row.instance, instance); });
+    }
+    const bool isRaw = m_options.output == Output::Json && instance.isObject();
+    finishWith(
+        m_options.isJson() ? plainJson(isRaw ? instance.document : documentJson(instance)) + '\n'
+        : m_options.output == Output::Default ? trees({instance}, m_options.color, Secrets::Shown)
+                                              : text({instance}, m_options, Output::Default));
+}
+
 // ---- leave
 
-Registry &LeaveCommand::registryOf(RegistryId id)
+bool LeaveCommand::isNamed(const Instance &instance) const
 {
-    return m_options.otherRegistries.contains(id)
-               ? m_registry.beside(connectionFor(id, m_options.connection))
-               : m_registry;
+    if (!isNamedExactly(instance, m_options)) // a listing also has names with the same slug
+        return false;
+    if (!m_search || m_options.name().isEmpty())
+        return isInOwnNamespace(instance, m_options);
+    // A service's own name may contain slashes, and is still a bare name.
+    return !m_options.isUnattended || instance.service != m_options.name();
 }
 
-QFuture<Result<Snapshot>> LeaveCommand::listCovered()
+bool LeaveCommand::accepts(const Instance &found) const
 {
-    QList<QFuture<Result<Snapshot>>> listings{m_registry.list(m_options.name())};
-    for (const RegistryId id : m_options.otherRegistries)
-        listings += registryOf(id).list(m_options.name());
-    return whenAll(listings, this) | then(this, [](const QList<Result<Snapshot>> &snapshots) {
-               Snapshot all;
-               for (const Result<Snapshot> &each : snapshots) {
-                   if (!each)
-                       return each;
-                   all.instances += each->instances;
-               }
-               return Result<Snapshot>(all);
-           });
+    return isNamed(found) && hasUrl(found, m_options);
 }
 
-void LeaveCommand::start()
+bool LeaveCommand::hasMatch(const Snapshot &own) const
 {
-    listCovered() | then(this, [this](const Result<Snapshot> &snapshot) {
-        if (!snapshot)
-            return fail(snapshot.error());
-        // The listing also has names with the same slug, and namespaces below this one.
-        QList<Instance> instances = snapshot->instances;
-        instances.removeIf([this](const Instance &instance) {
-            return !isInOwnNamespace(instance, m_options) || !isNamedExactly(instance, m_options);
-        });
-        const QList<Instance> withAnyUrl = instances;
-        instances.removeIf(
-            [this](const Instance &instance) { return !hasUrl(instance, m_options); });
-        if (instances.isEmpty())
-            return finishEmpty(withAnyUrl);
-        for (const Instance &each : std::as_const(instances)) {
-            if (const auto writable = checkWritable(registryOf(each.registry).connection());
-                !writable)
-                return fail(writable.error());
-        }
-        if (m_options.yes || confirm(instances))
-            reportSkipped(m_options, this) | then(this, [this, instances] { leave(instances); });
-        else
+    return std::ranges::any_of(own.instances,
+                               [this](const Instance &each) { return accepts(each); });
+}
+
+bool LeaveCommand::maySearch() const
+{
+    return m_options.hasPath() || (!m_options.isUnattended && !m_options.namesLayout);
+}
+
+void LeaveCommand::selected(const Snapshot &snapshot)
+{
+    QList<Instance> named = snapshot.instances;
+    named.removeIf([this](const Instance &each) { return !isNamed(each); });
+    QList<Instance> instances = named;
+    instances.removeIf([this](const Instance &each) { return !hasUrl(each, m_options); });
+    if (instances.isEmpty())
+        return finishEmpty(named);
+    if (m_search && !m_search->reportGaps()) // the name could be ambiguous
+        return finish(Failed);
+    for (const Instance &each : std::as_const(instances)) {
+        ConnectionString connection = registryOf(each.registry).connection();
+        connection.readOnly &= !m_options.dryRun;
+        if (const Result<void> writable = checkWritable(connection); !writable)
+            return fail(writable.error());
+    }
+    reportSkipped(m_options, this) | then(this, [this, instances] {
+        if (m_options.dryRun) {
+            complain(tr("This would deregister instances of %1. Nothing was deleted.")
+                         .arg(fullNames(servicesOf(instances))));
+            finishWith(text(instances, m_options, Options::Output::Default));
+        } else if (m_options.yes || confirm(instances)) {
+            leave(instances);
+        } else {
             finish(Declined);
+        }
     });
 }
 
 bool LeaveCommand::confirm(const QList<Instance> &instances) const
 {
     for (auto each = instances.cbegin(); each != instances.cend(); ++each) {
-        const QString line = u"  %1  %2"_s.arg(each->service, each->url);
-        complain(m_options.otherRegistries.isEmpty() ? line : u"%1  %2"_s.arg(line, each->key));
+        complain(u"  %1  %2"_s.arg(fullNames({ServiceId::of(*each)}), each->url));
         if (each + 1 == instances.cend() || (each + 1)->registry != each->registry)
             complain(deleteConsequence(each->registry));
     }
@@ -250,7 +328,8 @@ bool LeaveCommand::confirm(const QList<Instance> &instances) const
 
 void LeaveCommand::leave(QList<Instance> instances)
 {
-    if (m_options.yes && descriptionOf(m_options.connection)) // else the prompt has said it
+    if (m_options.yes
+        && descriptionOf(instances.constFirst().registry)) // else the prompt has said it
         complain(deleteConsequence(instances.constFirst().registry));
     noteOwnExits(instances);
     m_instances = std::move(instances);
@@ -307,15 +386,19 @@ void LeaveCommand::lookForOwners()
         || m_since.hasExpired(
             (std::min(m_options.connection.heartbeat, usualBeat) + pause).count()))
         return finish(Done);
-    listCovered() | then(this, [this, pause](const Result<Snapshot> &snapshot) {
+    const auto listing =
+        m_search
+            ? ready(Result<Snapshot>(Snapshot{.instances = instancesOf(m_search->selectedRows())}))
+            : listOwn();
+    listing | then(this, [this, pause](const Result<Snapshot> &snapshot) {
         if (!snapshot) // the deletions themselves succeeded
             return finish(Done);
         const QString after = QLocale().toString(double(m_since.elapsed()) / 1000, 'f', 1);
-        QHash<QString, qint64> there;
+        QHash<InstanceId, qint64> there;
         for (const Instance &instance : snapshot->instances)
-            there.insert(instance.key, instance.createRevision);
+            there.insert(instance.id(), instance.createRevision);
         m_instances.removeIf([&](const Instance &gone) {
-            const bool isBack = there.value(gone.key, gone.createRevision) != gone.createRevision;
+            const bool isBack = there.value(gone.id(), gone.createRevision) != gone.createRevision;
             if (isBack) {
                 complain(tr("%1  %2 was re-registered by its owner after %3 s.")
                              .arg(gone.service, gone.url, after));

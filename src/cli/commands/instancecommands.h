@@ -1,40 +1,45 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "cli/commands/command.h"
+#include "cli/commands/selectingcommand.h"
+#include "cli/output/listtext.h"
 
 #include <QElapsedTimer>
 
 namespace EtcdRegistry::Cli {
 
 /// The command `list [NAME]`: prints the instances that are registered.
-class ListCommand : public Command
+class ListCommand : public SelectingCommand
 {
     Q_OBJECT
 public:
-    using Command::Command;
-    void start() override;
+    using SelectingCommand::SelectingCommand;
 
 private:
-    void printTable();
-    void finishListing(const QSet<QString> &shownKeys);
-    bool mentionsOtherStore() const;
+    QFuture<Result<Snapshot>> listOwn() override;
+    bool hasMatch(const Snapshot &own) const override;
+    void selected(const Snapshot &snapshot) override;
+    void printPages();
+    void printInstances(const QList<Instance> &all);
+    void printRows(const QList<ServiceId> &services);
+    void finishUnlisted(const QList<Instance> &all);
     QFuture<Result<Snapshot>> withDrainedAddresses(const Result<Snapshot> &snapshot);
+
+    std::shared_ptr<ListText> m_pages; ///< null unless the listing is formatted page by page
 };
 
 /// The command `lookup NAME`: prints one instance, chosen at random. With --count it makes that
 /// many lookups, one after the other, and prints how often each instance was chosen.
-class LookupCommand : public Command
+class LookupCommand : public SelectingCommand
 {
     Q_OBJECT
 public:
-    using Command::Command;
-    void start() override;
+    using SelectingCommand::SelectingCommand;
 
 private:
+    void selected(const Snapshot &snapshot) override;
     void tell(const Instance &instance);
-    void lookUpAgain();
-    void tellEmpty();
+    void tellEmpty(const QList<Instance> &all);
 
     QList<Instance> m_found;     ///< each instance that was chosen, once
     QHash<QString, int> m_times; ///< how often each was chosen, by key
@@ -43,16 +48,18 @@ private:
 
 /// The command `leave [NAME] [--url URL]`: lists the instances, asks the user, deletes them, and
 /// then looks for the time of one heartbeat whether their owners put them back.
-class LeaveCommand : public Command
+class LeaveCommand : public SelectingCommand
 {
     Q_OBJECT
 public:
-    using Command::Command;
-    void start() override;
+    using SelectingCommand::SelectingCommand;
 
 private:
-    Registry &registryOf(RegistryId id);
-    QFuture<Result<Snapshot>> listCovered();
+    bool hasMatch(const Snapshot &own) const override;
+    bool maySearch() const override;
+    bool accepts(const Instance &found) const override;
+    void selected(const Snapshot &snapshot) override;
+    bool isNamed(const Instance &instance) const;
     bool confirm(const QList<Instance> &instances) const;
     void leave(QList<Instance> instances);
     void leaveNext();

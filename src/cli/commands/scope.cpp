@@ -4,9 +4,14 @@
 #include "base/continuation.h"
 #include "base/ready.h"
 #include "cli/commands/command.h"
+#include "cli/commands/survey.h"
 #include "cli/output/output.h"
 #include "cluster/detection.h"
+#include "cluster/elsewhere.h"
+#include "layout/layouts.h"
+#include "registryaccess.h"
 
+#include <QCoreApplication>
 #include <QTimer>
 
 namespace EtcdRegistry::Cli {
@@ -14,7 +19,7 @@ namespace EtcdRegistry::Cli {
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-QFuture<OtherRegistries> findOtherRegistries(const ConnectionString &connection,
+static QFuture<OtherRegistries> detectOthers(const ConnectionString &connection,
                                              std::chrono::milliseconds limit, QObject *context)
 {
     const auto promise = std::make_shared<QPromise<OtherRegistries>>();
@@ -31,57 +36,53 @@ QFuture<OtherRegistries> findOtherRegistries(const ConnectionString &connection,
                              [](const FoundRegistry &each) { return each.layout == "native"_L1; });
                          found.removeIf(
                              [api](const FoundRegistry &each) { return api && api != each.api; });
-                         finish({found, native == 0, false});
+                         finish({found, native == 0, false, all.isPartial || all.hasMore});
                      });
-    QObject::connect(detection, &Detection::failed, detection, [finish] { finish({}); });
+    QObject::connect(detection, &Detection::failed, detection, [finish](const Error &error) {
+        finish({.isRestricted = !error.retryable()});
+    });
     QTimer::singleShot(limit, detection, [finish] { finish({}); });
     promise->start();
     detection->start();
     return promise->future();
 }
 
-QFuture<Options> withScope(Options options, QObject *context)
+/// Whether the connection's namespace has keys, of this service if one is named. No value: unknown.
+static QFuture<std::optional<bool>> hasKeysOf(const QString &name, ConnectionString text,
+                                              QObject *context)
 {
-    const QString command = options.command;
-    const bool coversAll = options.scope == Options::Scope::Detected;
-    options.allLayouts |= coversAll && (command == "watch"_L1 || command == "doctor"_L1);
-    if (command == "doctor"_L1 && options.detectsRegistries()) {
-        options.allLayouts |= options.scope != Options::Scope::Named;
-        return ready(options);
-    }
-    // Without other registries, list and lookup keep the columns of the native one.
-    const bool needsSearch =
-        coversAll ? command == "list"_L1 || command == "lookup"_L1 || command == "leave"_L1
-                  : command == "doctor"_L1 && options.scope == Options::Scope::Native;
-    if (!needsSearch)
-        return ready(options);
-    return findOtherRegistries(options.connection, coversAll ? options.connection.deadline : 3s,
-                               context)
-           | then(context, [options, coversAll](const OtherRegistries &others) mutable {
-                 for (const FoundRegistry &each : others.found)
-                     options.otherRegistries += each.id();
-                 if (coversAll && others.hasFailed)
-                     complain(Command::tr("Other registries could not be detected."));
-                 if (options.command != "leave"_L1)
-                     options.allLayouts =
-                         coversAll ? !others.found.isEmpty() : others.isNativeEmpty;
-                 return options;
+    text.deadline = std::min<std::chrono::milliseconds>(text.deadline, 2s);
+    auto *registry = new Registry(text, context);
+    return keysBelow(RegistryAccess::connectionTo(*registry, {}),
+                     layoutOf(text).prefix(text.nameSpace, name))
+           | then(context, [registry](const Result<Listing> &keys) {
+                 registry->deleteLater();
+                 return keys ? std::optional(!keys->entries.isEmpty()) : std::nullopt;
              });
 }
 
-QFuture<void> reportSkipped(const Options &options, QObject *context)
+QFuture<OtherRegistries> findOtherRegistries(const ConnectionString &connection,
+                                             std::chrono::milliseconds limit, QObject *context)
 {
-    const bool isLookup = options.command == "list"_L1 && !options.name().isEmpty();
-    const bool skips =
-        !isLookup && options.scope == Options::Scope::Native && !options.detectsRegistries();
-    const auto limit = options.command == "watch"_L1 ? 1min : 2s; // the others wait for it
-    return (skips ? findOtherRegistries(options.connection, limit, context)
-                  : ready(OtherRegistries()))
-           | then(context, [](const OtherRegistries &others) {
-                 for (const FoundRegistry &each : others.found)
-                     complain(Command::tr("Skipped %1. Use %2 to select that registry.")
-                                  .arg(each.toString(), each.options()));
-             });
+    return detectOthers(connection, limit, context) | then(context, [=](OtherRegistries others) {
+               if (connection.nameSpace.isEmpty() || others.found.isEmpty())
+                   return ready(others);
+               QList<QFuture<std::optional<bool>>> checks;
+               for (const FoundRegistry &each : std::as_const(others.found)) {
+                   ConnectionString text = connectionFor(each.id(), connection);
+                   text.nameSpace = connection.nameSpace;
+                   checks += checkLayout(text) ? hasKeysOf({}, text, context)
+                                               : ready(std::optional(false));
+               }
+               return whenAll(checks, context)
+                      | then(context, [others](const QList<std::optional<bool>> &hasKeys) mutable {
+                            for (qsizetype i = hasKeys.size() - 1; i >= 0; --i) {
+                                if (!hasKeys[i].value_or(true))
+                                    others.found.removeAt(i);
+                            }
+                            return others;
+                        });
+           });
 }
 
 /// The number of readable instances; -1: unknown.
@@ -101,13 +102,111 @@ static QFuture<qsizetype> countInStore(ConnectionString connection, Api api, QOb
              });
 }
 
-QFuture<bool> isOnlyInV2(const ConnectionString &connection, QObject *context)
+/// False if either store cannot be read.
+static QFuture<bool> isOnlyInV2(const ConnectionString &connection, QObject *context)
 {
     return countInStore(connection, Api::V2, context)
            | then(context, [connection, context](qsizetype inV2) {
                  return inV2 <= 0 ? ready(false)
                                   : countInStore(connection, Api::V3, context)
                                         | then(context, [](qsizetype inV3) { return inV3 == 0; });
+             });
+}
+
+/// A namespace selects the native registry, unless only others have something there.
+static QFuture<Options> withNamespaceScope(const Options &options, QObject *context)
+{
+    const bool isWait = options.command == "wait"_L1; // its service may appear in any registry
+    const auto widen = [isWait, options](const OtherRegistries &others) {
+        Options widened = options;
+        widened.isWidened = !others.found.isEmpty() || (isWait && !others.isRestricted);
+        return widened;
+    };
+    return hasKeysOf(options.name(), options.connection, context)
+           | then(context, [=](const std::optional<bool> &hasKeys) {
+                 return hasKeys.value_or(!isWait)
+                            ? ready(options)
+                            : findOtherRegistries(options.connection, options.connection.deadline,
+                                                  context)
+                                  | then(context, widen);
+             });
+}
+
+/// A watch selects each event by itself, so its name is resolved in advance.
+static QFuture<Options> withResolvedPath(Options options, QObject *context)
+{
+    options.isWidened = !options.namesLayout;
+    auto *search = new ServiceSearch(options, context);
+    QObject::connect(search, &Command::finished, context, &QCoreApplication::exit);
+    return search->run() | then(context, [search, options](const Result<void> &) mutable {
+               options.fit = search->fit();
+               search->deleteLater();
+               return options;
+           });
+}
+
+QFuture<Options> withScope(Options options, QObject *context)
+{
+    if (std::exchange(options.mayUseV2, false)) {
+        return isOnlyInV2(options.connection, context) | then(context, [=](bool usesV2) mutable {
+                   if (usesV2) {
+                       options.connection.api = Api::V2;
+                       complain(Command::tr("Using api=v2: only the v2 store has this registry."));
+                   }
+                   return withScope(options, context);
+               });
+    }
+    const QString command = options.command;
+    const bool isWatch = command == "watch"_L1;
+    const bool coversAll = options.scope == Options::Scope::Detected;
+    options.allLayouts |= coversAll && (isWatch || command == "doctor"_L1);
+    if (command == "doctor"_L1 && options.detectsRegistries()) {
+        options.allLayouts |= options.scope != Options::Scope::Named;
+        return ready(options);
+    }
+    if (isWatch && options.hasPath())
+        return withResolvedPath(options, context);
+    if (!options.namesLayout && !options.connection.nameSpace.isEmpty()
+        && options.expectations.path.isEmpty()
+        && (isWatch ? !options.name().isEmpty() : options.detectsRegistries()))
+        return withNamespaceScope(options, context);
+    options.isWidened = !options.namesLayout && !options.moment.isNull() && options.hasPath();
+    // Without other registries, list keeps the columns of the native one.
+    const bool needsSearch =
+        coversAll ? command == "list"_L1
+                  : command == "doctor"_L1 && options.scope == Options::Scope::Native;
+    if (!needsSearch)
+        return ready(options);
+    return findOtherRegistries(options.connection, coversAll ? options.connection.deadline : 3s,
+                               context)
+           | then(context, [options, coversAll](const OtherRegistries &others) mutable {
+                 if (coversAll && others.hasFailed)
+                     complain(Command::tr("Other registries could not be detected."));
+                 options.allLayouts = coversAll ? !others.found.isEmpty() : others.isNativeEmpty;
+                 return options;
+             });
+}
+
+QFuture<void> reportSkipped(const Options &options, QObject *context)
+{
+    const bool isExport = options.command == "export"_L1;
+    const bool hasNamespace = !options.connection.nameSpace.isEmpty();
+    const bool isLookup =
+        !options.name().isEmpty() && (hasNamespace || options.command == "list"_L1);
+    const bool skips = !isLookup && !options.namesLayout && !options.allLayouts
+                       && !options.isWidened && (hasNamespace || !options.detectsRegistries());
+    const auto limit =
+        isExport || options.command == "watch"_L1 ? 1min : 2s; // keeps the others quick
+    return (skips ? findOtherRegistries(options.connection, limit, context)
+                  : ready(OtherRegistries{.hasFailed = false}))
+           | then(context, [isExport](const OtherRegistries &others) {
+                 for (const FoundRegistry &each : others.found)
+                     complain(Command::tr("Skipped %1. Use %2 to select that registry.")
+                                  .arg(each.toString(), each.options()));
+                 if (isExport && others.hasFailed)
+                     complain(Command::tr("Other registries could not be detected."));
+                 else if (isExport && !others.found.isEmpty())
+                     complain(Command::tr("Add --layout all to include other frameworks."));
              });
 }
 

@@ -15,20 +15,20 @@ struct OtherRegistries
     QList<FoundRegistry> found; ///< all but native ones
     bool isNativeEmpty = false; ///< false also if the search failed
     bool hasFailed = true;
+    bool isRestricted = false; ///< some keys could not be searched, although etcd responds
 };
 
+/// With a namespace, finds only those that have keys in it.
 /// Finds none if the search fails or exceeds `limit`. The command reports an unusable cluster.
 QFuture<OtherRegistries> findOtherRegistries(const ConnectionString &connection,
                                              std::chrono::milliseconds limit, QObject *context);
 
-/// The options, extended to the detected registries if the command is to cover them.
+/// The options, extended to the detected registries if the command is to cover them, and with
+/// api=v2 if only that store has the registry. Exits the application if the name of a watch is
+/// ambiguous.
 QFuture<Options> withScope(Options options, QObject *context);
 
-/// Names on stderr the registries that Options::Scope::Native leaves out.
+/// Names on stderr the registries that a command leaves out although no layout was chosen.
 QFuture<void> reportSkipped(const Options &options, QObject *context);
-
-/// Whether the connection's registry has instances in the v2 store and none in v3. False if either
-/// store cannot be read. Finishes from the event loop of `context`.
-QFuture<bool> isOnlyInV2(const ConnectionString &connection, QObject *context);
 
 } // namespace EtcdRegistry::Cli

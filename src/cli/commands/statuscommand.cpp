@@ -4,6 +4,7 @@
 #include "base/json.h"
 #include "base/plaintext.h"
 #include "cli/commands/historycommands.h"
+#include "cli/commands/scope.h"
 #include "cli/output/output.h"
 #include "cli/output/prometheus.h"
 #include "cli/output/resulttable.h"
@@ -34,7 +35,8 @@ void StatusCommand::surveyed()
                   if (gap.revisions.from == 0 && gap.revisions.reason == GapReason::Compacted)
                       complain(Session::tr("Earlier losses may be missing. %1").arg(gap.text()));
               }
-              checkLeases([this] { report(); });
+              reportSkipped(m_options, this)
+                  | then(this, [this] { checkLeases([this] { report(); }); });
           });
 }
 

@@ -66,8 +66,36 @@ void SurveyCommand::awaitListing()
     } else if (m_session.isComplete() && isHistoryReady
                && (status.freshness == Session::Freshness::Live || status.error)) {
         m_isListed = true;
-        surveyed();
+        if (m_options.name().isEmpty() || resolveAmong(knownServices()))
+            surveyed();
     }
+}
+
+QList<ServiceId> SurveyCommand::knownServices() const
+{
+    const RowsUpdate &update = *m_session.update();
+    QList<ServiceId> known = update.dormant + update.dismissed;
+    for (const auto all = update.services + update.unlisted; const ServiceCounts &each : all)
+        known += each.id();
+    return known;
+}
+
+bool SurveyCommand::resolveAmong(QList<ServiceId> services)
+{
+    const NameFit fit = resolveName(services, m_options);
+    if (fit == NameFit::None)
+        return true;
+    m_options.fit = fit;
+    services.removeIf([this](const ServiceId &id) { return !isSelected(id, m_options); });
+    // What a literal name or --url leaves open is for each command to decide.
+    if (fit < NameFit::Widened && m_options.url.isEmpty() && refuse(ambiguity(services, m_options)))
+        return false;
+    // Otherwise a script that runs twice would go on to another service.
+    if (fit < NameFit::AnyLayout && m_options.isUnattended) {
+        complain(tr("Without a confirmation, write the full name: %1.").arg(fullNames(services)));
+        m_options.fit = NameFit::AnyLayout;
+    }
+    return true;
 }
 
 Rows SurveyCommand::selectedRows() const
@@ -151,6 +179,25 @@ void SurveyCommand::reportNothingFound() const
     complain(m_options.name().isEmpty()
                  ? tr("No service is registered on %1.").arg(where)
                  : tr("No service named %1 is registered on %2.").arg(m_options.name(), where));
+}
+
+ServiceSearch::ServiceSearch(const Options &options, QObject *parent)
+    : SurveyCommand(options)
+{
+    setParent(parent);
+}
+
+QFuture<Result<void>> ServiceSearch::run()
+{
+    m_promise.start();
+    start();
+    return m_promise.future();
+}
+
+void ServiceSearch::conclude(const Result<void> &result)
+{
+    m_promise.addResult(result);
+    m_promise.finish();
 }
 
 } // namespace EtcdRegistry::Cli

@@ -6,6 +6,7 @@
 #include "model/session/session.h"
 
 #include <QDeadlineTimer>
+#include <QPromise>
 
 namespace EtcdRegistry::Cli {
 
@@ -24,6 +25,9 @@ protected:
     virtual void surveyFailed(const Error &error); ///< none could be; fails the command
     void surveyAgain(); ///< calls surveyed() when the registries that were added since are listed
 
+    virtual QList<ServiceId> knownServices() const; ///< among which NAME is resolved
+    /// Decides what NAME selects. Returns false if it is ambiguous, which ends the command.
+    bool resolveAmong(QList<ServiceId> services);
     Rows selectedRows() const;
     /// Calls `next` when the leases of these rows are checked, by default of all selected rows; or
     /// when checking makes no progress within the connection's deadline, or has taken a minute.
@@ -46,6 +50,27 @@ private:
     QDeadlineTimer m_progressLimit;
     QDeadlineTimer m_totalLimit;
     QDeadlineTimer m_historyLimit;
+};
+
+/// A survey on behalf of another command, which does not always need one.
+class ServiceSearch : public SurveyCommand
+{
+public:
+    ServiceSearch(const Options &options, QObject *parent);
+
+    /// Call it once. If NAME is refused, finished() is emitted and the future never finishes.
+    QFuture<Result<void>> run();
+    NameFit fit() const { return m_options.fit; }
+    Session &session() { return m_session; }
+    using SurveyCommand::checkLeases, SurveyCommand::reportGaps, SurveyCommand::reportNothingFound,
+        SurveyCommand::selectedRows;
+
+private:
+    void surveyed() override { conclude({}); }
+    void surveyFailed(const Error &error) override { conclude(error); }
+    void conclude(const Result<void> &result);
+
+    QPromise<Result<void>> m_promise;
 };
 
 } // namespace EtcdRegistry::Cli

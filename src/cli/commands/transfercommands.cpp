@@ -56,32 +56,22 @@ QByteArray exportLines(const Snapshot &snapshot, const ConnectionString &connect
     return toLines(instances, connection);
 }
 
-void showExportProgress(Registry &registry, QObject *context)
+void ExportCommand::selected(const Snapshot &listed)
 {
-    QObject::connect(&registry, &Registry::leasesQueried, context,
-                     [](qsizetype done, qsizetype total) {
-                         tellProgress(done, total, ExportCommand::tr("Reading TTLs"));
-                     });
-}
-
-void ExportCommand::start()
-{
-    showExportProgress(m_registry, this);
-    m_registry.listWithTtls(m_options.name())
-        | then(this, [this](const Result<Snapshot> &snapshot) {
-              if (!snapshot)
-                  return fail(snapshot.error());
-              const QByteArray lines = exportLines(*snapshot, m_options.connection);
-              if (snapshot->isPartial) { // a script must not take it for a complete backup
-                  print(lines);
-                  finish(Failed);
-              } else if (!lines.isEmpty())
-                  finishWith(lines);
-              else if (!snapshot->instances.isEmpty()) // and all were left out
-                  finish(NothingFound);
-              else
-                  finishEmpty({});
-          });
+    readTtls(listed, [this](const Snapshot &snapshot) {
+        std::map<RegistryId, Snapshot> parts;
+        for (const Instance &each : snapshot.instances)
+            parts[each.registry].instances += each;
+        QByteArray lines;
+        for (const auto &[registry, part] : parts)
+            lines += exportLines(part, registryOf(registry).connection());
+        if (!print(lines) || snapshot.isPartial) // a script must not take it for a complete backup
+            finish(Failed);
+        else if (parts.empty())
+            finishWithoutMatch({});
+        else
+            finishListing(keysOf(snapshot.instances), lines.isEmpty() ? NothingFound : Done);
+    });
 }
 
 void WriteCommand::start()
@@ -119,47 +109,44 @@ void WriteCommand::writeNext()
           });
 }
 
-void CopyAsCommand::start()
+void CopyAsCommand::selected(const Snapshot &listed)
 {
-    m_registry.listWithTtls(m_options.name())
-        | then(this, [this](const Result<Snapshot> &snapshot) {
-              if (!snapshot)
-                  return fail(snapshot.error());
-              tellUnknownTtls(*snapshot, m_options.connection);
-              const QList<CopyFormat> formats = copyFormats();
-              const auto format = std::ranges::find(formats, m_options.format, &CopyFormat::name);
-              const ConnectionString connection =
-                  RegistryAccess::withChosenPorts(m_registry, m_options.connection);
-              QByteArray text;
-              int without = 0;
-              QList<Instance> copied;
-              for (const Instance &instance : snapshot->instances) {
-                  if (!hasUrl(instance, m_options))
-                      continue;
-                  const QString command = format->text(instance, connection);
-                  text += command.toUtf8();
-                  without += command.isEmpty();
-                  if (!command.isEmpty())
-                      copied += instance;
-              }
-              if (const QString warning = copyWarning(copied); !warning.isEmpty())
-                  complain(tr("Warning: %1").arg(warning));
-              if (without > 0) {
-                  complain(without == 1 ? tr("Skipped 1 instance that this format can't express: "
-                                             "it is broken, needs the other etcd API, or has a key "
-                                             "or name that can't be passed as an argument.")
-                                        : tr("Skipped %n instances that this format can't express: "
-                                             "they are broken, need the other etcd API, or have "
-                                             "keys or names that can't be passed as arguments.",
-                                             {}, without));
-              }
-              if (!text.isEmpty())
-                  finishWith(text);
-              else if (without > 0)
-                  finish(NothingFound);
-              else
-                  finishEmpty(snapshot->instances);
-          });
+    readTtls(listed, [this](const Snapshot &snapshot) {
+        tellUnknownTtls(snapshot, m_options.connection);
+        const QList<CopyFormat> formats = copyFormats();
+        const auto format = std::ranges::find(formats, m_options.format, &CopyFormat::name);
+        QByteArray text;
+        int without = 0;
+        QList<Instance> copied;
+        for (const Instance &instance : snapshot.instances) {
+            if (!hasUrl(instance, m_options))
+                continue;
+            const ConnectionString connection = RegistryAccess::withChosenPorts(
+                m_registry, registryOf(instance.registry).connection());
+            const QString command = format->text(instance, connection);
+            text += command.toUtf8();
+            without += command.isEmpty();
+            if (!command.isEmpty())
+                copied += instance;
+        }
+        if (const QString warning = copyWarning(copied); !warning.isEmpty())
+            complain(tr("Warning: %1").arg(warning));
+        if (without > 0) {
+            complain(without == 1 ? tr("Skipped 1 instance that this format can't express: "
+                                       "it is broken, needs the other etcd API, or has a key "
+                                       "or name that can't be passed as an argument.")
+                                  : tr("Skipped %n instances that this format can't express: "
+                                       "they are broken, need the other etcd API, or have "
+                                       "keys or names that can't be passed as arguments.",
+                                       {}, without));
+        }
+        if (!text.isEmpty())
+            finishWith(text);
+        else if (without > 0)
+            finish(NothingFound);
+        else
+            finishWithoutMatch(snapshot.instances);
+    });
 }
 
 } // namespace EtcdRegistry::Cli

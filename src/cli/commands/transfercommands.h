@@ -1,23 +1,22 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "cli/commands/command.h"
+#include "cli/commands/selectingcommand.h"
 
 namespace EtcdRegistry::Cli {
 
 /// toLines() with the granted TTLs. Reports on stderr what is left out or guessed.
 QByteArray exportLines(const Snapshot &snapshot, const ConnectionString &connection);
 
-/// Shows on a terminal how far the registry's listWithTtls() is.
-void showExportProgress(Registry &registry, QObject *context);
-
 /// The command `export [NAME]`: prints instances in a format that `import` reads.
-class ExportCommand : public Command
+class ExportCommand : public SelectingCommand
 {
     Q_OBJECT
 public:
-    using Command::Command;
-    void start() override;
+    using SelectingCommand::SelectingCommand;
+
+private:
+    void selected(const Snapshot &listed) override;
 };
 
 /// The command `import FILE --write-only`: writes the services of the file once, and ends.
@@ -38,12 +37,14 @@ private:
 
 /// The command `copy-as FORMAT NAME`: prints commands that register the instances of a service
 /// again.
-class CopyAsCommand : public Command
+class CopyAsCommand : public SelectingCommand
 {
     Q_OBJECT
 public:
-    using Command::Command;
-    void start() override;
+    using SelectingCommand::SelectingCommand;
+
+private:
+    void selected(const Snapshot &listed) override;
 };
 
 } // namespace EtcdRegistry::Cli

@@ -2,13 +2,14 @@
 #include "cli/commands/waitcommand.h"
 
 #include "base/continuation.h"
-#include "base/json.h"
 #include "base/plaintext.h"
+#include "cli/options/healthoptions.h"
 #include "cli/options/selection.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "cli/output/servicestatus.h"
 #include "layout/semantics.h"
+#include "layout/titledlayout.h"
 #include "live/livecluster.h"
 #include "model/health/review.h"
 #include "model/rows/registrytitles.h"
@@ -23,17 +24,12 @@ WaitCommand::WaitCommand(const Options &options)
     : Command(options)
     , m_session(scopeOf(options))
 {
-    const auto decideWhenFlushed = [this] {
-        if (const auto &error = m_session.status().error;
-            error && !error->retryable() && m_session.freshness() == Session::Freshness::Connecting)
-            fail(*error);
-        else if (isCurrent() && checkDecidable() && isMet())
-            m_session.flush() | then(this, [this] { decide(); });
-    };
-    connect(&m_session, &Session::updated, this, &WaitCommand::count);
-    connect(&m_session, &Session::updated, this, decideWhenFlushed);
-    connect(&m_session, &Session::freshnessChanged, this, decideWhenFlushed);
+    connect(&m_session, &Session::updated, this, &WaitCommand::update);
+    connect(&m_session, &Session::freshnessChanged, this, &WaitCommand::update);
+    connect(&m_renewals, &RenewalCheck::renewed, this, &WaitCommand::update);
     connect(&m_session, &Session::ticked, this, [this] {
+        if (m_hasUnchecked && isMet())
+            update();
         const auto &error = m_session.status().error;
         if (!isEnding())
             showProgress(tr("%1 s: %2")
@@ -47,9 +43,16 @@ WaitCommand::WaitCommand(const Options &options)
 void WaitCommand::start()
 {
     m_elapsed.start();
-    if (m_options.lasts)
-        callAfter(*m_options.lasts,
+    if (const auto limit = m_options.lasts) {
+        // A limit that is too short to read the cluster still allows one look.
+        const auto lookTime = *limit < 1s ? 3 * m_options.connection.deadline : 0ms;
+        callAfter(*limit, [this] {
+            m_isLastLook = true;
+            update();
+        });
+        callAfter(*limit + lookTime,
                   [this] { m_session.flush() | then(this, [this] { timeOut(); }); });
+    }
     if (m_session.registries().isAutomatic())
         searchAfter(5s);
     m_session.start();
@@ -65,16 +68,39 @@ void WaitCommand::searchAfter(std::chrono::seconds pause)
     });
 }
 
+void WaitCommand::update()
+{
+    if (isEnding())
+        return;
+    const auto &error = m_session.status().error;
+    if (error && !error->retryable() && m_session.freshness() == Session::Freshness::Connecting) {
+        if (m_options.isJson())
+            printResult(false, error->message());
+        return fail(*error);
+    }
+    if (m_session.isComplete())
+        count();
+    if (error && m_isLastLook)
+        timeOut();
+    else if (hasResult())
+        m_session.flush() | then(this, [this] { decide(); });
+}
+
 void WaitCommand::select()
 {
     const QString &own = m_options.connection.nameSpace;
     m_services.clear();
     for (const ServiceCounts &service : m_session.services()) {
-        if (service.counts.total() == 0 || !isSelected(service.id(), m_options))
-            continue;
-        m_services += service.id();
-        if (service.nameSpace == own)
-            m_inOwnNamespace += service.registry;
+        if (service.counts.total() > 0)
+            m_services += service.id();
+    }
+    m_bestFit = std::max(m_bestFit, resolveName(m_services, m_options));
+    if (m_bestFit != NameFit::None)
+        m_options.fit = m_bestFit;
+    m_services.removeIf([this](const ServiceId &id) { return !isSelected(id, m_options); });
+    for (const ServiceId &id : std::as_const(m_services)) {
+        if (id.nameSpace == own)
+            m_inOwnNamespace += id.registry;
     }
     m_services.removeIf([&](const ServiceId &id) {
         return id.nameSpace != own && m_inOwnNamespace.contains(id.registry);
@@ -90,32 +116,54 @@ void WaitCommand::count()
     constexpr qsizetype maxUrgent = 50;
     select();
     const WaitCondition &condition = m_options.condition;
-    QSet<size_t> serving;
+    Rows candidates;
     QList<InstanceId> undecided;
     m_others.clear();
+    m_unproven = 0;
     for (const Row &row : std::as_const(m_rows)) {
-        bool matches = condition.filter.matches(row);
+        bool matches = m_options.filter.matches(row);
+        m_hasMatched |= matches;
         // If the filter depends on a lease that is not checked yet, the gate stays closed.
         using enum InstanceState;
         if (row.state == Unchecked
             && std::ranges::any_of(std::array{Alive, Late, Expiring}, [&](InstanceState state) {
-                   return condition.filter.matches({row, state}) != matches;
+                   return m_options.filter.matches({row, state}) != matches;
                })) {
             undecided += row.instance->id();
             matches = condition.isGone;
         }
         if (!matches)
             m_others += row;
-        else if (isServing(*row.instance))
+        if (!matches || condition.isGone || !isServing(*row.instance))
+            continue;
+        if (row.isUnchecked)
+            undecided += row.instance->id();
+        // A filter such as state:late asks for late instances.
+        const bool isLate = row.state == Late || row.state == Expiring;
+        if (isLate && m_options.filter.matches({row, Alive}))
+            ++m_unproven;
+        else
+            candidates += row;
+    }
+    if (condition.needsRenewal) // a heartbeat from early in a long rollout says little
+        m_renewals.update(condition.isExclusive && !m_others.isEmpty() ? Rows() : candidates,
+                          condition.minimum);
+    QSet<size_t> serving;
+    for (const Row &row : std::as_const(candidates)) {
+        if (row.isUnchecked || (condition.needsRenewal && !m_renewals.hasRenewed(*row.instance)))
+            ++m_unproven;
+        else
             serving += addressHash(*row.instance);
     }
+    m_hasUnchecked = !undecided.isEmpty();
     m_matching = condition.isGone ? m_rows.size() - m_others.size() : serving.size();
     m_session.setOnScreen(undecided.mid(0, maxUrgent));
 }
 
 bool WaitCommand::isCurrent() const
 {
-    return m_session.registries().isCurrent() && m_session.errors().isEmpty();
+    return m_session.isComplete() && m_session.registries().isCurrent()
+           && m_session.errors().isEmpty();
 }
 
 bool WaitCommand::isMet() const
@@ -130,34 +178,68 @@ bool WaitCommand::checkDecidable()
 {
     if (isEnding())
         return false;
-    const WaitCondition &condition = m_options.condition;
-    const auto other = std::ranges::find_if(m_services, [this](const ServiceId &id) {
-        return !isSamePlace(id, m_services.constFirst());
-    });
-    if (const QString fault = condition.filter.fault(); !fault.isEmpty()) {
-        complain(fault);
-        finish(WrongUsage);
-    } else if (other != m_services.end() && !condition.isGone) {
-        const RegistryTitles titles(m_session.services());
-        complain(tr("%1 could mean %2. Select one with --layout, --root or a namespace.")
-                     .arg(m_options.name(), titles.service(m_services.constFirst()) + ", "_L1
-                                                + titles.service(*other)));
-        finish(WrongUsage);
-    } else if (condition.isGone && !m_wasSeen
+    const bool isGone = m_options.condition.isGone;
+    QString refusal = m_options.filter.fault();
+    if (refusal.isEmpty())
+        refusal = isGone ? goneDoubt() : ambiguity(m_services, m_options);
+    if (!refusal.isEmpty()) {
+        abandon(WrongUsage, refusal);
+    } else if (isGone && !m_wasSeen
                && (!isSearchComplete(m_session)
                    || !m_session.registries().readable().key(true).isNull())) {
-        complain(tr("%1 may be among the keys that could not be read. Name its layout and "
-                    "namespace, or ask for read access.")
-                     .arg(m_options.name()));
-        finish(Failed);
+        abandon(Failed, tr("%1 may be among the keys that could not be read. Name its layout and "
+                           "namespace, or ask for read access.")
+                            .arg(m_options.name()));
     }
     return !isEnding();
 }
 
+QString WaitCommand::goneDoubt() const
+{
+    if (m_hasMatched || !isMet())
+        return {};
+    if (m_wasSeen) {
+        const QString doubt = m_options.filter.doubt(m_rows);
+        return doubt.isEmpty() ? doubt : (m_options.filter.hints(m_rows) << doubt).join(u' ');
+    }
+    const QString name = m_options.name(), scope = m_options.connection.nameSpace;
+    if (m_options.namesLayout && !m_options.allLayouts
+        && namesOtherLayout(name, m_options.connection.layout))
+        return tr("%1 is not in the layout %2. Remove the layout from the name or the connection.")
+            .arg(name, m_options.connection.layout);
+    static const QRegularExpression padding(uR"(^[\s/'"]+|[\s/'"]+$)"_s),
+        separator(uR"([\s/.:_])"_s);
+    const auto folded = [](const QString &text) {
+        return text.toLower().replace(separator, u"-"_s);
+    };
+    const QString typed = name.toLower().remove(padding);
+    QList<ServiceId> similar;
+    for (const ServiceCounts &each : m_session.services()) {
+        const ServiceId lower{each.registry, each.nameSpace.toLower(), each.service.toLower()};
+        const bool isInScope =
+            m_options.hasPath() || scope.isEmpty() || isBelow(lower.nameSpace, scope.toLower());
+        if (each.counts.total() > 0 && isInScope
+            && (nameFit(typed, lower) > NameFit::AnyRoot || folded(typed) == folded(lower.name)
+                || folded(typed) == folded(lower.nameSpace + u'/' + lower.name)))
+            similar += each.id();
+    }
+    return similar.isEmpty()
+               ? QString()
+               : tr("%1 selects no service, but resembles %2. Check the name and namespace.")
+                     .arg(name, fullNames(similar));
+}
+
+bool WaitCommand::hasResult()
+{
+    // Once the condition holds, further leases only complete the count, which is worth a moment.
+    const bool awaitsLeases = m_hasUnchecked && (!isMet() || !m_elapsed.hasExpired(5000));
+    return isCurrent() && checkDecidable() && (isMet() || m_isLastLook) && !awaitsLeases;
+}
+
 void WaitCommand::decide()
 {
-    if (isCurrent() && checkDecidable() && isMet())
-        report(Done);
+    if (hasResult())
+        report(isMet() ? Done : NothingFound);
 }
 
 void WaitCommand::timeOut()
@@ -166,15 +248,15 @@ void WaitCommand::timeOut()
     if (isEnding())
         return;
     if (isCurrent())
-        return report(NothingFound);
-    complain(tr("Timed out without a current view of %1. %2")
-                 .arg(m_options.connection.toString(), m_session.errors().join(u' '))
-                 .trimmed());
+        return report(isMet() ? Done : NothingFound);
+    QStringList sentences = m_session.errors();
     if (const auto &error = m_session.status().error)
-        complain(error->message());
+        sentences += error->message();
     if (m_wasSeen)
-        complain(tr("Last seen: %1").arg(summary()));
-    finish(Failed);
+        sentences += tr("Last seen: %1").arg(summary());
+    abandon(Failed, tr("Timed out without a current view of %1. %2")
+                        .arg(m_options.connection.toString(), sentences.join(u' '))
+                        .trimmed());
 }
 
 QString WaitCommand::summary() const
@@ -186,9 +268,12 @@ QString WaitCommand::summary() const
     if (m_options.condition.isGone)
         return tr("%1: %2 matching, %3 not matching.")
             .arg(name, matching, QString::number(m_others.size()));
-    return tr("%1: %2 matching in traffic (%3 needed), %4 not matching.")
-        .arg(name, matching, QString::number(m_options.condition.minimum),
-             QString::number(m_others.size()));
+    const QString counts = tr("%1: %2 matching in traffic (%3 needed), %4 not matching.")
+                               .arg(name, matching, QString::number(m_options.condition.minimum),
+                                    QString::number(m_others.size()));
+    return m_unproven == 0 ? counts
+                           : tr("%1 Not counted without a heartbeat: %2.")
+                                 .arg(counts, QString::number(m_unproven));
 }
 
 void WaitCommand::report(ExitStatus status)
@@ -201,33 +286,43 @@ void WaitCommand::report(ExitStatus status)
         notes += tr("Timed out. %1").arg(summary());
         Rows rows = m_rows; // those that keep the gate closed come first
         std::stable_partition(rows.begin(), rows.end(), [this](const Row &row) {
-            return m_options.condition.filter.matches(row) == m_options.condition.isGone;
+            return m_options.filter.matches(row) == m_options.condition.isGone;
         });
         for (const Rows listed = rows.mid(0, maxListed); const Row &row : listed)
             notes += u"  %1: %2  %3  %4"_s.arg(
-                m_options.condition.filter.matches(row) ? tr("matching") : tr("not matching"),
+                m_options.filter.matches(row) ? tr("matching") : tr("not matching"),
                 addressText(*row.instance), stateWord(row.state), versionOf(*row.instance));
         notes += m_session.registries().gaps() + m_session.registries().limits();
     } else if (!m_wasSeen) {
         notes += tr("No instance of %1 was seen. Check the name if you expected one.")
                      .arg(m_options.name());
     }
+    if (m_bestFit < NameFit::AnyLayout && !m_services.isEmpty())
+        notes += tr("Using %1.").arg(fullNames(m_services));
     if (m_matching == 0)
-        notes += m_options.condition.filter.hints(m_rows);
+        notes += m_options.filter.hints(m_rows);
     for (const QString &note : std::as_const(notes))
         complain(note);
+    finish(printResult(isMet, summary()) ? status : Failed);
+}
 
+void WaitCommand::abandon(ExitStatus status, const QString &reason)
+{
+    complain(reason);
+    if (m_options.isJson())
+        printResult(false, reason);
+    finish(status);
+}
+
+bool WaitCommand::printResult(bool isMet, const QString &message) const
+{
+    if (m_options.output == Options::Output::Default)
+        return !isMet || print(plainText(message).toUtf8() + '\n');
     ResultTable table(m_options, {u"NAME"_s, u"RESULT"_s});
-    table.add(isMet ? m_options.name() : QString(), {m_options.name(), summary()}, [&] {
-        return Json::object({{u"name"_s, Json::quoted(m_options.name())},
-                             {u"met"_s, isMet ? "true" : "false"},
-                             {u"matching"_s, QByteArray::number(m_matching)},
-                             {u"others"_s, QByteArray::number(m_others.size())},
-                             {u"message"_s, Json::quoted(summary())}});
+    table.add(isMet ? m_options.name() : QString(), {m_options.name(), message}, [&] {
+        return waitResultJson(m_options.name(), message, isMet, m_matching, m_others.size());
     });
-    const QByteArray sentence = isMet ? plainText(summary()).toUtf8() + '\n' : QByteArray();
-    finish(print(m_options.output == Options::Output::Default ? sentence : table.text()) ? status
-                                                                                         : Failed);
+    return print(table.text());
 }
 
 } // namespace EtcdRegistry::Cli

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/commands/command.h"
+#include "cli/commands/renewalcheck.h"
 #include "model/session/session.h"
 
 #include <QElapsedTimer>
@@ -17,25 +18,37 @@ public:
     void start() override;
 
 private:
+    void update();
     void select();
     void count();
     bool isCurrent() const;
     bool isMet() const;
-    bool checkDecidable(); ///< ends the command if not
+    bool checkDecidable();     ///< ends the command if not
+    QString goneDoubt() const; ///< why the name or filter may be misread; empty: no reason
+    bool hasResult();          ///< calls checkDecidable()
     void decide();
     void searchAfter(std::chrono::seconds pause);
     void timeOut();
     QString summary() const;
     void report(ExitStatus status);
+    void abandon(ExitStatus status, const QString &reason);
+    bool printResult(bool isMet, const QString &message) const;
 
     Session m_session;
+    RenewalCheck m_renewals{m_session.registry()};
+    NameFit m_bestFit =
+        NameFit::None; ///< so far: a service that leaves is not replaced by a namesake
     QSet<RegistryId>
         m_inOwnNamespace;        ///< where the service was seen there: other namespaces don't count
     QList<ServiceId> m_services; ///< that NAME fits
     Rows m_rows;                 ///< theirs
     Rows m_others;               ///< those that the filter rejects
     qsizetype m_matching = 0;    ///< processes in traffic; with --gone, instances
+    qsizetype m_unproven = 0;    ///< matching instances in traffic that are not known to be alive
+    bool m_hasUnchecked = false; ///< the result may depend on a lease that is not checked yet
     bool m_wasSeen = false;
+    bool m_hasMatched = false;
+    bool m_isLastLook = false; ///< the time is up, and the next complete view decides
     QElapsedTimer m_elapsed;
 };
 

@@ -5,6 +5,7 @@
 #include "cli/options/environment.h"
 #include "layout/layouts.h"
 #include "model/compare/comparisontext.h"
+#include "model/rows/namefit.h"
 
 #include <QCommandLineParser>
 #include <QFileInfo>
@@ -137,7 +138,7 @@ private:
             connection.root.clear();
             connection.isNativeOnly = false;
         } else if (layout) {
-            side.scope.layout = connection.layout = *layout;
+            side.scope.layout = connection.layout = layoutNamed(*layout).value_or(*layout);
             connection.isNativeOnly = *layout == "native"_L1;
         }
         connection.root = root.value_or(connection.root);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/options/healthoptions.h"
 
+#include "base/json.h"
 #include "base/userfile.h"
 #include "model/connections/profiles.h"
 
@@ -36,18 +37,23 @@ static Result<void> readExpectCommand(const QCommandLineParser &parser, int mini
     return {};
 }
 
-static Result<void> readWaitCondition(const QCommandLineParser &parser, int minimum,
-                                      WaitCondition &condition)
+static Result<void> readConditions(const QCommandLineParser &parser, int minimum, Options &options)
 {
     const auto filter = InstanceFilter::parse(parser.values(u"where"_s).join(u' '));
     if (!filter)
         return invalidHealthOption(u"--where: "_s + filter.error().message());
-    condition = {*filter, std::max(minimum, 1), parser.isSet(u"only"_s), parser.isSet(u"gone"_s)};
-    if (condition.isGone && (condition.isExclusive || minimum > 0))
+    options.filter = *filter;
+    WaitCondition &condition = options.condition;
+    condition = {std::max(minimum, 1), parser.isSet(u"only"_s), parser.isSet(u"gone"_s),
+                 parser.isSet(u"renewed"_s)};
+    if (condition.isGone && (condition.isExclusive || condition.needsRenewal || minimum > 0))
         return invalidHealthOption(
-            HealthOptionsText::tr("--gone can't be used with --min or --only."));
+            HealthOptionsText::tr("--gone can't be used with --min, --only or --renewed."));
+    if (parser.isSet(u"at"_s) && filter->dependsOnState())
+        return invalidHealthOption(HealthOptionsText::tr(
+            "Past states are not recorded: remove --at, or state from --where."));
     // As in version:$VERSION with an unset variable, which every version would match.
-    static const QRegularExpression noValue(uR"([:=]\s*$|^\s*$)"_s);
+    static const QRegularExpression noValue(uR"([:=]("{2})?\s*$|^\s*$)"_s);
     if (!parser.values(u"where"_s).filter(noValue).isEmpty())
         return invalidHealthOption(
             HealthOptionsText::tr("--where ends without a value. For any value, write FIELD:/./."));
@@ -100,8 +106,8 @@ Result<void> readHealthOptions(const QCommandLineParser &parser, Options &option
                 "--min must be a whole number from 1 to %1. Use %2 for an absent service.")
                 .arg(QString::number(Expectation::maxMinimum),
                      isWait ? u"--gone"_s : u"--optional"_s));
-    if (isWait)
-        return readWaitCondition(parser, minimum, options.condition);
+    if (isWait || parser.isSet(u"where"_s))
+        return readConditions(parser, minimum, options);
     return options.command == "expect"_L1 ? readExpectCommand(parser, minimum, options)
                                           : Result<void>();
 }
@@ -121,6 +127,16 @@ Result<void> readExpectationsFile(Options &options)
                 "Skipped %1 of the entries in %2, which are for another layout or namespace.")
                 .arg(QString::number(file.skipped), file.path);
     return file.error.isEmpty() ? Result<void>() : invalidHealthOption(file.error);
+}
+
+QByteArray waitResultJson(const QString &name, const QString &message, bool isMet,
+                          qsizetype matching, qsizetype others)
+{
+    return Json::object({{u"name"_s, Json::quoted(name)},
+                         {u"met"_s, isMet ? "true" : "false"},
+                         {u"matching"_s, QByteArray::number(matching)},
+                         {u"others"_s, QByteArray::number(others)},
+                         {u"message"_s, Json::quoted(message)}});
 }
 
 } // namespace EtcdRegistry::Cli

@@ -16,4 +16,8 @@ Result<void> readHealthOptions(const QCommandLineParser &parser, Options &option
 /// Reads Options::expectations, if it has a path. Needs the connection.
 Result<void> readExpectationsFile(Options &options);
 
+/// The JSON object that `wait` prints, even for an invalid command line.
+QByteArray waitResultJson(const QString &name, const QString &message, bool isMet = false,
+                          qsizetype matching = 0, qsizetype others = 0);
+
 } // namespace EtcdRegistry::Cli

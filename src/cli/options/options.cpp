@@ -2,6 +2,7 @@
 #include "cli/options/options.h"
 
 #include "base/duration.h"
+#include "base/plaintext.h"
 #include "base/version.h"
 #include "cli/options/editoptions.h"
 #include "cli/options/environment.h"
@@ -52,7 +53,13 @@ public:
         const CommandInfo *command = findCommand(words.value(asksForHelp ? 1 : 0));
         if (m_parser.isSet(u"version"_s))
             return Message{Done, u"etcd-registry %1\n"_s.arg(QLatin1StringView(productVersion))};
-        if (m_parser.isSet(u"help"_s) || (asksForHelp && (command || words.size() == 1)))
+        // -h is the host name of join, where a missing value must remain an error.
+        const bool isShortHelp =
+            arguments.contains("-h"_L1)
+            && (words.isEmpty()
+                || (!understood && arguments.endsWith(u"-h"_s) && words.size() == 1));
+        if (m_parser.isSet(u"help"_s) || isShortHelp
+            || (asksForHelp && (command || words.size() == 1)))
             return Message{Done, helpText(command)};
         if (understood && words == QStringList{u"manual"_s})
             return Message{Done, manualPage()};
@@ -71,7 +78,14 @@ public:
             succeeds(readServices(m_parser, m_result));
         if (m_error.isEmpty())
             return m_result;
-        return Message{WrongUsage, m_error};
+        Message message{WrongUsage, m_error};
+        if (words.value(0) == "wait"_L1 && readOutput() && m_result.isJson()) {
+            const QByteArray result = plainJson(waitResultJson(words.value(1), message.text));
+            message.result =
+                m_result.output == Options::Output::Json ? QByteArray('[' + result + ']') : result;
+            message.result += '\n';
+        }
+        return message;
     }
 
 private:
@@ -149,6 +163,8 @@ private:
         }
         m_result.verbose = m_parser.isSet(u"verbose"_s);
         m_result.yes = m_parser.isSet(u"yes"_s);
+        m_result.isUnattended = (m_result.isEdit() || command->name == "leave"_L1)
+                                && (m_result.yes || !isTerminal(stdin));
         m_result.check = m_parser.isSet(u"check"_s);
         m_result.writeOnly = m_parser.isSet(u"write-only"_s) || m_parser.isSet(u"no-ttl"_s);
         m_result.dryRun = m_parser.isSet(u"dry-run"_s);
@@ -241,7 +257,7 @@ private:
         if (m_result.name().isEmpty() && m_result.url.isEmpty()) {
             return fail(tr("Select the instances to deregister with a service NAME or --url."));
         }
-        return m_result.yes || isTerminal(stdin)
+        return m_result.yes || m_result.dryRun || isTerminal(stdin)
                || fail(tr("Can't ask for confirmation without a terminal. Add --yes to deregister "
                           "the instances."));
     }
@@ -326,6 +342,7 @@ private:
             connection.isNativeOnly =
                 m_result.detectsRegistries() && connection.layout == "native"_L1;
         }
+        connection.layout = layoutNamed(connection.layout).value_or(connection.layout);
         if (m_parser.isSet(u"root"_s))
             connection.root = value(u"root"_s);
         if (connection.layout == "all"_L1 && !descriptionOf(connection))
@@ -335,8 +352,9 @@ private:
                            "services/."));
         if (const Result<void> known = checkLayout(connection); !known)
             return fail(known.error().detail);
-        if (connection.layout == "native"_L1 && !connection.isNativeOnly
-            && connection.nameSpace.isEmpty() && !m_parser.isSet(u"layout"_s)) {
+        m_result.namesLayout = connection.layout != "native"_L1 || connection.isNativeOnly
+                               || m_parser.isSet(u"layout"_s);
+        if (!m_result.namesLayout && connection.nameSpace.isEmpty()) {
             const bool isScript = !isTerminal(stdout) || m_parser.isSet(u"output"_s)
                                   || m_parser.isSet(u"json"_s) || m_parser.isSet(u"yes"_s);
             m_result.scope = isScript ? Options::Scope::Native : Options::Scope::Detected;

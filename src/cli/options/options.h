@@ -8,6 +8,7 @@
 #include "model/edit/editplan.h"
 #include "model/history/moment.h"
 #include "model/rows/instancefilter.h"
+#include "model/rows/namefit.h"
 #include "model/rows/past.h"
 #include "model/session/expectationsfile.h"
 #include "scenario/scenario.h"
@@ -36,10 +37,10 @@ enum ExitStatus : int {
 /// When the command `wait` ends.
 struct WaitCondition
 {
-    InstanceFilter filter;
     int minimum = 1;          ///< matching processes in traffic
     bool isExclusive = false; ///< --only
     bool isGone = false;
+    bool needsRenewal = false;
 };
 
 /// What the user asked for. Options that the command does not have keep their defaults.
@@ -58,12 +59,16 @@ struct Options
     QStringList program;   ///< join: the program to run, and its arguments
     ConnectionString connection;
     Scope scope = Scope::Named;
-    QList<RegistryId> otherRegistries; ///< leave: those that it covers besides the connection's
+    bool namesLayout = true; ///< the user chose a layout, or all
+    bool isWidened = false;  ///< it covers all registries, as the native one does not have NAME
+    NameFit fit = NameFit::AnyLayout; ///< the weakest reading of NAME that selects a service
+    InstanceFilter filter;            ///< --where
     Output output = Output::Default;
     bool forShells = false; ///< Output::Names: each ends with a NUL, not with a line break
     bool color = false;     ///< whether standard output is coloured
     bool verbose = false;
     bool yes = false;
+    bool isUnattended = false; ///< it changes instances, and nobody confirms which
     bool check = false;
     bool writeOnly = false;
     bool dryRun = false;
@@ -102,6 +107,7 @@ struct Options
     QStringList warnings; ///< for standard error, in addition to those of the connection
 
     QString name() const { return arguments.value(0); } ///< name of the service; empty: none given
+    bool hasPath() const { return name().contains(u'/'); }
     bool isJson() const { return output == Output::Json || output == Output::JsonLines; }
     /// Programs connect to what lookup prints.
     Secrets secrets() const { return command == u"lookup" ? Secrets::Shown : Secrets::Masked; }
@@ -116,6 +122,7 @@ struct Message
     ExitStatus status = WrongUsage; ///< Done: to standard output, else to standard error
     QString text;
     QStringList warnings{}; ///< for standard error
+    QByteArray result{};    ///< for standard output, beside an error
 };
 
 /// The message for a wrong command line, which refers to the help of `command`.

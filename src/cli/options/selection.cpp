@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "cli/options/selection.h"
 
+#include "base/plaintext.h"
 #include "layout/layoutdescription.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
 #include "layout/titledlayout.h"
 #include "model/rows/registrytitles.h"
+
+#include <QCoreApplication>
 
 using namespace Qt::StringLiterals;
 
@@ -15,29 +18,98 @@ namespace EtcdRegistry::Cli {
 ConnectionString scopeOf(const Options &options)
 {
     ConnectionString connection = options.connection;
-    if (options.allLayouts)
+    if (options.allLayouts || options.isWidened)
         connection.nameSpace.clear(); // isSelected() applies it to every registry
     else if (!options.detectsRegistries())
         connection.isNativeOnly = true;
     return connection;
 }
 
-bool isSelected(const Instance &instance, const Options &options)
+static NameFit selectionFit(const Instance &instance, const Options &options)
 {
-    const QString &nameSpace = options.connection.nameSpace;
-    if (options.allLayouts && !nameSpace.isEmpty() && !isBelow(instance.nameSpace, nameSpace))
-        return false;
-    return isNamedExactly(instance, options) || hasName(instance, options.name());
+    const QString &scope = options.connection.nameSpace;
+    if ((options.allLayouts || options.isWidened) && !scope.isEmpty()
+        && !isBelow(instance.nameSpace, scope))
+        return NameFit::None;
+    const QString name = options.name();
+    if (name.isEmpty())
+        return NameFit::Literal;
+    const NameFit fit = hasExactName(instance, name) || hasName(instance, name)
+                            ? NameFit::Literal
+                            : nameFit(name, ServiceId::of(instance), scope);
+    const bool isFallback = options.isWidened && !scope.isEmpty() && !isNative(instance.registry);
+    return isFallback ? std::min(fit, NameFit::Widened) : fit;
 }
 
-bool isSelected(const ServiceId &service, const Options &options)
+static NameFit selectionFit(const ServiceId &service, const Options &options)
 {
-    return isSelected(
+    return selectionFit(
         Instance{.nameSpace = service.nameSpace,
                  .service = service.name,
                  .key = layoutOf(service.registry).prefix(service.nameSpace, service.name),
                  .registry = service.registry},
         options);
+}
+
+NameFit resolveName(const QList<ServiceId> &services, const Options &options)
+{
+    return bestFit(services, [&](const ServiceId &id) { return selectionFit(id, options); });
+}
+
+QString fullNames(const QList<ServiceId> &services)
+{
+    QList<RegistryId> registries;
+    for (const ServiceId &id : services)
+        registries += id.registry;
+    const RegistryTitles titles(registries);
+    QStringList names;
+    for (const ServiceId &id : services)
+        names += titles.layout(id.registry) + u'/' + servicePath({{}, id.nameSpace, id.name});
+    names.removeDuplicates();
+    return plainText(names.join(u", "), 1000);
+}
+
+QString ambiguity(const QList<ServiceId> &services, const Options &options)
+{
+    // Reading may cover both stores, but a change must name one.
+    const bool writes = options.isEdit() || options.command == "leave"_L1;
+    const auto isFirst = [&](const ServiceId &id) {
+        return isSamePlace(id, services.first())
+               && (!writes || id.registry == services.first().registry);
+    };
+    if (options.name().isEmpty() || std::ranges::all_of(services, isFirst))
+        return {};
+    return QCoreApplication::translate("EtcdRegistry::CommandLine",
+                                       "%1 could mean %2. Use one of these names.")
+        .arg(options.name(), fullNames(services));
+}
+
+QList<ServiceId> servicesOf(const QList<Instance> &instances)
+{
+    QList<ServiceId> services;
+    for (const Instance &each : instances) {
+        if (!services.endsWith(ServiceId::of(each)))
+            services += ServiceId::of(each);
+    }
+    return services;
+}
+
+bool isSelected(const Instance &instance, const Options &options)
+{
+    return selectionFit(instance, options) >= options.fit;
+}
+
+bool isSelected(const ServiceId &service, const Options &options)
+{
+    return selectionFit(service, options) >= options.fit;
+}
+
+bool matchesFilter(const Instance &instance, const Options &options)
+{
+    if (options.filter.isEmpty())
+        return true;
+    const PackedLiveInstance live = continued({}, instance, instance.observed, true);
+    return options.filter.matches({live, stateOf(live, instance.observed, instance.observed)});
 }
 
 bool hasUrl(const Instance &instance, const Options &options)
@@ -51,10 +123,11 @@ bool hasUrl(const Instance &instance, const Options &options)
 
 bool isNamedExactly(const Instance &instance, const Options &options)
 {
-    // Release 1.0.0 had a longer title for this layout.
-    const QString name = options.name().replace("gRPC naming of etcd"_L1, "gRPC naming"_L1);
+    const QString name = options.name();
     return name.isEmpty() || hasExactName(instance, name)
-           || (name.contains(u'/') && servicePath(ServiceId::of(instance)) == name);
+           || (name.endsWith(instance.service)
+               && nameFit(name, ServiceId::of(instance), options.connection.nameSpace)
+                      >= options.fit);
 }
 
 bool isInOwnNamespace(const Instance &instance, const Options &options)
@@ -75,7 +148,8 @@ QList<Instance> preferOwnNamespace(QList<Instance> instances, const Options &opt
             decided.insert(each.registry);
     }
     instances.removeIf([&](const Instance &each) {
-        return each.nameSpace != own && decided.contains(each.registry);
+        return each.nameSpace != own && decided.contains(each.registry)
+               && (!options.hasPath() || each.service == options.name());
     });
     return instances;
 }

@@ -10,17 +10,26 @@ namespace EtcdRegistry::Cli {
 /// The connection with which a RegistryList shows the registries that the command covers.
 ConnectionString scopeOf(const Options &options);
 
+/// The value for Options::fit among these services; None: NAME means none of them.
+NameFit resolveName(const QList<ServiceId> &services, const Options &options);
+/// What to type to select each of them, as one line.
+QString fullNames(const QList<ServiceId> &services);
+/// A sentence with the candidates if these are different services; otherwise empty.
+QString ambiguity(const QList<ServiceId> &services, const Options &options);
+QList<ServiceId> servicesOf(const QList<Instance> &instances); ///< each once, if they are sorted
+
 /// Whether NAME, which may be a path such as Kratos/cart, and the namespace select it for reading.
 bool isSelected(const Instance &instance, const Options &options);
 bool isSelected(const ServiceId &service, const Options &options);
-bool hasUrl(const Instance &instance, const Options &options); ///< or there is no --url
+bool hasUrl(const Instance &instance, const Options &options);        ///< or there is no --url
+bool matchesFilter(const Instance &instance, const Options &options); ///< as one listing shows it
 
 /// For writing, similar names and the DNS records below a name do not count.
 bool isNamedExactly(const Instance &instance, const Options &options);
 /// Whether it is in the connection's namespace, or without one in its layout's usual namespace.
 bool isInOwnNamespace(const Instance &instance, const Options &options);
 /// Drops those of other namespaces, unless the connection has none and their registry has no
-/// choice.
+/// choice, or NAME is a path to them.
 QList<Instance> preferOwnNamespace(QList<Instance> instances, const Options &options);
 
 } // namespace EtcdRegistry::Cli

@@ -185,8 +185,7 @@ static QByteArray jsonLines(const QList<Instance> &instances)
     return jsonObjects(documents, Options::Output::JsonLines);
 }
 
-/// Time until the instance expires unless it is renewed.
-static QString timeLeft(const Instance &instance)
+QString timeLeft(const Instance &instance)
 {
     if (!instance.hasTtl)
         return CommandText::tr("never");

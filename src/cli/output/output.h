@@ -18,6 +18,8 @@ QByteArray names(const QList<Instance> &instances, bool color); ///< one name a 
 /// Each as a tree: its name, and below it the fields of its document.
 QByteArray trees(const QList<Instance> &instances, bool color, Secrets secrets = Secrets::Masked);
 
+QString timeLeft(const Instance &instance); ///< until it expires, for the column EXPIRES IN
+
 /// The document as JSON; a text where the registry's values are no JSON.
 QByteArray documentJson(const Instance &instance);
 

@@ -88,7 +88,7 @@ QList<CommandInfo> CommandTable::commands()
             "watched for up to 5 s, and those that reappear are reported on stderr."),
          0,
          1,
-         QStringList{u"url"_s, u"yes"_s, u"verbose"_s} + output,
+         QStringList{u"url"_s, u"dry-run"_s, u"yes"_s, u"verbose"_s} + output,
          {},
          false,
          u"deregister"_s},
@@ -141,11 +141,14 @@ QList<CommandInfo> CommandTable::commands()
          0, 1, QStringList{u"expect"_s, u"verbose"_s} + output},
         {u"wait"_s, u"NAME"_s, tr("wait until a service has the wanted instances"),
          tr("Finds the service in any detected registry, even if neither exists yet, and continues "
-            "through a failover. Without --for, there is no time limit.\n"
+            "through a failover. Late instances do not count. Without --for, there is no time "
+            "limit; --for 0 checks once.\n"
             "The exit status is 0 once the condition holds. At the time limit it is 1, or 3 if the "
-            "cluster can't be read. It is 2 if NAME fits several services.\n"
-            "JSON fields: name, met, matching, others and message."),
-         1, 1, QStringList{u"min"_s, u"where"_s, u"only"_s, u"gone"_s, u"for"_s} + output},
+            "cluster can't be read. It is 2 if NAME fits several services, or if --gone may have "
+            "misread NAME or the filter.\n"
+            "JSON fields, at every exit status: name, met, matching, others and message."),
+         1, 1,
+         QStringList{u"min"_s, u"where"_s, u"only"_s, u"renewed"_s, u"gone"_s, u"for"_s} + output},
         {u"dismiss"_s, u"[NAME]"_s, tr("accept a service's losses, or that it is gone"),
          tr("Ends the alarm for the instances that it has lost so far, here and in the window. "
             "Later losses count again. An absent service also loses its minimum. Nothing is "
@@ -166,7 +169,7 @@ QList<CommandInfo> CommandTable::commands()
             "compacted, from the history. A time must have been recorded. If a registry's "
             "instances are not known for that "
             "moment, the exit status is 3."),
-         0, 1, QStringList{u"at"_s, u"verbose"_s} + output},
+         0, 1, QStringList{u"where"_s, u"at"_s, u"verbose"_s} + output},
         {u"lookup"_s, u"NAME"_s, tr("print a random instance of a service"),
          tr("Instances that are out of traffic are skipped. In the native layout, names that "
             "differ only in punctuation share a key prefix; an exact match of NAME is preferred.\n"

@@ -147,11 +147,13 @@ QList<OptionInfo> CommandTable::options()
          {},
          false,
          {{u"wait"_s, tr("Wait for N matching instances in traffic (default: 1).")}}},
-        {u"where"_s,
-         {},
-         u"FILTER"_s,
-         tr("Count only instances that match the window's filter, such as version=2.1.0; may be "
-            "repeated.")},
+        {.name = u"where"_s,
+         .value = u"FILTER"_s,
+         .text = tr("Select only instances that match the window's filter, such as version=2.1.0; "
+                    "may be repeated.")},
+        {.name = u"renewed"_s,
+         .text = tr("Count an instance only once it has renewed its TTL. A key without a TTL never "
+                    "counts.")},
         {u"only"_s,
          {},
          {},

@@ -204,7 +204,7 @@ private:
     /// before it, and a slash behind it.
     bool readHosts()
     {
-        static const QRegularExpression next(u"[/\\s]*,\\s*([^:/?@,\\s]*)://"_s);
+        static const QRegularExpression next(u"[/\\s]*[,，、]\\s*([^:/?@,\\s]*)://"_s);
         qsizetype begin = 0;
         for (auto match = next.match(m_hosts); match.hasMatch();
              match = next.match(m_hosts, begin)) {
@@ -226,8 +226,8 @@ private:
             return fail(tr("Write the namespace only once, after the last host."));
         if (!readUser(hosts))
             return false;
-        static const QRegularExpression comma(u"[/\\s]*,\\s*"_s);
-        static const QRegularExpression pathStart(u"/(?![/\\s]*,)|$"_s);
+        static const QRegularExpression comma(u"[/\\s]*[,，、]\\s*"_s);
+        static const QRegularExpression pathStart(u"/(?![/\\s]*[,，、])|$"_s);
         QString authority = hosts.first(hosts.indexOf(pathStart));
         m_path = hosts.sliced(authority.size());
 
@@ -261,7 +261,7 @@ private:
         static const QRegularExpression parts(u"^(\\[.*\\]|[^:\\[\\]]*)(?::([^:]*))?$"_s);
         const auto match = parts.match(text);
         if (!match.hasMatch()) {
-            static const QRegularExpression separator(u"[\\s;]"_s);
+            static const QRegularExpression separator(u"[\\s;；]"_s);
             fail(text.contains(separator)
                      ? tr("Separate hosts with commas.")
                      : tr("Write an IPv6 address in brackets, such as %1.").arg(u"[::1]:2379"_s));

@@ -158,6 +158,11 @@ Result<QByteArray> withTypedField(const Instance &instance, QString path, const 
     const LayoutDescription *about = descriptionOf(instance.registry);
     const Qt::CaseSensitivity sensitivity = about ? about->sensitivity() : Qt::CaseSensitive;
     const QByteArray fields = fieldsOf(instance);
+    static const QRegularExpression root(uR"(^(/|\$?\.))"_s); // of JSON Pointer, jq or JSONPath
+    if (path.contains(root) && Json::valueAt(fields, path, sensitivity).isNull())
+        return invalidEdit(
+            EditRulesText::tr("The document has no field %1. Write a dotted path, such as %2.")
+                .arg(quotable(path), quotable(QString(path).remove(root).replace(u'/', u'.'))));
     if (path.contains(subscript) && Json::valueAt(fields, path, sensitivity).isNull()) {
         const QString container =
             path.first(path.lastIndexOf(u'[')).replace(subscript, uR"(.\1)"_s);

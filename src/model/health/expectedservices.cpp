@@ -5,7 +5,9 @@
 #include "layout/servicenames.h"
 #include "layout/titledlayout.h"
 #include "model/health/review.h"
+#include "model/rows/namefit.h"
 #include "model/rows/registrytitles.h"
+#include "model/rows/servicestate.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -32,6 +34,17 @@ bool isSamePlace(const ServiceId &a, const ServiceId &b)
            && a.registry.root() == b.registry.root();
 }
 
+/// The services that an entry's name means as a path. If none is known: where it would be.
+static QList<ServiceId> servicesAtPath(const ExpectedService &entry, QList<ServiceId> known)
+{
+    const auto fitOf = [&](const ServiceId &id) { return nameFit(entry.name, id, entry.scope); };
+    const NameFit best = bestFit(known, fitOf);
+    if (best == NameFit::None)
+        return placesFor(entry.name, known).mid(0, 1);
+    known.removeIf([&](const ServiceId &id) { return fitOf(id) < best; });
+    return known;
+}
+
 ResolvedExpectations resolveExpectations(const ExpectedServices &entries,
                                          const QList<ServiceCounts> &registered,
                                          const QList<ServiceId> &departed)
@@ -43,7 +56,9 @@ ResolvedExpectations resolveExpectations(const ExpectedServices &entries,
         bool isRegistered = false;
     };
     QHash<QString, std::vector<Candidate>> byName;
+    QList<ServiceId> known;
     const auto add = [&](const Candidate &candidate) {
+        known += candidate.id;
         for (const QStringList names = namesOf(candidate.id); const QString &name : names)
             byName[name].push_back(candidate);
     };
@@ -75,6 +90,17 @@ ResolvedExpectations resolveExpectations(const ExpectedServices &entries,
         std::vector<Candidate> found;
         std::ranges::copy_if(byName[entry.name], std::back_inserter(found), fits);
         std::erase_if(byName[entry.name], fits);
+        if (found.empty() && entry.name.contains(u'/')) {
+            QList<ServiceId> covered = known;
+            covered.removeIf([&](const ServiceId &id) { return !fits({id}); });
+            for (const auto ids = servicesAtPath(entry, covered); const ServiceId &id : ids) {
+                const ServiceCounts *service = findService(registered, id);
+                if (!entry.expectation.isOptional || covered.contains(id))
+                    found.push_back({id, service ? service->inTraffic : 0, service != nullptr});
+                std::erase_if(byName[id.name],
+                              [&](const Candidate &each) { return each.id == id; });
+            }
+        }
         if (std::ranges::any_of(found, &Candidate::isRegistered))
             std::erase_if(found, std::not_fn(&Candidate::isRegistered));
         if (found.empty() && !entry.expectation.isOptional) {

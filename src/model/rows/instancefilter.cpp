@@ -177,6 +177,23 @@ QString factText(const Row &row, const QString &name)
     return {};
 }
 
+/// "2.1" for "v2.1", and the reverse.
+QString otherVersionSpelling(const QString &version)
+{
+    static const QRegularExpression number(uR"(^[vV]?\d)"_s);
+    if (!version.contains(number))
+        return version;
+    return version[0].isDigit() ? QString(u'v' + version) : version.sliced(1);
+}
+
+/// Whether the text has the value other than as part of a longer word or dotted number.
+bool containsWholeValue(const QString &text, const QString &value)
+{
+    return text.contains(QRegularExpression(
+        uR"((?<![a-z\d])(?<!\d\.)v?%1(?![a-z\d]))"_s.arg(QRegularExpression::escape(value)),
+        QRegularExpression::CaseInsensitiveOption));
+}
+
 } // namespace
 
 InstanceFilter::Needle::Needle(const QString &text)
@@ -323,8 +340,11 @@ bool InstanceFilter::matches(const Term &term, const Row &row)
         const QString text = term.textOf(row);
         if (!text.isNull() && term.isIn(text))
             return true;
-        if (term.isWhole && term.field.compare("host"_L1, Qt::CaseInsensitive) == 0
-            && term.isIn(instance.hostname()))
+        if (term.isWhole && term.isAbout(u"host") && term.isIn(instance.hostname()))
+            return true;
+        if (!text.isNull() && (term.isWhole || term.isPrefix)
+            && ((term.isAbout(u"version") && term.isIn(otherVersionSpelling(text)))
+                || (term.isAbout(u"url") && term.isIn(instance.host()))))
             return true;
     }
     if (!term.pattern.text().isEmpty()) {
@@ -358,6 +378,74 @@ bool InstanceFilter::Term::isIn(const QString &fieldText) const
                : isPrefix ? each.value.begins(fieldText)
                           : each.value.isIn(QStringView(fieldText));
     });
+}
+
+bool InstanceFilter::Term::isAbout(QStringView name) const
+{
+    return field.compare(name, Qt::CaseInsensitive) == 0;
+}
+
+bool InstanceFilter::Term::mayMean(const Row &row) const
+{
+    static const QRegularExpression foreignSyntax(
+        uR"([,;'‘’`"(){}$&~^?%\\]|^[=:]|^\[[^:]*$|\d\.[xX]$|^(is|in|eq|like)$|^/.+/i$)"_s);
+    const QString &value = spellings.constLast().value.text();
+    const QString text = field.isEmpty() ? QString() : textOf(row);
+    const Instance instance = *row.instance;
+    const bool isLiteral = pattern.text().isEmpty();
+    if (isLiteral && value.contains(foreignSyntax)
+        && (!isWhole || isAbout(u"port") || value.contains(u'$')))
+        return true;
+    if (isAbout(u"state")) {
+        return std::ranges::none_of(statesBySeverity, [this](InstanceState state) {
+            return state != InstanceState::Down && isIn(stateWord(state));
+        });
+    }
+    if (field.isEmpty())
+        return isIn(otherVersionSpelling(versionOf(instance))) || isIn(stateWord(row.state))
+               || (isLiteral && value.contains(u'='));
+    if (field.endsWith("version"_L1, Qt::CaseInsensitive) && !text.isNull())
+        return isIn(otherVersionSpelling(text));
+    if (isAbout(u"url") || isAbout(u"host") || isAbout(u"port")) {
+        const QString address = value.section("://"_L1, -1).section(u'/', 0, 0);
+        return isLiteral && !address.isEmpty()
+               && containsWholeValue(endpointsOf(instance).join(u' '),
+                                     isAbout(u"port") ? u"%1:%2"_s.arg(instance.hostname, address)
+                                                      : address);
+    }
+    if (!text.isNull())
+        return isLiteral && (!isWhole || text.startsWith(u'[')) && containsWholeValue(text, value);
+    // The field may have left with the last instance that had it, so its absence proves nothing.
+    const QStringList facts{QString::fromUtf8(fieldsOf(instance)), instance.key, instance.url,
+                            stateWord(row.state), u"healthy up running"_s};
+    return !isLiteral || isAbout(u"version") || containsWholeValue(facts.join(u' '), value);
+}
+
+QString InstanceFilter::doubt(const Rows &rows) const
+{
+    for (const Row &row : rows) {
+        QList<Term> failed = m_terms;
+        failed.removeIf([&](const Term &term) { return matches(term, row) != term.negated; });
+        const auto isDoubtful = [&](const Term &term) {
+            const auto isAlternative = [&](const Term &other) { // as in version=1 version=2
+                return (other.isPrefix || other.isWhole) && !other.negated
+                       && other.field == term.field && matches(other, row);
+            };
+            return !term.negated
+                   && (term.mayMean(row) || std::ranges::any_of(m_terms, isAlternative));
+        };
+        if (!failed.isEmpty() && std::ranges::all_of(failed, isDoubtful))
+            return InstanceFilterText::tr(
+                       "%1 does not match %2, but may be meant to. Separate terms "
+                       "with spaces, and write an exact value as field:\"value\".")
+                .arg(plainLine(failed.constFirst().typed), plainLine(row.instance->key()));
+    }
+    return {};
+}
+
+bool InstanceFilter::dependsOnState() const
+{
+    return std::ranges::any_of(m_terms, [](const Term &term) { return term.isAbout(u"state"); });
 }
 
 QString InstanceFilter::Term::hint(const Rows &rows) const

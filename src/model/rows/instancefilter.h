@@ -42,6 +42,10 @@ public:
     /// For a filter that matches nothing: sentences about syntax that it does not have, and about
     /// fields that none of these rows has. Pass no rows to skip that search.
     QStringList hints(const Rows &rows) const;
+    /// For a filter that matches none of these rows: a sentence if it was probably meant to match
+    /// one, as with a misspelt field or the syntax of another program. Otherwise empty.
+    QString doubt(const Rows &rows) const;
+    bool dependsOnState() const;
 
     /// Has the processor load the data of the rows that come after row `i`, as filtering many rows
     /// mostly waits for memory. Call it before matches() of row `i`.
@@ -61,6 +65,7 @@ private:
 
         bool isIn(QStringView text) const;
         bool isIn(QByteArrayView utf8) const;
+        const QString &text() const { return m_text; }
         bool is(const QString &text) const;
         bool begins(const QString &text) const; ///< and ends with a word of it
 
@@ -111,7 +116,9 @@ private:
 
         QString textOf(const Row &row) const; ///< of the field; null: none
         QString hint(const Rows &rows) const;
+        bool isAbout(QStringView name) const;
         bool isIn(const QString &fieldText) const;
+        bool mayMean(const Row &row) const; ///< although it does not match
         bool operator==(const Term &) const = default;
     };
 

@@ -8,6 +8,7 @@
 #include "base/userfile.h"
 #include "layout/layouts.h"
 #include "layout/titledlayout.h"
+#include "model/rows/namefit.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -114,6 +115,7 @@ private:
         if (entry.nameSpace)
             entry.nameSpace = entry.nameSpace->split(u'/', Qt::SkipEmptyParts).join(u'/');
         if (!entry.layout.isEmpty()) {
+            entry.layout = layoutNamed(entry.layout).value_or(entry.layout);
             if (const Result<void> known = checkLayout({.layout = entry.layout}); !known)
                 fail(layout, known.error());
         }
@@ -158,12 +160,15 @@ void ExpectationsFile::read()
         && (connection.layout != "native"_L1 || connection.isNativeOnly || !scope.isEmpty());
     skipped = entries.removeIf([&](const ExpectedService &each) {
         return (hasOneLayout && !each.fits(layoutOf(connection).id(Api::V3)))
+               || (hasOneLayout && each.layout.isEmpty()
+                   && namesOtherLayout(each.name, connection.layout))
                || (each.nameSpace && !scope.isEmpty() && !isBelow(*each.nameSpace, scope));
     });
     for (ExpectedService &each : entries)
         each.scope = scope;
     std::ranges::stable_sort(entries, {}, [](const ExpectedService &each) {
-        return std::tuple(each.isPattern, !each.nameSpace, !each.root, each.layout.isEmpty());
+        return std::tuple(each.isPattern, !each.nameSpace, -each.name.count(u'/'), !each.root,
+                          each.layout.isEmpty());
     });
 }
 

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cli/commands/survey.h"
+
+namespace EtcdRegistry::Cli {
+
+/// Base class of the commands that act once on the instances of NAME. It lists the connection's own
+/// registry, which takes one request. It searches the cluster only if that finds nothing, or for
+/// --layout all.
+class SelectingCommand : public Command
+{
+    Q_OBJECT
+public:
+    using Command::Command;
+    void start() override;
+
+protected:
+    virtual QFuture<Result<Snapshot>> listOwn() { return m_registry.list(m_options.name()); }
+    virtual bool hasMatch(const Snapshot &own) const { return !own.instances.isEmpty(); }
+    virtual bool maySearch() const;
+    virtual bool accepts(const Instance &found) const { return hasUrl(found, m_options); }
+    virtual void selected(const Snapshot &snapshot) = 0; ///< it may be empty
+
+    /// Calls `next` with the TTLs added, unless there are more leases; or fails the command.
+    void readTtls(const Snapshot &snapshot, const std::function<void(const Snapshot &)> &next,
+                  qsizetype maxLeases = std::numeric_limits<qsizetype>::max());
+    Registry &registryOf(RegistryId id);
+    void finishWithoutMatch(const QList<Instance> &others); ///< see finishEmpty()
+    /// Finishes after saying which registries were skipped or could not be read.
+    void finishListing(const QSet<QString> &shownKeys, ExitStatus status = Done);
+    bool mentionsOtherStore() const;
+
+    ServiceSearch *m_search = nullptr; ///< a child; null: the selection is from listOwn()
+
+private:
+    void search(const Result<Snapshot> &own);
+    void searched(const Result<Snapshot> &own);
+};
+
+} // namespace EtcdRegistry::Cli

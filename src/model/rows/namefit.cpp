@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: MIT
+#include "model/rows/namefit.h"
+
+#include "base/typedtext.h"
+#include "layout/layouts.h"
+#include "layout/servicenames.h"
+#include "model/rows/registrytitles.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+
+/// For the forms of RegistryTitles, in any language: "kratos" or "Kratos (/staging, v3)".
+static NameFit registryFit(const QString &typed, RegistryId id)
+{
+    const auto compact = [](const QString &text) { return halfWidth(text).remove(u' '); };
+    const LayoutDescription *about = descriptionOf(id);
+    const QString root = id.root(), api = id.api() == Api::V2 ? u"v2"_s : u"v3"_s;
+    for (const QString &title : {id.layout(), about ? about->title : u"etcd-registry"_s}) {
+        if (title.isEmpty() || !typed.startsWith(title, Qt::CaseInsensitive))
+            continue;
+        const QString details = compact(typed.sliced(title.size()));
+        if (details.isEmpty() || details == u"(%1)"_s.arg(api))
+            return root.isEmpty() ? NameFit::Full : NameFit::AnyRoot;
+        if (details == compact(u"(%1)"_s.arg(root))
+            || details == compact(u"(%1,%2)"_s.arg(root, api)))
+            return NameFit::Full;
+    }
+    return NameFit::None;
+}
+
+/// For the part of a path before the name.
+static NameFit placeFit(const QString &place, const ServiceId &id, const QString &scope)
+{
+    NameFit fit = registryFit(place, id.registry);
+    if (id.nameSpace != scope)
+        fit = std::min(fit, NameFit::AnyNamespace);
+    if (place == id.nameSpace || (!scope.isEmpty() && scope + u'/' + place == id.nameSpace))
+        fit = std::max(fit, NameFit::AnyLayout);
+    if (const QString suffix = u'/' + id.nameSpace; place.endsWith(suffix))
+        fit = std::max(fit, registryFit(place.chopped(suffix.size()), id.registry));
+    return fit;
+}
+
+NameFit nameFit(const QString &typed, const ServiceId &service, const QString &scope)
+{
+    if (typed == service.name)
+        return NameFit::Literal;
+    if (!typed.contains(u'/'))
+        return NameFit::None;
+    // Release 1.0.0 had a longer title for this layout.
+    QString path = QString(typed).replace("gRPC naming of etcd"_L1, "gRPC naming"_L1);
+    if (path.endsWith(service.name) && path == servicePath(service))
+        return NameFit::Literal;
+    if (!service.name.contains(" / "_L1))
+        path.replace(" / "_L1, "/"_L1); // as RegistryTitles::service() writes it
+    const Instance sample{.service = service.name, .registry = service.registry};
+    NameFit fit = NameFit::None;
+    for (qsizetype at = path.indexOf(u'/', 1); at > 0; at = path.indexOf(u'/', at + 1)) {
+        if (const QString name = path.sliced(at + 1);
+            hasExactName(sample, name) || hasName(sample, name))
+            fit = std::max(fit, placeFit(path.first(at), service, scope));
+    }
+    return fit;
+}
+
+NameFit bestFit(const QList<ServiceId> &services,
+                const std::function<NameFit(const ServiceId &)> &fitOf)
+{
+    NameFit best = NameFit::None;
+    for (const ServiceId &id : services) {
+        const auto isAtDefaultRoot = [&id](const ServiceId &each) {
+            return each.registry.layout() == id.registry.layout() && each.registry.root().isEmpty();
+        };
+        if (const NameFit fit = fitOf(id);
+            fit != NameFit::AnyRoot || std::ranges::none_of(services, isAtDefaultRoot))
+            best = std::max(best, fit);
+    }
+    return best;
+}
+
+QList<ServiceId> placesFor(const QString &path, const QList<ServiceId> &known)
+{
+    QList<ServiceId> places;
+    for (ServiceId id : known) {
+        id.name = path.section(u'/', -1);
+        if (nameFit(path, id) >= NameFit::AnyLayout && !places.contains(id))
+            places += id;
+    }
+    return places;
+}
+
+std::optional<QString> layoutNamed(const QString &text)
+{
+    if (checkLayout({.layout = text}))
+        return text;
+    for (const LayoutDescription &each : describedLayouts()) {
+        if (QStringList{each.name, each.title}.contains(text, Qt::CaseInsensitive))
+            return each.name;
+    }
+    return {};
+}
+
+bool namesOtherLayout(const QString &path, const QString &layout)
+{
+    return path.indexOf(u'/') > 0
+           && layoutNamed(path.section(u'/', 0, 0).section(" ("_L1, 0, 0)).value_or(layout)
+                  != layout;
+}
+
+} // namespace EtcdRegistry

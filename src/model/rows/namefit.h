@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/rows/serviceid.h"
+
+#include <functional>
+
+/// Which services a typed [LAYOUT/][NAMESPACE/]NAME means. Each part may contain slashes, so the
+/// text is compared with known services instead of being parsed. Pure functions; any thread.
+namespace EtcdRegistry {
+
+/// The readings of a name, the weakest first. Only the strongest that finds a service counts.
+enum class NameFit {
+    None,
+    AnyRoot,      ///< "kratos/web" for a registry with a root of its own
+    AnyNamespace, ///< "go-zero/web" for a service that has a namespace
+    AnyLayout,    ///< "prod/web"
+    Full,         ///< "go-zero/prod/web", "kratos (/staging)/web" or "native//web"
+    Widened,      ///< as Literal, in a registry that the connection covers only as a fallback
+    Literal,      ///< the service's own name, or its servicePath()
+};
+
+/// The namespace in `typed` may be relative to `scope`. Never returns Widened.
+NameFit nameFit(const QString &typed, const ServiceId &service, const QString &scope = {});
+/// The strongest fit. AnyRoot counts only if that layout has no service at its default root.
+NameFit bestFit(const QList<ServiceId> &services,
+                const std::function<NameFit(const ServiceId &)> &fitOf);
+/// The absent services that a path would name in the registries and namespaces of `known`.
+QList<ServiceId> placesFor(const QString &path, const QList<ServiceId> &known);
+
+/// The name of the layout that has this name or title, in any letter case.
+std::optional<QString> layoutNamed(const QString &text);
+/// Whether a path begins with a layout other than this one.
+bool namesOtherLayout(const QString &path, const QString &layout);
+
+} // namespace EtcdRegistry
