@@ -45,7 +45,8 @@ private Q_SLOTS:
     void restoresOnlyWhatWasAbandoned();
     void keepsAnEditedKeyWhenItMoves();
     void exportsAPastRevision();
-    void needsReadPermission();
+    void failsUnlessTheDocumentIsInPlace();
+    void worksWithoutReadPermission();
     void joinWarnsOfTheLease();
     void marksLeases();
 
@@ -226,7 +227,8 @@ void TestRestore::writeOnlyRefreshesItsKeys()
     for (const char *ttl : {R"("ttl":600)", R"("ttl":3600)"}) {
         const Process cli =
             run(u"import - --write-only"_s, QByteArray(m_line).replace(R"("ttl":4)", ttl));
-        QCOMPARE(cli->error + cli->output, m_key + '\n');
+        QCOMPARE(cli->output, m_key + '\n');
+        QVERIFY2(cli->error.count('\n') == 1 && cli->error.contains("will expire"), cli->error);
     }
     QVERIFY(remainingTtl(*m_etcd, m_api, QString::fromUtf8(m_key)) > 600s);
 
@@ -296,18 +298,58 @@ void TestRestore::exportsAPastRevision()
     QCOMPARE(run(past)->status(), 3);
 }
 
-void TestRestore::needsReadPermission()
+void TestRestore::failsUnlessTheDocumentIsInPlace()
+{
+    m_connection += "&ttl=600"_L1;
+    QCOMPARE(run(u"join web -h h -p 80 --field version=v1 --write-only"_s)->status(), 0);
+    const QByteArray first = run(u"export web"_s)->output;
+    const QByteArray second = QByteArray(first).replace("v1", "v2");
+    QCOMPARE(run(u"import - --write-only"_s, second)->status(), 0);
+    QCOMPARE(run(u"export web"_s)->output, second);
+
+    const QByteArray owned = RawKeys::get(*m_etcd, m_key).value().replace(",", ", ");
+    const qint64 lease = RawKeys::grant(*m_etcd, 600);
+    QVERIFY(RawKeys::put(*m_etcd, m_key, owned, lease));
+    const Process same = run(u"import - --write-only"_s, second);
+    QCOMPARE(same->status(), 0);
+    QCOMPARE(same->output, m_key + '\n');
+    const Process other = run(u"import - --write-only"_s, first + webLine);
+    QCOMPARE(other->status(), 3);
+    QCOMPARE(other->output.trimmed(), webKey);
+    QCOMPARE(stop(hold(u"import -"_s, first)), 3);
+    QCOMPARE(stop(hold(u"apply -"_s, scenario)), 3);
+    QCOMPARE(RawKeys::get(*m_etcd, m_key), owned);
+    QCOMPARE(ownerOf(m_key), lease);
+}
+
+void TestRestore::worksWithoutReadPermission()
 {
     QVERIFY(m_etcd->put(m_api, QString::fromUtf8(m_key), "{}", 600));
     const qint64 lease = ownerOf(m_key);
     QVERIFY(m_etcd->enableAuth(m_api, u"app"_s, u"secret"_s));
     m_connection = u"app:secret@%1?api=v3"_s.arg(m_etcd->endpoints().constFirst().authority());
-    QCOMPARE(run(u"import - --write-only"_s, m_line)->status(), 0);
+    QCOMPARE(run(u"import - --write-only"_s, m_line)->status(), 3);
     QCOMPARE(run(u"import - --no-take-over"_s, m_line)->status(), 3);
     QVERIFY(m_etcd->permit(EtcdCluster::Access::Write, u"services/"_s));
     const Process cli = run(u"import - --write-only"_s, m_line);
-    QVERIFY2(cli->status() == 3 && cli->error.contains("read and write"), cli->error);
+    QVERIFY2(cli->status() == 3 && cli->error.contains("read permission"), cli->error);
+    QCOMPARE(stop(hold(u"apply -"_s, scenario)), 3);
     QCOMPARE(ownerOf(m_key), lease);
+    QCOMPARE(RawKeys::get(*m_etcd, m_key), "{}");
+
+    QVERIFY(m_etcd->remove(m_api, QString::fromUtf8(m_key)));
+    const Process held = hold(u"apply -"_s, scenario);
+    QVERIFY2(ownerOf(m_key) > 0, held->errorSoFar());
+    QCOMPARE(stop(held), 0);
+    QCOMPARE(run(u"import - --write-only"_s, m_line)->output, m_key + '\n');
+
+    // Of two keys on one lease, the one whose owner has returned is not deleted.
+    Registry registry(*ConnectionString::parse(m_connection));
+    const auto taken = await(registry.join({.name = u"a"_s, .ttl = 1h, .restores = true}));
+    QVERIFY(taken && await(registry.join({.name = u"b"_s, .ttl = 1h, .restores = true})));
+    QVERIFY(RawKeys::put(*m_etcd, taken->key.toUtf8(), "{}", lease));
+    std::ignore = await(registry.leave(taken->id));
+    QCOMPARE(ownerOf(taken->key.toUtf8()), lease);
 }
 
 void TestRestore::joinWarnsOfTheLease()

@@ -46,12 +46,14 @@ void JoinCommand::start()
             continue;
         }
         m_registry.write(service)
-            | then(this, [this, count,
-                          name = service.name](const Result<Registry::WrittenOnce> &written) {
+            | then(this, [this, count, service](const Result<Registry::WrittenOnce> &written) {
                   if (written)
-                      RegistrationReporter::reportWrite(name, *written);
-                  if (written && written->skipped)
+                      RegistrationReporter::reportWrite(service.name, *written);
+                  if (written && written->skipped) {
                       m_skipped.insert(written->key, *written->skipped);
+                      if (!RegistrationReporter::isInPlace(service, *written->skipped))
+                          m_reporter.countUnwritten();
+                  }
                   count(written);
               });
     }

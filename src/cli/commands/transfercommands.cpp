@@ -86,7 +86,7 @@ void WriteCommand::writeNext()
 {
     const Service &service = m_options.services[m_next++];
     m_registry.write(service)
-        | then(this, [this, name = service.name](const Result<Registry::WrittenOnce> &written) {
+        | then(this, [this, service](const Result<Registry::WrittenOnce> &written) {
               if (isEnding())
                   return;
               if (!written) {
@@ -95,18 +95,32 @@ void WriteCommand::writeNext()
                                .arg(m_options.services.size()));
                   return fail(written.error());
               }
-              RegistrationReporter::reportWrite(name, *written);
+              RegistrationReporter::reportWrite(service.name, *written);
               m_skipped += bool(written->skipped);
-              if (!written->skipped
+              const bool isInPlace =
+                  !written->skipped || RegistrationReporter::isInPlace(service, *written->skipped);
+              m_unwritten += !isInPlace;
+              m_expiring += !written->skipped && service.restores && !service.isPermanent;
+              if (isInPlace
                   && !print(plainText(written->key, wholeText, Secrets::Shown).toUtf8() + '\n'))
                   return finish(Failed);
               const qsizetype all = m_options.services.size();
               tellProgress(++m_done, all);
               if (m_done == all)
-                  finish(Done);
+                  finishWriting();
               else if (m_next < all)
                   writeNext();
           });
+}
+
+void WriteCommand::finishWriting()
+{
+    if (m_expiring > 0)
+        complain(tr("Keys that will expire after their TTL, unless their owners register them "
+                    "again: %1. To keep them alive, import without --write-only.")
+                     .arg(m_expiring));
+    RegistrationReporter::reportUnwritten(m_unwritten);
+    finish(m_unwritten > 0 ? Failed : Done);
 }
 
 void CopyAsCommand::selected(const Snapshot &listed)

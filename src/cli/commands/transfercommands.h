@@ -29,10 +29,13 @@ public:
 
 private:
     void writeNext();
+    void finishWriting();
 
     qsizetype m_next = 0;
     qsizetype m_done = 0; ///< written or skipped
     qsizetype m_skipped = 0;
+    qsizetype m_unwritten = 0; ///< skipped, and with a different document
+    qsizetype m_expiring = 0;  ///< imported with a TTL
 };
 
 /// The command `copy-as FORMAT NAME`: prints commands that register the instances of a service

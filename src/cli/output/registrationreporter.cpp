@@ -2,8 +2,10 @@
 #include "cli/output/registrationreporter.h"
 
 #include "base/continuation.h"
+#include "base/plaintext.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
+#include "model/base/documentdifference.h"
 
 using namespace Qt::StringLiterals;
 
@@ -72,6 +74,22 @@ void RegistrationReporter::reportWrite(const QString &name, const Registry::Writ
         complain(replacedText(name, *written.replaced));
     if (written.takenLease != 0)
         complain(takenLeaseText(name, written.takenLease));
+}
+
+bool RegistrationReporter::isInPlace(const Service &service, const Instance &found)
+{
+    const Result<Layout::Record> record = layoutOf(found.registry).encode(service);
+    return record && found.modRevision != 0
+           && documentDifference(plainJson(found.document), plainJson(record->value))
+                  .fields.isEmpty();
+}
+
+void RegistrationReporter::reportUnwritten(qsizetype count)
+{
+    if (count > 0)
+        complain(tr("Documents that were not written: %1. Use edit to change an existing instance, "
+                    "or deregister it first.")
+                     .arg(count));
 }
 
 void RegistrationReporter::tell(const Registration &registration)
@@ -162,12 +180,15 @@ void RegistrationReporter::tellNotLeft(const Registration &registration) const
 
 QFuture<bool> RegistrationReporter::shutDown()
 {
+    for (const Registration &each : std::as_const(m_skipped))
+        m_unwritten += !isInPlace(each.service, *each.found);
+    reportUnwritten(m_unwritten);
     return m_registry.shutDownFully() | then(this, [this](const QList<Registration> &notLeft) {
                for (const Registration &registration : notLeft) {
                    if (registration.isHeld()) // no answer yet; a failure was told by tell()
                        tellNotLeft(registration);
                }
-               return notLeft.isEmpty();
+               return notLeft.isEmpty() && m_unwritten == 0;
            });
 }
 

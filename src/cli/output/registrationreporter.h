@@ -19,7 +19,8 @@ class RegistrationReporter : public QObject
 public:
     explicit RegistrationReporter(Registry &registry, QObject *parent = nullptr);
 
-    /// Calls Registry::shutDownFully(). False if something could not be left, which is reported.
+    /// Calls Registry::shutDownFully(). False if something could not be left, or a skipped key
+    /// had a different document and was never taken over. Both are reported.
     QFuture<bool> shutDown();
     /// The instances that are held or were left to their owners, in the order of joining. Scripts
     /// wait for a line about each.
@@ -30,6 +31,10 @@ public:
                                const ConnectionString &connection);
     /// Reports what a write without heartbeats has replaced or skipped.
     static void reportWrite(const QString &name, const Registry::WrittenOnce &written);
+    /// Whether a skipped key already has the service's document, apart from its formatting.
+    static bool isInPlace(const Service &service, const Instance &found);
+    static void reportUnwritten(qsizetype count); ///< the skipped keys that do not; 0: nothing
+    void countUnwritten() { ++m_unwritten; }      ///< one of those, from a write without heartbeats
 
 Q_SIGNALS:
     void letGo(); ///< a registration was let go; the registry still has it
@@ -48,6 +53,7 @@ private:
     void tellNotLeft(const Registration &registration) const;
 
     Registry &m_registry;
+    qsizetype m_unwritten = 0;
     QHash<QString, Registration> m_skipped; ///< by key
     QHash<qint64, Told> m_told;             ///< by the id of the registration
 };

@@ -73,6 +73,7 @@ namespace Put {
 constexpr Field key{1, "key"};
 constexpr Field value{2, "value"};
 constexpr Field lease{3, "lease"};
+constexpr Field ignoreValue{5, "ignore_value"};
 constexpr Field ignoreLease{6, "ignore_lease"};
 } // namespace Put
 

@@ -33,7 +33,7 @@ StoreV3::StoreV3(Transport &transport, const QByteArray &path, const ConnectionS
     , m_user(connection.user)
     , m_calls(transport, path, connection)
     , m_listing(m_calls)
-    , m_writes(m_calls)
+    , m_writes(m_calls, *this)
 {}
 
 QFuture<Result<Listing>> StoreV3::list(const QString &prefix)

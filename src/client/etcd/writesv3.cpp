@@ -5,6 +5,7 @@
 #include "etcd/answer.h"
 #include "etcd/entriesv3.h"
 #include "etcd/leaseid.h"
+#include "etcd/store.h"
 #include "http/transport.h"
 
 #include <QSet>
@@ -56,7 +57,7 @@ struct WritesV3::Write
     {
         if (entry.lease == 0) // it stays permanent, unless it is our key and was overwritten
             return lease.id == 0 || own.lease != 0;
-        return isOnOurLease(entry) || markOf(entry.lease).mode == WriteMode::RestoreOnce;
+        return isOnOurLease(entry) || !markOf(entry.lease).isRenewed();
     }
 
     /// Takes note of what is at the key. Returns whether there is still something to do.
@@ -87,8 +88,9 @@ struct WritesV3::Write
     }
 };
 
-WritesV3::WritesV3(CallsV3 &calls)
+WritesV3::WritesV3(CallsV3 &calls, Store &store)
     : m_calls(calls)
+    , m_store(store)
 {}
 
 WritesV3::~WritesV3()
@@ -179,12 +181,14 @@ void WritesV3::failed(const Writes &writes, const Error &error, bool guarded)
     // Permissions differ from key to key, so only a refusal of this very key drops its guard.
     if (error.code == Error::Code::PermissionDenied && guarded && writes->size() == 1
         && writes->front().whenThere != WhenThere::Refuse) {
-        if (!writes->front().own.restores())
-            return sendTogether(writes, false); // the right to read may be what is missing
-        Error denied = error;
-        denied.detail =
-            tr("read and write permission are needed, to leave other clients' keys alone");
-        return writes->front().finish(denied);
+        // The right to read may be what is missing.
+        const Write &write = writes->front();
+        if (!write.puts && markOf(write.lease.id).mode == WriteMode::Restore)
+            return sendIfStillOurs(writes, write.lease.id);
+        if (!write.own.restores())
+            return sendTogether(writes, false);
+        return write.own.lease == 0 ? sendIfMissing(writes)
+                                    : sendIfStillOurs(writes, write.own.lease);
     }
     if (writes->size() > 1 && !error.retryable() && error.code != Error::Code::OutOfSpace) {
         for (Write &write : *writes) { // one of them may be at fault
@@ -196,6 +200,44 @@ void WritesV3::failed(const Writes &writes, const Error &error, bool guarded)
     }
     for (Write &write : *writes)
         write.finish(error);
+}
+
+/// The owner of a restored key may have returned. Only older versions of etcd list a lease's keys
+/// without the right to read them.
+void WritesV3::sendIfStillOurs(const Writes &one, qint64 lease)
+{
+    m_store.lost({lease, one->front().lease.ttl}, {one->front().key})
+        | then(this, [this, one](const Result<QStringList> &lost) {
+              Write &write = one->front();
+              if (lost && lost->isEmpty())
+                  return sendTogether(one, false);
+              if (lost)
+                  return write.puts ? sendIfMissing(one) : write.finish(Written{.refused = true});
+              Error error = lost.error();
+              if (error.code == Error::Code::PermissionDenied)
+                  error.detail = tr(
+                      "read and write permission are needed, to leave other clients' keys alone");
+              write.finish(error);
+          });
+}
+
+/// A put that keeps both value and lease needs no right to read, and fails if the key is missing.
+void WritesV3::sendIfMissing(const Writes &one)
+{
+    const Message touch{{V3::Txn::put, Message{{V3::Put::key, one->front().key.toUtf8()},
+                                               {V3::Put::ignoreValue, true},
+                                               {V3::Put::ignoreLease, true}}}};
+    HttpRequest request = m_calls.requestOf(V3::txn, {{V3::Txn::success, QList{touch}}});
+    request.onlyHere = true;
+    m_calls.call(request) | then(this, [this, one](const Result<HttpReply> &reply) {
+        Write &write = one->front();
+        if (const Result<Answer> answer = Answer::of(reply))
+            write.finish(Written{.found = Entry{.key = write.key}, .refused = true});
+        else if (answer.error().detail.contains("key not found"_L1))
+            sendTogether(one, false);
+        else
+            write.finish(answer.error());
+    });
 }
 
 /// A guard has failed: reads all the keys, and sends again what is still to do.

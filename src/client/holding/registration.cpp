@@ -58,6 +58,11 @@ QString takenLeaseText(const QString &name, qint64 lease)
 QString skippedText(const Instance &found)
 {
     const QString key = plainLine(found.key);
+    if (found.modRevision == 0) {
+        return RegistrationText::tr(
+                   "Skipped %1: it exists, and read permission is needed to see who owns it.")
+            .arg(key);
+    }
     if (found.lease != 0) {
         return RegistrationText::tr("Skipped %1: it is on another client's lease, %2.")
             .arg(key, QString::number(found.lease, 16));
