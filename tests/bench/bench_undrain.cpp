@@ -57,7 +57,6 @@ static std::optional<double> undrainSeconds(const Sample &sample, int count)
         qputenv("XDG_CONFIG_HOME", home.path().toUtf8());
         if (!succeeds(u"drain"_s))
             return {};
-        run(std::chrono::seconds(3)); // so that undrain need not wait for a heartbeat
         const double before = endedChildrenCpuSeconds();
         if (!succeeds(u"undrain"_s))
             return {};

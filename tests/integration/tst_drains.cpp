@@ -35,6 +35,7 @@ private Q_SLOTS:
     void waitsForTheOwner();
     void revivesNoStoppedOwner_data();
     void revivesNoStoppedOwner();
+    void needsAHeartbeatAfterTheRequest();
     void endsWhenTheAddressReturns();
     void restoresKeysThatSharedAnAddress();
     void restoresAKeyThatHasNoOwner();
@@ -163,8 +164,12 @@ void TestDrains::waitsForTheOwner()
         QVERIFY(text.contains("\"version\": 2"));
         QCOMPARE(saveFile(path, text.replace("\"version\": 2", "\"version\": 1")), QString());
     }
+    QVERIFY2(m_cli->run("undrain web --dry-run") == 0 && m_cli->printed.contains("planned")
+                 && !m_cli->printed.contains("Waiting"),
+             m_cli->printed);
     const auto undrain = m_cli->command("undrain web --yes");
-    QVERIFY(undrain->startAndReadError() && undrain->errorSoFar().contains("Waiting"));
+    undrain->start();
+    QTRY_VERIFY(undrain->errorSoFar().contains("Waiting up to 910 s"));
     QVERIFY(!m_cli->get(microKey));
     LeaseKeeper owner(m_cli->etcd.endpoints(), {}, {}, {});
     owner.keep(lease, std::chrono::seconds(1));
@@ -192,10 +197,37 @@ void TestDrains::revivesNoStoppedOwner()
         QVERIFY(m_cli->etcd.kill(0) && m_cli->etcd.restart(0));
     }
     const qint64 revision = RawKeys::revision(m_cli->etcd);
-    QVERIFY2(m_cli->run("undrain web --yes") == 1 && m_cli->printed.contains("stopped renewing"),
+    const auto undrain = m_cli->command("undrain web --yes");
+    undrain->start();
+    QTRY_VERIFY(secondsLeft(m_cli->etcd, lease) < 8);
+    QVERIFY2(m_cli->run("undrain pay --yes") == 1 && m_cli->printed.contains("stopped renewing"),
              m_cli->printed);
-    QCOMPARE(m_cli->run("undrain pay --yes"), 1);
     QCOMPARE(RawKeys::revision(m_cli->etcd), revision);
+    m_cli->etcd.post(u"/v3/lease/revoke"_s, {{u"ID"_s, QString::number(lease)}});
+    QCOMPARE(undrain->end().status(), 1);
+}
+
+/// One owner renews after the drain and then stops. It does not delay the other.
+void TestDrains::needsAHeartbeatAfterTheRequest()
+{
+    const qint64 stopped = RawKeys::grant(m_cli->etcd, 900);
+    const qint64 running = RawKeys::grant(m_cli->etcd, 900);
+    QVERIFY(m_cli->put(mailKey, mailValue, stopped)
+            && m_cli->put("shop/mail/b", QByteArray(mailValue).replace(":25", ":26"), running));
+    LeaseKeeper owner(m_cli->etcd.endpoints(), {}, {}, {});
+    owner.keep(running, std::chrono::seconds(1));
+    QVERIFY2(m_cli->run("drain mail --yes") == 0, m_cli->printed);
+    QTRY_VERIFY(secondsLeft(m_cli->etcd, stopped) < 897);
+    const QJsonObject lease{{u"ID"_s, QString::number(stopped)}};
+    QCOMPARE(m_cli->etcd.post(u"/v3/lease/keepalive"_s, lease).status, 200);
+    const auto undrain = m_cli->command("undrain mail --yes");
+    undrain->start();
+    QTRY_VERIFY(m_cli->get("shop/mail/b"));
+    QVERIFY(!m_cli->get(mailKey));
+    QCOMPARE(m_cli->etcd.post(u"/v3/lease/revoke"_s, lease).status, 200);
+    QCOMPARE(undrain->end().status(), 1);
+    QVERIFY2(undrain->output.count("done") == 1 && undrain->output.count("gone") == 1,
+             undrain->output);
 }
 
 void TestDrains::endsWhenTheAddressReturns()

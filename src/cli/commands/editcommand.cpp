@@ -67,6 +67,7 @@ EditCommand::EditCommand(const Options &options)
     : SurveyCommand(options)
     , m_request(options.edit)
 {
+    m_request.isPreview = true;
     m_session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::ReadOnly);
     m_session.setGuards({.isProduction = options.isProduction});
 }
@@ -91,23 +92,30 @@ void EditCommand::surveyed()
 
 void EditCommand::makePlan()
 {
-    constexpr auto maxWait = 60s;
-    m_session.edits().editor().plan(m_request)
-        | then(this, [this, maxWait](const Result<EditPlan> &plan) {
-              if (!plan) {
-                  keepDraft();
-                  return fail(plan.error());
-              }
-              if (!plan->awaitsOwner() || m_ownerLimit.hasExpired())
-                  return m_isConfirmed ? apply(*plan) : review(*plan);
-              if (m_ownerLimit.isForever()) {
-                  m_ownerLimit.setRemainingTime(maxWait);
-                  complain(tr("Waiting up to %1 s for a heartbeat that shows that the owner is "
-                              "still running...")
-                               .arg(maxWait.count()));
-              }
-              QTimer::singleShot(EditPlan::retryInterval, this, &EditCommand::makePlan);
-          });
+    m_session.edits().editor().plan(m_request) | then(this, [this](const Result<EditPlan> &plan) {
+        if (plan)
+            return m_request.isPreview ? review(*plan) : resume(*plan);
+        keepDraft();
+        if (m_applied.isEmpty())
+            return fail(plan.error());
+        for (EditStep &step : m_applied) { // the others are finished, and must be reported
+            if (step.awaitsOwner) {
+                step.status = EditStep::Status::Failed;
+                step.message = plan.error().message();
+            }
+        }
+        report({m_applied});
+    });
+}
+
+/// Restores each key as its heartbeat arrives, so that a dead owner does not delay the others.
+void EditCommand::resume(EditPlan plan)
+{
+    for (qsizetype i = 0; i < m_applied.size(); ++i) {
+        if (!m_applied.at(i).awaitsOwner)
+            plan.steps[i] = m_applied.at(i);
+    }
+    apply(plan);
 }
 
 /// Returns false if that ends the command.
@@ -208,9 +216,19 @@ void EditCommand::review(const EditPlan &plan)
         keepDraft();
         return finish(Declined);
     }
-    m_isConfirmed = true;
     // An owner may have stopped while the prompt was open.
-    if (asks && m_request.action == Edit::Action::Undrain)
+    m_request.isPreview = false;
+    m_request.time = QDateTime::currentDateTimeUtc();
+    if (plan.awaitsOwner()) {
+        // A running owner renews within its TTL. The margin is for elections, which extend leases.
+        const auto limit = std::chrono::ceil<std::chrono::seconds>(
+            std::ranges::max(plan.steps, {}, &EditStep::leaseTtl).leaseTtl + 10s);
+        m_ownerLimit.setRemainingTime(limit);
+        complain(
+            tr("Waiting up to %1 s for a heartbeat that shows that the owner is still running...")
+                .arg(limit.count()));
+    }
+    if (plan.awaitsOwner() || (asks && m_request.action == Edit::Action::Undrain))
         return makePlan();
     apply(plan);
 }
@@ -229,7 +247,11 @@ void EditCommand::apply(const EditPlan &plan)
                   if (!shown.contains(warning))
                       complain(warning);
               }
-              report(result);
+              if (!result.awaitsOwner() || m_ownerLimit.hasExpired()
+                  || result.count(EditStep::Status::Failed) > 0)
+                  return report(result);
+              m_applied = result.steps;
+              QTimer::singleShot(EditPlan::retryInterval, this, &EditCommand::makePlan);
           });
 }
 

@@ -20,6 +20,7 @@ private:
     bool readFromEditor();
     void makePlan();
     void review(const EditPlan &plan);
+    void resume(EditPlan plan);
     void apply(const EditPlan &plan);
     bool confirm(const EditPlan &plan) const;
     void report(const EditPlan &plan);
@@ -27,8 +28,8 @@ private:
     void keepDraft();
 
     EditRequest m_request;
-    QDeadlineTimer m_ownerLimit{QDeadlineTimer::Forever}; ///< runs once a plan awaits an owner
-    bool m_isConfirmed = false;
+    QDeadlineTimer m_ownerLimit;                ///< for the heartbeats that the plan awaits
+    QList<EditStep> m_applied;                  ///< as the last round of writes left them
     std::optional<QTemporaryDir> m_draftFolder; ///< of the file that the user's editor has changed
     QString m_draft;
 };

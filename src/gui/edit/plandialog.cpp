@@ -66,7 +66,7 @@ void PlanDialog::read(bool isConfirmed)
     showPlan();
     // A step that only awaited its owner was confirmed too.
     const auto isAsShown = [](const EditStep &now, const EditStep &shown) {
-        return now.message == shown.message || shown.awaitsOwner;
+        return now.message == shown.message || shown.awaitsOwner || now.awaitsOwner;
     };
     const auto take = [=, this, shown = m_plan,
                        weight = m_request.weight](const Result<EditSurvey> &survey) {
@@ -80,8 +80,12 @@ void PlanDialog::read(bool isConfirmed)
         if (!isConfirmed || !isVisible())
             return;
         if (m_plan.warnings == shown.warnings && m_request.weight == weight
-            && std::ranges::equal(m_plan.steps, shown.steps, isAsShown))
+            && std::ranges::equal(m_plan.steps, shown.steps, isAsShown)) {
+            // An owner may have stopped while the dialog was open.
+            m_request.time = QDateTime::currentDateTimeUtc();
+            replan();
             return write();
+        }
         m_error = tr("Nothing was written, because the service has changed meanwhile. Check the "
                      "list and confirm again.");
         showPlan();

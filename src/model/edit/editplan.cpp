@@ -133,9 +133,14 @@ private:
     /// its key but may leave its lease, so without the key only a renewal shows that it runs.
     bool requireOwner(const Edit &edit)
     {
-        const EditSurvey::Owner owner = m_survey.ownerOf(edit);
-        m_step.awaitsOwner = owner == EditSurvey::Owner::Awaited && !m_isRegistered;
-        if (m_step.awaitsOwner)
+        const EditSurvey::Owner owner = m_survey.ownerOf(edit, m_request.time);
+        // A late owner is awaited too, as it may always renew shortly before the lease ends.
+        m_step.awaitsOwner = owner != EditSurvey::Owner::Renewing && !m_isRegistered;
+        m_step.leaseTtl = m_survey.leases.value(edit.instance.lease).granted;
+        if (m_step.awaitsOwner && m_request.isPreview)
+            m_step.warnings +=
+                tr("A deleted key is restored only if its owner sends another heartbeat.");
+        else if (m_step.awaitsOwner)
             end(Status::Gone, tr("Its owner has not renewed its lease yet. It can be restored "
                                  "after the next heartbeat."));
         else if (owner == EditSurvey::Owner::Late && m_now.lease == edit.instance.lease)

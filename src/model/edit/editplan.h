@@ -27,6 +27,9 @@ struct EditRequest
     qint64 weight = 0;
     QString editId{}; ///< Undo: any edit of the action to take back
     QString actionId = newActionId();
+    /// A deleted key is restored only after a heartbeat that is later than this.
+    QDateTime time = QDateTime::currentDateTimeUtc();
+    bool isPreview = false; ///< plan as if that heartbeat had come; never apply such a step
 };
 
 /// What a request means for one instance, and later how that ended.
@@ -46,12 +49,13 @@ struct EditStep
     QString message; ///< Planned and Done: the change in a few words; else a sentence that says why
     Edit edit;       ///< its `instance` is always set, and has an address even if it is drained
     Swap swap{};
-    std::optional<Instance> result{};    ///< the instance afterwards; no value: deleted
-    QStringList closes{};                ///< the edits that this one takes back
-    std::optional<QByteArray> current{}; ///< Conflict: the value in etcd
-    std::optional<Error> error{};        ///< Failed
-    QStringList warnings{};              ///< Planned: about this instance alone
-    bool awaitsOwner = false;            ///< Gone, but only until its owner renews the lease
+    std::optional<Instance> result{};      ///< the instance afterwards; no value: deleted
+    QStringList closes{};                  ///< the edits that this one takes back
+    std::optional<QByteArray> current{};   ///< Conflict: the value in etcd
+    std::optional<Error> error{};          ///< Failed
+    QStringList warnings{};                ///< Planned: about this instance alone
+    bool awaitsOwner = false;              ///< Gone, but only until its owner renews the lease
+    std::chrono::milliseconds leaseTtl{0}; ///< with awaitsOwner; 0: unknown
 };
 
 struct EditPlan

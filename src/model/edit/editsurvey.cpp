@@ -81,7 +81,7 @@ EditSurvey::Origin EditSurvey::originOf(const Edit &edit) const
     return origin;
 }
 
-EditSurvey::Owner EditSurvey::ownerOf(const Edit &edit) const
+EditSurvey::Owner EditSurvey::ownerOf(const Edit &edit, const QDateTime &requested) const
 {
     if (edit.instance.lease == 0 || !markOf(edit.instance.lease).isRenewed())
         return Owner::Renewing;
@@ -96,7 +96,9 @@ EditSurvey::Owner EditSurvey::ownerOf(const Edit &edit) const
     // A new leader extends every lease, also those of dead owners.
     const bool isComparable =
         edit.expires.isValid() && edit.term == time->term && time->left <= time->granted;
-    return isComparable && began.addMSecs(time->left.count()) > edit.expires ? Owner::Renewing
+    const QDateTime unrenewedEnd =
+        std::max(edit.expires, requested.addMSecs(time->granted.count()));
+    return isComparable && began.addMSecs(time->left.count()) > unrenewedEnd ? Owner::Renewing
                                                                              : Owner::Awaited;
 }
 

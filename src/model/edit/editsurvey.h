@@ -17,8 +17,8 @@ struct EditSurvey
     /// and so an EditLog; only their past tells them apart.
     enum class Origin { ThisCluster, OtherCluster, Unknown };
     enum class Owner {
-        Renewing, ///< it has renewed its lease since the edit and is on time, or need not renew
-        Awaited,  ///< no renewal has been seen since the edit, but none is overdue
+        Renewing, ///< it has renewed its lease since the request and is on time, or need not renew
+        Awaited,  ///< no renewal has been seen since then, but none is overdue
         Late,
     };
 
@@ -37,7 +37,7 @@ struct EditSurvey
 
     void markOrigin(Edit &edit) const; ///< sets what originOf() needs later
     Origin originOf(const Edit &edit) const;
-    Owner ownerOf(const Edit &edit) const;
+    Owner ownerOf(const Edit &edit, const QDateTime &requested) const;
     /// Whether a deleted instance's address has been registered since under another key.
     bool isSuperseded(const Edit &edit) const;
     /// Whether the sibling key that a drain wrote has outlived its instance.
