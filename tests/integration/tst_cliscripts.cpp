@@ -53,6 +53,7 @@ private Q_SLOTS:
     void watchBeginsAnew_data() { stores(); }
     void watchBeginsAnew();
     void watchReportsSilentNode();
+    void watchReportsOrReplaysAGap();
     void printsWithoutALeader_data() { stores(); }
     void printsWithoutALeader();
     void exportsAndImports_data() { stores(); }
@@ -448,6 +449,36 @@ void TestCliScripts::watchReportsSilentNode()
     QTRY_VERIFY_WITH_TIMEOUT(watch.errorSoFar().contains("Retrying."), hangLimit);
     etcd.resume(0);
     QTRY_VERIFY_WITH_TIMEOUT(watch.errorSoFar().contains("Reconnected to"), hangLimit);
+}
+
+void TestCliScripts::watchReportsOrReplaysAGap()
+{
+    EtcdCluster etcd;
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    const QStringList words{u"-e"_s, etcd.connectionString(u"?api=v3"_s), u"watch"_s, u"-v"_s};
+    Cli bounded(words);
+    Cli full(words + QStringList{u"--full"_s});
+    QVERIFY(bounded.startAndReadError() && full.startAndReadError());
+    QVERIFY(etcd.put(Api::V3, u"services/first/1"_s, "{}"));
+    for (Cli *watch : {&bounded, &full}) {
+        QTRY_VERIFY(watch->bytesAvailable() > 0 && watch->processId() > 0);
+        ::kill(pid_t(watch->processId()), SIGSTOP);
+    }
+    QVERIFY(etcd.kill(0) && etcd.restart(0));
+    QVERIFY(etcd.put(Api::V3, u"services/brief/1"_s, "{}")
+            && etcd.remove(Api::V3, u"services/brief/1"_s));
+    for (int i = 0; i < 50; ++i)
+        QVERIFY(etcd.put(Api::V3, u"other"_s, QByteArray(300'000, 'x')));
+    QVERIFY(etcd.put(Api::V3, u"services/last/1"_s, "{}"));
+    for (Cli *watch : {&bounded, &full}) {
+        QVERIFY(watch->processId() > 0);
+        ::kill(pid_t(watch->processId()), SIGCONT);
+        QTRY_VERIFY((watch->output += watch->readAllStandardOutput()).contains("last"));
+    }
+    QTRY_VERIFY(bounded.errorSoFar().contains("Gap in the native registry, revisions 3 to 55"));
+    QCOMPARE(bounded.output.count("brief"), 0);
+    QCOMPARE(full.output.count("brief"), 2);
+    QVERIFY2(!full.errorSoFar().contains("Gap"), full.errorSoFar());
 }
 
 // ---- without a majority

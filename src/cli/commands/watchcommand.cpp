@@ -28,6 +28,7 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry::Cli {
 
+constexpr auto lateInterval = 200ms;
 constexpr auto uncheckedPatience = 10s;
 constexpr auto recorderPatience = 10s;
 constexpr auto reconnectPatience = 1s; ///< a move to another node takes less, and is not reported
@@ -44,6 +45,9 @@ WatchCommand::WatchCommand(const Options &options)
     QMetaObject::invokeMethod(
         &m_live, [live = &m_live, name = options.name()] { live->setFallbackService(name); });
     connect(&m_live, &LiveCluster::began, this, &WatchCommand::begin);
+    if (options.replaysAll)
+        QMetaObject::invokeMethod(&m_live, [live = &m_live] { live->setReplaysAll(true); });
+    connect(&m_live, &LiveCluster::observed, this, &WatchCommand::reportSkippedEvents);
     connect(&m_live, &LiveCluster::changed, this, &WatchCommand::apply);
     connect(&m_live, &LiveCluster::deadlinesRead, this,
             [this](RegistryId registry, auto at) { m_looked.insert(registry, at); });
@@ -171,7 +175,7 @@ void WatchCommand::begin(RegistryId registry, const QList<PackedLiveInstance> &i
     }
     m_uncheckedNotice.setRemainingTime(uncheckedPatience);
     lookAtLeases();
-    m_lateTimer.start(200ms);
+    m_lateTimer.start(lateInterval);
 }
 
 void WatchCommand::openEditLog()
@@ -247,6 +251,10 @@ void WatchCommand::reportIfLate(const InstanceId &id, const PackedLiveInstance &
 
 void WatchCommand::tellLate()
 {
+    // Only v2 instances become late without a change, so a large v3 registry needs few scans.
+    constexpr int instancesPerInterval = 1000;
+    m_lateTimer.setInterval(
+        lateInterval * (m_looked.isEmpty() ? 1 + m_instances.size() / instancesPerInterval : 1));
     qsizetype unchecked = 0;
     for (auto live = m_instances.cbegin(); live != m_instances.cend(); ++live) {
         unchecked += live->isUnchecked;
@@ -261,6 +269,19 @@ void WatchCommand::tellLate()
                      .arg(unchecked)
                      .arg(m_instances.size()));
     }
+}
+
+void WatchCommand::reportSkippedEvents(RegistryId registry, const Observation &observation)
+{
+    if (!observation.skipsEvents)
+        return;
+    QString text =
+        tr("Gap in the %1 registry, revisions %2 to %3: only the net changes were printed.")
+            .arg(registry.layout(), QString::number(observation.from + 1),
+                 QString::number(observation.revision));
+    if (!m_options.replaysAll)
+        text += u' ' + tr("With --full, watch replays the events that etcd still has.");
+    complain(text);
 }
 
 void WatchCommand::reportGaps()

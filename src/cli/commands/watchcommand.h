@@ -33,6 +33,7 @@ private:
     void tellStatus(const LiveStatus &status);
     void reportOutage(const LiveStatus &status, bool isNewState = false);
     void reportGaps();
+    void reportSkippedEvents(RegistryId registry, const Observation &observation);
     void tellEvent(const LiveEvent &event);
     void reportStates();
     void printEvent(const QString &event, const QByteArray &line);

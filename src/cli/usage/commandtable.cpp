@@ -189,8 +189,8 @@ QList<CommandInfo> CommandTable::commands()
              + tr("With --expect, a change in a service's state is an event too: down, degraded or "
                   "healthy. Its JSON has time, event and the fields of status."),
          0, 1,
-         QStringList{u"for"_s, u"until"_s, u"record"_s, u"expect"_s, u"metrics"_s, u"targets"_s,
-                     u"verbose"_s}
+         QStringList{u"for"_s, u"until"_s, u"full"_s, u"record"_s, u"expect"_s, u"metrics"_s,
+                     u"targets"_s, u"verbose"_s}
              + output},
         {u"history"_s, u"[NAME]"_s, tr("print past registry events"),
          tr("First adds to the history what happened since the last recording, as far as etcd can "

@@ -188,8 +188,9 @@ QList<OptionInfo> CommandTable::options()
         {u"full"_s,
          {},
          {},
-         tr("Replay all events that etcd still has. This can block its writes for seconds. Prints "
-            "an estimate first, and on a terminal asks for confirmation.")},
+         tr("Replay all events that etcd still has. This can block its writes for seconds. history "
+            "prints an estimate first, and on a terminal asks for confirmation. watch replays what "
+            "it missed during an interruption.")},
         {u"record"_s,
          {},
          {},

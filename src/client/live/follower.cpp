@@ -52,7 +52,7 @@ void Follower::follow()
     m_revision = 0;
     m_hasTold = false;
     const std::optional<Clock::time_point> listed = std::exchange(m_listed, std::nullopt);
-    if (isV2() || (listed && since(*listed) < recentListing))
+    if (isV2() || m_replaysAll || (listed && since(*listed) < recentListing))
         watchOn(nodes.first());
     else
         checkBacklog(nodes.first());

@@ -31,6 +31,7 @@ public:
     /// The table has a listing that was requested at this time. Shortly afterwards a watch can
     /// start from it without a query of how far the store has moved on.
     void setListed(Clock::time_point requested) { m_listed = requested; }
+    void setReplaysAll(bool replaysAll) { m_replaysAll = replaysAll; } ///< see LiveCluster
     void follow();      ///< asks one node after the other for a watch
     void followLater(); ///< the same after a pause, longer each time until an event
     void drop();        ///< ends the watch, and forgets which nodes were tried
@@ -87,6 +88,7 @@ private:
     std::unique_ptr<Watch> m_watch;
     Attempts m_attempts;
     qsizetype m_pendingBytes = 0; ///< of the watch, when it last seemed to have caught up
+    bool m_replaysAll = false;
     bool m_isOpen = false;
     bool m_hasTold = false;
     qint64 m_revision = 0;

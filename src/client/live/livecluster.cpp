@@ -28,6 +28,7 @@ public:
     int leaseBudget = defaultLeaseBudget;
     QList<InstanceId> onScreen;
     bool isBackground = false;
+    bool replaysAll = false;
     std::unique_ptr<Running> running; ///< made by start(), in the thread that uses it
 };
 
@@ -146,6 +147,7 @@ void LiveCluster::follow(RegistryId registry)
         Q_EMIT happened(registry, event);
     });
     sync->setFallbackService(d->fallbackService);
+    sync->setReplaysAll(d->replaysAll);
     sync->start();
 }
 
@@ -228,6 +230,11 @@ void LiveCluster::setCheckInterval(std::chrono::milliseconds interval)
 void LiveCluster::setFallbackService(const QString &name)
 {
     d->fallbackService = name;
+}
+
+void LiveCluster::setReplaysAll(bool replaysAll)
+{
+    d->replaysAll = replaysAll;
 }
 
 void LiveCluster::setLeaseBudget(int queriesPerSecond)

@@ -41,6 +41,9 @@ public:
     /// For registries that are followed from now on: if the user may not read one, only the keys of
     /// this service are followed.
     void setFallbackService(const QString &name);
+    /// For registries that are followed from now on: after an interruption, read all missed events
+    /// regardless of the PastBudget. This can block etcd's writes for seconds.
+    void setReplaysAll(bool replaysAll);
     void setLeaseBudget(int queriesPerSecond); ///< at least 1
     /// The instances whose countdowns are visible: their leases are queried individually. For
     /// other healthy v3 instances, Instance::expires stays as it was last reported.

@@ -112,8 +112,11 @@ void LiveSync::observe(Observation::Source source, const QList<Change> &changes,
     if (source == Observation::Source::Reset)
         m_observed = m_latestEvent = 0;
     m_observed = std::max({m_observed, m_table.revision(), isCurrent ? m_latestEvent : 0});
+    const bool skipsEvents = source == Observation::Source::Listing && m_observed > from && !isV2()
+                             && !m_follower.isOpen() && !byPolling();
     Q_EMIT observed({source, from, m_observed, changes, isCurrent,
-                     source == Observation::Source::Events ? m_storeCheck.agreedRevision() : 0});
+                     source == Observation::Source::Events ? m_storeCheck.agreedRevision() : 0,
+                     skipsEvents});
 }
 
 /// What is wrong with the node whose events or listings are used.

@@ -29,6 +29,7 @@ public:
              std::chrono::milliseconds checkInterval);
 
     void start();
+    void setReplaysAll(bool replaysAll) { m_follower.setReplaysAll(replaysAll); }
     void setFallbackService(const QString &name) { m_fallbackService = name; } ///< see LiveCluster
     void refresh(); ///< lists now, or tries again now if it is cut off
 

@@ -25,6 +25,7 @@ struct Observation
     bool isCurrent = false;
     /// v3: the latest revision at which a check found the store to agree with the watch; 0: none.
     qint64 storeRevision = 0;
+    bool skipsEvents = false; ///< v3: a Listing that stands in for the events of an interruption
 };
 
 /// All instances of a followed registry at one revision. A value; any thread.
