@@ -44,6 +44,7 @@
 
 #include <QAccessible>
 #include <QApplication>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QFileDialog>
 #include <QJsonArray>
@@ -571,6 +572,20 @@ void TestMainWindow::exportsTheTable()
     const auto shown = QJsonDocument::fromJson(file.readAll()).array();
     QCOMPARE(shown.size(), 1);
     QCOMPARE(shown[0][u"service"_s], u"orders"_s);
+
+    InstanceTable degraded = the<InstancePanel>()->shown();
+    degraded.rows.append({degraded.rows.constFirst(), InstanceState::Down});
+    for (const int rows : {1, 2}) {
+        QTRY_VERIFY(!m_window->findChild<QFileDialog *>());
+        the<SessionPage>()->commands()->exportTable(degraded, u"degraded"_s);
+        dialog = the<QFileDialog>();
+        if (rows == 2)
+            dialog->findChild<QCheckBox *>()->click();
+        const QString chosen = m_folder.filePath(u"rows%1.json"_s.arg(rows));
+        dialog->selectFile(chosen);
+        static_cast<QDialog *>(dialog)->accept();
+        QTRY_COMPARE(QJsonDocument::fromJson(bytesInFile(chosen)).array().size(), rows);
+    }
 
     the<SessionPage>()->commands()->exportTo(m_folder.filePath(u"none/shown.csv"_s), {});
     QTRY_VERIFY(textIn(m_window.get()).contains(u"shown.csv can't be written"_s));
@@ -1179,4 +1194,5 @@ QTEST_MAIN(TestMainWindow)
 
 } // namespace MainWindowTests
 
+#include "files.h"
 #include "tst_mainwindow.moc"

@@ -22,6 +22,7 @@ private Q_SLOTS:
     void masks();
     void masksBeforeCutting();
     void showsThatASecretChanged();
+    void exportsSecretsOnRequest();
     void hidesAnyValueOfASecretField();
 };
 
@@ -46,6 +47,18 @@ void TestMasking::masks_data()
           "{`a`:`{\\`token\\`:\\`^\\`,\\`b\\`:1}`}",
           "{`token`:`^",
           "{`a`:`token=^`,`b`:`token=`,`c`:1}",
+          "{`env`:[{`name`:`DB_PASSWORD`,`value`:`^`},{`name`:`PORT`,`value`:`80`}]}",
+          "[{`Value`: `^`, `Key`: `api-key`},{`value`:`a`},{`name`:`token`}]",
+          "{`a`:`{\\`name\\`:\\`TOKEN\\`,\\`value\\`:\\`^\\`}`}",
+          "{`a`:`run --db-password ^ --no-token --port 1 --token-file f`}",
+          "{`a`:[`--token`, `^`,`-v`],`b`:`--token`,`c`:1}",
+          "sent Authorization: Bearer ^ twice",
+          "{`a`:`with Authorization: Basic ^ and password: ^`}",
+          "password = ^",
+          "{`a`:`{'password': '^'} <token>^</token>`}",
+          "{`max_tokens`:4096,`tokenLimit`:`10`,`a`:`maxTokens=5`,`password_min_length`:8}",
+          "{`admin_password`:`^`,`secret_account`:`^`,`tokens`:[`^`]}",
+          "Wrong password: https://root@h",
           "http://h:80/a@b",
           "http://[::1]:80/a:b@c",
           "tcp@h:1,tcp@h:2",
@@ -71,6 +84,10 @@ void TestMasking::masksBeforeCutting()
     QCOMPARE(withoutLogin(u"a://u:b/c#d?@h/x"_s), u"a://h/x"_s);
     QCOMPARE(maskValue("db:\n  password: a b\n  port: 1"), "db:\n  password: ***\n  port: 1"_ba);
     QCOMPARE(maskValue("a b", u"password"_s), "***"_ba);
+    QCOMPARE(maskValue("https://t@h https://t:x-oauth-basic@h"),
+             "https://***@h https://***:x-oauth-basic@h"_ba);
+    QCOMPARE(maskField(u"llm.max_tokens"_s, u"4096"_s), u"4096"_s);
+    QCOMPARE(maskField(u"llm.tokens"_s, u"4096abc"_s), u"***"_s);
     QCOMPARE(clipboardValue(u"a://u:p@h"_s), u"a://u:p@h"_s);
 }
 
@@ -85,6 +102,9 @@ void TestMasking::showsThatASecretChanged()
             documentDifference(before, QByteArray(before).replace("old@h", url));
         QCOMPARE(differenceText(moved).endsWith("(secret)"_L1), url.startsWith("new"));
     }
+    QCOMPARE(differenceText(documentDifference(R"({"e":{"name":"TOKEN","value":"a"}})",
+                                               R"({"e":{"name":"TOKEN","value":"b"}})")),
+             u"e changed (secret)"_s);
     QString changes;
     for (const auto lines = lineDiff(before, after); const DiffLine &line : lines) {
         if (line.kind != DiffLine::Kind::Same)
@@ -93,10 +113,26 @@ void TestMasking::showsThatASecretChanged()
     QCOMPARE(changes, u"-token:***+token:***-url:a://u:***@h+url:a://u:***@h"_s);
 }
 
+void TestMasking::exportsSecretsOnRequest()
+{
+    const JournalEntry entry{
+        .time = QDateTime::currentDateTimeUtc(),
+        .kind = JournalEntry::Kind::Changed,
+        .difference = documentDifference(R"({"token":"MARK1"})", R"({"token":"MARK2"})")};
+    // Release 1.0.0 stored the exact form.
+    for (const auto form : {JournalEntry::Form::Stored, JournalEntry::Form::Exact}) {
+        const QList<JournalEntry> loaded{JournalEntry::fromJson(entry.toJson(form)).value()};
+        QCOMPARE(journalAs(u"jsonl"_s, loaded).count("MARK"), 0);
+        QCOMPARE(journalAs(u"jsonl"_s, loaded, Secrets::Shown).count("MARK"), 2);
+    }
+}
+
 void TestMasking::hidesAnyValueOfASecretField()
 {
     QRandomGenerator random = seededRandom();
-    const QStringList parts = u"token|=|:|\"|\\|@|://|{|}|[| |,|'|h:1|/|\n"_s.split(u'|');
+    const QStringList parts =
+        u"token|--token|Bearer |<token>|https://|=|:|\"|\\|@|://|{|}|[| |,|'|h:1|/|\n"_s.split(
+            u'|');
     const auto noise = [&] {
         QString text;
         for (int i = random.bounded(8); i > 0; --i)
@@ -116,4 +152,5 @@ QTEST_GUILESS_MAIN(TestMasking)
 
 } // namespace MaskingTests
 
+#include "model/journal/journalexport.h"
 #include "tst_masking.moc"

@@ -23,6 +23,28 @@ bool isSecretName(QStringView name)
     return name.toString().contains(secret);
 }
 
+/// Whether the name is that of a quantity, such as max_tokens, and `text` begins with one.
+bool isQuantity(QStringView name, QStringView text)
+{
+    static const QRegularExpression quantity(
+        u"(?i:tokens)[^.]*$|([-_.]|(?<=[a-z])(?=[A-Z]))"
+        "(?i:count|limit|length|size|rate|budget|timeout|interval|age|days|seconds)$"_s);
+    static const QRegularExpression number(uR"(^\s*(\\*")?-?\d{1,9}(\.\d+)?($|[\s\\",;&}]))"_s);
+    return name.toString().contains(quantity) && text.left(32).toString().contains(number);
+}
+
+bool isSecret(QStringView name, QStringView text)
+{
+    return isSecretName(name) && !isQuantity(name, text);
+}
+
+/// Whether these JSON fields include one such as "name":"DB_PASSWORD".
+bool namesSecret(QStringView fields, QStringView value)
+{
+    static const QRegularExpression name(uR"re("(?i:name|key)\\*"\s*:\s*\\*"([^"\\]*))re"_s);
+    return isSecret(name.match(fields.toString()).captured(1), value);
+}
+
 bool isNameCharacter(QChar c)
 {
     return c.isLetterOrNumber() || c == u'_' || c == u'-' || c == u'.';
@@ -62,6 +84,7 @@ public:
     SecretMasker(const QString &text, bool hasSettingLines)
         : m_text(text)
         , m_hasSettingLines(hasSettingLines)
+        , m_isDocument(hasSettingLines)
     {}
 
     QString run(bool isSecretJson = false)
@@ -75,6 +98,12 @@ public:
                 hideUrlPassword(i + (at(i + 1) == u'/' ? 3 : 5));
             else if (at(i) == u':' || at(i) == u'=')
                 hideNamedValue(i);
+            else if (at(i) == u'-' && !isNameCharacter(at(i - 1)))
+                hideArgument(i);
+            else if (at(i) == u'>' && m_isDocument)
+                hideElement(i);
+            else if (at(i) == u'B' && startsAt(i, u"Bearer "))
+                hideWord(i);
         }
         return m_copied == 0 ? m_text : m_result + m_text.sliced(m_copied);
     }
@@ -85,6 +114,7 @@ private:
     {
         return QStringView(m_text).mid(from, to - from);
     }
+    QStringView rest(qsizetype from) const { return QStringView(m_text).mid(from); }
     bool startsAt(qsizetype i, QStringView text) const { return part(i, i + text.size()) == text; }
 
     /// The first index, going by `step`, whose character fails the test or is already copied.
@@ -122,8 +152,44 @@ private:
     {
         const qsizetype end = endOfLogin(m_text, from);
         const qsizetype colon = end < 0 ? -1 : part(from, end).indexOf(u':');
-        if (colon >= 0)
+        // Our own connection strings have a user without a password too, but a short one.
+        constexpr qsizetype minTokenSize = 20;
+        const qsizetype scheme = skipAll(from - 1, -1, u":/\\");
+        const bool isWeb = startsAt(scheme - 3, u"http") || startsAt(scheme - 4, u"https");
+        if (colon >= 0 && from + colon + 1 < end && !startsAt(from + colon, u":x-oauth-basic@"))
             hide(from + colon + 1, end);
+        else if (isWeb && (m_isDocument || end - from >= minTokenSize))
+            hide(from, colon < 0 ? end : from + colon);
+    }
+
+    /// --password x, and "--password","x"
+    void hideArgument(qsizetype dash)
+    {
+        const qsizetype end = skip(dash, 1, isNameCharacter);
+        const qsizetype quote = skipAll(end, 1, u"\\");
+        const bool isElement = startsAt(quote, u"\",");
+        const qsizetype from =
+            isElement ? skipAll(quote + 2, 1, u" \t\r\n") : skipAll(end, 1, u" ");
+        if (!m_isDocument || from == end || at(skipAll(from, 1, u"\\\"")) == u'-'
+            || !isSecret(part(dash, end), rest(from)))
+            return;
+        const qsizetype escapes = quote - end;
+        if (!isElement)
+            hideWord(from);
+        else if (at(from + escapes) == u'"'
+                 && at(skipAll(endOfString(from + escapes + 1, escapes), 1, u"\\\" ")) != u':')
+            hideJson(from, escapes);
+    }
+
+    /// <password>x</password>
+    void hideElement(qsizetype bracket)
+    {
+        const qsizetype before = skip(bracket - 1, -1, isNameCharacter);
+        if (at(before) != u'<')
+            return;
+        const qsizetype end = endOfWord(bracket + 1, u"<\"");
+        if (isSecret(part(before + 1, bracket), part(bracket + 1, end)))
+            hide(bracket + 1, end);
     }
 
     /// user:password@host:port, and MySQL's user:password@tcp(host)
@@ -148,19 +214,53 @@ private:
         const qsizetype last = skipAll(separator - 1, -1, u" \t\r\n");
         if (at(separator) == u':' && at(last) == u'"') {
             const qsizetype end = skipAll(last - 1, -1, u"\\") + 1;
-            if (separator >= m_jsonEnd && isSecretName(part(skipTo(end - 1, -1, u"\"") + 1, end)))
+            const qsizetype begin = skipTo(end - 1, -1, u"\"") + 1;
+            const QStringView name = part(begin, end);
+            m_isDocument = true;
+            if (separator >= m_jsonEnd
+                && (isSecret(name, rest(separator + 1))
+                    || (name.compare(u"value", Qt::CaseInsensitive) == 0
+                        && isBesideSecretName(begin, separator + 1, last - end))))
                 hideJson(separator + 1, last - end);
             return;
         }
-        const qsizetype before = skip(last, -1, isNameCharacter);
+        const qsizetype end = at(last) == u'\'' ? last : last + 1;
+        const qsizetype before = skip(end - 1, -1, isNameCharacter);
+        const QStringView name = part(before + 1, end);
         const bool isLine = m_hasSettingLines && at(skipAll(before, -1, u" \t-")) < u' '
                             && at(separator + 1) == u' ';
-        if ((!isLine && at(separator) != u'=') || !isSecretName(part(before + 1, last + 1)))
+        // Without a space, a colon is as likely to separate a host from its port.
+        const bool isPair =
+            at(separator) == u'=' || (m_isDocument && (at(separator + 1) == u' ' || end == last));
+        if (!isPair || !isSecret(name, rest(separator + 1)))
             return;
-        const qsizetype from = separator + (isLine ? 2 : 1);
         if (isLine)
-            hide(from, skipTo(from, 1, {}));
-        else if (at(from) == u'\'')
+            hide(separator + 2, skipTo(separator + 2, 1, {}));
+        else if (at(separator) == u':' || last + 1 < separator)
+            hideWord(skipAll(separator + 1, 1, u" "));
+        else
+            hideWord(separator + 1);
+    }
+
+    /// Whether the object whose field "value" has its name and value here names a secret.
+    bool isBesideSecretName(qsizetype name, qsizetype value, qsizetype escapes) const
+    {
+        constexpr qsizetype reach = 300; // keeps the time linear
+        const qsizetype from = skipAll(value, 1, u" \t\r\n\\");
+        const qsizetype end = at(from) == u'"' ? endOfString(from + 1, escapes) : from;
+        const QStringView before = part(0, name).right(reach), after = rest(end).left(reach);
+        return namesSecret(before.sliced(before.lastIndexOf(u'{') + 1), rest(value))
+               || namesSecret(after.left(after.indexOf(u'}')), rest(value));
+    }
+
+    /// Hides one word or quoted text, after the scheme of an Authorization header if there is one.
+    void hideWord(qsizetype from)
+    {
+        for (const QLatin1StringView scheme : {"Bearer "_L1, "Basic "_L1, "Token "_L1}) {
+            if (rest(from).startsWith(scheme, Qt::CaseInsensitive))
+                from += scheme.size();
+        }
+        if (at(from) == u'\'')
             hide(from + 1, endOfWord(from + 1, u"'\""));
         else if (startsAt(from, uR"(\")") || (at(from) == u'"' && isNameCharacter(at(from + 1))))
             hideJson(from, at(from) == u'"' ? 0 : 1);
@@ -209,6 +309,7 @@ private:
 
     const QString &m_text;
     const bool m_hasSettingLines;
+    bool m_isDocument; ///< rather than a sentence of ours, which may mention a password
     QString m_result;
     qsizetype m_copied = 0; ///< m_result stands for the text up to here
     // No part is searched twice.
@@ -220,25 +321,27 @@ private:
 
 QString maskSecrets(const QString &text)
 {
-    const bool mayHaveOne = text.contains(u'@') || text.contains(u'=') || text.contains(u'"');
+    const bool mayHaveOne = text.contains(u'@') || text.contains(u'=') || text.contains(u'"')
+                            || text.contains("Bearer "_L1);
     return mayHaveOne ? SecretMasker(text, false).run() : text;
 }
 
 QString maskField(const QString &path, const QString &text)
 {
-    return !hidesNothing(text) && isSecretName(path) ? secretMask : maskSecrets(text);
+    return !hidesNothing(text) && isSecret(path, text) ? secretMask
+                                                       : SecretMasker(text, true).run();
 }
 
 QByteArray maskValue(const QByteArray &value, const QString &path)
 {
     if (value.isEmpty())
         return value;
-    const bool isSecret = !path.isEmpty() && isSecretName(path);
-    if (isSecret && Json::fault(value))
+    const bool isWhole = !path.isEmpty() && isSecret(path, QString::fromLatin1(value.left(32)));
+    if (isWhole && Json::fault(value))
         return secretMask.data();
     const bool isUtf8 = QByteArrayView(value).isValidUtf8();
     const QString text = isUtf8 ? QString::fromUtf8(value) : QString::fromLatin1(value);
-    const QString masked = SecretMasker(text, true).run(isSecret);
+    const QString masked = SecretMasker(text, true).run(isWhole);
     return masked == text ? value : isUtf8 ? masked.toUtf8() : masked.toLatin1();
 }
 

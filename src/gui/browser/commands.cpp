@@ -12,6 +12,7 @@
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "model/edit/edittexts.h"
+#include "model/health/review.h"
 #include "model/join/copyas.h"
 #include "model/join/joinlike.h"
 #include "model/rows/registrytitles.h"
@@ -362,9 +363,17 @@ void Commands::openUrls(const QList<Row> &rows)
 
 void Commands::exportTable(const InstanceTable &table, const QString &name)
 {
+    InstanceTable withoutLost = table;
+    const bool hasLost = withoutLost.rows.removeIf([this](const Row &row) {
+        return row.state == InstanceState::Down
+               && !rowsOfService(m_session.rows(), ServiceId::of(*row.instance)).empty();
+    }) > 0;
     chooseExport(m_window, tr("Export instances"),
                  {tr("CSV (*.csv)"), tr("TSV (*.tsv)"), tr("JSON (*.json)")}, name,
-                 [this, table](const QString &path) { exportTo(path, table); });
+                 hasLost ? tr("Include the lost instances of degraded services") : QString(),
+                 [this, table, withoutLost](const QString &path, bool withLost) {
+                     exportTo(path, withLost ? table : withoutLost);
+                 });
 }
 
 void Commands::exportTo(const QString &path, const InstanceTable &table)

@@ -306,13 +306,16 @@ void JournalPanel::chooseFile()
 {
     chooseExport(this, tr("Export the journal"),
                  {tr("JSON Lines (*.jsonl)"), tr("CSV (*.csv)"), tr("Plain text (*.txt)")},
-                 tr("journal"), [this](const QString &path) { exportTo(path); });
+                 tr("journal"), tr("Include passwords and tokens (JSON Lines only)"),
+                 [this](const QString &path, bool isExact) {
+                     exportTo(path, isExact ? Secrets::Shown : Secrets::Masked);
+                 });
 }
 
-void JournalPanel::exportTo(const QString &path)
+void JournalPanel::exportTo(const QString &path, Secrets secrets)
 {
     const QList<JournalEntry> entries = m_model.shown();
-    const auto write = [path, entries] { return exportJournal(path, entries); };
+    const auto write = [path, entries, secrets] { return exportJournal(path, entries, secrets); };
     m_workers.run(write) | then(this, [this, path, count = entries.size()](const QString &error) {
         if (error.isEmpty())
             m_message->say(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "base/secrets.h"
 #include "base/workers.h"
 
 #include <QTimer>
@@ -38,7 +39,7 @@ public:
 
     /// Writes the entries that pass the filter, in the format that the file's suffix names. Returns
     /// at once; the panel later says whether the file was written.
-    void exportTo(const QString &path);
+    void exportTo(const QString &path, Secrets secrets = Secrets::Masked);
 
 Q_SIGNALS:
     /// The user chose an entry about this instance, which may have gone.

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "gui/widgets/exportdialog.h"
 
+#include <QCheckBox>
 #include <QFileDialog>
+#include <QGridLayout>
 
 namespace EtcdRegistry {
 
@@ -15,6 +17,14 @@ static QString suffixOf(const QString &format)
 void chooseExport(QWidget *parent, const QString &title, const QStringList &formats,
                   const QString &name, const std::function<void(const QString &path)> &chosen)
 {
+    chooseExport(parent, title, formats, name, {},
+                 [chosen](const QString &path, bool) { chosen(path); });
+}
+
+void chooseExport(QWidget *parent, const QString &title, const QStringList &formats,
+                  const QString &name, const QString &option,
+                  const std::function<void(const QString &path, bool isChecked)> &chosen)
+{
     auto *dialog = new QFileDialog(parent, title);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
@@ -26,7 +36,12 @@ void chooseExport(QWidget *parent, const QString &title, const QStringList &form
     QObject::connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString &format) {
         dialog->setDefaultSuffix(suffixOf(format));
     });
-    QObject::connect(dialog, &QFileDialog::fileSelected, parent, chosen);
+    auto *grid = qobject_cast<QGridLayout *>(dialog->layout());
+    auto *box = grid && !option.isEmpty() ? new QCheckBox(option, dialog) : nullptr;
+    if (box)
+        grid->addWidget(box, grid->rowCount(), 1, 1, -1);
+    QObject::connect(dialog, &QFileDialog::fileSelected, parent,
+                     [chosen, box](const QString &path) { chosen(path, box && box->isChecked()); });
     dialog->open();
 }
 

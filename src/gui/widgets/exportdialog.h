@@ -14,5 +14,9 @@ namespace EtcdRegistry {
 /// `name`: the file's name, without a suffix.
 void chooseExport(QWidget *parent, const QString &title, const QStringList &formats,
                   const QString &name, const std::function<void(const QString &path)> &chosen);
+/// The same with a check box, initially off, unless `option` is empty.
+void chooseExport(QWidget *parent, const QString &title, const QStringList &formats,
+                  const QString &name, const QString &option,
+                  const std::function<void(const QString &path, bool isChecked)> &chosen);
 
 } // namespace EtcdRegistry

@@ -71,15 +71,29 @@ QByteArrayView hiddenPart(QByteArrayView exact, QByteArrayView masked)
                        .first.base()};
 }
 
-void add(Difference &difference, QString text, QByteArrayView exactBefore,
+/// One comparison, with or without the secrets.
+struct DifferencePass : Difference
+{
+    Secrets secrets = Secrets::Masked;
+    bool hasMasked = false;
+
+    QByteArray mask(const QByteArray &value, const QString &path = {})
+    {
+        QByteArray masked = secrets == Secrets::Masked ? maskValue(value, path) : value;
+        hasMasked |= masked != value;
+        return masked;
+    }
+};
+
+void add(DifferencePass &difference, QString text, QByteArrayView exactBefore,
          QByteArrayView exactAfter)
 {
     if (difference.fields.size() >= mostFields) {
         ++difference.more;
         return;
     }
-    const QByteArray before = maskValue(exactBefore.toByteArray(), text);
-    const QByteArray after = maskValue(exactAfter.toByteArray(), text);
+    const QByteArray before = difference.mask(exactBefore.toByteArray(), text);
+    const QByteArray after = difference.mask(exactAfter.toByteArray(), text);
     const auto from = before.isNull() || after.isNull() ? 0 : firstDifference(before, after);
     const auto shown = [from](QByteArrayView value) {
         return value.isNull() ? QByteArray() : cut(value, std::min(from, value.size() - 1));
@@ -126,8 +140,8 @@ bool read(QByteArrayView document, FieldViews &fields)
 }
 
 /// Adds the fields that differ, nested ones by their dotted paths after `prefix`.
-void compareObjects(Difference &difference, FieldViews &old, FieldViews &now, const QString &prefix,
-                    int depth)
+void compareObjects(DifferencePass &difference, FieldViews &old, FieldViews &now,
+                    const QString &prefix, int depth)
 {
     constexpr int maxDepth = 8;
     const auto pathOf = [&prefix](const FieldView &field) {
@@ -141,7 +155,9 @@ void compareObjects(Difference &difference, FieldViews &old, FieldViews &now, co
             continue;
         if (!isNested(before) || !isNested(after)) {
             add(difference, pathOf(old[i]), before, after);
-        } else if (FieldViews was, is; depth < maxDepth && read(before, was) && read(after, is)) {
+        } else if (FieldViews was, is; depth < maxDepth && !isNamedSecret(before)
+                                       && !isNamedSecret(after) && read(before, was)
+                                       && read(after, is)) {
             compareObjects(difference, was, is, pathOf(old[i]).left(longestValue) + u'.',
                            depth + 1);
         } else if (const auto a = Json::compact(before), b = Json::compact(after); a != b) {
@@ -154,16 +170,14 @@ void compareObjects(Difference &difference, FieldViews &old, FieldViews &now, co
     }
 }
 
-} // namespace
-
-Difference documentDifference(const QByteArray &before, const QByteArray &after)
+DifferencePass compareDocuments(const QByteArray &before, const QByteArray &after, Secrets secrets)
 {
-    Difference difference;
+    DifferencePass difference{{}, secrets};
     FieldViews old, now;
     const bool wasObject = read(before, old), isObject = read(after, now);
     if (!wasObject || !isObject) {
         if (before != after) {
-            const QByteArray was = maskValue(before), is = maskValue(after);
+            const QByteArray was = difference.mask(before), is = difference.mask(after);
             const auto from = wasObject || isObject ? 0 : firstDifference(was, is);
             const auto shown = [from](bool object, const QByteArray &text) {
                 return object ? QByteArray()
@@ -175,6 +189,34 @@ Difference documentDifference(const QByteArray &before, const QByteArray &after)
     }
     compareObjects(difference, old, now, {}, 1);
     return difference;
+}
+
+} // namespace
+
+bool isNamedSecret(QByteArrayView json)
+{
+    if (!json.startsWith('{'))
+        return false;
+    QByteArrayView name, value;
+    const auto isObject = Json::forEachField(json, [&](QByteArrayView field, QByteArrayView text) {
+        const auto is = [field](QByteArrayView word) {
+            return field.compare(word, Qt::CaseInsensitive) == 0;
+        };
+        if (is(R"("name")") || is(R"("key")"))
+            name = text;
+        else if (is(R"("value")"))
+            value = text;
+    });
+    return isObject && !name.isEmpty() && !value.isEmpty()
+           && maskValue(value.toByteArray(), Json::text(name)) != maskValue(value.toByteArray());
+}
+
+Difference documentDifference(const QByteArray &before, const QByteArray &after)
+{
+    const DifferencePass masked = compareDocuments(before, after, Secrets::Masked);
+    return {masked.fields, masked.more,
+            masked.hasMasked ? compareDocuments(before, after, Secrets::Shown).fields
+                             : QList<FieldChange>()};
 }
 
 Difference instanceDifference(const Instance &before, const Instance &after)

@@ -26,11 +26,16 @@ struct FieldChange
 /// What has changed in a document. The size is limited, as thousands of differences are kept.
 struct Difference
 {
-    QList<FieldChange> fields; ///< changed and removed ones in the old order, then the added ones
-    int more = 0;              ///< number of changes that are not in `fields`
+    QList<FieldChange> fields;  ///< changed and removed ones in the old order, then the added ones
+    int more = 0;               ///< number of changes that are not in `fields`
+    QList<FieldChange> exact{}; ///< `fields` with their secrets; empty if there are none
 
     bool operator==(const Difference &) const = default;
 };
+
+/// Whether this is an object such as {"name":"DB_PASSWORD","value":"x"}. It must be compared whole,
+/// as its value alone would not be masked.
+bool isNamedSecret(QByteArrayView json);
 
 /// Compares two versions of a document. The result is empty if only the order of fields or white
 /// space differ. If several fields have the same name, the first is compared with the first, and so

@@ -4,6 +4,7 @@
 #include "base/json.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "model/base/documentdifference.h"
 
 #include <QRegularExpression>
 
@@ -163,7 +164,7 @@ void ComparedFields::flatten(Values &values, QByteArray &path, QByteArrayView js
     if (!json.startsWith('{') && !json.startsWith('[')) {
         if (json != "null")
             add(values, path, canonicalScalar(json));
-    } else if (depth == maxFlattenedDepth) {
+    } else if (depth == maxFlattenedDepth || (depth > 0 && isNamedSecret(json))) {
         add(values, path, Json::compact(json));
     } else if (json.startsWith('{')) {
         std::ignore = Json::forEachField(json, [&](QByteArrayView name, QByteArrayView value) {

@@ -93,7 +93,9 @@ struct JournalEntry
     /// Whether the entry tells of something that is wrong, or was.
     bool isTrouble() const;
 
-    QByteArray toJson() const; ///< one line, without the line break
+    /// With secrets masked, with their exact values, or with both for fromJson().
+    enum class Form { Masked, Exact, Stored };
+    QByteArray toJson(Form form = Form::Masked) const; ///< one line, without the line break
     /// No value: the line is no entry.
     static std::optional<JournalEntry> fromJson(const QByteArray &line);
 

@@ -30,25 +30,27 @@ QString csvOf(const JournalEntry &entry)
 
 } // namespace
 
-QByteArray journalAs(const QString &suffix, const QList<JournalEntry> &entries)
+QByteArray journalAs(const QString &suffix, const QList<JournalEntry> &entries, Secrets secrets)
 {
     const InEnglish english;
     const bool csv = suffix.compare("csv"_L1, Qt::CaseInsensitive) == 0;
     const bool json = suffix.startsWith("json"_L1, Qt::CaseInsensitive);
+    const auto form =
+        secrets == Secrets::Shown ? JournalEntry::Form::Exact : JournalEntry::Form::Masked;
     QByteArray text;
     if (csv)
         text = csvLine({u"time"_s, u"kind"_s, u"namespace"_s, u"service"_s, u"instance"_s, u"key"_s,
                         u"what"_s})
                    .toUtf8();
     for (const JournalEntry &entry : entries)
-        text +=
-            json ? plainJson(entry.toJson()) + '\n' : (csv ? csvOf(entry) : textOf(entry)).toUtf8();
+        text += json ? plainJson(entry.toJson(form)) + '\n'
+                     : (csv ? csvOf(entry) : textOf(entry)).toUtf8();
     return text;
 }
 
-QString exportJournal(const QString &path, const QList<JournalEntry> &entries)
+QString exportJournal(const QString &path, const QList<JournalEntry> &entries, Secrets secrets)
 {
-    return saveFile(path, journalAs(QFileInfo(path).suffix(), entries));
+    return saveFile(path, journalAs(QFileInfo(path).suffix(), entries, secrets));
 }
 
 } // namespace EtcdRegistry

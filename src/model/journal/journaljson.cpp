@@ -170,7 +170,7 @@ QByteArray toJson(const QList<FieldChange> &changes)
     return list + ']';
 }
 
-Difference differenceOf(const QJsonObject &entry)
+QList<FieldChange> fieldChangesOf(const QJsonArray &fields)
 {
     const auto bytes = [](const QJsonValue &value) {
         if (!value.isString())
@@ -178,14 +178,24 @@ Difference differenceOf(const QJsonObject &entry)
         const QString text = value.toString();
         return text.isEmpty() ? QByteArray("") : text.toUtf8();
     };
-    Difference difference{.more = entry["more"_L1].toInt()};
-    const QJsonArray fields = entry["difference"_L1].toArray();
+    QList<FieldChange> changes;
     for (const QJsonValue &value : fields) {
         const QJsonValue name = value["field"_L1];
-        difference.fields.append({name.isString() ? u""_s + name.toString() : QString(),
-                                  maskValue(bytes(value["before"_L1]), name.toString()),
-                                  maskValue(bytes(value["after"_L1]), name.toString())});
+        changes.append({name.isString() ? u""_s + name.toString() : QString(),
+                        bytes(value["before"_L1]), bytes(value["after"_L1])});
     }
+    return changes;
+}
+
+Difference differenceOf(const QJsonObject &entry)
+{
+    const QList<FieldChange> stored = fieldChangesOf(entry["difference"_L1].toArray());
+    Difference difference{stored, entry["more"_L1].toInt(),
+                          fieldChangesOf(entry["exact"_L1].toArray())};
+    for (FieldChange &each : difference.fields) // 1.0.0 stored them unmasked
+        each = {each.name, maskValue(each.before, each.name), maskValue(each.after, each.name)};
+    if (difference.exact.isEmpty() && difference.fields != stored)
+        difference.exact = stored;
     return difference;
 }
 
@@ -204,7 +214,7 @@ QByteArray isoTime(const QDateTime &utc)
 
 } // namespace
 
-QByteArray JournalEntry::toJson() const
+QByteArray JournalEntry::toJson(Form form) const
 {
     Writer writer;
     writer.raw("time", '"' + isoTime(time) + '"');
@@ -218,7 +228,7 @@ QByteArray JournalEntry::toJson() const
     }
     if (!registry.isNull())
         writer.text("registry", registry.toString());
-    writer.text("instance", maskSecrets(instance));
+    writer.text("instance", form == Form::Masked ? maskSecrets(instance) : instance);
     if (ours)
         writer.raw("ours", "true");
     if (ownChange != OwnChange::None)
@@ -227,8 +237,13 @@ QByteArray JournalEntry::toJson() const
         writer.number("duration", duration->count());
     if (count)
         writer.number("count", count);
+    const bool hasSecrets = !difference.exact.isEmpty();
     if (kind == Kind::Changed)
-        writer.raw("difference", EtcdRegistry::toJson(difference.fields));
+        writer.raw("difference",
+                   EtcdRegistry::toJson(hasSecrets && form == Form::Exact ? difference.exact
+                                                                          : difference.fields));
+    if (hasSecrets && form == Form::Stored)
+        writer.raw("exact", EtcdRegistry::toJson(difference.exact));
     if (difference.more)
         writer.number("more", difference.more);
     if (error)
