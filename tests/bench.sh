@@ -46,6 +46,9 @@
 #   no-quorum      `status` and `list --layout all` with two of three members killed or frozen,
 #                  through the survivor and with every member named, against 5 s
 #   undrain-1k     the CPU time of undrain for 1,000 instances, against 12 times that for 100
+#   recorder-20k   `watch --record --metrics --targets` for a minute, with 20,000 instances and one
+#                  replacement a second: etcd_registry_up is always 1, a new target appears in 5 s,
+#                  and it takes half the CPU time of BASELINE_COMMAND, if that names 1.1.0's command
 #   idle-guest     five minutes of an idle session with 100 registrations on the reference cluster,
 #                  by etcd's metrics: failed gRPC calls, and traffic against 10 kB a second
 #   shared-store   windows and commands on an etcd with 300 MB of other programs' values, and on one
@@ -65,7 +68,7 @@ cd "$(dirname "$0")/.."
 names=("$@")
 [ $# -gt 0 ] || names=(
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
-    compare-20k undrain-1k
+    compare-20k undrain-1k recorder-20k
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower no-quorum
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
@@ -117,6 +120,10 @@ for name in "${names[@]}"; do
     undrain-1k)
         build bench_undrain
         build/ci/bin/bench_undrain
+        ;;
+    recorder-20k)
+        build bench_recorder
+        build/ci/bin/bench_recorder
         ;;
     idle-guest)
         build bench_guest

@@ -2,24 +2,32 @@
 groups:
   - name: etcd-registry
     rules:
+      # The first three count the bad 15 s steps in a window. Once firing, they stay so until five
+      # minutes pass without a bad step, so that flapping raises one alert.
       - alert: EtcdRegistryServiceDown
-        expr: etcd_registry_service_state{state="down"} == 1
-        for: 1m
+        expr: >-
+          count_over_time((etcd_registry_service_state{state="down"} == 1)[5m:15s]) > 4
+          or (count_over_time((etcd_registry_service_state{state="down"} == 1)[5m:15s])
+            and ignoring (alertname, alertstate, severity) ALERTS{alertname="EtcdRegistryServiceDown"})
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.service }} has no instance in traffic on {{ $labels.connection }}."
 
       # A crash loop alternates between down and degraded, so both count.
       - alert: EtcdRegistryServiceDegraded
-        expr: sum without (state) (etcd_registry_service_state{state=~"degraded|down"}) == 1
-        for: 5m
+        expr: >-
+          count_over_time((sum without (state) (etcd_registry_service_state{state=~"degraded|down"}) == 1)[15m:15s]) > 20
+          or (count_over_time((sum without (state) (etcd_registry_service_state{state=~"degraded|down"}) == 1)[5m:15s])
+            and ignoring (alertname, alertstate, severity) ALERTS{alertname="EtcdRegistryServiceDegraded"})
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.service }} is not healthy on {{ $labels.connection }}."
 
       - alert: EtcdRegistryUnreachable
-        expr: etcd_registry_up == 0
-        for: 1m
+        expr: >-
+          count_over_time((etcd_registry_up == 0)[5m:15s]) > 4
+          or (count_over_time((etcd_registry_up == 0)[5m:15s])
+            and ignoring (alertname, alertstate, severity) ALERTS{alertname="EtcdRegistryUnreachable"})
         labels: { severity: critical }
         annotations:
           summary: "etcd at {{ $labels.connection }} can't be read or has no leader."

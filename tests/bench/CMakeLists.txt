@@ -27,6 +27,10 @@ add_executable(bench_undrain bench_undrain.cpp)
 target_link_libraries(bench_undrain PRIVATE measure testsupport)
 add_dependencies(bench_undrain etcd-registry)
 
+add_executable(bench_recorder bench_recorder.cpp)
+target_link_libraries(bench_recorder PRIVATE measure testsupport)
+add_dependencies(bench_recorder etcd-registry)
+
 add_executable(bench_guest bench_guest.cpp)
 target_link_libraries(bench_guest PRIVATE measure testsupport)
 

@@ -111,7 +111,7 @@ bool DocCommands::writeFiles()
                   .isEmpty()
            && QFile::copy(sourcePath("resources/monitoring/etcd-registry.rules.yml"),
                           m_folder.filePath(u"etcd-registry.rules.yml"_s))
-           && QDir(m_folder.path()).mkdir(u"docs"_s);
+           && QDir(m_folder.path()).mkdir(u"docs"_s) && QDir(m_folder.path()).mkdir(u"targets"_s);
 }
 
 QString DocCommands::run(QString command)

@@ -27,6 +27,7 @@ private Q_SLOTS:
     void rulesFire();
     void printsMetrics();
     void scrapesTargets();
+    void followsChangesCheaply();
 };
 
 /// Empty if it succeeds.
@@ -97,6 +98,8 @@ void TestPrometheus::printsMetrics()
              f.printed);
     QVERIFY2(f.run("watch --metrics missing/m.prom") == 3 && f.printed.contains("missing/m.prom"),
              f.printed);
+    QCOMPARE(f.run("watch --metrics -"), 2);
+    QCOMPARE(f.run("watch --targets -"), 2);
     QVERIFY(f.etcd.kill(0));
     QCOMPARE(f.run("status --output prometheus"), 3);
     QCOMPARE(valueOf(f.printed, "up"), u"0"_s);
@@ -123,9 +126,16 @@ void TestPrometheus::scrapesTargets()
     QVERIFY2(bytesInFile(targets).contains("field_a_b_2") && !bytesInFile(targets).contains("MARK"),
              bytesInFile(targets));
 
+    const QByteArray unitTargets = "/var/lib/etcd-registry/targets/targets.json";
+    QVERIFY(bytesInFile(sourcePath("resources/monitoring/etcd-registry-watch.service"))
+                .contains(unitTargets));
     QCOMPARE(saveFile(f.data.filePath(u"prometheus.yml"_s),
                       "global: {scrape_interval: 1s}\n"
-                          + DocPage(u"docs/automation.md"_s).code.value(u"yaml"_s).toUtf8()),
+                          + DocPage(u"docs/automation.md"_s)
+                                .code.value(u"yaml"_s)
+                                .toUtf8()
+                                .replace(unitTargets, "targets.json")
+                                .replace("\"localhost:9100\"", "")),
              QString());
     const QString address = u"127.0.0.1:%1"_s.arg(freePort());
     Cli prometheus({u"--config.file=prometheus.yml"_s, u"--storage.tsdb.path=tsdb"_s,
@@ -166,17 +176,59 @@ void TestPrometheus::scrapesTargets()
     QTRY_COMPARE(valueOf(bytesInFile(metrics), "service_state", "pay,state=down"), u"1"_s);
 
     const QByteArray before = bytesInFile(targets);
+    QTRY_VERIFY(bytesInFile(metrics).contains("healthy\"} 1"));
+    const QByteArray earlier = bytesInFile(metrics);
     QVERIFY(f.etcd.kill(0));
     QTRY_COMPARE(valueOf(bytesInFile(metrics), "up"), u"0"_s);
     QVERIFY(!bytesInFile(metrics).contains("healthy\"} 1"));
     watch = f.command("watch --metrics m.prom --targets targets.json");
-    QVERIFY(QFile::remove(metrics));
+    QCOMPARE(saveFile(metrics, earlier), QString());
     watch->start();
     QTRY_COMPARE(valueOf(bytesInFile(metrics), "up"), u"0"_s);
     QCOMPARE(bytesInFile(targets), before);
+    const QByteArray carried = bytesInFile(metrics);
+    QCOMPARE(valueOf(carried, "service_state", "pay,state=down"), u"1"_s);
+    QCOMPARE(carried.count('\n'), earlier.count('\n'));
+    QVERIFY2(!carried.contains("healthy\"} 1") && carried.contains("unknown\"} 1"), carried);
+    QCOMPARE(promtool({u"check"_s, u"metrics"_s}, carried), QByteArray());
     QVERIFY(f.etcd.restart(0));
     QTRY_COMPARE(valueOf(bytesInFile(metrics), "complete"), u"1"_s);
     QCOMPARE(bytesInFile(targets), before);
+}
+
+void TestPrometheus::followsChangesCheaply()
+{
+    CommandFixture f;
+    QVERIFY2(f.etcd.start(), qPrintable(f.etcd.error()));
+    QVERIFY(f.put("/service/db/members/a",
+                  "{\"conn_url\":\"postgres://127.0.0.1:1/postgres\",\"api_url\":\"http://"
+                  "127.0.0.1:2/patroni\","
+                  R"("state":"running","role":"replica","xlog_location":7})",
+                  RawKeys::grant(f.etcd, 600)));
+    QVERIFY(f.putService("pay", 1, "old") && f.putService("pay", 2, "kept"));
+    for (int i = 1; i <= 120; ++i)
+        QVERIFY(f.putService("job-" + QByteArray::number(i), 3));
+    QCOMPARE(saveFile(f.data.filePath(u"e.json"_s),
+                      R"({"version":1,"services":[{"name":"pay"}],"optional":["job-*"]})"),
+             QString());
+    const auto watch = f.command("watch --expect e.json --metrics m.prom --targets t.json");
+    watch->start();
+    const auto targets = [&f] { return bytesInFile(f.data.filePath(u"t.json"_s)); };
+    const auto services = [&f] {
+        return bytesInFile(f.data.filePath(u"m.prom"_s)).count("service_instances{");
+    };
+    QTRY_COMPARE(services(), 122);
+    QTRY_VERIFY(targets().contains("field_role"));
+    QVERIFY(!targets().contains("xlog_location"));
+
+    for (int i = 1; i <= 120; ++i)
+        QVERIFY(f.etcd.remove(Api::V3, u"/microservices/job-%1/3"_s.arg(i)));
+    QVERIFY(f.putService("pay", 1, "changed") && f.putService("pay", 4, "added"));
+    QTRY_VERIFY(targets().contains("added"));
+    QTRY_COMPARE(services(), 102);
+    const auto fresh = f.command("watch --targets fresh.json");
+    fresh->start();
+    QTRY_COMPARE(bytesInFile(f.data.filePath(u"fresh.json"_s)), targets());
 }
 
 QTEST_GUILESS_MAIN(TestPrometheus)

@@ -15,10 +15,10 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
 
-LeaseFleet::LeaseFleet(EtcdCluster &etcd, int size, QList<std::chrono::seconds> ttls)
+LeaseFleet::LeaseFleet(EtcdCluster &etcd, int size, QList<std::chrono::seconds> ttls, int services)
     : m_nodes(etcd.endpoints())
     , m_ttls(std::move(ttls))
-    , m_records(loadRecords(size))
+    , m_records(loadRecords(size, services))
     , m_isKept(size_t(size))
 {}
 

@@ -19,7 +19,7 @@ class LeaseFleet
 {
 public:
     /// Instance i has ttls[i % ttls.size()]. Authenticates as root if the cluster requires it.
-    LeaseFleet(EtcdCluster &etcd, int size, QList<std::chrono::seconds> ttls);
+    LeaseFleet(EtcdCluster &etcd, int size, QList<std::chrono::seconds> ttls, int services = 20);
 
     bool start(); ///< blocks until all are registered; false: etcd refused some
     void crash(int index) { m_isKept[size_t(index)] = false; }

@@ -1,22 +1,40 @@
 // SPDX-License-Identifier: MIT
 #include "cli/commands/prometheusfiles.h"
 
-#include "cli/output/prometheus.h"
 #include "model/base/savefile.h"
 #include "model/health/rules.h"
 
 #include <QElapsedTimer>
-#include <QFile>
+#include <QFileInfo>
 
 using namespace std::chrono_literals;
 
 namespace EtcdRegistry::Cli {
 
+constexpr auto firstVerdictPatience = 30s;
+constexpr auto metricsRefresh = 5s;
+
+/// The pause after writing a file. It limits the bytes per second as far as `longest` allows, and
+/// the share of time spent writing in any case.
+static std::chrono::milliseconds pauseAfter(const QElapsedTimer &work, qsizetype bytes,
+                                            std::chrono::milliseconds longest)
+{
+    constexpr qsizetype bytesPerMs = 500;
+    const std::chrono::milliseconds bySize(bytes / bytesPerMs), byWork(4 * work.elapsed());
+    return std::clamp<std::chrono::milliseconds>(std::max(std::min(bySize, longest), byWork), 500ms,
+                                                 30s);
+}
+
 PrometheusFiles::PrometheusFiles(Session &session, const Options &options)
     : m_session(session)
     , m_options(options)
-    , m_startLimit(30s)
+    , m_startLimit(firstVerdictPatience)
+    , m_silenceLimit(firstVerdictPatience)
 {
+    constexpr qint64 maxMetricsBytes = 256 << 20;
+    if (QFile file(options.metricsFile);
+        QFileInfo(file).isFile() && file.size() < maxMetricsBytes && file.open(QFile::ReadOnly))
+        m_earlierMetrics = file.readAll();
     connect(&session, &Session::updated, this, [this](const RowsUpdatePtr &update) {
         m_hasNews = true;
         m_hasOtherRows |= !update->added.empty() || !update->changed.empty()
@@ -33,40 +51,77 @@ PrometheusFiles::PrometheusFiles(Session &session, const Options &options)
 
 void PrometheusFiles::writeIfDue()
 {
-    if (!m_pause.hasExpired() || !(m_hasNews || m_refresh.hasExpired()))
-        return;
-    QElapsedTimer work;
-    work.start();
-    write();
-    m_hasNews = false;
-    m_pause.setRemainingTime(std::clamp<qint64>(10 * work.elapsed(), 500, 30'000));
-    m_refresh.setRemainingTime(5s);
+    // A short silence without an error may be a stall of this process rather than of etcd.
+    const bool isUp = isEtcdUp(m_session);
+    if (isUp)
+        m_silenceLimit.setRemainingTime(metricsRefresh);
+    const bool isCertain = isUp || m_session.status().error || m_silenceLimit.hasExpired();
+    if (isCertain && m_metricsPause.hasExpired() && (m_hasNews || m_refresh.hasExpired()))
+        writeMetrics();
+    if (m_targetsPause.hasExpired())
+        writeTargets();
 }
 
 void PrometheusFiles::write()
 {
-    if (!m_options.targetsFile.isEmpty())
-        writeTargets();
-    if (!m_options.metricsFile.isEmpty())
-        writeMetrics();
+    writeMetrics(); // first, so that the time for the targets does not count as etcd's silence
+    writeTargets();
 }
 
 void PrometheusFiles::writeMetrics()
 {
-    // An early verdict would lack the past, and so end the alerts of the previous run.
-    if (m_session.isComplete() && m_session.knowsPast())
-        m_startLimit = {};
-    if (!m_startLimit.hasExpired() && !m_session.status().error)
+    if (m_options.metricsFile.isEmpty())
         return;
+    // An early verdict would lack the past, and so end the alerts of the previous run.
+    const std::optional<Error> error = m_session.status().error;
+    if (error && (error->retryable() || error->code == Error::Code::NoLeader))
+        m_startLimit.setRemainingTime(firstVerdictPatience);
+    else if ((m_session.isComplete() && m_session.knowsPast())
+             || (m_startLimit.hasExpired()
+                 && m_session.freshness() != Session::Freshness::Connecting))
+        m_hasVerdict = true;
+    if (m_hasVerdict)
+        m_earlierMetrics.clear();
+    else if (!error && !m_startLimit.hasExpired())
+        return;
+    QElapsedTimer work;
+    work.start();
+    QByteArray metrics = lastKnownMetrics(m_earlierMetrics, m_session, m_options);
+    if (metrics.isEmpty())
+        metrics = prometheusMetrics(services(), m_session, m_options);
+    save(m_options.metricsFile, metrics);
+    m_hasNews = false;
+    m_metricsPause.setRemainingTime(pauseAfter(work, metrics.size(), metricsRefresh));
+    m_refresh.setRemainingTime(metricsRefresh);
+}
+
+/// The current services, and those that finished last.
+std::vector<ServiceStatus> PrometheusFiles::services()
+{
+    constexpr size_t maxFinished = 100;
     std::vector<ServiceStatus> services = serviceStatuses(m_session, m_options);
+    const QDeadlineTimer renewed(HealthRules::lossLifetime);
     for (const ServiceStatus &each : services)
-        m_seen[each.service.id()].setRemainingTime(HealthRules::lossLifetime);
-    std::erase_if(m_seen, [](const auto &each) { return each.second.hasExpired(); });
-    for (const auto &[id, limit] : m_seen) {
-        if (!findService(m_session.services(), id))
+        m_seen.insert(each.service.id(), renewed);
+    std::vector<std::pair<QDeadlineTimer, ServiceId>> finished;
+    for (const auto &[id, limit] : m_seen.asKeyValueRange()) {
+        if (limit != renewed)
+            finished.emplace_back(limit, id);
+    }
+    std::ranges::sort(finished, [](const auto &a, const auto &b) { return a.first > b.first; });
+    for (size_t i = 0; i < finished.size(); ++i) {
+        const auto &[limit, id] = finished[i];
+        if (i >= maxFinished || limit.hasExpired())
+            m_seen.remove(id);
+        else
             services.push_back({{id.nameSpace, id.name, {}, id.registry}, ServiceState::Finished});
     }
-    save(m_options.metricsFile, prometheusMetrics(services, m_session, m_options));
+    // The session lists finished services for a while too.
+    size_t count = 0;
+    std::erase_if(services, [&count](const ServiceStatus &each) {
+        return each.state == ServiceState::Finished && ++count > maxFinished;
+    });
+    return services;
 }
 
 void PrometheusFiles::writeTargets()
@@ -74,13 +129,18 @@ void PrometheusFiles::writeTargets()
     // Once a registry is listed, its rows outlast an outage. Until then, the previous run's list is
     // better than a part.
     const RegistryList &registries = m_session.registries();
-    if (m_targets.isEmpty() && !(registries.isCurrent() && registries.errors().isEmpty()))
+    if (m_options.targetsFile.isEmpty()
+        || (m_targets.text().isEmpty()
+            && !(registries.isCurrent() && registries.errors().isEmpty())))
         return;
-    const QByteArray targets = std::exchange(m_hasOtherRows, false)
-                                   ? prometheusTargets(m_session.rows(), m_options)
-                                   : m_targets;
-    if (std::exchange(m_targets, targets) != targets || !QFile::exists(m_options.targetsFile))
-        save(m_options.targetsFile, targets);
+    const bool hasOtherRows = std::exchange(m_hasOtherRows, false);
+    const bool hasChanged = hasOtherRows && m_targets.update(m_session.rows(), m_options);
+    QElapsedTimer work;
+    work.start();
+    if (hasChanged || !QFile::exists(m_options.targetsFile))
+        save(m_options.targetsFile, m_targets.text());
+    m_targetsPause.setRemainingTime(
+        pauseAfter(work, hasOtherRows ? m_targets.text().size() : 0, 2800ms));
 }
 
 void PrometheusFiles::save(const QString &path, const QByteArray &content)

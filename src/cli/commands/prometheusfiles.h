@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "cli/options/options.h"
+#include "cli/output/prometheus.h"
 #include "model/session/session.h"
 
 #include <QDeadlineTimer>
@@ -25,16 +25,21 @@ private:
     void writeIfDue();
     void writeMetrics();
     void writeTargets();
+    std::vector<ServiceStatus> services();
     void save(const QString &path, const QByteArray &content);
 
     Session &m_session;
     const Options &m_options;
-    std::map<ServiceId, QDeadlineTimer> m_seen; ///< until when a vanished service is kept at 0
-    QByteArray m_targets;                       ///< as last written
-    bool m_hasOtherRows = true;                 ///< than m_targets
+    QHash<ServiceId, QDeadlineTimer> m_seen; ///< until when a vanished service is kept at 0
+    QByteArray m_earlierMetrics;             ///< of the previous run, until there is a verdict
+    PrometheusTargets m_targets;
+    bool m_hasOtherRows = true; ///< than m_targets
     bool m_hasNews = true;
-    QDeadlineTimer m_startLimit; ///< for the first verdict; expired once there is one
-    QDeadlineTimer m_pause;
+    bool m_hasVerdict = false;
+    QDeadlineTimer m_startLimit; ///< for the first verdict
+    QDeadlineTimer m_silenceLimit;
+    QDeadlineTimer m_metricsPause;
+    QDeadlineTimer m_targetsPause;
     QDeadlineTimer m_refresh;
 };
 

@@ -89,6 +89,10 @@ Result<void> readHealthOptions(const QCommandLineParser &parser, Options &option
     if (options.command == "dismiss"_L1 && !options.setsBaseline && options.name().isEmpty())
         return invalidHealthOption(
             HealthOptionsText::tr("%1 needs %2.").arg(options.command, u"NAME"_s));
+    if (options.metricsFile == u'-' || options.targetsFile == u'-')
+        return invalidHealthOption(
+            HealthOptionsText::tr("--metrics and --targets need a file name, not -. To print the "
+                                  "metrics, use status --output prometheus."));
     QStringList files;
     for (const QString &file : {expandedPath(path), options.metricsFile, options.targetsFile}) {
         if (!file.isEmpty())

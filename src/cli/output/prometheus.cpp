@@ -56,6 +56,9 @@ void addFieldLabels(Labels &labels, const Instance &instance)
     static const QRegularExpression invalid(u"[^a-zA-Z0-9_]"_s);
     const Result<Json::Fields> flat = Json::flattened(maskValue(fieldsOf(instance)));
     Json::Fields fields = flat ? flat->mid(0, maxFields) : Json::Fields();
+    fields.removeIf([&instance](const Json::Field &field) {
+        return isNoiseField(instance.registry, field.name);
+    });
     std::ranges::stable_sort(fields, {}, &Json::Field::name);
     for (const Json::Field &field : std::as_const(fields)) {
         const QString stem = "field_"_L1 + field.name.left(longestLine).replace(invalid, u"_"_s);
@@ -66,15 +69,34 @@ void addFieldLabels(Labels &labels, const Instance &instance)
     }
 }
 
+QByteArray connectionLabel(const Options &options)
+{
+    const InEnglish english;
+    return labelsText({{u"connection"_s, options.profile.isEmpty() ? clusterName(options.connection)
+                                                                   : options.profile}});
+}
+
+/// A lease check replaces the instance, but changes none of this.
+bool hasSameTarget(const PackedInstance &a, const PackedInstance &b)
+{
+    return &a == &b
+           || (a.isDrained == b.isDrained && a.documentView() == b.documentView()
+               && a.siblingsView() == b.siblingsView());
+}
+
 } // namespace
+
+bool isEtcdUp(const Session &session)
+{
+    return session.freshness() == Session::Freshness::Live && !session.status().error
+           && !session.silentSince();
+}
 
 QByteArray prometheusMetrics(const std::vector<ServiceStatus> &services, const Session &session,
                              const Options &options)
 {
     const InEnglish english;
-    const QByteArray connection =
-        labelsText({{u"connection"_s, options.profile.isEmpty() ? clusterName(options.connection)
-                                                                : options.profile}});
+    const QByteArray connection = connectionLabel(options);
     QByteArray text;
     QByteArray metric;
     const auto gauge = [&](const char *name, const char *help) {
@@ -84,8 +106,7 @@ QByteArray prometheusMetrics(const std::vector<ServiceStatus> &services, const S
     const auto sample = [&](qint64 value, const QByteArray &labels = {}) {
         text += metric + '{' + connection + labels + "} " + QByteArray::number(value) + '\n';
     };
-    const bool isUp = session.freshness() == Session::Freshness::Live && !session.status().error
-                      && !session.silentSince();
+    const bool isUp = isEtcdUp(session);
     gauge("up", "Whether etcd responds and has a leader.");
     sample(isUp ? 1 : 0);
     gauge("complete", "Whether all registries, expectations and past losses could be read.");
@@ -118,21 +139,63 @@ QByteArray prometheusMetrics(const std::vector<ServiceStatus> &services, const S
     perService("service_confirmed", "0 if it is down or degraded with no evidence of a failure.",
                [](const ServiceStatus &each) { return isQuestion(each.service) ? 0 : 1; });
     gauge("service_state", "1 for the state of the service, and 0 for the others.");
+    using enum ServiceState;
+    std::vector<std::pair<ServiceState, QByteArray>> states;
+    for (const ServiceState state : {Healthy, Unknown, Degraded, Down})
+        states.emplace_back(state, ',' + labelsText({{u"state"_s, stateWord(state)}}));
     for (const auto &[labels, status] : labelled) {
-        using enum ServiceState;
         const ServiceState current = !isUp && status->state == Healthy ? Unknown : status->state;
-        for (const ServiceState state : {Healthy, Unknown, Degraded, Down})
-            sample(state == current ? 1 : 0,
-                   labels + ',' + labelsText({{u"state"_s, stateWord(state)}}));
+        for (const auto &[state, label] : states)
+            sample(state == current ? 1 : 0, labels + label);
     }
     return text;
 }
 
-QByteArray prometheusTargets(const Rows &rows, const Options &options)
+QByteArray lastKnownMetrics(const QByteArray &earlier, const Session &session,
+                            const Options &options)
 {
-    // A process that has restarted can have several keys, of which the newest counts.
-    std::map<std::pair<ServiceId, QString>, std::pair<qint64, QByteArray>> groups;
+    static const QRegularExpression valid(uR"(^(,\w+="([^"\\]++|\\.)*+")+\} \d+$)"_s);
+    const QByteArray connection = '{' + connectionLabel(options);
+    QHash<QByteArray, QByteArray> samples; // by metric
+    bool wasHealthy = false;
+    for (const QByteArrayList lines = earlier.split('\n'); QByteArray line : lines) {
+        if (!line.startsWith("etcd_registry_service_"))
+            continue;
+        const qsizetype brace = line.indexOf(connection);
+        if (brace < 0 || !QString::fromUtf8(line.sliced(brace + connection.size())).contains(valid))
+            return {};
+        // A service's sample for "unknown" directly follows that for "healthy".
+        const bool isHealthy = line.endsWith(R"(,state="healthy"} 1)");
+        if (std::exchange(wasHealthy, isHealthy) || isHealthy)
+            line.back() = isHealthy ? '0' : '1';
+        samples[line.first(brace)] += line + '\n';
+    }
+    if (samples.isEmpty())
+        return {};
+    QByteArray text = prometheusMetrics({}, session, options);
+    for (const auto &[metric, lines] : samples.asKeyValueRange()) {
+        const QByteArray type = "# TYPE " + metric + " gauge\n";
+        text.replace(type, QByteArray(type + lines));
+    }
+    return text;
+}
+
+bool PrometheusTargets::update(const Rows &rows, const Options &options)
+{
+    const Rows before = std::exchange(m_rows, rows);
+    std::vector<Target> known = std::exchange(m_targets, {});
+    m_targets.reserve(rows.size());
+    qsizetype old = 0;
     for (const Row &row : rows) {
+        Target &target = m_targets.emplace_back();
+        while (old < before.size() && before[old].instance != row.instance
+               && clusterLess(*before[old].instance, *row.instance))
+            ++old;
+        if (old < before.size() && isSameRow(*before[old].instance, *row.instance)
+            && hasSameTarget(*before[old].instance, *row.instance)) {
+            target = std::move(known[old++]);
+            continue;
+        }
         const Instance instance = *row.instance;
         const bool isUp =
             isServing(*row.instance) || selfReportOf(*row.instance) == SelfReport::Busy;
@@ -155,15 +218,39 @@ QByteArray prometheusTargets(const Rows &rows, const Options &options)
             fields.append({"__meta_etcd_registry_"_L1 + name, Json::quoted(value)});
         if (url.scheme() == "https"_L1) // otherwise the job's own scheme applies
             fields.append({u"__scheme__"_s, Json::quoted(url.scheme())});
-        auto &group = groups[{ServiceId::of(instance), address}];
-        if (instance.createRevision >= group.first)
-            group = {instance.createRevision, Json::object({{u"targets"_s, jsonStrings({address})},
-                                                            {u"labels"_s, Json::object(fields)}})};
+        target = {address, plainJson(Json::object({{u"targets"_s, jsonStrings({address})},
+                                                   {u"labels"_s, Json::object(fields)}}))};
+        target.json.squeeze();
     }
-    QByteArrayList objects;
-    for (const auto &group : groups)
-        objects += group.second.second;
-    return jsonObjects(objects, Options::Output::Json);
+    const QByteArrayList current = groups();
+    if (std::exchange(m_groups, current) == current && !m_text.isEmpty())
+        return false;
+    m_text.resize(0); // keeps its megabytes allocated
+    m_text += '[';
+    for (const QByteArray &group : current)
+        m_text.append(m_text.size() > 1 ? ",\n" : "").append(group);
+    m_text += "]\n";
+    return true;
+}
+
+QByteArrayList PrometheusTargets::groups() const
+{
+    QByteArrayList groups;
+    for (qsizetype i = 0; i < m_rows.size();) {
+        // A process that has restarted can have several keys, of which the newest counts.
+        std::map<QStringView, qsizetype> newest;
+        const ServiceId service = ServiceId::of(*m_rows[i].instance);
+        for (; i < m_rows.size() && ServiceId::of(*m_rows[i].instance) == service; ++i) {
+            qsizetype &row = newest.try_emplace(m_targets[i].address, i).first->second;
+            if (m_rows[i].instance->createRevision >= m_rows[row].instance->createRevision)
+                row = i;
+        }
+        for (const auto &[address, row] : newest) {
+            if (!address.isEmpty())
+                groups += m_targets[row].json;
+        }
+    }
+    return groups;
 }
 
 } // namespace EtcdRegistry::Cli

@@ -77,6 +77,14 @@ QStringList endpointsOf(const Instance &instance)
     return urls;
 }
 
+bool isNoiseField(RegistryId registry, const QString &path)
+{
+    const LayoutDescription *about = descriptionOf(registry);
+    return about && std::ranges::any_of(about->noise, [&](const QString &noise) {
+               return QString(path + u'.').startsWith(noise + u'.', about->sensitivity());
+           });
+}
+
 bool isNoise(const Instance &before, const Instance &after)
 {
     const LayoutDescription *about = descriptionOf(after.registry);
@@ -84,13 +92,11 @@ bool isNoise(const Instance &before, const Instance &after)
         || before.isDrained != after.isDrained || before.problem != Instance::Problem::None
         || after.problem != Instance::Problem::None)
         return false;
-    const auto significant = [about](const QByteArray &json) {
+    const auto significant = [&after](const QByteArray &json) {
         const Result<Json::Fields> all = Json::flattened(json);
         Json::Fields fields = all ? *all : Json::Fields();
-        fields.removeIf([about](const Json::Field &field) {
-            return std::ranges::any_of(about->noise, [&](const QString &path) {
-                return QString(field.name + u'.').startsWith(path + u'.', about->sensitivity());
-            });
+        fields.removeIf([&after](const Json::Field &field) {
+            return isNoiseField(after.registry, field.name);
         });
         std::ranges::stable_sort(fields, {}, &Json::Field::name);
         return fields;

@@ -24,6 +24,8 @@ QByteArray fieldsOf(const PackedInstance &instance);
 QString versionOf(const AnyInstance auto &instance); ///< empty: none
 QStringList endpointsOf(const Instance &instance);   ///< all URLs, Instance::url first
 
+/// Whether the field at this dotted path changes all the time.
+bool isNoiseField(RegistryId registry, const QString &path);
 /// Whether the documents differ, and only in fields that change all the time.
 bool isNoise(const Instance &before, const Instance &after);
 

@@ -31,3 +31,20 @@ tests:
         exp_samples:
           - *missing
           - { labels: '{alertname="EtcdRegistryUnreachable",connection="b"}', value: 1 }
+
+  - interval: 30s
+    input_series:
+      # loop is down for 30 s at a time until 16m. blip is down once, as soon as it appears.
+      - series: 'etcd_registry_service_state{connection="a",service="loop",state="down"}'
+        values: 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0+0x7 1 0+0x40
+      - { series: 'etcd_registry_service_state{connection="a",service="blip",state="down"}', values: 1 0+0x70 }
+      - { series: 'etcd_registry_up{connection="a"}', values: 1+0x70 }
+    promql_expr_test:
+      # Each alert began once, and has ended.
+      - expr: count_over_time((count by (alertname, service) (ALERTS unless ALERTS offset 1m))[35m:1m])
+        eval_time: 35m
+        exp_samples:
+          - { labels: '{alertname="EtcdRegistryServiceDown",service="loop"}', value: 1 }
+          - { labels: '{alertname="EtcdRegistryServiceDegraded",service="loop"}', value: 1 }
+      - { expr: count(ALERTS), eval_time: 19m, exp_samples: [{ labels: '{}', value: 2 }] }
+      - { expr: ALERTS, eval_time: 22m, exp_samples: [] }
