@@ -69,7 +69,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<QJsonValue>("released");
         const QJsonArray all = Released::values(Released::read(u"commands.jsonl"_s)
-                                                + Released::read(u"../1.0.0/commands.jsonl"_s));
+                                                + Released::read(u"../1.0.0/commands.jsonl"_s)
+                                                + Released::read(u"../1.1.0/commands.jsonl"_s));
         QVERIFY(!all.isEmpty());
         for (const auto &each : all)
             QTest::newRow(qPrintable(each.toObject()["run"_L1].toString())) << QJsonValue(each);

@@ -81,6 +81,8 @@ class TestReleasedStores : public QObject
 private Q_SLOTS:
     void opensHistoryServicesAndDrains();
     void opensTheVerdictsOfRelease110();
+    void keepsTheMetricsAndDrainsOfRelease110();
+    void opensTheExportsOfRelease110();
     void importsExportsAndScenarios();
     void opensSettingsAndConnections();
     void keepsEveryOption();
@@ -168,6 +170,61 @@ void TestReleasedStores::opensTheVerdictsOfRelease110()
     }
 }
 
+void TestReleasedStores::keepsTheMetricsAndDrainsOfRelease110()
+{
+    ReleasedHome released;
+    const EtcdCluster &etcd = released.etcd;
+    QVERIFY2(released.restore("1.1.0"), qPrintable(etcd.error()));
+    QVERIFY(QFile::copy(sample("edits.json", "1.1.0"),
+                        released.data.filePath(u"services/edits/%1.json"_s.arg(released.name))));
+    const QString metrics = released.home.filePath(u"m.prom"_s);
+    const QString targets = released.home.filePath(u"t.json"_s);
+    Cli watch({u"-e"_s, etcd.connectionString(), u"watch"_s, u"--metrics"_s, metrics,
+               u"--targets"_s, targets});
+    watch.start();
+    const QByteArrayList lines =
+        bytesInFile(sample("metrics.prom", "1.1.0"))
+            .replace("127.0.0.1:55019", etcd.endpoints().constFirst().authority().toUtf8())
+            .trimmed()
+            .split('\n');
+    QCOMPARE(lines.size(), 2 * 9 + 57);
+    for (const QByteArray &line : lines) {
+        // Many values depend on the time since the sample was made.
+        const QByteArray kept = line.startsWith("# TYPE") || line.contains("in_traffic{")
+                                    ? line
+                                    : line.left(line.lastIndexOf(' '));
+        QTRY_VERIFY2(line.startsWith("# HELP") || bytesInFile(metrics).contains(kept), line);
+    }
+    QTRY_COMPARE(Released::loss(Released::values(bytesInFile(sample("targets.json", "1.1.0"))),
+                                Released::values(bytesInFile(targets))),
+                 QString());
+
+    for (const QString &service : {u"web"_s, u"front"_s, u"greeter --url 127.9.3.1:80"_s}) {
+        const QByteArray result = run(etcd, u"undrain --yes --json "_s + service);
+        QVERIFY2(result.count(R"("result":"done")") == 1, result);
+    }
+}
+
+void TestReleasedStores::opensTheExportsOfRelease110()
+{
+    EtcdCluster etcd({.v2 = false});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    for (const auto &[name, count] :
+         {std::pair("export-all.jsonl", 6), std::pair("list-all.json", 8)}) {
+        Cli cli({u"import"_s, sample(name, "1.1.0"), u"--write-only"_s, u"-e"_s,
+                 etcd.connectionString()});
+        QCOMPARE(cli.run().status(), 0);
+        QCOMPARE(cli.output.count('\n'), count);
+    }
+    const QByteArray journal = bytesInFile(sample("journal-export.jsonl", "1.1.0"));
+    QList<JournalEntry> entries;
+    for (const QByteArrayList lines = journal.trimmed().split('\n'); const QByteArray &line : lines)
+        entries += JournalEntry::fromJson(line).value();
+    QCOMPARE(
+        Released::loss(Released::values(journal), Released::values(journalAs(u"jsonl"_s, entries))),
+        QString());
+}
+
 void TestReleasedStores::importsExportsAndScenarios()
 {
     EtcdCluster etcd({.v2 = false});
@@ -203,6 +260,10 @@ void TestReleasedStores::opensSettingsAndConnections()
     QCOMPARE(profiles.find(u"Shop live"_s)->environment, Environment::Production);
     const Profile staging = *profiles.find(u"Shop staging"_s);
     QCOMPARE(staging.folder + staging.color, u"Europeorange"_s);
+    Profiles later(copyOf("../1.1.0/connections.json"));
+    QCOMPARE(later.load(), QString());
+    QVERIFY(later.find(u"Shop test"_s)->expectationsPath().endsWith(u"expectations.json"));
+    QVERIFY(later.find(u"Shop in Kubernetes"_s)->connection.contains(u"kubecontext=sample"));
     Settings settings(copyOf("etcd-registry-browser.conf"));
     QCOMPARE(settings.problems(), QStringList());
     QVERIFY(settings.compact.value() && settings.utc.value() && settings.journalIsKept.value());
@@ -220,7 +281,10 @@ void TestReleasedStores::opensSettingsAndConnections()
 /// Each line of the sample is a command and its options.
 void TestReleasedStores::keepsEveryOption()
 {
-    const QByteArrayList lines = bytesInFile(sample("options.txt")).trimmed().split('\n');
+    const QByteArrayList lines = bytesInFile(sample("options.txt"))
+                                     .append(bytesInFile(sample("options.txt", "1.1.0")))
+                                     .trimmed()
+                                     .split('\n');
     QVERIFY(lines.size() > 20);
     for (const QByteArray &line : lines) {
         QByteArrayList words = line.split(' ');
@@ -237,3 +301,4 @@ QTEST_GUILESS_MAIN(TestReleasedStores)
 } // namespace ReleasedStoresTests
 
 #include "tst_releasedstores.moc"
+#include "waiting.h"
