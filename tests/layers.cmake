@@ -45,7 +45,7 @@ room(demo ${client} client process scenario)
 room(cli/usage ${model} process)
 room(cli/options ${cli/usage} cli/usage scenario model/compare)
 room(cli/output ${cli/options} cli/options)
-room(cli/commands ${cli/output} cli/output doctor model/transfer)
+room(cli/commands ${cli/output} cli/output doctor keys model/keys model/transfer)
 room(cli ${cli/commands} cli/commands)
 
 room(gui/style model/base model/rows)

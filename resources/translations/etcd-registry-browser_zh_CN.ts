@@ -187,6 +187,14 @@
         <source>%1 is reserved for tables and text fields.</source>
         <translation>%1 已保留给表格和文本框。</translation>
     </message>
+    <message>
+        <source>layout</source>
+        <translation>布局</translation>
+    </message>
+    <message>
+        <source>format</source>
+        <translation>格式</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Backfill</name>
@@ -598,6 +606,10 @@ If fewer instances receive traffic, the service is degraded.</source>
         <source>%1 requires a password for %2.</source>
         <translation>%1 需要用户 %2 的密码。</translation>
     </message>
+    <message>
+        <source>Add --layout all to include other frameworks.</source>
+        <translation>添加 --layout all 以包含其他框架。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::CopyAsCommand</name>
@@ -635,6 +647,26 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>No registry was found on %1.</source>
         <translation>在 %1 上未找到注册中心。</translation>
+    </message>
+    <message>
+        <source>PREFIX and --writable need --print or --save.</source>
+        <translation>PREFIX 和 --writable 需要与 --print 或 --save 一起使用。</translation>
+    </message>
+    <message>
+        <source>%1 registries are inferred. Give the PREFIX of the keys to describe.</source>
+        <translation>推断出 %1 个注册中心。请用 PREFIX 指定要描述的键。</translation>
+    </message>
+    <message>
+        <source>%1 exists. Add --yes to replace it.</source>
+        <translation>%1 已存在。添加 --yes 可替换它。</translation>
+    </message>
+    <message>
+        <source>Saved %1. It reads %2 as %3 at %4. Select it with --layout %5.</source>
+        <translation>已保存 %1。它将 %2 读作服务 %3，地址为 %4。使用 --layout %5 选择它。</translation>
+    </message>
+    <message>
+        <source>An inferred registry is read-only until you save its layout with detect --save NAME --writable.</source>
+        <translation>推断的注册中心是只读的，用 detect --save NAME --writable 保存其布局后才能写入。</translation>
     </message>
 </context>
 <context>
@@ -674,17 +706,13 @@ If fewer instances receive traffic, the service is degraded.</source>
         <source>No service is down, restarting or missing instances.</source>
         <translation>没有服务不可用、反复重启或缺少实例。</translation>
     </message>
+    <message>
+        <source>Save its layout with detect --save NAME.</source>
+        <translation>请用 detect --save NAME 保存其布局。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::EditCommand</name>
-    <message>
-        <source> with the namespace %1</source>
-        <translation>，命名空间为 %1</translation>
-    </message>
-    <message>
-        <source>%1 is registered in several places. Select one with --url, or with: %2.</source>
-        <translation>%1 注册在多个位置。请用 --url 选择其一，或使用：%2。</translation>
-    </message>
     <message>
         <source>Select one of these instances with --url, or change all with --field.</source>
         <translation>请用 --url 选择其中一个实例，或用 --field 修改全部实例。</translation>
@@ -745,10 +773,6 @@ If fewer instances receive traffic, the service is degraded.</source>
         <translation>名为 %1 的服务没有可忽略的实例丢失或故障。请运行 status 查看服务。</translation>
     </message>
     <message>
-        <source>%1 could mean %2. Select one with --layout, --root or a namespace.</source>
-        <translation>%1 可能指 %2。请用 --layout、--root 或命名空间选择一个。</translation>
-    </message>
-    <message>
         <source>Dismissed the losses of %1.</source>
         <translation>已忽略 %1 的实例丢失。</translation>
     </message>
@@ -784,6 +808,10 @@ If fewer instances receive traffic, the service is degraded.</source>
         <source>There is no question or note to dismiss.</source>
         <translation>没有可忽略的待确认项或备注。</translation>
     </message>
+    <message>
+        <source>%1 could mean %2. Use one of these names.</source>
+        <translation>%1 可能指 %2。请使用其中一个名称。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::ExportAtCommand</name>
@@ -813,10 +841,6 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>TTLs could not be read. Using the connection&apos;s TTL, %1 s, instead.</source>
         <translation>无法读取 TTL，改用连接的 TTL（%1 秒）。</translation>
-    </message>
-    <message>
-        <source>Reading TTLs</source>
-        <translation>正在读取 TTL</translation>
     </message>
 </context>
 <context>
@@ -897,6 +921,10 @@ If fewer instances receive traffic, the service is degraded.</source>
         <source>%1  %2 was re-registered by its owner after %3 s.</source>
         <translation>%1  %2 在 %3 秒后被其注册方重新注册。</translation>
     </message>
+    <message>
+        <source>This would deregister instances of %1. Nothing was deleted.</source>
+        <translation>此操作将注销 %1 的实例。未删除任何内容。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::ListAtCommand</name>
@@ -918,10 +946,10 @@ If fewer instances receive traffic, the service is degraded.</source>
     </message>
 </context>
 <context>
-    <name>EtcdRegistry::Cli::LookupAllCommand</name>
+    <name>EtcdRegistry::Cli::ListCommand</name>
     <message>
-        <source>No instance of %1 is in traffic: see status.</source>
-        <translation>%1 没有正在接收流量的实例：请查看 status。</translation>
+        <source>No instance matches --where.</source>
+        <translation>没有实例匹配 --where。</translation>
     </message>
 </context>
 <context>
@@ -956,6 +984,10 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>The member list can&apos;t be read, so only the connection&apos;s addresses are shown.</source>
         <translation>无法读取成员列表，因此只显示连接中的地址。</translation>
+    </message>
+    <message>
+        <source>split: %1 has another leader</source>
+        <translation>已分裂：%1 有另一个 Leader</translation>
     </message>
 </context>
 <context>
@@ -1000,6 +1032,10 @@ If fewer instances receive traffic, the service is degraded.</source>
         <source>%1 is now kept alive by this command: its previous owner is gone.</source>
         <translation>%1 现由此命令保活：原注册方已不存在。</translation>
     </message>
+    <message>
+        <source>Documents that were not written: %1. Use edit to change an existing instance, or deregister it first.</source>
+        <translation>未写入的文档：%1 个。请用 edit 修改现有实例，或先将其注销。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::RunCommand</name>
@@ -1034,6 +1070,17 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>Deregistering %1: the command no longer accepts connections.</source>
         <translation>正在注销 %1：命令不再接受连接。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::SelectingCommand</name>
+    <message>
+        <source>Using %1.</source>
+        <translation>使用 %1。</translation>
+    </message>
+    <message>
+        <source>Reading TTLs</source>
+        <translation>正在读取 TTL</translation>
     </message>
 </context>
 <context>
@@ -1081,6 +1128,14 @@ If fewer instances receive traffic, the service is degraded.</source>
         <source>No matching service could be read from %1. Its current state is unknown.</source>
         <translation>未能从 %1 读取到匹配的服务。其当前状态未知。</translation>
     </message>
+    <message>
+        <source>Without a confirmation, write the full name: %1.</source>
+        <translation>不经确认时，请写出完整名称：%1。</translation>
+    </message>
+    <message>
+        <source>No service was recognised on %1.</source>
+        <translation>在 %1 上未识别出服务。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::WaitCommand</name>
@@ -1091,10 +1146,6 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>Waiting for etcd.</source>
         <translation>正在等待 etcd。</translation>
-    </message>
-    <message>
-        <source>%1 could mean %2. Select one with --layout, --root or a namespace.</source>
-        <translation>%1 可能指 %2。请用 --layout、--root 或命名空间选择一个。</translation>
     </message>
     <message>
         <source>%1 may be among the keys that could not be read. Name its layout and namespace, or ask for read access.</source>
@@ -1135,6 +1186,22 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>not matching</source>
         <translation>不匹配</translation>
+    </message>
+    <message>
+        <source>%1 is not in the layout %2. Remove the layout from the name or the connection.</source>
+        <translation>%1 不在布局 %2 中。请从名称或连接中去掉布局。</translation>
+    </message>
+    <message>
+        <source>%1 selects no service, but resembles %2. Check the name and namespace.</source>
+        <translation>%1 未选中任何服务，但与 %2 相似。请检查名称和命名空间。</translation>
+    </message>
+    <message>
+        <source>%1 Not counted without a heartbeat: %2.</source>
+        <translation>%1因没有心跳而未计入：%2。</translation>
+    </message>
+    <message>
+        <source>Using %1.</source>
+        <translation>使用 %1。</translation>
     </message>
 </context>
 <context>
@@ -1179,12 +1246,24 @@ If fewer instances receive traffic, the service is degraded.</source>
         <source>Nothing was recorded: the history could not be opened in time.</source>
         <translation>未记录任何内容：未能及时打开历史。</translation>
     </message>
+    <message>
+        <source>Gap in the %1 registry, revisions %2 to %3: only the net changes were printed.</source>
+        <translation>%1 注册中心在修订版本 %2 至 %3 之间存在缺口：仅输出了最终差异。</translation>
+    </message>
+    <message>
+        <source>With --full, watch replays the events that etcd still has.</source>
+        <translation>使用 --full 时，watch 会重放 etcd 仍保留的事件。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::WriteCommand</name>
     <message>
         <source>Wrote %1 of %2 keys.</source>
         <translation>已写入 %2 个键中的 %1 个。</translation>
+    </message>
+    <message>
+        <source>Keys that will expire after their TTL, unless their owners register them again: %1. To keep them alive, import without --write-only.</source>
+        <translation>将在 TTL 结束后过期的键（除非其所有者重新注册）：%1 个。如需保活，请在导入时去掉 --write-only。</translation>
     </message>
 </context>
 <context>
@@ -1681,10 +1760,6 @@ If fewer instances receive traffic, the service is degraded.</source>
         <translation>expect 需要且只能使用 --min N、--optional、--clear 和 --print 中的一个。</translation>
     </message>
     <message>
-        <source>--gone can&apos;t be used with --min or --only.</source>
-        <translation>--gone 不能与 --min 或 --only 同时使用。</translation>
-    </message>
-    <message>
         <source>--where ends without a value. For any value, write FIELD:/./.</source>
         <translation>--where 末尾缺少值。要匹配任意值，请写 FIELD:/./。</translation>
     </message>
@@ -1715,6 +1790,22 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>--baseline can&apos;t be used with NAME or --undo.</source>
         <translation>--baseline 不能与 NAME 或 --undo 同时使用。</translation>
+    </message>
+    <message>
+        <source>--gone can&apos;t be used with --min, --only or --renewed.</source>
+        <translation>--gone 不能与 --min、--only 或 --renewed 同时使用。</translation>
+    </message>
+    <message>
+        <source>Past states are not recorded: remove --at, or state from --where.</source>
+        <translation>过去的状态没有记录：请去掉 --at，或从 --where 中去掉 state。</translation>
+    </message>
+    <message>
+        <source>--metrics and --targets need a file name, not -. To print the metrics, use status --output prometheus.</source>
+        <translation>--metrics 和 --targets 需要文件名，不能是 -。如需输出指标，请使用 status --output prometheus。</translation>
+    </message>
+    <message>
+        <source>%1 could mean %2. Use one of these names.</source>
+        <translation>%1 可能指 %2。请使用其中一个名称。</translation>
     </message>
 </context>
 <context>
@@ -1832,10 +1923,6 @@ With --layout all, the JSON object has the same fields as in list.</source>
     <message>
         <source>detect the service registries in a cluster</source>
         <translation>检测集群中的服务注册中心</translation>
-    </message>
-    <message>
-        <source>Samples keys from across the cluster. With --json, prints the values to pass to --layout and --root.</source>
-        <translation>对整个集群的键进行采样。带 --json 时，输出可传给 --layout 和 --root 的值。</translation>
     </message>
     <message>
         <source>list the supported registry layouts</source>
@@ -2154,10 +2241,6 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
         <translation>读取过去某一时刻的实例：距今时长（90m）、时间（18:02、2026-01-31T18:02）或修订版本（rev:1234）。</translation>
     </message>
     <message>
-        <source>Replay all events that etcd still has. This can block its writes for seconds. Prints an estimate first, and on a terminal asks for confirmation.</source>
-        <translation>重放 etcd 仍保留的全部事件。这可能使其写入阻塞数秒。会先输出估算值，在终端上还会请求确认。</translation>
-    </message>
-    <message>
         <source>accept a service&apos;s losses, or that it is gone</source>
         <translation>忽略服务的实例丢失或消失</translation>
     </message>
@@ -2214,14 +2297,6 @@ JSON 字段：time、event、namespace、name、url、key 和 document。变更�
         <translation>等待服务具有所需的实例</translation>
     </message>
     <message>
-        <source>Finds the service in any detected registry, even if neither exists yet, and continues through a failover. Without --for, there is no time limit.
-The exit status is 0 once the condition holds. At the time limit it is 1, or 3 if the cluster can&apos;t be read. It is 2 if NAME fits several services.
-JSON fields: name, met, matching, others and message.</source>
-        <translation>在所有检测到的注册中心中查找该服务，即使二者尚不存在；故障转移期间继续等待。不指定 --for 则没有时间限制。
-条件满足时退出状态为 0。超时为 1；若无法读取集群则为 3。NAME 对应多个服务时为 2。
-JSON 字段：name、met、matching、others 和 message。</translation>
-    </message>
-    <message>
         <source>With --expect, a change in a service&apos;s state is an event too: down, degraded or healthy. Its JSON has time, event and the fields of status.</source>
         <translation>使用 --expect 时，服务状态的变化也是事件：down、degraded 或 healthy。其 JSON 包含 time、event 以及 status 的字段。</translation>
     </message>
@@ -2240,10 +2315,6 @@ JSON 字段：name、met、matching、others 和 message。</translation>
     <message>
         <source>Wait for N matching instances in traffic (default: 1).</source>
         <translation>等待 N 个匹配且接收流量的实例（默认：1）。</translation>
-    </message>
-    <message>
-        <source>Count only instances that match the window&apos;s filter, such as version=2.1.0; may be repeated.</source>
-        <translation>只统计与窗口筛选语法匹配的实例，例如 version=2.1.0；可重复使用。</translation>
     </message>
     <message>
         <source>Also wait until no other instance is registered, even a drained one.</source>
@@ -2290,6 +2361,44 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     <message>
         <source>Take back all dismissals of NAME.</source>
         <translation>撤销对 NAME 的所有忽略。</translation>
+    </message>
+    <message>
+        <source>Finds the service in any detected registry, even if neither exists yet, and continues through a failover. Late instances do not count. Without --for, there is no time limit; --for 0 checks once.
+The exit status is 0 once the condition holds. At the time limit it is 1, or 3 if the cluster can&apos;t be read. It is 2 if NAME fits several services, or if --gone may have misread NAME or the filter.
+JSON fields, at every exit status: name, met, matching, others and message.</source>
+        <translation>在所有检测到的注册中心中查找服务（即使二者尚不存在），故障转移期间也会继续等待。心跳延迟的实例不计入。不带 --for 时没有时间限制；--for 0 只检查一次。
+条件满足时退出状态为 0。到达时限时为 1，无法读取集群时为 3。NAME 对应多个服务，或 --gone 可能误解了 NAME 或筛选条件时为 2。
+JSON 字段（任何退出状态下都会输出）：name、met、matching、others 和 message。</translation>
+    </message>
+    <message>
+        <source>Samples keys from across the cluster. With --json, prints the values to pass to --layout and --root.
+--print and --save make a layout file for the inferred registry, or for the keys under PREFIX.</source>
+        <translation>从整个集群中抽样键。使用 --json 时，输出可传给 --layout 和 --root 的值。
+--print 和 --save 为推断的注册中心或 PREFIX 下的键生成布局文件。</translation>
+    </message>
+    <message>
+        <source>Select only instances that match the window&apos;s filter, such as version=2.1.0; may be repeated.</source>
+        <translation>只选择与窗口筛选条件匹配的实例，例如 version=2.1.0；可重复指定。</translation>
+    </message>
+    <message>
+        <source>Count an instance only once it has renewed its TTL. A key without a TTL never counts.</source>
+        <translation>实例续期 TTL 之后才计入。没有 TTL 的键始终不计入。</translation>
+    </message>
+    <message>
+        <source>Print a layout file.</source>
+        <translation>输出布局文件。</translation>
+    </message>
+    <message>
+        <source>Save a layout file with this name. With --yes, replace it.</source>
+        <translation>以此名称保存布局文件。加上 --yes 则替换已有文件。</translation>
+    </message>
+    <message>
+        <source>Let the layout join, edit and leave, in the form of the existing instances.</source>
+        <translation>允许该布局按现有实例的格式注册、编辑和注销。</translation>
+    </message>
+    <message>
+        <source>Replay all events that etcd still has. This can block its writes for seconds. history prints an estimate first, and on a terminal asks for confirmation. watch replays what it missed during an interruption.</source>
+        <translation>重放 etcd 仍保留的所有事件。这可能阻塞其写入数秒。history 会先输出估算结果，并在终端上请求确认。watch 会重放中断期间错过的事件。</translation>
     </message>
 </context>
 <context>
@@ -2415,6 +2524,10 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     <message>
         <source>Export &amp;again...</source>
         <translation>再次导出(&amp;A)...</translation>
+    </message>
+    <message>
+        <source>Include the lost instances of degraded services</source>
+        <translation>包含降级服务中已丢失的实例</translation>
     </message>
 </context>
 <context>
@@ -3736,6 +3849,26 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <source>Only keys you have permission to read are shown</source>
         <translation>仅显示你有权读取的键</translation>
     </message>
+    <message>
+        <source>%1. Run etcd-registry doctor for details.</source>
+        <translation>%1。运行 etcd-registry doctor 查看详情。</translation>
+    </message>
+    <message>
+        <source>Keys under %1 were not recognised. If they are services, use Show as services in the window, or etcd-registry detect PREFIX --save NAME.</source>
+        <translation>未能识别 %1 下的键。如果它们是服务，请在窗口中使用“显示为服务”，或运行 etcd-registry detect PREFIX --save NAME。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>%1: not recognised</source>
+        <translation>%1：未识别</translation>
+    </message>
+    <message>
+        <source>More prefixes are not recognised</source>
+        <translation>还有更多前缀未识别</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::DetectionV2</name>
@@ -3909,12 +4042,12 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         </translation>
     </message>
     <message>
-        <source>Register under %1, without a leading slash.</source>
-        <translation>请注册到 %1 下，开头不要加斜杠。</translation>
-    </message>
-    <message>
         <source>The etcd version could not be checked.</source>
         <translation>无法检查 etcd 版本。</translation>
+    </message>
+    <message>
+        <source>Clients of etcd-registry use %1. If these keys have a format of their own, describe it with Show as services or detect --save.</source>
+        <translation>etcd-registry 的客户端使用 %1。如果这些键有自己的格式，请用“显示为服务”或 detect --save 描述它。</translation>
     </message>
 </context>
 <context>
@@ -4374,6 +4507,10 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <source>This leaves %1 without a positive total weight.</source>
         <translation>这会使 %1 的总权重不再为正数。</translation>
     </message>
+    <message>
+        <source>A deleted key is restored only if its owner sends another heartbeat.</source>
+        <translation>只有所有者再次发送心跳，已删除的键才会恢复。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::EditRules</name>
@@ -4492,6 +4629,10 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     <message>
         <source>*** stands for a hidden secret. Write the real value of %1.</source>
         <translation>*** 代表已隐藏的敏感信息。请填写 %1 的真实值。</translation>
+    </message>
+    <message>
+        <source>The document has no field %1. Write a dotted path, such as %2.</source>
+        <translation>文档中没有字段 %1。请使用点分路径，例如 %2。</translation>
     </message>
 </context>
 <context>
@@ -4961,6 +5102,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1: %2 instances of %3 services</source>
         <translation>%1：%3 个服务的 %2 个实例</translation>
     </message>
+    <message>
+        <source>%1: the key %2 is not a valid registration</source>
+        <translation>%1：键 %2 不是有效的注册</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::HealthFindings</name>
@@ -5023,6 +5168,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Check the service&apos;s processes and hosts, and its entry in the file of expected services.</source>
         <translation>请检查该服务的进程和主机，以及它在预期服务文件中的条目。</translation>
+    </message>
+    <message>
+        <source>Check the logs of the instances that report a failure.</source>
+        <translation>请检查报告故障的实例的日志。</translation>
+    </message>
+    <message>
+        <source>Reduce the load, or start more instances.</source>
+        <translation>请降低负载，或启动更多实例。</translation>
     </message>
 </context>
 <context>
@@ -5743,6 +5896,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>&lt; and &gt; do not compare. Write field=value or field!=value.</source>
         <translation>&lt; 和 &gt; 不用于比较。请写 field=value 或 field!=value。</translation>
     </message>
+    <message>
+        <source>%1 does not match %2, but may be meant to. Separate terms with spaces, and write an exact value as field:&quot;value&quot;.</source>
+        <translation>%1 与 %2 不匹配，但本意可能是要匹配。请用空格分隔各条件，并将精确值写成 field:&quot;value&quot;。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::InstanceList</name>
@@ -5935,6 +6092,22 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Filter stopped</source>
         <translation>筛选已停止</translation>
+    </message>
+    <message>
+        <source>Sho&amp;w as services...</source>
+        <translation>显示为服务(&amp;W)...</translation>
+    </message>
+    <message>
+        <source>Show as services...</source>
+        <translation>显示为服务...</translation>
+    </message>
+    <message>
+        <source>These services are inferred from their keys, and read-only. You can correct and save the layout.</source>
+        <translation>这些服务是根据键推断的，且为只读。你可以更正并保存布局。</translation>
+    </message>
+    <message>
+        <source>No services were found</source>
+        <translation>未找到服务</translation>
     </message>
 </context>
 <context>
@@ -6170,6 +6343,22 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>A lost instance, or a service with no instance in traffic.</source>
         <translation>已丢失的实例，或没有实例接收流量的服务。</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>It is registered, but reports a failure or no longer runs.</source>
+        <translation>已注册，但报告了故障或已不再运行。</translation>
+    </message>
+    <message>
+        <source>the key that shows that it runs is missing.</source>
+        <translation>缺少表明其正在运行的键。</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 个故障</translation>
     </message>
 </context>
 <context>
@@ -6902,6 +7091,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Exported %1 entries to %2.</source>
         <translation>已将 %1 个条目导出到 %2。</translation>
     </message>
+    <message>
+        <source>Include passwords and tokens (JSON Lines only)</source>
+        <translation>包含密码和令牌（仅限 JSON Lines）</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::JournalTable</name>
@@ -7235,11 +7428,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
 </context>
 <context>
-    <name>EtcdRegistry::KeyPattern</name>
+    <name>EtcdRegistry::KeyPages</name>
     <message>
-        <source>%1: the kind of a part must be number, hex, address, encoded or domain</source>
-        <translation>%1：片段的类型必须是 number、hex、address、encoded 或 domain</translation>
+        <source>Saved the layout as %1.</source>
+        <translation>布局已保存为 %1。</translation>
     </message>
+</context>
+<context>
+    <name>EtcdRegistry::KeyPattern</name>
     <message>
         <source>%1: adjacent parts need a separator</source>
         <translation>%1：相邻的片段之间需要分隔符</translation>
@@ -7255,6 +7451,17 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1: a part must be {name}, {name*} or {name:kind}</source>
         <translation>%1：片段必须是 {name}、{name*} 或 {name:kind}</translation>
+    </message>
+    <message>
+        <source>%1: the kind of a part must be number, hex, uuid, address, encoded or domain</source>
+        <translation>%1：组成部分的类型必须是 number、hex、uuid、address、encoded 或 domain</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::KeySample</name>
+    <message>
+        <source>No key that could be a service starts with &quot;%1&quot;. Check the prefix.</source>
+        <translation>没有以“%1”开头且可能是服务的键。请检查前缀。</translation>
     </message>
 </context>
 <context>
@@ -7449,6 +7656,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Copy key</source>
         <translation>复制键</translation>
+    </message>
+    <message>
+        <source>Show as services...</source>
+        <translation>显示为服务...</translation>
     </message>
 </context>
 <context>
@@ -7778,6 +7989,144 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>One invalid value stops clients from reading any server of that cluster.</source>
         <translation>只要有一个值无效，客户端就无法读取该集群的任何服务器。</translation>
+    </message>
+    <message>
+        <source>An inferred registry is read-only. To allow writes, save its layout with Show as services, or with detect --save NAME --writable.</source>
+        <translation>推断的注册中心是只读的。要允许写入，请用“显示为服务”或 detect --save NAME --writable 保存其布局。</translation>
+    </message>
+    <message>
+        <source>A running server writes its key again, by default within 60 seconds.</source>
+        <translation>运行中的服务器会重新写入其键，默认在 60 秒内。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::LayoutDialog</name>
+    <message>
+        <source>Namespace</source>
+        <translation>命名空间</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Allow &amp;writes: join, edit and leave</source>
+        <translation>允许写入：注册、编辑和注销(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Show as services</source>
+        <translation>显示为服务</translation>
+    </message>
+    <message>
+        <source>Key &amp;prefix</source>
+        <translation>键前缀(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Sample &amp;key</source>
+        <translation>示例键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Segments</source>
+        <translation>键的各段</translation>
+    </message>
+    <message>
+        <source>&amp;Address</source>
+        <translation>地址(&amp;A)</translation>
+    </message>
+    <message>
+        <source>P&amp;ort</source>
+        <translation>端口(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Layout &amp;name</source>
+        <translation>布局名称(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>预览</translation>
+    </message>
+    <message>
+        <source>&amp;Save layout</source>
+        <translation>保存布局(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Sampling keys...</source>
+        <translation>正在对键采样...</translation>
+    </message>
+    <message>
+        <source>Role of %1</source>
+        <translation>%1 的角色</translation>
+    </message>
+    <message>
+        <source>Fixed text</source>
+        <translation>固定文本</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Instance</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>Any text</source>
+        <translation>任意文本</translation>
+    </message>
+    <message>
+        <source>Automatic: from the key or the value</source>
+        <translation>自动：取自键或值</translation>
+    </message>
+    <message>
+        <source>With the address</source>
+        <translation>随地址一起</translation>
+    </message>
+    <message>
+        <source>&amp;Replace layout</source>
+        <translation>替换布局(&amp;R)</translation>
+    </message>
+    <message>
+        <source>This replaces your layout %1.</source>
+        <translation>这将替换你的布局 %1。</translation>
+    </message>
+    <message>
+        <source>Matching keys: %1 of %2 sampled. Saving changes nothing in etcd.</source>
+        <translation>抽样的 %2 个键中有 %1 个匹配。保存不会更改 etcd 中的任何内容。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::LayoutDraft</name>
+    <message>
+        <source>The layout needs a name of lower-case letters, digits and dashes.</source>
+        <translation>布局名称必须由小写字母、数字和连字符组成。</translation>
+    </message>
+    <message>
+        <source>The name %1 is reserved. Choose another one.</source>
+        <translation>名称 %1 已被保留。请另选一个。</translation>
+    </message>
+    <message>
+        <source>Give one segment the role Service.</source>
+        <translation>请将其中一段的角色设为“服务”。</translation>
+    </message>
+    <message>
+        <source>No instance with an address was found in the sample key. Choose its address field in Show as services, or choose other keys.</source>
+        <translation>在示例键中未找到带地址的实例。请在“显示为服务”中选择地址字段，或选择其他键。</translation>
+    </message>
+    <message>
+        <source>The form of new instances cannot be derived from the sample key. Save the layout without writes, and add &quot;write&quot; to its file.</source>
+        <translation>无法从示例键推导出新实例的格式。请先保存只读布局，再在其文件中添加 &quot;write&quot;。</translation>
     </message>
 </context>
 <context>
@@ -8837,6 +9186,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Open settings</source>
         <translation>打开设置</translation>
     </message>
+    <message>
+        <source>Sho&amp;w as services...</source>
+        <translation>显示为服务(&amp;W)...</translation>
+    </message>
+    <message>
+        <source>Save or correct a layout for keys in your own format</source>
+        <translation>为自定义格式的键保存或更正布局</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Manual</name>
@@ -9315,6 +9672,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Check that kubectl port-forward works with this context, namespace, target and port.</source>
         <translation>请检查 kubectl port-forward 能否使用此上下文、命名空间、目标和端口。</translation>
+    </message>
+    <message>
+        <source>The cluster is split: this node and %1 have different leaders, so their clients see different data.</source>
+        <translation>集群已分裂：此节点与 %1 的 Leader 不同，因此各自的客户端看到的数据不同。</translation>
+    </message>
+    <message>
+        <source>Look for a member that was started with --force-new-cluster or restored alone. Stop the side with the wrong data, and add its members again.</source>
+        <translation>请查找以 --force-new-cluster 启动或被单独恢复的成员。停止数据有误的一方，然后重新添加其成员。</translation>
     </message>
 </context>
 <context>
@@ -9906,6 +10271,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>No answer</source>
         <translation>无响应</translation>
     </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1（位于 %2）</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ProbeDialog</name>
@@ -10448,6 +10817,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Skipped %1: it exists and stays permanent.</source>
         <translation>已跳过 %1：此键已存在，并保持永久。</translation>
     </message>
+    <message>
+        <source>Skipped %1: it exists, and read permission is needed to see who owns it.</source>
+        <translation>已跳过 %1：该键已存在，需要读权限才能确定其所有者。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::RegistrationModel</name>
@@ -10639,10 +11012,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>该键不符合“命名空间 / 服务 /SHA-1”的格式。</translation>
     </message>
     <message>
-        <source>Move unrelated keys out of services/.</source>
-        <translation>请把无关的键移出 services/。</translation>
-    </message>
-    <message>
         <source>The key does not match the document&apos;s name and URL, so clients cannot update or deregister it.</source>
         <translation>键与文档的名称和 URL 不匹配，客户端无法更新或注销它。</translation>
     </message>
@@ -10719,14 +11088,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>目录将在 %1 秒后过期，届时其中所有实例都会被删除，包括健康的实例。</translation>
     </message>
     <message>
-        <source>Write conflict: two clients keep overwriting this key with different documents.</source>
-        <translation>写冲突：两个客户端不断用不同的文档覆盖此键。</translation>
-    </message>
-    <message>
-        <source>Register one of them with a different port or name.</source>
-        <translation>请为其中一个改用其他端口或名称注册。</translation>
-    </message>
-    <message>
         <source>A parent directory is about to expire, which deletes the key.</source>
         <translation>上级目录即将过期，届时该键会被删除。</translation>
     </message>
@@ -10769,10 +11130,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>该键不符合 %1 的键模式，因此未列为实例。</translation>
     </message>
     <message>
-        <source>Check the name, host and port that the service registers, or delete the key.</source>
-        <translation>请检查服务注册的名称、主机和端口，或删除该键。</translation>
-    </message>
-    <message>
         <source>About %1 leases have no keys.</source>
         <translation>约有 %1 个租约没有键。</translation>
     </message>
@@ -10804,6 +11161,34 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Check whether a process keeps registering again, or several processes register one address.</source>
         <translation>请检查是否有进程反复注册，或多个进程注册了同一地址。</translation>
     </message>
+    <message>
+        <source>If the key has a format of its own, describe that with Show as services or detect --save.</source>
+        <translation>如果该键有自己的格式，请用“显示为服务”或 detect --save 描述它。</translation>
+    </message>
+    <message>
+        <source>The key starts with a slash, so the framework does not see it.</source>
+        <translation>该键以斜杠开头，因此框架看不到它。</translation>
+    </message>
+    <message>
+        <source>Write the key without the leading slash.</source>
+        <translation>请写入不带前导斜杠的键。</translation>
+    </message>
+    <message>
+        <source>Check the name, host and port that the service registers.</source>
+        <translation>请检查服务注册的名称、主机和端口。</translation>
+    </message>
+    <message>
+        <source>One of the endpoints has a wildcard host, no host or port 0, so clients cannot connect to it.</source>
+        <translation>其中一个端点使用通配地址、缺少主机或端口为 0，因此客户端无法连接。</translation>
+    </message>
+    <message>
+        <source>Write conflict: two running clients register this key, so one hides the other.</source>
+        <translation>写入冲突：两个运行中的客户端注册了此键，其中一个会遮盖另一个。</translation>
+    </message>
+    <message>
+        <source>Register one of them with a different instance ID, port or name.</source>
+        <translation>请用不同的实例 ID、端口或名称注册其中一个。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::RegistryList</name>
@@ -10833,6 +11218,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1 / %2</source>
         <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Inferred</source>
+        <translation>推断</translation>
     </message>
 </context>
 <context>
@@ -11793,6 +12182,38 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Usual: it was not observed, and the service has often been this small or absent while others started.</source>
         <translation>常见：未观察到这次变化，且其他服务启动时该服务经常处于这种规模或不存在。</translation>
     </message>
+    <message>
+        <source>A member&apos;s %1 is %2 behind</source>
+        <translation>某成员的 %1 落后 %2</translation>
+    </message>
+    <message>
+        <source>Down (%1)</source>
+        <translation>不可用（%1）</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1 of %2 up</source>
+        <translation>%2 个中 %1 个可用</translation>
+    </message>
+    <message>
+        <source>All busy</source>
+        <translation>全部繁忙</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 fully usable</source>
+        <translation>%L2 个中 %L1 个完全可用</translation>
+    </message>
+    <message>
+        <source>Failed: %1 reports that %2.</source>
+        <translation>故障：%1 报告 %2。</translation>
+    </message>
+    <message>
+        <source>Clients cannot use some addresses or keys. Problems and doctor list them.</source>
+        <translation>客户端无法使用部分地址或键。“问题”视图和 doctor 会列出它们。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ServiceTree</name>
@@ -11850,6 +12271,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>The expected services could not be loaded. %1</source>
         <translation>无法加载预期服务。%1</translation>
+    </message>
+    <message>
+        <source>Inferred services do not count for the result. To include them, save their layout with detect --save NAME.</source>
+        <translation>推断的服务不计入结果。要计入它们，请用 detect --save NAME 保存其布局。</translation>
     </message>
 </context>
 <context>

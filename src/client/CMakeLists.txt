@@ -96,6 +96,7 @@ etcd_registry_library(client
         etcd/writesv2.cpp etcd/writesv2.h
         etcd/writesv3.cpp etcd/writesv3.h
         layout/instance.h
+        layout/addresssearch.cpp layout/addresssearch.h
         layout/claims.cpp layout/claims.h
         layout/decodedpages.cpp layout/decodedpages.h
         layout/describedlayout.cpp layout/describedlayout.h
@@ -103,7 +104,9 @@ etcd_registry_library(client
         layout/editrules.cpp layout/editrules.h
         layout/entryreader.cpp layout/entryreader.h
         layout/fieldtype.cpp layout/fieldtype.h
+        layout/inference.cpp layout/inference.h
         layout/keypattern.cpp layout/keypattern.h
+        layout/keyroles.cpp layout/keyroles.h
         layout/layout.cpp layout/layout.h
         layout/layoutdescription.cpp layout/layoutdescription.h
         layout/layouts.cpp layout/layouts.h

@@ -260,7 +260,9 @@ private:
                     : tr("v3 has %n keys under /services/. Clients of this registry ignore them "
                          "because of the leading slash.",
                          nullptr, int(m_seen.withLeadingSlash)),
-                tr("Register under %1, without a leading slash.").arg(prefix()));
+                tr("Clients of etcd-registry use %1. If these keys have a format of their own, "
+                   "describe it with Show as services or detect --save.")
+                    .arg(prefix()));
         return found;
     }
 

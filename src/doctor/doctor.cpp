@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "base/json.h"
+#include "cluster/elsewhere.h"
 #include "cluster/nodelimits.h"
 #include "doctor/registrychecks.h"
 #include "doctor/takenkeys.h"
@@ -217,14 +218,9 @@ void Doctor::askOtherStore()
 void Doctor::findLeadingSlash()
 {
     Connection &v3 = m_connection.cluster().api == Api::V3 ? m_connection : *m_other;
-    question(v3.withStore<Fingerprint>([this, &v3] {
-        return v3.store().fingerprint(
-            u'/' + layoutOf(m_seen.connection).prefix(m_seen.connection.nameSpace), 0);
-    }),
-             [this](const Result<Fingerprint> &fingerprint) {
-                 if (fingerprint)
-                     m_seen.withLeadingSlash = fingerprint->count;
-             });
+    question(countStrayKeys(
+                 v3, u'/' + layoutOf(m_seen.connection).prefix(m_seen.connection.nameSpace), this),
+             [this](const Result<qint64> &count) { m_seen.withLeadingSlash = count ? *count : 0; });
 }
 
 /// Asks for the directories above the connection's prefix, for that itself and for all below it.

@@ -4,6 +4,7 @@
 #include "layout/claims.h"
 #include "layout/layouts.h"
 #include "layout/lockkeys.h"
+#include "layout/nativelayout.h"
 #include "layout/semantics.h"
 #include "layout/usability.h"
 #include "layout/valuerules.h"
@@ -100,14 +101,30 @@ Findings brokenDocuments(const PackedInstances &registry)
         return !instance.key().isValidUtf16(); // see GatewayJson::keyFrom()
     };
     using Problem = Instance::Problem;
+    // Many programs use services/, so a key of another form may be in use.
+    const auto isUnknown = [](const PackedInstance &instance) {
+        return !descriptionOf(instance.registry) && !NativeLayout::isInstanceKey(instance.key());
+    };
+    const QString describe = RegistryChecksText::tr("If the key has a format of its own, describe "
+                                                    "that with Show as services or detect --save.");
     const auto having = [&](Problem problem, Severity severity, const QString &what,
                             const QString &advice) {
         return onePerPlace(
-            registry,
-            {.check = Check::Document, .severity = severity, .what = what, .advice = advice},
-            [=](const PackedInstance &instance) {
-                return instance.problem == problem && !isGarbled(instance);
-            });
+                   registry,
+                   {.check = Check::Document, .severity = severity, .what = what, .advice = advice},
+                   [=](const PackedInstance &instance) {
+                       return instance.problem == problem && !isGarbled(instance)
+                              && !isUnknown(instance);
+                   })
+               + onePerPlace(registry,
+                             {.check = Check::Document,
+                              .severity = severity,
+                              .what = what,
+                              .advice = describe},
+                             [=](const PackedInstance &instance) {
+                                 return instance.problem == problem && !isGarbled(instance)
+                                        && isUnknown(instance);
+                             });
     };
     const Findings unreadable = onePerPlace(
         registry,
@@ -140,7 +157,7 @@ Findings brokenDocuments(const PackedInstances &registry)
            + having(
                Problem::KeyShape, Severity::Warning,
                RegistryChecksText::tr("The key does not have the form namespace/service/SHA-1."),
-               RegistryChecksText::tr("Move unrelated keys out of services/."))
+               describe)
            + having(Problem::KeyMismatch, Severity::Warning,
                     RegistryChecksText::tr("The key does not match the document's name and URL, so "
                                            "clients cannot update or deregister it."),
@@ -193,7 +210,10 @@ static bool isMisshapen(const Entry &entry, RegistryId registry, const LayoutDes
                                     : entry.key.contains(u'@') || entry.value.contains(':');
     const bool mayBeSettings =
         !entry.hasTtl && (!isJson || about.mayBePermanent || about.mayLackValue);
-    return hasItsValue && !mayBeSettings && !bestClaim(entry, registry.api());
+    if (!hasItsValue || mayBeSettings)
+        return false;
+    const std::optional<Claim> claim = detectedClaim(entry, registry.api());
+    return !claim || claim->score == 0;
 }
 
 Findings misshapenKeys(RegistryId registry, const QList<Entry> &entries)
@@ -217,7 +237,7 @@ Findings misshapenKeys(RegistryId registry, const QList<Entry> &entries)
                     + u' ' + brokenConsequence(registry),
             .where = entry.key,
             .advice = RegistryChecksText::tr(
-                "Check the name, host and port that the service registers, or delete the key.")};
+                "Check the name, host and port that the service registers.")};
     }
     return findings;
 }

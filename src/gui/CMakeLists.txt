@@ -70,6 +70,7 @@ etcd_registry_library(gui
         keys/keypages.cpp keys/keypages.h
         keys/keysview.cpp keys/keysview.h
         keys/keytree.cpp keys/keytree.h
+        keys/layoutdialog.cpp keys/layoutdialog.h
         keys/leasesview.cpp keys/leasesview.h
         keys/listpage.cpp keys/listpage.h
         keys/newkeydialog.cpp keys/newkeydialog.h

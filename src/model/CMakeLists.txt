@@ -95,9 +95,11 @@ etcd_registry_library(model
         keys/keyhistory.cpp keys/keyhistory.h
         keys/keylistmodel.cpp keys/keylistmodel.h
         keys/keyowners.cpp keys/keyowners.h
+        keys/keysample.cpp keys/keysample.h
         keys/keysearch.cpp keys/keysearch.h
         keys/keytext.cpp keys/keytext.h
         keys/keytreemodel.cpp keys/keytreemodel.h
+        keys/layoutdraft.cpp keys/layoutdraft.h
         keys/leasemodel.cpp keys/leasemodel.h
         keys/leasereader.cpp keys/leasereader.h
         keys/removal.cpp keys/removal.h

@@ -53,6 +53,7 @@ etcd_registry_tests(gui
         editwindow
         historyview
         loading
+        layoutdialog
 )
 target_include_directories(gui_tests PRIVATE ../unit)
 add_dependencies(gui_tests etcd-registry etcd-registry-browser)

@@ -331,6 +331,13 @@ const QList<Step> &laterSteps()
          [](MainWindow &window) { triggerWhenEnabled(window, u"revokeLeaseAction"_s); }},
         {"leases", [](MainWindow &window) { child(window, u"leaseSearch"_s)->clear(); }},
         {"keys", showKeyTree},
+        {"show-as-services",
+         [](MainWindow &window) {
+             triggerWhenEnabled(window, u"showAsServicesAction"_s);
+             if (!eventually(
+                     [&] { return window.findChild<QWidget *>(u"segmentRole"_s) != nullptr; }))
+                 qFatal("no sample key");
+         }},
         action("key-new", "newKeyAction"),
         {"keys-delete",
          [](MainWindow &window) { triggerWhenEnabled(window, u"deleteKeysAction"_s); }},

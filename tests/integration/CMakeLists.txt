@@ -85,6 +85,7 @@ etcd_registry_tests(integration
         sharedstore
         replay
         textrecords
+        inference
 )
 if(ETCD_REGISTRY_SANITIZE)
     target_compile_definitions(integration_tests PRIVATE ETCD_REGISTRY_SANITIZED)

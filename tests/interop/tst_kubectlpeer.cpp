@@ -19,6 +19,7 @@ private Q_SLOTS:
     void initTestCase();
     void explains_data();
     void explains();
+    void inventsNoService();
 
 private:
     static bool kubectl(const QString &line)
@@ -78,6 +79,20 @@ current-context: admin
     QVERIFY(kubectl(u"create rolebinding viewer --role=viewer --user=viewer"_s));
     QVERIFY(kubectl(u"run pending --image=none"_s) && kubectl(u"run etcd --image=none"_s));
     QVERIFY(kubectl(uR"(patch pod etcd --subresource=status -p {"status":{"phase":"Running"}})"_s));
+}
+
+void TestKubectlPeer::inventsNoService()
+{
+    // Events are leased, and this one has an address.
+    const QString event = save(
+        u"event.yaml"_s,
+        u"{apiVersion: v1, kind: Event, metadata: {name: web-1}, "
+        "involvedObject: {namespace: default}, message: 'No answer from 127.7.0.1:80 '}"_s.prepend(
+            "---\n"_L1));
+    QVERIFY(kubectl("create --validate=false -f "_L1 + event));
+    Cli detect({u"-e"_s, m_etcd.connectionString(), u"detect"_s});
+    const QByteArray found = detect.runAside().output;
+    QVERIFY2(found.startsWith("Kubernetes: ") && found.count('\n') == 1, found);
 }
 
 void TestKubectlPeer::explains_data()

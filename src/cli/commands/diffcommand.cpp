@@ -6,6 +6,8 @@
 #include "cli/commands/historycommands.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
+#include "cli/output/servicestatus.h"
+#include "layout/layouts.h"
 #include "model/base/translation.h"
 #include "model/compare/comparisontext.h"
 #include "model/rows/registrytitles.h"
@@ -58,8 +60,14 @@ void DiffCommand::compareSides(const QList<Result<CompareSide>> &sides)
     if (status != Done)
         return finish(status);
     const DiffRequest &request = m_options.diff;
-    report(compare(narrowed(*sides[0], request.sides[0].scope),
-                   narrowed(*sides[1], request.sides[1].scope), request.options));
+    CompareSide a = narrowed(*sides[0], request.sides[0].scope);
+    CompareSide b = narrowed(*sides[1], request.sides[1].scope);
+    const auto isGuessed = [](const PackedInstancePtr &each) { return isInferred(each->registry); };
+    if (!(std::ranges::all_of(a.instances, isGuessed)
+          && std::ranges::all_of(b.instances, isGuessed))
+        && a.instances.removeIf(isGuessed) + b.instances.removeIf(isGuessed) > 0)
+        complain(advisoryNote());
+    report(compare(std::move(a), std::move(b), request.options));
 }
 
 void DiffCommand::report(const Comparison &comparison)

@@ -84,11 +84,22 @@ void DoctorCommand::surveyed()
 {
     if (m_options.allLayouts) {
         QList<ServiceCounts> services = m_session.services();
-        services.removeIf(
-            [this](const ServiceCounts &each) { return !isSelected(each.id(), m_options); });
+        services.removeIf([this](const ServiceCounts &each) {
+            return !isSelected(each.id(), m_options) || isAdvisory(each.id(), m_session, m_options);
+        });
         QList<ConnectionString> connections;
-        const RegistryTitles found(services);
-        for (const RegistryId registry : found.registries())
+        QList<RegistryId> examined = RegistryTitles(services).registries();
+        const Detection::Found &found = m_session.registries().found();
+        for (const FoundRegistry &each : found.registries) {
+            if (examined.contains(each.id()) || !m_options.connection.nameSpace.isEmpty())
+                continue;
+            if (each.instances == 0)
+                examined += each.id();
+            else if (m_session.registries().isAdvisory(each.id()))
+                reportUnexamined(each);
+        }
+        reportUnrecognised(found);
+        for (const RegistryId registry : std::as_const(examined))
             connections.emplace_back(m_session.connectionOf(registry)).nameSpace =
                 m_options.connection.nameSpace;
         examine(connections.isEmpty() ? QList{m_options.connection} : connections);
@@ -138,6 +149,26 @@ void DoctorCommand::examine(const QList<ConnectionString> &registries)
     });
 }
 
+void DoctorCommand::reportUnexamined(const FoundRegistry &registry)
+{
+    m_report.findings.append(
+        {Finding::Check::Registries, Severity::Unknown,
+         tr("Not examined: %1.").arg(registry.toString()), u"layout="_s + registry.layout,
+         isInferred(registry.id()) ? tr("Save its layout with detect --save NAME.")
+                                   : tr("Use --layout all.")});
+}
+
+void DoctorCommand::reportUnrecognised(Detection::Found found)
+{
+    found.registries.removeIf([](const FoundRegistry &each) { return each.instances == 0; });
+    if (const QString text = found.unrecognisedText(); !text.isEmpty())
+        m_report.findings.append({Finding::Check::Registries,
+                                  Severity::Unknown,
+                                  text,
+                                  m_options.connection.toString(),
+                                  {}});
+}
+
 void DoctorCommand::findUnexamined()
 {
     ++m_openParts;
@@ -147,10 +178,9 @@ void DoctorCommand::findUnexamined()
             // The check Api looks at the same registry in the other store.
             const RegistryId own = m_session.registries().own();
             if (each.layout != own.layout() || each.id().root() != own.root())
-                m_report.findings.append({Finding::Check::Registries, Severity::Unknown,
-                                          tr("Not examined: %1.").arg(each.toString()),
-                                          u"layout="_s + each.layout, tr("Use --layout all.")});
+                reportUnexamined(each);
         }
+        reportUnrecognised(found);
         partDone();
     });
     connect(detection, &Detection::failed, this, [this](const Error &error) {
@@ -173,6 +203,8 @@ void DoctorCommand::reportLeases()
     for (const Row &row : rows) {
         if (row.instance->cutShort.count() > 0) // the check Ttl reports that
             continue;
+        if (isAdvisory(ServiceId::of(*row.instance), m_session, m_options))
+            continue;
         leased += row.instance->lease != 0 ? 1 : 0;
         unchecked += row.isUnchecked;
         if (row.state == InstanceState::Late || row.state == InstanceState::Expiring)
@@ -190,7 +222,9 @@ void DoctorCommand::reportLeases()
 
 void DoctorCommand::reportServices()
 {
-    const auto isWanted = [this](const ServiceId &id) { return isSelected(id, m_options); };
+    const auto isWanted = [this](const ServiceId &id) {
+        return isSelected(id, m_options) && !isAdvisory(id, m_session, m_options);
+    };
     Findings found;
     for (const Cause &cause : m_session.update()->causes) {
         if (std::ranges::any_of(cause.down + cause.degraded, isWanted))

@@ -18,6 +18,8 @@ private:
     void surveyed() override;
     void surveyFailed(const Error &error) override;
     void examine(const QList<ConnectionString> &registries);
+    void reportUnexamined(const FoundRegistry &registry);
+    void reportUnrecognised(Detection::Found found);
     void findUnexamined();
     void reportLeases();
     void reportServices();

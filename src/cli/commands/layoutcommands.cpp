@@ -6,7 +6,10 @@
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "layout/layouts.h"
+#include "model/keys/keysample.h"
+#include "model/keys/layoutdraft.h"
 
+#include <QFile>
 #include <QLocale>
 
 using namespace Qt::StringLiterals;
@@ -41,10 +44,62 @@ Message listLayouts(const Options &options)
 
 void DetectCommand::start()
 {
+    const bool makesLayout = m_options.printsLayout || !m_options.savedLayout.isEmpty();
+    const QString prefix = m_options.arguments.value(0);
+    if (!makesLayout && (!prefix.isEmpty() || m_options.isLayoutWritable))
+        return fail({.code = Error::Code::InvalidArgument,
+                     .detail = tr("PREFIX and --writable need --print or --save.")});
+    if (!prefix.isEmpty()) {
+        QList<Keyspace *> stores{&m_v3, &m_v2};
+        stores.removeIf([api = m_options.connection.api](const Keyspace *each) {
+            return api && api != each->api();
+        });
+        sampleKeys(stores, prefix, &m_request)
+            | then(this, [this](const Result<KeySample> &sample) {
+                  sample ? describe(sample->entries.first(), sample->api) : fail(sample.error());
+              });
+        return;
+    }
     auto *detection = new Detection(m_options.connection, this);
     connect(detection, &Detection::failed, this, &DetectCommand::fail);
-    connect(detection, &Detection::found, this, &DetectCommand::tell);
+    connect(detection, &Detection::found, this,
+            makesLayout ? &DetectCommand::describeInferred : &DetectCommand::tell);
     detection->start();
+}
+
+void DetectCommand::describeInferred(const Detection::Found &found)
+{
+    QList<FoundRegistry> inferred = found.registries;
+    inferred.removeIf([](const FoundRegistry &each) { return !isInferred(each.id()); });
+    if (inferred.size() == 1)
+        return describe(inferred.constFirst().sample, inferred.constFirst().api);
+    for (const FoundRegistry &each : std::as_const(inferred))
+        complain(each.toString());
+    fail({.code = Error::Code::InvalidArgument,
+          .detail = tr("%1 registries are inferred. Give the PREFIX of the keys to describe.")
+                        .arg(inferred.size())});
+}
+
+void DetectCommand::describe(const Entry &sample, Api api)
+{
+    LayoutDraft draft = LayoutDraft::guess(sample, api);
+    const bool saves = !m_options.savedLayout.isEmpty();
+    draft.name = saves ? m_options.savedLayout : draft.name;
+    draft.isWritable = m_options.isLayoutWritable;
+    const Result<QByteArray> file = draft.file();
+    if (!file)
+        return fail(file.error());
+    if (saves && !m_options.yes && QFile::exists(draft.path()))
+        return fail({.code = Error::Code::InvalidArgument,
+                     .detail = tr("%1 exists. Add --yes to replace it.").arg(draft.path())});
+    if (saves) {
+        if (const Result<RegistryId> saved = draft.save(); !saved)
+            return fail(saved.error());
+        const Instance example = draft.preview({sample}).value(0);
+        complain(tr("Saved %1. It reads %2 as %3 at %4. Select it with --layout %5.")
+                     .arg(draft.path(), sample.key, example.service, example.url, draft.name));
+    }
+    finishWith(m_options.printsLayout ? plainJson(*file) : QByteArray());
 }
 
 void DetectCommand::tell(const Detection::Found &found)
@@ -58,16 +113,23 @@ void DetectCommand::tell(const Detection::Found &found)
                   {each.layout, each.root, api, QString::number(each.services),
                    QString::number(each.instances)},
                   [&] {
-                      return Json::object({{u"layout"_s, Json::quoted(each.layout)},
-                                           {u"root"_s, Json::quoted(each.root)},
-                                           {u"api"_s, Json::quoted(api)},
-                                           {u"services"_s, QByteArray::number(each.services)},
-                                           {u"instances"_s, QByteArray::number(each.instances)},
-                                           {u"keys"_s, QByteArray::number(each.keys)},
-                                           {u"confidence"_s, QByteArray::number(each.confidence)}});
+                      return Json::object(
+                          {{u"layout"_s, Json::quoted(each.layout)},
+                           {u"root"_s, Json::quoted(each.root)},
+                           {u"api"_s, Json::quoted(api)},
+                           {u"services"_s, QByteArray::number(each.services)},
+                           {u"instances"_s, QByteArray::number(each.instances)},
+                           {u"keys"_s, QByteArray::number(each.keys)},
+                           {u"confidence"_s, QByteArray::number(each.confidence)},
+                           {u"inferred"_s, isInferred(each.id()) ? "true" : "false"}});
                   });
         lines += plainLine(each.toString()) + u'\n';
     }
+    if (std::ranges::any_of(found.registries, isInferred, &FoundRegistry::id))
+        complain(tr("An inferred registry is read-only until you save its layout with detect "
+                    "--save NAME --writable."));
+    if (const QString text = found.unrecognisedText(); !text.isEmpty())
+        complain(text);
     if (found.isPartial)
         complain(tr("Only keys that this user may read were searched."));
     if (found.hasMore)

@@ -3,13 +3,15 @@
 
 #include "cli/commands/command.h"
 #include "cluster/detection.h"
+#include "keys/keyspacev2.h"
+#include "keys/keyspacev3.h"
 
 namespace EtcdRegistry::Cli {
 
 /// The command `layouts`: the registries that are known, and what can be done with each.
 Message listLayouts(const Options &options);
 
-/// The command `detect`: prints which registries a cluster has.
+/// The command `detect`: prints which registries a cluster has, or makes a layout file.
 class DetectCommand : public Command
 {
     Q_OBJECT
@@ -19,6 +21,13 @@ public:
 
 private:
     void tell(const Detection::Found &found);
+    void describeInferred(const Detection::Found &found);
+    void describe(const Entry &sample, Api api);
+
+    Connection m_connection{m_options.connection};
+    KeyspaceV2 m_v2{m_connection};
+    KeyspaceV3 m_v3{m_connection};
+    QObject m_request; ///< ends before the stores
 };
 
 } // namespace EtcdRegistry::Cli

@@ -4,6 +4,7 @@
 #include "base/plaintext.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
+#include "cli/output/servicestatus.h"
 #include "model/base/translation.h"
 #include "model/rows/rowoverlay.h"
 
@@ -25,6 +26,11 @@ void ProbeCommand::surveyed()
     QList<InstancePtr> instances;
     Rows rows = selectedRows();
     rows.removeIf([](const Row &row) { return row.state == InstanceState::Down; });
+    if (rows.removeIf([this](const Row &row) {
+            return isAdvisory(ServiceId::of(*row.instance), m_session, m_options);
+        })
+        > 0)
+        complain(advisoryNote());
     for (const Row &row : std::as_const(rows)) {
         if (hasUrl(*row.instance, m_options))
             instances += row.instance;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/commands/prometheusfiles.h"
 
+#include "layout/layouts.h"
 #include "model/base/savefile.h"
 #include "model/health/rules.h"
 
@@ -134,7 +135,12 @@ void PrometheusFiles::writeTargets()
             && !(registries.isCurrent() && registries.errors().isEmpty())))
         return;
     const bool hasOtherRows = std::exchange(m_hasOtherRows, false);
-    const bool hasChanged = hasOtherRows && m_targets.update(m_session.rows(), m_options);
+    Rows rows = m_session.rows();
+    if (hasOtherRows && std::ranges::any_of(registries.shown(), isInferred))
+        rows.removeIf([this](const Row &row) {
+            return isAdvisory(ServiceId::of(*row.instance), m_session, m_options);
+        });
+    const bool hasChanged = hasOtherRows && m_targets.update(rows, m_options);
     QElapsedTimer work;
     work.start();
     if (hasChanged || !QFile::exists(m_options.targetsFile))

@@ -116,6 +116,11 @@ void StatusCommand::report()
     }
     if (all.empty())
         reportNothingFound();
+    const auto isIgnored = [this](const ServiceStatus &each) {
+        return isAdvisory(each.service.id(), m_session, m_options);
+    };
+    if (std::erase_if(all, isIgnored) > 0)
+        complain(advisoryNote());
     finish(isWhole && !all.empty() && all.front().state <= ServiceState::Healthy ? Done
                                                                                  : SomethingFound);
 }

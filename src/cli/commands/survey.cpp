@@ -156,6 +156,10 @@ bool SurveyCommand::reportGaps() const
         errors + m_session.registries().gaps() + m_session.registries().limits();
     for (const QString &line : lines)
         complain(line);
+    if (const QString text = m_session.registries().found().unrecognisedText();
+        !text.isEmpty() && m_session.registries().isAutomatic()
+        && (m_options.name().isEmpty() || selectedRows().isEmpty()))
+        complain(text);
     return errors.isEmpty();
 }
 
@@ -176,6 +180,8 @@ void SurveyCommand::reportNothingFound() const
         return complain(
             tr("No matching service could be read from %1. Its current state is unknown.")
                 .arg(where));
+    if (m_options.name().isEmpty() && !m_session.registries().found().unrecognisedText().isEmpty())
+        return complain(tr("No service was recognised on %1.").arg(where));
     complain(m_options.name().isEmpty()
                  ? tr("No service is registered on %1.").arg(where)
                  : tr("No service named %1 is registered on %2.").arg(m_options.name(), where));

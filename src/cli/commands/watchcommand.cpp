@@ -399,6 +399,8 @@ void WatchCommand::reportStates()
         if (!hasChanged(each.service))
             continue;
         m_states.insert(each.service.id(), each.state);
+        if (isAdvisory(each.service.id(), *m_session, m_options))
+            continue;
         const QString event = stateWord(each.state);
         const Json::Fields fields{{u"time"_s, Json::quoted(time)},
                                   {u"event"_s, Json::quoted(event)}};

@@ -162,6 +162,9 @@ private:
                 return fail(tr("--%1 is empty: omit it or give a value.").arg(option->name));
         }
         m_result.verbose = m_parser.isSet(u"verbose"_s);
+        m_result.printsLayout = m_parser.isSet(u"print"_s);
+        m_result.savedLayout = m_parser.value(u"save"_s);
+        m_result.isLayoutWritable = m_parser.isSet(u"writable"_s);
         m_result.yes = m_parser.isSet(u"yes"_s);
         m_result.isUnattended = (m_result.isEdit() || command->name == "leave"_L1)
                                 && (m_result.yes || !isTerminal(stdin));

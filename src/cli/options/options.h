@@ -79,6 +79,9 @@ struct Options
     bool isProduction = false; ///< by its saved connection
     std::optional<bool> isDevelopment; ///< by its saved connection; no value: that does not say
     bool setsBaseline = false;         ///< dismiss --baseline
+    bool printsLayout = false;         ///< detect --print
+    QString savedLayout;               ///< detect --save
+    bool isLayoutWritable = false;     ///< detect --writable
     bool undoes = false;               ///< dismiss --undo
     int count = 1;
     int port = 0;     ///< join; 0: none

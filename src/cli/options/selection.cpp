@@ -37,7 +37,8 @@ static NameFit selectionFit(const Instance &instance, const Options &options)
     const NameFit fit = hasExactName(instance, name) || hasName(instance, name)
                             ? NameFit::Literal
                             : nameFit(name, ServiceId::of(instance), scope);
-    const bool isFallback = options.isWidened && !scope.isEmpty() && !isNative(instance.registry);
+    const bool isFallback = (options.isWidened && !scope.isEmpty() && !isNative(instance.registry))
+                            || (fit == NameFit::Literal && isInferred(instance.registry));
     return isFallback ? std::min(fit, NameFit::Widened) : fit;
 }
 

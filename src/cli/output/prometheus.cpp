@@ -119,8 +119,10 @@ QByteArray prometheusMetrics(const std::vector<ServiceStatus> &services, const S
 
     // Names that are not valid Unicode can share their labels. The worst service comes first.
     std::map<QByteArray, const ServiceStatus *> labelled;
-    for (const ServiceStatus &each : services)
-        labelled.try_emplace(',' + labelsText(serviceLabels(each.service.id())), &each);
+    for (const ServiceStatus &each : services) {
+        if (!isAdvisory(each.service.id(), session, options))
+            labelled.try_emplace(',' + labelsText(serviceLabels(each.service.id())), &each);
+    }
     const auto perService = [&](const char *name, const char *help, const auto &value) {
         gauge(name, help);
         for (const auto &[labels, status] : labelled)

@@ -97,6 +97,23 @@ std::vector<ServiceStatus> serviceStatuses(const Session &session, const Options
     return all;
 }
 
+bool isAdvisory(const ServiceId &id, const Session &session, const Options &options)
+{
+    // A watch takes a bare name in every registry.
+    const bool isNamed =
+        options.command == "watch"_L1 ? options.hasPath() : !options.name().isEmpty();
+    if (isNamed || !session.registries().isAdvisory(id.registry))
+        return false;
+    const ServiceCounts *service = findService(session.services(), id);
+    return !service || service->expectation.minimum == 0;
+}
+
+QString advisoryNote()
+{
+    return Session::tr("Inferred services do not count for the result. To include them, save their "
+                       "layout with detect --save NAME.");
+}
+
 QList<ServiceCounts> absentServices(const Session &session, const Options &options)
 {
     QList<ServiceCounts> absent = changesOf(*session.update());

@@ -27,6 +27,9 @@ struct ServiceStatus
 
 /// The selected services, the worst first, including finished ones.
 std::vector<ServiceStatus> serviceStatuses(const Session &session, const Options &options);
+/// See RegistryList::isAdvisory(). A service that is named or has a minimum always counts.
+bool isAdvisory(const ServiceId &id, const Session &session, const Options &options);
+QString advisoryNote();
 
 /// The notes about services that status does not list, unless one is named.
 QList<ServiceCounts> absentServices(const Session &session, const Options &options);

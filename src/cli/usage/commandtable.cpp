@@ -207,14 +207,12 @@ QList<CommandInfo> CommandTable::commands()
             "string. An unreachable member is reported under STATUS and does not fail the "
             "command."),
          0, 0, output},
-        {u"detect"_s,
-         {},
-         tr("detect the service registries in a cluster"),
+        {u"detect"_s, u"[PREFIX]"_s, tr("detect the service registries in a cluster"),
          tr("Samples keys from across the cluster. With --json, prints the values to pass to "
-            "--layout and --root."),
-         0,
-         0,
-         output},
+            "--layout and --root.\n"
+            "--print and --save make a layout file for the inferred registry, or for the keys "
+            "under PREFIX."),
+         0, 1, QStringList{u"print"_s, u"save"_s, u"writable"_s, u"yes"_s} + output},
         {u"layouts"_s,
          {},
          tr("list the supported registry layouts"),

@@ -13,28 +13,45 @@ namespace EtcdRegistry {
 QList<CandidatePtr> candidatesFor(const QList<Entry> &samples, Api api)
 {
     QList<CandidatePtr> candidates;
+    QList<std::pair<const Entry *, std::optional<Claim>>> claims;
     for (const Entry &entry : samples) {
-        const std::optional<Claim> claim = bestClaim(entry, api);
-        if (!claim)
+        if (const std::optional<Claim> claim = detectedClaim(entry, api))
+            claims.append({&entry, claim});
+    }
+    const auto isKnown = [](const auto &each) {
+        return !each.second->about || !each.second->about->isInferred;
+    };
+    std::stable_partition(claims.begin(), claims.end(), isKnown);
+    // Frameworks come first, and keep their broken keys.
+    QSet<QString> taken;
+    for (const auto &each : std::as_const(claims)) {
+        const auto &[entry, claim] = each;
+        if (!isKnown(each) && taken.contains(entry->key))
             continue;
         const FoundRegistry found{.layout = claim->about ? claim->about->name : u"native"_s,
                                   .title = claim->about ? claim->about->title : u"etcd-registry"_s,
                                   .root = claim->root,
-                                  .api = api};
+                                  .api = api,
+                                  .sample = *entry};
         const Layout *layout = &layoutOf(ConnectionString{
             .api = api, .layout = found.layout, .root = found.root, .isExclusive = true});
         auto known = std::ranges::find(candidates, layout, &Candidate::layout);
-        if (known == candidates.end())
+        if (known == candidates.end()) {
             known = candidates.insert(candidates.cend(),
                                       std::make_shared<Candidate>(Candidate{found, layout}));
+            QList<Entry> below = samples;
+            below.removeIf([prefix = layout->prefix({})](const Entry &other) {
+                return !other.key.startsWith(prefix);
+            });
+            const QList<Entry> own = layout->ownOf(below);
+            (*known)->entries = int(own.size());
+            for (qsizetype i = 0; isKnown(each) && i < own.size(); ++i)
+                taken += own[i].key;
+        }
         ++(*known)->votes;
         (*known)->score = std::max((*known)->score, claim->score);
     }
     for (const CandidatePtr &each : std::as_const(candidates)) {
-        const QString prefix = each->layout->prefix({});
-        each->entries = int(std::ranges::count_if(samples, [&](const Entry &entry) {
-            return entry.key.startsWith(prefix) && each->layout->owns(entry);
-        }));
         each->found.confidence = std::min(100, 50 + each->score / 2) * each->votes
                                  / std::max(each->entries, each->votes);
     }

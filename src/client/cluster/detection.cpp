@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/detection.h"
 
+#include "base/plaintext.h"
 #include "cluster/detectionv3.h"
+#include "layout/claims.h"
+#include "layout/lockkeys.h"
 
 #include <algorithm>
 
@@ -11,6 +14,58 @@ void Detection::Found::add(const QList<FoundRegistry> &more)
 {
     registries += more;
     std::ranges::stable_sort(registries, std::greater(), &FoundRegistry::instances);
+}
+
+void Detection::Found::addUnrecognised(const QList<Entry> &entries, Api api)
+{
+    constexpr qsizetype maxPrefixes = 100;
+    QStringList frameworkRoots; // which also hold their leader keys, heartbeats and settings
+    for (const FoundRegistry &each : std::as_const(registries)) {
+        const LayoutDescription *about = descriptionOf(each.id());
+        if (each.api == api && each.root.size() > 1
+            && (!about || each.instances == 0 || (about->isBuiltIn && about->written.isEmpty())))
+            frameworkRoots += rootedKey(each.root, api) + u'/';
+    }
+    for (const Entry &entry : entries) {
+        const QString key = rootedKey(entry.key, api);
+        const QString prefix = subtreeOf(key).isEmpty() ? key : subtreeOf(key);
+        const bool mayBeInstance = hasExpiry(entry) && !unrecognised.value(prefix)
+                                   && !hasLockWord(key)
+                                   && !(isSessionKey(entry) && entry.value.isEmpty());
+        if (unrecognised.size() < (mayBeInstance ? 2 : 1) * maxPrefixes
+            && std::ranges::none_of(frameworkRoots,
+                                    [&](const QString &root) { return key.startsWith(root); }))
+            unrecognised[prefix] |= mayBeInstance;
+    }
+}
+
+QStringList Detection::Found::unrecognisedPrefixes() const
+{
+    return unrecognised.keys(true)
+           + (registries.isEmpty() ? unrecognised.keys(false) : QStringList());
+}
+
+QString Detection::Found::unrecognisedText() const
+{
+    constexpr qsizetype maxNamed = 5;
+    QStringList sentences;
+    for (const FoundRegistry &each : registries) {
+        if (each.instances == 0)
+            sentences +=
+                Detection::tr("%1. Run etcd-registry doctor for details.").arg(each.toString());
+    }
+    const QStringList all = unrecognisedPrefixes();
+    QStringList named = all.mid(0, maxNamed);
+    for (QString &prefix : named)
+        prefix = plainLine(plainText(prefix, 60));
+    if (all.size() > maxNamed)
+        named += QStringLiteral("...");
+    if (!all.isEmpty())
+        sentences +=
+            Detection::tr("Keys under %1 were not recognised. If they are services, use Show as "
+                          "services in the window, or etcd-registry detect PREFIX --save NAME.")
+                .arg(named.join(Detection::tr(", ")));
+    return sentences.join(u' ');
 }
 
 Detection::Detection(const ConnectionString &connection, QObject *parent)
@@ -31,6 +86,7 @@ void Detection::start()
         v2 | then(this, [this, inV3](const QList<FoundRegistry> &inV2) {
             Found all = inV3 ? *inV3 : Found();
             all.add(inV2);
+            all.addUnrecognised(m_v2.unclaimed(), Api::V2);
             deleteLater();
             if (!inV3 && inV2.isEmpty())
                 Q_EMIT failed(inV3.error());

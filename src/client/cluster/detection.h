@@ -7,6 +7,8 @@
 
 #include <memory>
 
+#include <QMap>
+
 namespace EtcdRegistry {
 
 class DetectionV3;
@@ -23,8 +25,15 @@ public:
         QList<std::pair<QString, qint64>> others; ///< other programs' keys, by the program's name
         bool isPartial = false;                   ///< the user may not read everything
         bool hasMore = false;                     ///< there is more than was looked at
+        /// The prefixes of keys outside all registries, and whether some of these keys expire.
+        QMap<QString, bool> unrecognised = {};
 
-        void add(const QList<FoundRegistry> &more); ///< keeps the order
+        void add(const QList<FoundRegistry> &more);                 ///< keeps the order
+        void addUnrecognised(const QList<Entry> &entries, Api api); ///< after all registries
+        /// Those prefixes whose keys expire, then all others if there is no registry.
+        QStringList unrecognisedPrefixes() const;
+        /// Sentences about them and about registries without a valid key, with the next step.
+        QString unrecognisedText() const;
     };
 
     Detection(const ConnectionString &connection, QObject *parent);

@@ -2,6 +2,7 @@
 #include "cluster/detectionv2.h"
 
 #include "base/continuation.h"
+#include "layout/claims.h"
 #include "layout/layouts.h"
 
 #include <QSet>
@@ -74,6 +75,12 @@ QFuture<QList<FoundRegistry>> DetectionV2::look()
     };
     return m_connection.open() | then(this, check) | then(this, search)
            | then(this, [this](const QList<Entry> &samples) {
+                 if (m_requests > 0) {
+                     m_unclaimed = samples;
+                     m_unclaimed.removeIf([](const Entry &each) {
+                         return detectedClaim(each, Api::V2).has_value();
+                     });
+                 }
                  return count(candidatesFor(samples, Api::V2));
              });
 }
@@ -143,6 +150,7 @@ void DetectionV2::take(const QString &directory, const Result<Listing> &listing)
 
 QFuture<QList<FoundRegistry>> DetectionV2::count(QList<CandidatePtr> candidates)
 {
+    static constexpr qsizetype maxSearchedEntries = 20'000;
     candidates.removeIf(
         [this](const CandidatePtr &each) { return m_known.contains(each->found.id()); });
     QList<QFuture<Result<Listing>>> listings;
@@ -150,17 +158,25 @@ QFuture<QList<FoundRegistry>> DetectionV2::count(QList<CandidatePtr> candidates)
         listings.append(m_connection.store().list(each->layout->prefix({})));
     const auto sum = [this, candidates](const QList<Result<Listing>> &done) {
         QList<FoundRegistry> all;
+        QList<Entry> others; // the samples may have missed another format below the same root
         for (qsizetype i = 0; i < done.size(); ++i) {
             if (!done[i]) {
                 m_error = done[i].error();
                 continue;
             }
             all.append(read(done[i]->entries, *candidates[i]));
+            QSet<QString> otherKeys;
+            candidates[i]->layout->ownOf(done[i]->entries.mid(0, maxSearchedEntries), &otherKeys);
+            std::ranges::copy_if(done[i]->entries, std::back_inserter(others),
+                                 [&](const Entry &each) { return otherKeys.contains(each.key); });
             m_known.insert(all.last().id());
             if (const QString root = candidates[i]->layout->prefix({}); !root.isEmpty())
                 m_skipped.insert(root);
         }
-        return all;
+        if (others.isEmpty())
+            return ready(all);
+        return count(candidatesFor(others, Api::V2))
+               | then(this, [all](const QList<FoundRegistry> &more) { return all + more; });
     };
     return whenAll(listings, this) | then(this, sum);
 }

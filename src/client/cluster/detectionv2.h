@@ -17,6 +17,9 @@ public:
     /// The registries that no earlier call has found; none if the nodes do not serve v2. One call
     /// at a time. Later calls skip known registries, and large or forbidden directories.
     QFuture<QList<FoundRegistry>> look();
+    /// Adds entries below a known registry to the next look(), which does not read there.
+    void addSamples(const QList<Entry> &entries) { m_samples += entries; }
+    const QList<Entry> &unclaimed() const { return m_unclaimed; } ///< samples outside registries
     int requests() const { return m_requests; } ///< directories read by the last look()
     /// Why the last look() could read nothing, or was cut short.
     const std::optional<Error> &error() const { return m_error; }
@@ -33,6 +36,7 @@ private:
     QSet<QString> m_skipped;
     QSet<RegistryId> m_known;
     QList<Entry> m_samples;
+    QList<Entry> m_unclaimed;
     std::optional<Error> m_error;
     qint64 m_revision = -1;
     int m_requests = 0;

@@ -15,17 +15,17 @@ constexpr qsizetype maxFirstSamples = 2000; ///< one of each group of similar ke
 constexpr qsizetype maxFurtherSamples = 200;
 constexpr qsizetype maxPlacesPerSubtree = 64;
 constexpr qsizetype maxValuesForCounts = 500;
+constexpr int maxInferredRegistries = 24; ///< each takes a watch
 
 DetectionV3::DetectionV3(Connection &first)
     : m_connection(Api::V3, first)
     , m_sampler(m_connection,
-                [](const Entry &entry) { return bestClaim(entry, Api::V3).has_value(); })
+                [](const Entry &entry) { return detectedClaim(entry, Api::V3).has_value(); })
 {}
 
 QFuture<Result<Detection::Found>> DetectionV3::look(qint64 revision)
 {
     m_survey = std::make_unique<KeySurvey>(m_connection, revision);
-    m_winners.clear();
     const auto sample = [this, revision](const Result<void> &surveyed) {
         m_overview = std::move(m_survey->overview());
         m_sampler.begin(m_overview.keys, revision);
@@ -33,7 +33,13 @@ QFuture<Result<Detection::Found>> DetectionV3::look(qint64 revision)
     };
     const auto decide = [this](const Result<void> &sampled) {
         vote();
-        return sampled ? readValues(undecidedKeys()) : ready(sampled);
+        const QStringList undecided = undecidedKeys();
+        if (!sampled || undecided.isEmpty())
+            return ready(sampled);
+        return readValues(undecided) | then(this, [this](const Result<void> &read) {
+                   vote(); // these values may be in another format
+                   return read;
+               });
     };
     const auto count = [this](const Result<void> &read) {
         return read ? Result<Detection::Found>(result()) : read.error();
@@ -86,6 +92,7 @@ QStringList DetectionV3::samples()
 /// By subtree, so that unrelated keys do not lower the confidence in a rootless layout.
 void DetectionV3::vote()
 {
+    m_winners.clear();
     QMap<QString, QList<Entry>> bySubtree;
     for (const Entry &entry : std::as_const(m_values)) {
         const QString subtree = subtreeOf(entry.key);
@@ -140,7 +147,7 @@ QStringList DetectionV3::undecidedKeys() const
     return keys;
 }
 
-FoundRegistry DetectionV3::counted(const Winner &winner) const
+FoundRegistry DetectionV3::counted(const Winner &winner, QSet<QString> &ownKeys) const
 {
     const Layout &layout = *winner.candidate->layout;
     FoundRegistry found = winner.candidate->found;
@@ -153,6 +160,7 @@ FoundRegistry DetectionV3::counted(const Winner &winner) const
                 continue;
             const Instance instance = layout.decode(entry, Api::V3, {});
             services.insert(instance.nameSpace + u'/' + instance.service);
+            ownKeys.insert(entry.key);
             ++instances;
         }
         qint64 keys = entries.size();
@@ -169,10 +177,22 @@ FoundRegistry DetectionV3::counted(const Winner &winner) const
 Detection::Found DetectionV3::result() const
 {
     Detection::Found found{.isPartial = m_overview.isPartial, .hasMore = m_overview.hasMore};
+    QSet<QString> ownKeys;
+    int inferred = 0;
     for (const Winner &winner : m_winners) {
-        if (const FoundRegistry registry = counted(winner); registry.instances > 0)
+        if (isInferred(winner.candidate->found.id()) && ++inferred > maxInferredRegistries)
+            continue;
+        // A score of 0 means that the framework has only faulty keys.
+        const FoundRegistry registry = counted(winner, ownKeys);
+        if (registry.instances > 0 || winner.candidate->score == 0)
             found.add({registry});
     }
+    QList<Entry> rest;
+    for (const Entry &entry : m_overview.keys) {
+        if (!ownKeys.contains(entry.key))
+            rest += m_values.value(entry.key, entry);
+    }
+    found.addUnrecognised(rest, Api::V3);
     for (const auto &[program, count] : m_overview.programs.asKeyValueRange())
         found.others.append({program, count});
     return found;

@@ -35,7 +35,7 @@ private:
     void vote();
     QList<Entry> entriesBelow(const QString &prefix) const;
     QStringList undecidedKeys() const;
-    FoundRegistry counted(const Winner &winner) const;
+    FoundRegistry counted(const Winner &winner, QSet<QString> &ownKeys) const;
     Detection::Found result() const;
 
     Connection m_connection;

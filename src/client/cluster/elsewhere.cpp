@@ -5,6 +5,7 @@
 #include "base/plaintext.h"
 #include "cluster/detection.h"
 #include "etcd/gatewayjson.h"
+#include "layout/claims.h"
 #include "layout/layouts.h"
 
 #include <QLocale>
@@ -51,6 +52,23 @@ QFuture<Result<Listing>> keysBelow(Connection &connection, const QString &prefix
     });
 }
 
+QFuture<Result<qint64>> countStrayKeys(Connection &connection, const QString &prefix,
+                                       QObject *context)
+{
+    const auto peek = [&connection, begin = prefix.toUtf8()] {
+        return connection.store().peek(begin, GatewayJson::prefixEnd(begin), 4, true);
+    };
+    return connection.withStore<Listing>(peek)
+           | then(context, [](const Result<Listing> &first) -> Result<qint64> {
+                 if (!first)
+                     return first.error();
+                 const auto isClaimed = [](const Entry &each) {
+                     return detectedClaim(each, Api::V3).has_value();
+                 };
+                 return std::ranges::any_of(first->entries, isClaimed) ? 0 : first->count;
+             });
+}
+
 Elsewhere::Elsewhere(const ConnectionString &text, Api api, const QString &name, QObject *parent)
     : QObject(parent)
     , m_api(api)
@@ -86,14 +104,14 @@ void Elsewhere::lookForOthers()
             const QString &root = m_v3.text().root;
             const bool isHere = ours && each.layout == ours->name && each.api == m_api
                                 && each.root == (root.isEmpty() ? ours->root : root);
-            if (each.layout == "native"_L1 || isHere)
+            if (each.layout == "native"_L1 || isHere || each.instances == 0)
                 continue;
             const QString sentence = m_name.isEmpty()
                                          ? tr("%1. To see them: %2.")
                                          : tr("Not searched: %1. To search there: %2.");
             m_found.append(sentence.arg(each.toString(), plainLine(each.options())));
         }
-        found({});
+        found(all.unrecognisedText());
     });
     detection->start();
 }
@@ -153,14 +171,15 @@ void Elsewhere::lookBehindSlash()
 {
     const ConnectionString &text = m_v3.text();
     const QString prefix = u'/' + layoutOf(text).prefix(text.nameSpace, m_name);
-    m_v3.withStore<Fingerprint>([this, prefix] { return m_v3.store().fingerprint(prefix, 0); })
-        | then(this, [this, prefix](const Result<Fingerprint> &fingerprint) {
-              const qint64 count = fingerprint ? fingerprint->count : 0;
-              found(count == 0 ? QString()
-                               : tr("Keys under %2 in the v3 store: %1. Registry clients ignore "
-                                    "them because of the leading slash.")
-                                     .arg(QLocale().toString(count), prefix));
-          });
+    if (prefix.size() == 1) // a layout without a root; these would be all other programs' keys
+        return found({});
+    countStrayKeys(m_v3, prefix, this) | then(this, [this, prefix](const Result<qint64> &stray) {
+        const qint64 count = stray ? *stray : 0;
+        found(count == 0 ? QString()
+                         : tr("Keys under %2 in the v3 store: %1. Registry clients ignore "
+                              "them because of the leading slash.")
+                               .arg(QLocale().toString(count), prefix));
+    });
 }
 
 void Elsewhere::found(const QString &sentence)

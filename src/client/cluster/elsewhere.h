@@ -10,6 +10,10 @@ namespace EtcdRegistry {
 /// The first 5,000 keys below the prefix; all of v2, which can't show a part of a directory.
 QFuture<Result<Listing>> keysBelow(Connection &connection, const QString &prefix);
 
+/// The number of v3 keys below the prefix; 0 if the first ones belong to a registry.
+QFuture<Result<qint64>> countStrayKeys(Connection &connection, const QString &prefix,
+                                       QObject *context);
+
 /// Looks where else a service may be registered, for a user who has found nothing: in the v3 store
 /// below a prefix with a leading slash, in other frameworks' registries, and a name in all
 /// namespaces. For the same one in the other store see Registry::otherStore(). Looks once at each,

@@ -36,6 +36,9 @@ QString FoundRegistry::toString() const
     const QString where =
         root.isEmpty() ? title
                        : FoundRegistryText::tr("%1 at %2").arg(title, plainText(root, longestRoot));
+    if (instances == 0)
+        return FoundRegistryText::tr("%1: the key %2 is not a valid registration")
+            .arg(where, plainText(sample.key, longestRoot));
     const QString what = instances == 1 ? FoundRegistryText::tr("%1: one instance")
                          : hasMoreServices
                              ? FoundRegistryText::tr("%1: %2 instances of %3 services or more")

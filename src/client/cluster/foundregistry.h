@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "etcd/values.h"
 #include "layout/registryid.h"
 
 #include <QString>
@@ -19,6 +20,7 @@ struct FoundRegistry
     qint64 instances = 0;
     qint64 keys = 0;
     int confidence = 0; ///< percent
+    Entry sample = {};  ///< one of its entries
 
     RegistryId id() const;
     QString toString() const; ///< "Kratos at /microservices: 212 instances of 31 services"

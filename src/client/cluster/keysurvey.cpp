@@ -41,20 +41,6 @@ QString subtreeOf(const QString &key)
     return found == flatPrefixes().end() ? QString() : *found;
 }
 
-QString directoryOf(const QString &key)
-{
-    return key.first(key.lastIndexOf(u'/') + 1);
-}
-
-QString programOf(const QString &key)
-{
-    for (const auto &[program, prefix] : knownPrefixes().asKeyValueRange()) {
-        if (key.startsWith(prefix))
-            return program;
-    }
-    return {};
-}
-
 /// The parts of the ranges in which frameworks keep their services by default.
 static QList<KeyRange> usualRootsIn(const QList<KeyRange> &ranges)
 {
@@ -114,7 +100,7 @@ QFuture<Result<void>> KeySurvey::take(const KeyRange &range, const Result<Listin
     if (m_overview.revision == 0)
         m_overview.revision = page->revision;
     for (const Entry &entry : page->entries) {
-        if (const QString program = programOf(entry.key); !program.isEmpty() && !m_isThorough)
+        if (const QString program = programOf(entry); !program.isEmpty() && !m_isThorough)
             ++m_overview.programs[program];
         else
             m_overview.keys.insert(entry.key, entry);
@@ -126,7 +112,7 @@ QFuture<Result<void>> KeySurvey::take(const KeyRange &range, const Result<Listin
     const QString &first = page->entries.first().key;
     const QString &last = page->entries.last().key;
     m_unread.prepend({GatewayJson::bytesOf(last) + '\0', range.end});
-    if (const QString program = programOf(last); !program.isEmpty())
+    if (const QString program = programOf(page->entries.last()); !program.isEmpty())
         return skip(knownPrefixes().value(program), m_isThorough ? QString() : program);
     if (page->count <= readWholeUpTo)
         return run();

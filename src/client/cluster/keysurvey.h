@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cluster/connection.h"
+#include "layout/layouts.h"
 
 #include <QHash>
 #include <QMap>
@@ -11,9 +12,6 @@ namespace EtcdRegistry {
 /// A key's top-level directory with its slash, such as "/registry/", or else the fixed prefix of
 /// its layout; empty: it has neither.
 QString subtreeOf(const QString &key);
-QString directoryOf(const QString &key); ///< up to and including the last slash
-/// The well-known program that owns the key (see knownPrefixes()); empty: none.
-QString programOf(const QString &key);
 
 /// Reads a bounded overview of the keys in the v3 store, without values. It only counts the keys of
 /// well-known programs and the rest of very large directories. For one run(), on an open

@@ -2,7 +2,10 @@
 #include "layout/claims.h"
 
 #include "layout/entryreader.h"
+#include "layout/inference.h"
+#include "layout/keyroles.h"
 #include "layout/layouts.h"
+#include "layout/lockkeys.h"
 #include "layout/nativelayout.h"
 
 #include <algorithm>
@@ -25,12 +28,6 @@ bool repeatsItsKey(const LayoutDescription &about)
     return std::ranges::any_of(about.fields, [](auto &field) { return field.samePart >= 0; });
 }
 
-/// The key as roots are written.
-QString rootedKey(const QString &key, Api api)
-{
-    return api == Api::V2 && !key.startsWith(u'/') ? u'/' + key : key;
-}
-
 QString asDirectory(const QString &root)
 {
     return root.isEmpty() || root.endsWith(u'/') ? root : root + u'/';
@@ -49,11 +46,37 @@ const QString *usualRootOf(const LayoutDescription &about, const QString &key)
     return former == about.formerRoots.end() ? nullptr : &*former;
 }
 
+bool isCommonRoot(const QString &root)
+{
+    return root == "/services"_L1 || root == "/service"_L1 || root == "/microservices"_L1
+           || root == "/ms"_L1;
+}
+
+/// Whether a value names the layout's field for the address, or all that it requires.
+bool resemblesFormat(const LayoutDescription &about, const QByteArray &value)
+{
+    int required = 0, present = 0;
+    for (qsizetype i = 0; i < about.fields.size(); ++i) {
+        const LayoutDescription::Field &field = about.fields[i];
+        const bool isPresent = QLatin1StringView(value).contains(
+            QLatin1StringView(field.path.first()), about.sensitivity());
+        if (isPresent && about.markerField < 0
+            && (i == about.url.field || i == about.address.field))
+            return true;
+        required += field.isOptional ? 0 : 1;
+        present += !field.isOptional && isPresent ? 1 : 0;
+    }
+    return required > 1 && present == required;
+}
+
 /// What any entry scores that the layout can read.
 int formatScore(const LayoutDescription &about)
 {
     int score =
         10 * about.key.strictness() + (about.value == LayoutDescription::Value::Text ? 10 : 0);
+    // A layout that the user made for this root beats Go kit, which fits any bare address.
+    if (!about.isBuiltIn && about.isRootFixed && about.root != u'/')
+        score += about.root.isEmpty() ? leastScore : 40;
     for (const LayoutDescription::Field &field : about.fields)
         score += (field.isOptional ? 0 : 8) + (field.samePart >= 0 ? 25 : 0);
     return score;
@@ -144,8 +167,26 @@ private:
         // Of the roots of one layout the longest counts.
         if (score >= least
             && (!m_best || score > m_best->score
-                || (score == m_best->score && m_best->about == &about)))
+                || (score == m_best->score && m_best->about == &about))
+            && !misreads(about, reader))
             m_best = Claim{&about, root, score};
+    }
+
+    /// Whether a framework's loose pattern fits a home-made key by chance: it would name the
+    /// service "v1" or "nodes", or lacks the namespace that the framework always has.
+    bool misreads(const LayoutDescription &about, const EntryReader &reader) const
+    {
+        if (!about.isBuiltIn || about.root.isEmpty() || repeatsItsKey(about))
+            return false;
+        const bool isBare =
+            about.value == LayoutDescription::Value::Text && about.key.strictness() == 0;
+        if (isBare && m_key.endsWith("/leader"_L1))
+            return true;
+        const QString usual = about.usualParts.value(u"namespace"_s);
+        const bool isOdd = isBare ? !usualRootOf(about, m_key) && isStructuralWord(reader.service())
+                                  : reader.nameSpace().count(u'/') < usual.count(u'/');
+        const std::optional<Claim> inferred = isOdd ? inferredClaim(m_entry, m_api) : std::nullopt;
+        return inferred && inferred->score > 0;
     }
 
     const Entry &m_entry;
@@ -167,6 +208,51 @@ std::optional<Claim> bestClaim(const Entry &entry, Api api)
     return Claim{.root = u"services"_s, .score = 100};
 }
 
+std::optional<Claim> suspectedClaim(const Entry &entry, Api api)
+{
+    const QString key = rootedKey(entry.key, api);
+    for (const LayoutDescription &about : describedLayouts()) {
+        const QString *root = about.api.value_or(api) == api ? usualRootOf(about, key) : nullptr;
+        if (!root || looksLikeLock(entry) || isCoordinationKey(key))
+            continue;
+        KeyPattern::Parts parts;
+        // The owners of read-only layouts keep other data below their roots too.
+        const bool mayBeInstance =
+            about.key.match(QStringView(key).sliced(asDirectory(*root).size()), parts)
+                ? about.servicesField < 0
+                : !about.written.isEmpty() && hasExpiry(entry);
+        if (mayBeInstance
+            && (resemblesFormat(about, entry.value)
+                || (isBelowFrameworkRoot(key) && (hasExpiry(entry) || about.mayBePermanent))))
+            return Claim{&about, *root, 0};
+    }
+    return {};
+}
+
+std::optional<Claim> detectedClaim(const Entry &entry, Api api)
+{
+    if (std::optional<Claim> claim = bestClaim(entry, api);
+        claim || NativeLayout::isInstanceKey(entry.key))
+        return claim;
+    if (std::optional<Claim> claim = suspectedClaim(entry, api))
+        return claim;
+    const std::optional<Claim> claim = inferredClaim(entry, api);
+    return claim && claim->score > 0 ? claim : std::nullopt;
+}
+
+QString rootedKey(const QString &key, Api api)
+{
+    return api == Api::V2 && !key.startsWith(u'/') ? u'/' + key : key;
+}
+
+bool isBelowFrameworkRoot(const QString &key)
+{
+    return std::ranges::any_of(describedLayouts(), [&](const LayoutDescription &about) {
+        const QString *root = about.isBuiltIn ? usualRootOf(about, key) : nullptr;
+        return root && !isCommonRoot(*root);
+    });
+}
+
 ExclusiveLayout::ExclusiveLayout(const Layout &layout, Api api, const QString &root)
     : Layout(layout.id(Api::V2), layout.id(Api::V3))
     , m_layout(layout)
@@ -181,11 +267,35 @@ bool ExclusiveLayout::owns(const Entry &entry) const
         return m_about == nullptr;
     if (!m_layout.owns(entry))
         return false;
-    const std::optional<Claim> claim = bestClaim(entry, m_api);
-    if (!claim)
-        return ownsUnclaimed(entry);
-    // A root below the claimed one is never detected: the user has asked for it.
-    return claim->about == m_about && m_root.startsWith(asDirectory(claim->root));
+    if (const std::optional<Claim> claim = bestClaim(entry, m_api))
+        return isClaimed(*claim);
+    if (!m_about || !m_about->isInferred)
+        return ownsUnclaimed(entry) && !isOtherFormat(entry);
+    const std::optional<Claim> claim = inferredClaim(entry, m_api);
+    return claim && claim->about == m_about && asDirectory(claim->root) == m_root
+           && !suspectedClaim(entry, m_api);
+}
+
+bool ExclusiveLayout::ownsAmongInstances(const Entry &entry) const
+{
+    return !(m_about && m_about->isInferred) && m_layout.owns(entry) && isOtherFormat(entry);
+}
+
+/// A root below the claimed one is never detected: the user has asked for it.
+bool ExclusiveLayout::isClaimed(const Claim &claim) const
+{
+    return claim.about && m_about && claim.about->name == m_about->name
+           && m_root.startsWith(asDirectory(claim.root));
+}
+
+/// Whether an entry is a home-made registration rather than a broken one of this layout.
+bool ExclusiveLayout::isOtherFormat(const Entry &entry) const
+{
+    const bool resembles =
+        m_about ? resemblesFormat(*m_about, entry.value)
+                : entry.value.contains(R"("hostname")") && entry.value.contains(R"("url")");
+    const std::optional<Claim> claim = resembles ? std::nullopt : detectedClaim(entry, m_api);
+    return claim && claim->about && claim->about->isInferred;
 }
 
 /// Such an entry is usually broken. It goes to the layout with the longest root, and where layouts

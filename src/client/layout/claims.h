@@ -17,6 +17,17 @@ struct Claim
 /// No value: no layout can read the entry, or it might fit by chance. A pure function; any thread.
 std::optional<Claim> bestClaim(const Entry &entry, Api api);
 
+/// For an entry without a claim: the framework at whose default root it seems to be a faulty
+/// registration. The score is 0.
+std::optional<Claim> suspectedClaim(const Entry &entry, Api api);
+
+/// The first of bestClaim(), suspectedClaim() and a convincing inferredClaim().
+std::optional<Claim> detectedClaim(const Entry &entry, Api api);
+
+QString rootedKey(const QString &key, Api api); ///< as roots are written
+/// Whether the key is below a default root that no other program would choose, unlike /services.
+bool isBelowFrameworkRoot(const QString &key);
+
 /// A layout without the entries that belong to another registry, so that registries whose prefixes
 /// overlap can be shown together.
 class ExclusiveLayout : public Layout
@@ -26,6 +37,7 @@ public:
     ExclusiveLayout(const Layout &layout, Api api, const QString &root);
 
     bool owns(const Entry &entry) const override;
+    bool ownsAmongInstances(const Entry &entry) const override;
 
     QString prefix(const QString &nameSpace, const QString &serviceName = {}) const override
     {
@@ -48,6 +60,8 @@ public:
     }
 
 private:
+    bool isClaimed(const Claim &claim) const;
+    bool isOtherFormat(const Entry &entry) const;
     bool ownsUnclaimed(const Entry &entry) const;
 
     const Layout &m_layout;

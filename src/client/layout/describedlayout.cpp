@@ -159,7 +159,10 @@ bool DescribedLayout::owns(const Entry &entry) const
                                ? looksLikeLock(entry)
                                : isSessionKey(entry) || isElectionKey(entry.key);
     const bool hasOwnPrefix = m_root.size() > 1 || (m_about.isRootFixed && prefix({}).size() > 1);
-    const bool isDistinct = hasOwnPrefix && !m_about.key.lacksLast(parts) && !mayBeLock;
+    const bool mayBeOtherData =
+        m_about.searchesAddress() && (!hasExpiry(entry) || isCoordinationKey(entry.key));
+    const bool isDistinct =
+        hasOwnPrefix && !m_about.key.lacksLast(parts) && !mayBeLock && !mayBeOtherData;
     if (isDistinct && m_about.servicesField < 0)
         return true;
     const EntryReader reader(m_about, belowRoot(entry.key), entry.value);

@@ -3,6 +3,7 @@
 
 #include "base/jsonpath.h"
 #include "base/secrets.h"
+#include "layout/addresssearch.h"
 #include "layout/fieldtype.h"
 #include "layout/layout.h"
 #include "layout/lockkeys.h"
@@ -99,21 +100,6 @@ QByteArray joinedObjects(const QByteArray &first, const QByteArray &second)
     const Result<Json::Fields> a = Json::fields(first);
     const Result<Json::Fields> b = Json::fields(second);
     return a && b ? Json::object(*a + *b) : first;
-}
-
-/// For a minimal layout: the value itself, or fields with the usual names. Empty: none fits.
-QString guessedAddress(const QByteArray &value, bool isText)
-{
-    static const QRegularExpression address(uR"(^(\w+://\S+|([\w.-]+|\[\S+\]):\d{1,5})$)"_s);
-    const auto field = [&](QStringView name) {
-        return Json::text(Json::valueAt(value, name, Qt::CaseInsensitive));
-    };
-    if (isText)
-        return address.match(QString::fromUtf8(value)).captured();
-    QStringList candidates;
-    for (const char16_t *name : {u"url", u"address", u"addr", u"endpoint", u"host", u"ip"})
-        candidates << field(name) << Layout::addressOf(field(name), field(u"port"));
-    return candidates.value(candidates.indexOf(address));
 }
 
 QStringView keyBelowRoot(const LayoutDescription &about, const Instance &instance)
@@ -251,7 +237,16 @@ bool EntryReader::isRegistration(const Entry &entry) const
 {
     // Some frameworks name instances by their lease too, but only they write their kind of
     // document.
-    if (m_about.value == LayoutDescription::Value::Text && looksLikeLock(entry))
+    const bool mayBeLock = m_about.value == LayoutDescription::Value::Text
+                               ? looksLikeLock(entry)
+                               : m_about.searchesAddress() && m_isText && isSessionKey(entry);
+    // Below the root of a custom layout, the user knows better.
+    if (mayBeLock
+        && (m_about.isBuiltIn || m_about.root.size() < 2 || !entry.key.startsWith(m_about.root)
+            || hasLockWord(entry.key)))
+        return false;
+    if (m_about.searchesAddress()
+        && (isCoordinationKey(entry.key) || !(hasExpiry(entry) || m_about.mayBePermanent)))
         return false;
     if (m_about.markerField >= 0 && !hasField(m_about.markerField)
         && (m_hasForeignFields || looksLikeLock(entry)))
@@ -271,6 +266,7 @@ bool EntryReader::describe(Instance &instance) const
     const QString addresses = m_about.allowsIpv6 ? QString() : text(m_about.address);
     const bool isUnfit =
         (m_about.value == LayoutDescription::Value::Text && !isAddress(instance))
+        || (m_about.searchesAddress() && instance.url.isEmpty())
         || (!m_about.allowsIpv6
             && !areSimpleAddresses(addresses.isEmpty() ? instance.host : addresses))
         || fault();
@@ -281,8 +277,9 @@ bool EntryReader::describe(Instance &instance) const
 
 void EntryReader::describeAddress(Instance &instance) const
 {
-    instance.url = text(m_about.url);
-    instance.host = text(m_about.address);
+    const bool searches = m_about.searchesAddress();
+    instance.url = searches ? findAddress(m_key, m_value).text : text(m_about.url);
+    instance.host = searches ? QString() : text(m_about.address);
     const QString host = text(m_about.host);
     const QString port = text(m_about.port);
     if (const bool hasPort = !port.isEmpty() && port != "0"_L1; !host.isEmpty())
@@ -292,7 +289,7 @@ void EntryReader::describeAddress(Instance &instance) const
     if (const auto comma = instance.host.indexOf(u','); comma > 0) // the first of several
         instance.host.truncate(comma);
     if (m_about.isMinimal && instance.url.isEmpty() && instance.host.isEmpty())
-        instance.url = guessedAddress(m_value, m_isText);
+        instance.url = findAddress(m_key, m_value).text;
     const auto scheme = instance.url.indexOf("://"_L1);
     if (instance.host.isEmpty() && scheme > 0)
         instance.host =

@@ -17,6 +17,7 @@ struct KeyPatternText
 };
 
 static const auto nameSpacePart = "namespace"_L1;
+constexpr qsizetype uuidLength = 36;
 
 static QString reversed(QStringView path, QChar from, QChar to)
 {
@@ -25,7 +26,8 @@ static QString reversed(QStringView path, QChar from, QChar to)
     return labels.join(to);
 }
 
-Result<KeyPattern> KeyPattern::parse(const QString &whole, Qt::CaseSensitivity sensitivity)
+Result<KeyPattern> KeyPattern::parse(const QString &whole, Qt::CaseSensitivity sensitivity,
+                                     bool needsService)
 {
     QString pattern = whole;
     const bool mayLackLast = pattern.endsWith(u']');
@@ -34,6 +36,7 @@ Result<KeyPattern> KeyPattern::parse(const QString &whole, Qt::CaseSensitivity s
     static const QHash<QString, Kind> kinds{{{}, Kind::Any},
                                             {u"number"_s, Kind::Number},
                                             {u"hex"_s, Kind::Hex},
+                                            {u"uuid"_s, Kind::Uuid},
                                             {u"address"_s, Kind::Address},
                                             {u"encoded"_s, Kind::Encoded},
                                             {u"domain"_s, Kind::Domain}};
@@ -49,7 +52,7 @@ Result<KeyPattern> KeyPattern::parse(const QString &whole, Qt::CaseSensitivity s
         const auto kind = kinds.constFind(match.captured(3));
         if (kind == kinds.cend())
             return fail(KeyPatternText::tr(
-                "%1: the kind of a part must be number, hex, address, encoded or domain"));
+                "%1: the kind of a part must be number, hex, uuid, address, encoded or domain"));
         const QString before = pattern.sliced(end, match.capturedStart() - end);
         if (before.isEmpty() && !result.m_parts.isEmpty())
             return fail(KeyPatternText::tr("%1: adjacent parts need a separator"));
@@ -62,7 +65,7 @@ Result<KeyPattern> KeyPattern::parse(const QString &whole, Qt::CaseSensitivity s
     result.m_behind = pattern.sliced(end);
     if (std::ranges::count(result.m_parts, true, &Part::isMany) > 1)
         return fail(KeyPatternText::tr("%1: only one part may have several segments"));
-    if (result.indexOf(u"service") < 0)
+    if (needsService && result.indexOf(u"service") < 0)
         return fail(KeyPatternText::tr("%1: the part {service} is missing"));
     const auto isGarbled = [](const QString &between) {
         return between.contains(u'{') || between.contains(u'}');
@@ -91,6 +94,8 @@ bool KeyPattern::fits(const Part &part, QStringView value)
         return std::all_of(value.begin(), value.end(), isDigit);
     case Kind::Hex:
         return std::all_of(value.begin(), value.end(), isHex);
+    case Kind::Uuid:
+        return value.size() == uuidLength && value.count(u'-') == 4;
     case Kind::Address: {
         const auto port = value.sliced(value.lastIndexOf(u':') + 1);
         return port.size() < value.size() - 1 && !port.isEmpty()
@@ -133,8 +138,11 @@ bool KeyPattern::match(QStringView key, Parts &parts) const
     // What may have several segments is what the parts behind it leave.
     for (qsizetype last = m_parts.size() - 1; last > first; --last) {
         // Without the -1 Qt 6.4 may find what stands behind the view.
+        const qsizetype skipped = m_parts[last].kind == Kind::Uuid ? uuidLength : 0;
         const auto at =
-            rest.isEmpty() ? -1 : rest.lastIndexOf(m_parts[last].before, -1, m_sensitivity);
+            rest.size() <= skipped
+                ? -1
+                : rest.chopped(skipped).lastIndexOf(m_parts[last].before, -1, m_sensitivity);
         const bool isWithoutNameSpace = at < 0 && last == first + 1 && first == 0;
         if (at < 0 && !isWithoutNameSpace)
             return false;

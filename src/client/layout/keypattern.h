@@ -17,6 +17,7 @@ namespace EtcdRegistry {
 ///
 ///   number   decimal digits
 ///   hex      hexadecimal digits
+///   uuid     a UUID, whose dashes are no separators
 ///   address  ends with a colon and a port
 ///   encoded  percent-encoded
 ///   domain   the segments of a DNS name, the last label first
@@ -28,12 +29,13 @@ namespace EtcdRegistry {
 class KeyPattern
 {
 public:
-    enum class Kind { Any, Number, Hex, Address, Encoded, Domain };
+    enum class Kind { Any, Number, Hex, Uuid, Address, Encoded, Domain };
     using Parts = QVarLengthArray<QStringView, 8>; ///< as they stand in the key, see indexOf()
 
     /// The error says what is wrong with the pattern. `sensitivity` applies to its fixed text.
     static Result<KeyPattern> parse(const QString &pattern,
-                                    Qt::CaseSensitivity sensitivity = Qt::CaseSensitive);
+                                    Qt::CaseSensitivity sensitivity = Qt::CaseSensitive,
+                                    bool needsService = true);
 
     qsizetype indexOf(QStringView name) const;         ///< -1: there is no such part
     const QString &suffix() const { return m_behind; } ///< the fixed text after the last part

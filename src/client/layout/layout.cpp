@@ -2,6 +2,7 @@
 #include "layout/layout.h"
 
 #include "base/parallel.h"
+#include "layout/lockkeys.h"
 #include "layout/siblingkeys.h"
 #include "layout/snapshot.h"
 
@@ -10,15 +11,27 @@
 
 namespace EtcdRegistry {
 
+QString directoryOf(const QString &key)
+{
+    return key.first(key.lastIndexOf(u'/') + 1);
+}
+
 QList<Entry> Layout::ownOf(const QList<Entry> &entries, QSet<QString> *others) const
 {
     std::vector<char> isOwn(entries.size());
     inParallel(entries.size(), [&](qsizetype i) { isOwn[i] = char(owns(entries[i])); });
     if (std::ranges::count(isOwn, 0) == 0) // which is usual, and copies nothing
         return entries;
+    QSet<QString> directories;
+    for (qsizetype i = 0; i < entries.size(); ++i) {
+        if (isOwn[i] != 0 && hasExpiry(entries[i]))
+            directories.insert(directoryOf(entries[i].key));
+    }
     QList<Entry> own;
     for (qsizetype i = 0; i < entries.size(); ++i) {
-        if (isOwn[i] != 0)
+        if (isOwn[i] != 0
+            || (directories.contains(directoryOf(entries[i].key))
+                && ownsAmongInstances(entries[i])))
             own.append(entries[i]);
         else if (others)
             others->insert(entries[i].key);

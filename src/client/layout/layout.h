@@ -36,6 +36,8 @@ public:
     virtual bool has(const QString &key) const = 0;
     /// Whether an entry below the prefix is an instance's, be it broken.
     virtual bool owns(const Entry &entry) const { return has(entry.key); }
+    /// Whether an entry that owns() rejects is a broken instance's if its directory has instances.
+    virtual bool ownsAmongInstances(const Entry &) const { return false; }
 
     /// The key and the value to write. The same service always has the same key. Fails where the
     /// registry's clients could not read what would be written.
@@ -80,5 +82,7 @@ private:
     const RegistryId m_idInV2;
     const RegistryId m_idInV3;
 };
+
+QString directoryOf(const QString &key); ///< up to and including the last slash
 
 } // namespace EtcdRegistry

@@ -34,14 +34,16 @@ public:
             m_text, [&](auto name, auto value) { fields.insert(Json::text(name), value); });
         if (!read)
             return read.error();
+        const bool hasKey = fields.contains(u"key"_s);
         // The key comes first, as others name its parts; then the fields, which sources may name.
-        for (const QString &name : {u"anyCaseKey"_s, u"key"_s, u"fields"_s, u"same"_s, u"ttl"_s}) {
+        for (const QString &name :
+             {u"anyCaseKey"_s, u"services"_s, u"key"_s, u"fields"_s, u"same"_s, u"ttl"_s}) {
             if (fields.contains(name))
                 take(name, fields.take(name));
         }
         for (auto each = fields.cbegin(); each != fields.cend(); ++each)
             take(each.key(), *each);
-        if (m_result.name.isEmpty() || m_result.key.indexOf(u"service") < 0)
+        if (m_result.name.isEmpty() || !hasKey)
             fail(m_text, tr("name and key are required"));
         if (m_result.title.isEmpty())
             m_result.title = m_result.name;
@@ -406,7 +408,8 @@ private:
     void readKey(QByteArrayView value)
     {
         const Result<KeyPattern> key = KeyPattern::parse(
-            Json::text(value), m_result.isKeyAnyCase ? Qt::CaseInsensitive : Qt::CaseSensitive);
+            Json::text(value), m_result.isKeyAnyCase ? Qt::CaseInsensitive : Qt::CaseSensitive,
+            m_result.servicesField < 0);
         if (key)
             m_result.key = *key;
         else
@@ -547,6 +550,10 @@ QString LayoutDescription::translated(const QString &sentence)
 
 QString LayoutDescription::readOnlyReason() const
 {
+    if (isInferred)
+        return DescriptionParser::tr(
+            "An inferred registry is read-only. To allow writes, save its layout with Show as "
+            "services, or with detect --save NAME --writable.");
     return DescriptionParser::tr("The layout %1 is read-only: nothing was changed. Use the tools "
                                  "of the program that owns these keys.")
         .arg(name);

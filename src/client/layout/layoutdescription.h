@@ -114,6 +114,7 @@ struct LayoutDescription
     QString defaultProtocol;
 
     bool isBuiltIn = false;
+    bool isInferred = false;   ///< see inference.h
     bool isKeyAnyCase = false; ///< the fixed text of `key` matches in any letter case
     bool isMinimal = false;    ///< the file says nothing about values, so any value is accepted
     bool allowsLeadingSlash = true; ///< clients see v3 keys that start with one
@@ -164,6 +165,8 @@ struct LayoutDescription
     {
         return !siblings.isEmpty() || !signOfLife.isEmpty() || !leader.isEmpty();
     }
+
+    bool searchesAddress() const { return address.constant == u"auto"; } ///< see findAddress()
 
     QString usualProtocol() const ///< of a service that tells none
     {

@@ -4,6 +4,8 @@
 #include "base/sentence.h"
 #include "base/userfile.h"
 #include "layout/claims.h"
+#include "layout/inference.h"
+#include "layout/lockkeys.h"
 #include "layout/nativelayout.h"
 #include "layout/titledlayout.h"
 
@@ -14,6 +16,8 @@
 #include <QStandardPaths>
 
 #include <algorithm>
+#include <atomic>
+#include <list>
 
 using namespace Qt::StringLiterals;
 
@@ -31,6 +35,7 @@ struct LayoutsText
 };
 
 static const auto nativeName = "native"_L1;
+static const auto layoutFolder = "etcd-registry-browser/layouts"_L1;
 
 namespace {
 
@@ -60,9 +65,8 @@ struct Descriptions
     Descriptions()
     {
         initResources();
-        QStringList folders = QStandardPaths::locateAll(QStandardPaths::GenericDataLocation,
-                                                        u"etcd-registry-browser/layouts"_s,
-                                                        QStandardPaths::LocateDirectory);
+        QStringList folders = QStandardPaths::locateAll(
+            QStandardPaths::GenericDataLocation, layoutFolder, QStandardPaths::LocateDirectory);
         std::ranges::reverse(folders); // the user's own comes last, and counts
         readFolder(u":/etcd-registry/layouts"_s);
         for (LayoutDescription &each : all)
@@ -117,10 +121,24 @@ struct Descriptions
     }
 };
 
+/// Earlier readings are kept, because other threads may still use them.
+const Descriptions *readDescriptions()
+{
+    static QBasicMutex mutex;
+    static std::list<Descriptions> readings;
+    const QMutexLocker lock(&mutex);
+    return &readings.emplace_back();
+}
+
+std::atomic<const Descriptions *> &currentDescriptions()
+{
+    static std::atomic<const Descriptions *> current = readDescriptions();
+    return current;
+}
+
 const Descriptions &descriptions()
 {
-    static const Descriptions descriptions;
-    return descriptions;
+    return *currentDescriptions();
 }
 
 const LayoutDescription *find(const QString &name)
@@ -130,7 +148,7 @@ const LayoutDescription *find(const QString &name)
         return nullptr;
     const auto &all = descriptions().all;
     const auto found = std::ranges::find(all, name, &LayoutDescription::name);
-    return found == all.cend() ? nullptr : &*found;
+    return found == all.cend() ? inferredLayout(name) : &*found;
 }
 
 } // namespace
@@ -138,6 +156,36 @@ const LayoutDescription *find(const QString &name)
 const QList<LayoutDescription> &describedLayouts()
 {
     return descriptions().all;
+}
+
+void reloadLayouts()
+{
+    currentDescriptions() = readDescriptions();
+}
+
+QString userLayoutFolder()
+{
+    return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + u'/'
+           + layoutFolder;
+}
+
+bool isInferred(RegistryId registry)
+{
+    const LayoutDescription *about = find(registry.layout());
+    return about && about->isInferred;
+}
+
+bool isSuperseded(RegistryId registry)
+{
+    return isInferred(registry)
+           && std::ranges::any_of(describedLayouts(), [&](const LayoutDescription &each) {
+                  if (each.isBuiltIn)
+                      return false;
+                  const QString inferred = layoutOf(registry).prefix({});
+                  const QString custom = layoutOf(RegistryId(registry.api(), each.name)).prefix({});
+                  return custom.startsWith(inferred)
+                         || (custom.size() > 1 && inferred.startsWith(custom));
+              });
 }
 
 QStringList layoutFileErrors()
@@ -159,9 +207,9 @@ static const Layout &plainLayoutOf(const ConnectionString &connection)
     if (connection.api == Api::V2 && root.startsWith(u'/')) // as all keys there do
         root.remove(0, 1);
     static QMutex mutex;
-    static std::map<std::pair<QString, QString>, DescribedLayout> made;
+    static std::map<std::pair<const LayoutDescription *, QString>, DescribedLayout> made;
     const QMutexLocker lock(&mutex);
-    return made.try_emplace({connection.layout, root}, *description, root).first->second;
+    return made.try_emplace({description, root}, *description, root).first->second;
 }
 
 static const Layout &exclusiveLayoutOf(const ConnectionString &connection)
@@ -179,8 +227,10 @@ static const Layout &exclusiveLayoutOf(const ConnectionString &connection)
 
 const Layout &layoutOf(const ConnectionString &connection)
 {
-    const Layout &layout =
-        connection.isExclusive ? exclusiveLayoutOf(connection) : plainLayoutOf(connection);
+    const LayoutDescription *about = connection.isExclusive ? nullptr : find(connection.layout);
+    const Layout &layout = connection.isExclusive || (about && about->isInferred)
+                               ? exclusiveLayoutOf(connection)
+                               : plainLayoutOf(connection);
     if (connection.title.isEmpty())
         return layout;
     static QMutex mutex;
@@ -311,6 +361,24 @@ const QMap<QString, QString> &knownPrefixes()
         return prefixes;
     }();
     return prefixes;
+}
+
+QString programOf(const QString &key)
+{
+    for (const auto &[program, prefix] : knownPrefixes().asKeyValueRange()) {
+        if (key.startsWith(prefix))
+            return program;
+    }
+    return {};
+}
+
+QString programOf(const Entry &entry)
+{
+    // Kubernetes gives leases only to events and to the records of its API servers.
+    static const QRegularExpression homeMade(u"^/registry/(?!(?:events|[a-z]*leases)/)"_s);
+    const QString program = programOf(entry.key);
+    return !program.isEmpty() && hasExpiry(entry) && entry.key.contains(homeMade) ? QString()
+                                                                                  : program;
 }
 
 } // namespace EtcdRegistry

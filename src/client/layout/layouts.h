@@ -39,8 +39,15 @@ const Layout &layoutOf(RegistryId registry);
 const LayoutDescription *descriptionOf(RegistryId registry); ///< null: native, or unknown
 
 /// All described layouts: our own, and those in the user's folder `etcd-registry-browser/layouts`
-/// below the system's folders for data (~/.local/share), which may replace ours. Read once.
+/// below the system's folders for data (~/.local/share), which may replace ours. The list lives as
+/// long as the program.
 const QList<LayoutDescription> &describedLayouts();
+void reloadLayouts();       ///< reads the files again; open connections keep their layout
+QString userLayoutFolder(); ///< may not exist
+
+bool isInferred(RegistryId registry); ///< see inference.h
+/// Whether the registry is inferred, and a custom layout now describes keys at its root.
+bool isSuperseded(RegistryId registry);
 
 /// One message for each layout file that cannot be used, with its path, line and column. A layout
 /// that such a file would replace is not available either.
@@ -48,5 +55,9 @@ QStringList layoutFileErrors();
 
 /// Beginnings of keys that belong to well-known programs and are no registries, by their names.
 const QMap<QString, QString> &knownPrefixes();
+/// The well-known program that owns the key; empty: none.
+QString programOf(const QString &key);
+/// The same, except for home-made registrations below /registry/, which Kubernetes uses too.
+QString programOf(const Entry &entry);
 
 } // namespace EtcdRegistry

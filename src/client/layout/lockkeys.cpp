@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "layout/lockkeys.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -26,6 +28,23 @@ bool isElectionKey(QStringView key)
     const qsizetype slash = key.lastIndexOf(u'/');
     return slash > at + word.size()
            && std::all_of(key.begin() + slash + 1, key.end(), [](QChar c) { return c.isDigit(); });
+}
+
+constexpr auto lockWords =
+    "(?i:d?locks?|mutex(?:es)?|semaphores?|elect|elections?|leaders?|leadership)"_L1;
+
+bool hasLockWord(const QString &text)
+{
+    static const QRegularExpression word(
+        u"(?:(?<![A-Za-z])|(?<=[a-z])(?=[A-Z]))%1(?![a-z])"_s.arg(lockWords));
+    return text.contains(word);
+}
+
+bool isCoordinationKey(const QString &key)
+{
+    static const QRegularExpression segment(
+        u"(?:^|/)_*%1(?:/|$)|[-_.:]%1$|/(?:master|primary|active|owner|holder)$"_s.arg(lockWords));
+    return key.contains(segment);
 }
 
 bool looksLikeLock(const Entry &entry)

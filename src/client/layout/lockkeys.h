@@ -20,4 +20,14 @@ bool isElectionKey(QStringView key);
 /// of etcd3 and of etcd's recipes.
 bool looksLikeLock(const Entry &entry);
 
+bool hasLockWord(const QString &text); ///< such as "lock", "election" or "leader"
+
+/// Whether a whole segment of the key names a lock or an election, or the last one its holder.
+bool isCoordinationKey(const QString &key);
+
+inline bool hasExpiry(const Entry &entry)
+{
+    return entry.hasTtl || entry.lease != 0;
+}
+
 } // namespace EtcdRegistry

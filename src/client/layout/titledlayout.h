@@ -23,6 +23,10 @@ public:
     QString prefix(const QString &nameSpace, const QString &serviceName = {}) const override;
     bool has(const QString &key) const override { return m_layout.has(key); }
     bool owns(const Entry &entry) const override { return m_layout.owns(entry); }
+    bool ownsAmongInstances(const Entry &entry) const override
+    {
+        return m_layout.ownsAmongInstances(entry);
+    }
     /// Fails too if the service's namespace does not begin with the title.
     Result<Record> encode(const Service &service) const override;
     Instance decode(const Entry &entry, Api api,

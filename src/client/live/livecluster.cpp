@@ -133,6 +133,10 @@ void LiveCluster::follow(RegistryId registry)
         observation.changes = std::exchange(running->tracked, {});
         Q_EMIT observed(registry, observation);
     });
+    connect(sync, &LiveSync::othersAdded, this, [running](const QList<Entry> &entries) {
+        if (running->detection)
+            running->detection->addV2Samples(entries);
+    });
     connect(sync, &LiveSync::deadlinesRead, this,
             [=, this](Instance::Clock::time_point at) { Q_EMIT deadlinesRead(registry, at); });
     connect(&sync->report(), &LiveReport::statusChanged, this, [=, this](const LiveStatus &status) {

@@ -48,6 +48,12 @@ void LiveDetection::refresh()
         searchV3();
 }
 
+void LiveDetection::addV2Samples(const QList<Entry> &entries)
+{
+    if (m_v2 && !m_v2->error())
+        m_v2->addSamples(entries);
+}
+
 void LiveDetection::tick()
 {
     if (m_isSearching)
@@ -60,7 +66,8 @@ void LiveDetection::tick()
 void LiveDetection::searchV2()
 {
     const bool hadFailed = m_v2->error().has_value();
-    m_v2->look() | then(m_v2.get(), [this, hadFailed](const QList<FoundRegistry> &more) {
+    const qsizetype unclaimed = m_v2->unclaimed().size();
+    m_v2->look() | then(m_v2.get(), [=, this](const QList<FoundRegistry> &more) {
         const std::optional<Error> &error = m_v2->error();
         // A cluster without v2 does not get it later, and a cancelled prompt must not come back.
         const bool isFinal = error && !error->retryable();
@@ -70,7 +77,7 @@ void LiveDetection::searchV2()
         }
         const bool hasNews = !m_inV2 || !more.isEmpty() || (hadFailed && !error);
         m_inV2 = m_inV2.value_or(QList<FoundRegistry>()) + more;
-        if (hasNews)
+        if (hasNews || unclaimed != m_v2->unclaimed().size())
             report();
     });
 }
@@ -106,7 +113,7 @@ void LiveDetection::searchedV3(const Result<Detection::Found> &result)
                        if (overview.isPartial || m_scope.isPartial())
                            m_scope.resolve();
                    });
-        if (!hasNews)
+        if (!hasNews && (*before)->unrecognised == result->unrecognised)
             return;
     } else {
         const bool mayPass = result.error().retryable();
@@ -131,6 +138,8 @@ void LiveDetection::report()
     const Result<Detection::Found> inV3 = *m_inV3;
     Detection::Found all = inV3 ? *inV3 : Detection::Found{.isPartial = true};
     all.add(*m_inV2);
+    if (m_v2)
+        all.addUnrecognised(m_v2->unclaimed(), Api::V2);
     const std::optional<Error> error = !inV3               ? inV3.error()
                                        : m_only == Api::V2 ? m_v2->error()
                                                            : std::nullopt;

@@ -20,6 +20,7 @@ public:
 
     void start();   ///< later calls do nothing
     void refresh(); ///< searches from scratch
+    void addV2Samples(const QList<Entry> &entries);
 
 Q_SIGNALS:
     void found(const EtcdRegistry::Detection::Found &found);

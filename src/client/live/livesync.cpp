@@ -317,6 +317,8 @@ void LiveSync::apply(const QList<Event> &events, qint64 revision)
         m_latestEvent = std::max(m_latestEvent, events.last().entry.modRevision);
     m_report.heard(now);
     QList<Change> changes = m_table.apply(events, revision, now);
+    if (const QList<Entry> others = m_table.takeNewOthers(); !others.isEmpty())
+        Q_EMIT othersAdded(others);
     if (wasInterrupted)
         m_table.forgetAbsences(changes);
     m_report.countNews(changes);

@@ -51,6 +51,7 @@ Q_SIGNALS:
     void began(const QList<EtcdRegistry::PackedLiveInstance> &instances);
     void changed(const QList<EtcdRegistry::Change> &changes);
     void deadlinesRead(EtcdRegistry::Instance::Clock::time_point at);
+    void othersAdded(const QList<EtcdRegistry::Entry> &entries); ///< see LiveTable
     void observed(const EtcdRegistry::Observation &observation);
 
 private:

@@ -128,10 +128,12 @@ QList<Change> LiveTable::apply(const QList<Event> &events, qint64 revision, Cloc
             continue;
         }
         const bool isPut = event.kind == Event::Kind::Put;
-        const bool isOwn = !isPut || m_layout->owns(event.entry);
+        const bool isOwn = !isPut || m_layout->owns(event.entry) || isAmongInstances(event.entry);
         const bool wasOthers = m_others.remove(event.entry.key);
         if (!isOwn)
             m_others.insert(event.entry.key);
+        if (!isOwn && !wasOthers && m_api == Api::V2)
+            m_newOthers += event.entry;
         if (wasOthers && (!isPut || !isOwn))
             continue;
         // What can't be read any more is none of ours from now on.
@@ -144,6 +146,19 @@ QList<Change> LiveTable::apply(const QList<Event> &events, qint64 revision, Cloc
     m_revision = std::max(m_revision, revision);
     updateSiblings(now, changes);
     return changes;
+}
+
+bool LiveTable::isAmongInstances(const Entry &entry) const
+{
+    if (m_others.contains(entry.key) || !m_layout->ownsAmongInstances(entry))
+        return false;
+    const QString directory = directoryOf(entry.key);
+    for (const PackedLiveInstance &each : instances()) {
+        if (each.instance->problem == Instance::Problem::None
+            && directoryOf(each.instance->key()) == directory)
+            return true;
+    }
+    return find(entry.key) != nullptr;
 }
 
 void LiveTable::updateSiblings(Clock::time_point now, QList<Change> &changes)

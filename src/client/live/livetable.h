@@ -60,6 +60,9 @@ public:
     /// Sets LiveInstance::isUnchecked, and returns the change if that is one.
     std::optional<Change> setUnchecked(const QString &key, bool isUnchecked, Clock::time_point now);
 
+    /// v2: the entries that events have added and the layout leaves to others.
+    QList<Entry> takeNewOthers() { return std::exchange(m_newOthers, {}); }
+
     const InstanceIndex &instances() const { return m_instances; }
     qsizetype size() const { return m_instances.size(); }
     /// How many keys there are, with those that the layout leaves to others.
@@ -79,6 +82,7 @@ public:
 
 private:
     Change::Kind howItWent(const PackedLiveInstance &gone, Clock::time_point now) const;
+    bool isAmongInstances(const Entry &entry) const;
     bool contradicts(const Entry &entry, qint64 revision) const;
     std::optional<Change> put(const Entry &entry, Clock::time_point now, bool anew = false);
     std::optional<Change> remove(const QString &key, qint64 revision, Clock::time_point now,
@@ -90,6 +94,7 @@ private:
     void removeBelow(const Event &event, Clock::time_point now, QList<Change> &changes);
 
     InstanceIndex m_instances;
+    QList<Entry> m_newOthers;
     bool m_hasBegun = false;
     /// The keys that were removed since the last listing, and at which revision.
     QHash<QString, qint64> m_removed;

@@ -226,6 +226,7 @@ QStringList Actions::synonymsOf(const QAction &action)
         {u"probe"_s, {tr("probe"), tr("ping")}},
         {u"disconnect"_s, {tr("disconnect")}},
         {u"showServices"_s, {tr("overview")}},
+        {u"showAsServices"_s, {tr("layout"), tr("format")}},
         {u"showProblems"_s, {tr("doctor")}},
         {u"showNodes"_s, {tr("members")}},
         {u"notify"_s, {tr("notifications"), tr("alerts")}},

@@ -25,6 +25,8 @@ void PageActions::setUpKeyActions()
     onKeys("editKey"_L1, &KeysView::edit);
     onKeys("deleteKeys"_L1, &KeysView::remove);
     onKeys("searchKeys"_L1, &KeysView::focusSearch);
+    connect(m_actions["showAsServices"_L1], &QAction::triggered, this,
+            [this] { m_page->browser()->showAsServices(); });
     connect(m_actions["revokeLease"_L1], &QAction::triggered, this,
             [this] { m_page->browser()->keyPages().leases().revoke(); });
     connect(m_actions["showKey"_L1], &QAction::triggered, this, [this] {

@@ -77,6 +77,7 @@ public:
     void changePane(int step);
     void setFilter(const InstanceFilter &filter);
     void showJournal();
+    void showAsServices(); ///< for the selected keys, or else the registry in view
     void showNodes();
     Service joinTemplate() const; ///< with the name and namespace of the chosen service
     /// That of the scope, else of the selected instance, else Session::mainRegistry().

@@ -73,6 +73,8 @@ void Browser::setUpRail()
         focusPage();
     });
     m_problems->setActive(false);
+    connect(m_instances, &InstancePanel::layoutRequested, this, &Browser::showAsServices);
+    connect(m_keyPages.get(), &KeyPages::layoutSaved, this, [this] { setPage(Page::Services); });
     connect(m_keyPages.get(), &KeyPages::done, this, &Browser::done);
     connect(m_keyPages.get(), &KeyPages::selectionChanged, this, &Browser::selectionChanged);
     connect(m_keyPages.get(), &KeyPages::instanceRequested, this,
@@ -81,6 +83,11 @@ void Browser::setUpRail()
         setPage(Page(m_panels->pages()->indexOf(page)));
         focusPage();
     });
+}
+
+void Browser::showAsServices()
+{
+    m_keyPages->showAsServices(m_instances->model().scope().registry);
 }
 
 HistoryView &Browser::historyView()

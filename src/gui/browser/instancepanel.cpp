@@ -17,6 +17,7 @@
 #include "gui/widgets/tableview.h"
 #include "gui/widgets/viewswitch.h"
 #include "gui/widgets/writeguards.h"
+#include "layout/layouts.h"
 #include "model/base/timetext.h"
 #include "model/rows/servicestate.h"
 #include "model/session/session.h"
@@ -85,6 +86,24 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     guard();
     const auto *others = m_nothingJoined->addButton(tr("Other &registries..."));
     connect(others, &QPushButton::clicked, this, &InstancePanel::registriesRequested);
+    auto *describe = m_nothingJoined->addButton(tr("Sho&w as services..."));
+    connect(describe, &QPushButton::clicked, this, &InstancePanel::layoutRequested);
+    auto *inferred = new NoticeBar(nullptr, InstanceState::Unchecked);
+    inferred->setNextStep(tr("Show as services..."), [this] { Q_EMIT layoutRequested(); });
+    const auto offerLayout = [=, this] {
+        const RegistryList &registries = m_session.registries();
+        describe->setVisible(!registries.found().unrecognised.isEmpty());
+        const bool isInView = std::ranges::any_of(registries.shown(), [&](RegistryId each) {
+            return isInferred(each)
+                   && (each == m_model.scope().registry || !registries.isAdvisory(each));
+        });
+        inferred->setState(isInView ? tr("These services are inferred from their keys, and "
+                                         "read-only. You can correct and save the layout.")
+                                    : QString());
+    };
+    connect(&session, &Session::freshnessChanged, this, offerLayout);
+    connect(&m_model, &InstanceModel::arranged, this, offerLayout);
+    describe->hide();
     const auto *clear = m_nothingMatches->addButton(tr("Clear the &filter"));
     connect(join, &QPushButton::clicked, this, &InstancePanel::joinRequested);
     connect(clear, &QPushButton::clicked, this, &InstancePanel::clearFilterRequested);
@@ -123,6 +142,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     connect(otherStore, &OtherStoreNotice::storeRequested, this,
             &InstancePanel::otherStoreRequested);
     layout->addWidget(otherStore);
+    layout->addWidget(inferred);
 
     m_visibleTimer.setSingleShot(true);
     m_visibleTimer.setInterval(100ms);
@@ -399,9 +419,14 @@ void InstancePanel::tellEmpty()
                                         tr("You have hidden a registry of this cluster."));
     }
     const QString hint = tr("Services appear here automatically when they join.");
-    const QString &elsewhere = m_session.elsewhere();
-    m_nothingJoined->setText(tr("This registry is empty"),
-                             elsewhere.isEmpty() ? hint : elsewhere + u'\n' + hint);
+    const RegistryList &registries = m_session.registries();
+    QStringList lines = m_session.elsewhere().split(u'\n') << registries.found().unrecognisedText();
+    lines.removeAll(QString());
+    lines.removeDuplicates();
+    const bool isEmpty =
+        lines.isEmpty() && registries.notes().isEmpty() && registries.isAutomatic();
+    m_nothingJoined->setText(isEmpty ? tr("This registry is empty") : tr("No services were found"),
+                             (lines << hint).join(u'\n'));
 }
 
 /// Tells the session of the visible rows a moment later, once for all changes until then.

@@ -66,6 +66,7 @@ Q_SIGNALS:
     void selectionChanged();
     void joinRequested();
     void registriesRequested();
+    void layoutRequested();
     void otherStoreRequested(EtcdRegistry::Api store); ///< to be shown instead of this one
     void clearFilterRequested();
     void scopeRequested(const EtcdRegistry::Scope &scope);

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "gui/keys/keypages.h"
 
+#include "cluster/keysurvey.h"
 #include "gui/keys/keycommands.h"
 #include "gui/keys/keysview.h"
+#include "gui/keys/layoutdialog.h"
 #include "gui/keys/leasesview.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
@@ -73,6 +75,7 @@ KeysView &KeyPages::keys()
         Q_EMIT pageRequested(leasesPage());
         leases().showLease(id);
     });
+    connect(m_keys, &KeysView::layoutRequested, this, [this] { showAsServices(); });
     fillKeyPage(*m_keysPage, m_keys);
     return *m_keys;
 }
@@ -96,6 +99,39 @@ void KeyPages::showKey(Api api, const QString &key)
 {
     Q_EMIT pageRequested(keysPage());
     keys().showKey(api, key);
+}
+
+void KeyPages::showAsServices(RegistryId preferred)
+{
+    commands();
+    const Detection::Found &found = m_session.registries().found();
+    QList<Api> apis = m_clusterKeys->apis();
+    Api api = apis.constFirst();
+    QString prefix = found.unrecognisedPrefixes().value(0);
+    for (const FoundRegistry &each : found.registries) {
+        const LayoutDescription *about = descriptionOf(each.id());
+        if (!about || about->isBuiltIn
+            || !(each.id() == preferred || about->isInferred || prefix.isEmpty()))
+            continue;
+        api = each.api;
+        prefix = each.root.size() > 1 ? layoutOf(each.id()).prefix({}) : subtreeOf(each.sample.key);
+        if (each.id() == preferred)
+            break;
+    }
+    if (m_keysPage->isVisible() && !keys().selectedDirectory().isEmpty()) {
+        api = keys().api();
+        prefix = keys().selectedDirectory();
+    }
+    QList<Keyspace *> stores;
+    for (const Api each : std::as_const(apis))
+        stores.insert(each == api ? 0 : stores.size(), &m_clusterKeys->keyspace(each));
+    auto *dialog = new LayoutDialog(stores, prefix, m_keysPage.get());
+    connect(dialog, &LayoutDialog::saved, this, [this](RegistryId registry, const QString &path) {
+        m_session.registries().adopt(registry);
+        Q_EMIT layoutSaved();
+        Q_EMIT done(tr("Saved the layout as %1.").arg(path));
+    });
+    dialog->open();
 }
 
 Availability KeyPages::availability(Command command) const

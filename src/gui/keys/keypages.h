@@ -39,8 +39,12 @@ public:
     void refresh();                                   ///< the visible view
     bool focusSearch();                               ///< false: neither view is visible
     void showKey(Api api, const QString &key);
+    /// Opens the dialog on the selection in Keys, or else on a registry that is not built in
+    /// (`preferred` first), or else on keys that were not recognised.
+    void showAsServices(RegistryId preferred = {});
 
 Q_SIGNALS:
+    void layoutSaved();
     void pageRequested(QWidget *page);
     void instanceRequested(const EtcdRegistry::InstanceId &id);
     void selectionChanged();

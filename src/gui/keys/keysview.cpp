@@ -118,6 +118,7 @@ void KeysView::setUpContextMenu()
     add(tr("Copy key"), QKeySequence::Copy, [this] {
         QGuiApplication::clipboard()->setText(keyText(selectedKey() + selectedPrefix()));
     });
+    add(tr("Show as services..."), {}, &KeysView::layoutRequested);
     QAction *create = add(tr("New key..."), Qt::Key_Insert, &KeysView::create);
     QAction *edit = add(tr("Edit..."), Qt::Key_F2, &KeysView::edit);
     QAction *remove = add(tr("Delete..."), Qt::Key_Delete, &KeysView::remove);
@@ -156,6 +157,11 @@ QString KeysView::selectedPrefix() const
     return !isSearching() && m_model.kind(index) == KeyTreeModel::Kind::Directory
                ? m_model.key(index)
                : QString();
+}
+
+QString KeysView::selectedDirectory() const
+{
+    return selectedPrefix() + directoryOf(selectedKey());
 }
 
 void KeysView::openTree()
@@ -253,7 +259,7 @@ Availability KeysView::canDelete() const
 
 void KeysView::create()
 {
-    m_commands.create(api(), selectedPrefix() + directoryOf(selectedKey()));
+    m_commands.create(api(), selectedDirectory());
 }
 
 void KeysView::edit()

@@ -26,6 +26,8 @@ public:
     void showKey(Api api, const QString &key); ///< as the prefix of the tree, and selected
     void refresh();
     void focusSearch();
+    Api api() const;
+    QString selectedDirectory() const; ///< the selected prefix, or that of the selected key
 
     Availability canCreate() const;
     Availability canEdit() const;
@@ -37,6 +39,7 @@ public:
 Q_SIGNALS:
     void selectionChanged(); ///< or what is available for it
     void instanceRequested(const EtcdRegistry::InstanceId &id);
+    void layoutRequested();
     void leaseRequested(qint64 id);
 
 protected:
@@ -46,7 +49,6 @@ protected:
 private:
     void setUpLayout();
     void setUpContextMenu();
-    Api api() const;
     bool isSearching() const;
     QString selectedKey() const;
     QString selectedPrefix() const;

@@ -2,6 +2,7 @@
 #include "gui/page/clusternotices.h"
 
 #include "base/plaintext.h"
+#include "layout/layouts.h"
 #include "model/facts/statustext.h"
 #include "model/session/session.h"
 
@@ -41,7 +42,9 @@ void ClusterNotices::showTrouble()
         m_bar->setNextStep(tr("Retry no&w"), [this] { m_session.refresh(); });
     else
         m_bar->setNextStep(tr("Sho&w the nodes"), [this] { Q_EMIT nodesRequested(); });
-    m_bar->setState(trouble.isEmpty() ? m_session.errors().mid(0, 3).join(u'\n') : trouble);
+    m_bar->setState(trouble.isEmpty()
+                        ? (m_session.errors() + layoutFileErrors()).mid(0, 3).join(u'\n')
+                        : trouble);
 }
 
 void ClusterNotices::lookAtOurs(const QList<Registration> &registrations)

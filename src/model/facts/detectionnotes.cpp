@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/facts/detectionnotes.h"
+#include "base/plaintext.h"
 
 #include <QLocale>
 
@@ -12,6 +13,16 @@ QStringList detectionNotes(const Detection::Found &found)
         notes.append((keys == 1 ? Detection::tr("%1: %2 key, not shown")
                                 : Detection::tr("%1: %2 keys, not shown"))
                          .arg(program, QLocale().toString(keys)));
+    for (const FoundRegistry &each : found.registries) {
+        if (each.instances == 0)
+            notes += each.toString();
+    }
+    constexpr qsizetype maxPrefixes = 5;
+    const QStringList prefixes = found.unrecognisedPrefixes();
+    for (qsizetype i = 0; i < std::min(prefixes.size(), maxPrefixes); ++i)
+        notes += Detection::tr("%1: not recognised").arg(plainLine(prefixes[i]));
+    if (prefixes.size() > maxPrefixes)
+        notes += Detection::tr("More prefixes are not recognised");
     if (found.isPartial)
         notes.append(Detection::tr("Only keys you have permission to read were searched"));
     if (found.hasMore)

@@ -2,6 +2,7 @@
 #include "model/health/expectedservices.h"
 
 #include "base/plaintext.h"
+#include "layout/layouts.h"
 #include "layout/servicenames.h"
 #include "layout/titledlayout.h"
 #include "model/health/review.h"
@@ -101,6 +102,9 @@ ResolvedExpectations resolveExpectations(const ExpectedServices &entries,
                               [&](const Candidate &each) { return each.id == id; });
             }
         }
+        const auto isGuessed = [](const Candidate &each) { return isInferred(each.id.registry); };
+        if (!std::ranges::all_of(found, isGuessed))
+            std::erase_if(found, isGuessed);
         if (std::ranges::any_of(found, &Candidate::isRegistered))
             std::erase_if(found, std::not_fn(&Candidate::isRegistered));
         if (found.empty() && !entry.expectation.isOptional) {

@@ -96,7 +96,7 @@ KeyOwner KeyOwners::of(const Entry &entry) const
 KeyOwner KeyOwners::ofPrefix(const QString &prefix) const
 {
     const auto found = std::ranges::find_if(m_known, [&](const Known &known) {
-        return known.prefix.size() > 1 && prefix.startsWith(known.prefix);
+        return known.prefix.size() > 1 && prefix.startsWith(known.prefix) && !isInferred(known.id);
     });
     return {programOf(prefix), found == m_known.end() ? RegistryId() : found->id};
 }

@@ -60,6 +60,8 @@ bool RegistryTitles::isInBothStores(RegistryId id) const
 QString RegistryTitles::registry(RegistryId id) const
 {
     const LayoutDescription *layout = descriptionOf(id);
+    if (layout && layout->isInferred)
+        return qualified(RegistryTitlesText::tr("Inferred"), id);
     return qualified(layout ? layout->title : isNative(id) ? u"etcd-registry"_s : id.layout(), id);
 }
 

@@ -43,9 +43,15 @@ void Alerts::setEnabled(bool enabled, const std::optional<ServiceId> &service)
     Q_EMIT choicesChanged();
 }
 
+bool Alerts::isWanted(const ServiceId &service) const
+{
+    return isEnabled(service)
+           || (isEnabled() && !m_session.registries().isAdvisory(service.registry));
+}
+
 void Alerts::raise(Alert::Kind kind, const ServiceId &service)
 {
-    if (isEnabled() || isEnabled(service))
+    if (isWanted(service))
         Q_EMIT raised({kind, plainLine(servicePath(service))});
 }
 
@@ -67,9 +73,7 @@ void Alerts::checkCauses(const QList<Cause> &causes)
             continue;
         m_causes.insert(identity);
         if (!known.contains(identity)
-            && (isEnabled() || std::ranges::any_of(services, [this](const ServiceId &id) {
-                    return isEnabled(id);
-                })))
+            && std::ranges::any_of(services, [this](const ServiceId &id) { return isWanted(id); }))
             Q_EMIT raised({Alert::Kind::Cause, identity, cause.text()});
     }
 }

@@ -54,6 +54,7 @@ private:
     void checkCauses(const QList<Cause> &causes);
     void checkCluster();
     void checkRegistrations(const QList<Registration> &registrations);
+    bool isWanted(const ServiceId &service) const;
     void raise(Alert::Kind kind, const ServiceId &service);
 
     Session &m_session;

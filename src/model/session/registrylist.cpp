@@ -72,9 +72,15 @@ RegistryList::RegistryList(const ConnectionString &connection, LiveCluster &live
     connect(this, &RegistryList::hidden, this, &RegistryList::loadingEnded);
     connect(&live, &LiveCluster::detected, this, [this](const Detection::Found &found) {
         m_searchError.reset();
-        m_isSearchPartial = found.isPartial;
+        m_found = found;
         m_notes = detectionNotes(found);
         m_gaps = detectionNotes({.isPartial = found.isPartial, .hasMore = found.hasMore});
+        const QList<RegistryId> all = shown();
+        for (const RegistryId each : all) {
+            if (each != m_own && isSuperseded(each)
+                && std::ranges::count(found.registries, each, &FoundRegistry::id) == 0)
+                unfollow(each);
+        }
         searched(found.registries);
     });
     connect(&live, &LiveCluster::detectionFailed, this, [this](const Error &error) {
@@ -143,6 +149,38 @@ void RegistryList::offer(RegistryId registry)
         follow(registry);
 }
 
+void RegistryList::recall(RegistryId registry)
+{
+    if (!isSuperseded(registry))
+        offer(registry);
+}
+
+void RegistryList::adopt(RegistryId registry)
+{
+    const QString prefix = layoutOf(registry).prefix({});
+    const QList<RegistryId> all = shown();
+    for (const RegistryId each : all) {
+        const QString other = layoutOf(each).prefix({});
+        if (each.api() != registry.api()
+            || (!prefix.startsWith(other) && !other.startsWith(prefix)))
+            continue;
+        unfollow(each);
+        if (!isSuperseded(each))
+            follow(each);
+    }
+    follow(registry);
+    QMetaObject::invokeMethod(&m_live, &LiveCluster::detect);
+    summarize();
+}
+
+bool RegistryList::isAdvisory(RegistryId registry) const
+{
+    return registry != m_own && isInferred(registry)
+           && std::any_of(m_statuses.keyBegin(), m_statuses.keyEnd(), [this](RegistryId each) {
+                  return !isInferred(each) && (each != m_own || m_isOwnFound);
+              });
+}
+
 void RegistryList::search()
 {
     if (m_search != Search::NotStarted)
@@ -205,7 +243,7 @@ QStringList RegistryList::limits() const
 {
     const bool isPartial = std::any_of(m_statuses.cbegin(), m_statuses.cend(),
                                        [](const LiveStatus &status) { return status.isPartial; });
-    return isPartial && m_search == Search::Done && !m_isSearchPartial
+    return isPartial && m_search == Search::Done && !m_found.isPartial
                ? QStringList{partialViewNote()}
                : QStringList();
 }

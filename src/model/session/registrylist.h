@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/connectionstring.h"
-#include "cluster/foundregistry.h"
+#include "cluster/detection.h"
 #include "live/livestatus.h"
 #include "live/loadprogress.h"
 
@@ -41,6 +41,14 @@ public:
     void setShown(RegistryId registry, bool shown);
     /// Shows a registry as if it had been detected.
     void offer(RegistryId registry);
+    /// The same for one that was seen earlier, unless a custom layout has taken over its keys.
+    void recall(RegistryId registry);
+    /// Shows the registry of a layout that was just saved, and lists those again that overlap it.
+    void adopt(RegistryId registry);
+    const Detection::Found &found() const { return m_found; } ///< by the last search
+    /// Whether the registry is only inferred, and the cluster has a known one too. It is shown, but
+    /// affects no exit status, target or alert.
+    bool isAdvisory(RegistryId registry) const;
 
     /// That of the freshest registry.
     const LiveStatus &status() const { return m_status; }
@@ -78,7 +86,7 @@ private:
     const std::optional<Api> m_onlyStore;
     RegistryId m_own;
     bool m_isOwnFound = false;
-    bool m_isSearchPartial = false;
+    Detection::Found m_found;
     Choices m_choices;
     QMap<RegistryId, LiveStatus> m_statuses;
     LiveStatus m_status;

@@ -163,7 +163,7 @@ void Session::connectHistory()
     connect(m_history.get(), &History::registriesFound, this,
             [this](const QList<RegistryId> &found) {
                 for (const RegistryId registry : found)
-                    m_registries.offer(registry);
+                    m_registries.recall(registry);
                 updateStatus();
             });
     connect(m_history.get(), &History::statusChanged, this, &Session::loadPast);
@@ -348,6 +348,8 @@ void Session::start(const RegistryList::Choices &choices)
 
 void Session::refresh()
 {
+    if (!layoutFileErrors().isEmpty())
+        reloadLayouts();
     m_registry.setNodesInterval(nodesInterval); // asks them now
     QMetaObject::invokeMethod(m_live, &LiveCluster::refresh);
 }

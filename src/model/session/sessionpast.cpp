@@ -24,9 +24,9 @@ void Session::restore(ServiceRecords records)
     std::erase_if(records.expectations, isOutside);
     // A registry whose services are all down has no keys by which it could be detected.
     for (const auto &entry : records.shortages)
-        m_registries.offer(entry.first.registry);
+        m_registries.recall(entry.first.registry);
     for (const auto &entry : records.expectations)
-        m_registries.offer(entry.first.registry);
+        m_registries.recall(entry.first.registry);
     QMetaObject::invokeMethod(m_keeper, [this, records] {
         m_keeper->restore(records);
         QMetaObject::invokeMethod(this, [this] { // after the update that has them

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: MIT
+#include "layout/addresssearch.h"
+
+#include "layout/layout.h"
+
+#include <QHostAddress>
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+namespace {
+
+FoundAddress parsedAddress(const QString &text)
+{
+    static const QRegularExpression form(
+        uR"(^(\w[\w+.-]*:///?(?:[^/\s]*@)?)?(\[[\w:.%]+\]|[\w.-]*)(?::(\d{2,5}))?(?(1)(?:[/?]\S*)?)$)"_s);
+    const QRegularExpressionMatch match = form.match(text);
+    if (!match.hasMatch())
+        return QHostAddress(text).isNull() ? FoundAddress()
+                                           : FoundAddress{Layout::addressOf(text, {}), text, {}};
+    bool isNumber = false; // as in the time 12:30
+    match.captured(2).toDouble(&isNumber);
+    return isNumber || match.captured(3).toInt() > 65535
+               ? FoundAddress()
+               : FoundAddress{text, match.captured(2), match.captured(3)};
+}
+
+bool hasIpHost(const FoundAddress &address)
+{
+    return address.text.startsWith(u'[')
+           || (address.host.count(u'.') == 3 && !QHostAddress(address.host).isNull());
+}
+
+FoundAddress withFoundPort(const FoundAddress &address, const QString &port)
+{
+    return address.text.isEmpty() || !address.port.isEmpty() || port.toUShort() == 0
+                   || address.text.contains(u'/')
+               ? address
+               : FoundAddress{Layout::addressOf(address.host, port), address.host, port};
+}
+
+FoundAddress addressInKey(const QString &key)
+{
+    static const QRegularExpression ip(
+        uR"((?<!\d)((?:\d{1,3}\.){3}\d{1,3}|localhost)(?:[-:_/](\d{2,5}))?(?![[:alnum:].]))"_s);
+    static const QRegularExpression named(uR"((?:^|[/@])((?:\[[\w:.%]+\]|[\w.-]+):\d+)(?:/|$))"_s);
+    const QRegularExpressionMatch match = ip.match(key);
+    return match.hasMatch() ? withFoundPort(parsedAddress(match.captured(1)), match.captured(2))
+                            : parsedAddress(named.match(key).captured(1));
+}
+
+/// The port beside a field, or else any. A field that is named just "port" wins.
+QString portBeside(const QString &path, const Json::Fields &fields)
+{
+    static const QRegularExpression portName(u"port$|/ports?/[^/]+$"_s,
+                                             QRegularExpression::CaseInsensitiveOption);
+    const QString parent = path.first(path.lastIndexOf(u'/') + 1);
+    QString port;
+    int best = -1;
+    for (const Json::Field &field : fields) {
+        const int rank = (field.name.startsWith(parent) ? 2 : 0)
+                         + (field.name.endsWith("/port"_L1, Qt::CaseInsensitive) ? 1 : 0);
+        const QString text = Json::text(field.value).remove(u':');
+        if (rank > best && text.toUShort() > 0 && field.name.contains(portName)) {
+            best = rank;
+            port = text;
+        }
+    }
+    return port;
+}
+
+} // namespace
+
+Json::Fields leafFields(const QByteArray &json)
+{
+    constexpr qsizetype maxFields = 200;
+    constexpr qsizetype maxDepth = 5;
+    Json::Fields all{{{}, json.trimmed()}};
+    Json::Fields leaves;
+    for (qsizetype i = 0; i < std::min(all.size(), maxFields); ++i) {
+        const Json::Field each = all.at(i);
+        if (each.name.count(u'/') > maxDepth)
+            break;
+        if (i == 0 || each.value.startsWith('{')) {
+            const Result<Json::Fields> inner = Json::fields(each.value);
+            for (qsizetype j = 0; inner && j < inner->size(); ++j)
+                all.append({each.name + u'/' + inner->at(j).name, inner->at(j).value});
+        } else if (each.value.startsWith('[')) {
+            Json::forEachElement(each.value, [&, size = all.size()](QByteArrayView element) {
+                if (all.size() == size)
+                    all.append({each.name + "/0"_L1, element.toByteArray()});
+            });
+        } else if (each.value != "null" && each.value != "true" && each.value != "false") {
+            leaves += each;
+        }
+    }
+    return leaves;
+}
+
+FoundAddress findAddress(QStringView key, const QByteArray &value)
+{
+    constexpr qsizetype maxTextSize = 500;
+    static const QRegularExpression addressName(
+        uR"((addr|address|addresse|ur[li]|endpoint|host|host_?(name|port)|ip|ip_?port|ipv[46]|)"
+        uR"(server|target|listen|/grpc|/https?|/rpc)s?(/0)?$)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression otherPurpose(
+        u"health|check|metric|admin|debug|remote|callback|/db|database|redis|mysql|etcd|proxy"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression delimiter(uR"([\s,;|#"']+)"_s);
+
+    FoundAddress found;
+    // Of equal candidates the first counts. A host name is often only a label.
+    auto consider = [&found, best = -1](const FoundAddress &bare, const QString &port) mutable {
+        const FoundAddress each = withFoundPort(bare, port);
+        const bool isExplicit = hasIpHost(bare) || !bare.port.isEmpty();
+        const int rank =
+            (each.port.isEmpty() ? 0 : 4) + (each.host.isEmpty() ? 0 : 2) + (isExplicit ? 1 : 0);
+        if (!each.text.isEmpty() && rank > best) {
+            best = rank;
+            found = each;
+        }
+    };
+    Json::Fields fields = leafFields(value);
+    if (fields.isEmpty() && value.size() <= maxTextSize) {
+        const QStringList words = QString::fromUtf8(value).split(delimiter, Qt::SkipEmptyParts);
+        for (const QString &word : words) {
+            if (const FoundAddress each = parsedAddress(word);
+                each.text != each.host || hasIpHost(each))
+                consider(each, words.size() == 2 ? words.last() : QString());
+        }
+    }
+    fields.removeIf([](const Json::Field &field) { return field.name.contains(otherPurpose); });
+    for (const Json::Field &field : std::as_const(fields)) {
+        if (field.name.contains(addressName))
+            consider(parsedAddress(Json::text(field.value)), portBeside(field.name, fields));
+    }
+    consider(addressInKey(key.toString()), portBeside({}, fields));
+    return found;
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: MIT
+#include "layout/keyroles.h"
+
+#include "base/jsonpath.h"
+
+#include <QRegularExpression>
+#include <QUuid>
+
+#include <array>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+namespace {
+
+using KeyRole = KeyRoles::Role;
+using KeySegments = QList<KeyRoles::Segment>;
+
+constexpr auto registryWords =
+    "(?:micro)?services?|svcs?|srv|registry|register|registrations?|discovery|naming"_L1;
+constexpr auto idForms =
+    R"(\d+|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|(?=.*\d)[\da-f]{8,}|)"
+    R"((?=(?:[a-z]*\d){3})[a-z\d]{16,}|(?:\d+\.){3}\d+(?::\d+)?|localhost:\d+)"_L1;
+constexpr auto versionForms =
+    R"(v\d+(?:\.\d+)*(?:-\w+)?|\d+(?:\.\d+){1,2}(?:-[a-z]\w*)?|latest)"_L1;
+
+QRegularExpression fullMatch(const QString &pattern)
+{
+    return QRegularExpression(QRegularExpression::anchoredPattern(pattern),
+                              QRegularExpression::CaseInsensitiveOption);
+}
+
+enum class SegmentKind { Registry, Group, Attribute, Environment, Version, Id, Name };
+
+SegmentKind segmentKind(const QString &text)
+{
+    // One group for each kind, in their order
+    static const QRegularExpression kinds = fullMatch(
+        uR"((%1)|((?:node|instance|endpoint|provider|member|server|host|peer|replica|upstream)s?|)"
+        uR"(backends|workers|apps|online|alive|list|g?rpc|https?|tcp|)|(addr|address|url|info|meta|data)|)"
+        uR"((prod|production|dev|development|test|testing|stage|staging|qa|uat|local|default)|)"
+        uR"((%2)|(%3|.*:\d+|.*://.*))"_s.arg(registryWords, versionForms, idForms));
+    const QRegularExpressionMatch match = kinds.match(text);
+    return match.hasMatch() ? SegmentKind(match.lastCapturedIndex() - 1) : SegmentKind::Name;
+}
+
+KeySegments keySegments(const QString &key)
+{
+    static const QRegularExpression finalUrl(uR"(/\w+://[^/]+:\d+)"_s);
+    static const QRegularExpression flat = fullMatch(u"(%1)([-_:.])([^/]+)"_s.arg(registryWords));
+    if (const QRegularExpressionMatch match = flat.match(key); match.hasMatch())
+        return {{{}, match.captured(1)}, {match.captured(2), match.captured(3)}};
+    const qsizetype url = key.indexOf(finalUrl);
+    QStringList texts = key.left(url).split(u'/');
+    if (url >= 0)
+        texts += key.sliced(url + 1);
+    KeySegments segments;
+    for (const QString &text : std::as_const(texts))
+        segments.append({segments.isEmpty() ? QString() : u"/"_s, text});
+    return segments;
+}
+
+/// Splits "orders:1.0", or "orders-7" at the end of a key, into name, separator and the rest.
+QRegularExpressionMatch nameAndSuffix(const QString &text, bool isLast)
+{
+    static const QRegularExpression id = fullMatch(u"(.+?)([-_.:@#|])(%1)"_s.arg(idForms));
+    static const QRegularExpression version = fullMatch(u"(.+?)([:@#])(%1)"_s.arg(versionForms));
+    static const QRegularExpression bare = fullMatch(idForms + uR"(|[a-z][\w.-]*[a-z]:\d{4,5})"_s);
+    return text.contains(bare) ? QRegularExpressionMatch() : (isLast ? id : version).match(text);
+}
+
+/// The segment with the service's name, up to `last`; -1: only the value has it.
+qsizetype serviceSegment(const KeySegments &segments, qsizetype last, const QString &declared,
+                         const QString &host)
+{
+    using enum SegmentKind;
+    const auto nameAt = [&](qsizetype i) {
+        const QRegularExpressionMatch match = nameAndSuffix(segments[i].text, i == last);
+        return match.hasMatch() ? match.captured(1) : segments[i].text;
+    };
+    const auto hasDigit = [](const QString &text) {
+        return std::ranges::any_of(text, [](QChar c) { return c.isDigit(); });
+    };
+    const qsizetype first = segments.first().text.isEmpty() ? 1 : 0;
+    qsizetype parent = -1;
+    for (qsizetype i = last - 1; i >= first; --i) {
+        if (!declared.isEmpty() && nameAt(i) == declared)
+            return i;
+        // In services/test/1, the service is "test".
+        const bool isOnlyChoice = i > 0 && i == last - 1 && segmentKind(nameAt(i - 1)) == Registry
+                                  && hasDigit(segments[last].text);
+        if (parent < 0 && (segmentKind(nameAt(i)) == Name || isOnlyChoice)
+            && (nameAt(i) != host || !hasDigit(host)))
+            parent = i;
+    }
+    const SegmentKind before = last > first ? segmentKind(nameAt(last - 1)) : Registry;
+    const QString name = nameAt(last);
+    constexpr qsizetype minIdLength = 8; // "web-1" may be a host, but "web-10.0.0.1:80" is not
+    const bool isLikeService =
+        !hasDigit(segments[last].text) || segments[last].text.size() > name.size() + minIdLength;
+    const bool parentMayBeRoot = parent < 0 || (parent == first && before != Group);
+    if (segmentKind(name) == Name && (parent < 0 || name != nameAt(parent))
+        && (before == Registry || (isLikeService && (parentMayBeRoot || name == declared))))
+        return last;
+    if (!declared.isEmpty() && (before == Registry || (parentMayBeRoot && !hasDigit(declared))))
+        return -1;
+    return parent >= 0 ? parent : std::min(last, std::max(first, last - 1));
+}
+
+/// The index of the first segment below the root.
+qsizetype rootSegments(const KeySegments &segments)
+{
+    qsizetype count = 0;
+    while (count + 1 < segments.size() && segments[count].role == KeyRole::Fixed
+           && segments[count + 1].separator == u'/')
+        ++count;
+    return count;
+}
+
+} // namespace
+
+bool hasRegistryWord(const QString &text)
+{
+    static const QRegularExpression word(
+        u"(?<![a-z])(?:%1|instances|backends|upstreams?)(?![a-z])"_s.arg(registryWords),
+        QRegularExpression::CaseInsensitiveOption);
+    return text.contains(word);
+}
+
+bool isStructuralWord(const QString &text)
+{
+    const SegmentKind kind = segmentKind(text);
+    return kind == SegmentKind::Group || kind == SegmentKind::Version;
+}
+
+bool isGeneratedId(const QString &text)
+{
+    return segmentKind(text) == SegmentKind::Id;
+}
+
+KeyRoles KeyRoles::guess(const QString &key, const QByteArray &value, const QString &host)
+{
+    using enum SegmentKind;
+    KeyRoles roles{keySegments(key), {}};
+    KeySegments &segments = roles.segments;
+    QString declared;
+    for (const QString &field : {u"servicename"_s, u"service_name"_s, u"service"_s, u"name"_s}) {
+        const QByteArrayView name = Json::valueAt(value, field, Qt::CaseInsensitive);
+        if (declared = name.startsWith('"') ? Json::text(name) : QString(); !declared.isEmpty()) {
+            roles.nameField = field;
+            break;
+        }
+    }
+    const auto kindAt = [&](qsizetype i) { return segmentKind(segments.value(i).text); };
+    qsizetype last = segments.size() - 1;
+    if (last > 1 && kindAt(last - 1) != Registry
+        && (kindAt(last) == Attribute || key.endsWith(u'/')))
+        --last;
+    const qsizetype service = serviceSegment(segments, last, declared, host);
+    segments[last].role = Role::Instance;
+    if (service < 0)
+        return roles;
+    segments[service].role = Role::Service;
+    const QRegularExpressionMatch split = nameAndSuffix(segments[service].text, service == last);
+    if (split.hasMatch() && segments[service].text != declared) {
+        segments[service].text = split.captured(1);
+        segments.insert(service + 1, {split.captured(2), split.captured(3), Role::Instance});
+        ++last;
+    }
+    // Without a root, the whole store would have to be searched.
+    if (!segments.value(service - 2).text.isEmpty()
+        && (kindAt(service - 1) == Environment
+            || (kindAt(service - 1) == Name && kindAt(service - 2) == Registry)))
+        segments[service - 1].role = Role::Namespace;
+    for (qsizetype i = service + 1; i < last; ++i) {
+        const bool isNamespace =
+            kindAt(i) == Environment && roles.textOf(Role::Namespace).isEmpty();
+        segments[i].role = kindAt(i) <= Attribute ? Role::Fixed
+                           : kindAt(i) == Version ? Role::Version
+                           : isNamespace          ? Role::Namespace
+                                                  : Role::Other;
+    }
+    return roles;
+}
+
+QString KeyRoles::root() const
+{
+    const qsizetype count = rootSegments(segments);
+    QString root;
+    for (qsizetype i = 0; i < count; ++i)
+        root += segments[i].separator + segments[i].text;
+    return count > 0 && segments[count - 1].text.isEmpty() ? root + u'/' : root;
+}
+
+QString KeyRoles::pattern() const
+{
+    constexpr std::array names{""_L1,        "namespace"_L1, "service"_L1,
+                               "version"_L1, "instance"_L1,  "other"_L1};
+    const qsizetype first = rootSegments(segments);
+    QString pattern;
+    for (qsizetype i = first; i < segments.size(); ++i) {
+        const Segment &each = segments[i];
+        pattern += i > first ? each.separator : QString();
+        if (each.role == Role::Fixed || !each.part.isEmpty()) {
+            pattern += each.part.isEmpty() ? each.text : each.part;
+            continue;
+        }
+        const auto isUuid = [](const Segment &id) {
+            return id.separator == u'-' && !QUuid::fromString(id.text).isNull();
+        };
+        bool isMany = each.text.contains(u'/');
+        for (; each.role != Role::Other && segments.value(i + 1).role == each.role; ++i)
+            isMany |= segments[i + 1].separator == u'/';
+        // Other names may contain the separator, so the key is split from its end.
+        const Segment next = segments.value(i + 1);
+        isMany |= !next.separator.isEmpty() && u"-_."_s.contains(next.separator)
+                  && (isUuid(next) || !next.text.contains(next.separator));
+        pattern += u"{%1%2}"_s.arg(names.at(int(each.role)), isMany         ? "*"_L1
+                                                             : isUuid(each) ? ":uuid"_L1
+                                                                            : ""_L1);
+    }
+    return pattern;
+}
+
+QString KeyRoles::textOf(Role role) const
+{
+    QString text;
+    for (const Segment &each : segments) {
+        if (each.role == role)
+            text += (text.isEmpty() ? QString() : each.separator) + each.text;
+    }
+    return text;
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QList>
+#include <QString>
+
+namespace EtcdRegistry {
+
+/// What each segment of a sample key stands for. A value; any thread.
+struct KeyRoles
+{
+    enum class Role { Fixed, Namespace, Service, Version, Instance, Other };
+    struct Segment
+    {
+        QString separator; ///< before it
+        QString text;
+        Role role = Role::Fixed;
+        QString part = {}; ///< its place in a KeyPattern; empty: it follows from the role
+    };
+
+    QList<Segment> segments;
+    QString nameField; ///< the field with the service's name, in lower case; may be empty
+
+    /// Judges one entry alone, so the result does not depend on which other services run. A v2 key
+    /// needs its leading slash.
+    static KeyRoles guess(const QString &key, const QByteArray &value, const QString &host);
+
+    QString root() const;            ///< the fixed directories, as in a layout file
+    QString pattern() const;         ///< of the rest
+    QString textOf(Role role) const; ///< of all segments with the role
+};
+
+bool hasRegistryWord(const QString &text);  ///< such as "services" or "discovery"
+bool isStructuralWord(const QString &text); ///< such as "nodes" or "v1", which name no service
+bool isGeneratedId(const QString &text);    ///< a number, UUID, random ID or address
+
+} // namespace EtcdRegistry

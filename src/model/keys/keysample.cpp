@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: MIT
+#include "model/keys/keysample.h"
+
+#include "base/plaintext.h"
+#include "layout/addresssearch.h"
+#include "layout/claims.h"
+#include "layout/layouts.h"
+#include "layout/lockkeys.h"
+
+#include <QCoreApplication>
+
+namespace EtcdRegistry {
+namespace {
+
+struct KeySampleText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::KeySample)
+};
+
+QFuture<Result<KeySample>> readSample(Keyspace &store, QList<KeyItem> items, QObject *context)
+{
+    constexpr qsizetype maxSamples = 24;
+    items.removeIf([](const KeyItem &each) { return !programOf(each.entry).isEmpty(); });
+    const auto isPermanent = [](const KeyItem &each) { return !hasExpiry(each.entry); };
+    if (items.size() > maxSamples && !std::ranges::all_of(items, isPermanent))
+        items.removeIf(isPermanent);
+    QList<QFuture<Result<std::optional<Entry>>>> reads;
+    for (qsizetype i = 0, count = std::min(items.size(), maxSamples); i < count; ++i)
+        reads += store.get(items.at(i * items.size() / count).entry.key);
+    const auto collect = [api = store.api()](const QList<Result<std::optional<Entry>>> &all) {
+        KeySample sample{api, {}};
+        for (const Result<std::optional<Entry>> &each : all) {
+            if (!each)
+                return Result<KeySample>(each.error());
+            if (each->has_value())
+                sample.entries += **each;
+        }
+        std::ranges::stable_sort(sample.entries, {}, [api](const Entry &each) {
+            const std::optional<Claim> claim = detectedClaim(each, api);
+            return std::tuple(isCoordinationKey(each.key),
+                              findAddress(each.key, each.value).text.isEmpty(),
+                              claim && (!claim->about || claim->about->isBuiltIn), !claim);
+        });
+        return Result<KeySample>(sample);
+    };
+    return whenAll(reads, context) | then(context, collect);
+}
+
+} // namespace
+
+QFuture<Result<KeySample>> sampleKeys(const QList<Keyspace *> &stores, const QString &prefix,
+                                      QObject *context)
+{
+    Keyspace *store = stores.first();
+    const bool dropsSlash = store->api() == Api::V2 && prefix.startsWith(u'/');
+    KeyPager *pager = store->list(prefix.mid(dropsSlash ? 1 : 0), KeyPager::Mode::Keys).release();
+    pager->setParent(context);
+    const auto read = [=](const Result<KeyPage> &page) {
+        return page ? readSample(*store, page->items, context)
+                    : ready(Result<KeySample>(page.error()));
+    };
+    const auto orNextStore = [=](Result<KeySample> sample) {
+        if (sample && sample->entries.isEmpty())
+            sample = Error{
+                .code = Error::Code::InvalidArgument,
+                .detail =
+                    KeySampleText::tr(
+                        "No key that could be a service starts with \"%1\". Check the prefix.")
+                        .arg(plainLine(prefix))};
+        if (sample || stores.size() == 1)
+            return ready(sample);
+        return sampleKeys(stores.sliced(1), prefix, context)
+               | then(context,
+                      [sample](const Result<KeySample> &next) { return next ? next : sample; });
+    };
+    return pager->next() | then(context, read) | then(context, orNextStore);
+}
+
+} // namespace EtcdRegistry
