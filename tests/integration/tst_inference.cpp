@@ -221,7 +221,7 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TestInference)
+QTEST_GUILESS_MAIN(TestInference)
 
 } // namespace InferenceTests
 

@@ -302,6 +302,9 @@ bool ExclusiveLayout::isOtherFormat(const Entry &entry) const
 /// share a root, to the one whose values it resembles.
 bool ExclusiveLayout::ownsUnclaimed(const Entry &entry) const
 {
+    if ((!m_about || m_about->value == LayoutDescription::Value::Text) && hasExpiry(entry)
+        && isCoordinationKey(entry.key))
+        return false;
     if (!m_about)
         return true;
     const QString key = rootedKey(entry.key, m_api);

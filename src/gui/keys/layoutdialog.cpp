@@ -105,6 +105,7 @@ void LayoutDialog::guess()
     m_draft = LayoutDraft::guess(m_sample.entries.at(m_keys->currentIndex()), m_sample.api);
     while (const std::unique_ptr<QLayoutItem> item{m_segments->takeAt(0)})
         delete item->widget();
+    m_roles.clear();
     QWidget *previous = m_keys;
     for (int i = 0, cell = 0; i < m_draft.roles.segments.size() && cell < maxSegments; ++i) {
         const KeyRoles::Segment &segment = m_draft.roles.segments.at(i);
@@ -121,10 +122,9 @@ void LayoutDialog::guess()
         role->addItems({tr("Fixed text"), tr("Namespace"), tr("Service"), tr("Version"),
                         tr("Instance"), tr("Any text")});
         role->setCurrentIndex(int(segment.role));
-        connect(role, &QComboBox::currentIndexChanged, this, [this, i](int index) {
-            m_draft.roles.segments[i].role = KeyRoles::Role(index);
-            showPreview();
-        });
+        connect(role, &QComboBox::currentIndexChanged, this,
+                [this, i](int index) { setRole(i, KeyRoles::Role(index)); });
+        m_roles.insert(i, role);
         m_segments->addWidget(label, cell / columns * 2, cell % columns);
         m_segments->addWidget(role, cell / columns * 2 + 1, cell % columns);
         setTabOrder(std::exchange(previous, role), role);
@@ -140,9 +140,41 @@ void LayoutDialog::guess()
                 plainLine(u"%1 = %2"_s.arg(field.name.sliced(1), Json::text(field.value).left(60))),
                 field.name);
     }
+    samplePreview();
+}
+
+void LayoutDialog::setRole(int segment, KeyRoles::Role role)
+{
+    m_draft.roles.segments[segment].role = role;
+    for (auto each = m_roles.cbegin(); each != m_roles.cend(); ++each) {
+        if (role == KeyRoles::Role::Service && each.key() != segment
+            && (*each)->currentIndex() == int(role))
+            (*each)->setCurrentIndex(int(KeyRoles::Role::Other));
+    }
+    samplePreview();
+}
+
+void LayoutDialog::samplePreview()
+{
+    if (m_sample.entries.isEmpty())
+        return;
     if (!m_name->isModified())
-        m_name->setText(m_draft.name);
+        m_name->setText(m_draft.suggestedName());
+    m_previewed = m_sample.entries;
     showPreview();
+    m_request = std::make_unique<QObject>();
+    const QString root = m_draft.roles.root();
+    if (root.size() + 1 >= m_prefix->text().size())
+        return;
+    Keyspace *store = *std::ranges::find(m_stores, m_sample.api, &Keyspace::api);
+    sampleKeys({store}, root, m_request.get())
+        | then(m_request.get(), [this](const Result<KeySample> &wider) {
+              for (const Entry &entry : wider ? wider->entries : m_sample.entries) {
+                  if (std::ranges::count(m_sample.entries, entry.key, &Entry::key) == 0)
+                      m_previewed += entry;
+              }
+              showPreview();
+          });
 }
 
 void LayoutDialog::showPreview()
@@ -154,7 +186,7 @@ void LayoutDialog::showPreview()
     m_draft.portField = m_port->currentData().toString();
     m_draft.isWritable = m_writes->isChecked();
     m_port->setEnabled(!m_draft.addressField.isEmpty());
-    m_rows.setRows(m_draft.preview(m_sample.entries));
+    m_rows.setRows(m_draft.preview(m_previewed));
     const Result<QByteArray> file = m_draft.file();
     const bool replaces = file && QFile::exists(m_draft.path());
     m_save->setEnabled(bool(file));
@@ -168,7 +200,7 @@ void LayoutDialog::showPreview()
         m_message->say(FieldMessage::Kind::Help,
                        tr("Matching keys: %1 of %2 sampled. Saving changes nothing in etcd.")
                            .arg(m_rows.items().size())
-                           .arg(m_sample.entries.size()));
+                           .arg(m_previewed.size()));
 }
 
 void LayoutDialog::save()

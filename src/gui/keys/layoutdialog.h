@@ -30,12 +30,16 @@ Q_SIGNALS:
 private:
     void load();
     void guess();
+    void setRole(int segment, KeyRoles::Role role);
+    void samplePreview();
     void showPreview();
     void save();
 
     const QList<Keyspace *> m_stores;
     std::unique_ptr<QObject> m_request;
     KeySample m_sample;
+    QList<Entry> m_previewed;       ///< from below the root, which can be above the prefix
+    QMap<int, QComboBox *> m_roles; ///< by segment
     LayoutDraft m_draft;
     ColumnModel<Instance> m_rows;
     QLineEdit *m_prefix;

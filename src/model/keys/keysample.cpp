@@ -70,8 +70,9 @@ QFuture<Result<KeySample>> sampleKeys(const QList<Keyspace *> &stores, const QSt
         if (sample || stores.size() == 1)
             return ready(sample);
         return sampleKeys(stores.sliced(1), prefix, context)
-               | then(context,
-                      [sample](const Result<KeySample> &next) { return next ? next : sample; });
+               | then(context, [error = sample.error()](const Result<KeySample> &next) {
+                     return next ? next : Result<KeySample>(error);
+                 });
     };
     return pager->next() | then(context, read) | then(context, orNextStore);
 }

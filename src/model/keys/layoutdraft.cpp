@@ -65,7 +65,9 @@ public:
             all.append({u"fields"_s, Json::object(m_numbers)});
         if (!m_parts.isEmpty())
             all.append({u"parts"_s, Json::object(m_parts)});
-        if (m_roles.textOf(Role::Instance).toULongLong() > 0)
+        // The dashes of a UUID could be taken for the separator.
+        if (m_roles.textOf(Role::Instance).toULongLong() > 0
+            || pattern().contains("-{instance}"_L1))
             all.append({u"instance"_s, R"("number")"});
         if (const qsizetype scheme = m_sample.url.indexOf("://"_L1); scheme > 0)
             all.append({u"defaultProtocol"_s, Json::quoted(m_sample.url.first(scheme))});
@@ -200,15 +202,18 @@ LayoutDraft LayoutDraft::guess(const Entry &sample, Api api)
                       .sample = sample,
                       .roles =
                           KeyRoles::guess(key, sample.value, findAddress(key, sample.value).host)};
-    static const QRegularExpression punctuation(u"[^a-z0-9]+"_s);
-    draft.name =
-        draft.roles.root().toLower().split(punctuation, Qt::SkipEmptyParts).join(u'-').left(40);
+    draft.name = draft.suggestedName();
+    return draft;
+}
+
+QString LayoutDraft::suggestedName() const
+{
     if (const std::optional<Claim> claim = bestClaim(sample, api);
         claim && claim->about && !claim->about->isBuiltIn)
-        draft.name = claim->about->name;
-    else if (draft.name.isEmpty() || isReservedLayoutName(draft.name))
-        draft.name = u"custom"_s;
-    return draft;
+        return claim->about->name;
+    static const QRegularExpression punctuation(u"[^a-z0-9]+"_s);
+    const QString words = roles.root().toLower().split(punctuation, Qt::SkipEmptyParts).join(u'-');
+    return words.isEmpty() || isReservedLayoutName(words) ? u"custom"_s : words.left(40);
 }
 
 Result<QByteArray> LayoutDraft::file() const

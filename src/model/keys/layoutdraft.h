@@ -19,6 +19,7 @@ struct LayoutDraft
     bool isWritable = false;
 
     static LayoutDraft guess(const Entry &sample, Api api);
+    QString suggestedName() const; ///< that of the sample's custom layout, or else from the root
 
     /// Fails, with the next step, if the layout could not read the sample or write one like it.
     Result<QByteArray> file() const;
