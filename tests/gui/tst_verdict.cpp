@@ -371,6 +371,14 @@ private Q_SLOTS:
         QCOMPARE(session.counts().worst(), InstanceState::Unchecked);
         QVERIFY(session.update()->causes.isEmpty());
         photograph(window, u"developer"_s);
+        QList<HistorySummary> summaries;
+        QVERIFY(eventually([&] {
+            const auto span = session.history().span({});
+            if (eventually([&] { return span.isFinished(); }) && span.result())
+                summaries = span.result()->summaries;
+            return !summaries.isEmpty();
+        }));
+        QVERIFY(std::ranges::none_of(summaries, &HistorySummary::isTrouble));
     }
 
 private:

@@ -2,6 +2,7 @@
 // clazy:excludeall=lambda-in-connect
 #include "historyrecords.h"
 #include "model/history/report.h"
+#include "model/history/summaries.h"
 #include "model/history/timeline.h"
 #include "testmain.h"
 
@@ -118,9 +119,11 @@ private Q_SLOTS:
         for (const Layout::Record &each : std::as_const(lost))
             story.happen(expired, each, 1400ms);
         story.happen(expired, record(u"cart"_s, u"b"_s), 1min);
-        QCOMPARE(story.summaries(),
-                 (QStringList{u"All 3 instances on 10.4.2.7 expired within 3 s; pay went down"_s,
-                              u"1 instance of cart expired; cart went down"_s}));
+        QCOMPARE(
+            story.summaries(),
+            (QStringList{
+                u"All 3 instances on 10.4.2.7 expired within 3 s; pay went down; 2 services lost instances"_s,
+                u"1 instance of cart expired; cart went down"_s}));
         const Timeline timeline =
             story.store
                 .read([](Database &database) { return readTimeline(database, {source()}, {}, {}); })
@@ -191,12 +194,26 @@ private Q_SLOTS:
         Story story(lost + QList{survivor, record(u"mail"_s, u"b"_s, "v1")});
         for (const Layout::Record &each : std::as_const(lost))
             story.happen(expired, each, 1s);
-        const QString incident = u"All 2 instances on 10.4.2.7 expired within 1 s"_s;
+        const QString incident =
+            u"All 2 instances on 10.4.2.7 expired within 1 s; 2 services lost instances"_s;
         QCOMPARE(story.summaries(), QStringList{incident});
         story.happen(joined, record(u"cart"_s, u"c"_s, "v2"), 3min);
         story.happen(left, survivor, 5s);
         story.happen(joined, record(u"cart"_s, u"d"_s, "v2"), 1min);
         QCOMPARE(story.summaries(), (QStringList{incident, u"cart went from v1 to v2 in 5 s"_s}));
+
+        // While mail is still short, the current cause has the same counts.
+        const QList<HistoryEvent> events = spanOf(story.store).events;
+        Cause cause{.where = u"10.4.2.7"_s, .degraded = {ServiceId::of(*events[1].instance)}};
+        for (const HistoryEvent &each : {events[0], events[1]})
+            cause.members.append({.instance = each.instance,
+                                  .ended = Stamp::of(each.revision, each.when),
+                                  .exit = Exit::Expired});
+        const SummaryContext context{[](const HistoryEvent &) { return QList<Instance>(1); },
+                                     [] { return std::nullopt; },
+                                     {cause},
+                                     {}};
+        QCOMPARE(summarize(events, context).value(0).text, incident);
     }
 
     void tellsWhichServicesCameBack()

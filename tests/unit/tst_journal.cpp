@@ -277,12 +277,14 @@ void TestJournal::tellsOfFlappingOnce()
 {
     Fixture fixture;
     const PackedInstancePtr instance(*change(Change::Kind::Expired, Clock::now()).live.instance);
-    const Cause loop{.kind = Cause::Kind::Restarts, .members = {{instance}}, .count = 3};
+    Cause loop{.kind = Cause::Kind::Restarts, .members = {{instance}}, .count = 3};
     const auto textsAfter = [&](const QList<Cause> &causes) {
         fixture.journal.recordLoops(causes);
         return fixture.texts();
     };
     const QStringList flaps{u"flapping: a:80 rejoined 3 times within 10 minutes"_s};
+    QCOMPARE(textsAfter({loop}), QStringList()); // it was before this session
+    loop.members[0].ended.earliest = QDateTime::currentMSecsSinceEpoch();
     QCOMPARE(textsAfter({{.members = loop.members}}), QStringList());
     QCOMPARE(textsAfter({loop}), flaps);
     QCOMPARE(textsAfter({loop}), QStringList());

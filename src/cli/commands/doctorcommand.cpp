@@ -317,8 +317,11 @@ QByteArray DoctorCommand::lines(const Findings &findings) const
     QString result;
     for (const Finding &finding : findings) {
         const QString text = u"%1: %2 %3"_s.arg(finding.where, finding.what, finding.advice);
-        result += colored(finding.severity, m_options.color) + u": "_s + plainText(text.trimmed())
-                  + u'\n';
+        result +=
+            colored(finding.severity, m_options.color && finding.isConfirmed) + u": "_s
+            + plainText(text.trimmed())
+            + (finding.isConfirmed ? QString() : u' ' + tr("This is not confirmed as a failure."))
+            + u'\n';
     }
     return result.toUtf8();
 }

@@ -92,6 +92,8 @@ void EventsPanel::setSpan(const std::shared_ptr<const HistorySpan> &span)
 {
     QList<HistoryLine> lines = m_content == Content::Summaries ? HistoryLine::summariesOf(*span)
                                                                : HistoryLine::eventsOf(*span);
+    if (m_content == Content::Summaries) // they would push the outages out of view
+        lines.removeIf(std::mem_fn(&HistoryLine::isAnswer));
     std::reverse(std::ranges::find_if_not(lines, &HistoryLine::isCause), lines.end());
     m_model.setRows(lines);
     m_span = span;

@@ -617,6 +617,7 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
     update.dismissed = dismissed;
     update.unlisted = unlisted;
     update.ambiguities = expected.ambiguities;
+    update.isDevelopment = isDevelopment;
     update.causes = causesOf(services, isDevelopment);
     update.services = std::move(services);
     m_nextUpdate = clock.nextChange;

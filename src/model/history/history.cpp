@@ -362,8 +362,9 @@ QFuture<Result<RecentPast>> History::recentPast()
     });
 }
 
-void History::setCauses(const QList<Cause> &causes)
+void History::setVerdict(const QList<Cause> &causes, bool isDevelopment)
 {
+    m_isDevelopment = isDevelopment;
     if (!std::ranges::equal(std::exchange(m_causes, causes), causes, {}, &Cause::text,
                             &Cause::text))
         Q_EMIT eventsWritten();
@@ -373,15 +374,25 @@ QFuture<Result<HistorySpan>> History::span(HistoryQuery query)
 {
     query.causes = m_causes;
     query.editLog = m_editLog;
-    return read([query](Database &database, const QList<HistorySource> &sources) {
-        return HistoryReader(database, sources).span(query);
+    return read([query, isDevelopment = m_isDevelopment](Database &database,
+                                                         const QList<HistorySource> &sources) {
+        HistorySpan span = HistoryReader(database, sources).span(query);
+        for (HistorySummary &each : span.summaries) {
+            each.isTrouble &= !isDevelopment;
+            each.isOutage &= !isDevelopment;
+        }
+        return span;
     });
 }
 
 QFuture<Result<Timeline>> History::timeline(const QDateTime &since, const ServiceTest &isWanted)
 {
-    return read([=](Database &database, const QList<HistorySource> &sources) {
-        return readTimeline(database, sources, since, isWanted);
+    return read([=, isDevelopment = m_isDevelopment](Database &database,
+                                                     const QList<HistorySource> &sources) {
+        Timeline timeline = readTimeline(database, sources, since, isWanted);
+        for (Timeline::Series &each : timeline.series)
+            each.isConfirmed &= !isDevelopment;
+        return timeline;
     });
 }
 

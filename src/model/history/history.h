@@ -48,7 +48,8 @@ public:
     QFuture<Result<PastState>> stateAt(const Moment &moment);
     QFuture<Result<HistorySpan>> span(HistoryQuery query);
     QFuture<Result<RecentPast>> recentPast();
-    void setCauses(const QList<Cause> &causes); ///< the current ones, which head the summaries
+    /// The current causes head the summaries. A development cluster has no outages to mark.
+    void setVerdict(const QList<Cause> &causes, bool isDevelopment);
     QFuture<Result<Timeline>> timeline(const QDateTime &since, const ServiceTest &isWanted = {});
     QFuture<std::optional<Instance>> lastVersion(const InstanceId &id);
 
@@ -77,6 +78,7 @@ private:
     QMap<RegistryId, bool> m_isPartial;
     QMap<RegistryId, RecorderStatus> m_statuses;
     QList<Cause> m_causes;
+    bool m_isDevelopment = false;
     std::shared_ptr<EditLog> m_editLog;
     bool m_isOpen = false;
     bool m_isOnDisk = false;

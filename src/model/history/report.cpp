@@ -98,6 +98,11 @@ QList<HistoryLine> HistoryLine::summariesOf(const HistorySpan &span)
     return inPlaceOrder(std::move(lines));
 }
 
+bool HistoryLine::isAnswer() const
+{
+    return m_kind == Kind::Note && m_span->notes[m_index].what >= JournalEntry::What::Dismissed;
+}
+
 const HistoryEvent *HistoryLine::event() const
 {
     if (m_kind == Kind::Summary)

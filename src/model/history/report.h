@@ -22,6 +22,7 @@ public:
     static QList<HistoryLine> eventsOf(const HistorySpan &span);
     /// The same with the summaries in place of the events.
     static QList<HistoryLine> summariesOf(const HistorySpan &span);
+    bool isAnswer() const; ///< the user's, such as a dismissal
 
     Kind kind() const { return m_kind; }
     const HistoryEvent *event() const; ///< of a summary, its first one; null: none

@@ -126,24 +126,29 @@ private:
             QSet<std::pair<qint64, QString>> departures;
             for (const Lifetime &each : cause.members)
                 departures.insert({each.ended.revision, each.instance->key()});
-            qsizetype first = -1;
-            EventIndexes recovered;
-            for (qsizetype i = m_events.size() - 1; i >= 0; --i) {
+            EventIndexes group;
+            QSet<ServiceId> affected;
+            bool hasComeBack = false;
+            for (qsizetype i = 0; i < m_events.size(); ++i) {
                 if (!isGone(m_events[i].kind)
                     || !departures.contains({m_events[i].revision, m_events[i].instance->key}))
                     continue;
-                first = *m_explained.insert(i);
-                if (cause.kind != Cause::Kind::Restarts && m_nextJoins.contains(i)
-                    && wasLastInstance(i))
-                    recovered.prepend(i);
+                group += *m_explained.insert(i);
+                affected += ServiceId::of(*m_events[i].instance);
+                hasComeBack |= cause.kind != Cause::Kind::Restarts && m_nextJoins.contains(i)
+                               && wasLastInstance(i);
             }
-            const bool isOutage = !cause.down.isEmpty() || !recovered.isEmpty();
-            if (first >= 0)
-                summaries.append({HistorySummary::Kind::Cause, cause.isConfirmed,
-                                  recovered.isEmpty() ? cause.text()
-                                                      : SummariesText::tr("%1 %2.").arg(
-                                                          cause.text(), recoveryText(recovered)),
-                                  cause.when(), first, cause.isConfirmed && isOutage});
+            if (group.isEmpty())
+                continue;
+            // The cause's own text omits the services that have recovered.
+            if (!hasComeBack && affected.size() <= cause.down.size() + cause.degraded.size()) {
+                summaries.append({HistorySummary::Kind::Cause, cause.isConfirmed, cause.text(),
+                                  cause.when(), group.first(),
+                                  cause.isConfirmed && !cause.down.isEmpty()});
+            } else {
+                addLoss(group, cause.evidence());
+                summaries.emplaceBack(m_summaries.takeLast()).kind = HistorySummary::Kind::Cause;
+            }
         }
         return summaries;
     }
@@ -457,7 +462,7 @@ private:
                 (m_nextJoins.contains(i) ? recovered : down).append(i);
         }
         const bool isOutage = !down.isEmpty() || !recovered.isEmpty();
-        if (group.size() < 2 && !isOutage)
+        if (group.size() < 2 && !isOutage && cause.isEmpty())
             return;
         const QString subject = subjectOf(group);
         const Change::Kind kind = kinds.size() == 1 ? *kinds.cbegin() : Change::Kind::Gone;
@@ -473,6 +478,11 @@ private:
             text = SummariesText::tr("%1; %2 went down").arg(text, servicesText(down));
         if (!recovered.isEmpty())
             text = SummariesText::tr("%1; %2").arg(text, recoveryText(recovered));
+        if (const qsizetype rest = std::ssize(lastOfService) - down.size() - recovered.size();
+            rest > 0 && !cause.isEmpty())
+            text = rest == 1 ? SummariesText::tr("%1; 1 service lost instances").arg(text)
+                             : SummariesText::tr("%1; %2 services lost instances")
+                                   .arg(text, QString::number(rest));
         const bool hasEvidence =
             kinds.contains(Change::Kind::Expired) || m_events[group.last()].when.isExact();
         add(HistorySummary::Kind::Loss, hasEvidence && (kind != Change::Kind::Left || isOutage),

@@ -200,8 +200,11 @@ void Journal::recordOverwritten(const Instance &instance, bool wasDrain)
 void Journal::recordLoops(const QList<Cause> &causes)
 {
     const QSet<ServiceId> known = std::exchange(m_looping, {});
+    const auto isNew = [this](const Lifetime &each) {
+        return std::max(each.began.earliest, each.ended.earliest) >= m_started;
+    };
     for (const Cause &cause : causes) {
-        if (cause.kind != Cause::Kind::Restarts)
+        if (cause.kind != Cause::Kind::Restarts || std::ranges::none_of(cause.members, isNew))
             continue;
         const Instance instance = *cause.members.constFirst().instance;
         m_looping.insert(ServiceId::of(instance));

@@ -64,6 +64,7 @@ private:
     QHash<qint64, Registration> m_registrations;    ///< those that this client holds, by id
     QHash<InstanceId, Clock::time_point> m_removed; ///< when this window deleted keys of others
     QSet<ServiceId> m_looping;
+    const EpochMs m_started = QDateTime::currentMSecsSinceEpoch();
     QHash<QUrl, Node> m_nodes;
     QUrl m_leader;
     QHash<LiveEvent::Kind, std::pair<RegistryId, Clock::time_point>> m_lastEvents;

@@ -107,6 +107,7 @@ struct RowsUpdate
     QList<ServiceCounts> services; ///< in the order of the rows
     StateCounts counts;
     QList<Cause> causes;                 ///< the worst first
+    bool isDevelopment = false;          ///< see HealthMonitor::setDevelopment()
     QList<ServiceId> dormant;            ///< optional services that are absent, and no longer shown
     QHash<ServiceId, ServicePast> pasts; ///< the record of lifetimes
     QList<TimeSpan> observed;            ///< when this program heard etcd
