@@ -710,6 +710,10 @@ If fewer instances receive traffic, the service is degraded.</source>
         <source>Save its layout with detect --save NAME.</source>
         <translation>请用 detect --save NAME 保存其布局。</translation>
     </message>
+    <message>
+        <source>This is not confirmed as a failure.</source>
+        <translation>尚未确认这是故障。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::EditCommand</name>
@@ -6098,16 +6102,16 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>显示为服务(&amp;W)...</translation>
     </message>
     <message>
-        <source>Show as services...</source>
-        <translation>显示为服务...</translation>
-    </message>
-    <message>
         <source>These services are inferred from their keys, and read-only. You can correct and save the layout.</source>
         <translation>这些服务是根据键推断的，且为只读。你可以更正并保存布局。</translation>
     </message>
     <message>
         <source>No services were found</source>
         <translation>未找到服务</translation>
+    </message>
+    <message>
+        <source>Review the layout...</source>
+        <translation>检查布局...</translation>
     </message>
 </context>
 <context>
@@ -8121,12 +8125,12 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>请将其中一段的角色设为“服务”。</translation>
     </message>
     <message>
-        <source>No instance with an address was found in the sample key. Choose its address field in Show as services, or choose other keys.</source>
-        <translation>在示例键中未找到带地址的实例。请在“显示为服务”中选择地址字段，或选择其他键。</translation>
-    </message>
-    <message>
         <source>The form of new instances cannot be derived from the sample key. Save the layout without writes, and add &quot;write&quot; to its file.</source>
         <translation>无法从示例键推导出新实例的格式。请先保存只读布局，再在其文件中添加 &quot;write&quot;。</translation>
+    </message>
+    <message>
+        <source>No instance with an address was found in the sample key. Choose another key or address field, or write the layout file by hand.</source>
+        <translation>在示例键中未找到带地址的实例。请选择其他键或地址字段，或手动编写布局文件。</translation>
     </message>
 </context>
 <context>
@@ -13116,8 +13120,12 @@ Production clusters always require confirmation.</source>
         <translation>%1 重启了 %2</translation>
     </message>
     <message>
-        <source>%1 %2.</source>
-        <translation>%1%2。</translation>
+        <source>%1; 1 service lost instances</source>
+        <translation>%1；1 个服务丢失了实例</translation>
+    </message>
+    <message>
+        <source>%1; %2 services lost instances</source>
+        <translation>%1；%2 个服务丢失了实例</translation>
     </message>
 </context>
 <context>

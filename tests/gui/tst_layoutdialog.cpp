@@ -65,6 +65,10 @@ private Q_SLOTS:
         QVERIFY(window.open(etcd.connectionString()));
         QTRY_VERIFY(window->session()->knowsPast());
         QTRY_COMPARE(servicesIn(window), u"myco web"_s);
+        window.trigger("showAsServices");
+        dialog = window->findChild<LayoutDialog *>();
+        QTRY_COMPARE(dialog->findChild<TableView *>()->model()->index(0, 1).data(), u"web"_s);
+        QVERIFY(dialog->findChild<QCheckBox *>()->isChecked());
     }
 
     void reportsUnknownKeysAndFaultyFiles()

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "apitest.h"
+#include "files.h"
 #include "gui/window/mainwindow.h"
 
 #include "await.h"
@@ -1194,5 +1195,4 @@ QTEST_MAIN(TestMainWindow)
 
 } // namespace MainWindowTests
 
-#include "files.h"
 #include "tst_mainwindow.moc"

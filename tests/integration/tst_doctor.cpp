@@ -392,7 +392,8 @@ void TestDoctor::leadingSlash()
     const Visit visit(m_cluster.connectionString(u"/slash"_s + option(api)));
     QVERIFY(m_cluster.remove(Api::V3, key));
     // The other one is that there are other namespaces.
-    QCOMPARE(visit.outcome, u"1 namespace namespace"_s);
+    QCOMPARE(visit.outcome.section(u"Keys under /services/ were not"_s, 0, 0),
+             u"1 namespace namespace"_s);
     QVERIFY2(visit.cli.output.contains("v3 has 1 key under "), visit.cli.output);
 }
 

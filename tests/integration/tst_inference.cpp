@@ -29,7 +29,9 @@ class TestInference : public IsolatedTest
     }
     const Cli &run(const QString &words)
     {
-        return m_cli.emplace(QStringList{u"-e"_s, m_etcd->connectionString()} + words.split(u' '))
+        return m_cli
+            .emplace(QStringList{u"-e"_s, m_etcd->connectionString(u"?ttl=600"_s)}
+                     + words.split(u' '))
             .run();
     }
     QByteArray text(const QString &words)
@@ -94,10 +96,8 @@ private Q_SLOTS:
             return;
 
         QVERIFY2(run(u"detect --save ours --writable"_s).status() == 0, m_cli->error);
-        QVERIFY2(
-            run(u"join added -h 127.7.9.9 -p 81 --layout ours --write-only --ttl 600"_s).status()
-                == 0,
-            m_cli->error);
+        QVERIFY2(run(u"join added -h 127.7.9.9 -p 81 --layout ours --write-only"_s).status() == 0,
+                 m_cli->error);
         expected.prepend(expected.constFirst().contains(u':') ? u"added 127.7.9.9:81"_s
                                                               : u"added 127.7.9.9"_s);
         expected.sort();
@@ -118,7 +118,7 @@ private Q_SLOTS:
         QVERIFY(text(u"leave web --yes --layout myco"_s).contains("read-only"));
         QCOMPARE(run(u"detect /myco/ --save myco --writable"_s).status(), 2);
         QCOMPARE(run(u"detect /myco/ --save myco --writable --yes"_s).status(), 0);
-        run(u"join api -h 127.7.0.2 -p 81 --layout myco --write-only --ttl 600"_s);
+        run(u"join api -h 127.7.0.2 -p 81 --layout myco --write-only"_s);
         QCOMPARE(RawKeys::get(*m_etcd, "/myco/svc/api/127.7.0.2:81").value_or(m_cli->error),
                  R"({"name":"api","ip":"127.7.0.2","port":81,"token":"","zone":"a"})");
         QCOMPARE(run(u"leave api --yes --layout myco"_s).status(), 0);
@@ -189,12 +189,25 @@ private Q_SLOTS:
         live.start();
         QTRY_VERIFY(live.isComplete());
         QVERIFY(put(root + "kit/2"_L1, hostAndPort, api));
-        QTRY_COMPARE(rowsOf(live), u"go-kit kit,go-kit kit!"_s);
-        QVERIFY(put(root + "user/1"_L1, hostAndPort, api));
         Session later(live.connection());
         later.start();
         for (const Session *each : {&live, &later})
-            QTRY_COMPARE(rowsOf(*each), u"go-kit kit,go-kit kit!,inferred user"_s);
+            QTRY_COMPARE(rowsOf(*each), u"go-kit kit,go-kit kit!"_s);
+        QVERIFY(m_etcd->remove(api, root + "kit/2"_L1));
+        QVERIFY(put(root + "user/1"_L1, hostAndPort, api)
+                && put(root + "user/2"_L1, hostAndPort, api));
+        QTRY_COMPARE(rowsOf(live), u"go-kit kit,inferred user,inferred user"_s);
+    }
+
+    void restoresKeysBelowTheNativeRoot()
+    {
+        const QString key = u"services/web/1"_s;
+        QVERIFY(put(key, hostAndPort, m_etcd->api()));
+        const QByteArray backup = run(u"export --layout all"_s).output;
+        QVERIFY(m_etcd->remove(m_etcd->api(), key));
+        Cli import({u"-e"_s, m_etcd->connectionString(), u"import"_s, u"-"_s, u"--write-only"_s});
+        QVERIFY2(import.run(backup).status() == 0, import.error);
+        QCOMPARE(m_etcd->get(m_etcd->api(), key), hostAndPort);
     }
 
     void diagnosesAnOnlyKey_data()

@@ -110,6 +110,10 @@ private:
 
     Result<void> add(ImportRecord record)
     {
+        // The native layout restores any document below its root, as it did before inference.
+        if (isInferred({Api::V3, record.layout}) && m_preset.layout.isEmpty()
+            && record.key.startsWith(nativeLayout().prefix({})) && record.document.startsWith('{'))
+            record.layout = record.root = QString();
         if (record.form == Form::Document) {
             if (const Result<void> located = locateDocument(record, m_connection); !located)
                 return located;

@@ -368,7 +368,8 @@ private:
         m_result.mayUseV2 = description && !description->api && !connection.api
                             && (readers.contains(m_result.command) || m_result.detectsRegistries());
         connection = withLayout(connection);
-        if (description || m_result.command == "detect"_L1 || m_result.detectsRegistries())
+        if (description || m_result.command == "detect"_L1 || m_result.command == "doctor"_L1
+            || m_result.detectsRegistries())
             m_result.warnings += layoutFileErrors();
         return true;
     }

@@ -19,18 +19,28 @@ void Detection::Found::add(const QList<FoundRegistry> &more)
 void Detection::Found::addUnrecognised(const QList<Entry> &entries, Api api)
 {
     constexpr qsizetype maxPrefixes = 100;
-    QStringList frameworkRoots; // which also hold their leader keys, heartbeats and settings
+    // These also hold leader keys and heartbeats. The native registry lists any key as broken.
+    QStringList frameworkRoots{rootedKey(QStringLiteral("services/"), api)};
+    QStringList guessedRoots;
     for (const FoundRegistry &each : std::as_const(registries)) {
         const LayoutDescription *about = descriptionOf(each.id());
-        if (each.api == api && each.root.size() > 1
-            && (!about || each.instances == 0 || (about->isBuiltIn && about->written.isEmpty())))
+        if (each.api == api && each.root.size() > 1 && about && about->searchesAddress())
+            guessedRoots += each.root + u'/';
+        else if (each.api == api && each.root.size() > 1
+                 && (!about || each.instances == 0
+                     || (about->isBuiltIn && about->written.isEmpty())))
             frameworkRoots += rootedKey(each.root, api) + u'/';
     }
     for (const Entry &entry : entries) {
         const QString key = rootedKey(entry.key, api);
-        const QString prefix = subtreeOf(key).isEmpty() ? key : subtreeOf(key);
+        const bool isAmongGuesses = std::ranges::any_of(
+            guessedRoots, [&](const QString &root) { return key.startsWith(root); });
+        const QString prefix = isAmongGuesses             ? directoryOf(key)
+                               : subtreeOf(key).isEmpty() ? key
+                                                          : subtreeOf(key);
+        // Among services, a directory named "lock" may be one too.
         const bool mayBeInstance = hasExpiry(entry) && !unrecognised.value(prefix)
-                                   && !hasLockWord(key)
+                                   && !hasLockWord(isAmongGuesses ? key.sliced(prefix.size()) : key)
                                    && !(isSessionKey(entry) && entry.value.isEmpty());
         if (unrecognised.size() < (mayBeInstance ? 2 : 1) * maxPrefixes
             && std::ranges::none_of(frameworkRoots,

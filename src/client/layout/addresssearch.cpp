@@ -34,10 +34,11 @@ bool hasIpHost(const FoundAddress &address)
 
 FoundAddress withFoundPort(const FoundAddress &address, const QString &port)
 {
-    return address.text.isEmpty() || !address.port.isEmpty() || port.toUShort() == 0
-                   || address.text.contains(u'/')
-               ? address
-               : FoundAddress{Layout::addressOf(address.host, port), address.host, port};
+    const bool lacksPort = address.port.isEmpty() && !address.host.isEmpty()
+                           && (address.text.endsWith(address.host) || address.text.endsWith(u']'));
+    return lacksPort && port.toUShort() > 0
+               ? FoundAddress{address.text + u':' + port, address.host, port}
+               : address;
 }
 
 FoundAddress addressInKey(const QString &key)
@@ -124,6 +125,11 @@ FoundAddress findAddress(QStringView key, const QByteArray &value)
     };
     Json::Fields fields = leafFields(value);
     if (fields.isEmpty() && value.size() <= maxTextSize) {
+        static const QRegularExpression pair(uR"((?:^|[\s,;&])(\w+)=([^\s,;&]+))"_s);
+        for (const QRegularExpressionMatch &match : pair.globalMatch(QString::fromUtf8(value)))
+            fields.append({u'/' + match.captured(1), Json::quoted(match.captured(2))});
+        if (const int number = value.toUShort(); number > 1024 || number == 80 || number == 443)
+            fields.append({u"/port"_s, value.trimmed()});
         const QStringList words = QString::fromUtf8(value).split(delimiter, Qt::SkipEmptyParts);
         for (const QString &word : words) {
             if (const FoundAddress each = parsedAddress(word);

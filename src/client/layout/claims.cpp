@@ -291,9 +291,7 @@ bool ExclusiveLayout::isClaimed(const Claim &claim) const
 /// Whether an entry is a home-made registration rather than a broken one of this layout.
 bool ExclusiveLayout::isOtherFormat(const Entry &entry) const
 {
-    const bool resembles =
-        m_about ? resemblesFormat(*m_about, entry.value)
-                : entry.value.contains(R"("hostname")") && entry.value.contains(R"("url")");
+    const bool resembles = m_about && resemblesFormat(*m_about, entry.value);
     const std::optional<Claim> claim = resembles ? std::nullopt : detectedClaim(entry, m_api);
     return claim && claim->about && claim->about->isInferred;
 }

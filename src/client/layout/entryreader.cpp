@@ -251,6 +251,11 @@ bool EntryReader::isRegistration(const Entry &entry) const
     if (m_about.markerField >= 0 && !hasField(m_about.markerField)
         && (m_hasForeignFields || looksLikeLock(entry)))
         return false;
+    // Anybody may write {"addr": ...}, but frameworks keep to their own spelling.
+    if (m_about.isBuiltIn && m_about.markerField >= 0 && !hasField(m_about.markerField)
+        && !m_value.contains(m_about.fields.value(m_about.address.field).path.value(0))
+        && (isCoordinationKey(entry.key) || namesOtherData(nameSpace().toString())))
+        return false;
     return m_about.servicesField < 0 || !m_services.isEmpty();
 }
 

@@ -42,16 +42,6 @@ QString inferredNameOf(const QString &pattern, const QString &nameField)
     return inferredName + u'-' + QString::fromLatin1(code.replace(':', "~3A"));
 }
 
-/// Whether a word of the text is typical of short-lived data that is not a registration.
-bool namesOtherData(const QString &text)
-{
-    static const QRegularExpression word(
-        uR"((?<![a-z])(?i:session|sess|config|configuration|conf|cfg|setting|cache|token|login|)"
-        uR"(rate_?limit|limit|ban|banned|(?:black|block|white|allow)list|job|task|shard|partition|)"
-        uR"(event|masterlease|connection|conn|presence|master|primary|owner|holder)s?(?![a-z]))"_s);
-    return text.contains(word) || hasLockWord(text);
-}
-
 /// Whether the entry alone is enough to report a registry.
 bool isConvincing(const Entry &entry, const KeyRoles &roles, const FoundAddress &address)
 {
@@ -63,7 +53,8 @@ bool isConvincing(const Entry &entry, const KeyRoles &roles, const FoundAddress 
         return true;
     const Json::Fields fields = leafFields(entry.value);
     const bool isSentence = fields.isEmpty() && entry.value.count(' ') > 2;
-    if (address.port.isEmpty() || isSentence
+    const bool mayBeCounter = entry.value == address.port.toLatin1();
+    if (address.port.isEmpty() || isSentence || mayBeCounter
         || (namesOtherData(service) && !hasRegistryWord(service))
         || (isSessionKey(entry) && roles.nameField.isEmpty())
         || std::ranges::any_of(fields, [](auto &each) { return each.name.contains(holderField); }))
@@ -88,8 +79,11 @@ std::optional<Claim> inferredClaim(const Entry &entry, Api api)
                                         : isSessionKey(entry)))
         return {};
     const FoundAddress address = findAddress(key, entry.value);
-    const bool isMisplacedNative = NativeLayout::isInstanceKey(key.mid(1));
-    if (address.text.isEmpty() || isMisplacedNative || isBelowFrameworkRoot(key))
+    const bool isMeantAsNative =
+        NativeLayout::isInstanceKey(key.mid(1))
+        || (entry.key.startsWith("services/"_L1) && entry.value.contains(R"("name")")
+            && entry.value.contains(R"("url")"));
+    if (address.text.isEmpty() || isMeantAsNative || isBelowFrameworkRoot(key))
         return {};
     const KeyRoles roles = KeyRoles::guess(key, entry.value, address.host);
     for (const KeyRoles::Segment &each : roles.segments) {
@@ -129,7 +123,7 @@ const LayoutDescription *inferredLayout(const QString &name)
     if (!parsed)
         return nullptr;
     LayoutDescription &added = (*made)[name] = *parsed;
-    added.isInferred = added.isMinimal = true;
+    added.isInferred = added.isMinimal = added.mayLackValue = true;
     return &added;
 }
 

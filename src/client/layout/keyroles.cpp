@@ -17,12 +17,12 @@ using KeyRole = KeyRoles::Role;
 using KeySegments = QList<KeyRoles::Segment>;
 
 constexpr auto registryWords =
-    "(?:micro)?services?|svcs?|srv|registry|register|registrations?|discovery|naming"_L1;
+    "(?:micro)?services?|svcs?|srv|reg|registry|register|registrations?|discovery|naming"_L1;
 constexpr auto idForms =
     R"(\d+|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|(?=.*\d)[\da-f]{8,}|)"
     R"((?=(?:[a-z]*\d){3})[a-z\d]{16,}|(?:\d+\.){3}\d+(?::\d+)?|localhost:\d+)"_L1;
 constexpr auto versionForms =
-    R"(v\d+(?:\.\d+)*(?:-\w+)?|\d+(?:\.\d+){1,2}(?:-[a-z]\w*)?|latest)"_L1;
+    R"(v\d+(?:\.\d+)*(?:-\w+)?|\d+(?:\.\d+){1,2}(?:-[a-z]\w*)?|latest|stable|canary)"_L1;
 
 QRegularExpression fullMatch(const QString &pattern)
 {
@@ -37,7 +37,7 @@ SegmentKind segmentKind(const QString &text)
     // One group for each kind, in their order
     static const QRegularExpression kinds = fullMatch(
         uR"((%1)|((?:node|instance|endpoint|provider|member|server|host|peer|replica|upstream)s?|)"
-        uR"(backends|workers|apps|online|alive|list|g?rpc|https?|tcp|)|(addr|address|url|info|meta|data)|)"
+        uR"(backends|workers|apps|online|alive|list|g?rpc|https?|tcp|)|(addr|address|url|ip|info|meta|data)|)"
         uR"((prod|production|dev|development|test|testing|stage|staging|qa|uat|local|default)|)"
         uR"((%2)|(%3|.*:\d+|.*://.*))"_s.arg(registryWords, versionForms, idForms));
     const QRegularExpressionMatch match = kinds.match(text);
@@ -69,6 +69,19 @@ QRegularExpressionMatch nameAndSuffix(const QString &text, bool isLast)
     return text.contains(bare) ? QRegularExpressionMatch() : (isLast ? id : version).match(text);
 }
 
+/// Whether the key ends like n1/orders or 10.0.0.1/orders, directly below its root.
+bool hasInstanceFirst(const KeySegments &segments, qsizetype last)
+{
+    static const QRegularExpression node =
+        fullMatch(uR"((?:n|i|id|node|host|instance|server|pod)[-_]?\d+)"_s);
+    static const QRegularExpression word = fullMatch(u"[a-z][a-z_.-]{2,}"_s);
+    const QString before = segments.value(last - 1).text;
+    return (before.contains(node) || isGeneratedId(before)) && segments[last].text.contains(word)
+           && segmentKind(segments[last].text) == SegmentKind::Name
+           && hasRegistryWord(segments.value(last - 2).text)
+           && !hasRegistryWord(segments.value(last - 3).text);
+}
+
 /// The segment with the service's name, up to `last`; -1: only the value has it.
 qsizetype serviceSegment(const KeySegments &segments, qsizetype last, const QString &declared,
                          const QString &host)
@@ -96,8 +109,9 @@ qsizetype serviceSegment(const KeySegments &segments, qsizetype last, const QStr
     const SegmentKind before = last > first ? segmentKind(nameAt(last - 1)) : Registry;
     const QString name = nameAt(last);
     constexpr qsizetype minIdLength = 8; // "web-1" may be a host, but "web-10.0.0.1:80" is not
-    const bool isLikeService =
-        !hasDigit(segments[last].text) || segments[last].text.size() > name.size() + minIdLength;
+    const bool isLikeService = !hasDigit(segments[last].text)
+                               || (parent < 0 && segments[last].text.contains(u'@'))
+                               || segments[last].text.size() > name.size() + minIdLength;
     const bool parentMayBeRoot = parent < 0 || (parent == first && before != Group);
     if (segmentKind(name) == Name && (parent < 0 || name != nameAt(parent))
         && (before == Registry || (isLikeService && (parentMayBeRoot || name == declared))))
@@ -154,8 +168,13 @@ KeyRoles KeyRoles::guess(const QString &key, const QByteArray &value, const QStr
     const auto kindAt = [&](qsizetype i) { return segmentKind(segments.value(i).text); };
     qsizetype last = segments.size() - 1;
     if (last > 1 && kindAt(last - 1) != Registry
-        && (kindAt(last) == Attribute || key.endsWith(u'/')))
+        && (kindAt(last) == Attribute || key.endsWith("/host"_L1) || key.endsWith(u'/')))
         --last;
+    if (hasInstanceFirst(segments, last)) {
+        segments[last - 1].role = Role::Instance;
+        segments[last].role = Role::Service;
+        return roles;
+    }
     const qsizetype service = serviceSegment(segments, last, declared, host);
     segments[last].role = Role::Instance;
     if (service < 0)

@@ -40,6 +40,15 @@ bool hasLockWord(const QString &text)
     return text.contains(word);
 }
 
+bool namesOtherData(const QString &text)
+{
+    static const QRegularExpression word(
+        uR"((?<![a-z])(?i:session|sess|config|configuration|conf|cfg|setting|cache|token|login|)"
+        uR"(rate_?limit|limit|ban|banned|(?:black|block|white|allow)list|job|task|shard|partition|)"
+        uR"(event|masterlease|connection|conn|presence|master|primary|owner|holder)s?(?![a-z]))"_s);
+    return text.contains(word) || hasLockWord(text);
+}
+
 bool isCoordinationKey(const QString &key)
 {
     static const QRegularExpression segment(

@@ -20,7 +20,8 @@ bool isElectionKey(QStringView key);
 /// of etcd3 and of etcd's recipes.
 bool looksLikeLock(const Entry &entry);
 
-bool hasLockWord(const QString &text); ///< such as "lock", "election" or "leader"
+bool hasLockWord(const QString &text);    ///< such as "lock", "election" or "leader"
+bool namesOtherData(const QString &text); ///< the same, or such as "sessions" or "config"
 
 /// Whether a whole segment of the key names a lock or an election, or the last one its holder.
 bool isCoordinationKey(const QString &key);

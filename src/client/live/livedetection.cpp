@@ -113,7 +113,7 @@ void LiveDetection::searchedV3(const Result<Detection::Found> &result)
                        if (overview.isPartial || m_scope.isPartial())
                            m_scope.resolve();
                    });
-        if (!hasNews && (*before)->unrecognised == result->unrecognised)
+        if (!hasNews && (*before)->unrecognisedPrefixes() == result->unrecognisedPrefixes())
             return;
     } else {
         const bool mayPass = result.error().retryable();

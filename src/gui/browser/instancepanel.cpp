@@ -89,7 +89,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     auto *describe = m_nothingJoined->addButton(tr("Sho&w as services..."));
     connect(describe, &QPushButton::clicked, this, &InstancePanel::layoutRequested);
     auto *inferred = new NoticeBar(nullptr, InstanceState::Unchecked);
-    inferred->setNextStep(tr("Show as services..."), [this] { Q_EMIT layoutRequested(); });
+    inferred->setNextStep(tr("Review the layout..."), [this] { Q_EMIT layoutRequested(); });
     const auto offerLayout = [=, this] {
         const RegistryList &registries = m_session.registries();
         describe->setVisible(!registries.found().unrecognised.isEmpty());

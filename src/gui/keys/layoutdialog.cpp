@@ -140,6 +140,9 @@ void LayoutDialog::guess()
                 plainLine(u"%1 = %2"_s.arg(field.name.sliced(1), Json::text(field.value).left(60))),
                 field.name);
     }
+    m_address->setCurrentIndex(std::max(m_address->findData(m_draft.addressField), 0));
+    m_port->setCurrentIndex(std::max(m_port->findData(m_draft.portField), 0));
+    m_writes->setChecked(m_draft.isWritable || m_writes->isChecked());
     samplePreview();
 }
 
@@ -149,7 +152,8 @@ void LayoutDialog::setRole(int segment, KeyRoles::Role role)
     for (auto each = m_roles.cbegin(); each != m_roles.cend(); ++each) {
         if (role == KeyRoles::Role::Service && each.key() != segment
             && (*each)->currentIndex() == int(role))
-            (*each)->setCurrentIndex(int(KeyRoles::Role::Other));
+            (*each)->setCurrentIndex(
+                int(each.key() < segment ? KeyRoles::Role::Namespace : KeyRoles::Role::Version));
     }
     samplePreview();
 }
@@ -191,16 +195,16 @@ void LayoutDialog::showPreview()
     const bool replaces = file && QFile::exists(m_draft.path());
     m_save->setEnabled(bool(file));
     m_save->setText(replaces ? tr("&Replace layout") : tr("&Save layout"));
+    const QString count = tr("Matching keys: %1 of %2 sampled. Saving changes nothing in etcd.")
+                              .arg(m_rows.items().size())
+                              .arg(m_previewed.size());
     if (!file)
         m_message->say(FieldMessage::Kind::Error, file.error().detail);
     else if (replaces)
         m_message->say(FieldMessage::Kind::Warning,
-                       tr("This replaces your layout %1.").arg(m_draft.name));
+                       count + u'\n' + tr("This replaces your layout %1.").arg(m_draft.name));
     else
-        m_message->say(FieldMessage::Kind::Help,
-                       tr("Matching keys: %1 of %2 sampled. Saving changes nothing in etcd.")
-                           .arg(m_rows.items().size())
-                           .arg(m_previewed.size()));
+        m_message->say(FieldMessage::Kind::Help, count);
 }
 
 void LayoutDialog::save()

@@ -41,6 +41,7 @@ public:
         : m_roles(draft.roles)
         , m_sample(sample)
         , m_portField(draft.portField)
+        , m_usualHost(findAddress(sample.key, sample.document).host)
     {
         for (KeyRoles::Segment &segment : m_roles.segments) {
             if (segment.role == Role::Instance || segment.role == Role::Other)
@@ -98,7 +99,7 @@ private:
         }
         const QString label = match.captured(1), separator = match.captured(3);
         const QString address = separator.isEmpty() ? u"{host}"_s
-                                : separator == u':' ? u"{address}"_s
+                                : separator == u':' ? u"{address:address}"_s
                                                     : u"{host}%1{port}"_s.arg(separator);
         return label.isEmpty() ? address
                                : u"{%1*}%2%3"_s.arg(label == m_sample.service ? u"service"_s
@@ -118,9 +119,12 @@ private:
             return u"{port}"_s;
         if (text.contains(m_sample.hostname) && !m_sample.hostname.isEmpty()) {
             if (!m_sample.port.isEmpty())
-                text.replace(m_sample.host, u"{address}"_s);
+                text.replace(m_sample.host, u"{address}"_s)
+                    .replace("port="_L1 + m_sample.port, u"port={port}"_s);
             return text.replace(m_sample.hostname, u"{host}"_s);
         }
+        if (!m_usualHost.isEmpty() && text.contains(m_usualHost))
+            return text.replace(m_usualHost, u"{host}"_s);
         // A short ID, such as 1, may equal a weight by chance.
         if (text == m_roles.textOf(Role::Instance)
             && (text.size() > 3 || path.endsWith("id"_L1, Qt::CaseInsensitive)))
@@ -155,6 +159,7 @@ private:
     KeyRoles m_roles;
     const Instance &m_sample;
     QString m_portField;
+    QString m_usualHost; ///< can differ from the sample's if the user has chosen another field
     Json::Fields m_parts;
     Json::Fields m_numbers;
 };
@@ -193,6 +198,41 @@ Result<QList<Instance>> readWith(const QByteArray &file, const QList<Entry> &ent
         .decodeAll(entries, api, {});
 }
 
+/// Starts from the user's earlier choices instead of the guess.
+void restoreChoices(LayoutDraft &draft, const QString &key, const Claim &claim)
+{
+    using enum KeyRoles::Role;
+    const LayoutDescription &about = *claim.about;
+    const bool hasSlash = claim.root.isEmpty() || claim.root.endsWith(u'/');
+    KeyPattern::Parts parts;
+    if (!about.key.match(QStringView(key).mid(claim.root.size() + (hasSlash ? 0 : 1)), parts))
+        return;
+    const QHash<qsizetype, KeyRoles::Role> roles{{parts.size() - 1, Instance},
+                                                 {about.key.indexOf(u"instance"), Instance},
+                                                 {about.key.indexOf(u"namespace"), Namespace},
+                                                 {about.key.indexOf(u"service"), Service},
+                                                 {about.key.indexOf(u"version"), Version}};
+    const QChar *end = key.constData();
+    for (KeyRoles::Segment &segment : draft.roles.segments) {
+        end += segment.separator.size() + segment.text.size();
+        const auto part = std::ranges::find_if(
+            parts, [end](QStringView each) { return each.begin() < end && end <= each.end(); });
+        segment.role = part == parts.end() ? Fixed : roles.value(part - parts.begin(), Other);
+    }
+    const auto pathOf = [&](qsizetype field) {
+        return field < 0 ? QString() : u'/' + about.fields[field].dottedPath().replace(u'.', u'/');
+    };
+    draft.addressField = pathOf(std::max({about.url.field, about.address.field, about.host.field}));
+    draft.portField = pathOf(about.port.field);
+    draft.isWritable = !about.written.isEmpty();
+}
+
+std::optional<Claim> customClaim(const Entry &entry, Api api)
+{
+    const std::optional<Claim> claim = bestClaim(entry, api);
+    return claim && claim->about && !claim->about->isBuiltIn ? claim : std::nullopt;
+}
+
 } // namespace
 
 LayoutDraft LayoutDraft::guess(const Entry &sample, Api api)
@@ -202,14 +242,15 @@ LayoutDraft LayoutDraft::guess(const Entry &sample, Api api)
                       .sample = sample,
                       .roles =
                           KeyRoles::guess(key, sample.value, findAddress(key, sample.value).host)};
+    if (const std::optional<Claim> claim = customClaim(sample, api))
+        restoreChoices(draft, key, *claim);
     draft.name = draft.suggestedName();
     return draft;
 }
 
 QString LayoutDraft::suggestedName() const
 {
-    if (const std::optional<Claim> claim = bestClaim(sample, api);
-        claim && claim->about && !claim->about->isBuiltIn)
+    if (const std::optional<Claim> claim = customClaim(sample, api))
         return claim->about->name;
     static const QRegularExpression punctuation(u"[^a-z0-9]+"_s);
     const QString words = roles.root().toLower().split(punctuation, Qt::SkipEmptyParts).join(u'-');
@@ -234,7 +275,7 @@ Result<QByteArray> LayoutDraft::file() const
     if (read->isEmpty() || read->first().url.isEmpty())
         return draftError(
             LayoutDraftText::tr("No instance with an address was found in the sample key. Choose "
-                                "its address field in Show as services, or choose other keys."));
+                                "another key or address field, or write the layout file by hand."));
     if (!isWritable)
         return readOnly;
     WriteForm form(*this, read->first());
