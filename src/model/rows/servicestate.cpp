@@ -233,7 +233,7 @@ QString evidenceText(const ServiceCounts &service)
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
                           "Job: it ran for a short time and left cleanly."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
-                          "Clean: its key was deleted, and did not expire."),
+                          "Clean: it deregistered, or was drained or shut down."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
                           "Usual: it was not observed, and the service has often been this small "
                           "or absent while others started."),
