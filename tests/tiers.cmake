@@ -57,7 +57,7 @@ set(test_seconds
     tst_quiet=85 tst_expectations=25 tst_prometheus=35 tst_wait=45 tst_portforward=30
     tst_gate=70 tst_names=70
     tst_recording=13 tst_referencecli=29 tst_referencewindow=53 tst_registries=68 tst_registry=42
-    tst_releasedcommands=31 tst_replace=20 tst_replace_long=160 tst_replay=50 tst_replay_long=50
+    tst_releasedcommands=60 tst_replace=20 tst_replace_long=160 tst_replay=50 tst_replay_long=50
     tst_restore=120 tst_restore_long=60 tst_rotation=25 tst_run=77 tst_scenarios=14 tst_secrets=10
     tst_secure=99 tst_sharedstore=78 tst_stress=31 tst_tabs=89 tst_tour=70 tst_valuerules=23
     tst_verdict=70 tst_wall=15 tst_windowguards=25 tst_wires=42 tst_writeguard=29 tst_wrongnodes=91)

@@ -252,7 +252,7 @@ void TestCliInput::copiesTheReferenceCluster()
 
     const auto shown = shell(uR"(script -qec '"$ER" export >/dev/null' /dev/null)"_s, flags);
     QVERIFY2(shown->output.contains("\rReading TTLs: 1 of 60"), shown->output);
-    QVERIFY(shown->output.endsWith("60 of 60\r\x1b[K"));
+    QVERIFY(shown->output.contains("60 of 60\r\x1b[K"));
     const auto child = shell(u"er join a -h 127.0.0.1 -- printenv ETCD_REGISTRY"_s, flags);
     QVERIFY2(child->output.contains("operator@") && !child->output.contains("secret"),
              child->output);

@@ -23,6 +23,13 @@ using namespace std::chrono_literals;
 
 namespace CliScriptsTests {
 
+/// The stderr of `import --write-only` before its usual last line.
+static QByteArray withoutExpiryWarning(const QByteArray &error)
+{
+    const qsizetype warning = error.indexOf("Keys that will expire");
+    return warning < 0 ? error : error.first(warning);
+}
+
 /// What scripts rely on: forms of output, waiting for a service, the environment, and moving
 /// registrations to and fro, against a real etcd and both of its stores.
 class TestCliScripts : public ApiTest
@@ -263,8 +270,9 @@ void TestCliScripts::tellsProgressOnATerminal()
     const QStringList import{u"-e"_s, connection, u"import"_s, u"--write-only"_s, file.fileName()};
     const QByteArray shown = shownOn(80, import);
     QVERIFY2(shown.contains("\r1 of 300"), shown);
-    QVERIFY2(shown.endsWith("\r300 of 300\r\x1b[K"), shown); // and it is gone again
-    QCOMPARE(Cli(import).run().error, QByteArray());
+    QVERIFY2(shown.contains("\r300 of 300\r\x1b[KKeys that will expire"),
+             shown); // and it is gone again
+    QCOMPARE(withoutExpiryWarning(Cli(import).run().error), QByteArray());
 }
 
 void TestCliScripts::lookups()
@@ -547,7 +555,7 @@ void TestCliScripts::exportsAndImports()
     QCOMPARE(written.run(exported).status(), 0);
     QCOMPARE(written.output.count('\n'), 1);
     QCOMPARE(ask(e + QStringList{u"list"_s, u"--json"_s}), documents);
-    QCOMPARE(written.run(exported).error, QByteArray());
+    QCOMPARE(withoutExpiryWarning(written.run(exported).error), QByteArray());
     const QByteArray other = QByteArray(exported).replace("12345678901234567890", "1");
     QVERIFY2(written.run(other).error.contains("a different document, which was overwritten"),
              written.error);
@@ -629,7 +637,7 @@ void TestCliScripts::importsIntoOtherLayouts()
     const auto import = [&](const QByteArray &lines, const QStringList &more) {
         Cli cli(e + more + QStringList{u"import"_s, u"-"_s, u"--write-only"_s});
         cli.run(lines);
-        return cli.error + cli.output.trimmed();
+        return withoutExpiryWarning(cli.error) + cli.output.trimmed();
     };
     for (const QStringList &layout : {QStringList(), toKratos}) {
         QVERIFY(m_etcd.remove(Api::V3, key));
