@@ -103,7 +103,7 @@ static std::optional<Figures> measure(const QString &program, int instances, int
             return {};
         lookUntil([&] { return clock.elapsed() >= 1000 * (i + 1); });
     }
-    figures.cpuSeconds = (cpuTimeOf(watch.processId()) - startCpu).count();
+    figures.cpuSeconds = Seconds(cpuTimeOf(watch.processId()) - startCpu).count();
     if (!lookUntil([&awaited] { return awaited.isEmpty(); }))
         return {};
     Line(u"recorder-20k"_s)

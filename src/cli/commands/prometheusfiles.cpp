@@ -37,6 +37,10 @@ PrometheusFiles::PrometheusFiles(Session &session, const Options &options)
         QFileInfo(file).isFile() && file.size() < maxMetricsBytes && file.open(QFile::ReadOnly))
         m_earlierMetrics = file.readAll();
     connect(&session, &Session::updated, this, [this](const RowsUpdatePtr &update) {
+        // In the foreground, the first reading of each lease has all rows assessed again.
+        constexpr qsizetype manyRows = 2000;
+        if (update->rows.size() > manyRows && std::ssize(update->newIndexes) <= manyRows)
+            m_session.setBackground(true);
         m_hasNews = true;
         m_hasOtherRows |= !update->added.empty() || !update->changed.empty()
                           || std::ssize(update->newIndexes) != update->rows.size();
@@ -146,7 +150,7 @@ void PrometheusFiles::writeTargets()
     if (hasChanged || !QFile::exists(m_options.targetsFile))
         save(m_options.targetsFile, m_targets.text());
     m_targetsPause.setRemainingTime(
-        pauseAfter(work, hasOtherRows ? m_targets.text().size() : 0, 2800ms));
+        pauseAfter(work, hasOtherRows ? m_targets.text().size() : 0, 2300ms));
 }
 
 void PrometheusFiles::save(const QString &path, const QByteArray &content)
