@@ -147,7 +147,7 @@ void TestCliEdit::onTheReferenceCluster()
         return cluster.etcd().get(Api::V3, target.key).value_or(QByteArray());
     };
     QCOMPARE(run(u"drain %1 --yes"_s.arg(target.service)), 2); // it is also a native service
-    QVERIFY2(m_error.contains("--layout kratos"), m_error);
+    QVERIFY2(m_error.contains("kratos/account, native/account"), m_error);
     QCOMPARE(run(u"drain account.rpc --yes"_s), 2);
     QVERIFY2(m_error.contains("go-zero can't be drained"), m_error);
     QCOMPARE(run(u"drain"_s + one + u" --dry-run"_s), 0);

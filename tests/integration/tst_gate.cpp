@@ -126,9 +126,8 @@ void TestGate::lateInstancesDoNotCount()
 {
     CommandFixture f;
     QVERIFY2(f.etcd.start(), qPrintable(f.etcd.error()));
-    QVERIFY(f.putService("pay", 1) && putInstance(f, "pay", "2", "1", RawKeys::grant(f.etcd, 10)));
-    QVERIFY2(f.run("wait pay --gone --where port:9002 --where !state:/late|expiring/") == 0,
-             f.printed);
+    QVERIFY(f.putService("pay", 1) && putInstance(f, "pay", "2", "1", RawKeys::grant(f.etcd, 15)));
+    QVERIFY2(f.run("wait pay --gone --where port:9002 --where !state:expiring") == 0, f.printed);
     QVERIFY2(f.run("wait pay --min 2 --for 0") == 1, f.printed);
     QVERIFY2(f.run("wait pay --for 0") == 0, f.printed);
 }
@@ -187,8 +186,9 @@ void TestGate::goneIsNotMisread()
         for (const QByteArrayList all = texts.split(' '); const QByteArray &filter : all)
             QVERIFY2(check(status, "api --where " + filter), f.printed);
     }
-    for (const char *words : {"API", "kratos/api/", "kratos/api --layout native", "api --bogus",
-                              "api --where version=1 --where version=2"})
+    for (const char *words :
+         {"API", "ap*", "api,web", "kratos:api", "kratos/api/", "kratos/api --layout native",
+          "api --bogus", "api --where version=1 --where version=2"})
         QVERIFY2(check(2, words), f.printed);
     for (const char *name : {"web", "kratos/web", "native/api"})
         QVERIFY2(check(0, name), f.printed);

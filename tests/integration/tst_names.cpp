@@ -67,7 +67,7 @@ void TestNames::initTestCase()
         {"native/shop/eu/orders", "orders -e $E/shop/eu?ttl=3600"},
         {"kratos/web", "web --layout Kratos -e $E?ttl=3600"},
         {"kratos/team/pay", "team/pay --layout kratos -e $E?ttl=3600"},
-        {"kratos (/staging/)/web", "web --layout kratos --root /staging/ -e $E?ttl=3600"},
+        {"kratos (/staging)/web", "web --layout kratos --root /staging/ -e $E?ttl=3600"},
         {"etcd-naming/prod/greeter", "greeter --layout etcd-naming -e $E/prod?ttl=3600"},
         {"etcd-naming/test/greeter", "greeter --layout etcd-naming -e $E/test?ttl=3600"},
         {"go-zero/aihc/cart.rpc", "cart.rpc --layout go-zero -e $E/aihc?ttl=3600"}};
@@ -86,8 +86,8 @@ void TestNames::statusNamesSelectOneService_data()
     QTest::addColumn<QString>("name");
     static const QRegularExpression gap(u"  +"_s);
     QCOMPARE(run(u"status"_s), 0);
-    QStringList names =
-        capturesOf(m_printed, uR"(^healthy +(.*?)  +1\b)"_s).replaceInStrings(gap, u"/"_s);
+    QStringList names = capturesOf(m_printed, uR"(^healthy +(.*?)  +1\b)"_s);
+    names.replaceInStrings(gap, u"/"_s);
     names.sort();
     QCOMPARE(names, m_ports.keys());
     for (const QString &name : std::as_const(names))
@@ -131,8 +131,11 @@ void TestNames::shortNames_data()
     row("lookup greeter", 2, "", both);
     row("lookup greeter -e $E/prod", 0, "16");
     row("lookup 'gRPC naming / test / greeter'", 0, "17");
+    row("lookup 'Kratos (/staging/)/web'", 0, "15");
     row("list cart.rpc --json", 0, "18", "[\"127.0.0.1:18\"]");
     row("list native//orders", 1, "");
+    row("lookup native/orders", 1, "", "native/shop/eu/orders");
+    row("wait native/orders --for 0", 1, "");
     row("list -v --where port:11", 0, "11");
     row("list --json --where state:alive", 0, "10 11 12");
     row("list --json --where state:late", 1, "", "[]");
@@ -174,7 +177,9 @@ void TestNames::expectationsTakePaths()
         return saveFile(m_fixture.data.filePath(u"e.json"_s), text.toUtf8()).isEmpty()
                && run(u"status --expect e.json"_s) == 1;
     };
-    for (const QStringList names = m_ports.keys() << u"shop/web"_s; const QString &name : names) {
+    QStringList names = m_ports.keys();
+    names += u"shop/web"_s;
+    for (const QString &name : std::as_const(names)) {
         QVERIFY(expect(name));
         QVERIFY2(m_printed.count(u"degraded"_s) == 1 && !m_printed.contains("down"_L1)
                      && m_printed.simplified()

@@ -15,7 +15,9 @@ namespace EtcdRegistry {
 /// For the forms of RegistryTitles, in any language: "kratos" or "Kratos (/staging, v3)".
 static NameFit registryFit(const QString &typed, RegistryId id)
 {
-    const auto compact = [](const QString &text) { return halfWidth(text).remove(u' '); };
+    const auto compact = [](const QString &text) {
+        return halfWidth(text).remove(u' ').replace("/)"_L1, ")"_L1);
+    };
     const LayoutDescription *about = descriptionOf(id);
     const QString root = id.root(), api = id.api() == Api::V2 ? u"v2"_s : u"v3"_s;
     for (const QString &title : {id.layout(), about ? about->title : u"etcd-registry"_s}) {
