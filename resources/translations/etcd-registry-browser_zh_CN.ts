@@ -1133,12 +1133,12 @@ If fewer instances receive traffic, the service is degraded.</source>
         <translation>未能从 %1 读取到匹配的服务。其当前状态未知。</translation>
     </message>
     <message>
-        <source>Without a confirmation, write the full name: %1.</source>
-        <translation>不经确认时，请写出完整名称：%1。</translation>
-    </message>
-    <message>
         <source>No service was recognised on %1.</source>
         <translation>在 %1 上未识别出服务。</translation>
+    </message>
+    <message>
+        <source>If you mean %1, write that full name.</source>
+        <translation>如果你指的是 %1，请写出该全名。</translation>
     </message>
 </context>
 <context>
@@ -1268,6 +1268,10 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>Keys that will expire after their TTL, unless their owners register them again: %1. To keep them alive, import without --write-only.</source>
         <translation>将在 TTL 结束后过期的键（除非其所有者重新注册）：%1 个。如需保活，请在导入时去掉 --write-only。</translation>
+    </message>
+    <message>
+        <source>Not written: %1</source>
+        <translation>未写入：%1</translation>
     </message>
 </context>
 <context>
@@ -12142,10 +12146,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>任务：短时间运行后正常退出。</translation>
     </message>
     <message>
-        <source>Clean: its key was deleted, and did not expire.</source>
-        <translation>正常退出：它的键被删除，而不是过期。</translation>
-    </message>
-    <message>
         <source>Unknown: etcd does not show whether it left or expired.</source>
         <translation>未知：etcd 无法表明它是注销还是过期。</translation>
     </message>
@@ -12217,6 +12217,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Clients cannot use some addresses or keys. Problems and doctor list them.</source>
         <translation>客户端无法使用部分地址或键。“问题”视图和 doctor 会列出它们。</translation>
+    </message>
+    <message>
+        <source>Clean: it deregistered, or was drained or shut down.</source>
+        <translation>正常退出：已注销、摘流或关闭。</translation>
     </message>
 </context>
 <context>

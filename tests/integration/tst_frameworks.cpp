@@ -222,9 +222,9 @@ void TestFrameworks::keysWithoutLeases()
         node->connectToHost(QHostAddress::LocalHost,
                             quint16(m_etcd->endpoints().constFirst().port()));
         connect(client, &QTcpSocket::readyRead, node, [=] { node->write(client->readAll()); });
-        connect(node, &QTcpSocket::readyRead, client, [=, &received] {
+        connect(node, &QTcpSocket::readyRead, client, [=, all = &received] {
             QByteArray bytes = node->readAll();
-            received += bytes;
+            *all += bytes;
             client->write(bytes.contains("\"value\"") ? bytes
                                                       : bytes.replace("\"lease\"", "\"other\""));
         });

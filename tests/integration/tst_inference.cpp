@@ -150,7 +150,7 @@ private Q_SLOTS:
         QVERIFY(run(u"status"_s).output.contains("inferred"));
         QVERIFY(!run(u"status --output prometheus"_s).output.contains("inferred"));
         QCOMPARE(run(u"status --layout inferred --root /myco/svc"_s).status(), 1);
-        QCOMPARE(run(u"status inferred/web"_s).status(), 1);
+        QCOMPARE(run(u"status inferred(/myco/svc)/web"_s).status(), 1);
         QCOMPARE(run(u"status api"_s).status(), 0);
     }
 

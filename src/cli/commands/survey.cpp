@@ -90,9 +90,9 @@ bool SurveyCommand::resolveAmong(QList<ServiceId> services)
     // What a literal name or --url leaves open is for each command to decide.
     if (fit < NameFit::Widened && m_options.url.isEmpty() && refuse(ambiguity(services, m_options)))
         return false;
-    // Otherwise a script that runs twice would go on to another service.
-    if (fit < NameFit::AnyLayout && m_options.isUnattended) {
-        complain(tr("Without a confirmation, write the full name: %1.").arg(fullNames(services)));
+    // Otherwise a full name would come to mean another service once its own is gone.
+    if (fit < NameFit::AnyLayout) {
+        complain(tr("If you mean %1, write that full name.").arg(fullNames(services)));
         m_options.fit = NameFit::AnyLayout;
     }
     return true;

@@ -100,6 +100,8 @@ void WriteCommand::writeNext()
               const bool isInPlace =
                   !written->skipped || RegistrationReporter::isInPlace(service, *written->skipped);
               m_unwritten += !isInPlace;
+              if (!isInPlace)
+                  complain(tr("Not written: %1").arg(written->key));
               m_expiring += !written->skipped && service.restores && !service.isPermanent;
               if (isInPlace
                   && !print(plainText(written->key, wholeText, Secrets::Shown).toUtf8() + '\n'))

@@ -95,7 +95,8 @@ void WaitCommand::select()
             m_services += service.id();
     }
     m_bestFit = std::max(m_bestFit, resolveName(m_services, m_options));
-    if (m_bestFit != NameFit::None)
+    // A name that omits its namespace or root can keep the gate closed, but never open it.
+    if (m_bestFit >= (m_options.condition.isGone ? NameFit::AnyRoot : NameFit::AnyLayout))
         m_options.fit = m_bestFit;
     m_services.removeIf([this](const ServiceId &id) { return !isSelected(id, m_options); });
     for (const ServiceId &id : std::as_const(m_services)) {
@@ -213,14 +214,27 @@ QString WaitCommand::goneDoubt() const
         return text.toLower().replace(separator, u"-"_s);
     };
     const QString typed = name.toLower().remove(padding);
+    // Wildcards and lists are not supported, so what they would select is still running.
+    static const QRegularExpression listSeparator(uR"([\s,;|]+)"_s);
+    QList<QRegularExpression> patterns;
+    for (const QStringList parts =
+             (typed.contains(u'/') ? typed.split(u',') : typed.split(listSeparator)) << typed;
+         const QString &part : parts)
+        patterns += QRegularExpression::fromWildcard(folded(part));
+    const auto resembles = [&](const QString &text) {
+        return std::ranges::any_of(patterns, [&](const QRegularExpression &each) {
+            return each.isValid() && folded(text).contains(each);
+        });
+    };
     QList<ServiceId> similar;
     for (const ServiceCounts &each : m_session.services()) {
         const ServiceId lower{each.registry, each.nameSpace.toLower(), each.service.toLower()};
+        const QString path = servicePath({{}, lower.nameSpace, lower.name});
         const bool isInScope =
             m_options.hasPath() || scope.isEmpty() || isBelow(lower.nameSpace, scope.toLower());
         if (each.counts.total() > 0 && isInScope
-            && (nameFit(typed, lower) > NameFit::AnyRoot || folded(typed) == folded(lower.name)
-                || folded(typed) == folded(lower.nameSpace + u'/' + lower.name)))
+            && (nameFit(typed, lower) > NameFit::AnyRoot || resembles(lower.name) || resembles(path)
+                || resembles(each.registry.layout() + each.registry.root() + u'/' + path)))
             similar += each.id();
     }
     return similar.isEmpty()

@@ -51,8 +51,10 @@ void Detection::Found::addUnrecognised(const QList<Entry> &entries, Api api)
 
 QStringList Detection::Found::unrecognisedPrefixes() const
 {
-    return unrecognised.keys(true)
-           + (registries.isEmpty() ? unrecognised.keys(false) : QStringList());
+    QStringList prefixes = unrecognised.keys(true);
+    if (registries.isEmpty())
+        prefixes += unrecognised.keys(false);
+    return prefixes;
 }
 
 QString Detection::Found::unrecognisedText() const

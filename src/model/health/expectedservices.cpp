@@ -40,7 +40,7 @@ static QList<ServiceId> servicesAtPath(const ExpectedService &entry, QList<Servi
 {
     const auto fitOf = [&](const ServiceId &id) { return nameFit(entry.name, id, entry.scope); };
     const NameFit best = bestFit(known, fitOf);
-    if (best == NameFit::None)
+    if (best < NameFit::AnyLayout)
         return placesFor(entry.name, known).mid(0, 1);
     known.removeIf([&](const ServiceId &id) { return fitOf(id) < best; });
     return known;

@@ -418,7 +418,10 @@ bool InstanceFilter::Term::mayMean(const Row &row) const
     // The field may have left with the last instance that had it, so its absence proves nothing.
     const QStringList facts{QString::fromUtf8(fieldsOf(instance)), instance.key, instance.url,
                             stateWord(row.state), u"healthy up running"_s};
-    return !isLiteral || isAbout(u"version") || containsWholeValue(facts.join(u' '), value);
+    const bool isFlag =
+        QStringList{u"true"_s, u"false"_s, u"0"_s, u"1"_s}.contains(value); // any field may have it
+    return !isLiteral || isAbout(u"version")
+           || (!isFlag && containsWholeValue(facts.join(u' '), value));
 }
 
 QString InstanceFilter::doubt(const Rows &rows) const
