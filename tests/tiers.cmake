@@ -49,7 +49,7 @@ set(test_seconds
     tst_everywindow_long=110 tst_failover=101 tst_goodguest=30 tst_goodguest_long=70 tst_history=75
     tst_historyview=16 tst_holding=64 tst_holding_long=40 tst_holdingfaults=87 tst_hostile=40
     tst_hostileshells=25 tst_hostileshells_long=40 tst_hostilewindow=32 tst_incident=42
-    tst_inference=60 tst_installed=50 tst_interop=24 tst_keyreads=68 tst_keysview=36 tst_keywrites=45
+    tst_frameworks=26 tst_inference=90 tst_installed=50 tst_interop=24 tst_keyreads=68 tst_keysview=36 tst_keywrites=45
     tst_killeddemo=44 tst_leasechecks=101 tst_leasechecks_long=30 tst_live=159 tst_livecluster=29
     tst_liveproof=110 tst_liveregistry=20 tst_livesoak=69 tst_loading=11 tst_localetcd=17
     tst_longlisting=73 tst_mainwindow=76 tst_misconfigured=11 tst_network=161 tst_nodechanges=77

@@ -8113,6 +8113,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Matching keys: %1 of %2 sampled. Saving changes nothing in etcd.</source>
         <translation>抽样的 %2 个键中有 %1 个匹配。保存不会更改 etcd 中的任何内容。</translation>
     </message>
+    <message>
+        <source>Field %1: %2</source>
+        <translation>字段 %1：%2</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::LayoutDraft</name>

@@ -111,7 +111,7 @@ void Elsewhere::lookForOthers()
                                          : tr("Not searched: %1. To search there: %2.");
             m_found.append(sentence.arg(each.toString(), plainLine(each.options())));
         }
-        found(all.unrecognisedText());
+        found(m_v3.text().nameSpace.isEmpty() ? all.unrecognisedText() : QString());
     });
     detection->start();
 }

@@ -128,7 +128,7 @@ FoundAddress findAddress(QStringView key, const QByteArray &value)
         static const QRegularExpression pair(uR"((?:^|[\s,;&])(\w+)=([^\s,;&]+))"_s);
         for (const QRegularExpressionMatch &match : pair.globalMatch(QString::fromUtf8(value)))
             fields.append({u'/' + match.captured(1), Json::quoted(match.captured(2))});
-        if (const int number = value.toUShort(); number > 1024 || number == 80 || number == 443)
+        if (value.toUShort() >= 80) // smaller numbers are more likely weights
             fields.append({u"/port"_s, value.trimmed()});
         const QStringList words = QString::fromUtf8(value).split(delimiter, Qt::SkipEmptyParts);
         for (const QString &word : words) {

@@ -63,6 +63,7 @@ LayoutDialog::LayoutDialog(const QList<Keyspace *> &stores, const QString &prefi
     layout->addWidget(m_message);
     layout->addWidget(buttons);
     m_save->setDefault(true);
+    m_save->setProperty("primary", true);
 
     connect(m_prefix, &QLineEdit::textEdited, this, &LayoutDialog::load);
     connect(m_keys, &QComboBox::activated, this, &LayoutDialog::guess);
@@ -137,7 +138,8 @@ void LayoutDialog::guess()
                                       : tr("With the address"));
         for (const Json::Field &field : fields)
             box->addItem(
-                plainLine(u"%1 = %2"_s.arg(field.name.sliced(1), Json::text(field.value).left(60))),
+                plainLine(
+                    tr("Field %1: %2").arg(field.name.sliced(1), Json::text(field.value).left(60))),
                 field.name);
     }
     m_address->setCurrentIndex(std::max(m_address->findData(m_draft.addressField), 0));
