@@ -159,6 +159,9 @@ QString withoutData(QString text)
         "metadata\\.(zone|weight)|^version$|eu-central-1\\w|-beta|-rc1|" // default columns
         "^eu$|, eu,|(/microservices|geo)/\\S*|\\b[0-9a-f]{12,40}\\b|"    // keys and lease IDs
         "^endpoints(?= \\[)|" // the field that a drain changes
+        // The segments and fields of a sample key
+        "/microservices|/[0-9a-f-]+…[0-9a-f-]+|(?<= )(id|name|version|metadata/\\w+|endpoints/0): "
+        "[^⟧]+|"
         // Journal entries that an earlier visit recorded in its language
         "no\\sresponse\\swithin\\s\\d+\\sm?s|the HTTP/2 handshake timed out"_s);
     text.remove(QLocale().toString(QDate::currentDate(), QLocale::LongFormat)).remove(formats);
