@@ -42,27 +42,33 @@ QString inferredNameOf(const QString &pattern, const QString &nameField)
     return inferredName + u'-' + QString::fromLatin1(code.replace(':', "~3A"));
 }
 
-/// Whether the entry alone is enough to report a registry.
-bool isConvincing(const Entry &entry, const KeyRoles &roles, const FoundAddress &address)
+/// See inferredClaim(). No value: the entry is other data, even beside registrations.
+std::optional<int> inferredScore(const Entry &entry, const KeyRoles &roles,
+                                 const FoundAddress &address)
 {
     static const QRegularExpression holderField(
         uR"(^/(owner|holder|leader|lock|acquire|session|user|uid$|login|password))"_s,
         QRegularExpression::CaseInsensitiveOption);
-    const QString service = roles.textOf(KeyRoles::Role::Service);
     if (hasRegistryWord(roles.textOf(KeyRoles::Role::Fixed)))
-        return true;
+        return 1;
     const Json::Fields fields = leafFields(entry.value);
     const bool isSentence = fields.isEmpty() && entry.value.count(' ') > 2;
     const bool mayBeCounter = entry.value == address.port.toLatin1();
     if (address.port.isEmpty() || isSentence || mayBeCounter
-        || (namesOtherData(service) && !hasRegistryWord(service))
         || (isSessionKey(entry) && roles.nameField.isEmpty())
         || std::ranges::any_of(fields, [](auto &each) { return each.name.contains(holderField); }))
-        return false;
+        return {};
     // "worker:4711" may be a process ID, and "order:17" the name of a lock.
-    return !fields.isEmpty() || address.host.contains(u'.') || address.text.contains(u'[')
-           || address.text.contains(u'/') || address.host == "localhost"_L1
-           || (entry.key.contains(address.host) && entry.value.contains(address.text.toUtf8()));
+    const bool isClearAddress =
+        !fields.isEmpty() || address.host.contains(u'.') || address.text.contains(u'[')
+        || address.text.contains(u'/') || address.host == "localhost"_L1
+        || (entry.key.contains(address.host) && entry.value.contains(address.text.toUtf8()));
+    const QString service = roles.textOf(KeyRoles::Role::Service);
+    if (isClearAddress && (!namesOtherData(service) || hasRegistryWord(service)))
+        return 1;
+    if (roles.root().size() < 2) // its neighbours would be the whole store
+        return {};
+    return 0;
 }
 
 } // namespace
@@ -94,11 +100,14 @@ std::optional<Claim> inferredClaim(const Entry &entry, Api api)
                 && !hasRegistryWord(roles.root().section(each.text, 1))))
             return {};
     }
+    const std::optional<int> score = inferredScore(entry, roles, address);
+    if (!score)
+        return {};
     const LayoutDescription *about =
         inferredLayout(inferredNameOf(roles.pattern(), roles.nameField));
     if (!about)
         return {};
-    return Claim{about, roles.root(), isConvincing(entry, roles, address) ? 1 : 0};
+    return Claim{about, roles.root(), *score};
 }
 
 const LayoutDescription *inferredLayout(const QString &name)

@@ -228,9 +228,10 @@ static const Layout &exclusiveLayoutOf(const ConnectionString &connection)
 const Layout &layoutOf(const ConnectionString &connection)
 {
     const LayoutDescription *about = connection.isExclusive ? nullptr : find(connection.layout);
-    const Layout &layout = connection.isExclusive || (about && about->isInferred)
-                               ? exclusiveLayoutOf(connection)
-                               : plainLayoutOf(connection);
+    // Even if it is named, such a layout must not list or delete the keys of frameworks.
+    const bool fitsAnyKey = about && about->searchesAddress() && about->root.size() < 2;
+    const Layout &layout = connection.isExclusive || fitsAnyKey ? exclusiveLayoutOf(connection)
+                                                                : plainLayoutOf(connection);
     if (connection.title.isEmpty())
         return layout;
     static QMutex mutex;

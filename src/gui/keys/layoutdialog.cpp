@@ -7,6 +7,7 @@
 #include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/tableview.h"
 #include "layout/addresssearch.h"
+#include "layout/claims.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -176,7 +177,10 @@ void LayoutDialog::samplePreview()
     sampleKeys({store}, root, m_request.get())
         | then(m_request.get(), [this](const Result<KeySample> &wider) {
               for (const Entry &entry : wider ? wider->entries : m_sample.entries) {
-                  if (std::ranges::count(m_sample.entries, entry.key, &Entry::key) == 0)
+                  const std::optional<Claim> claim = bestClaim(entry, m_sample.api);
+                  const bool isFrameworks = claim && (!claim->about || claim->about->isBuiltIn);
+                  if (!isFrameworks
+                      && std::ranges::count(m_sample.entries, entry.key, &Entry::key) == 0)
                       m_previewed += entry;
               }
               showPreview();
