@@ -516,9 +516,6 @@ void EveryWindow::visit(const Look &look, const Visit &visit)
         QWidget &shown = dialog ? *dialog : window;
         shown.resize(shown.size().boundedTo(room));
         drainEvents();
-        // Its last turn may have changed a text. Each pass lays out one more level of parents.
-        for (int level = 0; level < 10; ++level)
-            QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         visit(QString::fromLatin1(step.name), shown);
         for (QDialog *each : window.findChildren<QDialog *>()) {
             each->hide();

@@ -62,6 +62,9 @@ inline void drainEvents()
         QCoreApplication::processEvents();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     }
+    // The last turn may have changed a text. Each pass lays out one more level of parents.
+    for (int level = 0; level < 10; ++level)
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
 }
 
 } // namespace EtcdRegistry
