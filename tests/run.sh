@@ -34,5 +34,5 @@ export MALLOC_PERTURB_=165 GLIBC_TUNABLES=glibc.malloc.tcache_count=0 MALLOC_CON
 status=0
 ctest --preset "$preset" "$@" || status=$?
 ((!first_tier)) ||
-    echo "The chaos, soak and volume tests were left out. To run them: tests/run.sh $preset -L long"
+    echo "The slow tests of the second tier were left out. To run them: tests/run.sh $preset -L long"
 exit $status

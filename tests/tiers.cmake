@@ -1,15 +1,15 @@
-# The second tier, with the label "long": chaos, soak and volume tests. Every feature must keep a
-# test against real etcd in the first tier.
+# The second tier, with the label "long": chaos, soak and volume tests, and slow variants. Every
+# feature must keep a test against real etcd in the first tier.
 #   WHOLE                 the class
 #   MOVED functions       these run only in the second tier
 #   KEPT function:row     ... except these rows, which run in both
 #   SCALED functions      these use volume(), and run in both tiers at different sizes
 
 # Random faults, and soak tests
-set(long_tst_cliedit SCALED survivesRandomKills)
+set(long_tst_cliedit MOVED survivesRandomKills onTheReferenceCluster survivesBeingKilled)
 set(long_tst_demobuttons MOVED surviveInAnyOrder)
 set(long_tst_demoeffects MOVED allAtOnce anyOrder)
-set(long_tst_goodguest MOVED idlesCheaply)
+set(long_tst_goodguest MOVED idlesCheaply monitorsWithoutTheStatus)
 set(long_tst_killeddemo WHOLE)
 set(long_tst_livesoak WHOLE)
 set(long_tst_network WHOLE)
@@ -24,15 +24,43 @@ set(long_tst_hostilemodels SCALED isShown isExported opensPagesOnly)
 set(long_tst_hostileshells MOVED copies KEPT "copies:curl-v2 in sh" "copies:curl-v3 in bash"
     "copies:etcdctl in zsh" "copies:etcd-registry in bash")
 set(long_tst_hostiletexts SCALED becomesPlain prints keepsItsMeaning exports isToldOfInErrors)
-set(long_tst_keyreads MOVED largeRangesLoseNoKey)
-set(long_tst_leasechecks MOVED coversMoreThanTheBudgetAcrossAnElection)
-set(long_tst_liveproof MOVED listsInsteadOfAHugeBacklog)
+set(long_tst_keyreads MOVED largeRangesLoseNoKey referenceCluster treeIsReadWithoutALeader)
+set(long_tst_leasechecks MOVED coversMoreThanTheBudgetAcrossAnElection checksTheReferenceCluster)
+set(long_tst_liveproof MOVED listsInsteadOfAHugeBacklog noticesSilentConnections)
 set(long_tst_longlisting WHOLE)
 set(long_tst_paging SCALED coversAnyKeysExactlyOnce)
 set(long_tst_registry MOVED lists20000)
 set(long_tst_replace SCALED racesWithoutLosingAnEdit)
-set(long_tst_replay MOVED hasEveryEventOfACrashLoop)
+set(long_tst_replay MOVED hasEveryEventOfACrashLoop replaysInTurnOnAFollower)
 set(long_tst_restore MOVED survivorsKeepTheirLeases KEPT survivorsKeepTheirLeases:gateway)
+
+# Further faults and set-ups of features that other classes test in the first tier
+foreach(class authchanges demooutages holdingfaults hostile npmlife npmreadme quiet referencewindow
+        simulation stress wrongnodes)
+    set(long_tst_${class} WHOLE)
+endforeach()
+
+# Slow variants
+set(long_tst_clilanguage MOVED printsEnglishForScripts)
+set(long_tst_cliscripts MOVED watchBeginsAnew watchReportsSilentNode printsWithoutALeader)
+set(long_tst_clistatus MOVED listsAndLooksUpEverywhere exportsEverything doctorNamesWhatItSkips
+    watchesANewRegistry reportsWhatARestrictedUserCannotRead)
+set(long_tst_demonodes MOVED nodesComeAndGo)
+set(long_tst_doctor MOVED deadAndHungNodes memberWithoutItsData noMajority proxyThatBuffers)
+set(long_tst_failover MOVED noMajority)
+set(long_tst_gate MOVED aNewLeaderIsNoHeartbeat)
+set(long_tst_history MOVED replaysManyRevisions equalsEtcdAtEveryCoveredRevision)
+set(long_tst_installed MOVED headersStandForThemselves)
+set(long_tst_live MOVED followsManyBeatsByListings survivesItsNodes tellsThatTheMajorityIsAway
+    looksThroughAProxyThatBuffers comesBackAfterAHang)
+set(long_tst_mainwindow MOVED keepsItsPlace endsWhateverIsHeld)
+set(long_tst_nodechanges MOVED followsQuickReplacements knowsLeadersOfOtherClusters)
+set(long_tst_problems MOVED incidentOnTheReferenceCluster)
+set(long_tst_referencecli MOVED instancesStopAndRestart)
+set(long_tst_secure MOVED takesEd25519Keys certificatesThatDoNotFit livesOverTls livesWithALogin)
+set(long_tst_sharedstore MOVED catchesUpOnlyOnASmallBacklog findsServicesBehindManyOtherKeys
+    listsEveryRootlessInstanceAmongOtherKeys)
+set(long_tst_verdict MOVED agreesEverywhere)
 
 # These compute and have no deadlines. They run at a low priority, so as not to delay heartbeats.
 set(computing_tests tst_hostilemodels tst_hostiletexts tst_simulation)
