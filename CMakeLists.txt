@@ -1,14 +1,14 @@
 cmake_minimum_required(VERSION 3.21)
-project(etcd-registry-browser VERSION 1.1.0 LANGUAGES CXX
+project(etcd-registry-browser VERSION 1.2.0 LANGUAGES CXX
     DESCRIPTION "See every service registered in an etcd cluster")
 
 option(ETCD_REGISTRY_GUI "Build the etcd-registry-browser window" ON)
-option(ETCD_REGISTRY_GRPC "Speak gRPC to etcd, with libnghttp2, and not only to its JSON gateway" ON)
-option(ETCD_REGISTRY_KEYCHAIN "Keep passwords in the system's keychain, with QtKeychain" ON)
-option(ETCD_REGISTRY_JEMALLOC "Let the window take its memory by jemalloc, in large pages" ON)
+option(ETCD_REGISTRY_GRPC "Support gRPC as well as etcd's JSON gateway (needs libnghttp2)" ON)
+option(ETCD_REGISTRY_KEYCHAIN "Store passwords in the system keychain (needs QtKeychain)" ON)
+option(ETCD_REGISTRY_JEMALLOC "Link the window with jemalloc, which loads large registries faster" ON)
 option(ETCD_REGISTRY_SANITIZE
-    "Address and undefined-behaviour sanitizers, and the fuzzers; needs clang" OFF)
-option(ETCD_REGISTRY_HARDENED "What distributions build in against faults in memory" OFF)
+    "Build with the address and undefined-behaviour sanitizers, and build the fuzzers (needs clang)" OFF)
+option(ETCD_REGISTRY_HARDENED "Enable stack protection, _FORTIFY_SOURCE, PIE and full RELRO" OFF)
 option(ETCD_REGISTRY_WARNINGS_AS_ERRORS "Treat compiler warnings as errors" OFF)
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/cmake)
@@ -31,14 +31,14 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Core Network)
 set(requested_rpath "${CMAKE_INSTALL_RPATH}")
 qt_standard_project_setup()
 set(CMAKE_INSTALL_RPATH "${requested_rpath}")
-option(CMAKE_INSTALL_RPATH_USE_LINK_PATH "Find libraries where the build found them" ON)
+option(CMAKE_INSTALL_RPATH_USE_LINK_PATH "Add the folders of non-system libraries to the run path" ON)
 set(CMAKE_AUTOUIC OFF) # only src/gui has forms
 etcd_registry_precompile(core HEADERS ${core_headers} LIBRARIES Qt6::Network)
 
 include(GNUInstallDirs)
-foreach(room client scenario process model doctor demo cli)
-    add_subdirectory(src/${room})
-endforeach()
+# Ninja starts units in this order, so the largest libraries come first.
+add_subdirectory(src/client)
+add_subdirectory(src/model)
 if(ETCD_REGISTRY_GUI)
     find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
     if(NOT WIN32)
@@ -51,6 +51,9 @@ if(ETCD_REGISTRY_GUI)
         LIBRARIES Qt6::Network Qt6::Widgets)
     add_subdirectory(src/gui)
 endif()
+foreach(room cli doctor demo scenario process)
+    add_subdirectory(src/${room})
+endforeach()
 
 include(CTest)
 if(BUILD_TESTING)

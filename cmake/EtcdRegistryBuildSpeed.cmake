@@ -1,5 +1,5 @@
 # What keeps builds short: unity builds, shared precompiled headers, ccache and lld.
-option(CMAKE_UNITY_BUILD "Compile several sources as one" ON)
+option(CMAKE_UNITY_BUILD "Combine source files into larger units, which builds faster" ON)
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF) # moc need not wait for the libraries that a target links
 
 # No object names the checkout, so that ccache can share it between clones.

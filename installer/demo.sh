@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
-# Installs what is missing, builds the release preset and starts the window in a demo session.
+# Installs what is missing, builds both programs and starts the window in a demo session.
+# tests/run.sh uses the same build.
 # Without a display it runs off screen, writes demo.png and prints the table of services.
 #   --tour FOLDER   walks the guided tour by itself, off screen, and writes its pictures there
 set -euo pipefail
@@ -9,10 +10,12 @@ cd "$(dirname "$0")/.."
 
 installer/setup.sh
 . installer/environment.sh
-cmake --preset release
-cmake --build --preset release
+options=(--preset dev)
+[ "$(uname -s)" = Linux ] || options+=(-DBUILD_TESTING=OFF) # the tests need Linux
+cmake "${options[@]}"
+cmake --build --preset dev --target etcd-registry-browser etcd-registry
 
-browser=build/release/bin/etcd-registry-browser
+browser=build/dev/bin/etcd-registry-browser
 if [ -n "${tour-}" ]; then
     QT_QPA_PLATFORM=offscreen exec "$browser" --demo --tour "$tour"
 fi

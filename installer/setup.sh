@@ -24,18 +24,17 @@ if [ "$(uname -s)" = Darwin ]; then
     exec brew install cmake etcd libnghttp2 ninja qt qtkeychain
 fi
 
+# ccache and lld change the build commands: installing them later would rebuild everything.
 packages=(
     cmake dpkg-dev file fonts-dejavu-core g++ libjemalloc-dev libnghttp2-dev libsecret-1-0
     libqt6sql6-sqlite ninja-build qt6-base-dev qt6-qpa-plugins qt6-svg-dev qtkeychain-qt6-dev
-    qt6-l10n-tools qt6-translations-l10n
+    qt6-l10n-tools qt6-translations-l10n ccache lld
 )
 declare -A servers=([etcd]=etcd-server) # the package of each program
 for option in "$@"; do
     case $option in
     --tests | --peers)
-        packages+=(
-            ccache curl dbus-daemon etcd-client fish libnss-wrapper lld openssh-client openssl zsh
-        )
+        packages+=(curl dbus-daemon etcd-client fish libnss-wrapper openssh-client openssl zsh)
         servers+=([gnome-keyring-daemon]=gnome-keyring [nginx]=nginx [sshd]=openssh-server)
         servers+=([prometheus]=prometheus [promtool]=prometheus)
         command -v npm >/dev/null || packages+=(nodejs npm)

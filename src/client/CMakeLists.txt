@@ -1,6 +1,7 @@
 etcd_registry_library(client
     ALIAS Client
     PRECOMPILED core
+    SPLIT_AT etcd layout
     LIBRARIES Qt6::Core Qt6::Network
     SOURCES
         base/bootclock.h

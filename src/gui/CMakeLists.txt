@@ -8,6 +8,7 @@ endif()
 etcd_registry_library(gui
     ALIAS Gui
     PRECOMPILED widgets
+    SPLIT_AT compare page
     LIBRARIES EtcdRegistry::Model EtcdRegistry::Scenario EtcdRegistry::Demo EtcdRegistry::Doctor ${dbus} Qt6::Widgets
     SOURCES
         style/icons.cpp style/icons.h
@@ -202,8 +203,11 @@ else()
     target_link_libraries(etcd-registry-gui PUBLIC Qt6::Svg)
 endif()
 
-# For each program with the window.
-target_sources(etcd-registry-gui INTERFACE ${CMAKE_CURRENT_SOURCE_DIR}/app/eventloops.cpp)
+# For each program with the window. Nothing refers to these, so they cannot be in the library.
+add_library(etcd-registry-startup OBJECT app/eventloops.cpp)
+set_target_properties(etcd-registry-startup PROPERTIES AUTOMOC OFF AUTOUIC OFF UNITY_BUILD OFF)
+target_link_libraries(etcd-registry-startup PRIVATE Qt6::Core EtcdRegistry::Options)
+target_sources(etcd-registry-gui INTERFACE $<TARGET_OBJECTS:etcd-registry-startup>)
 # The sanitizers have an allocator of their own.
 if(ETCD_REGISTRY_JEMALLOC AND NOT ETCD_REGISTRY_SANITIZE AND CMAKE_SYSTEM_NAME STREQUAL Linux)
     find_library(JEMALLOC_LIBRARY jemalloc)
@@ -211,7 +215,7 @@ if(ETCD_REGISTRY_JEMALLOC AND NOT ETCD_REGISTRY_SANITIZE AND CMAKE_SYSTEM_NAME S
         message(FATAL_ERROR "libjemalloc is missing: install it (libjemalloc-dev), or build without, "
             "with -DETCD_REGISTRY_JEMALLOC=OFF")
     endif()
-    target_sources(etcd-registry-gui INTERFACE ${CMAKE_CURRENT_SOURCE_DIR}/app/allocator.cpp)
+    target_sources(etcd-registry-startup PRIVATE app/allocator.cpp)
     target_link_libraries(etcd-registry-gui INTERFACE ${JEMALLOC_LIBRARY})
 endif()
 

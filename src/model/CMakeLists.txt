@@ -3,6 +3,7 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Sql)
 etcd_registry_library(model
     ALIAS Model
     PRECOMPILED core
+    SPLIT_AT health join
     LIBRARIES EtcdRegistry::Client Qt6::Sql
     SOURCES
         base/clusterfile.cpp base/clusterfile.h
