@@ -105,6 +105,24 @@ private Q_SLOTS:
         QVERIFY(table.findChild<QMessageBox *>()->text().contains(u"can't be written"));
     }
 
+    void columnsShrinkBack()
+    {
+        auto model = makeModel();
+        TableView table;
+        table.setTable(model, u"items"_s, u"Items"_s);
+        table.setGeometry(100, 100, 900, 300); // away from the pointer
+        table.show();
+        drainEvents();
+        for (const int chosen : {table.columnWidth(0), 250}) {
+            table.setColumnWidth(0, chosen);
+            model.setRows({{QString(200, u'x'), 1}});
+            QTRY_VERIFY(table.columnWidth(0) > chosen);
+            model.setRows({{u"x"_s, 1}});
+            QTRY_COMPARE(table.columnWidth(0), chosen);
+            QVERIFY(!table.isColumnHidden(1));
+        }
+    }
+
     void sortsProblemsUnderTheirHeadings()
     {
         std::vector<Problem> problems;

@@ -28,7 +28,7 @@ ColumnFitter::ColumnFitter(TableView &table, std::vector<Yielding> yielding, std
     table.viewport()->installEventFilter(this);
     table.header()->setResizeContentsPrecision(50);
     m_growing.setSingleShot(true);
-    connect(&m_growing, &QTimer::timeout, this, &ColumnFitter::grow);
+    connect(&m_growing, &QTimer::timeout, this, &ColumnFitter::followContents);
     const auto later = [this] { m_growing.start(); };
     connect(table.model(), &QAbstractItemModel::rowsInserted, this, later);
     connect(table.model(), &QAbstractItemModel::rowsRemoved, this, later);
@@ -56,22 +56,28 @@ ColumnFitter::ColumnFitter(TableView &table, const QList<ColumnFormat> &formats)
     std::ranges::stable_sort(m_going, {}, [&](int column) { return formats[column].dropOrder; });
 }
 
-/// Columns do not shrink again, so that they do not move with each update.
-void ColumnFitter::grow()
+/// A column shrinks only by a large step, and not under the pointer, so that it does not move with
+/// each update. It never gets narrower than its default width or the one that the user gave it.
+void ColumnFitter::followContents()
 {
     const QAbstractItemView &view = m_table; // QTreeView hides sizeHintForColumn()
-    for (auto &[column, widest] : m_contents) {
-        if (!view.isVisible() || m_table.isColumnHidden(column))
+    for (auto &[column, known] : m_contents) {
+        if (!view.isVisible() || (m_table.isColumnHidden(column) && hasRoom(column)))
             continue;
         const int width =
             std::max(std::min(view.sizeHintForColumn(column), Measures::characters(70)),
                      m_table.header()->sectionSizeHint(column));
-        if (width / m_unit <= widest)
+        const bool shrinks = (width + Measures::characters(6)) / m_unit < known.needed
+                             && !view.viewport()->underMouse();
+        if (width / m_unit <= known.needed && !shrinks)
             continue;
-        widest = width / m_unit;
         widen();
         m_table.header()->setStretchLastSection(false);
-        m_table.setColumnWidth(column, std::max(width, m_table.columnWidth(column)));
+        if (const double current = m_table.columnWidth(column) / m_unit;
+            std::abs(current - known.needed) >= 3)
+            known.chosen = current;
+        known.needed = width / m_unit;
+        m_table.setColumnWidth(column, std::max(width, qRound(known.chosen * m_unit)));
         fit();
     }
 }
@@ -89,7 +95,8 @@ bool ColumnFitter::eventFilter(QObject *watched, QEvent *event)
     if (event->type() == QEvent::LocaleChange
         || (event->type() == QEvent::Resize && m_unit == Measures::unit() && isWider()))
         fit();
-    if (event->type() == QEvent::Show || event->type() == QEvent::Resize)
+    if (event->type() == QEvent::Show || event->type() == QEvent::Resize
+        || event->type() == QEvent::Leave)
         m_growing.start();
     return QObject::eventFilter(watched, event);
 }

@@ -32,7 +32,7 @@ public:
     /// Also sets the widths. Columns yield from right to left. The table must have its model.
     ColumnFitter(TableView &table, const QList<ColumnFormat> &formats);
 
-    void growWithContents(int column) { m_contents[column] = 0; }
+    void growWithContents(int column) { m_contents[column] = {}; }
 
     void fit(); ///< to be called when columns have come, gone, or changed their widths
     /// Makes the columns as the user wants them: to be called before they are changed or saved.
@@ -50,7 +50,13 @@ private:
         double width = 0;
     };
 
-    void grow();
+    struct Contents ///< widths in units
+    {
+        double needed = 0;
+        double chosen = 0; ///< by default or by the user
+    };
+
+    void followContents();
     std::vector<Yielding> allYielding() const;
     int spare(const Yielding &yielding) const;
     int allSpare() const;
@@ -61,7 +67,7 @@ private:
     std::vector<int> m_going;
     std::vector<int> m_gone; ///< those of m_going that have no room now
     std::map<int, Narrowed> m_narrowed;
-    std::map<int, double> m_contents; ///< of growing columns: the widest so far, in units
+    std::map<int, Contents> m_contents; ///< of growing columns
     QTimer m_growing;
 };
 
