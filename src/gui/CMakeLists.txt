@@ -157,6 +157,7 @@ etcd_registry_library(gui
         window/clustertabbar.cpp window/clustertabbar.h
         window/comparetabs.cpp window/comparetabs.h
         window/mainwindow.cpp window/mainwindow.h
+        window/manual.cpp window/manual.h
         window/notifier.cpp window/notifier.h
         window/pagetabs.cpp window/pagetabs.h
         window/signsdialog.cpp window/signsdialog.h

@@ -24,7 +24,7 @@ constexpr std::array windowActions{
     "connect"_L1,     "demo"_L1,       "compare"_L1,    "disconnect"_L1,  "settings"_L1,
     "quit"_L1,        "find"_L1,       "worstFirst"_L1, "flash"_L1,       "schemeSystem"_L1,
     "schemeLight"_L1, "schemeDark"_L1, "nextTab"_L1,    "previousTab"_L1, "tour"_L1,
-    "signs"_L1,       "shortcuts"_L1,  "about"_L1};
+    "signs"_L1,       "shortcuts"_L1,  "about"_L1,      "manual"_L1};
 
 /// What the page must have for an action to be enabled. Other actions need only an open page.
 constexpr std::pair<QLatin1StringView, SessionPage::Offer> needs[]{
@@ -137,8 +137,9 @@ QList<QKeySequence> shortcutsOf(const QAction *action, const QString &id)
         return {QKeySequence(u"Ctrl+K"_s), QKeySequence(u"Ctrl+Shift+P"_s)};
     if (id == "connect"_L1)
         return {QKeySequence(u"Ctrl+N"_s), QKeySequence(u"Ctrl+T"_s)};
-    if (id == "disconnect"_L1)
-        return {QKeySequence(u"Ctrl+D"_s), QKeySequence(u"Ctrl+W"_s)};
+    if (id
+        == "disconnect"_L1) // Ctrl+D is released, but too close to Drain for the menu to offer it
+        return {QKeySequence(u"Ctrl+W"_s), QKeySequence(u"Ctrl+D"_s)};
     if (id == "nextTab"_L1)
         return {QKeySequence(u"Ctrl+Tab"_s), QKeySequence(u"Ctrl+PgDown"_s)};
     if (id == "previousTab"_L1)

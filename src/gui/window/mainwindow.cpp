@@ -23,6 +23,7 @@
 #include "gui/window/aboutbox.h"
 #include "gui/window/clustertabbar.h"
 #include "gui/window/comparetabs.h"
+#include "gui/window/manual.h"
 #include "gui/window/notifier.h"
 #include "gui/window/pagetabs.h"
 #include "gui/window/signsdialog.h"
@@ -88,7 +89,7 @@ void MainWindow::showSettingsError()
     if (problems.isEmpty())
         return;
     m_settingsNotice = new NoticeBar;
-    m_ui->centralLayout->addWidget(m_settingsNotice);
+    m_ui->centralLayout->insertWidget(0, m_settingsNotice);
     if (m_settings.store().error().isEmpty())
         return m_settingsNotice->show(problems, tr("Open settings"), [this] { showSettings(); });
     m_settingsNotice->show(problems, tr("Save again"), [this] {
@@ -219,11 +220,13 @@ void MainWindow::setUpActions()
     on(m_ui->settingsAction, &MainWindow::showSettings);
     on(m_ui->findAction, &MainWindow::showPalette);
     on(m_ui->tourAction, &MainWindow::startTour);
+    on(m_ui->manualAction, [this] { openManual(this); });
     on(m_ui->signsAction, [this] { (new SignsDialog(this))->open(); });
     on(m_ui->shortcutsAction, [this] { (new ShortcutsDialog(*m_actions, this))->open(); });
     on(m_ui->aboutAction, [this] { (new AboutBox(this))->open(); });
     m_ui->copyAsMenu->menuAction()->setObjectName("copyAsAction"_L1);
-    addActions(m_ui->paletteMenu->actions() + m_ui->schemeMenu->actions()); // for their shortcuts
+    for (const QMenu *hidden : {m_ui->paletteMenu, m_ui->schemeMenu, m_ui->keyMenu})
+        addActions(hidden->actions()); // for their shortcuts
     m_actions = new Actions(this, m_settings);
     m_pageActions = new PageActions(*m_actions, m_settings, this);
     setUpSchemes(*m_actions, m_settings);
@@ -242,6 +245,9 @@ void MainWindow::updateActions()
     m_ui->scenarioMenu->setToolTipsVisible(!refusals.connection.isEmpty());
     m_ui->statusLine->setScenarioRunning(offers.testFlag(SessionPage::Offer::RunningScenario));
     m_pageActions->update();
+    const auto view = page ? page->browser()->page() : Browser::Page::Services;
+    m_ui->keyMenu->menuAction()->setVisible(view == Browser::Page::Keys
+                                            || view == Browser::Page::Leases);
     if (page)
         showViewActions(*page);
 }
