@@ -224,7 +224,7 @@ void TestBrowser::keepsEverythingInPlace()
     m_table->sortByColumn(InstanceModel::Host, Qt::AscendingOrder);
     m_browser->setFilter(InstanceFilter::parse(u"!zone:z7"_s).value());
     QVERIFY(settles());
-    m_tree->collapse(m_tree->model()->index(2, 0));
+    m_tree->expand(m_tree->model()->index(1, 0)); // the others start collapsed
     const QAbstractItemModel *model = m_table->model();
     const int middle = model->rowCount() / 2;
     for (int row : {middle + 1, middle + 2, middle + 5})
@@ -332,7 +332,8 @@ void TestBrowser::putsTheWorstFirst()
     show(rows);
     QAbstractItemModel *model = m_tree->model();
     m_browser->setScope({u"n1"_s, u"s2"_s});
-    m_tree->collapse(model->index(1, 0));
+    QVERIFY(m_tree->isExpanded(model->index(2, 0))); // to show the selected service
+    m_tree->expand(model->index(3, 0));
     rows.last().state = InstanceState::Broken; // of n2
     show(rows);
     QTRY_COMPARE(model->index(1, 0).data().toString(), u"n2"_s);

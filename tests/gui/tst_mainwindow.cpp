@@ -616,9 +616,6 @@ void TestMainWindow::goesStaleAndRecovers()
     };
     QTRY_VERIFY(textIn(line).contains(u"Connected,"_s));
     QVERIFY(!state().contains(u"Unknown"_s));
-    const auto placeOfTable = [this] { return table()->mapTo(m_window.get(), QPoint()).y(); };
-    drainEvents(); // the tool bars are laid out for the new page
-    const int place = placeOfTable();
     QTest::mouseMove(table()->viewport());
     if (hangs)
         cluster.suspend(0);
@@ -632,8 +629,8 @@ void TestMainWindow::goesStaleAndRecovers()
     const auto *trouble = the<NoticeBar>(u"trouble"_s);
     QTRY_VERIFY(trouble->isVisible());
     drainEvents();
-    QCOMPARE(placeOfTable(), place); // the notice neither moves nor covers it
-    QVERIFY(!trouble->geometry().intersects(the<Browser>()->geometry()));
+    QVERIFY(trouble->mapToGlobal(trouble->rect().bottomLeft()).y()
+            < table()->mapToGlobal(QPoint()).y());
     QTest::mouseMove(line);
     QTRY_VERIFY(textIn(line).contains(u"Stale since"_s));
     const QString told = cause + cluster.endpoints().first().authority();

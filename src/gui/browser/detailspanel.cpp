@@ -55,8 +55,7 @@ DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
     top->addWidget(close);
 
     m_beat->setObjectName(u"heartbeatButton"_s);
-    auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(Measures::smallGap());
+    auto *buttons = new QHBoxLayout, *edits = new QHBoxLayout; // two rows fit a narrow panel
     for (QPushButton *button : {m_beat, m_leave}) {
         button->setProperty("small", true);
         buttons->addWidget(button);
@@ -68,7 +67,7 @@ DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
         button->setShortcut(Qt::ALT | Qt::SHIFT | key);
         connect(button, &QPushButton::clicked, this,
                 [this, action] { Q_EMIT editRequested(action, {*m_row->instance}); });
-        buttons->addWidget(button);
+        edits->addWidget(button);
         button->hide();
         m_editButtons.append({action, button});
     };
@@ -77,6 +76,7 @@ DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
     addEditButton(Edit::Action::Drain, tr("Drain..."), Qt::Key_R);
     addEditButton(Edit::Action::Undrain, tr("Undrain..."), Qt::Key_N);
     buttons->addStretch();
+    edits->addStretch();
     m_leave->setToolTip(tr("Deregister this instance by deleting its key"));
     m_leave->setShortcut(QKeySequence(u"Alt+Shift+L"_s)); // the window has no letter left
     connect(m_beat, &QPushButton::clicked, this,
@@ -98,7 +98,8 @@ DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
     layout->setSpacing(Measures::smallGap());
     layout->addLayout(top);
     layout->addWidget(m_state);
-    layout->addLayout(buttons);    // not beside the sentence, which would be cut in a small window
+    layout->addLayout(buttons); // not beside the sentence, which would be cut in a small window
+    layout->addLayout(edits);
     auto *facts = new QVBoxLayout; // unlike the view, a layout asks for at least its minimum height
     facts->addWidget(m_facts);
     layout->addLayout(facts, 1);

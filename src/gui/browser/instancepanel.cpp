@@ -119,30 +119,26 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     top->addWidget(m_modes);
     connect(&session, &Session::silenceChanged, m_chips, &StateChips::setPale);
     m_chips->setPale(session.isSilent());
-    layout->addLayout(top);
     auto *causes = new CauseBar(session);
-    // Not above instances, whose rows must not move under the pointer
-    const auto placeCauses = [this, causes] { causes->setVisible(!showsInstances()); };
-    connect(&m_model, &InstanceModel::arranged, causes, placeCauses);
-    connect(m_modes, &ViewSwitch::currentChanged, causes, placeCauses);
+    connect(&m_model, &InstanceModel::arranged, causes,
+            [this, causes] { causes->setVisible(m_model.scope().service.isNull()); });
     connect(causes, &CauseBar::opened, this, [this](const Cause &cause) {
         const QList<ServiceId> services = cause.down + cause.degraded;
         Q_EMIT scopeRequested(services.size() == 1 ? Scope::of(services.first()) : Scope());
         if (services.size() > 1)
             setMode(Mode::Hosts);
     });
-    layout->addWidget(m_content, 1);
     for (QWidget *page : std::initializer_list<QWidget *>{
              m_table, m_overview, m_hosts, m_nothingJoined, m_nothingMatches, m_nothingLeft})
         m_stack->addWidget(page);
-    layout->addWidget(m_outage); // below, so that no row moves when it appears
-    layout->insertWidget(1, causes);
     connect(&session, &Session::ticked, this, &InstancePanel::showOutage);
     auto *otherStore = new OtherStoreNotice(session);
     connect(otherStore, &OtherStoreNotice::storeRequested, this,
             &InstancePanel::otherStoreRequested);
-    layout->addWidget(otherStore);
-    layout->addWidget(inferred);
+    for (QWidget *message : QWidgetList{causes, m_outage, otherStore, inferred})
+        layout->addWidget(message);
+    layout->addLayout(top);
+    layout->addWidget(m_content, 1);
 
     m_visibleTimer.setSingleShot(true);
     m_visibleTimer.setInterval(100ms);

@@ -5,6 +5,7 @@
 #include "model/session/settings.h"
 
 #include <QAction>
+#include <QBoxLayout>
 #include <QDataStream>
 #include <QEvent>
 #include <QScopedValueRollback>
@@ -32,7 +33,7 @@ Panels::Panels(QWidget *parent)
     : QSplitter(Qt::Horizontal, parent)
     // With their parents from the start: each move of a widget styles all that it has anew.
     , m_below(new QSplitter(Qt::Vertical, this))
-    , m_pages(new QStackedWidget(m_below))
+    , m_pages(new QStackedWidget(new QWidget(m_below)))
     , m_side(new QSplitter(Qt::Horizontal, m_pages))
     , m_tabs(new QTabWidget)
     , m_servicesShown(addSwitch(u"services"_s, tr("&Service tree")))
@@ -48,6 +49,10 @@ Panels::Panels(QWidget *parent)
         splitter->setHandleWidth(1);
         splitter->setChildrenCollapsible(false);
     }
+    auto *column = new QVBoxLayout(m_pages->parentWidget());
+    column->setContentsMargins({});
+    column->setSpacing(0);
+    column->addWidget(m_pages, 1);
     m_pages->addWidget(m_side);
     m_pages->installEventFilter(this);
     connect(m_pages, &QStackedWidget::currentChanged, this, &Panels::arrange);
@@ -87,6 +92,11 @@ void Panels::setPanels(QWidget *services, QWidget *instances, QWidget *details,
     m_side->setSizes({Measures::units(1500), Measures::units(800)}); // as proportions
 }
 
+void Panels::setMessages(QWidget *messages)
+{
+    qobject_cast<QBoxLayout *>(m_pages->parentWidget()->layout())->insertWidget(0, messages);
+}
+
 void Panels::arrange()
 {
     const bool areTabsAside = m_tabsAside->isChecked();
@@ -100,7 +110,7 @@ void Panels::arrange()
 
 void Panels::placeDetails()
 {
-    const bool isBelow = m_detailsBelow->isChecked() || m_pages->width() < Measures::units(860);
+    const bool isBelow = m_detailsBelow->isChecked() || m_pages->width() < Measures::units(700);
     if (isBelow != (m_side->orientation() == Qt::Vertical) && m_pages->isVisible()) {
         m_side->setOrientation(isBelow ? Qt::Vertical : Qt::Horizontal);
         m_side->setSizes({Measures::units(1500), Measures::units(isBelow ? 1500 : 800)});

@@ -23,6 +23,7 @@ public:
     void setPanels(QWidget *services, QWidget *instances, QWidget *details,
                    const QWidgetList &otherPages);
     QStackedWidget *pages() const { return m_pages; } ///< only the first has the tree and the tabs
+    void setMessages(QWidget *messages);              ///< shown above every page
     void setDetailsEmpty(bool isEmpty);               ///< empty details take no room
     void widenTree(double units);                     ///< as far as the table can spare the room
     void showTabs();                                  ///< even if they were hidden

@@ -7,6 +7,7 @@
 #include "gui/widgets/newbutton.h"
 #include "layout/titledlayout.h"
 
+#include <QMouseEvent>
 #include <QScopedValueRollback>
 
 #include <algorithm>
@@ -49,9 +50,9 @@ ServiceTree::ServiceTree(QWidget *parent)
         return m_model.scopeOf(index).serviceId();
     };
     connect(this, &QTreeView::collapsed, this,
-            [this, nameOf](const QModelIndex &index) { m_collapsed.insert(nameOf(index)); });
+            [this, nameOf](const QModelIndex &index) { m_expanded.remove(nameOf(index)); });
     connect(this, &QTreeView::expanded, this,
-            [this, nameOf](const QModelIndex &index) { m_collapsed.remove(nameOf(index)); });
+            [this, nameOf](const QModelIndex &index) { m_expanded.insert(nameOf(index)); });
 }
 
 void ServiceTree::setServices(const QList<ServiceCounts> &services,
@@ -95,8 +96,7 @@ void ServiceTree::showServices(bool held, bool steady)
     if (const bool isFlat = m_model.isFlat(); isFlat == rootIsDecorated()) {
         setRootIsDecorated(!isFlat);
         setRowHidden(0, {}, isFlat);
-        if (isFlat)
-            expandAll();
+        isFlat ? expandAll() : collapseAll();
         setItemsExpandable(!isFlat);
         selectScope();
     }
@@ -123,6 +123,12 @@ bool ServiceTree::viewportEvent(QEvent *event)
     if (event->type() == QEvent::Leave)
         release();
     return QTreeView::viewportEvent(event);
+}
+
+void ServiceTree::mousePressEvent(QMouseEvent *event)
+{
+    if (event->button() != Qt::RightButton) // a context menu does not navigate
+        QTreeView::mousePressEvent(event);
 }
 
 void ServiceTree::setScope(const Scope &scope)
@@ -163,6 +169,7 @@ void ServiceTree::selectScope()
         showServices(m_held, false);
         return selectScope();
     }
+    expand(index.parent());
     setCurrentIndex(index);
 }
 
@@ -193,9 +200,10 @@ void ServiceTree::revealNew(const QModelIndex &parent, int first, int last)
         const QModelIndex index = m_model.index(row, 0, parent);
         if (!parent.isValid()) {
             if (const Scope scope = m_model.scopeOf(index); scope.nameSpace)
-                setExpanded(index, !m_collapsed.contains(scope.serviceId()));
+                setExpanded(index, m_model.isFlat() || m_expanded.contains(scope.serviceId()));
             revealNew(index, 0, std::min(m_model.rowCount(index), maxMeasured) - 1);
-        } else if (row - first < maxMeasured && parent.row() < maxMeasured) {
+        }
+        if (row - first < maxMeasured && parent.row() < maxMeasured) {
             // The name, and room for indentation, sign, count and scroll bar.
             const double name =
                 Theme::textWidth(font(), index.data().toString().left(maxNameLength));

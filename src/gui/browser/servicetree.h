@@ -33,6 +33,7 @@ public:
     void setLabels(const QStringList &labels) { m_model.setLabels(labels); }
     void setPale(bool pale); ///< see RowDelegate::setPale()
 
+    Scope scopeAt(QPoint position) const { return m_model.scopeOf(indexAt(position)); }
     const Scope &scope() const { return m_scope; }
     /// A namespace without a registry stands for the first one of that name, once there is one. It
     /// may begin with the title of its registry: "Kratos/shop".
@@ -46,6 +47,7 @@ protected:
     bool viewportEvent(QEvent *event) override;
     void selectionChanged(const QItemSelection &selected,
                           const QItemSelection &deselected) override;
+    void mousePressEvent(QMouseEvent *event) override;
     void rowsAboutToBeRemoved(const QModelIndex &parent, int start, int end) override;
 
 private:
@@ -64,8 +66,8 @@ private:
     QTimer m_pause;      ///< runs for a second after the services were sorted
     bool m_held = false; ///< the services still have to be sorted
     Scope m_scope;
-    QSet<ServiceId> m_collapsed; ///< namespaces that the user has collapsed
-    bool m_following = false;    ///< the selection is being set from the scope
+    QSet<ServiceId> m_expanded; ///< namespaces that stay expanded when they come back
+    bool m_following = false;   ///< the selection is being set from the scope
 };
 
 } // namespace EtcdRegistry

@@ -7,6 +7,7 @@
 #include "gui/browser/commands.h"
 #include "gui/browser/filterfield.h"
 #include "gui/browser/instancepanel.h"
+#include "gui/browser/panels.h"
 #include "gui/browser/servicemenu.h"
 #include "gui/demo/demopanel.h"
 #include "gui/edit/editcommands.h"
@@ -41,6 +42,7 @@ using namespace Qt::StringLiterals;
 SessionPage::SessionPage(Settings &settings, QWidget *parent)
     : QWidget(parent)
     , m_settings(settings)
+    , m_messages(new QWidget(this))
     , m_notice(new NoticeBar(this))
     , m_trouble(new NoticeBar(this))
     , m_paused(new NoticeBar(this, InstanceState::Paused))
@@ -48,14 +50,15 @@ SessionPage::SessionPage(Settings &settings, QWidget *parent)
     , m_tools(new QWidget(this))
 {
     hide(); // else it would be shown as soon as its parent is
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
-    // Below the browser, so that a notice neither covers rows nor moves them.
+    for (QWidget *column : QWidgetList{this, m_messages}) {
+        auto *layout = new QVBoxLayout(column);
+        layout->setContentsMargins({});
+        layout->setSpacing(0);
+    }
+    layout()->addWidget(m_messages);
     for (NoticeBar *bar : {m_notice, m_guardNotice, m_paused, m_trouble})
-        layout->addWidget(bar);
+        m_messages->layout()->addWidget(bar);
     m_trouble->setObjectName(u"trouble"_s);
-    m_paused->setProperty("paused", true);
     const auto apply = [this] { applySettings(); };
     settings.journalIsKept.onChange(this, apply);
     settings.journalFolder.onChange(this, apply);
@@ -324,7 +327,8 @@ void SessionPage::makeBrowser()
                     m_browser->setScope(service.isEmpty() ? Scope() : Scope{nameSpace, service});
                 });
     }
-    qobject_cast<QBoxLayout *>(layout())->insertWidget(layout()->indexOf(m_notice), m_browser, 1);
+    qobject_cast<QBoxLayout *>(layout())->addWidget(m_browser, 1);
+    m_browser->panels()->setMessages(m_messages);
     const auto *notices = new ClusterNotices(*m_session, m_trouble, m_browser);
     connect(notices, &ClusterNotices::nodesRequested, m_browser, &Browser::showNodes);
     connect(notices, &ClusterNotices::journalRequested, m_browser, &Browser::showJournal);
@@ -378,6 +382,7 @@ void SessionPage::deleteBrowser()
 {
     saveView();
     m_clusterGuard.reset();
+    layout()->addWidget(m_messages);
     delete std::exchange(m_browser, nullptr);
     delete std::exchange(m_alerts, nullptr);
     delete std::exchange(m_commands, nullptr);

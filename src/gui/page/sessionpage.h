@@ -199,6 +199,7 @@ private:
     std::unique_ptr<DemoSession> m_demo;
     std::unique_ptr<Session> m_session;
     std::unique_ptr<ClusterGuard> m_clusterGuard; ///< null: a demo, or no browser yet
+    QWidget *m_messages;                          ///< has all notice bars; the browser borrows it
     NoticeBar *m_notice;                          ///< of what was done here
     NoticeBar *m_trouble;                         ///< of the cluster
     NoticeBar *m_paused;

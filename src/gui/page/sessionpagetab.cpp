@@ -47,8 +47,7 @@ void SessionPage::followLoading()
                     return;
                 if (!m_loading) {
                     m_loading = new LoadingView(this);
-                    qobject_cast<QBoxLayout *>(layout())->insertWidget(layout()->indexOf(m_notice),
-                                                                       m_loading);
+                    layout()->addWidget(m_loading);
                     connect(m_loading, &LoadingView::cancelRequested, this,
                             &SessionPage::cancelRequested);
                 }

@@ -38,6 +38,8 @@ constexpr Shade shadeOf(Role role)
         return {0xffcf222e, 0xfff9544c};
     case Role::ErrorBase:
         return {0xfffff0ef, 0xff341a1e};
+    case Role::WarningBase:
+        return {0xfffff8e1, 0xff332b17};
     case Role::Production:
         return {0xff6639ba, 0xffb083f0};
     case Role::ProductionBase:

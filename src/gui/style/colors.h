@@ -20,7 +20,8 @@ enum class Role {
     Accent,
     Selection,
     Error,
-    ErrorBase, ///< the ground of something that is down
+    ErrorBase,   ///< the ground of something that is down
+    WarningBase, ///< the ground of something that is degraded
     Production,
     ProductionBase,
     JsonKey,

@@ -24,6 +24,7 @@ QAbstractItemView, QTextEdit, QPlainTextEdit { border: 1px solid $base; outline:
 EtcdRegistry--FactsView { border-color: transparent; }
 #details EtcdRegistry--FactsView:!focus { border-bottom-color: $line; }
 QAbstractItemView:focus, QTextEdit:focus, QPlainTextEdit:focus { border-color: $accent; }
+QTreeView:focus { border-color: $base; border-top-color: $accent; }
 QHeaderView { background: $base; border: 0; }
 QHeaderView::section { background: $base; color: $dim; border: 0; border-bottom: 1px solid $line; padding: 4u 8u; }
 QTabWidget::pane { border: 0; }
@@ -71,9 +72,9 @@ QPushButton::menu-indicator { subcontrol-origin: padding; subcontrol-position: r
 QPushButton[small="true"] { padding: 1u 10u; }
 #tourBubble { background: $base; border: 2u solid $accent; border-radius: 6u; }
 #tourBubble QPushButton[flat="true"] { padding-left: 0; padding-right: 0; }
-#notice { background: $base; border: 0; border-top: 1px solid $line; }
-#trouble { background: $alarm; border: 0; border-top: 1px solid $error; }
-#notice[paused="true"] { background: $selection; }
+*[tone] { background: $selection; border: 0; border-bottom: 1px solid $line; }
+*[tone="warning"] { background: $caution; }
+*[tone="error"] { background: $alarm; }
 QToolButton[small="true"] { padding: 0; }
 #toolBar QToolButton { padding: 5u 0; }
 #rail { background: $window; border: 0; border-right: 1px solid $line; }
@@ -108,7 +109,7 @@ QScrollBar::add-page, QScrollBar::sub-page { background: transparent; }
         text.replace(match.capturedStart(), match.capturedLength(),
                      QString::number(pixels) + u"px"_s);
     }
-    const std::array<std::pair<QLatin1StringView, QColor>, 14> colors{{
+    const std::array<std::pair<QLatin1StringView, QColor>, 15> colors{{
         {"$production"_L1, color(Role::Production, palette)},
         {"$tint"_L1, color(Role::ProductionBase, palette)},
         {"$warning"_L1, color(InstanceState::Late, palette)},
@@ -121,6 +122,7 @@ QScrollBar::add-page, QScrollBar::sub-page { background: transparent; }
         {"$selection"_L1, color(Role::Selection, palette)},
         {"$error"_L1, color(Role::Error, palette)},
         {"$alarm"_L1, color(Role::ErrorBase, palette)},
+        {"$caution"_L1, color(Role::WarningBase, palette)},
         {"$mark"_L1, palette.color(QPalette::Dark)},
         {"$faint"_L1, palette.color(QPalette::Disabled, QPalette::Text)},
     }};

@@ -6,6 +6,7 @@
 
 #include <QHBoxLayout>
 #include <QPushButton>
+#include <QStyle>
 
 namespace EtcdRegistry {
 
@@ -18,11 +19,12 @@ NoticeBar::NoticeBar(QWidget *parent, std::optional<InstanceState> sign)
     , m_dismiss(new QPushButton(tr("Got it")))
 {
     setObjectName(u"notice"_s);
-    m_message->setSign(sign);
+    setSign(sign);
     m_dismiss->setShortcut(QKeySequence(u"Alt+Shift+G"_s)); // Alt+G opens the Go menu
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(Measures::wideGap(), Measures::smallGap(), Measures::cellPadding(),
                                Measures::smallGap());
+    layout->setSpacing(Measures::gap());
     layout->addWidget(m_message, 1, Qt::AlignVCenter);
     layout->addWidget(m_next);
     layout->addWidget(m_dismiss);
@@ -72,9 +74,24 @@ void NoticeBar::showState()
     setVisible(!m_state.isEmpty());
 }
 
-void NoticeBar::setSign(InstanceState sign)
+QPushButton *NoticeBar::addButton(const QString &text)
+{
+    auto *button = new QPushButton(text);
+    layout()->addWidget(button);
+    return button;
+}
+
+void NoticeBar::setSign(std::optional<InstanceState> sign)
 {
     m_message->setSign(sign);
+    QString tone = sign == InstanceState::Late ? u"warning"_s : u"neutral"_s;
+    if (sign == InstanceState::Broken || sign == InstanceState::Down)
+        tone = u"error"_s;
+    if (property("tone") == tone)
+        return;
+    setProperty("tone", tone);
+    style()->polish(this); // for the style sheet to see the property
+    update();
 }
 
 } // namespace EtcdRegistry

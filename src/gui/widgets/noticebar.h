@@ -30,7 +30,8 @@ public:
     /// of show() covers it.
     void setState(const QString &state);
     void show(const QString &message, const QString &nextStep, std::function<void()> action);
-    void setSign(InstanceState sign);
+    void setSign(std::optional<InstanceState> sign); ///< it also tints the bar
+    QPushButton *addButton(const QString &text);     ///< a permanent one, which the bar owns
     void dismiss() { showState(); } ///< the notice of the last show() is out of date
 
 private:
