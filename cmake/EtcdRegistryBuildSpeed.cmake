@@ -18,6 +18,10 @@ if(CCACHE)
     endif()
 endif()
 
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU) # in KiB: the compiler collects its garbage less often
+    add_compile_options(--param=ggc-min-heapsize=1048576)
+endif()
+
 find_program(LLD ld.lld)
 if(LLD AND CMAKE_BUILD_TYPE STREQUAL Debug)
     target_link_options(etcd-registry-options INTERFACE -fuse-ld=lld)

@@ -7,8 +7,9 @@
 
 # Random faults, and soak tests
 set(long_tst_cliedit MOVED survivesRandomKills onTheReferenceCluster survivesBeingKilled)
-set(long_tst_demobuttons MOVED surviveInAnyOrder)
-set(long_tst_demoeffects MOVED allAtOnce anyOrder)
+set(long_tst_demobuttons MOVED surviveInAnyOrder showsWhatItPromises
+    KEPT showsWhatItPromises:crash-loop showsWhatItPromises:bad-entries)
+set(long_tst_demoeffects MOVED allAtOnce anyOrder crash flap fight zombie broken)
 set(long_tst_goodguest MOVED idlesCheaply monitorsWithoutTheStatus)
 set(long_tst_killeddemo WHOLE)
 set(long_tst_livesoak WHOLE)
@@ -60,6 +61,7 @@ set(long_tst_referencecli MOVED instancesStopAndRestart)
 set(long_tst_secure MOVED takesEd25519Keys certificatesThatDoNotFit livesOverTls livesWithALogin)
 set(long_tst_sharedstore MOVED catchesUpOnlyOnASmallBacklog findsServicesBehindManyOtherKeys
     listsEveryRootlessInstanceAmongOtherKeys)
+set(long_tst_tour MOVED isWalked KEPT isWalked:keyboard)
 set(long_tst_verdict MOVED agreesEverywhere)
 
 # These compute and have no deadlines. They run at a low priority, so as not to delay heartbeats.
