@@ -41,7 +41,7 @@
 #                  those in the four seconds from then on, against 3 s
 #   leases-10k     10,000 leases with mixed TTLs, of which 50 stop: lease queries a second, against
 #                  100. Only if named: leases-election, leases-follower, leases-restricted and
-#                  leases-100k; see docs/leases.md
+#                  leases-100k; see docs/internals/leases.md
 #   status-follower  status on 4,000 leases through one follower, and with every member named
 #   no-quorum      `status` and `list --layout all` with two of three members killed or frozen,
 #                  through the survivor and with every member named, against 5 s

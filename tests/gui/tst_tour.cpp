@@ -147,7 +147,7 @@ void useKeyboard(MainWindow &window, const Tour &tour)
 /// Each line that the tutorial quotes is printed during the tour's incident, apart from times.
 void checkTutorial(const Session &session)
 {
-    QFile page(sourcePath("docs/tutorial.md"));
+    QFile page(sourcePath("docs/start/tutorial.md"));
     QVERIFY(page.open(QFile::ReadOnly));
     static const QRegularExpression block(
         uR"((?s)```text\n\$ etcd-registry -e \S+ ([^\n]+)\n(.*?)```)"_s);

@@ -93,7 +93,7 @@ QString DocCommands::start()
         return u"Cannot enable authentication"_s;
     if (!writeFiles())
         return u"Cannot write the example files"_s;
-    const QString profiles = DocPage(u"docs/files.md"_s).code.value(u"json"_s);
+    const QString profiles = DocPage(u"docs/reference/files.md"_s).code.value(u"json"_s);
     return Profiles(Profiles::defaultFile()).import(withAddressOf(m_plain, profiles).toUtf8());
 }
 
@@ -103,11 +103,11 @@ bool DocCommands::writeFiles()
         if (!QFile::copy(m_secure.certificates().path(file), m_folder.filePath(file)))
             return false;
     }
-    const QString scenario = DocPage(u"docs/scenarios.md"_s).code.value(u"jsonc"_s);
+    const QString scenario = DocPage(u"docs/reference/scenarios.md"_s).code.value(u"jsonc"_s);
     return saveFile(m_folder.filePath(u"scenario.json"_s), scenario.toUtf8()).isEmpty()
            && saveFile(m_folder.filePath(u"password.txt"_s), "secret\n").isEmpty()
            && saveFile(m_folder.filePath(u"prometheus.yml"_s),
-                       DocPage(u"docs/automation.md"_s).code.value(u"yaml"_s).toUtf8())
+                       DocPage(u"docs/guides/automation.md"_s).code.value(u"yaml"_s).toUtf8())
                   .isEmpty()
            && QFile::copy(sourcePath("resources/monitoring/etcd-registry.rules.yml"),
                           m_folder.filePath(u"etcd-registry.rules.yml"_s))

@@ -105,7 +105,7 @@ void TestDocs::readmeListsEveryPage()
 
 void TestDocs::sourceFolders()
 {
-    QStringList folders = DocPage(u"docs/architecture.md"_s).names(u"Source folders"_s);
+    QStringList folders = DocPage(u"docs/development/architecture.md"_s).names(u"Source folders"_s);
     QCOMPARE(mismatch(folders.replaceInStrings(u"client/"_s, QString()),
                       capturesOf(sourceText(u"tests/layers.cmake"_s), u"^room\\(([\\w/]+)"_s)),
              QString());
@@ -113,7 +113,7 @@ void TestDocs::sourceFolders()
 
 void TestDocs::builtInLayouts()
 {
-    const DocPage page(u"docs/built-in-layouts.md"_s);
+    const DocPage page(u"docs/reference/built-in-layouts.md"_s);
     const QStringList documented = page.names(u"Frameworks"_s);
     QStringList names;
     for (const LayoutDescription &layout : describedLayouts())
@@ -143,14 +143,14 @@ void TestDocs::builtInLayouts()
 
 void TestDocs::layoutFields()
 {
-    QCOMPARE(mismatch(DocPage(u"docs/layouts.md"_s).names(u"Layout fields"_s),
+    QCOMPARE(mismatch(DocPage(u"docs/reference/layouts.md"_s).names(u"Layout fields"_s),
                       propertiesOf(jsonFile(u"resources/layouts/layout.schema.json"_s))),
              QString());
 }
 
 void TestDocs::scenarioFields()
 {
-    const DocPage page(u"docs/scenarios.md"_s);
+    const DocPage page(u"docs/reference/scenarios.md"_s);
     const QJsonObject schema = jsonFile(u"resources/scenario.schema.json"_s);
     QCOMPARE(mismatch(page.names(u"File"_s), propertiesOf(schema)), QString());
     for (const QString &heading : {u"Registration"_s, u"Behaviour"_s, u"Mark"_s}) {
@@ -171,8 +171,9 @@ void TestDocs::expectationFields()
 {
     const QJsonObject schema = jsonFile(u"resources/expectations.schema.json"_s);
     const QStringList fields = propertiesOf(schema["$defs"_L1]["service"_L1]);
-    QCOMPARE(mismatch(DocPage(u"docs/automation.md"_s).names(u"Expected services"_s), fields),
-             QString());
+    QCOMPARE(
+        mismatch(DocPage(u"docs/guides/automation.md"_s).names(u"Expected services"_s), fields),
+        QString());
     QCOMPARE(mismatch(fields + propertiesOf(schema),
                       capturesOf(sourceText(u"src/model/session/expectationsfile.cpp"_s),
                                  u"\\{\"([$\\w]+)\","_s)),
@@ -181,14 +182,14 @@ void TestDocs::expectationFields()
 
 void TestDocs::filterFields()
 {
-    QCOMPARE(mismatch(DocPage(u"docs/filters.md"_s).names(u"Fields"_s),
+    QCOMPARE(mismatch(DocPage(u"docs/reference/filters.md"_s).names(u"Fields"_s),
                       capturesOf(sourceText(u"src/model/rows/instancefilter.cpp"_s),
                                  u"(?:\\bis|field\\.compare)\\(u?\"(\\w+)\""_s)),
              QString());
     QStringList states;
     for (const InstanceState state : statesBySeverity)
         states += stateWord(state);
-    QCOMPARE(mismatch(DocPage(u"docs/service-states.md"_s).names(u"Instances"_s), states),
+    QCOMPARE(mismatch(DocPage(u"docs/reference/service-states.md"_s).names(u"Instances"_s), states),
              QString());
 }
 
@@ -204,7 +205,7 @@ void TestDocs::filterExamples()
     const Row wanted = rowOf(
         u"orders"_s, R"({"version":"2.14.1","owner":"Blue Team","metadata":{"zone":"eu-1a"}})");
     const Row other = rowOf(u"canary"_s, R"({"owner":"team blue","zone":"eu-1a"})");
-    const QStringList examples = DocPage(u"docs/filters.md"_s).names(u"Syntax"_s);
+    const QStringList examples = DocPage(u"docs/reference/filters.md"_s).names(u"Syntax"_s);
     QVERIFY(!examples.isEmpty());
     for (const QString &example : examples) {
         const auto filter = InstanceFilter::parse(example);
@@ -214,7 +215,7 @@ void TestDocs::filterExamples()
 
 void TestDocs::settingsKeys()
 {
-    const QStringList documented = DocPage(u"docs/files.md"_s).names(u"Settings"_s);
+    const QStringList documented = DocPage(u"docs/reference/files.md"_s).names(u"Settings"_s);
     QStringList keys = capturesOf(sourceText(u"src/model/session/settings.cpp"_s),
                                   u"(?:m_store,|Key =|m_store\\.set\\(|return)\\s*\"([\\w/]+)\""_s);
     for (QString &key : keys) {
@@ -236,7 +237,7 @@ void TestDocs::settingsDefaults()
                   settings.leaseBudget, settings.confirmLeaving, settings.confirmClosing,
                   settings.demoNodes, settings.demoApi);
     QStringList documented, actual;
-    const QList<QStringList> rows = DocPage(u"docs/files.md"_s).rows(u"Settings"_s);
+    const QList<QStringList> rows = DocPage(u"docs/reference/files.md"_s).rows(u"Settings"_s);
     for (const QStringList &row : rows) {
         if (row[1].startsWith(u'`'))
             documented += unquoted(row[0] + u'=' + row[1]);
@@ -248,7 +249,7 @@ void TestDocs::settingsDefaults()
 
 void TestDocs::connectionOptions()
 {
-    const DocPage page(u"docs/connections.md"_s);
+    const DocPage page(u"docs/reference/connections.md"_s);
     QCOMPARE(mismatch(page.names(u"Options"_s),
                       capturesOf(sourceText(u"src/client/base/connectionoptions.cpp"_s),
                                  u"\\b(?:take|add|pair)\\(u\"(\\w+)\""_s)),
@@ -279,8 +280,8 @@ void TestDocs::benchmarks()
     const QStringList lists =
         capturesOf(script, u"names=\\(\\n([^)]+)"_s) + capturesOf(script, u"^ +([\\w |-]+)\\)$"_s);
     const QStringList cells =
-        capturesOf(DocPage(u"docs/performance.md"_s).prose, u"^\\| (`[^|]+)"_s)
-        + DocPage(u"docs/performance.md"_s).codeSpans().filter(u"leases-"_s);
+        capturesOf(DocPage(u"docs/internals/performance.md"_s).prose, u"^\\| (`[^|]+)"_s)
+        + DocPage(u"docs/internals/performance.md"_s).codeSpans().filter(u"leases-"_s);
     const QString name = u"([\\w-]+)"_s;
     QCOMPARE(mismatch(capturesOf(cells.join(u' '), name), capturesOf(lists.join(u' '), name)),
              QString());

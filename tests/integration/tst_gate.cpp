@@ -83,7 +83,7 @@ void TestGate::judgesRolloutsAsDocumented()
     QVERIFY(play(0) && act("steady", "+1"));
 
     QStringList shown =
-        DocCommands::shownIn(DocPage(u"docs/automation.md"_s)).filter(u"$SERVICE"_s);
+        DocCommands::shownIn(DocPage(u"docs/guides/automation.md"_s)).filter(u"$SERVICE"_s);
     QCOMPARE(shown.size(), 1);
     shown.replaceInStrings(u"10.0.0.1:2379"_s, f.etcd.endpoints().constFirst().authority());
     QJsonArray services;

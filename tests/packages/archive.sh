@@ -114,4 +114,4 @@ check_keychain() {
 check_keychain
 
 ! grep -rlF "$conda" "$root" || fail "these files name a folder of this machine"
-grep -qF "glibc $glibc" docs/installation.md || fail "docs/installation.md does not state glibc $glibc"
+grep -qF "glibc $glibc" docs/start/installation.md || fail "docs/start/installation.md does not state glibc $glibc"

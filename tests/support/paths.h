@@ -5,7 +5,7 @@
 
 namespace EtcdRegistry {
 
-/// The absolute path of a file in the checkout, such as "docs/layouts.md".
+/// The absolute path of a file in the checkout, such as "docs/reference/layouts.md".
 QString sourcePath(const char *relative);
 /// The absolute path of the build folder.
 QString buildPath();

@@ -154,7 +154,7 @@ static QString reference()
 
 void TestCommandTable::referenceIsCurrent()
 {
-    QFile page(sourcePath("docs/cli.md"));
+    QFile page(sourcePath("docs/reference/cli.md"));
     QVERIFY(page.open(QFile::ReadOnly));
     const QByteArray text = page.readAll();
     const qsizetype begin = text.indexOf("\n## Global options");
@@ -165,7 +165,8 @@ void TestCommandTable::referenceIsCurrent()
         return;
     QFile updated(buildPath() + u"/cli.md"_s);
     QVERIFY(updated.open(QFile::WriteOnly) && updated.write(expected) == expected.size());
-    QFAIL(qPrintable(u"docs/cli.md is out of date: replace it with "_s + updated.fileName()));
+    QFAIL(qPrintable(u"docs/reference/cli.md is out of date: replace it with "_s
+                     + updated.fileName()));
 }
 
 QTEST_GUILESS_MAIN(TestCommandTable)

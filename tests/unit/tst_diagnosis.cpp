@@ -446,7 +446,7 @@ void TestDiagnosis::saysWhatToDo()
 
 void TestDiagnosis::documentsEveryCheck()
 {
-    QFile page(sourcePath("docs/findings.md"));
+    QFile page(sourcePath("docs/reference/findings.md"));
     QVERIFY(page.open(QIODevice::ReadOnly));
     const QStringList lines =
         QString::fromUtf8(page.readAll()).section(u"## Checks"_s, 1).split(u'\n');

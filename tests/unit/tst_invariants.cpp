@@ -58,7 +58,8 @@ static QString verdicts(const HealthStory &story)
     return lines.join(u" | ");
 }
 
-/// The invariants of docs/service-states.md, on random stories. STORIES sets their number.
+/// The invariants of docs/reference/service-states.md, on random stories. STORIES sets their
+/// number.
 class TestInvariants : public QObject
 {
     Q_OBJECT

@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace LayoutsTests {
 
-/// Other frameworks' registries, by what stands in docs/layouts.md and resources/layouts.
+/// Other frameworks' registries, by what stands in docs/reference/layouts.md and resources/layouts.
 class TestLayouts : public QObject
 {
     Q_OBJECT
@@ -53,7 +53,7 @@ void TestLayouts::initTestCase()
     const QString folder = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation)
                            + u"/etcd-registry-browser/layouts"_s;
     QVERIFY(QDir().mkpath(folder));
-    QFile manual(sourcePath("docs/layouts.md"));
+    QFile manual(sourcePath("docs/reference/layouts.md"));
     QVERIFY(manual.open(QIODevice::ReadOnly));
     const QByteArray text = manual.readAll();
     const auto begin = text.indexOf("```json\n") + 8;

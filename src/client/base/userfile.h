@@ -7,7 +7,7 @@
 
 namespace EtcdRegistry {
 
-/// What a file contains, which decides its size limit. docs/limits.md lists the limits.
+/// What a file contains, which decides its size limit. docs/reference/limits.md lists the limits.
 enum class FileKind {
     Password,    ///< reading stops after the first line
     Certificate, ///< or a key; DER and PKCS#12 are returned unchanged

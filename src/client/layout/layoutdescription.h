@@ -12,8 +12,8 @@
 
 namespace EtcdRegistry {
 
-/// What a file of resources/layouts says of a registry: docs/layouts.md explains each field. A
-/// value; any thread.
+/// What a file of resources/layouts says of a registry: docs/reference/layouts.md explains each
+/// field. A value; any thread.
 struct LayoutDescription
 {
     enum class Value {

@@ -13,9 +13,9 @@
 
 namespace EtcdRegistry {
 
-/// Decides which leases to query, and which count as checked; docs/leases.md describes the method.
-/// For each lease it keeps a time before which that cannot expire, from the lease's own reading or
-/// from its place in the leader's list. Pure logic without I/O or clock.
+/// Decides which leases to query, and which count as checked; docs/internals/leases.md describes
+/// the method. For each lease it keeps a time before which that cannot expire, from the lease's own
+/// reading or from its place in the leader's list. Pure logic without I/O or clock.
 class LeaseSchedule
 {
     Q_DISABLE_COPY_MOVE(LeaseSchedule)

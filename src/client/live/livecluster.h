@@ -48,7 +48,7 @@ public:
     /// The instances whose countdowns are visible: their leases are queried individually. For
     /// other healthy v3 instances, Instance::expires stays as it was last reported.
     void setOnScreen(const QList<InstanceId> &instances);
-    /// In the background leases are checked less often; see docs/leases.md.
+    /// In the background leases are checked less often; see docs/internals/leases.md.
     void setBackground(bool isBackground);
 
     /// No value: the registry is not followed, or not up to date.

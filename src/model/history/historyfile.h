@@ -10,8 +10,8 @@
 
 namespace EtcdRegistry {
 
-// The database file of one cluster; docs/history.md describes its tables. These functions wait for
-// the disk; any thread.
+// The database file of one cluster; docs/reference/files.md describes its tables. These functions
+// wait for the disk; any thread.
 
 constexpr int historySchemaVersion = 1;
 

@@ -27,7 +27,8 @@ enum class Reason : quint16 {
 };
 using Reasons = QFlags<Reason>;
 
-/// What decided about the departures of a service; see docs/service-states.md. The weakest first.
+/// What decided about the departures of a service; see docs/reference/service-states.md. The
+/// weakest first.
 enum class Rule : quint8 {
     None,
     Replaced,
