@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
-// A service that registers itself, and deregisters before it exits:  service [CONNECTION]
+// A service that registers itself, looks itself up as a client would, and deregisters before it
+// exits. Usage: service [CONNECTION]
 #include <EtcdRegistry/base/continuation.h>
 #include <EtcdRegistry/registry.h>
 
@@ -33,8 +34,14 @@ int main(int argc, char **argv)
     EtcdRegistry::Registry registry(*connection);
     EtcdRegistry::Service service = registry.makeService("example");
     service.port = server.serverPort();
-    registry.join(service) | then(&app, [](const auto &joined) {
+    registry.join(service) | then(&app, [&](const auto &joined) {
         qInfo("%s", qPrintable(joined ? joined->key : joined.error().message()));
+        registry.lookup("example") | then(&app, [](const auto &found) {
+            if (!found)
+                qWarning("%s", qPrintable(found.error().message()));
+            else if (const auto &instance = *found)
+                qInfo("%s", qPrintable(instance->url));
+        });
     });
     QObject::connect(&asked, &QSocketNotifier::activated, &app, [&] {
         asked.setEnabled(false);

@@ -2,10 +2,11 @@
 #include "docpage.h"
 
 #include "files.h"
-#include "paths.h"
 
 #include <QDir>
+#include <QDirIterator>
 #include <QRegularExpression>
+#include <QUrl>
 
 using namespace Qt::StringLiterals;
 
@@ -25,11 +26,13 @@ QString sourceText(const QString &path)
     return QString::fromUtf8(bytesInFile(sourcePath(qPrintable(path))));
 }
 
-DocPage::DocPage(const QString &file)
-    : path(file)
+DocPage::DocPage(const QString &file, const QString &folder)
+    : root(folder)
+    , path(file)
 {
     QString language; // of the open fence
-    const QStringList lines = sourceText(file).split(u'\n');
+    const QStringList lines =
+        QString::fromUtf8(bytesInFile(QDir(root).filePath(file))).split(u'\n');
     for (const QString &line : lines) {
         if (const QString fence = line.trimmed(); fence.startsWith("```"_L1))
             language = !language.isEmpty() ? QString() : fence.size() > 3 ? fence.mid(3) : u"sh"_s;
@@ -42,14 +45,19 @@ DocPage::DocPage(const QString &file)
     }
 }
 
-QList<DocPage> DocPage::all()
+QList<DocPage> DocPage::all(const QString &folder)
 {
+    const QDir top(folder);
+    const QStringList markdown{u"*.md"_s};
+    QStringList files = top.entryList(markdown);
+    QDirIterator manual(top.filePath(u"docs"_s), markdown, QDir::Files,
+                        QDirIterator::Subdirectories);
+    while (manual.hasNext())
+        files += top.relativeFilePath(manual.next());
+    files.sort();
     QList<DocPage> pages;
-    for (const char *folder : {"", "docs/"}) {
-        const QStringList files = QDir(sourcePath(folder)).entryList({u"*.md"_s});
-        for (const QString &file : files)
-            pages.emplace_back(QLatin1StringView(folder) + file);
-    }
+    for (const QString &file : std::as_const(files))
+        pages.emplace_back(file, folder);
     return pages;
 }
 
@@ -85,6 +93,28 @@ QStringList DocPage::codeSpans() const
 {
     QStringList spans = capturesOf(prose, u"`([^`]+)`"_s);
     return spans.replaceInStrings(u"\n"_s, u" "_s);
+}
+
+QStringList DocPage::links() const
+{
+    const QUrl base(u'/' + path);
+    QStringList targets = capturesOf(prose, u"\\]\\((?!https?:)([^)]+)\\)"_s);
+    for (QString &target : targets)
+        target = base.resolved(QUrl(target)).toString().mid(1);
+    return targets;
+}
+
+QStringList DocPage::brokenLinks() const
+{
+    QStringList broken;
+    for (const auto targets = links(); const QString &target : targets) {
+        const QString file = target.section(u'#', 0, 0);
+        const QString anchor = target.section(u'#', 1);
+        if (!QDir(root).exists(file)
+            || (!anchor.isEmpty() && !DocPage(file, root).anchors().contains(anchor)))
+            broken += path + ": "_L1 + target;
+    }
+    return broken;
 }
 
 } // namespace EtcdRegistry

@@ -24,7 +24,8 @@ class TestDocs : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void linksResolve();
-    void readmeListsEveryPage();
+    void indexListsEveryPage();
+    void libraryExampleIsRealCode();
     void sourceFolders();
     void builtInLayouts();
     void layoutFields();
@@ -77,14 +78,7 @@ void TestDocs::linksResolve()
     const QDir root(sourcePath(""));
     QStringList broken;
     for (const auto pages = DocPage::all(); const DocPage &page : pages) {
-        const QStringList links = capturesOf(page.prose, u"\\]\\((?!https?:)([^)]+)\\)"_s);
-        for (const QString &link : links) {
-            const QUrl target = QUrl(u'/' + page.path).resolved(QUrl(link));
-            const QString file = target.path().mid(1);
-            if (!root.exists(file)
-                || (target.hasFragment() && !DocPage(file).anchors().contains(target.fragment())))
-                broken += page.path + ": "_L1 + link;
-        }
+        broken += page.brokenLinks();
         const QStringList paths =
             capturesOf(page.codeSpans().join(u'\n') + u'\n' + page.code.value(u"sh"_s),
                        u"(?:^| |\\./)((?:src|tests|installer|resources|ui|\\.ci)/[\\w./-]+)"_s);
@@ -96,11 +90,30 @@ void TestDocs::linksResolve()
     QVERIFY2(broken.isEmpty(), qPrintable(broken.join(u'\n')));
 }
 
-void TestDocs::readmeListsEveryPage()
+/// So every page is at most two links away from either README.
+void TestDocs::indexListsEveryPage()
 {
-    QCOMPARE(mismatch(capturesOf(DocPage(u"README.md"_s).prose, u"^\\| .*\\(docs/(.+?\\.md)"_s),
-                      QDir(sourcePath("docs")).entryList({u"*.md"_s})),
-             QString());
+    const DocPage index(u"docs/README.md"_s);
+    const QStringList listed = index.links() + QStringList(index.path);
+    for (const auto pages = DocPage::all(); const DocPage &page : pages) {
+        if (page.path.startsWith("README"_L1))
+            QVERIFY2(page.links().contains(index.path), qPrintable(page.path));
+        else
+            QVERIFY2(listed.contains(page.path), qPrintable(page.path));
+    }
+}
+
+/// tst_installed builds the example and runs it against etcd.
+void TestDocs::libraryExampleIsRealCode()
+{
+    const QString program = sourceText(u"examples/service/main.cpp"_s).simplified();
+    for (const QString &file :
+         {u"README.md"_s, u"README.zh-CN.md"_s, u"docs/development/library.md"_s}) {
+        const QString excerpt = DocPage(file).code.value(u"cpp"_s).simplified();
+        QVERIFY2(excerpt.contains(".join("_L1) && excerpt.contains(".lookup("_L1),
+                 qPrintable(file));
+        QVERIFY2(program.contains(excerpt), qPrintable(file));
+    }
 }
 
 void TestDocs::sourceFolders()

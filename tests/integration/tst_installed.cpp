@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "docpage.h"
 #include "etcdcluster.h"
 #include "paths.h"
 #include "testmain.h"
@@ -69,6 +70,20 @@ private Q_SLOTS:
         QVERIFY(count > 10);
     }
 
+    /// Every package installs its documentation with the same CMake function as this component.
+    void documentsKeepTheirLinks()
+    {
+        const QDir packages(m_folder.filePath(u"usr/share/doc"_s));
+        const QStringList names = packages.entryList(QDir::Dirs | QDir::NoDotAndDotDot);
+        QCOMPARE(names.size(), 1);
+        const QList<DocPage> pages = DocPage::all(packages.filePath(names.first()));
+        QCOMPARE(pages.size(), DocPage::all().size());
+        QStringList broken;
+        for (const DocPage &page : pages)
+            broken += page.brokenLinks();
+        QVERIFY2(broken.isEmpty(), qPrintable(broken.join(u'\n')));
+    }
+
     void runsAProgramOfTheLastRelease()
     {
         EtcdCluster cluster;
@@ -108,6 +123,9 @@ private Q_SLOTS:
         QVERIFY2(key.startsWith("services/example/"_L1), qPrintable(key));
         const auto document = cluster.get(api, key);
         QVERIFY(document && document->contains(R"("name":"example")"));
+        QTRY_VERIFY(service.canReadLine());
+        const QByteArray found = service.readLine().trimmed();
+        QVERIFY2(found.startsWith("http://") && document->contains(found), found);
         service.terminate();
         QVERIFY(service.waitForFinished(hangLimit));
         QCOMPARE(service.exitStatus(), QProcess::NormalExit);

@@ -146,7 +146,7 @@ static QString reference()
     }
     text +=
         u"\n## Connection string\n\n`%1`\n\n%2\n"_s.arg(connectionSyntax, connectionDescription());
-    text += markdownTable(u"Option"_s, connectionOptionTable());
+    text += u"\n[Connections](connections.md#options) lists the options.\n"_s;
     text += u"\n## Environment\n"_s + markdownTable(u"Variable"_s, environmentTable());
     text += u"\n## Exit status\n"_s + markdownTable(u"Status"_s, exitStatusTable());
     return text + u'\n';
