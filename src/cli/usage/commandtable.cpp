@@ -50,7 +50,8 @@ QList<CommandInfo> CommandTable::commands()
          u"NAME [SERVER.js | -- COMMAND [ARGUMENT...]]"_s,
          tr("register an instance and keep it alive"),
          tr("Without COMMAND, registers the instance immediately and keeps it alive. On SIGINT or "
-            "SIGTERM, deregisters it and exits within three seconds.\n"
+            "SIGTERM, deregisters it and exits. Gives up if the cluster confirms nothing for "
+            "three seconds.\n"
             "With COMMAND, runs it with PORT, HOST and SERVICE_NAME in its environment. The "
             "instance is registered when COMMAND accepts connections on the port, and deregistered "
             "when COMMAND exits. The exit status is that of COMMAND. Registration problems are "
