@@ -64,12 +64,6 @@ DemoCast::DemoCast(DemoCluster &cluster, QObject *parent)
     , m_connection(ConnectionString::parse(cluster.connectionString() + u"?refresh=true"_s).value())
     , m_registry(m_connection)
     , m_guests(m_connection)
-    , m_records{neverExpiring("0.3"), broken({.name = u"mailer"_s,
-                                              .nameSpace = u"platform"_s,
-                                              .document = R"({"version":"2.2.0","queue":9})",
-                                              .hostname = u"127.0.2.21"_s,
-                                              .port = 2525,
-                                              .protocol = u"smtp"_s})}
 {
     QList<Scenario::Group> groups = scenario(u"cast"_s).groups;
     if (cluster.api() == Api::V3)
@@ -84,8 +78,7 @@ DemoCast::~DemoCast() = default;
 void DemoCast::enter()
 {
     // All at once, as the window waits for them
-    const auto pending =
-        std::make_shared<qsizetype>(m_services.size() + m_records.size() + m_frameworks.size());
+    const auto pending = std::make_shared<qsizetype>(m_services.size() + m_frameworks.size());
     const auto done = [this, pending](const QString &error) {
         if (!error.isEmpty() && *pending > 0) {
             *pending = 0;
@@ -113,11 +106,6 @@ void DemoCast::enter()
                       Qt::SingleShotConnection);
                   owner->start();
               });
-    }
-    for (const Layout::Record &record : std::as_const(m_records)) {
-        m_cluster.put(record.key, record.value, [done](bool written) {
-            done(written ? QString() : tr("Cannot register the sample services."));
-        });
     }
 }
 
@@ -285,7 +273,6 @@ void DemoCast::writeBadEntries()
 {
     writeZombie();
     writeBroken();
-    invite(u"hostile"_s);
 }
 
 /// Retries, because another simulation may just have killed the node or the leader.
@@ -305,6 +292,7 @@ void DemoCast::write(const Layout::Record &record, int attempts)
 void DemoCast::changeForgotten(const std::function<void(bool)> &done)
 {
     const Layout::Record first = neverExpiring("0.4"), last = neverExpiring("0.5");
+    m_added += first.key;
     m_cluster.put(first.key, first.value, [this, last, done](bool written) {
         if (written)
             m_cluster.put(last.key, last.value, done);
@@ -330,6 +318,14 @@ void DemoCast::putRight()
     m_isLooping = false;
     m_roundsLeft = 60;
     m_guests.leaveAll() | then(this, [this](const Result<void> &) { compare(); });
+}
+
+bool DemoCast::isInitial(QSet<QString> keys) const
+{
+    const auto takeService = [&](const Service &each) { return keys.remove(recordOf(each).key); };
+    const auto takeOwner = [&](const auto &each) { return keys.remove(each->record().key); };
+    return std::ranges::all_of(m_services, takeService) && std::ranges::all_of(m_owners, takeOwner)
+           && !keys.intersects(m_added);
 }
 
 /// Looks at what is there, repairs what differs from the beginning, and looks again until nothing
@@ -370,13 +366,6 @@ bool DemoCast::repair(const QList<Instance> &listed)
         there.insert(instance.key, instance.document);
     bool isRight = true;
     QSet<QString> first;
-    for (const Layout::Record &record : std::as_const(m_records)) {
-        first += record.key;
-        if (there.value(record.key) != record.value) {
-            isRight = false;
-            m_cluster.put(record.key, record.value, [](bool) {});
-        }
-    }
     for (const auto &owner : m_owners) {
         if (!owner->isRunning() || there.value(owner->record().key) != owner->record().value) {
             isRight = false;

@@ -12,8 +12,8 @@ namespace EtcdRegistry {
 class FrameworkOwner;
 
 /// Who is registered in a demo session. The services of cast.json are held by a client of their
-/// own, as those of any other program are, and survive what happens to the nodes; two faulty
-/// entries stand beside them. Each one of frameworks.json has a FrameworkOwner. Guests come by
+/// own, as those of any other program are, and survive what happens to the nodes. Each
+/// one of frameworks.json has a FrameworkOwner. Guests come by
 /// scenarios, and have another client. The cluster has to be started before, and to outlive this
 /// object.
 class DemoCast : public QObject
@@ -37,11 +37,13 @@ public:
     void invite(const QString &scenario);
     void writeZombie();
     void writeBroken();
-    void writeBadEntries(); ///< both, and a hostile name
+    void writeBadEntries(); ///< both of them
     /// Writes an entry twice that no client holds.
     void changeForgotten(const std::function<void(bool done)> &done);
 
     void putRight(); ///< as enter() left it; righted() or failed() follows
+    /// Whether the keys include all that enter() registered, and none that an effect has added.
+    bool isInitial(QSet<QString> keys) const;
 
 Q_SIGNALS:
     void entered();
@@ -65,9 +67,8 @@ private:
     QList<Service> m_frameworks;
     std::vector<std::unique_ptr<FrameworkOwner>> m_owners; ///< of those
     bool m_isLooping = false;
-    QList<Service> m_services;       ///< of the beginning
-    QList<Layout::Record> m_records; ///< of the beginning, that no client holds
-    QSet<QString> m_added;           ///< keys that have come since
+    QList<Service> m_services;                                    ///< of the beginning
+    QSet<QString> m_added;                                        ///< keys that have come since
     std::map<QString, std::unique_ptr<ScenarioRunner>> m_invited; ///< by the scenario's name
     /// Context of what takes a while
     std::unique_ptr<QObject> m_goingOn = std::make_unique<QObject>();

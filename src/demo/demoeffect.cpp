@@ -26,14 +26,13 @@ QList<DemoEffect> DemoEffectList::make(int nodes, Api api)
             "restarting."),
          u"shop"_s, u"search"_s},
         {u"crash"_s, Group::Services, tr("Crash an instance"),
-         tr("In the tree, an instance of payments becomes late, then expiring, and expires after "
-            "10 s."),
+         tr("An instance of payments becomes late, then expiring, and expires after 10 s."),
          u"shop"_s, u"payments"_s},
         {u"leave"_s, Group::Services, tr("Graceful shutdown"),
          tr("An instance of cart deregisters immediately, without becoming late."), u"shop"_s,
          u"cart"_s},
         {u"scale"_s, Group::Services, tr("Scale to 20"),
-         tr("In the tree, catalog grows to 20 instances."), u"shop"_s, u"catalog"_s},
+         tr("The catalog service grows to 20 instances."), u"shop"_s, u"catalog"_s},
         {u"roll-out"_s, Group::Services, tr("Roll out a version"),
          tr("The journal shows the instances of orders updating to 2.15.0, one per second."),
          u"shop"_s, u"orders"_s},
@@ -41,17 +40,10 @@ QList<DemoEffect> DemoEffectList::make(int nodes, Api api)
         {u"put-back"_s, Group::Documents, tr("Delete a live key"),
          tr("An instance of auth is deleted, and its owner re-registers it a few seconds later."),
          u"platform"_s, u"auth"_s},
-        {u"fight"_s, Group::Documents, tr("Write conflict"),
-         tr("The version of a gateway instance alternates, because two processes write the same "
-            "key."),
-         u"platform"_s, u"gateway"_s},
-
         {u"bad-entries"_s, Group::Documents, tr("Write bad entries"),
-         tr("In shop, promotions has no TTL, search has a broken document, and a hostile name is "
-            "shown as plain text."),
-         u"shop"_s},
+         tr("In shop, promotions has no TTL, and search has a broken document."), u"shop"_s},
     };
-    effects += {{u"flap"_s}, {u"zombie"_s}, {u"broken"_s}, {u"hostile"_s}};
+    effects += {{u"flap"_s}, {u"zombie"_s}, {u"broken"_s}, {u"hostile"_s}, {u"fight"_s}};
     if (api == Api::V3)
         effects += {{u"outage"_s}, {u"edit"_s}, {u"drain"_s}};
     if (nodes > 1) {
@@ -79,11 +71,8 @@ QList<DemoEffect> DemoEffectList::make(int nodes, Api api)
              ? tr("The Nodes page shows a NOSPACE alarm on each node. The v2 API is not affected.")
              : tr("A banner reports that the storage quota is exceeded: new instances cannot join, "
                   "and existing ones stay alive.")});
-    if (nodes > 1 && api == Api::V3) { // v2 has no history that a compaction could cut off
-        effects.append({u"compaction"_s, Group::Nodes, tr("Compact while offline"),
-                        tr("The journal reports a full reload, so the version of legacy-billing is "
-                           "correct although its event was missed.")});
-    }
+    if (nodes > 1 && api == Api::V3) // v2 has no history that a compaction could cut off
+        effects.append(DemoEffect{u"compaction"_s});
     return effects;
 }
 

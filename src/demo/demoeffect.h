@@ -15,7 +15,7 @@ struct DemoEffect
 
     QString id; ///< "kill-leader"; for recordings, tests and object names
     Group group = Group::Services;
-    QString title; ///< of its button; empty: it has none, but recordings may name it
+    QString title; ///< empty: it is not offered, but recordings may name it
     QString watch; ///< one sentence: what to watch, and where
     // The service that it happens to; empty: to none, or to one that has no plain name
     QString nameSpace = {};

@@ -26,6 +26,7 @@ public:
     void perform(const QString &effect); ///< by its id
     void putRight();                     ///< restores the first state; righted() or noted() follows
     void noteEffect(const QString &message); ///< emits noted(), unless a reset has begun since
+    bool isInitial(const QSet<QString> &keys) const { return m_cast->isInitial(keys); }
 
 Q_SIGNALS:
     void waiting(const QString &what);           ///< in the user's language, until ready()

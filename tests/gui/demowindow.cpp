@@ -8,13 +8,14 @@
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/signlabel.h"
 #include "gui/widgets/tableview.h"
+#include "model/rows/servicestate.h"
 #include "model/session/session.h"
 #include "waiting.h"
 #include "widgets.h"
 
+#include <QAction>
 #include <QApplication>
 #include <QFileInfo>
-#include <QScrollArea>
 #include <QSettings>
 #include <QTest>
 
@@ -78,19 +79,25 @@ bool DemoWindow::hasJournal() const
     return QFileInfo::exists(journalFolder());
 }
 
-EffectButton *DemoWindow::effect(const QString &id) const
-{
-    return child<EffectButton>(*m_window, "demo-"_L1 + id);
-}
-
 void DemoWindow::press(const QString &id) const
 {
-    auto *button = effect(id);
-    for (QWidget *each = button; each; each = each->parentWidget()) {
-        if (auto *area = qobject_cast<QScrollArea *>(each))
-            area->ensureWidgetVisible(button);
+    if (auto *button = panel().findChild<QPushButton *>("demo-"_L1 + id))
+        QTest::mouseClick(button, Qt::LeftButton);
+    else
+        panel().action(id)->trigger();
+}
+
+QStringList DemoWindow::troubles() const
+{
+    QStringList found{text(Banner),
+                      child<QWidget>(*m_window, u"problemsPage"_s)->accessibleDescription()};
+    for (const ServiceCounts &service : m_window->session()->services()) {
+        if (stateOf(service) != ServiceState::Healthy
+            || service.counts.worst() != InstanceState::Alive)
+            found += service.service + u' ' + serviceSummary(service);
     }
-    QTest::mouseClick(button, Qt::LeftButton);
+    found.removeAll(QString());
+    return found;
 }
 
 QString DemoWindow::putRight() const

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "gui/demo/demochoice.h"
-#include "gui/demo/effectbutton.h"
+#include "gui/demo/demopanel.h"
 #include "gui/window/mainwindow.h"
 #include "model/session/settings.h"
 
@@ -29,12 +29,13 @@ public:
     QSet<QString> settingsKeys() const;
     bool hasJournal() const;
 
-    EffectButton *effect(const QString &id) const;
-    void press(const QString &id) const; ///< by the mouse, wherever the button has scrolled to
+    DemoPanel &panel() const { return *m_window->findChild<DemoPanel *>(); }
+    void press(const QString &id) const; ///< its button if it has one, else its menu item
     /// Presses "Put everything right", and waits for the outcome, which is returned.
     QString putRight() const;
 
     QString text(Place place) const; ///< a line for each row
+    QStringList troubles() const;    ///< whatever keeps the window from looking healthy
     Registered registered() const;
 
 private:

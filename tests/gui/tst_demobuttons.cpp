@@ -8,6 +8,7 @@
 #include "testmain.h"
 #include "waiting.h"
 
+#include <QPushButton>
 #include <QRegularExpression>
 #include <QTest>
 
@@ -16,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace DemoButtonsTests {
 
-using Light = EffectButton::Light;
+using Light = DemoPanel::Light;
 
 /// Every button of a demo session, on three real nodes.
 class TestDemoButtons : public QObject
@@ -44,7 +45,8 @@ private Q_SLOTS:
     {
         m_demo = std::make_unique<DemoWindow>();
         QVERIFY(m_demo->start({.api = Api::V3}));
-        m_demo->window().session()->join({{.name = u"held here"_s, .port = 80}});
+        m_demo->window().session()->join(
+            {{.name = u"held here"_s, .hostname = u"127.0.0.1"_s, .port = 80}});
         QTRY_VERIFY(m_demo->text(DemoWindow::Tree).contains(u"held here"_s));
         m_first = m_demo->registered();
     }
@@ -70,10 +72,9 @@ private Q_SLOTS:
         row("roll-out", {{Journal, u"orders .*version.*2\\.15\\.0\\b"_s}});
         row("crash-loop", {{Banner, u"search is restarting"_s}});
         row("put-back", {{Journal, u"auth .* joined(.*\n)+.*auth .* left"_s}});
-        row("fight", {{Journal, u"gateway .*1\\.28\\.0(.*\n)*.*gateway .*1\\.28\\.0"_s}});
         row("bad-entries",
             {{Tree,
-              u"(?s)^(?=.*promotions: 1 instance · 1 without TTL)(?=.*search: 3 instances · 1 broken).*<b>free</b>"_s}});
+              u"(?s)^(?=.*promotions: 1 instance · 1 without TTL)(?=.*search: 3 instances · 1 broken)"_s}});
         row("kill-node", {{Nodes, u"Unreachable"_s}, {Journal, u"is unreachable"_s}});
         row("hang-node", {{Nodes, u"Unreachable"_s}, {Journal, u"is unreachable"_s}});
 
@@ -82,8 +83,6 @@ private Q_SLOTS:
         row("restart-node", {{Journal, u"(?s)^(?=.*is reachable again).*quorum restored"_s}},
             {u"no-majority"_s});
         row("full", {{Banner, u"Storage quota exceeded"_s}, {Nodes, u"NOSPACE"_s}});
-        row("compaction",
-            {{Journal, u"reloaded all instances"_s}, {Journal, u"legacy-billing .*0\\.5"_s}});
     }
 
     void showsWhatItPromises()
@@ -94,25 +93,27 @@ private Q_SLOTS:
         const QString effect = QString::fromLatin1(QTest::currentDataTag());
         for (const QString &each : before) {
             m_demo->press(each);
-            QTRY_COMPARE(m_demo->effect(each)->light(), Light::Seen);
+            QTRY_COMPARE(m_demo->panel().light(each), Light::Seen);
         }
         m_demo->press(effect);
         QVERIFY(showsAll(expected));
-        QTRY_COMPARE(m_demo->effect(effect)->light(), Light::Seen);
+        QTRY_COMPARE(m_demo->panel().light(effect), Light::Seen);
 
         QCOMPARE(m_demo->putRight(), u"The demo has been reset."_s);
-        QCOMPARE(m_demo->effect(effect)->light(), Light::Off);
+        QCOMPARE(m_demo->panel().light(effect), Light::Off);
         QTRY_COMPARE(m_demo->registered(), m_first);
         QTRY_VERIFY(
             !m_demo->text(DemoWindow::Tree).contains(QRegularExpression(u"Down|lost|: 0 inst"_s)));
+        QTRY_VERIFY2(m_demo->troubles().isEmpty(), qPrintable(m_demo->troubles().join(u'\n')));
     }
 
     void allFit()
     {
-        m_demo->window().resize(1280, 800);
-        for (const EffectButton *button : m_demo->window().findChildren<EffectButton *>()) {
+        const auto buttons = m_demo->panel().findChildren<QPushButton *>();
+        for (const QPushButton *button : buttons) {
             QTRY_COMPARE(button->visibleRegion().boundingRect(), button->rect());
-            QCOMPARE(button->text(), button->effect().title);
+            QVERIFY(button->width() >= button->sizeHint().width());
+            QVERIFY(m_demo->panel().height() < 2 * button->height());
         }
     }
 
@@ -139,9 +140,10 @@ private Q_SLOTS:
     void surviveInAnyOrder()
     {
         QRandomGenerator random = seededRandom();
-        const auto buttons = m_demo->window().findChildren<EffectButton *>();
+        QList<DemoEffect> effects = demoEffects(3, Api::V3);
+        effects.removeIf([](const DemoEffect &each) { return each.title.isEmpty(); });
         for (int step = 0; step < 100; ++step) {
-            m_demo->press(buttons[random.bounded(buttons.size())]->effect().id);
+            m_demo->press(effects.at(random.bounded(effects.size())).id);
             QTest::qWait(random.bounded(longestDemoPause()));
         }
         QCOMPARE(m_demo->putRight(), u"The demo has been reset."_s);

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: MIT
+#include "demo/recording.h"
 #include "demowindow.h"
 #include "gui/connections/startpage.h"
 #include "gui/demo/demopanel.h"
 #include "gui/demo/missingetcd.h"
 #include "gui/page/sessionpage.h"
+#include "gui/wall/wall.h"
+#include "gui/wall/walltile.h"
 #include "gui/widgets/noticebar.h"
 #include "isolatedtest.h"
 #include "model/session/session.h"
@@ -11,7 +14,9 @@
 #include "waiting.h"
 #include "widgets.h"
 
+#include <QAction>
 #include <QApplication>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QLabel>
 #include <QProcess>
@@ -22,7 +27,7 @@ using namespace Qt::StringLiterals;
 
 namespace DemoPanelTests {
 
-using Light = EffectButton::Light;
+using Light = DemoPanel::Light;
 using enum DemoWindow::Place;
 
 /// What a presenter does in a demo session. Each button is in tst_demobuttons.
@@ -45,34 +50,66 @@ private Q_SLOTS:
         QVERIFY(first.size() > 30);
         const Session &session = *demo.window().session();
         QCOMPARE(session.registries().shown().size(), 4);
-        QSet<qint64> leases; // two entries have none
+        QSet<qint64> leases;
         for (const Row &row : session.rows())
             leases.insert(row.instance->lease);
-        QCOMPARE(leases.size(), session.rows().size() - 1);
+        QCOMPARE(leases.size(), session.rows().size());
+
+        const QStringList playable =
+            DemoPlayer::effects(*demo.window().findChild<SessionPage *>()->demo());
+        for (const QString &retired : {u"fight"_s, u"compaction"_s, u"hostile"_s})
+            QVERIFY(playable.contains(retired) && !demo.panel().action(retired));
 
         demo.press(u"crash"_s);
-        QCOMPARE(demo.effect(u"crash"_s)->light(), Light::Waiting);
+        QCOMPARE(demo.panel().light(u"crash"_s), Light::Waiting);
         demo.press(u"leave"_s);
         QVERIFY(shows(demo, Tree, u"cart: 2 instances"_s));
-        QTRY_COMPARE(demo.effect(u"leave"_s)->light(), Light::Seen);
-        QCOMPARE(demo.effect(u"crash"_s)->light(), Light::Waiting); // it takes its time
+        QTRY_COMPARE(demo.panel().light(u"leave"_s), Light::Seen);
+        QCOMPARE(demo.panel().light(u"crash"_s), Light::Waiting); // it takes its time
         QVERIFY(shows(demo, Tree, u"payments: 3 instances · 1 expiring"_s));
         QVERIFY(shows(demo, Tree, u"payments: 2 up, was 3"_s));
-        QTRY_COMPARE(demo.effect(u"crash"_s)->light(), Light::Seen);
+        QTRY_COMPARE(demo.panel().light(u"crash"_s), Light::Seen);
 
         demo.press(u"no-majority"_s);
         QVERIFY(shows(demo, Banner, u"Quorum lost"_s));
-        QTRY_COMPARE(demo.effect(u"no-majority"_s)->light(), Light::Seen);
+        QTRY_COMPARE(demo.panel().light(u"no-majority"_s), Light::Seen);
         QVERIFY(shows(demo, Nodes, u"Unreachable"_s));
         demo.press(u"kill-node"_s); // which can't be
-        QTRY_COMPARE(demo.effect(u"kill-node"_s)->light(), Light::Off);
+        QTRY_COMPARE(demo.panel().light(u"kill-node"_s), Light::Off);
         QVERIFY(child<QLabel>(demo.window(), u"demoWatch"_s)->text().contains(u"break quorum"_s));
 
         QCOMPARE(demo.putRight(), u"The demo has been reset."_s);
         for (const char *effect : {"crash", "leave", "no-majority"})
-            QCOMPARE(demo.effect(QString::fromLatin1(effect))->light(), Light::Off);
+            QCOMPARE(demo.panel().light(QString::fromLatin1(effect)), Light::Off);
         QTRY_COMPARE(demo.registered(), first);
         QTRY_COMPARE(demo.text(Banner), QString());
+    }
+
+    void presentsAnIncidentOnTheWall()
+    {
+        DemoWindow demo;
+        QVERIFY(demo.start({.nodes = 1}));
+        QTRY_COMPARE(demo.troubles(), QStringList());
+        child<QAction>(demo.window(), u"presentAction"_s)->trigger();
+        auto *wall = demo.window().findChild<Wall *>();
+        QTRY_COMPARE(QApplication::activeWindow(), wall);
+        const auto *headline = child<QLabel>(*wall, u"wallHeadline"_s);
+        const QString healthy = u"Services: 23 healthy · 68 instances"_s;
+        QTRY_COMPARE(headline->text(), healthy);
+
+        QTest::keyClick(wall, Qt::Key_K);
+        QTRY_VERIFY(headline->text().contains(u"All 5 instances on 127.0.2.12 "_s)
+                    && headline->text().contains(u"recommendations is down"_s));
+        const auto tiles = wall->findChildren<WallTile *>();
+        const WallTile *first = *std::ranges::find(tiles, QPoint(), &QWidget::pos);
+        QCOMPARE(first->content().name, u"recommendations"_s);
+        QTest::keyClick(wall, Qt::Key_M);
+        QVERIFY(wall->findChild<QCheckBox *>()->isChecked());
+        QVERIFY(headline->text().contains(u"All 5 instances on ••• "_s));
+
+        QTest::mouseClick(button(*wall, u"Reset demo"_s), Qt::LeftButton);
+        QTRY_COMPARE(headline->text(), healthy);
+        QTRY_COMPARE(demo.troubles(), QStringList());
     }
 
     void isReachedByTabWhereItStands()
@@ -88,7 +125,7 @@ private Q_SLOTS:
             reached.append(QApplication::focusWidget()->objectName());
         } while (QApplication::focusWidget() != filter && reached.size() < 80);
         QCOMPARE(reached.last(), u"filter"_s);
-        const auto crash = reached.indexOf(u"demo-crash"_s);
+        const auto crash = reached.indexOf(u"demo-kill-host"_s);
         const auto close = reached.indexOf(u"closeDemoPanel"_s);
         QVERIFY(crash >= 0 && crash < close && close < reached.indexOf(u"overview"_s));
     }

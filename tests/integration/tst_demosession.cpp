@@ -80,7 +80,7 @@ private Q_SLOTS:
         const Result<Snapshot> listed = await(registry.list());
         QVERIFY(listed);
         const QList<Instance> &instances = listed->instances;
-        QCOMPARE(instances.size(), 28);
+        QCOMPARE(instances.size(), 26);
 
         QSet<QString> namespaces;
         QSet<QString> services;
@@ -97,8 +97,8 @@ private Q_SLOTS:
         const auto bigId = [](const Instance &i) {
             return i.document.contains("\"id\":9007199254740993");
         };
-        QCOMPARE(std::ranges::count_if(instances, broken), 1);
-        QCOMPARE(std::ranges::count_if(instances, immortal), 2); // the broken one too
+        QCOMPARE(std::ranges::count_if(instances, broken), 0);
+        QCOMPARE(std::ranges::count_if(instances, immortal), 0);
         QCOMPARE(std::ranges::count_if(instances, bigId), 1);
         QCOMPARE(failed.count(), 0);
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "gui/demo/sightings.h"
 
-#include "base/plaintext.h"
 #include "model/session/session.h"
 
 #include <QSet>
@@ -66,14 +65,6 @@ struct Sight
     }
 };
 
-bool changesAgainAndAgain(const Sight &sight)
-{
-    QHash<QString, int> changes;
-    return sight.any([&](const JournalEntry &entry) {
-        return entry.kind == EntryKind::Changed && ++changes[entry.key] >= 3;
-    });
-}
-
 bool hasDeadHost(const Sight &sight)
 {
     return std::ranges::any_of(sight.session.update()->causes,
@@ -102,11 +93,10 @@ bool hasNewVersion(const Sight &sight)
     });
 }
 
-bool hasHostileName(const Sight &sight)
+bool hasBadEntries(const Sight &sight)
 {
-    return sight.any([](const JournalEntry &entry) {
-        return entry.kind == EntryKind::Joined && plainText(entry.service) != entry.service;
-    });
+    const StateCounts &counts = sight.session.counts();
+    return counts[InstanceState::NoTtl] > 0 && counts[InstanceState::Broken] > 0;
 }
 
 constexpr std::pair<QLatin1StringView, bool (*)(const Sight &)> rules[]{
@@ -127,15 +117,13 @@ constexpr std::pair<QLatin1StringView, bool (*)(const Sight &)> rules[]{
      [](const Sight &sight) {
          return sight.inOrder({EntryKind::Left, EntryKind::Gone}, EntryKind::Joined);
      }},
-    {"fight"_L1, changesAgainAndAgain},
-    {"bad-entries"_L1, hasHostileName},
+    {"bad-entries"_L1, hasBadEntries},
     {"kill-node"_L1, [](const Sight &sight) { return sight.has(What::NoAnswer); }},
     {"hang-node"_L1, [](const Sight &sight) { return sight.has(What::NoAnswer); }},
     {"restart-node"_L1, [](const Sight &sight) { return sight.has(What::Answers); }},
     {"kill-leader"_L1, [](const Sight &sight) { return sight.has(What::Leads); }},
     {"no-majority"_L1, [](const Sight &sight) { return sight.has(What::NoLeader); }},
     {"full"_L1, [](const Sight &sight) { return sight.hasTrouble(&tellsNoSpace); }},
-    {"compaction"_L1, [](const Sight &sight) { return sight.has(What::Resynchronised); }},
 };
 
 } // namespace
