@@ -311,7 +311,12 @@ void TestTour::isWalked()
             return;
         if (tour->steps().at(i).name == u"host" && hand == &useMouse)
             checkTutorial(*window.session());
-        button(*bubbleOf(window), i < 7 ? u"Next"_s : u"Finish"_s)->click();
+        QPushButton *next = button(*bubbleOf(window), i < 7 ? u"Next"_s : u"Finish"_s);
+        QVERIFY(next->property("primary").toBool());
+        if (hand == &useMouse)
+            next->click();
+        else
+            QTest::keyClick(next->window()->focusWidget(), Qt::Key_Return);
     }
     QVERIFY(!tour->isRunning());
     QCOMPARE(tour->at(), 0);

@@ -4,6 +4,7 @@
 #include "demo/demosession.h"
 #include "gui/browser/browser.h"
 #include "gui/browser/instancepanel.h"
+#include "gui/demo/demopanel.h"
 #include "gui/journal/journalpanel.h"
 #include "gui/page/sessionpage.h"
 #include "gui/style/measures.h"
@@ -111,11 +112,10 @@ void Tour::begin()
     if (auto *action = m_page.window()->findChild<QAction *>(step.open);
         action && !step.open.isEmpty())
         action->trigger();
-    if (!step.prepare.isEmpty() && !isDone()
-        && m_page.findChild<QWidget *>("demo-"_L1 + step.prepare))
+    if (!step.prepare.isEmpty() && !isDone() && m_page.demoPanel()->action(step.prepare))
         m_page.demo()->perform(step.prepare);
     follow();
-    if (QWidget *widget = target().widget)
+    if (QWidget *widget = target().widget; widget && !isDone())
         widget->setFocus(Qt::OtherFocusReason); // the user needs it next
 }
 
@@ -186,7 +186,8 @@ void Tour::tell()
                      ? QString()
                      : tr("This is a real cluster, so steps that change data are skipped."),
          .hasPrevious = m_at > 0,
-         .canGoOn = isDone() || step.isOptional,
+         .isDone = isDone(),
+         .isOptional = step.isOptional,
          .isLast = m_at == m_steps.size() - 1});
 }
 

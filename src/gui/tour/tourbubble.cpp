@@ -10,6 +10,7 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
+#include <QStyle>
 #include <QTextDocumentFragment>
 
 namespace EtcdRegistry {
@@ -44,7 +45,6 @@ TourBubble::TourBubble(QWidget &window)
     m_text->setTextFormat(Qt::RichText);
     for (QLabel *label : {m_step, m_text, m_note})
         label->setWordWrap(true);
-    m_next->setProperty("primary", true);
 
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(Measures::smallGap());
@@ -95,7 +95,9 @@ void TourBubble::say(const Text &text)
     m_note->setText(text.note);
     m_note->setVisible(!text.note.isEmpty());
     m_back->setEnabled(text.hasPrevious);
-    m_next->setEnabled(text.canGoOn);
+    m_next->setEnabled(text.isDone || text.isOptional);
+    m_next->setProperty("primary", text.isDone);
+    m_next->style()->polish(m_next); // for the style sheet to see the property
     m_next->setText(text.isLast ? tr("Finish") : tr("Next"));
     if (m_floats) {
         const int width = Measures::characters(52);
@@ -103,6 +105,8 @@ void TourBubble::say(const Text &text)
     }
     const QSize before = window()->size(); // show() may make a dialog larger, to its minimum
     show();
+    if (text.isDone)
+        m_next->setFocus(Qt::OtherFocusReason);
     if (!m_floats && isGrowing) { // the dialog's own parts keep their room
         const QLayout &column = *window()->layout();
         const int width = column.contentsRect().width();

@@ -20,7 +20,8 @@ public:
         QString text; ///< rich text
         QString note; ///< plain text; empty: none
         bool hasPrevious = false;
-        bool canGoOn = false;
+        bool isDone = false;
+        bool isOptional = false;
         bool isLast = false;
 
         bool operator==(const Text &) const = default;
@@ -30,7 +31,8 @@ public:
 
     bool floats() const { return m_floats; }
     void comeAfter(QWidget &target); ///< by the Tab key
-    /// Shows the text and has screen readers read it out. The keyboard's focus stays where it is.
+    /// Shows the text and has screen readers read it out. When the step is done, Next is
+    /// highlighted and takes the focus, so that Enter presses it.
     void say(const Text &text);
 
 Q_SIGNALS:

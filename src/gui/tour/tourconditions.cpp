@@ -3,11 +3,12 @@
 
 #include "gui/browser/browser.h"
 #include "gui/browser/instancepanel.h"
-#include "gui/demo/effectbutton.h"
+#include "gui/demo/demopanel.h"
 #include "gui/page/sessionpage.h"
 #include "model/rows/instancefilter.h"
 #include "model/session/session.h"
 
+#include <QAbstractButton>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -58,8 +59,8 @@ bool hasOutage(const Scene &scene, const QJsonValue &)
 
 bool isPressed(const Scene &scene, const QJsonValue &effect)
 {
-    const auto *button = scene.page.findChild<EffectButton *>("demo-"_L1 + effect.toString());
-    return button && button->light() != EffectButton::Light::Off;
+    const DemoPanel *panel = scene.page.demoPanel();
+    return panel && panel->light(effect.toString()) != DemoPanel::Light::Off;
 }
 
 bool isVisible(const Scene &scene, const QJsonValue &object)
