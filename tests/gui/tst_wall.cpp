@@ -73,6 +73,7 @@ private Q_SLOTS:
     void hasTimeForManyServices();
     void masksAddresses_data();
     void masksAddresses();
+    void headsWithTheCause();
     void isReadFromAfar_data();
     void isReadFromAfar();
     void countsTheRest();
@@ -150,25 +151,24 @@ void TestWall::hasTheWorstOnItsFirstPages()
                                         service(u"d"_s),
                                         service(u"e10"_s, InstanceState::Broken),
                                         service(u"e9"_s)};
-    // Where there is room for all, each has the place that it has in the tree
-    QCOMPARE(namesOf(wallPage(services, 0, 6, false)),
-             (QStringList{u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e9"_s, u"e10"_s}));
-    QCOMPARE(namesOf(wallPage(services, 0, 6, true)).first(2), (QStringList{u"e10"_s, u"c"_s}));
+    QCOMPARE(namesOf(wallPage(services, 0, 6)),
+             (QStringList{u"c"_s, u"e10"_s, u"a"_s, u"b"_s, u"d"_s, u"e9"_s}));
 
-    const WallPage first = wallPage(services, 0, 4, false); // one place is for the others
-    QCOMPARE(namesOf(first), (QStringList{u"a"_s, u"c"_s, u"e10"_s}));
+    const WallPage first = wallPage(services, 0, 4); // one place is for the others
+    QCOMPARE(namesOf(first), (QStringList{u"c"_s, u"e10"_s, u"a"_s}));
     QCOMPARE(first.others, 3);
     QCOMPARE(first.othersInTrouble, 0);
-    const WallPage second = wallPage(services, 1, 4, false);
+    const WallPage second = wallPage(services, 1, 4);
     QCOMPARE(namesOf(second), (QStringList{u"b"_s, u"d"_s, u"e9"_s}));
     QCOMPARE(second.othersInTrouble, 2);
-    QCOMPARE(wallPage(services, 2, 4, false), first);
-    QCOMPARE(wallPage(services, -1, 4, false), second);
+    QCOMPARE(second.worstOther, ServiceState::Degraded);
+    QCOMPARE(wallPage(services, 2, 4), first);
+    QCOMPARE(wallPage(services, -1, 4), second);
 
-    QCOMPARE(wallPage(services, 0, 2, true).othersInTrouble, 1);
-    QCOMPARE(wallPage(services, 0, 2, true).next, 1);
-    QCOMPARE(wallPage(services, 1, 2, true).next, 0);
-    QCOMPARE(wallPage({}, 5, 1, true), WallPage());
+    QCOMPARE(wallPage(services, 0, 2).othersInTrouble, 1);
+    QCOMPARE(wallPage(services, 0, 2).next, 1);
+    QCOMPARE(wallPage(services, 1, 2).next, 0);
+    QCOMPARE(wallPage({}, 5, 1), WallPage());
 }
 
 /// The services of 100,000 instances may change ten times a second: ten times as many must not take
@@ -183,7 +183,7 @@ void TestWall::hasTimeForManyServices()
         qint64 shortest = std::numeric_limits<qint64>::max();
         for (int i = 0; i < 5; ++i) {
             const std::clock_t start = std::clock(); // processor time, which load does not stretch
-            [&] { QCOMPARE(wallPage(services, 0, 16, i % 2).others, count - 15); }();
+            [&] { QCOMPARE(wallPage(services, 0, 16).others, count - 15); }();
             shortest = std::min<qint64>(shortest, std::clock() - start);
         }
         return shortest;
@@ -202,6 +202,8 @@ void TestWall::masksAddresses_data()
     QTest::newRow("slug") << u"worker-10-0-0-7"_s << u"worker-•••"_s;
     QTest::newRow("v6") << u"[fd00::12:7]:80 left"_s << u"••• left"_s;
     QTest::newRow("bare v6") << u"of fe80::1"_s << u"of •••"_s;
+    QTest::newRow("time") << u"at 18:07:35."_s << u"at 18:07:35."_s;
+    QTest::newRow("v6 like a time") << u"18:07:35::1"_s << u"•••"_s;
     QTest::newRow("C++") << u"std::string"_s << u"std::string"_s;
     QTest::newRow("URL") << u"by https://me:pw@db.corp/x y"_s << u"by ••• y"_s;
 }
@@ -210,6 +212,21 @@ void TestWall::masksAddresses()
 {
     QFETCH(QString, text);
     QTEST(withoutAddresses(text), "masked");
+}
+
+void TestWall::headsWithTheCause()
+{
+    RowsUpdate update;
+    update.services = {service(u"a"_s)};
+    QCOMPARE(headlineText(update, true, false).sign, InstanceState::Alive);
+    QCOMPARE(headlineText(update, false, false).sign, InstanceState::Unchecked);
+    update.services += service(u"b"_s, InstanceState::Broken);
+    QCOMPARE(headlineText(update, true, false).sign, signOf(ServiceState::Degraded));
+    QVERIFY(headlineText(update, true, false).text.contains(u"1 degraded, 1 healthy"_s));
+
+    update.causes += Cause{.where = u"db.corp"_s, .degraded = {update.services.constLast().id()}};
+    QCOMPARE(headlineText(update, true, false).text, update.causes.constFirst().text());
+    QVERIFY(!headlineText(update, true, true).text.contains(u"db.corp"_s));
 }
 
 void TestWall::isReadFromAfar_data()
@@ -250,7 +267,7 @@ void TestWall::countsTheRest()
     for (int i = 0; i < 1995; ++i)
         services += u"service-%1"_s.arg(i, 4, 10, '0'_L1);
     QVERIFY(put(services));
-    QVERIFY(put({u"zombie"_s}, 0));
+    QVERIFY(m_cluster.put(Api::V3, u"services/%1/zombie/1"_s.arg(m_nameSpace), "{"));
     const auto isShown = [&](const QString &part) {
         return std::ranges::any_of(
             tilesOf(*wall), [&](const WallTile *tile) { return tile->text().contains(part); });

@@ -15,6 +15,7 @@
 #include "model/session/settings.h"
 
 #include <QBoxLayout>
+#include <QCheckBox>
 #include <QGuiApplication>
 #include <QKeyEvent>
 #include <QPushButton>
@@ -30,9 +31,10 @@ Wall::Wall(Session &session, Settings &settings, const QString &title, QWidget *
     , m_title(title)
     , m_titleLabel(new ElidedLabel(this))
     , m_cluster(new WallLine(this))
-    , m_counts(new QLabel(this))
-    , m_mask(new QPushButton(tr("&Mask addresses"), this))
-    , m_tiles(new WallTiles(session, settings.worstFirst.value(), this))
+    , m_headline(new WallLine(this))
+    , m_mask(new QCheckBox(tr("&Mask addresses"), this))
+    , m_buttons(new QHBoxLayout)
+    , m_tiles(new WallTiles(session, this))
     , m_captions(new Captions(this))
     , m_rings(new ClickRings(this))
 {
@@ -47,14 +49,12 @@ Wall::Wall(Session &session, Settings &settings, const QString &title, QWidget *
         connect(&session, signal, this, &Wall::showCluster);
     connect(&session, &Session::updated, this, &Wall::showCluster);
 
-    m_mask->setCheckable(true);
     m_mask->setChecked(settings.masked.value());
-    connect(m_mask, &QPushButton::toggled, this, [this, &settings](bool on) {
+    connect(m_mask, &QCheckBox::toggled, this, [this, &settings](bool on) {
         settings.masked.set(on);
         setMasked(on);
     });
     setMasked(m_mask->isChecked());
-    showCluster();
 
     setMoving(settings.flash.value());
     if (settings.flash.value())
@@ -63,8 +63,9 @@ Wall::Wall(Session &session, Settings &settings, const QString &title, QWidget *
 
 void Wall::setUpLayout()
 {
-    for (QLabel *label : {m_titleLabel, m_counts})
-        label->setTextFormat(Qt::PlainText);
+    m_titleLabel->setTextFormat(Qt::PlainText);
+    m_headline->setObjectName("wallHeadline");
+    m_headline->setWordWrap(true);
     auto *leave = new QPushButton(tr("E&xit full screen"), this);
     leave->setToolTip(tr("Escape"));
     connect(leave, &QPushButton::clicked, this, &QWidget::close);
@@ -72,15 +73,24 @@ void Wall::setUpLayout()
     auto *head = new QHBoxLayout;
     head->addWidget(m_titleLabel);
     head->addWidget(m_cluster, 1);
-    head->addWidget(m_counts);
-    for (QPushButton *button : {m_mask, leave}) { // as small as usual: who presents is near
+    head->addLayout(m_buttons);
+    for (QWidget *button : std::initializer_list<QWidget *>{m_mask, leave}) {
         button->setFocusPolicy(Qt::TabFocus);
         head->addWidget(button);
     }
     auto *layout = new QVBoxLayout(this);
     layout->addLayout(head);
+    layout->addWidget(m_headline);
     layout->addWidget(m_tiles, 1);
     layout->addWidget(m_captions);
+}
+
+void Wall::addButton(QPushButton *button, Qt::Key key)
+{
+    m_buttons->addWidget(button);
+    button->setFocusPolicy(Qt::TabFocus);
+    button->setToolTip(QKeySequence(key).toString(QKeySequence::NativeText));
+    addAction(button->text(), button, &QPushButton::animateClick)->setShortcut(key);
 }
 
 void Wall::present()
@@ -107,6 +117,7 @@ void Wall::setMasked(bool isMasked)
     m_titleLabel->setText(title);
     m_tiles->setMasked(isMasked);
     m_captions->setMasked(isMasked);
+    showCluster();
 }
 
 void Wall::setMoving(bool isMoving)
@@ -121,22 +132,32 @@ void Wall::showCluster()
     const StatusText told = farText(m_session.status(), m_session.nodes(), m_session.isPaused(),
                                     m_session.waitingChanges(), Session::Clock::now());
     const bool isWell = told.sign == InstanceState::Alive;
-    m_cluster->say(told.sign, told.text);
+    // No green sign: above an outage it would read as the state of the services.
+    m_cluster->say(isWell ? std::nullopt : told.sign, told.text);
     m_cluster->setUrgent(!isWell);
-    m_counts->setText(countsText(m_session.counts()));
-    m_counts->setVisible(isWell); // else what is wrong needs the room
+    const bool isComplete =
+        m_session.isComplete() && m_session.knowsPast() && m_session.errors().isEmpty();
+    const StatusText headline =
+        told.sign == InstanceState::Broken
+            ? told
+            : headlineText(*m_session.update(), isComplete, m_mask->isChecked());
+    m_headline->say(headline.sign, headline.text);
+    m_headline->setUrgent(headline.sign != InstanceState::Alive);
 }
 
 void Wall::resizeEvent(QResizeEvent *event)
 {
     const QFont font = Theme::farFont(size());
     for (QWidget *each : findChildren<QWidget *>()) { // the style sheet keeps them from inheriting
-        if (!qobject_cast<QPushButton *>(each))
+        if (!qobject_cast<QAbstractButton *>(each))   // the presenter is near
             each->setFont(font);
     }
     QFont bold = font;
     bold.setWeight(QFont::DemiBold);
     m_titleLabel->setFont(bold);
+    bold.setPixelSize(font.pixelSize() * 4 / 3);
+    m_headline->setFont(bold);
+    m_headline->setFixedHeight(m_headline->sizeHint().height());
     const double scale = Measures::scaleOf(font);
     const int margin = int(Measures::gap() * scale);
     layout()->setContentsMargins(margin, margin, margin, margin / 2);

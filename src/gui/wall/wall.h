@@ -3,6 +3,8 @@
 
 #include <QWidget>
 
+class QBoxLayout;
+class QCheckBox;
 class QLabel;
 class QPushButton;
 
@@ -16,9 +18,9 @@ class WallLine;
 class WallTiles;
 
 /// Presentation mode: a window that shows to a whole room how a registry fares. It has the state of
-/// the cluster, a tile for each service, and the journal as captions, all of it large enough to be
-/// read from five metres. On request it has no addresses, for the eyes and for screen readers.
-/// Escape closes it, which deletes it. Must not outlive the session and the settings.
+/// the cluster, a headline, a tile for each service, and the journal as captions, all of it large
+/// enough to be read from five metres. On request it has no addresses, for the eyes and for screen
+/// readers. Escape closes it, which deletes it. Must not outlive the session and the settings.
 class Wall : public QWidget
 {
     Q_OBJECT
@@ -28,6 +30,8 @@ public:
 
     /// Fills a screen: if there are several, another one than that of the program's window.
     void present();
+    /// Takes a button for the presenter, which the key also presses.
+    void addButton(QPushButton *button, Qt::Key key);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -43,8 +47,9 @@ private:
     const QString m_title;
     QLabel *m_titleLabel;
     WallLine *m_cluster;
-    QLabel *m_counts;
-    QPushButton *m_mask;
+    WallLine *m_headline;
+    QCheckBox *m_mask;
+    QBoxLayout *m_buttons;
     WallTiles *m_tiles;
     Captions *m_captions;
     ClickRings *m_rings;

@@ -42,7 +42,8 @@ QSize WallLine::sizeHint() const
     const double scale = Measures::scaleOf(font());
     const double width = fontMetrics().horizontalAdvance(text())
                          + (Measures::signColumn() + 2 * Measures::gap()) * scale;
-    return {int(std::ceil(width)), fontMetrics().height() + int(2 * Measures::narrowGap() * scale)};
+    return {int(std::ceil(width)),
+            (wordWrap() ? 2 : 1) * fontMetrics().height() + int(2 * Measures::narrowGap() * scale)};
 }
 
 QSize WallLine::minimumSizeHint() const
@@ -72,8 +73,10 @@ void WallLine::paintEvent(QPaintEvent *)
     }
     room.setLeft(room.left() + Measures::signColumn() * scale);
     painter.setPen(palette().color(foregroundRole()));
-    painter.drawText(room, int(Qt::AlignVCenter | alignment()),
-                     fontMetrics().elidedText(text(), Qt::ElideRight, int(room.width())));
+    const double lines = wordWrap() ? 1.75 : 1; // wrapping leaves part of the first line empty
+    painter.drawText(room,
+                     int(Qt::AlignVCenter | alignment()) | (wordWrap() ? Qt::TextWordWrap : 0),
+                     fontMetrics().elidedText(text(), Qt::ElideRight, int(lines * room.width())));
 }
 
 } // namespace EtcdRegistry

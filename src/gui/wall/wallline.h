@@ -10,7 +10,7 @@
 namespace EtcdRegistry {
 
 /// One line of plain text on the wall, elided where room is short, behind a column that may have
-/// the sign of a state. Its sizes follow from its font.
+/// the sign of a state. Its sizes follow from its font. With wordWrap() it has two lines.
 class WallLine : public QLabel
 {
     Q_OBJECT

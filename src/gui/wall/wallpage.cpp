@@ -8,28 +8,7 @@
 
 namespace EtcdRegistry {
 
-namespace {
-
-bool isWell(const ServiceCounts &service)
-{
-    return service.counts.total() > 0
-           && severityOf(service.counts.worst()) <= severityOf(InstanceState::Drained);
-}
-
-/// As in the tree, services without a namespace come last.
-bool isNamedBefore(const ServiceCounts &a, const ServiceCounts &b)
-{
-    if (a.registry != b.registry)
-        return a.registry < b.registry;
-    if (a.nameSpace.isEmpty() != b.nameSpace.isEmpty())
-        return b.nameSpace.isEmpty();
-    const int order = compareNames(a.nameSpace, b.nameSpace);
-    return (order ? order : compareNames(a.service, b.service)) < 0;
-}
-
-} // namespace
-
-WallPage wallPage(const QList<ServiceCounts> &services, int page, int room, bool worstFirst)
+WallPage wallPage(const QList<ServiceCounts> &services, int page, int room)
 {
     const int count = int(services.size());
     const int places = count <= room ? std::max(count, 1) : std::max(room, 2) - 1;
@@ -38,32 +17,30 @@ WallPage wallPage(const QList<ServiceCounts> &services, int page, int room, bool
     const int first = shown.number * places;
     const int last = std::min(first + places, count);
 
+    std::vector<qint64> urgency(count);
+    std::ranges::transform(services, urgency.begin(), &urgencyOf);
     const auto isBefore = [&](int a, int b) {
-        if (worstFirst) {
-            const Trouble left = troubleOf(services[a].counts),
-                          right = troubleOf(services[b].counts);
-            if (left != right)
-                return left > right;
-        }
-        return isNamedBefore(services[a], services[b]);
+        if (urgency[a] != urgency[b])
+            return urgency[a] > urgency[b];
+        const int byName = compareNames(services[a].service, services[b].service);
+        return byName != 0 ? byName < 0 : a < b;
     };
     // Only those up to this page are sorted: there may be 10,000 services, ten times a second.
     std::vector<int> order(count);
     std::iota(order.begin(), order.end(), 0);
-    const auto well = std::stable_partition(order.begin(), order.end(),
-                                            [&](int i) { return !isWell(services[i]); });
-    const auto end = order.begin() + last;
-    std::partial_sort(order.begin(), std::min(well, end), well, isBefore);
-    if (well < end)
-        std::partial_sort(well, end, order.end(), isBefore);
-    std::sort(order.begin() + first, end, isBefore);
+    std::partial_sort(order.begin(), order.begin() + last, order.end(), isBefore);
 
-    for (int i = first; i < last; ++i)
-        shown.services.append(services[order[i]]);
     shown.others = count - (last - first);
-    const int inTrouble = int(well - order.begin());
-    shown.othersInTrouble = inTrouble - std::clamp(inTrouble - first, 0, last - first);
-    shown.next = last < inTrouble ? shown.number + 1 : 0;
+    for (int i = 0; i < count; ++i) {
+        const ServiceCounts &service = services[order[i]];
+        if (i >= first && i < last) {
+            shown.services.append(service);
+        } else if (const ServiceState state = stateOf(service); state > ServiceState::Healthy) {
+            ++shown.othersInTrouble;
+            shown.worstOther = std::max(shown.worstOther, state);
+            shown.next = i >= last ? shown.number + 1 : 0;
+        }
+    }
     return shown;
 }
 

@@ -24,31 +24,42 @@ struct WallText
 
 } // namespace
 
+StatusText headlineText(const RowsUpdate &update, bool isComplete, bool isMasked)
+{
+    QMap<ServiceState, int> counts;
+    for (const ServiceCounts &service : update.services)
+        ++counts[shownState(stateOf(service), false, isComplete)];
+    const InstanceState sign = signOf(counts.isEmpty() ? ServiceState::Unknown : counts.lastKey());
+    QStringList parts;
+    for (Cause cause : update.causes) {
+        if (isMasked && !cause.where.isEmpty()) // no pattern would recognise a host's name
+            cause.where = u"•••"_s;
+        if (cause.isConfirmed)
+            parts += isMasked ? withoutAddresses(cause.text()) : cause.text();
+    }
+    if (!parts.isEmpty())
+        return {sign, parts.join(u' ')};
+    const auto add = [&](ServiceState state, const QString &phrase) {
+        if (counts.contains(state))
+            parts += phrase.arg(QLocale().toString(counts.value(state)));
+    };
+    add(ServiceState::Down, WallText::tr("%1 down"));
+    add(ServiceState::Degraded, WallText::tr("%1 degraded"));
+    add(ServiceState::Unknown, WallText::tr("%1 unknown"));
+    add(ServiceState::Healthy, WallText::tr("%1 healthy"));
+    const QString instances = instancesText(update.counts.total());
+    return {sign,
+            parts.isEmpty()
+                ? instances
+                : WallText::tr("Services: %1 · %2").arg(parts.join(WallText::tr(", ")), instances)};
+}
+
 QString tileText(const ServiceCounts &service)
 {
-    const StateCounts &counts = service.counts;
-    if (counts.downServices > 0)
-        return shortageText(service);
-    const auto text = [&counts](InstanceState state, const QString &phrase) {
-        return phrase.arg(QLocale().toString(counts[state]), QLocale().toString(counts.total()));
-    };
-    if (counts[InstanceState::Broken])
-        return text(InstanceState::Broken, WallText::tr("%1 of %2 broken"));
-    if (counts[InstanceState::Expiring])
-        return text(InstanceState::Expiring, WallText::tr("%1 of %2 expiring"));
-    if (counts[InstanceState::Late])
-        return text(InstanceState::Late, WallText::tr("%1 of %2 late"));
-    if (counts.shortServices + counts.questions > 0)
-        return shortageText(service);
-    if (counts[InstanceState::NoTtl])
-        return text(InstanceState::NoTtl, WallText::tr("%1 of %2 without TTL"));
-    if (counts[InstanceState::Paused])
-        return text(InstanceState::Paused, WallText::tr("%1 of %2 paused"));
-    if (counts[InstanceState::Unchecked])
-        return text(InstanceState::Unchecked, WallText::tr("%1 of %2 not checked"));
-    if (counts[InstanceState::Drained])
-        return text(InstanceState::Drained, WallText::tr("%1 of %2 drained"));
-    return service.isFinished ? noteTexts(service).constFirst() : instancesText(counts.total());
+    if (service.isFinished)
+        return noteTexts(service).constFirst();
+    const QStringList parts = shortageTexts(service).mid(0, 1) + stateCountTexts(service.counts);
+    return parts.isEmpty() ? instancesText(service.counts.total()) : parts.join(u" · ");
 }
 
 QString newsText(const JournalEntry &entry, const QDateTime &now)
@@ -61,8 +72,10 @@ QString newsText(const JournalEntry &entry, const QDateTime &now)
                      .arg(kindName(entry.kind), durationText(floor<minutes>(ago)));
 }
 
-QString othersText(int count, int inTrouble)
+QString othersText(int count, int inTrouble, InstanceState sign)
 {
+    if (sign == InstanceState::Unchecked)
+        return WallText::tr("and %Ln more", nullptr, count);
     return inTrouble == 0 ? WallText::tr("and %Ln more, all healthy", nullptr, count)
                           : WallText::tr("and %Ln more, %1 with problems", nullptr, count)
                                 .arg(QLocale().toString(inTrouble));
@@ -87,7 +100,8 @@ QString withoutAddresses(QString text)
 {
     static const QRegularExpression address(
         uR"([a-z][a-z0-9+.-]*://\S+|\d{1,3}([.-])\d{1,3}\1\d{1,3}\1\d{1,3}(:\d+)?|)"_s
-            + uR"((?<!\w)\[?[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7}(?!\w)\]?(:\d+)?)"_s,
+            + uR"((?<!\w)(?!\d\d?:\d\d:\d\d(?![\w:])))"_s // a time of day is no IPv6 address
+            + uR"(\[?[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7}(?!\w)\]?(:\d+)?)"_s,
         QRegularExpression::CaseInsensitiveOption);
     return text.replace(address, u"•••"_s);
 }

@@ -67,7 +67,8 @@ void WallTile::paintEvent(QPaintEvent *)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
 
-    QColor ground = Theme::color(Theme::Role::Base, palette);
+    const bool isDown = m_content.state == InstanceState::Down;
+    QColor ground = Theme::color(isDown ? Theme::Role::ErrorBase : Theme::Role::Base, palette);
     const QRectF frame = QRectF(rect()).adjusted(1, 1, -1, -1);
     painter.setPen(isWell ? QPen(Theme::color(Theme::Role::Line, palette), 1) : QPen(ink, scale));
     painter.setBrush(ground);
@@ -87,48 +88,43 @@ void WallTile::paintEvent(QPaintEvent *)
         return;
     }
 
-    const QFont large = nameFont();
-    const QFontMetricsF metrics(font());
     const double lineHeight = Measures::units(16) * scale, nameHeight = lineHeight * 4 / 3;
     QRectF line(padding, (height() - nameHeight) / 2 - lineHeight, width() - 2 * padding,
                 nameHeight);
-    const auto text = [&](const QString &text, const QColor &color, Qt::Alignment alignment = {}) {
+    const auto text = [&](const QString &text, const QColor &color) {
         painter.save();
-        // A line shrinks before it is cut; the name, whose font is larger, shrinks further.
+        // A line shrinks before it is cut.
         if (const double share = line.width() / (Theme::textWidth(painter.font(), text) + 1);
             share < 1) {
             QFont smaller = painter.font();
-            const double least = smaller.weight() == large.weight() ? 0.4 : 0.67;
+            constexpr double least = 0.67;
             smaller.setPixelSize(
                 int(QFontInfo(smaller).pixelSize() * std::max(share * 0.97, least)));
             painter.setFont(smaller);
         }
         painter.setPen(color);
         painter.drawText(
-            line, int(Qt::AlignVCenter | alignment),
+            line, Qt::AlignVCenter,
             QFontMetricsF(painter.font()).elidedText(text, Qt::ElideRight, line.width()));
         painter.restore();
     };
 
-    QRectF sign = line;
-    sign.setWidth(Measures::signWidth() * scale * 5 / 4);
-    Theme::paintState(painter, sign, m_content.state, palette, scale * 5 / 4);
-    line.setLeft(line.left() + Measures::signColumn() * scale * 5 / 4);
-    painter.setFont(large);
+    painter.setFont(nameFont());
     text(m_content.name, Theme::color(Theme::Role::Text, palette));
 
     painter.setFont(font());
     line.setTop(line.bottom());
     line.setHeight(lineHeight);
-    const QColor dim = Theme::color(Theme::Role::Dim, palette);
-    text(m_content.text, isWell ? Theme::color(Theme::Role::Text, palette) : ink);
     const QRectF last = line.translated(0, lineHeight);
-    if (!m_content.news.isEmpty()) { // else the namespace has the last line for itself
-        line.setLeft(line.left() + metrics.horizontalAdvance(m_content.text) + padding);
-        text(m_content.nameSpace, dim, Qt::AlignRight);
-    }
+    QRectF sign = line;
+    sign.setWidth(Measures::signWidth() * scale);
+    Theme::paintState(painter, sign, m_content.state, palette, scale);
+    line.setLeft(line.left() + Measures::signColumn() * scale);
+    text(m_content.text, isWell ? Theme::color(Theme::Role::Text, palette) : ink);
     line = last;
-    text(m_content.news.isEmpty() ? m_content.nameSpace : m_content.news, dim);
+    QStringList details{m_content.nameSpace, m_content.news};
+    details.removeAll(QString());
+    text(details.join(u" · "), Theme::color(Theme::Role::Dim, palette));
 }
 
 } // namespace EtcdRegistry

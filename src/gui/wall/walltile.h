@@ -18,7 +18,7 @@ public:
     /// What the tile says. All texts are plain.
     struct Content
     {
-        InstanceState state = InstanceState::Alive; ///< the worst of its instances
+        InstanceState state = InstanceState::Alive; ///< the sign that the overview shows
         QString name;
         QString nameSpace;
         QString text;        ///< how many instances there are, or are in trouble

@@ -15,10 +15,9 @@ namespace EtcdRegistry {
 
 using namespace std::chrono_literals;
 
-WallTiles::WallTiles(Session &session, bool worstFirst, QWidget *parent)
+WallTiles::WallTiles(Session &session, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
-    , m_worstFirst(worstFirst)
     , m_others(new WallTile(this))
 {
     const std::deque<JournalEntry> &entries = session.journal().entries();
@@ -64,7 +63,7 @@ void WallTiles::turn(int pages)
 void WallTiles::show()
 {
     const QSize most = gridFor(INT_MAX);
-    m_shown = wallPage(m_session.services(), m_page, most.width() * most.height(), m_worstFirst);
+    m_shown = wallPage(m_session.services(), m_page, most.width() * most.height());
     m_page = m_shown.number;
     m_titles = RegistryTitles(m_session.services());
     QHash<ServiceId, WallTile *> before = std::exchange(m_tiles, {});
@@ -86,12 +85,12 @@ void WallTiles::show()
         m_tiles.insert(name, tile);
     }
     qDeleteAll(before);
+    const InstanceState othersSign = shownSign(m_shown.worstOther);
     m_others->setVisible(m_shown.others > 0);
     if (m_shown.others > 0)
-        m_others->show(
-            {.state = m_shown.othersInTrouble ? InstanceState::Late : InstanceState::Alive,
-             .text = othersText(m_shown.others, m_shown.othersInTrouble),
-             .isPale = m_session.silentSince().has_value()});
+        m_others->show({.state = othersSign,
+                        .text = othersText(m_shown.others, m_shown.othersInTrouble, othersSign),
+                        .isPale = m_session.silentSince().has_value()});
     place();
     if (m_shown.othersInTrouble == 0)
         m_turnTimer.stop();
@@ -99,22 +98,25 @@ void WallTiles::show()
         m_turnTimer.start();
 }
 
+InstanceState WallTiles::shownSign(ServiceState state) const
+{
+    return signOf(shownState(state, m_session.isSilent(), m_session.knowsPast()));
+}
+
 WallTile::Content WallTiles::contentOf(const ServiceCounts &service, const JournalEntry &news) const
 {
     const auto text = [this](const QString &name) {
         return m_isMasked ? withoutAddresses(plainLine(name)) : plainLine(name);
     };
-    WallTile::Content content{
-        .state = service.counts.rows() == 0 && service.counts.downServices == 0
-                     ? InstanceState::Unchecked
-                     : service.counts.worst(),
-        .name = text(service.service),
-        .nameSpace = text(m_titles.registries().size() > 1
-                              ? m_titles.group(service.registry, service.nameSpace)
-                              : service.nameSpace),
-        .text = tileText(service),
-        .changed = news.time,
-        .isPale = m_session.silentSince().has_value()};
+    WallTile::Content content{.state = shownSign(stateOf(service)),
+                              .name = text(service.service),
+                              .nameSpace =
+                                  text(m_titles.registries().size() > 1
+                                           ? m_titles.group(service.registry, service.nameSpace)
+                                           : service.nameSpace),
+                              .text = text(tileText(service)),
+                              .changed = news.time,
+                              .isPale = m_session.silentSince().has_value()};
     if (news.time.isValid() && content.state != InstanceState::Down)
         content.news = newsText(news, QDateTime::currentDateTimeUtc());
     return content;

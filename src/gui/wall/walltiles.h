@@ -21,7 +21,7 @@ class WallTiles : public QWidget
 {
     Q_OBJECT
 public:
-    WallTiles(Session &session, bool worstFirst, QWidget *parent);
+    WallTiles(Session &session, QWidget *parent);
 
     void setMasked(bool isMasked);
     void setMoving(bool isMoving) { m_isMoving = isMoving; } ///< whether tiles light up
@@ -35,13 +35,13 @@ private:
     void remember(const JournalEntry &entry);
     void show();
     WallTile::Content contentOf(const ServiceCounts &service, const JournalEntry &news) const;
+    InstanceState shownSign(ServiceState state) const;
     int gap() const;
     /// Columns and rows of so many tiles, or as many as can be read.
     QSize gridFor(int count) const;
     void place();
 
     const Session &m_session;
-    const bool m_worstFirst;
     bool m_isMasked = false;
     bool m_isMoving = true;
     int m_page = 0;

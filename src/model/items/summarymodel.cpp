@@ -81,9 +81,7 @@ void SummaryModel::setNow(Instance::Clock::time_point now, bool isSilent, bool k
 
 InstanceState SummaryModel::sign(int row) const
 {
-    const ServiceState state = stateOf(at(row).totals);
-    const bool isUnknown = m_isSilent || (state == ServiceState::Healthy && !m_knowsPast);
-    return signOf(isUnknown ? ServiceState::Unknown : state);
+    return signOf(shownState(stateOf(at(row).totals), m_isSilent, m_knowsPast));
 }
 
 QList<SummaryModel::VersionShare> SummaryModel::versions(const Summary &summary)

@@ -119,20 +119,6 @@ QList<Summary> hostSummaries(const SummaryRequest &request)
     return hosts.values();
 }
 
-/// By state, then by the share of instances affected, then unfinished rollouts first.
-qint64 urgencyOf(const Summary &summary)
-{
-    using enum InstanceState;
-    const ServiceCounts &totals = summary.totals;
-    const qint64 missing = std::max(totals.lost, totals.expectation.minimum - totals.inTraffic);
-    const qint64 affected = missing + totals.counts[Late] + totals.counts[Expiring]
-                            + totals.counts[Broken] + totals.symptoms.failed.size();
-    const qint64 percent = 100 * affected / std::max<qint64>(missing + totals.counts.total(), 1);
-    const int oddity =
-        summary.totals.stats.versions.size() > 1 ? 2 : int(totals.counts.worst() != Alive);
-    return (qint64(stateOf(totals)) * 101 + percent) * 3 + oddity;
-}
-
 qint64 summarySortKey(const Summary &summary, Summary::Column column)
 {
     switch (column) {
@@ -151,7 +137,7 @@ qint64 summarySortKey(const Summary &summary, Summary::Column column)
     case Summary::LastChange:
         return -summary.totals.stats.lastChange.latest;
     default:
-        return -urgencyOf(summary);
+        return -urgencyOf(summary.totals);
     }
 }
 
