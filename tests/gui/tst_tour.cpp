@@ -309,7 +309,7 @@ void TestTour::isWalked()
         doStep(window, *tour, hand);
         if (QTest::currentTestFailed())
             return;
-        if (tour->steps().at(i).name == u"host" && hand == &useMouse)
+        if (tour->steps().at(i).name == u"host" && hand == &useKeyboard)
             checkTutorial(*window.session());
         QPushButton *next = button(*bubbleOf(window), i < 7 ? u"Next"_s : u"Finish"_s);
         QVERIFY(next->property("primary").toBool());
