@@ -111,7 +111,6 @@ etcd_registry_library(gui
         demo/demochoice.cpp demo/demochoice.h
         demo/demoedits.cpp demo/demoedits.h
         demo/demopanel.cpp demo/demopanel.h
-        demo/effectbutton.cpp demo/effectbutton.h
         demo/missingetcd.cpp demo/missingetcd.h
         demo/sightings.cpp demo/sightings.h
         page/closedialog.cpp page/closedialog.h

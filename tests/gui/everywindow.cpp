@@ -479,7 +479,9 @@ bool EveryWindow::start()
         if (m_etcd.post(u"/v3/kv/put"_s, put).status != 200)
             return false;
     }
-    return !keys.isEmpty();
+    // The demo is healthy, but the views must also show a broken key without a TTL.
+    return !keys.isEmpty()
+           && m_etcd.put(Api::V3, u"services/platform/mailer/"_s + QString(40, u'a'), "{");
 }
 
 void EveryWindow::apply(const Look &look)

@@ -52,7 +52,7 @@ void PageActions::setCurrent(SessionPage *page)
 {
     m_page = page;
     QMenu *panels = m_actions.menu("panels"_L1), *service = m_actions.menu("service"_L1);
-    for (QMenu *menu : {panels, service}) {
+    for (QMenu *menu : {panels, service, m_actions.menu("simulate"_L1)}) {
         menu->clear();
         menu->setEnabled(page != nullptr);
     }
@@ -61,6 +61,8 @@ void PageActions::setCurrent(SessionPage *page)
     m_actions["demoPanel"_L1]->setVisible(demo != nullptr);
     m_actions["demoPanel"_L1]->setChecked(demo && !demo->isHidden());
     m_actions["notify"_L1]->setChecked(page && page->alerts()->isEnabled());
+    if (demo)
+        m_actions.menu("simulate"_L1)->addActions(demo->actions());
     if (!page)
         return;
     panels->addActions(page->browser()->panels()->actions());
@@ -212,6 +214,10 @@ void PageActions::setUpViewActions()
         // An action of its own, because the window's acts on whichever tab is current.
         wall->addAction(wall->windowTitle(), wall, &QWidget::close)
             ->setShortcuts(m_actions["present"_L1]->shortcuts());
+        if (const DemoPanel *demo = m_page->demoPanel()) {
+            wall->addButton(demo->makeButton(u"kill-host"_s), Qt::Key_K);
+            wall->addButton(demo->makeButton(u"put-right"_s), Qt::Key_R);
+        }
         wall->present();
     });
     on("back"_L1, [this] { m_page->browser()->travel(-1); });

@@ -20,6 +20,8 @@
 #include "gui/widgets/viewswitch.h"
 #include "model/session/session.h"
 
+#include <QAbstractButton>
+#include <QAction>
 #include <QApplication>
 #include <QKeyEvent>
 #include <QMenu>
@@ -267,16 +269,15 @@ void Browser::saveView()
     m_view.scopeRegistry.set(scope.registry.toString());
 }
 
-void Browser::addColumn(QWidget *panel)
+void Browser::setTopBar(QWidget *bar)
 {
-    m_panels->insertWidget(0, panel);
-    m_panels->setSizes({Measures::units(220), Measures::units(190), Measures::units(800)});
-    m_panels->setStretchFactor(0, 0);
-    QWidget *before = m_tree->previousInFocusChain(); // Tab reaches the panel where it stands
+    layout()->setMenuBar(bar);
+    QWidget *before = m_tree->previousInFocusChain(); // Tab reaches the bar before the tree
     while (before->focusPolicy() == Qt::NoFocus)
         before = before->previousInFocusChain();
-    panel->setFocusPolicy(Qt::StrongFocus); // else it would keep its place
-    setTabOrder(before, panel);
+    const auto buttons = bar->findChildren<QAbstractButton *>();
+    for (QWidget *button : buttons)
+        setTabOrder(std::exchange(before, button), button);
 }
 
 void Browser::choose(const Scope &scope)
@@ -328,8 +329,8 @@ void Browser::changePane(int step)
                            m_keyPages->leasesPage(),
                            m_historyPage,
                            m_tabs->currentWidget()};
-    if (m_panels->widget(0) != m_tree) // see addColumn()
-        panes.prepend(m_panels->widget(0));
+    if (QWidget *topBar = layout()->menuBar())
+        panes.prepend(topBar);
     const auto hasFocus = [](const QWidget *pane) {
         const QWidget *focus = QApplication::focusWidget();
         return focus && (pane == focus || pane->isAncestorOf(focus));

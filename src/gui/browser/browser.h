@@ -53,7 +53,7 @@ public:
     void saveView(); ///< for the next page of this connection
 
     InstancePanel *instances() const { return m_instances; }
-    void addColumn(QWidget *panel); ///< left of the tree; it is deleted with the browser
+    void setTopBar(QWidget *bar); ///< above all views; it is deleted with the browser
     Panels *panels() const { return m_panels; }
     ServiceMenu *serviceMenu() const { return m_serviceMenu; }
     KeyPages &keyPages() const { return *m_keyPages; }

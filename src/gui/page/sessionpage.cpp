@@ -321,7 +321,8 @@ void SessionPage::makeBrowser()
     m_browser = new Browser(*m_session, m_settings, viewName(), this);
     if (m_demo) {
         auto *panel = new DemoPanel(*m_demo, *m_session);
-        m_browser->addColumn(panel);
+        m_browser->setTopBar(panel);
+        connect(panel, &DemoPanel::restored, m_notice, &NoticeBar::dismiss);
         connect(panel, &DemoPanel::serviceRequested, m_browser,
                 [this](const QString &nameSpace, const QString &service) {
                     m_browser->setScope(service.isEmpty() ? Scope() : Scope{nameSpace, service});

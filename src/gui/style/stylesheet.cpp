@@ -60,7 +60,7 @@ QPushButton[primary="true"]:focus, QPushButton[destructive="true"]:focus { borde
 QPushButton[primary="true"]:disabled, QPushButton[destructive="true"]:disabled { background: transparent; border-color: $line; color: $faint; }
 QPushButton[flat="true"] { background: transparent; border-color: transparent; }
 QPushButton[flat="true"]:hover { background: $selection; }
-QPushButton[effect="true"] { padding: 2u 30u 2u 8u; text-align: left; outline: 0; }
+#demoPanel { background: $window; border-bottom: 1px solid $line; }
 QToolButton { border: 1px solid transparent; border-radius: 4u; padding: 5u 8u; }
 QToolButton:hover { background: $selection; }
 QToolButton:focus, QToolButton:checked { border-color: $accent; }
