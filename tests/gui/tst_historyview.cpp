@@ -120,6 +120,10 @@ private Q_SLOTS:
         const QString path = folder.filePath(u"incident.md"_s);
         view.exportTo(path);
         QTRY_COMPARE(bytesInFile(path).count("joined with version"), 2);
+        const QString csv = folder.filePath(u"incident.csv"_s);
+        view.exportTo(csv);
+        QTRY_COMPARE(bytesInFile(csv).count(",joined,,checkout,"), 2);
+        QCOMPARE(bytesInFile(csv).count("\nbefore "), 2);
 
         QTest::keyClick(timeline, Qt::Key_Escape);
         QVERIFY(etcd.put(Api::V3, mail.key, mail.value));

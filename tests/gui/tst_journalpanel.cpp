@@ -16,6 +16,7 @@
 #include "waiting.h"
 #include "widgets.h"
 
+#include <QCheckBox>
 #include <QClipboard>
 #include <QHeaderView>
 #include <QMenu>
@@ -104,6 +105,8 @@ private Q_SLOTS:
     void keepsWhatIsChosenInItsPlace();
     void fitsItsColumns();
     void filters();
+    void followsTheScope();
+    void foldsNoRowThatIsRead();
     void choosesWhatAnEntrySpeaksOf();
     void choosesOnlyForTheUser();
     void copies();
@@ -194,6 +197,35 @@ void TestJournalPanel::fitsItsColumns()
     }
 }
 
+void TestJournalPanel::followsTheScope()
+{
+    Fixture fixture;
+    QList<JournalEntry> list = entries(0, 3);
+    list[0].service = u"cart"_s;
+    list.append({.time = list[2].time, .kind = Kind::Watch, .what = JournalEntry::What::NoLeader});
+    fixture.model.append(list);
+    fixture.panel.setScope({u"shop"_s, u"cart"_s});
+    QCOMPARE(fixture.model.shown(), (QList{list[0], list[3]}));
+    auto *only = fixture.panel.findChild<QCheckBox *>();
+    QCOMPARE(only->text(), u"Only cart"_s);
+    only->click();
+    QCOMPARE(fixture.model.shown(), list);
+}
+
+void TestJournalPanel::foldsNoRowThatIsRead()
+{
+    Fixture fixture;
+    fixture.model.append(entries(0, 20));
+    fixture.click(1);
+    for (int i = 0; i < 5; ++i)
+        fixture.model.append({entry(18)});
+    QCOMPARE(fixture.top(), std::pair(u"h19:80"_s, 0));
+    QCOMPARE(fixture.table().currentIndex().row(), 2);
+    fixture.panel.showNewest();
+    fixture.model.append({entry(18)});
+    QCOMPARE(fixture.model.at(0).repeats, 6);
+}
+
 void TestJournalPanel::filters()
 {
     Fixture fixture;
@@ -277,9 +309,9 @@ void TestJournalPanel::copies()
     fixture.table().selectAll();
     QTest::keyClick(&fixture.table(), Qt::Key_C, Qt::ControlModifier);
     const QStringList lines = QGuiApplication::clipboard()->text().split(u'\n');
-    QCOMPARE(lines.size(), 4);
-    QVERIFY(lines[0].endsWith(u"h0:80 joined"));
-    QVERIFY(lines[2].endsWith(u"h2:80 joined"));
+    QCOMPARE(lines.size(), 3);
+    QVERIFY(lines[0].endsWith(u"h2:80 joined"));
+    QVERIFY(lines[2].endsWith(u"h0:80 joined"));
 }
 
 void TestJournalPanel::exports()

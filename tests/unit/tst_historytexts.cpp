@@ -48,6 +48,14 @@ struct Story
         return texts;
     }
 
+    Timeline timeline(const ServiceAlarms &alarms)
+    {
+        return store
+            .read(
+                [&](Database &database) { return readTimeline(database, {source()}, {}, alarms); })
+            .value();
+    }
+
     HistoryStore store;
     qint64 revision = 1;
     qint64 time = 1'000'000;
@@ -124,16 +132,36 @@ private Q_SLOTS:
             (QStringList{
                 u"All 3 instances on 10.4.2.7 expired within 3 s; pay went down; 2 services lost instances"_s,
                 u"1 instance of cart expired; cart went down"_s}));
+        // The loss of pay was dismissed, so it has no alarm.
         const Timeline timeline =
-            story.store
-                .read([](Database &database) { return readTimeline(database, {source()}, {}, {}); })
-                .value();
+            story.timeline({{{source().registry, {}, u"cart"_s}, ServiceState::Down},
+                            {{source().registry, {}, u"mail"_s}, ServiceState::Degraded}});
+        QCOMPARE(timeline.incidents.size(), 1);
+        QCOMPARE(timeline.incidents[0].label, u"All 3 instances on 10.4.2.7 expired within 3 s"_s);
         QCOMPARE(timeline.series.size(), 3);
         const Timeline::Series &cart = timeline.series[0];
-        QVERIFY(cart.wentDown && !timeline.series[2].wentDown);
+        QCOMPARE(cart.marks[timeline.incidents[0].column], EventRole::Crash);
+        QCOMPARE((QList{cart.states.first(), cart.states[cart.states.size() / 2], cart.worst}),
+                 (QList{ServiceState::Healthy, ServiceState::Degraded, ServiceState::Down}));
+        QCOMPARE(timeline.series[2].service.name, u"pay"_s);
+        QCOMPARE(timeline.series[2].worst, ServiceState::Healthy);
         QCOMPARE(
             (QList{cart.counts.first(), cart.counts[cart.counts.size() / 2], cart.counts.last()}),
             (QList{2, 1, 0}));
+    }
+
+    void marksCrashesAndDeploys()
+    {
+        Story story({checkout(1, "v1"), checkout(2, "v1")});
+        story.happen(expired, checkout(1, "v1"), 20min);
+        story.happen(joined, checkout(1, "v1"), 20min);
+        story.happen(joined, checkout(3, "v2"), 20min);
+        story.happen(left, checkout(2, "v1"), 1s);
+        const Timeline::Series series = story.timeline({}).series.value(0);
+        QCOMPARE(series.marks.count(EventRole::Crash), 1);
+        QCOMPARE(series.marks.last(), EventRole::Deploy);
+        for (qsizetype i = 0; i < series.counts.size(); ++i)
+            QCOMPARE(series.states[i] == ServiceState::Degraded, series.counts[i] == 1);
     }
 
     void summarizesRollouts_data()
@@ -203,7 +231,7 @@ private Q_SLOTS:
         QCOMPARE(story.summaries(), (QStringList{incident, u"cart went from v1 to v2 in 5 s"_s}));
 
         // While mail is still short, the current cause has the same counts.
-        const QList<HistoryEvent> events = spanOf(story.store).events;
+        QList<HistoryEvent> events = spanOf(story.store).events;
         Cause cause{.where = u"10.4.2.7"_s, .degraded = {ServiceId::of(*events[1].instance)}};
         for (const HistoryEvent &each : {events[0], events[1]})
             cause.members.append({.instance = each.instance,

@@ -110,7 +110,7 @@ void TestJournal::entriesSayWhatHappened()
                                  .at = now - 10s});
     QCOMPARE(
         fixture.texts().first(8),
-        (QStringList{u"joined: a:80 joined, TTL 10 s"_s, u"changed: a:80  weight 10 → 5"_s,
+        (QStringList{u"joined: a:80 joined, TTL 10 s"_s, u"changed: a:80 changed: weight 10 → 5"_s,
                      u"left: a:80 left after 41 s"_s, u"expired: a:80 expired after 41 s"_s,
                      u"gone: a:80 left or expired"_s, u"late: a:80 missed a heartbeat"_s,
                      u"late: a:80 missed a heartbeat (expected every 5.0 s)"_s,
@@ -184,6 +184,13 @@ void TestJournal::tellsOfTheCluster()
     QVERIFY(fixture.recorded.at(3).text().contains(u"the cluster was rebuilt"_s));
     for (const JournalEntry &entry : std::as_const(fixture.recorded)) // as the file has it
         QCOMPARE(JournalEntry::fromJson(entry.toJson())->what, entry.what);
+
+    Fixture several;
+    for (const QString &layout : {u"kratos"_s, u"go-zero"_s})
+        several.journal.recordEvent(
+            {.kind = LiveEvent::Kind::Connected, .endpoint = u"http://a:1"_s, .count = 2},
+            RegistryId(Api::V3, layout));
+    QCOMPARE(several.texts(), QStringList{u"watch: connected to a:1"_s});
 }
 
 void TestJournal::tellsHowOurBeatsFare()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/journal/journalexport.h"
+#include "model/history/report.h"
 #include "testmain.h"
 
 #include <QTemporaryDir>

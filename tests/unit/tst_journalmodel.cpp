@@ -55,6 +55,7 @@ private Q_SLOTS:
     void keepsWhatHangsOnItsIndexes();
     void showsWhatIsThere();
     void changesByRanges();
+    void foldsACrashLoop();
 };
 
 void TestJournalModel::newestFirst()
@@ -165,22 +166,26 @@ void TestJournalModel::showsWhatIsThere()
     const auto text = [&](int row, int column) {
         return model.index(row, column).data().toString();
     };
-    // Of another day the date tells more than the seconds.
-    QCOMPARE(text(1, JournalModel::Time),
-             QLocale().toString(entry(2).time.toLocalTime(), u"d MMM HH:mm"_s));
-    QCOMPARE(text(1, JournalModel::Kind), u"late"_s);
+    QCOMPARE(text(1, JournalModel::Time), dateTimeText(entry(2).time));
     QCOMPARE(text(1, JournalModel::Subject), u"orders"_s);
     QCOMPARE(text(1, JournalModel::Registry), u"shop"_s);
     QCOMPARE(text(1, JournalModel::Text), u"h2:80 missed a heartbeat"_s);
     QCOMPARE(text(0, JournalModel::Subject), u"cluster"_s);
-    QVERIFY(model.index(0, 0).data(JournalModel::TroubleRole).toBool());
+    QCOMPARE(model.index(0, JournalModel::Text).data(TableModel::SignRole).toInt(),
+             int(InstanceState::Late));
     QVERIFY(model.index(1, 0).data(Qt::ToolTipRole).toString().contains(u"services/shop/orders/2"));
 
     JournalEntry now = entry(9);
     now.time = QDateTime::currentDateTimeUtc();
     model.append({now});
-    QCOMPARE(text(0, JournalModel::Time),
-             now.time.toLocalTime().toString(u"HH:mm:ss.zzz"_s).chopped(2));
+    QCOMPARE(text(0, JournalModel::Time), now.time.toLocalTime().toString(u"HH:mm:ss"_s));
+
+    const JournalEntry answer{.time = now.time,
+                              .kind = Kind::Ours,
+                              .what = JournalEntry::What::Dismissed,
+                              .service = u"cart"_s};
+    model.append({*JournalEntry::fromJson(answer.toJson())});
+    QCOMPARE(text(0, JournalModel::Subject), u"cart"_s);
 }
 
 /// A full journal changes by one range of rows a batch, and never resets.
@@ -192,11 +197,33 @@ void TestJournalModel::changesByRanges()
     QSignalSpy removed(&model, &QAbstractItemModel::rowsRemoved);
     QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
     for (int i = 0; i < 10; ++i)
-        model.append(entries(i * 500, 500));
+        model.append(entries(JournalModel::defaultLimit + i * 500, 500));
     QCOMPARE(inserted.size(), 10);
     QCOMPARE(removed.size(), 10);
     QCOMPARE(reset.size(), 0);
     QCOMPARE(model.rowCount(), int(JournalModel::defaultLimit));
+}
+
+void TestJournalModel::foldsACrashLoop()
+{
+    JournalModel model(30);
+    const QAbstractItemModelTester tester(&model);
+    model.append({entry(0, Kind::Flapping)});
+    for (int i = 1; i <= 20; ++i) // each process has a new address
+        model.append({entry(i), entry(i, Kind::Expired)});
+    model.append({entry(21, Kind::Joined, u"cart"_s), entry(22, Kind::Joined, u"cart"_s)});
+    QCOMPARE(shown(model).join(u' '), u"h22 h21 h20 h20"_s);
+    QCOMPARE(model.at(2).text(),
+             u"h20:80 expired (13 similar since %1)"_s.arg(dateTimeText(entry(7).time)));
+    QCOMPARE(model.shown().size(), 30);
+
+    JournalEntry drain = entry(23, Kind::Left);
+    drain.ownChange = OwnChange::Drained;
+    model.append({drain, drain, entry(36'000)}); // an hour later
+    QCOMPARE(shown(model).join(u' '), u"h36000 h23 h23 h22 h21 h20 h20"_s);
+    QVERIFY(!model.at(1).sign());
+    model.setFolding(false);
+    QCOMPARE(model.rowCount(), 30);
 }
 
 QTEST_GUILESS_MAIN(TestJournalModel)

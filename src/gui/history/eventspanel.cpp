@@ -7,7 +7,7 @@
 #include "gui/widgets/emptystate.h"
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/tableview.h"
-#include "model/rows/registrytitles.h"
+#include "model/journal/eventcolumns.h"
 
 #include <QSplitter>
 #include <QVBoxLayout>
@@ -18,34 +18,12 @@ using namespace Qt::StringLiterals;
 
 static QList<ColumnModel<HistoryLine>::ColumnSpec> historyColumns(EventsPanel::Content content)
 {
-    using Line = const HistoryLine &;
-    const auto service = [](Line line) {
-        return line.event() ? line.event()->instance->service : line.subject();
-    };
-    const auto registry = [](Line line) {
-        return line.event() ? registryPath(ServiceId::of(*line.event()->instance)) : QString();
-    };
-    const auto sign = [](Line line) -> std::optional<InstanceState> {
-        if (line.kind() == HistoryLine::Kind::Gap)
-            return InstanceState::Unchecked;
-        if (line.isOutage())
-            return InstanceState::Down;
-        return line.isTrouble() ? std::optional(InstanceState::Late) : std::nullopt;
-    };
-    QList<ColumnModel<HistoryLine>::ColumnSpec> columns{
-        {EventsPanel::tr("Time"), [](Line line) { return line.when().text(); },
-         ColumnFormat::fitted(19, 36),
-         [](Line line) { return line.when().latest.toMSecsSinceEpoch(); }},
-        {EventsPanel::tr("Revision"), &HistoryLine::revision, ColumnFormat::number(14, 1),
-         [](Line line) { return line.event() ? line.event()->revision : 0; }},
-        {EventsPanel::tr("Service"), service, serviceFormat},
-        {EventsPanel::tr("Registry"), registry, registryFormat},
-        {.title = EventsPanel::tr("What happened"),
-         .text = &HistoryLine::text,
-         .format = {40, 30},
-         .sign = sign}};
+    auto columns = EventColumns::of<HistoryLine>();
     if (content == EventsPanel::Content::Summaries)
         return {columns.first(), columns.last()};
+    columns.insert(
+        1, {EventsPanel::tr("Revision"), &HistoryLine::revision, ColumnFormat::number(14, 1),
+            [](const HistoryLine &line) { return line.event() ? line.event()->revision : 0; }});
     return columns;
 }
 

@@ -12,7 +12,6 @@
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/viewswitch.h"
-#include "model/base/savefile.h"
 #include "model/history/history.h"
 
 #include <QAction>
@@ -100,7 +99,7 @@ void HistoryView::setUpLayout()
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(m_timeline);
     splitter->addWidget(lower);
-    splitter->setSizes({Measures::units(1120), Measures::units(880)}); // as proportions
+    splitter->setSizes({Measures::units(1180), Measures::units(820)}); // as proportions
     layout->addWidget(splitter, 1);
     layout->addWidget(m_notice);
 }
@@ -237,7 +236,9 @@ void HistoryView::reload()
               if (hasSelection()) // made meanwhile
                   return;
               m_timeline->setTimeline(timeline ? *timeline : Timeline());
-              loadSpan();
+              m_spanRequest.reset();
+              showSpan(timeline ? Result<HistorySpan>(timeline->span) : timeline.error());
+              loadMoment();
               m_reloadTimer.start(30s); // time passes without events too
           });
 }
@@ -299,27 +300,25 @@ void HistoryView::applySelection()
         setPage(Page::Instances);
     else if (m_switch->current() == int(Page::Instances))
         setPage(Page::Events);
-    loadSpan();
-}
-
-void HistoryView::loadSpan()
-{
     loadMoment();
     m_spanRequest = std::make_unique<QObject>();
     m_history.span(query()) | then(m_spanRequest.get(), [this](const Result<HistorySpan> &read) {
         m_spanRequest.reset();
-        if (m_events->selectedEvent())
-            return;
-        const auto span = std::make_shared<const HistorySpan>(read ? *read : HistorySpan());
-        m_readError = read ? QString() : read.error().message();
-        m_hasMore = span->hasMore;
-        m_summaries->setSpan(span);
-        m_events->setSpan(span);
-        const QString count = QLocale().toString(span->events.size());
-        m_switch->button(int(Page::Events))
-            ->setText(m_hasMore ? tr("Events (last %1)").arg(count) : tr("Events (%1)").arg(count));
-        showStatus();
+        if (!m_events->selectedEvent())
+            showSpan(read);
     });
+    showStatus();
+}
+
+void HistoryView::showSpan(const Result<HistorySpan> &read)
+{
+    const auto span = std::make_shared<const HistorySpan>(read ? *read : HistorySpan());
+    m_readError = read ? QString() : read.error().message();
+    m_summaries->setSpan(span);
+    m_events->setSpan(span);
+    const QString count = QLocale().toString(span->events.size());
+    m_switch->button(int(Page::Events))
+        ->setText(span->hasMore ? tr("Events (last %1)").arg(count) : tr("Events (%1)").arg(count));
     showStatus();
 }
 
@@ -387,8 +386,9 @@ void HistoryView::confirmFullReplay()
 
 void HistoryView::chooseFile()
 {
-    chooseExport(this, tr("Export history"), {tr("Markdown (*.md)")}, u"incident"_s,
-                 [this](const QString &path) { exportTo(path); });
+    chooseExport(this, tr("Export history"),
+                 {tr("Markdown (*.md)"), tr("CSV (*.csv)"), tr("Plain text (*.txt)")},
+                 u"incident"_s, [this](const QString &path) { exportTo(path); });
 }
 
 void HistoryView::exportTo(const QString &path)
@@ -396,8 +396,7 @@ void HistoryView::exportTo(const QString &path)
     const auto save = [this, path, cluster = m_clusterName(),
                        period = periodText()](const Result<HistorySpan> &span) {
         return m_exporter.run([=] {
-            return span ? saveFile(path, markdownReport(*span, cluster, period).toUtf8())
-                        : span.error().message();
+            return span ? exportHistory(path, *span, cluster, period) : span.error().message();
         });
     };
     m_history.span(query()) | then(this, save) | then(this, [this, path](const QString &error) {

@@ -45,7 +45,7 @@ public:
     Moment moment() const;
     Moment momentToCompare() const; ///< the same, but just before a selected departure or summary
     void chooseFile();              ///< for exportTo()
-    void exportTo(const QString &path); ///< the selected span, as Markdown
+    void exportTo(const QString &path); ///< the selected span; see exportHistory()
 
 Q_SIGNALS:
     void done(const QString &message);
@@ -63,7 +63,7 @@ private:
     HistoryQuery query() const;
     QString periodText() const;
     void applySelection();
-    void loadSpan();
+    void showSpan(const Result<HistorySpan> &read);
     void loadMoment();
     void showStatus();
     void confirmFullReplay();
@@ -90,7 +90,6 @@ private:
     QTimer m_reloadTimer;
     Workers m_exporter{1};
     QString m_readError;
-    bool m_hasMore = false;
 };
 
 } // namespace EtcdRegistry

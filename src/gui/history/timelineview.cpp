@@ -16,6 +16,8 @@ namespace EtcdRegistry {
 
 using Theme::Role;
 
+constexpr int maxIncidentLabels = 4; // further causes have only a line and a tool tip
+
 static int seriesHeight()
 {
     return Measures::units(20);
@@ -82,7 +84,8 @@ QSize TimelineView::minimumSizeHint() const
 QRect TimelineView::chartRect() const
 {
     const int names = Measures::units(m_nameWidth) + Measures::characters(22);
-    return viewport()->rect().adjusted(names, 2 * seriesHeight(), -Measures::characters(7), 0);
+    const int rows = 2 + std::min(int(m_timeline.incidents.size()), maxIncidentLabels);
+    return viewport()->rect().adjusted(names, rows * seriesHeight(), -Measures::characters(7), 0);
 }
 
 double TimelineView::xOf(qsizetype column) const
@@ -134,6 +137,7 @@ void TimelineView::paintEvent(QPaintEvent *)
     paintStretches(painter);
     paintAxis(painter);
     paintMarkers(painter);
+    paintIncidents(painter);
     for (int top = chart.top(); top <= chart.bottom() && seriesAt(top); top += seriesHeight())
         paintSeries(painter, *seriesAt(top), top);
     const QColor accent = Theme::color(Role::Accent, palette());
@@ -209,6 +213,13 @@ void TimelineView::paintMarkers(QPainter &painter) const
     painter.drawText(name, Qt::AlignVCenter,
                      painter.fontMetrics().elidedText(tr("Elections, outages, gaps"),
                                                       Qt::ElideRight, name.width()));
+    QRect legend(name.left(), 0, name.width() / 2, height);
+    for (const EventRole mark : {EventRole::Crash, EventRole::Deploy}) {
+        paintMark(painter, mark, QPointF(legend.left() + height / 4.0, height / 2.0));
+        painter.drawText(legend.adjusted(height * 3 / 4, 0, 0, 0), Qt::AlignVCenter,
+                         mark == EventRole::Crash ? tr("Crash") : tr("Deploy"));
+        legend.translate(legend.width(), 0);
+    }
     for (qsizetype i = 0; i < m_timeline.columns.size(); ++i) {
         const Timeline::Column &column = m_timeline.columns[i];
         const bool beginsGap = column.hasGap && (i == 0 || !m_timeline.columns[i - 1].hasGap);
@@ -223,21 +234,62 @@ void TimelineView::paintMarkers(QPainter &painter) const
     painter.setFont(font());
 }
 
+void TimelineView::paintIncidents(QPainter &painter) const
+{
+    for (int i = int(m_timeline.incidents.size()) - 1; i >= 0; --i) {
+        const Timeline::Incident &incident = m_timeline.incidents[i];
+        const int x = qRound(xOf(incident.column));
+        const int top = (2 + std::min(i, maxIncidentLabels)) * seriesHeight();
+        painter.setPen(Theme::color(incident.sign, palette()));
+        painter.drawLine(x, top, x, viewport()->height());
+        const bool isLeft = x > viewport()->width() / 2; // on the side with more room
+        QRect room(isLeft ? 0 : x, top, isLeft ? x : viewport()->width() - x, seriesHeight());
+        room.adjust(Measures::gap(), 0, -Measures::gap(), 0);
+        if (i < maxIncidentLabels)
+            painter.drawText(room, Qt::AlignVCenter | (isLeft ? Qt::AlignRight : Qt::AlignLeft),
+                             Theme::elided(painter, incident.label, room.width()));
+    }
+}
+
+void TimelineView::paintMark(QPainter &painter, EventRole mark, QPointF center) const
+{
+    const QPointF dx(Measures::units(4), 0), dy(0, dx.x());
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    const Role role = mark == EventRole::Crash    ? Role::Error
+                      : mark == EventRole::Deploy ? Role::Accent
+                                                  : Role::Dim;
+    painter.setPen(QPen(Theme::color(role, palette()), Measures::hairGap()));
+    painter.setBrush(Theme::color(Role::Base, palette()));
+    if (mark == EventRole::Crash) {
+        painter.drawLine(center - dx - dy, center + dx + dy);
+        painter.drawLine(center - dx + dy, center + dx - dy);
+    } else if (mark == EventRole::Deploy) {
+        painter.drawEllipse(center, dx.x(), dy.y());
+    } else {
+        painter.drawLine(center - dy, center + dy);
+    }
+    painter.restore();
+}
+
 void TimelineView::paintSeries(QPainter &painter, const Timeline::Series &series, int top) const
 {
     const QRect chart = chartRect();
     const int height = seriesHeight();
-    const QColor error = Theme::color(series.isConfirmed ? Role::Error : Role::Dim, palette());
+    const auto colorOf = [this](ServiceState state, Role otherwise) {
+        return state >= ServiceState::Degraded ? Theme::color(signOf(state), palette())
+                                               : Theme::color(otherwise, palette());
+    };
     const QRect name(Measures::cellPadding(), top, Measures::units(m_nameWidth + 1), height);
     const QRect registry(name.right() + Measures::wideGap(), top, Measures::characters(18), height);
     painter.setPen(Theme::color(Role::Dim, palette()));
     painter.drawText(registry, Qt::AlignVCenter,
                      Theme::elided(painter, registryPath(series.service), registry.width()));
-    painter.setPen(series.isConfirmed ? error : Theme::color(Role::Text, palette()));
+    const qsizetype column = hasSelection() ? m_cursor : series.counts.size() - 1;
+    painter.setPen(colorOf(series.states[column], Role::Text));
     painter.drawText(name, Qt::AlignVCenter,
                      Theme::elided(painter, plainLine(series.service.name), name.width()));
-    const int shown = series.counts[hasSelection() ? m_cursor : series.counts.size() - 1];
-    painter.setPen(shown == 0 ? error : Theme::color(Role::Text, palette()));
+    const int shown = series.counts[column];
     Theme::drawFigures(painter,
                        QRectF(chart.right(), top,
                               viewport()->width() - chart.right() - Measures::cellPadding(),
@@ -247,24 +299,26 @@ void TimelineView::paintSeries(QPainter &painter, const Timeline::Series &series
     const double peak = std::max(std::ranges::max(series.counts), 1);
     const int room = height - 2 * Measures::narrowGap();
     const int bottom = top + Measures::narrowGap() + room;
-    const QColor bar =
-        translucent(Theme::color(Role::Accent, palette()), series.hasChanged ? 0.55F : 0.25F);
+    const float opacity = series.hasChanged ? 0.55F : 0.25F;
     bool hasExisted = false;
     for (qsizetype i = 0; i < series.counts.size(); ++i) {
         const int left = qRound(xOf(i));
         const int width = qRound(xOf(i + 1)) - left;
         const int count = series.counts[i];
-        hasExisted |= count > 0 || series.hasLosses[i];
+        hasExisted |= count > 0 || series.marks[i] != EventRole::None;
         if (const int barHeight = std::max(qRound(room * count / peak), 1); count > 0)
-            painter.fillRect(left, bottom - barHeight, width, barHeight, bar);
+            painter.fillRect(left, bottom - barHeight, width, barHeight,
+                             translucent(colorOf(series.states[i], Role::Accent), opacity));
         else if (count < 0)
             painter.fillRect(left, bottom - room, width, room,
                              QBrush(Theme::color(Role::Dim, palette()), Qt::Dense7Pattern));
         else if (hasExisted)
-            painter.fillRect(left, bottom - Measures::hairGap(), width, Measures::hairGap(), error);
-        if (series.hasLosses[i])
-            painter.fillRect(left, bottom - room, Measures::hairGap(), room,
-                             count == 0 ? error : Theme::color(Role::Dim, palette()));
+            painter.fillRect(left, bottom - Measures::hairGap(), width, Measures::hairGap(),
+                             colorOf(series.states[i], Role::Dim));
+    }
+    for (qsizetype i = 0; i < series.marks.size(); ++i) {
+        if (series.marks[i] != EventRole::None)
+            paintMark(painter, series.marks[i], QPointF(xOf(i), top + height / 2.0));
     }
 }
 
@@ -327,6 +381,10 @@ QString TimelineView::toolTipAt(QPoint position) const
         lines += tr("%1: %2").arg(m_titles.service(series->service),
                                   series->counts[index] < 0 ? tr("not known")
                                                             : instancesText(series->counts[index]));
+    for (const Timeline::Incident &incident : m_timeline.incidents) {
+        if (std::abs(incident.column - index) <= 1)
+            lines += incident.label;
+    }
     if (column.hasElection)
         lines += tr("A leader was elected.");
     if (column.hasOutage)

@@ -51,6 +51,8 @@ private:
     void paintStretches(QPainter &painter) const;
     void paintAxis(QPainter &painter) const;
     void paintMarkers(QPainter &painter) const;
+    void paintIncidents(QPainter &painter) const;
+    void paintMark(QPainter &painter, EventRole mark, QPointF center) const;
     void paintSeries(QPainter &painter, const Timeline::Series &series, int top) const;
 
     Timeline m_timeline;

@@ -2,26 +2,22 @@
 #include "gui/journal/journalpanel.h"
 
 #include "base/continuation.h"
-#include "gui/journal/journaldelegate.h"
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
-#include "gui/widgets/columnfitter.h"
 #include "gui/widgets/emptystate.h"
 #include "gui/widgets/exportdialog.h"
 #include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/newbutton.h"
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/tableview.h"
-#include "model/journal/journalexport.h"
-#include "model/journal/journalmodel.h"
+#include "model/history/report.h"
+#include "model/rows/registrytitles.h"
 
 #include <QAction>
-#include <QClipboard>
+#include <QCheckBox>
 #include <QDir>
 #include <QEvent>
-#include <QGuiApplication>
 #include <QHBoxLayout>
-#include <QHeaderView>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
@@ -39,10 +35,10 @@ JournalPanel::JournalPanel(JournalModel &model, QWidget *parent)
     , m_model(model)
     , m_table(new TableView)
     , m_stack(new PageLayout)
-    , m_nothingMatches(new EmptyState)
     , m_message(new FieldMessage)
     , m_newButton(new NewButton(m_table, Qt::TopEdge))
     , m_tools(new QWidget(this))
+    , m_scoped(new QCheckBox)
     , m_kinds(new QToolButton)
     , m_text(new QLineEdit)
     , m_export(new QPushButton(tr("E&xport...")))
@@ -56,8 +52,11 @@ JournalPanel::JournalPanel(JournalModel &model, QWidget *parent)
     nothing->setText(
         tr("No events yet"),
         tr("The journal records instances that join, change, leave or miss a heartbeat."));
-    m_nothingMatches->setText(tr("Nothing in the journal matches the filter"), {});
-    connect(m_nothingMatches->addButton(tr("Sho&w all")), &QPushButton::clicked, this,
+    auto *noMatch = new EmptyState;
+    noMatch->layout()->setContentsMargins({}); // it must fit into three rows
+    noMatch->layout()->setSpacing(0);
+    noMatch->setText(tr("Nothing in the journal matches the filter"), {});
+    connect(noMatch->addButton(tr("Sho&w all")), &QPushButton::clicked, this,
             &JournalPanel::clearFilter);
     m_message->setContentsMargins(Measures::cellPadding(), Measures::narrowGap(),
                                   Measures::cellPadding(), Measures::narrowGap());
@@ -67,8 +66,7 @@ JournalPanel::JournalPanel(JournalModel &model, QWidget *parent)
     layout->addLayout(m_stack, 1);
     layout->addWidget(m_message);
     // In a stack without a parent the first page would show as a window of its own.
-    for (QWidget *page : {static_cast<QWidget *>(m_table), static_cast<QWidget *>(nothing),
-                          static_cast<QWidget *>(m_nothingMatches)})
+    for (QWidget *page : std::initializer_list<QWidget *>{m_table, nothing, noMatch})
         m_stack->addWidget(page);
     updatePage();
 }
@@ -79,14 +77,18 @@ void JournalPanel::setUpTools()
     auto *layout = new QHBoxLayout(m_tools);
     layout->setContentsMargins(0, 0, Measures::cellPadding(), 0);
     layout->setSpacing(Measures::smallGap());
-    for (QWidget *tool : {static_cast<QWidget *>(m_kinds), static_cast<QWidget *>(m_text),
-                          static_cast<QWidget *>(m_export)}) {
+    for (QWidget *tool : std::initializer_list<QWidget *>{m_scoped, m_kinds, m_text, m_export}) {
         tool->setFont(Theme::smallFont(font()));
         layout->addWidget(tool);
     }
     for (QWidget *tool : {static_cast<QWidget *>(m_text), static_cast<QWidget *>(m_export)})
         tool->setProperty("small", true);
     m_export->setToolTip(tr("Export the visible entries to a file"));
+    m_scoped->setObjectName(u"journalScope"_s);
+    m_scoped->setToolTip(tr("Follow the selection in the tree. Cluster events are always shown."));
+    m_scoped->setChecked(true);
+    m_scoped->hide();
+    connect(m_scoped, &QCheckBox::clicked, this, &JournalPanel::applyFilter);
 
     auto *menu = new QMenu(m_kinds);
     QAction *all = menu->addAction(tr("All kinds"));
@@ -132,37 +134,26 @@ void JournalPanel::takeTools()
 
 void JournalPanel::setUpTable()
 {
-    m_table->setModel(&m_model);
-    m_table->setItemDelegate(new JournalDelegate(m_table));
+    m_table->setTable(m_model, u"journal"_s, tr("Journal"));
     m_table->setHeaderHidden(true);
-    new ColumnFitter(*m_table, {ColumnFormat::fitted(15),
-                                ColumnFormat::fitted(12),
-                                serviceFormat,
-                                registryFormat,
-                                {56, 56}});
-    m_table->setObjectName(u"journal"_s);
-    m_table->setAccessibleName(tr("Journal"));
     m_table->setAccessibleDescription(tr("Event history, newest first"));
-    m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
-    auto *copy = new QAction(tr("&Copy"), m_table);
-    copy->setShortcut(QKeySequence::Copy);
-    auto *newest = new QAction(tr("Go to the &newest"), m_table);
-    newest->setShortcut(Qt::Key_Escape);
-    for (QAction *action : {copy, newest}) {
-        action->setShortcutContext(Qt::WidgetShortcut);
-        m_table->addAction(action);
-    }
-    connect(copy, &QAction::triggered, this, &JournalPanel::copySelected);
-    connect(newest, &QAction::triggered, this, &JournalPanel::showNewest);
+    delete m_table->actions().constLast(); // the table's own export would omit folded entries
+    m_table
+        ->addAction(tr("Go to the &newest"), QKeySequence(Qt::Key_Escape), this,
+                    &JournalPanel::showNewest)
+        ->setShortcutContext(Qt::WidgetShortcut);
+    QAction *fold = m_table->addAction(tr("&Fold repeats"), &m_model, &JournalModel::setFolding);
+    fold->setCheckable(true);
+    fold->setChecked(true);
 
     m_newButton->setToolTip(tr("Go to the newest entry"));
     m_newButton->setShortcut(QKeySequence(u"Alt+W"_s));
     m_table->viewport()->installEventFilter(this);
     connect(m_newButton, &QPushButton::clicked, this, &JournalPanel::showNewest);
 
-    connect(&m_model, &QAbstractItemModel::rowsInserted, this,
-            [this](const QModelIndex &, int first, int last) { inserted(first, last); });
-    connect(&m_model, &QAbstractItemModel::rowsRemoved, this, &JournalPanel::updatePage);
+    connect(&m_model, &JournalModel::aboutToAppend, this, &JournalPanel::rememberPlace);
+    connect(&m_model, &JournalModel::appended, this, &JournalPanel::restorePlace);
+    connect(&m_model, &JournalModel::prepended, this, &JournalPanel::updatePage);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &JournalPanel::selectionChanged);
     connect(m_table, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {
@@ -180,6 +171,18 @@ void JournalPanel::setUpTable()
 
 // ---- the filter
 
+void JournalPanel::setScope(const Scope &scope)
+{
+    if (m_isChoosing || std::exchange(m_scope, scope) == scope)
+        return;
+    QString name = scope.service.isNull() ? registryPath(scope.serviceId()) : scope.service;
+    name = fontMetrics().elidedText(plainLine(name), Qt::ElideRight, Measures::characters(14));
+    m_scoped->setText(tr("Only %1").arg(name.replace(u'&', u"&&"_s)));
+    m_scoped->setShortcut(QKeySequence(u"Alt+Shift+J"_s));
+    m_scoped->setVisible(scope.nameSpace.has_value());
+    applyFilter();
+}
+
 void JournalPanel::applyFilter()
 {
     quint32 kinds = 0;
@@ -195,7 +198,8 @@ void JournalPanel::applyFilter()
                                          : tr("%1 kinds").arg(names.size()));
     m_kinds->setShortcut(QKeySequence(u"Alt+K"_s)); // setText() clears the shortcut
     showNewest();
-    m_model.setFilter(JournalFilter(m_text->text(), kinds));
+    m_model.setFilter(
+        JournalFilter(m_text->text(), kinds, m_scoped->isChecked() ? m_scope : Scope()));
     showNewest();
     updatePage();
 }
@@ -203,6 +207,8 @@ void JournalPanel::applyFilter()
 void JournalPanel::clearFilter()
 {
     m_text->clear();
+    if (m_scope.nameSpace)
+        m_scoped->setChecked(false);
     for (QAction *action : m_kinds->menu()->actions())
         action->setChecked(false);
     m_filterTimer.stop();
@@ -223,19 +229,28 @@ bool JournalPanel::isReading() const
     return !m_atNewest || m_hovered || m_table->selectionModel()->hasSelection();
 }
 
-void JournalPanel::inserted(int first, int last)
+void JournalPanel::rememberPlace()
 {
-    if (m_stack->currentIndex() != 0)
-        updatePage();
-    if (first != 0 || !isReading())
+    if (!isReading() || m_model.rowCount() == 0)
+        return;
+    const int first = m_table->visibleRows().first;
+    m_model.keepRowsFrom(m_chosen.isValid() ? std::min(first, m_chosen.row()) : first);
+    // Once scrolled, the table itself keeps the visible rows in place.
+    m_top = m_table->verticalScrollBar()->value() == 0 ? m_model.index(0, 0) : QModelIndex();
+}
+
+void JournalPanel::restorePlace(const QList<JournalEntry> &added)
+{
+    updatePage();
+    if (!isReading())
         return;
     const QScopedValueRollback moving(m_moving, true);
-    const int count = last - first + 1;
+    const int count = int(std::ranges::count_if(
+        added, [this](const JournalEntry &each) { return m_model.filter().matches(each); }));
     QScrollBar *bar = m_table->verticalScrollBar();
-    const bool atTop = bar->value() == 0; // else the table keeps the visible rows in place
-    m_table->doItemsLayout();             // now, so that the scroll bar knows the new rows
-    if (atTop)
-        bar->setValue(count * m_table->visualRect(m_model.index(0, 0)).height());
+    m_table->doItemsLayout(); // now, so that the scroll bar knows the new rows
+    if (m_top.isValid())
+        bar->setValue(m_top.row() * m_table->visualRect(m_top).height());
     countNew(bar->value() == 0 ? 0 : m_newCount + count); // at 0 all rows are visible
 }
 
@@ -284,20 +299,10 @@ void JournalPanel::tellChosen(const QModelIndex &index)
 {
     m_chosen = index.siblingAtColumn(0);
     m_toldByPress = true;
+    const QScopedValueRollback choosing(m_isChoosing, true);
     const JournalEntry entry = m_model.entry(index.row());
     if (!entry.key.isEmpty())
         Q_EMIT chosen(entry.key, entry.nameSpace, entry.service, entry.registry);
-}
-
-void JournalPanel::copySelected() const
-{
-    QModelIndexList rows = m_table->selectionModel()->selectedRows();
-    std::sort(rows.begin(), rows.end(),
-              [](const QModelIndex &a, const QModelIndex &b) { return a.row() > b.row(); });
-    QList<JournalEntry> entries;
-    for (const QModelIndex &row : std::as_const(rows))
-        entries.append(m_model.entry(row.row()));
-    QGuiApplication::clipboard()->setText(QString::fromUtf8(journalAs(u"txt"_s, entries)));
 }
 
 // ---- export

@@ -3,10 +3,12 @@
 
 #include "base/secrets.h"
 #include "base/workers.h"
+#include "model/journal/journalmodel.h"
 
 #include <QTimer>
 #include <QWidget>
 
+class QCheckBox;
 class QLineEdit;
 class QPushButton;
 class QStackedLayout;
@@ -14,9 +16,7 @@ class QToolButton;
 
 namespace EtcdRegistry {
 
-class EmptyState;
 class FieldMessage;
-class JournalModel;
 class NewButton;
 class TableView;
 
@@ -36,6 +36,8 @@ public:
     TableView *table() const { return m_table; }
     void takeTools();  ///< shows them above the entries
     void showNewest(); ///< and follows new entries again
+    /// Ignored during chosen(), so that the user can step through the entries of all services.
+    void setScope(const Scope &scope);
 
     /// Writes the entries that pass the filter, in the format that the file's suffix names. Returns
     /// at once; the panel later says whether the file was written.
@@ -55,25 +57,28 @@ private:
     void applyFilter();
     void clearFilter();
     bool isReading() const;
-    void inserted(int first, int last);
+    void rememberPlace();
+    void restorePlace(const QList<JournalEntry> &added);
     void countNew(int count);
     void updatePage();
     void selectionChanged();
     void tellChosen(const QModelIndex &entry);
-    void copySelected() const;
     void chooseFile();
 
     JournalModel &m_model;
     TableView *m_table;
     QStackedLayout *m_stack;
-    EmptyState *m_nothingMatches;
     FieldMessage *m_message;
     NewButton *m_newButton;
     QWidget *m_tools;
+    QCheckBox *m_scoped;
     QToolButton *m_kinds;
     QLineEdit *m_text;
     QPushButton *m_export;
     QTimer m_filterTimer;
+    Scope m_scope;
+    QPersistentModelIndex m_top; ///< the first row, if it must stay at the top of the view
+    bool m_isChoosing = false;
     QPersistentModelIndex m_chosen; ///< the entry that chosen() told of last
     bool m_toldByPress = false;     ///< whether the last mouse press led to chosen()
     int m_newCount = 0;

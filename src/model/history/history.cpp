@@ -362,38 +362,43 @@ QFuture<Result<RecentPast>> History::recentPast()
     });
 }
 
-void History::setVerdict(const QList<Cause> &causes, bool isDevelopment)
+void History::setVerdict(const RowsUpdate &update)
 {
-    m_isDevelopment = isDevelopment;
-    if (!std::ranges::equal(std::exchange(m_causes, causes), causes, {}, &Cause::text,
-                            &Cause::text))
+    m_isDevelopment = update.isDevelopment;
+    const ServiceAlarms alarms = std::exchange(m_alarms, {});
+    for (const ServiceCounts &service : update.services) {
+        if (service.counts.downServices + service.counts.shortServices > 0 || isQuestion(service))
+            m_alarms.insert(service.id(), stateOf(service));
+    }
+    const QList<Cause> causes = std::exchange(m_causes, update.causes);
+    if (alarms != m_alarms
+        || !std::ranges::equal(causes, update.causes, {}, &Cause::text, &Cause::text))
         Q_EMIT eventsWritten();
+}
+
+HistoryQuery History::withVerdict(HistoryQuery query) const
+{
+    query.causes = m_causes;
+    query.editLog = m_editLog;
+    query.isDevelopment = m_isDevelopment;
+    return query;
 }
 
 QFuture<Result<HistorySpan>> History::span(HistoryQuery query)
 {
-    query.causes = m_causes;
-    query.editLog = m_editLog;
-    return read([query, isDevelopment = m_isDevelopment](Database &database,
-                                                         const QList<HistorySource> &sources) {
-        HistorySpan span = HistoryReader(database, sources).span(query);
-        for (HistorySummary &each : span.summaries) {
-            each.isTrouble &= !isDevelopment;
-            each.isOutage &= !isDevelopment;
-        }
-        return span;
+    return read([full = withVerdict(std::move(query))](Database &database,
+                                                       const QList<HistorySource> &sources) {
+        return HistoryReader(database, sources).span(full);
     });
 }
 
 QFuture<Result<Timeline>> History::timeline(const QDateTime &since, const ServiceTest &isWanted)
 {
-    return read([=, isDevelopment = m_isDevelopment](Database &database,
-                                                     const QList<HistorySource> &sources) {
-        Timeline timeline = readTimeline(database, sources, since, isWanted);
-        for (Timeline::Series &each : timeline.series)
-            each.isConfirmed &= !isDevelopment;
-        return timeline;
-    });
+    const HistoryQuery query = withVerdict({.from = {since}, .isWanted = isWanted});
+    return read(
+        [query, alarms = m_alarms](Database &database, const QList<HistorySource> &sources) {
+            return readTimeline(database, sources, query, alarms);
+        });
 }
 
 QFuture<std::optional<Instance>> History::lastVersion(const InstanceId &id)

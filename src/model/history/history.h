@@ -49,7 +49,7 @@ public:
     QFuture<Result<HistorySpan>> span(HistoryQuery query);
     QFuture<Result<RecentPast>> recentPast();
     /// The current causes head the summaries. A development cluster has no outages to mark.
-    void setVerdict(const QList<Cause> &causes, bool isDevelopment);
+    void setVerdict(const RowsUpdate &update);
     QFuture<Result<Timeline>> timeline(const QDateTime &since, const ServiceTest &isWanted = {});
     QFuture<std::optional<Instance>> lastVersion(const InstanceId &id);
 
@@ -67,6 +67,7 @@ private:
     void record();
     void restartRecorders();
     QList<HistorySource> sources() const;
+    HistoryQuery withVerdict(HistoryQuery query) const;
     template <typename Function>
     auto read(Function function);
 
@@ -78,6 +79,7 @@ private:
     QMap<RegistryId, bool> m_isPartial;
     QMap<RegistryId, RecorderStatus> m_statuses;
     QList<Cause> m_causes;
+    ServiceAlarms m_alarms;
     bool m_isDevelopment = false;
     std::shared_ptr<EditLog> m_editLog;
     bool m_isOpen = false;

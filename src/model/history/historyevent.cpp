@@ -4,7 +4,6 @@
 #include "base/plaintext.h"
 #include "layout/semantics.h"
 #include "model/rows/registrytitles.h"
-#include "model/rows/rowoverlay.h"
 
 #include <QCoreApplication>
 
@@ -52,42 +51,21 @@ QString HistoryGap::text() const
         .arg(title, QString::number(revisions.from + 1), QString::number(revisions.to), reason);
 }
 
-QString instanceLabel(const Instance &instance)
+JournalEntry HistoryEvent::entry() const
 {
-    return plainLine(!instance.host.isEmpty()  ? instance.host
-                     : !instance.url.isEmpty() ? instance.url
-                                               : instance.key.section(u'/', -1));
+    JournalEntry result = JournalEntry::ofChange(kind, *instance, before.get(), ownChange);
+    result.instance = plainLine(result.instance);
+    if (kind == Change::Kind::Joined)
+        result.version = plainLine(versionOf(*instance));
+    return result;
 }
 
 QString eventText(const HistoryEvent &event)
 {
-    const QString who = instanceLabel(event.before ? withAddressOf(*event.instance, *event.before)
-                                                   : *event.instance);
-    const auto difference = [&event] {
-        return plainLine(differenceText(instanceDifference(*event.before, *event.instance)));
-    };
-    if (event.ownChange != OwnChange::None) {
-        const QString done = ownChangeText(event.ownChange, who);
-        return event.before ? HistoryEventText::tr("%1: %2").arg(done, difference()) : done;
-    }
-    switch (event.kind) {
-    case Change::Kind::Joined: {
-        const QString version = plainLine(versionOf(*event.instance));
-        return version.isEmpty()
-                   ? HistoryEventText::tr("%1 joined").arg(who)
-                   : HistoryEventText::tr("%1 joined with version %2").arg(who, version);
-    }
-    case Change::Kind::Changed:
-        if (!event.before)
-            return HistoryEventText::tr("%1 changed").arg(who);
-        return HistoryEventText::tr("%1 changed: %2").arg(who, difference());
-    case Change::Kind::Left:
-        return HistoryEventText::tr("%1 left").arg(who);
-    case Change::Kind::Expired:
-        return HistoryEventText::tr("%1 expired").arg(who);
-    default:
-        return HistoryEventText::tr("%1 left or expired").arg(who);
-    }
+    const JournalEntry entry = event.entry();
+    if (event.kind == Change::Kind::Changed && !event.before)
+        return HistoryEventText::tr("%1 changed").arg(entry.instance);
+    return plainLine(entry.text());
 }
 
 } // namespace EtcdRegistry

@@ -9,6 +9,9 @@ namespace EtcdRegistry {
 
 // What a history is read into. Values; any thread.
 
+/// What an event meant for its service, the most notable last.
+enum class EventRole : quint8 { None, Departure, Deploy, Crash };
+
 /// An instance joined, changed or went.
 struct HistoryEvent
 {
@@ -20,7 +23,12 @@ struct HistoryEvent
     bool isRevisionExact = true; ///< else it had happened by then
     TimeBounds when{};
     OwnChange ownChange = OwnChange::None;
+    // Set by summarize():
+    EventRole role = EventRole::None; ///< only deploys and crashes
+    bool isOutage = false;            ///< it took its service down
+    qint64 replacedAt = 0;            ///< see Process
 
+    JournalEntry entry() const; ///< the same facts, without the time
     Moment moment() const { return {when.latest, revision, era}; } ///< just after it
 };
 
@@ -46,6 +54,7 @@ struct HistorySummary
     TimeBounds when{};
     qsizetype firstEvent = 0; ///< an index into HistorySpan::events
     bool isOutage = false;    ///< a service went down
+    QString cause{};          ///< a label for the timeline; empty: the health rules found no cause
 };
 
 /// What happened between two moments, the oldest first.
@@ -68,6 +77,5 @@ struct PastState
 };
 
 QString eventText(const HistoryEvent &event); ///< "10.0.0.1:80 expired"; a plain line
-QString instanceLabel(const Instance &instance);
 
 } // namespace EtcdRegistry

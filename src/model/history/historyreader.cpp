@@ -275,8 +275,7 @@ HistorySpan HistoryReader::span(const HistoryQuery &query) const
     span.notes = JournalTable::notes(m_database, msOf(query.from, 0), msOf(query.to, openEnd),
                                      query.maxEvents);
     span.notes.removeIf([&](const JournalEntry &note) {
-        return !note.key.isEmpty() && query.isWanted
-               && !query.isWanted({note.registry, note.nameSpace, note.service});
+        return query.isWanted && note.serviceId() && !query.isWanted(*note.serviceId());
     });
     if (query.withSummaries)
         span.summaries = summarize(
@@ -286,6 +285,10 @@ HistorySpan HistoryReader::span(const HistoryQuery &query) const
                                                     : std::optional(clusterAfter(span.events));
                           },
                           query.causes, JournalTable::testKeys(m_database)});
+    for (HistorySummary &each : span.summaries) {
+        each.isTrouble &= !query.isDevelopment;
+        each.isOutage &= !query.isDevelopment;
+    }
     return span;
 }
 

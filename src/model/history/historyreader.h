@@ -17,6 +17,7 @@ struct HistoryQuery
     bool withSummaries = true;
     QList<Cause> causes{};              ///< the current ones, which History supplies
     std::shared_ptr<EditLog> editLog{}; ///< History supplies it too
+    bool isDevelopment = false;         ///< likewise; then nothing is marked as trouble
 };
 
 /// From the columns key, value, created, revision, lease, ending, ended and until of a version.

@@ -3,9 +3,12 @@
 
 #include "base/plaintext.h"
 #include "model/base/markdown.h"
+#include "model/base/savefile.h"
+#include "model/base/translation.h"
 #include "model/rows/registrytitles.h"
 
 #include <QCoreApplication>
+#include <QFileInfo>
 
 #include <algorithm>
 
@@ -72,6 +75,39 @@ QString markdownTable(const QList<HistoryLine> &lines)
                                                   markdownText(line.subject()),
                                                   markdownText(line.text()));
     return table;
+}
+
+QString exportedLine(const HistoryLine &line, bool isCsv)
+{
+    const JournalEntry entry = line.entry();
+    const TimeBounds when = line.when();
+    const QString time = !when.isExact() ? when.text(dateTimeText)
+                         : isCsv         ? when.latest.toString(Qt::ISODateWithMs)
+                                 : shownTime(when.latest).toString("yyyy-MM-dd HH:mm:ss.zzz"_L1);
+    const QString kind = line.kind() == HistoryLine::Kind::Gap ? u"gap"_s : kindWord(entry.kind);
+    // HistoryLine shortens a note, but the journal's exports have it whole.
+    const QString text = line.kind() == HistoryLine::Kind::Note ? entry.text() : line.text();
+    if (isCsv)
+        return csvLine(
+            {time, kind, entry.nameSpace, entry.service, entry.instance, entry.key, text});
+    return plainText(u"%1  %2  %3  %4"_s.arg(time, kind.leftJustified(8),
+                                             subjectText(entry).leftJustified(24), text))
+           + u'\n';
+}
+
+QByteArray eventLinesAs(const QString &suffix, const QList<HistoryLine> &lines, Secrets secrets)
+{
+    const InEnglish english;
+    const bool isCsv = suffix == "csv"_L1;
+    const auto form =
+        secrets == Secrets::Shown ? JournalEntry::Form::Exact : JournalEntry::Form::Masked;
+    QByteArray text;
+    if (isCsv)
+        text = csvLine(u"time kind namespace service instance key what"_s.split(u' ')).toUtf8();
+    for (const HistoryLine &line : lines)
+        text += suffix.startsWith("json"_L1) ? plainJson(line.entry().toJson(form)) + '\n'
+                                             : exportedLine(line, isCsv).toUtf8();
+    return text;
 }
 
 } // namespace
@@ -162,11 +198,25 @@ bool HistoryLine::isCause() const
            && m_span->summaries[m_index].kind == HistorySummary::Kind::Cause;
 }
 
-bool HistoryLine::isTrouble() const
+JournalEntry HistoryLine::entry() const
 {
-    return (m_kind == Kind::Summary && m_span->summaries[m_index].isTrouble)
-           || (m_kind == Kind::Note && m_span->notes[m_index].isTrouble())
-           || (m_kind == Kind::Event && event()->kind == Change::Kind::Expired);
+    return m_kind == Kind::Note    ? m_span->notes[m_index]
+           : m_kind == Kind::Event ? event()->entry()
+                                   : JournalEntry();
+}
+
+std::optional<ServiceId> HistoryLine::service() const
+{
+    return event() ? ServiceId::of(*event()->instance) : entry().serviceId();
+}
+
+std::optional<InstanceState> HistoryLine::sign() const
+{
+    if (m_kind != Kind::Summary)
+        return m_kind == Kind::Gap ? InstanceState::Unchecked : entry().sign();
+    if (m_span->summaries[m_index].isOutage)
+        return InstanceState::Down;
+    return m_span->summaries[m_index].isTrouble ? std::optional(InstanceState::Late) : std::nullopt;
 }
 
 QString markdownReport(const HistorySpan &span, const QString &cluster, const QString &period)
@@ -191,6 +241,29 @@ QString markdownReport(const HistorySpan &span, const QString &cluster, const QS
                   + "\n\n"_L1;
     const QList<HistoryLine> lines = HistoryLine::eventsOf(span);
     return report + (lines.isEmpty() ? ReportText::tr("No events.") + u'\n' : markdownTable(lines));
+}
+
+QByteArray journalAs(const QString &suffix, const QList<JournalEntry> &entries, Secrets secrets)
+{
+    const HistorySpan span{.notes = entries};
+    QList<HistoryLine> lines;
+    for (qsizetype i = 0; i < entries.size(); ++i)
+        lines.emplaceBack(span, HistoryLine::Kind::Note, i);
+    return eventLinesAs(suffix.toLower(), lines, secrets);
+}
+
+QString exportJournal(const QString &path, const QList<JournalEntry> &entries, Secrets secrets)
+{
+    return saveFile(path, journalAs(QFileInfo(path).suffix(), entries, secrets));
+}
+
+QString exportHistory(const QString &path, const HistorySpan &span, const QString &cluster,
+                      const QString &period)
+{
+    const QString suffix = QFileInfo(path).suffix().toLower();
+    return saveFile(path, suffix == "csv"_L1 || suffix == "txt"_L1
+                              ? eventLinesAs(suffix, HistoryLine::eventsOf(span), Secrets::Masked)
+                              : markdownReport(span, cluster, period).toUtf8());
 }
 
 } // namespace EtcdRegistry

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "base/secrets.h"
 #include "model/history/historyevent.h"
 
 namespace EtcdRegistry {
@@ -30,9 +31,10 @@ public:
     QString revision() const;
     QString subject() const;
     QString text() const;
-    bool isTrouble() const;
-    bool isOutage() const { return m_kind == Kind::Summary && m_span->summaries[m_index].isOutage; }
-    bool isCause() const; ///< of a current alarm; those come first
+    std::optional<ServiceId> service() const;
+    std::optional<InstanceState> sign() const;
+    JournalEntry entry() const; ///< of an event or a note; otherwise empty
+    bool isCause() const;       ///< of a current alarm; those come first
 
 private:
     const HistorySpan *m_span;
@@ -42,5 +44,17 @@ private:
 
 /// An incident report. Text from the registry is escaped, so it can't become markup or a link.
 QString markdownReport(const HistorySpan &span, const QString &cluster, const QString &period);
+
+/// These entries in the format of a suffix: "jsonl" and "json" have one object per line; "csv" and,
+/// for any other suffix, plain text are for people. Only JSON can show secrets. Pure; any thread.
+QByteArray journalAs(const QString &suffix, const QList<JournalEntry> &entries,
+                     Secrets secrets = Secrets::Masked);
+
+// These write a file whole or not at all, and wait for the disk. They return the error, if any.
+QString exportJournal(const QString &path, const QList<JournalEntry> &entries,
+                      Secrets secrets = Secrets::Masked);
+/// As the journal's CSV or plain text if the suffix is "csv" or "txt", otherwise as a report.
+QString exportHistory(const QString &path, const HistorySpan &span, const QString &cluster,
+                      const QString &period);
 
 } // namespace EtcdRegistry

@@ -34,7 +34,7 @@ using EventIndexes = QList<qsizetype>;
 class Summarizer
 {
 public:
-    Summarizer(const QList<HistoryEvent> &events, const SummaryContext &context)
+    Summarizer(QList<HistoryEvent> &events, const SummaryContext &context)
         : m_events(events)
         , m_context(context)
     {}
@@ -98,6 +98,23 @@ private:
         m_summaries.append({kind, isTrouble, text, when, group.first()});
     }
 
+    void markCrashes(const EventIndexes &group)
+    {
+        for (const qsizetype i : group) {
+            if (isGone(m_events[i].kind)
+                && !m_context.testKeys.contains(m_events[i].instance->id()))
+                m_events[i].role = EventRole::Crash;
+        }
+    }
+
+    static QString causeLabel(const Cause &cause)
+    {
+        return cause.kind != Cause::Kind::Restarts
+                   ? cause.evidence()
+                   : SummariesText::tr("%1 restarted %2")
+                         .arg(nameOf(*cause.members.first().instance), cause.evidence());
+    }
+
     bool wasLastInstance(qsizetype departure) const
     {
         return !m_survived.contains(departure)
@@ -149,6 +166,9 @@ private:
                 addLoss(group, cause.evidence());
                 summaries.emplaceBack(m_summaries.takeLast()).kind = HistorySummary::Kind::Cause;
             }
+            summaries.last().cause = causeLabel(cause);
+            if (cause.isConfirmed)
+                markCrashes(group);
         }
         return summaries;
     }
@@ -230,6 +250,9 @@ private:
         EventIndexes loop;
         for (qsizetype i = 0; i < eventsOf.size(); ++i) {
             const Process &process = processes[i];
+            m_events[eventsOf[i].last()].replacedAt = process.replacedAt;
+            if (process.exit == Exit::Expired || process.isLooping)
+                markCrashes(eventsOf[i]);
             if (process.isLooping && (process.replacedAt != 0 || process.exit == Exit::Running))
                 loop += eventsOf[i];
             else if (process.isJobRun || (process.isSuperseded && process.exit != Exit::Running))
@@ -238,13 +261,13 @@ private:
                 m_departures.insert(eventsOf[i].last(), process);
         }
         std::ranges::sort(loop);
-        if (restarts > 0
-            && std::ranges::none_of(loop, [this](qsizetype i) { return m_explained.contains(i); }))
-            add(HistorySummary::Kind::Loss, true,
-                SummariesText::tr("%1 restarted %2")
-                    .arg(nameOf(*m_events[loop.first()].instance),
-                         restartCause(processes, restarts).evidence()),
-                loop);
+        if (restarts > 0 && std::ranges::none_of(loop, [this](qsizetype i) {
+                return m_explained.contains(i);
+            })) {
+            const QString label = causeLabel(restartCause(processes, restarts));
+            add(HistorySummary::Kind::Loss, true, label, loop);
+            m_summaries.last().cause = label;
+        }
         m_explained += QSet(loop.cbegin(), loop.cend());
     }
 
@@ -298,6 +321,9 @@ private:
                 return !members.contains(m_departures.value(i).instance.get());
             });
             addLoss({own, group.end()}, cause.evidence());
+            m_summaries.last().cause = causeLabel(cause);
+            if (cause.isConfirmed)
+                markCrashes({own, group.end()});
             group.resize(own - group.begin());
         }
         if (!group.isEmpty())
@@ -400,6 +426,10 @@ private:
             text = SummariesText::tr("%1; %2").arg(text, recoveryText({*outage}));
         add(HistorySummary::Kind::Rollout, wasDown, text, rollout.events);
         m_summaries.last().isOutage = wasDown;
+        for (const qsizetype i : std::as_const(rollout.events)) {
+            m_events[i].role = EventRole::Deploy;
+            m_events[i].isOutage = wasDown && i == *outage;
+        }
         m_replaced += QSet(rollout.events.cbegin(), rollout.events.cend());
     }
 
@@ -488,6 +518,8 @@ private:
         add(HistorySummary::Kind::Loss, hasEvidence && (kind != Change::Kind::Left || isOutage),
             text, group);
         m_summaries.last().isOutage = hasEvidence && isOutage;
+        for (const EventIndexes outages = down + recovered; const qsizetype i : outages)
+            m_events[i].isOutage = hasEvidence;
     }
 
     QString servicesText(const EventIndexes &oneEach) const
@@ -512,7 +544,7 @@ private:
                    : SummariesText::tr("%1 went down and came back").arg(services);
     }
 
-    const QList<HistoryEvent> &m_events;
+    QList<HistoryEvent> &m_events;
     const SummaryContext &m_context;
     QHash<qsizetype, Process> m_departures;
     QSet<qsizetype> m_explained; ///< events of crash loops, current causes and own actions
@@ -527,7 +559,7 @@ private:
 
 } // namespace
 
-QList<HistorySummary> summarize(const QList<HistoryEvent> &events, const SummaryContext &context)
+QList<HistorySummary> summarize(QList<HistoryEvent> &events, const SummaryContext &context)
 {
     return Summarizer(events, context).run();
 }

@@ -17,7 +17,8 @@ struct SummaryContext
 };
 
 /// Finds crash loops, rollouts and instances that went together, in events that are in order.
-/// Returns the current causes, then the latest 100 others, the oldest first. Pure; any thread.
-QList<HistorySummary> summarize(const QList<HistoryEvent> &events, const SummaryContext &context);
+/// Returns the current causes, then the latest 100 others, the oldest first, and marks what each
+/// event meant. Any thread.
+QList<HistorySummary> summarize(QList<HistoryEvent> &events, const SummaryContext &context);
 
 } // namespace EtcdRegistry

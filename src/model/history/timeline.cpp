@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/timeline.h"
 
-#include "model/health/rules.h"
-#include "model/history/journaltable.h"
+#include "model/history/report.h"
 
 #include <algorithm>
 #include <map>
@@ -161,8 +160,12 @@ void addColumns(Timeline &timeline, const QList<Feed> &feeds, const QList<Stretc
     timeline.start = {storedTime(first.began), first.from, first.era};
 }
 
+/// For each event, its column and that of its replacement; past the last column if it has none.
+using EventPlaces = std::vector<std::pair<qsizetype, qsizetype>>;
+
 void addCounts(Timeline &timeline, Database &database, const Feed &feed,
-               const QHash<qint64, ServiceId> &services, std::map<ServiceId, Timeline::Series> &all)
+               const QHash<qint64, ServiceId> &services, std::map<ServiceId, Timeline::Series> &all,
+               EventPlaces &places)
 {
     const qsizetype size = timeline.columns.size();
     const qint64 start =
@@ -188,6 +191,12 @@ void addCounts(Timeline &timeline, Database &database, const Feed &feed,
     const auto columnOf = [&](qint64 revision) {
         return std::ranges::lower_bound(revisions, revision) - revisions.begin();
     };
+    for (qsizetype i = 0; i < timeline.span.events.size(); ++i) {
+        const HistoryEvent &event = timeline.span.events.at(i);
+        if (event.era == feed.era && event.instance->registry == feed.source.registry)
+            places[i] = {std::min<qsizetype>(columnOf(event.revision), size - 1),
+                         event.replacedAt == 0 ? size : columnOf(event.replacedAt)};
+    }
     for (const RevisionGap &gap : feed.gaps()) {
         if (gap.to < start
             || (gap.from == 0 && gap.reason != GapReason::Restored
@@ -201,7 +210,6 @@ void addCounts(Timeline &timeline, Database &database, const Feed &feed,
     }
 
     QHash<qint64, Timeline::Series> deltas;
-    QSet<qint64> failed; // services with an exit that was not clean
     auto row = database.query("SELECT service, revision, until, ending FROM versions INDEXED BY "
                               "versions_by_end WHERE feed = ? AND until > ?",
                               {feed.id, start});
@@ -210,14 +218,13 @@ void addCounts(Timeline &timeline, Database &database, const Feed &feed,
             continue;
         Timeline::Series &delta = deltas[row.integer(0)];
         delta.counts.resize(size + 1);
-        delta.hasLosses.resize(size + 1);
+        delta.marks.resize(size + 1);
         const qint64 revision = row.integer(1);
         const qint64 until = row.integer(2);
         ++delta.counts[columnOf(revision)];
         --delta.counts[columnOf(until)];
-        delta.hasLosses[columnOf(until)] |= Ending(row.integer(3)) >= Ending::Left;
-        if (Ending(row.integer(3)) > Ending::Left)
-            failed.insert(row.integer(0));
+        if (Ending(row.integer(3)) >= Ending::Left)
+            delta.marks[columnOf(until)] = EventRole::Departure;
         delta.hasChanged |= revision > start || until != openEnd;
     }
     for (auto service = services.cbegin(); service != services.cend(); ++service) {
@@ -226,32 +233,57 @@ void addCounts(Timeline &timeline, Database &database, const Feed &feed,
             continue;
         Timeline::Series &series =
             all.try_emplace(*service,
-                            Timeline::Series{*service, QList<int>(size, -1), QList<bool>(size)})
+                            Timeline::Series{*service, QList<int>(size, -1), QList<EventRole>(size),
+                                             QList<ServiceState>(size, ServiceState::Healthy)})
                 .first->second;
         series.hasChanged |= delta->hasChanged;
         int count = 0;
-        QDateTime emptyAt;
         for (qsizetype i = 0; i < size; ++i) {
             count += delta->counts[i];
             series.counts[i] = isKnown[size_t(i)] ? count : series.counts[i];
-            series.hasLosses[i] |= delta->hasLosses[i];
-            const TimeBounds &when = timeline.columns[i].when;
-            const bool isJob = !failed.contains(service.key()) && emptyAt.isValid()
-                               && emptyAt.msecsTo(when.latest) <= inMs(HealthRules::maxJobDuration);
-            const bool wentDown = delta->hasLosses[i] && count == 0 && !isJob;
-            series.wentDown |= wentDown;
-            series.isConfirmed |= wentDown && when.isExact();
-            if (count == 0)
-                emptyAt = when.earliest;
+            series.marks[i] = std::max(series.marks[i], delta->marks[i]);
         }
     }
 }
 
-void addNotes(Timeline &timeline, Database &database, qint64 since)
+/// A loss lasts until it is replaced. If it never was, the current verdict decides whether it
+/// matters, so a service that was dismissed or is optional stays neutral.
+void markEvent(Timeline::Series &series, const HistoryEvent &event, EventPlaces::value_type place,
+               bool hasAlarm, bool isDevelopment)
+{
+    const auto [first, end] = place;
+    const bool isCrash = event.role == EventRole::Crash;
+    const bool isNeutral = !hasAlarm && (isDevelopment || series.counts.last() == 0);
+    if (!isCrash || !isNeutral)
+        series.marks[first] = std::max(series.marks[first], event.role);
+    if (isNeutral || !(isCrash || event.isOutage) || (event.replacedAt == 0 && !hasAlarm))
+        return;
+    for (qsizetype i = first; i < end && (isCrash || series.counts[i] == 0); ++i) {
+        if (series.counts[i] >= 0)
+            series.states[i] = series.counts[i] == 0 ? ServiceState::Down : ServiceState::Degraded;
+    }
+}
+
+void addIncidents(Timeline &timeline, const EventPlaces &places)
+{
+    qsizetype current = 0;
+    for (qsizetype i = 0; i < timeline.span.summaries.size(); ++i) {
+        const HistorySummary &summary = timeline.span.summaries.at(i);
+        const HistoryLine line(timeline.span, HistoryLine::Kind::Summary, i);
+        if (!summary.cause.isEmpty())
+            timeline.incidents.insert(
+                line.isCause() ? current++ : current,
+                Timeline::Incident{places[summary.firstEvent].first, summary.cause,
+                                   line.sign().value_or(InstanceState::Unchecked)});
+    }
+}
+
+void addNotes(Timeline &timeline, qint64 since)
 {
     using What = JournalEntry::What;
-    constexpr qint64 maxNotes = 10'000;
-    for (const JournalEntry &note : JournalTable::notes(database, since, openEnd, maxNotes)) {
+    for (const JournalEntry &note : std::as_const(timeline.span.notes)) {
+        if (note.time.toMSecsSinceEpoch() <= since)
+            continue;
         const auto column =
             std::ranges::lower_bound(timeline.columns, note.time, {},
                                      [](const Timeline::Column &each) { return each.when.latest; });
@@ -265,24 +297,36 @@ void addNotes(Timeline &timeline, Database &database, qint64 since)
 } // namespace
 
 Timeline readTimeline(Database &database, const QList<HistorySource> &sources,
-                      const QDateTime &since, const ServiceTest &isWanted)
+                      const HistoryQuery &query, const ServiceAlarms &alarms)
 {
+    const QDateTime &since = query.from.time;
     const HistoryReader reader(database, sources);
     const QList<Stretch> stretches =
         stretchesSince(database, reader.feeds(), since.isValid() ? since.toMSecsSinceEpoch() : 0);
-    Timeline timeline;
+    Timeline timeline{.span = reader.span(query)};
     if (stretches.isEmpty())
         return timeline;
     addColumns(timeline, reader.feeds(), stretches);
     std::map<ServiceId, Timeline::Series> all;
+    const QList<HistoryEvent> &events = timeline.span.events;
+    EventPlaces places(events.size());
     for (const Feed &feed : reader.feeds())
-        addCounts(timeline, database, feed, reader.services(feed, isWanted), all);
-    for (auto &each : all)
-        timeline.series.append(std::move(each.second));
+        addCounts(timeline, database, feed, reader.services(feed, query.isWanted), all, places);
+    for (qsizetype i = 0; i < events.size(); ++i) {
+        if (const auto found = all.find(ServiceId::of(*events[i].instance)); found != all.end())
+            markEvent(found->second, events[i], places[i],
+                      alarms.value(found->first) >= ServiceState::Degraded, query.isDevelopment);
+    }
+    for (auto &[service, series] : all) {
+        series.states.last() = alarms.value(service, ServiceState::Healthy);
+        series.worst = std::ranges::max(series.states);
+        timeline.series.append(std::move(series));
+    }
     std::ranges::stable_sort(timeline.series, std::greater(), [](const Timeline::Series &each) {
-        return std::tuple(each.wentDown, each.hasLosses.contains(true), each.hasChanged);
+        return std::tuple(each.worst, std::ranges::max(each.marks), each.hasChanged);
     });
-    addNotes(timeline, database,
+    addIncidents(timeline, places);
+    addNotes(timeline,
              stretches.first().isObserved ? stretches.first().began : stretches.first().ended);
     return timeline;
 }

@@ -2,8 +2,12 @@
 #pragma once
 
 #include "model/history/historyreader.h"
+#include "model/rows/servicestate.h"
 
 namespace EtcdRegistry {
+
+/// The services that are down or degraded and, as Unknown, those with an open question.
+using ServiceAlarms = QHash<ServiceId, ServiceState>;
 
 /// Instance counts per service over a row of columns. Where the cluster was observed, columns are
 /// equal lengths of time. Elsewhere etcd gives no times, so they are equal numbers of revisions.
@@ -21,20 +25,29 @@ struct Timeline
     struct Series
     {
         ServiceId service;
-        QList<int> counts{};     ///< at the end of each column; -1: not known
-        QList<bool> hasLosses{}; ///< an instance went within the column
-        bool wentDown = false;
-        bool isConfirmed = false; ///< it was seen to go down
+        QList<int> counts{};          ///< at the end of each column; -1: not known
+        QList<EventRole> marks{};     ///< the most notable event within each column
+        QList<ServiceState> states{}; ///< Healthy: no alarm is known for the column
+        ServiceState worst = ServiceState::Healthy;
         bool hasChanged = false;
+    };
+    struct Incident
+    {
+        qsizetype column = 0;
+        QString label{}; ///< its cause, as a plain line
+        InstanceState sign = InstanceState::Unchecked;
     };
 
     Moment start{};
     QList<Column> columns{};
-    QList<Series> series{}; ///< those that went down first, then by losses and changes
+    QList<Series> series{};      ///< the worst first
+    QList<Incident> incidents{}; ///< the current ones, then the latest first
+    HistorySpan span{};          ///< of the whole period
 };
 
-/// `since`: invalid for all that is stored. Call it in a transaction.
+/// The period begins at the time of `query.from`, or covers all that is stored. `alarms`: the
+/// current ones. Call it in a transaction.
 Timeline readTimeline(Database &database, const QList<HistorySource> &sources,
-                      const QDateTime &since, const ServiceTest &isWanted);
+                      const HistoryQuery &query, const ServiceAlarms &alarms);
 
 } // namespace EtcdRegistry

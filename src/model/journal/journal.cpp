@@ -2,7 +2,6 @@
 #include "model/journal/journal.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
-#include "model/rows/rowoverlay.h"
 #include "model/rows/serviceid.h"
 
 namespace EtcdRegistry {
@@ -38,26 +37,6 @@ QDateTime wallTime(Instance::Clock::time_point time, qint64 offset)
     return epoch.addMSecs(offset + msOf(time.time_since_epoch()));
 }
 
-Kind kindOf(Change::Kind kind)
-{
-    switch (kind) {
-    case Change::Kind::Joined:
-        return Kind::Joined;
-    case Change::Kind::Changed:
-    case Change::Kind::Renewed:
-    case Change::Kind::DeadlineRead:
-        return Kind::Changed;
-    case Change::Kind::Left:
-        return Kind::Left;
-    case Change::Kind::Expired:
-        return Kind::Expired;
-    case Change::Kind::Gone:
-    case Change::Kind::Forgotten:
-        return Kind::Gone;
-    }
-    Q_UNREACHABLE();
-}
-
 What whatOf(LiveEvent::Kind kind)
 {
     switch (kind) {
@@ -87,19 +66,6 @@ What whatOf(LiveEvent::Kind kind)
         return What::Replaced;
     }
     Q_UNREACHABLE();
-}
-
-JournalEntry entryOf(const Instance &instance, Kind kind, const QDateTime &time)
-{
-    return {.time = time,
-            .kind = kind,
-            .nameSpace = instance.nameSpace,
-            .service = instance.service,
-            .key = instance.key,
-            .instance = !instance.host.isEmpty()  ? instance.host
-                        : !instance.url.isEmpty() ? instance.url
-                                                  : instance.key.section(u'/', -1),
-            .registry = instance.registry};
 }
 
 std::optional<milliseconds> durationOf(const Change &change)
@@ -160,15 +126,12 @@ void Journal::recordChanges(const QList<Change> &changes, const QSet<InstanceId>
 void Journal::recordChange(const Change &change, bool isOurs, qint64 clockOffset)
 {
     const Instance &instance = *change.live.instance;
-    const bool lostAddress = instance.hostname.isEmpty() && change.before; // as by a drain
-    JournalEntry entry = entryOf(lostAddress ? withAddressOf(instance, *change.before) : instance,
-                                 kindOf(change.kind), wallTime(change.at, clockOffset));
+    JournalEntry entry = JournalEntry::ofChange(change.kind, instance, change.before.get(),
+                                                m_ownChanges.match(change));
+    entry.time = wallTime(change.at, clockOffset);
     entry.ours = isOurs;
     entry.duration = durationOf(change);
-    entry.ownChange = m_ownChanges.match(change);
     const bool isOwn = entry.ownChange != OwnChange::None;
-    if (isOwn && isGone(change.kind))
-        entry.kind = Kind::Left;
     if (entry.ownChange == OwnChange::Deregistered) {
         entry.what = What::LeftHere;
         m_removed.removeIf([&](auto each) { return change.at - each.value() > comingBackTime; });
@@ -180,8 +143,6 @@ void Journal::recordChange(const Change &change, bool isOurs, qint64 clockOffset
             entry.duration = duration_cast<milliseconds>(away);
         }
     }
-    if (change.kind == Change::Kind::Changed && change.before)
-        entry.difference = instanceDifference(*change.before, instance);
     record(entry);
 }
 
@@ -192,7 +153,7 @@ void Journal::setEditLog(const std::shared_ptr<EditLog> &log)
 
 void Journal::recordOverwritten(const Instance &instance, bool wasDrain)
 {
-    JournalEntry entry = entryOf(instance, Kind::Ours, QDateTime::currentDateTimeUtc());
+    JournalEntry entry = JournalEntry::about(instance, Kind::Ours, QDateTime::currentDateTimeUtc());
     entry.what = wasDrain ? What::DrainEnded : What::EditOverwritten;
     record(entry);
 }
@@ -208,7 +169,8 @@ void Journal::recordLoops(const QList<Cause> &causes)
             continue;
         const Instance instance = *cause.members.constFirst().instance;
         m_looping.insert(ServiceId::of(instance));
-        JournalEntry entry = entryOf(instance, Kind::Flapping, QDateTime::currentDateTimeUtc());
+        JournalEntry entry =
+            JournalEntry::about(instance, Kind::Flapping, QDateTime::currentDateTimeUtc());
         entry.count = cause.count;
         if (!known.contains(ServiceId::of(instance)))
             record(entry);
@@ -231,7 +193,8 @@ void Journal::recordAnswer(const QList<ServiceId> &services, What what, int mini
 
 void Journal::recordLate(const LiveInstance &live, Clock::time_point at, bool isOurs)
 {
-    JournalEntry entry = entryOf(*live.instance, Kind::Late, wallTime(at, wallOffset()));
+    JournalEntry entry =
+        JournalEntry::about(*live.instance, Kind::Late, wallTime(at, wallOffset()));
     entry.ours = isOurs;
     if (hasCadence(live))
         entry.duration = live.cadence;
@@ -240,18 +203,22 @@ void Journal::recordLate(const LiveInstance &live, Clock::time_point at, bool is
 
 void Journal::recordEvent(const LiveEvent &event, RegistryId registry)
 {
+    const bool isConnect = event.kind == LiveEvent::Kind::Connected;
+    if (isConnect && m_lastEvents.contains(event.kind)) // each registry reports it
+        return;
+    const int count = isConnect ? 0 : event.count;
     constexpr auto sameIncident = 10s;
     const auto [reporter, reportedAt] = m_lastEvents.value(event.kind, {registry, {}});
-    if (event.count == 0 && reporter != registry && event.at - reportedAt < sameIncident)
+    if (count == 0 && reporter != registry && event.at - reportedAt < sameIncident)
         return;
     m_lastEvents.insert(event.kind, {registry, event.at});
     record({.time = wallTime(event.at, wallOffset()),
             .kind = Kind::Watch,
             .what = whatOf(event.kind),
             .instance = event.endpoint.section("://"_L1, -1),
-            .count = event.count,
+            .count = count,
             .error = event.error,
-            .registry = event.count > 0 ? registry : RegistryId()});
+            .registry = count > 0 ? registry : RegistryId()});
 }
 
 void Journal::recordWhat(Kind kind, What what, const QString &who,
@@ -270,8 +237,8 @@ void Journal::recordOurs(What what, const Registration &registration)
 {
     const Entry stored{.key = registration.key, .value = registration.document};
     const RegistryId registry = idOf(registration).registry;
-    JournalEntry entry = entryOf(layoutOf(registry).decode(stored, registry.api(), {}), Kind::Ours,
-                                 QDateTime::currentDateTimeUtc());
+    JournalEntry entry = JournalEntry::about(layoutOf(registry).decode(stored, registry.api(), {}),
+                                             Kind::Ours, QDateTime::currentDateTimeUtc());
     entry.what = what;
     entry.ours = true;
     if (what == What::BeatFailed || what == What::Lost || what == What::NotJoined

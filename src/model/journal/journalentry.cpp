@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "model/journal/journalentry.h"
 
+#include "layout/semantics.h"
 #include "model/base/durationtext.h"
 #include "model/rows/registrytitles.h"
+#include "model/rows/rowoverlay.h"
 
 #include <QCoreApplication>
 
@@ -17,6 +19,26 @@ struct JournalEntryText
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::JournalEntry)
 };
+
+Kind entryKindOf(Change::Kind kind)
+{
+    switch (kind) {
+    case Change::Kind::Joined:
+        return Kind::Joined;
+    case Change::Kind::Changed:
+    case Change::Kind::Renewed:
+    case Change::Kind::DeadlineRead:
+        return Kind::Changed;
+    case Change::Kind::Left:
+        return Kind::Left;
+    case Change::Kind::Expired:
+        return Kind::Expired;
+    case Change::Kind::Gone:
+    case Change::Kind::Forgotten:
+        return Kind::Gone;
+    }
+    Q_UNREACHABLE();
+}
 
 QString withReason(const QString &text, const std::optional<Error> &error)
 {
@@ -184,13 +206,17 @@ QString instanceText(const JournalEntry &entry)
     }
     switch (entry.kind) {
     case Kind::Joined:
+        if (!entry.version.isEmpty())
+            return JournalEntryText::tr("%1 joined with version %2")
+                .arg(entry.instance, entry.version);
         return !entry.duration ? JournalEntryText::tr("%1 joined").arg(entry.instance)
                : entry.duration->count()
                    ? JournalEntryText::tr("%1 joined, TTL %2")
                          .arg(entry.instance, durationText(*entry.duration))
                    : JournalEntryText::tr("%1 joined, without a TTL").arg(entry.instance);
     case Kind::Changed:
-        return JournalEntryText::tr("%1  %2").arg(entry.instance, differenceText(entry.difference));
+        return JournalEntryText::tr("%1 changed: %2")
+            .arg(entry.instance, differenceText(entry.difference));
     case Kind::Left:
         return goneText(entry, JournalEntryText::tr("%1 left"),
                         JournalEntryText::tr("%1 left after %2"));
@@ -214,6 +240,46 @@ QString instanceText(const JournalEntry &entry)
 }
 
 } // namespace
+
+JournalEntry JournalEntry::about(const Instance &subject, Kind kind, const QDateTime &time)
+{
+    return {.time = time,
+            .kind = kind,
+            .nameSpace = subject.nameSpace,
+            .service = subject.service,
+            .key = subject.key,
+            .instance = !subject.host.isEmpty()  ? subject.host
+                        : !subject.url.isEmpty() ? subject.url
+                                                 : subject.key.section(u'/', -1),
+            .registry = subject.registry};
+}
+
+JournalEntry JournalEntry::ofChange(Change::Kind change, const Instance &subject,
+                                    const Instance *before, OwnChange own)
+{
+    const bool lostAddress = subject.hostname.isEmpty() && before; // as by a drain
+    const bool wasRemoved = own != OwnChange::None && isGone(change);
+    JournalEntry entry = about(lostAddress ? withAddressOf(subject, *before) : subject,
+                               wasRemoved ? Kind::Left : entryKindOf(change), {});
+    entry.ownChange = own;
+    if (change == Change::Kind::Changed && before)
+        entry.difference = instanceDifference(*before, subject);
+    return entry;
+}
+
+std::optional<ServiceId> JournalEntry::serviceId() const
+{
+    if (key.isEmpty() && service.isEmpty())
+        return std::nullopt;
+    return ServiceId{registry, nameSpace, service};
+}
+
+std::optional<InstanceState> JournalEntry::sign() const
+{
+    if (kind == Kind::Expired)
+        return InstanceState::Expiring;
+    return isTrouble() ? std::optional(InstanceState::Late) : std::nullopt;
+}
 
 QString JournalEntry::text() const
 {
@@ -301,8 +367,8 @@ QString kindName(JournalEntry::Kind kind)
 
 QString subjectText(const JournalEntry &entry)
 {
-    if (!entry.key.isEmpty())
-        return servicePath({entry.registry, entry.nameSpace, entry.service});
+    if (const std::optional<ServiceId> service = entry.serviceId())
+        return servicePath(*service);
     return entry.registry.isNull() ? JournalEntryText::tr("cluster")
                                    : RegistryTitles().registry(entry.registry);
 }

@@ -5,6 +5,8 @@
 #include "layout/registryid.h"
 #include "model/base/documentdifference.h"
 #include "model/edit/ownchanges.h"
+#include "model/rows/instancestate.h"
+#include "model/rows/serviceid.h"
 
 #include <QDateTime>
 #include <QMetaType>
@@ -88,8 +90,16 @@ struct JournalEntry
     std::optional<Error> error;
     RegistryId registry; ///< null: the entry is about the cluster, or does not say
     OwnChange ownChange = OwnChange::None;
+    QString version{}; ///< Joined, if it was read from the history; never stored
 
-    QString text() const; ///< what happened, in one line
+    static JournalEntry about(const Instance &subject, Kind kind, const QDateTime &time);
+    /// A live or recorded change, without its time. `before` may be null.
+    static JournalEntry ofChange(Change::Kind change, const Instance &subject,
+                                 const Instance *before, OwnChange own);
+
+    std::optional<ServiceId> serviceId() const; ///< no value: it is about the cluster or a registry
+    std::optional<InstanceState> sign() const;  ///< shown beside trouble
+    QString text() const;                       ///< what happened, in one line
     /// Whether the entry tells of something that is wrong, or was.
     bool isTrouble() const;
 

@@ -221,7 +221,7 @@ QByteArray JournalEntry::toJson(Form form) const
     writer.text("kind", kindWords[size_t(kind)]);
     if (what != What::None)
         writer.text("what", whatWords[size_t(what)]);
-    if (!key.isEmpty()) {
+    if (serviceId()) {
         writer.text("namespace", nameSpace);
         writer.text("service", service);
         writer.text("key", key);

@@ -3,11 +3,8 @@
 
 #include "base/plaintext.h"
 #include "model/base/timetext.h"
-#include "model/rows/registrytitles.h"
-
-#include <QLocale>
-
-#include <functional>
+#include "model/health/rules.h"
+#include "model/journal/eventcolumns.h"
 
 namespace EtcdRegistry {
 
@@ -15,25 +12,43 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The entry with its texts cut to what people read, as a name may have a megabyte.
-JournalEntry bounded(JournalEntry entry)
+QList<JournalModel::ColumnSpec> journalColumns()
 {
-    for (QString *text : {&entry.nameSpace, &entry.service, &entry.instance, &entry.key})
-        *text = plainLine(*text);
-    return entry;
+    QList<JournalModel::ColumnSpec> columns = EventColumns::of<JournalLine>();
+    columns[JournalModel::Subject].format.minWidth = 28; // the journal shares the window's width
+    columns[JournalModel::Time].toolTip = [](const JournalLine &line) -> QString {
+        return dateTimeText(line.entry->time) + u'\n' + plainLine(line.entry->key);
+    };
+    return columns;
 }
 
-QString timeText(const QDateTime &time)
+/// Equal for entries that repeat each other. In a restart loop, each process may have a new
+/// address.
+size_t repeatHash(const JournalEntry &entry, bool isLooping)
 {
-    return time.date() == shownTime(QDateTime::currentDateTimeUtc()).date()
-               ? time.toString("HH:mm:ss.zzz"_L1).chopped(2)
-               : QLocale().toString(time, JournalModel::tr("d MMM HH:mm"));
+    size_t hash = qHashMulti(0, int(entry.kind), int(entry.what), entry.registry, entry.nameSpace,
+                             entry.service, isLooping ? QString() : entry.instance,
+                             entry.error ? int(entry.error->code) : -1);
+    for (const FieldChange &field : entry.difference.fields)
+        hash = qHashMulti(hash, field.name, isLooping ? QByteArray() : field.after);
+    return hash;
 }
 
 } // namespace
 
-JournalFilter::JournalFilter(const QString &text, quint32 kinds)
+QString JournalLine::text() const
+{
+    JournalEntry bounded = *entry;
+    bounded.instance = plainLine(bounded.instance); // or a long one would cut off the verb
+    return repeats == 0
+               ? bounded.text()
+               : JournalModel::tr("%1 (%2 similar since %3)")
+                     .arg(bounded.text(), QString::number(repeats), recentTimeText(oldest->time));
+}
+
+JournalFilter::JournalFilter(const QString &text, quint32 kinds, Scope scope)
     : m_kinds(kinds)
+    , m_scope(std::move(scope))
 {
     for (QString word : text.split(u' ', Qt::SkipEmptyParts)) {
         Term term;
@@ -56,6 +71,12 @@ JournalFilter::JournalFilter(const QString &text, quint32 kinds)
 
 bool JournalFilter::matches(const JournalEntry &entry) const
 {
+    if (std::optional<ServiceId> service = entry.serviceId()) {
+        if (service->registry.isNull()) // 1.0.0 did not record it
+            service->registry = m_scope.registry;
+        if (!m_scope.contains(*service) && !(entry.ours && entry.isTrouble()))
+            return false;
+    }
     const bool kindMatches = m_kinds == 0 || (m_kinds & bit(entry.kind))
                              || (entry.ours && (m_kinds & bit(JournalEntry::Kind::Ours)));
     return kindMatches && std::ranges::all_of(m_terms, [&](const Term &term) {
@@ -80,165 +101,115 @@ bool JournalFilter::matches(const Term &term, const JournalEntry &entry)
 }
 
 JournalModel::JournalModel(qsizetype limit, QObject *parent)
-    : MergingModel(parent)
+    : ColumnModel(journalColumns(), {}, parent)
     , m_limit(limit)
 {}
 
 void JournalModel::append(const QList<JournalEntry> &all)
 {
     const QList<JournalEntry> entries = all.last(std::min(all.size(), m_limit));
-    std::vector<qint64> passed; // the newest first
-    for (auto each = entries.rbegin(); each != entries.rend(); ++each) {
-        const qint64 before = std::distance(each, entries.rend()) - 1;
-        if (m_filter.matches(*each))
-            passed.push_back(m_first + size() + before);
-    }
+    Q_EMIT aboutToAppend();
     m_entries.insert(m_entries.end(), entries.begin(), entries.end());
-    if (!passed.empty()) {
-        beginInsertRows({}, 0, int(passed.size()) - 1);
-        m_shown.insert(m_shown.begin(), passed.begin(), passed.end());
-        endInsertRows();
-    }
-    trim();
+    linkNewEntries();
+    updateRows();
     Q_EMIT appended(entries);
 }
 
 void JournalModel::prepend(const QList<JournalEntry> &entries)
 {
-    std::vector<qint64> passed;
-    for (auto each = entries.rbegin(); each != entries.rend() && size() < m_limit; ++each) {
-        m_entries.push_front(*each);
-        --m_first;
-        if (m_filter.matches(*each))
-            passed.push_back(m_first);
-    }
-    if (!passed.empty()) {
-        beginInsertRows({}, int(m_shown.size()), int(m_shown.size() + passed.size()) - 1);
-        m_shown.insert(m_shown.end(), passed.begin(), passed.end());
-        endInsertRows();
-    }
+    const qsizetype count = std::min(entries.size(), m_limit - size());
+    m_entries.insert(m_entries.begin(), entries.end() - count, entries.end());
+    m_first -= count;
+    m_links.clear();
+    m_latest.clear();
+    m_loops.clear();
+    linkNewEntries();
+    updateRows();
     Q_EMIT prepended(entries);
 }
 
-void JournalModel::trim()
+void JournalModel::linkNewEntries()
 {
-    const qsizetype extra = size() - m_limit;
-    if (extra <= 0)
-        return;
-    const qint64 first = m_first + extra;
-    const auto end = std::ranges::lower_bound(m_shown, first - 1, std::greater());
-    if (end != m_shown.end()) {
-        beginRemoveRows({}, int(end - m_shown.begin()), int(m_shown.size()) - 1);
-        m_shown.erase(end, m_shown.end());
-        endRemoveRows();
+    for (qsizetype i = std::ssize(m_links); i < size(); ++i) {
+        const JournalEntry &each = m_entries[i];
+        const auto isRecent = [&each](const QDateTime &time) {
+            return time.isValid() && time.msecsTo(each.time) <= inMs(HealthRules::restartWindow);
+        };
+        m_links.push_back({m_filter.matches(each)});
+        if (each.ownChange != OwnChange::None || each.what >= JournalEntry::What::Dismissed)
+            continue; // each action of the user keeps its row
+        const ServiceId service = each.serviceId().value_or(ServiceId());
+        const bool isLooping =
+            each.kind == JournalEntry::Kind::Flapping || isRecent(m_loops.value(service));
+        if (isLooping)
+            m_loops.insert(service, each.time);
+        qint64 previous = m_latest.value(repeatHash(each, isLooping), -1);
+        if (isLooping && previous < 0) // continue the row from before the loop was recognised
+            previous = m_latest.value(repeatHash(each, false), -1);
+        if (previous >= m_first && isRecent(m_entries[previous - m_first].time))
+            m_links.back().previous = previous;
+        m_latest.insert(repeatHash(each, isLooping), m_first + i);
     }
+    if (m_latest.size() > 2 * m_limit)
+        m_latest.removeIf([this](QHash<size_t, qint64>::iterator each) { return *each < m_first; });
+}
+
+/// Also drops the entries beyond the limit, once no row points to them.
+void JournalModel::updateRows()
+{
+    const qsizetype extra = std::max<qsizetype>(size() - m_limit, 0);
+    const int firstKept = std::exchange(m_firstKept, std::nullopt).value_or(rowCount());
+    std::vector<int> formerRows(size(), -1);
+    for (int row = 0; row < items().size(); ++row)
+        formerRows[items()[row].number - m_first] = row;
+
+    QList<JournalLine> lines;
+    lines.reserve(size());
+    std::vector<int> rows(size(), -1); // that each entry folds into
+    std::vector<int> newItems(items().size(), -1);
+    for (qsizetype i = size() - 1; i >= extra; --i) {
+        const Link &link = m_links[i];
+        if (link.isShown && rows[i] >= 0 && formerRows[i] < firstKept) {
+            ++lines[rows[i]].repeats;
+            lines[rows[i]].oldest = &m_entries[i];
+        } else if (link.isShown) {
+            rows[i] = int(lines.size());
+            lines.append({.entry = &m_entries[i], .number = m_first + i});
+            if (formerRows[i] >= 0)
+                newItems[formerRows[i]] = rows[i];
+        }
+        if (m_isFolding && link.previous >= m_first)
+            rows[link.previous - m_first] = rows[i];
+    }
+    setRows(lines, newItems);
     m_entries.erase(m_entries.begin(), m_entries.begin() + extra);
-    m_first = first;
+    m_links.erase(m_links.begin(), m_links.begin() + extra);
+    m_first += extra;
 }
 
 void JournalModel::setFilter(const JournalFilter &filter)
 {
-    if (m_filter == filter)
+    if (std::exchange(m_filter, filter) == filter)
         return;
-    m_filter = filter;
-    std::vector<qint64> wanted;
-    for (qsizetype i = size() - 1; i >= 0; --i) {
-        if (m_filter.matches(m_entries[i]))
-            wanted.push_back(m_first + i);
-    }
-    constexpr size_t many = 2000; // each of them might be a range of its own to insert or remove
-    if (m_shown.size() + wanted.size() < many) {
-        const auto unchanged = [](int, qint64) { return false; };
-        mergeSorted(m_shown, std::move(wanted), std::greater<qint64>(), unchanged, steps());
-        return;
-    }
-    if (!m_shown.empty()) {
-        beginRemoveRows({}, 0, rowCount() - 1);
-        m_shown.clear();
-        endRemoveRows();
-    }
-    if (!wanted.empty()) {
-        beginInsertRows({}, 0, int(wanted.size()) - 1);
-        m_shown = std::move(wanted);
-        endInsertRows();
-    }
+    for (qsizetype i = 0; i < size(); ++i)
+        m_links[i].isShown = filter.matches(m_entries[i]);
+    updateRows();
+}
+
+void JournalModel::setFolding(bool isFolding)
+{
+    m_isFolding = isFolding;
+    updateRows();
 }
 
 QList<JournalEntry> JournalModel::shown() const
 {
     QList<JournalEntry> entries;
-    entries.reserve(qsizetype(m_shown.size()));
-    for (int row = rowCount() - 1; row >= 0; --row)
-        entries.append(entry(row));
+    for (qsizetype i = 0; i < size(); ++i) {
+        if (m_links[i].isShown)
+            entries.append(m_entries[i]);
+    }
     return entries;
-}
-
-int JournalModel::rowCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : int(m_shown.size());
-}
-
-int JournalModel::columnCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QVariant JournalModel::data(const QModelIndex &index, int role) const
-{
-    if (!checkIndex(index, CheckIndexOption::IndexIsValid))
-        return {};
-    const JournalEntry &entry = this->entry(index.row());
-    switch (role) {
-    case Qt::DisplayRole:
-        break;
-    case Qt::ToolTipRole:
-        return plainTip(tr("%1  %2\n%3")
-                            .arg(QLocale().toString(shownTime(entry.time), QLocale::LongFormat),
-                                 plainLine(entry.key), plainText(bounded(entry).text())));
-    case Qt::AccessibleDescriptionRole:
-        return spokenRow(index.row());
-    case KindRole:
-        return int(entry.kind);
-    case TroubleRole:
-        return entry.isTrouble();
-    default:
-        return {};
-    }
-    switch (index.column()) {
-    case Time:
-        return timeText(shownTime(entry.time));
-    case Kind:
-        return kindName(entry.kind);
-    case Subject:
-        return plainLine(entry.key.isEmpty() ? subjectText(entry) : entry.service);
-    case Registry:
-        return entry.key.isEmpty() ? QString()
-                                   : registryPath({entry.registry, entry.nameSpace, {}});
-    case Text:
-        return plainLine(bounded(entry).text());
-    default:
-        return {};
-    }
-}
-
-QVariant JournalModel::headerData(int section, Qt::Orientation orientation, int role) const
-{
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
-        return {};
-    switch (section) {
-    case Time:
-        return tr("Time");
-    case Kind:
-        return tr("Kind");
-    case Subject:
-        return tr("Service");
-    case Registry:
-        return tr("Registry");
-    case Text:
-        return tr("Event");
-    default:
-        return {};
-    }
 }
 
 } // namespace EtcdRegistry
