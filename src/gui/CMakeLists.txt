@@ -57,7 +57,6 @@ etcd_registry_library(gui
         history/historyview.cpp history/historyview.h
         history/momentpanel.cpp history/momentpanel.h
         history/timelineview.cpp history/timelineview.h
-        journal/journaldelegate.cpp journal/journaldelegate.h
         journal/journalpanel.cpp journal/journalpanel.h
         journal/journalundo.cpp journal/journalundo.h
         problems/clusterfindings.cpp problems/clusterfindings.h

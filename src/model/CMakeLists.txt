@@ -87,9 +87,9 @@ etcd_registry_library(model
         join/copyas.cpp join/copyas.h
         join/joinlike.cpp join/joinlike.h
         join/joinplan.cpp join/joinplan.h
+        journal/eventcolumns.h
         journal/journal.cpp journal/journal.h
         journal/journalentry.cpp journal/journalentry.h
-        journal/journalexport.cpp journal/journalexport.h
         journal/journaljson.cpp
         journal/journalmodel.cpp journal/journalmodel.h
         keys/clusterkeys.cpp keys/clusterkeys.h

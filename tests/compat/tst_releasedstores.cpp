@@ -7,7 +7,7 @@
 #include "model/edit/editlog.h"
 #include "model/history/historyfile.h"
 #include "model/history/journaltable.h"
-#include "model/journal/journalexport.h"
+#include "model/history/report.h"
 #include "model/session/settings.h"
 #include "rawkeys.h"
 #include "released.h"

@@ -5,7 +5,6 @@
 #include "model/history/history.h"
 #include "model/history/report.h"
 #include "model/items/instanceexport.h"
-#include "model/journal/journalexport.h"
 #include "model/keys/keytext.h"
 #include "model/rows/instancecolumn.h"
 #include "rawkeys.h"

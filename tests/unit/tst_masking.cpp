@@ -3,6 +3,7 @@
 #include "base/plaintext.h"
 #include "model/base/documentdifference.h"
 #include "model/base/linediff.h"
+#include "model/history/report.h"
 #include "seededrandom.h"
 #include "testmain.h"
 
@@ -152,5 +153,4 @@ QTEST_GUILESS_MAIN(TestMasking)
 
 } // namespace MaskingTests
 
-#include "model/journal/journalexport.h"
 #include "tst_masking.moc"

@@ -2,7 +2,7 @@
 #include "base/sentence.h"
 #include "layout/layoutdescription.h"
 #include "model/base/translation.h"
-#include "model/journal/journalexport.h"
+#include "model/history/report.h"
 #include "model/rows/instancestate.h"
 #include "paths.h"
 #include "testmain.h"

@@ -373,6 +373,8 @@ void Browser::applyScope(const Scope &scope)
     }
     showRefusals();
     m_instances->setScope(scope);
+    m_journal->setScope(scope);
+    placeTools();
     m_details->setRow(m_instances->currentRow());
     Q_EMIT selectionChanged();
 }

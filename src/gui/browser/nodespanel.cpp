@@ -2,7 +2,6 @@
 #include "gui/browser/nodespanel.h"
 
 #include "base/continuation.h"
-#include "gui/journal/journaldelegate.h"
 #include "gui/problems/titleline.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/factsview.h"
@@ -115,15 +114,11 @@ void NodesPanel::setUpNodes()
 
 void NodesPanel::setUpFailovers()
 {
-    m_failoversTable->setModel(&m_failovers);
-    m_failoversTable->setObjectName(u"failovers"_s);
-    m_failoversTable->setAccessibleName(tr("Recent failovers"));
-    m_failoversTable->setItemDelegate(new JournalDelegate(m_failoversTable));
+    m_failovers.setFolding(false);
+    m_failoversTable->setTable(m_failovers, u"failovers"_s, tr("Recent failovers"));
     m_failoversTable->setHeaderHidden(true);
     m_failoversTable->hideColumn(JournalModel::Subject);
     m_failoversTable->hideColumn(JournalModel::Registry);
-    m_failoversTable->header()->setSectionResizeMode(JournalModel::Time,
-                                                     QHeaderView::ResizeToContents);
     const JournalModel &journal = m_session.journal();
     connect(&journal, &JournalModel::appended, this, [this](const QList<JournalEntry> &entries) {
         addFailovers(entries, &JournalModel::append);

@@ -78,9 +78,10 @@ bool isChecked(const Scene &scene, const QJsonValue &object)
 bool isRecorded(const Scene &scene, const QJsonValue &fields)
 {
     const QJsonObject wanted = fields.toObject();
-    const JournalModel &journal = scene.page.session()->journal();
-    for (int row = 0; row < journal.rowCount() && journal.entry(row).time >= scene.since; ++row) {
-        const QJsonObject entry = QJsonDocument::fromJson(journal.entry(row).toJson()).object();
+    const std::deque<JournalEntry> &entries = scene.page.session()->journal().entries();
+    for (auto each = entries.rbegin(); each != entries.rend() && each->time >= scene.since;
+         ++each) {
+        const QJsonObject entry = QJsonDocument::fromJson(each->toJson()).object();
         const auto isThere = [&](const QString &name) { return entry[name] == wanted[name]; };
         if (std::ranges::all_of(wanted.keys(), isThere))
             return true;

@@ -75,16 +75,6 @@ class MergingModel : public Model
 protected:
     using Model::Model;
 
-    /// A whole row as it is read out: the texts of its cells.
-    QString spokenRow(int row) const
-    {
-        QStringList cells;
-        for (int column = 0; column < this->columnCount(); ++column)
-            cells.append(this->index(row, column).data().toString());
-        cells.removeAll(QString());
-        return cells.join(QStringLiteral(", "));
-    }
-
     MergeSteps steps(const QModelIndex &parent = {})
     {
         return {

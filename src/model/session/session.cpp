@@ -168,9 +168,8 @@ void Session::connectHistory()
             });
     connect(m_history.get(), &History::statusChanged, this, &Session::loadPast);
     connect(this, &Session::freshnessChanged, this, &Session::loadPast);
-    connect(this, &Session::servicesAssessed, this, [this](const RowsUpdatePtr &update) {
-        m_history->setVerdict(update->causes, update->isDevelopment);
-    });
+    connect(this, &Session::servicesAssessed, this,
+            [this](const RowsUpdatePtr &update) { m_history->setVerdict(*update); });
     connect(this, &Session::servicesAssessed, m_journal,
             [this](const RowsUpdatePtr &update) { m_journal->recordLoops(update->causes); });
 }
