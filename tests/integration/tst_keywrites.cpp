@@ -176,7 +176,7 @@ void TestKeyWrites::revokeListsItsKeysAndNoticesNewOnes()
     QCOMPARE(settled(removal), State::Ready);
     QCOMPARE(removal.keys().rowCount(), 71);
     QCOMPARE(removal.keys().items().last(), (KeyListModel::Item{web.key, u"web"_s}));
-    QCOMPARE(removal.warnings().value(0), u"1 instance will be deregistered."_s);
+    QCOMPARE(removal.warnings().value(0), u"1 instance will leave."_s);
 
     QVERIFY(RawKeys::put(*m_etcd, "late", "1", lease));
     QCOMPARE(committed(removal), State::Ready);

@@ -421,6 +421,8 @@ void Editor::applyNext(const std::shared_ptr<Run> &run)
             if (swapped->current)
                 step.current = swapped->current->value;
         }
+        if (step.status == Status::Done || step.edit.id == run->uncertain)
+            Q_EMIT applied(step);
         applyNext(run);
     });
 }

@@ -46,6 +46,7 @@ public:
 Q_SIGNALS:
     void logReplaced();
     void editsChanged();
+    void applied(const EtcdRegistry::EditStep &step); ///< or possibly applied, if it has Failed
     void overwritten(const EtcdRegistry::Edit &edit); ///< once for each; see EditWatch
 
 private:

@@ -238,6 +238,11 @@ private:
             return end(Status::Refused, tr("The previous value is no longer stored."));
         const Edit *edit = *found;
         m_step.closes += edit->id;
+        // Undoing an undrain has made this drain again.
+        if (edit->isDrain && !m_drains.isEmpty()
+            && m_drains.constLast()->action == Edit::Action::Undo
+            && m_drains.constLast()->before == edit->before)
+            edit = m_drains.constLast();
         const auto written = m_survey.entries.constFind({m_now.registry, edit->key});
         const auto value =
             written == m_survey.entries.cend() ? std::nullopt : std::optional(written->value);
@@ -247,7 +252,9 @@ private:
             return removeLeftover(*edit);
         if (!m_isRegistered && !edit->deletesInstance())
             return gone();
-        if (value != edit->after || m_now.lease != edit->instance.lease || !edit->isOpen())
+        const bool isOurs = m_request.ours.contains(m_now.id());
+        if (value != edit->after || (m_now.lease != edit->instance.lease && !isOurs)
+            || !edit->isOpen())
             return end(Status::Conflict, tr("The key was written again since, so undoing would "
                                             "overwrite a newer value."));
         if (edit->deletesInstance())
@@ -404,16 +411,29 @@ std::map<TrafficPool, qint64> trafficPools(const QHash<InstanceId, Instance> &in
     return pools;
 }
 
-QStringList lastInstanceWarnings(const EditPlan &plan, QHash<InstanceId, Instance> instances)
+/// Sets the plan's traffic and harm. Returns the warnings about services that are left empty.
+QStringList compareTraffic(EditPlan &plan, const EditRequest &request,
+                           QHash<InstanceId, Instance> present, QHash<InstanceId, Instance> planned)
 {
-    const auto before = trafficPools(instances);
-    for (const EditStep &step : plan.steps) {
-        if (step.status == EditStep::Status::Planned && step.result)
-            instances.insert(step.edit.instance.id(), *step.result);
-        else if (step.status == EditStep::Status::Planned)
-            instances.remove(step.edit.instance.id());
+    for (const InstanceId &id : request.leaving) {
+        present.remove(id);
+        planned.remove(id);
     }
-    const auto after = trafficPools(instances);
+    std::map<ServiceId, std::pair<int, int>> counts; // in traffic, before and after
+    for (const Instance &each : std::as_const(present))
+        counts[ServiceId::of(each)].first += isInTraffic(each);
+    for (const Instance &each : std::as_const(planned))
+        counts[ServiceId::of(each)].second += isInTraffic(each);
+    for (const EditStep &step : std::as_const(plan.steps))
+        counts[ServiceId::of(step.edit.instance)].second +=
+            step.awaitsOwner && isInTraffic(step.edit.instance);
+    for (const auto &[service, count] : counts) {
+        if (request.countsTraffic && count.first != count.second)
+            plan.traffic += StepPlanner::tr("%1: %2 → %3 in traffic")
+                                .arg(plainLine(servicePath({{}, service.nameSpace, service.name})),
+                                     QString::number(count.first), QString::number(count.second));
+    }
+    const auto before = trafficPools(present), after = trafficPools(planned);
     auto pools = before;
     pools.insert(after.begin(), after.end());
     QStringList warnings;
@@ -429,14 +449,19 @@ QStringList lastInstanceWarnings(const EditPlan &plan, QHash<InstanceId, Instanc
         const QString name =
             plainLine(protocol.isEmpty() ? service.name : u"%1 (%2)"_s.arg(service.name, protocol));
         QString warning =
-            (isEmpty ? StepPlanner::tr("This takes the last instance of %1 out of traffic.")
-                     : StepPlanner::tr("This leaves %1 without a positive total weight."))
+            (!isEmpty ? StepPlanner::tr("This leaves %1 without a positive total weight.")
+             : !request.countsTraffic
+                 ? StepPlanner::tr("This takes the last instance of %1 out of traffic.")
+             : counts[service].first - counts[service].second > 1
+                 ? StepPlanner::tr("These are the last instances of %1.")
+                 : StepPlanner::tr("This is the last instance of %1."))
                 .arg(name);
         if (const LayoutDescription *about = descriptionOf(service.registry))
             warning +=
                 u' '
                 + LayoutDescription::translated(isEmpty ? about->ifEmpty : about->weight.ifAllZero);
         warnings += warning.trimmed();
+        plan.harm = Harm::EmptiesService;
     }
     return warnings;
 }
@@ -491,14 +516,70 @@ EditPlan planEdits(const EditRequest &request, const EditSurvey &survey)
     }
     plan.notes.removeAll(QString());
     plan.notes.removeDuplicates();
-    plan.warnings = lastInstanceWarnings(plan, survey.instances) + plan.warnings;
+    QHash<InstanceId, Instance> planned = survey.instances;
+    for (const EditStep &step : std::as_const(plan.steps)) {
+        if (step.status == EditStep::Status::Planned && step.result)
+            planned.insert(step.edit.instance.id(), *step.result);
+        else if (step.status == EditStep::Status::Planned)
+            planned.remove(step.edit.instance.id());
+    }
+    plan.warnings = compareTraffic(plan, request, survey.instances, planned) + plan.warnings;
     plan.warnings.removeDuplicates();
-    if (!survey.logError.isEmpty() && plan.count(EditStep::Status::Planned) > 0)
+    if (!survey.logError.isEmpty() && plan.count(EditStep::Status::Planned) > 0) {
         plan.warnings += noUndoWarning(survey.logError);
+        plan.harm = Harm::Irreversible;
+    }
     return plan;
 }
 
-QStringList editWarnings(const Instance &instance, const QByteArray &value, const Rows &rows)
+EditPlan planLeave(const EditRequest &request, const QHash<InstanceId, Instance> &registered)
+{
+    QHash<InstanceId, Instance> remaining = registered;
+    QMap<QString, QStringList> warnings, notes; // the services that each applies to
+    for (const Instance &instance : request.instances) {
+        remaining.remove(instance.id());
+        if (request.ours.contains(instance.id()))
+            notes[StepPlanner::tr("This app will stop sending heartbeats for the instance.")] +=
+                instance.service;
+        else if (!instance.hasTtl)
+            notes[StepPlanner::tr(
+                "This instance has no heartbeat, so it will not re-register automatically.")] +=
+                instance.service;
+        else if (!isNative(instance.registry))
+            warnings[deleteConsequence(instance.registry)] += instance.service;
+        else
+            warnings[StepPlanner::tr(
+                "An external client registered this instance. If that client is running, the "
+                "instance reappears at the next heartbeat.")] += instance.service;
+    }
+    const auto texts = [&request](const QMap<QString, QStringList> &services) {
+        QStringList all;
+        for (auto each = services.cbegin(); each != services.cend(); ++each)
+            all += request.instances.size() == 1
+                       ? each.key()
+                       : StepPlanner::tr("%1 (%2)").arg(aboutServices(*each, each.key()),
+                                                        instancesText(int(each->size())));
+        return all;
+    };
+    EditPlan plan{.notes = texts(notes), .harm = Harm::Deletes};
+    plan.warnings = compareTraffic(plan, request, registered, remaining) + texts(warnings);
+    // A service whose instances are all drained or broken can be emptied too.
+    QSet<ServiceId> kept;
+    for (const Instance &each : std::as_const(remaining)) {
+        if (!request.leaving.contains(each.id()))
+            kept.insert(ServiceId::of(each));
+    }
+    for (const Instance &each : registered) {
+        if (plan.harm < Harm::EmptiesService && !kept.contains(ServiceId::of(each))) {
+            plan.warnings.prepend(
+                StepPlanner::tr("This is the last instance of %1.").arg(plainLine(each.service)));
+            plan.harm = Harm::EmptiesService;
+        }
+    }
+    return plan;
+}
+
+EditPlan previewEdit(const Instance &instance, const QByteArray &value, const Rows &rows)
 {
     const bool isNew = instance.modRevision == 0;
     EditSurvey shown;
@@ -509,12 +590,12 @@ QStringList editWarnings(const Instance &instance, const QByteArray &value, cons
     }
     if (isNew) {
         const Instance written = withValue(instance, value);
-        return valueWarnings(written, nullptr)
-               + neighbourWarnings({written}, shown.instances.values());
+        return {.warnings = valueWarnings(written, nullptr)
+                            + neighbourWarnings({written}, shown.instances.values())};
     }
     const Instance current = shown.instances.value(instance.id(), instance);
     shown.instances.insert(current.id(), current);
-    return planEdits({.instances = {current}, .value = value}, shown).warnings;
+    return planEdits({.instances = {current}, .value = value}, shown);
 }
 
 QString newActionId()

@@ -3,6 +3,7 @@
 
 #include "etcd/swap.h"
 #include "model/edit/editsurvey.h"
+#include "model/edit/writeguard.h"
 #include "model/rows/row.h"
 
 namespace EtcdRegistry {
@@ -29,7 +30,10 @@ struct EditRequest
     QString actionId = newActionId();
     /// A deleted key is restored only after a heartbeat that is later than this.
     QDateTime time = QDateTime::currentDateTimeUtc();
-    bool isPreview = false; ///< plan as if that heartbeat had come; never apply such a step
+    bool isPreview = false;     ///< plan as if that heartbeat had come; never apply such a step
+    QSet<InstanceId> ours{};    ///< Undo: this app keeps them alive, on whichever lease
+    QSet<InstanceId> leaving{}; ///< about to be deleted, so they don't count as in traffic
+    bool countsTraffic = false; ///< fill in EditPlan::traffic, and word the warnings to follow it
 };
 
 /// What a request means for one instance, and later how that ended.
@@ -63,8 +67,10 @@ struct EditPlan
     static constexpr std::chrono::milliseconds retryInterval{700};
 
     QList<EditStep> steps;
-    QStringList warnings; ///< such as that a service loses its last instance
-    QStringList notes;    ///< what clients and owners will do
+    QStringList warnings;  ///< such as that a service loses its last instance
+    QStringList notes;     ///< what clients and owners will do
+    QStringList traffic{}; ///< "cart: 3 → 2 in traffic", for each service where that changes
+    Harm harm = Harm::None;
 
     qsizetype count(EditStep::Status status) const;
     bool awaitsOwner() const; ///< a step does, so plan again after retryInterval
@@ -73,9 +79,13 @@ struct EditPlan
 /// Pure, but for the clock and random IDs; any thread.
 EditPlan planEdits(const EditRequest &request, const EditSurvey &survey);
 
-/// The warnings about writing this value, given the rows that a session shows. The instance has a
-/// modRevision of 0 if its key is new.
-QStringList editWarnings(const Instance &instance, const QByteArray &value, const Rows &rows);
+/// The consequences of deleting the request's instances, given all instances of their services.
+/// The plan has no steps.
+EditPlan planLeave(const EditRequest &request, const QHash<InstanceId, Instance> &registered);
+
+/// The consequences of writing this value, given the rows that a session shows; never apply them.
+/// The instance has a modRevision of 0 if its key is new.
+EditPlan previewEdit(const Instance &instance, const QByteArray &value, const Rows &rows);
 
 /// A record of this write, to be stored before it is sent.
 Edit newEdit(Edit::Action action, const Instance &instance,

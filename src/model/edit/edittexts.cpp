@@ -18,8 +18,25 @@ struct EditText
 
 QString actionText(Edit::Action action, int count)
 {
-    const QString instances = instancesText(count);
+    return actionText(action, instancesText(count));
+}
+
+QString instancesTitle(const QList<Instance> &instances)
+{
+    constexpr int maxLength = 80;
+    const Instance first = instances.value(0);
+    const QString address = instances.size() == 1 ? first.host : first.hostname;
+    const bool isShared =
+        std::ranges::count(instances, first.hostname, &Instance::hostname) == instances.size();
+    return isShared && !address.isEmpty() ? plainText(address, maxLength)
+                                          : instancesText(int(instances.size()));
+}
+
+QString actionText(Edit::Action action, const QString &instances)
+{
     switch (action) {
+    case Edit::Action::Delete:
+        return EditText::tr("Leave (%1)").arg(instances);
     case Edit::Action::Weight:
         return EditText::tr("Set the weight of %1").arg(instances);
     case Edit::Action::Drain:

@@ -9,14 +9,17 @@ struct EditPlan;
 
 // Texts that the window and the command line share, in the user's language. Any thread.
 
-QString actionText(Edit::Action action, int count);          ///< "Drain 2 instances"
+QString actionText(Edit::Action action, int count); ///< "Drain 2 instances"
+/// "10.0.0.1:80" for one instance, "10.0.0.1" for several on one host, else "3 instances".
+QString instancesTitle(const QList<Instance> &instances);
+QString actionText(Edit::Action action, const QString &instances); ///< "Drain 10.0.0.1"
 QString doneText(Edit::Action action, int count, int total); ///< "Drained 11 of 15 instances."
 QString shareText(int count, int total); ///< "11 of 15 instances", or "15 instances" for all
 QString aboutServices(QStringList services, const QString &sentence); ///< "cart, web: SENTENCE"
 /// Why steps can't be carried out: each reason once, with the services that it applies to.
 QStringList obstacleTexts(const EditPlan &plan);
 
-/// What the user types to confirm a change of several instances in production: the name of their
+/// What the command asks for before it changes several instances in production: the name of their
 /// service, or `fallback` if there are several or it can't be typed as it is shown.
 QString nameToConfirm(const QList<Instance> &instances, const QString &fallback);
 

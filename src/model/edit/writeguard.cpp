@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/edit/writeguard.h"
 
+#include "base/plaintext.h"
+
 namespace EtcdRegistry {
 
 WriteGuard::WriteGuard(bool isConnectionReadOnly)
@@ -21,6 +23,21 @@ bool WriteGuard::isReadOnly() const
 Consent WriteGuard::requiredConsent() const
 {
     return m_guards.isProduction ? Consent::Production : Consent::Ordinary;
+}
+
+void WriteGuard::setNames(const QString &name, const QString &title)
+{
+    m_name = name.trimmed();
+    m_title = title;
+}
+
+QString WriteGuard::nameToType(Harm harm) const
+{
+    constexpr int maxLength = 80;
+    if (!m_guards.isProduction || harm < Harm::EmptiesService)
+        return {};
+    const bool canBeTyped = !m_name.isEmpty() && m_name == plainText(m_name, maxLength);
+    return canBeTyped ? m_name : QStringLiteral("production");
 }
 
 QString WriteGuard::refusal(const QString &ofTarget) const

@@ -28,6 +28,14 @@ enum class Consent {
     Production, ///< the user has confirmed it, knowing that the cluster is in production
 };
 
+/// The worst consequence of a change, from the least to the most harmful.
+enum class Harm {
+    None,
+    Deletes, ///< but it can be undone
+    EmptiesService,
+    Irreversible,
+};
+
 /// Decides whether a session may write. Every join, leave, edit, scenario and change of raw keys
 /// calls check() right before it starts. Owned by the Session, and used in its thread.
 class WriteGuard : public QObject
@@ -42,6 +50,12 @@ public:
     /// The consent that a dialog must obtain if it is shown now.
     Consent requiredConsent() const;
 
+    /// `name`: the connection's, without additions in any language. `title`: as dialogs show it.
+    void setNames(const QString &name, const QString &title);
+    const QString &title() const { return m_title; }
+    /// What the user must type in the window to confirm such a change; empty: nothing.
+    QString nameToType(Harm harm) const;
+
     /// Why a write is not possible, for the user; empty: it is. `ofTarget` is the reason why the
     /// keys themselves are read-only, if they are, such as that of their layout.
     QString refusal(const QString &ofTarget = {}) const;
@@ -55,6 +69,8 @@ Q_SIGNALS:
 private:
     const bool m_isConnectionReadOnly;
     Guards m_guards;
+    QString m_name;
+    QString m_title;
 };
 
 } // namespace EtcdRegistry

@@ -2,6 +2,7 @@
 #include "model/keys/clusterkeys.h"
 
 #include "layout/layouts.h"
+#include "model/keys/keytext.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
 #include "registryaccess.h"
@@ -83,10 +84,21 @@ std::optional<ValueFault> ClusterKeys::checkValue(Api api, const Entry &seen,
     return instance ? checkEditedValue(*instance, value) : std::nullopt;
 }
 
+EditPlan ClusterKeys::preview(Api api, const Entry &seen, const QByteArray &value) const
+{
+    const auto instance = KeyOwners::instanceOf(seen, owners(api).of(entryWith(seen, value)));
+    EditPlan plan = instance ? previewEdit(*instance, value, m_session.rows()) : EditPlan();
+    if (seen.modRevision != 0 && !KeyOwners::instanceOf(seen, owners(api).of(seen))) {
+        plan.warnings += tr("This can't be undone.");
+        plan.harm = Harm::Irreversible;
+    }
+    return plan;
+}
+
 QFuture<Result<Swapped>> ClusterKeys::write(Api api, const Entry &seen, const QByteArray &value,
                                             Consent consent)
 {
-    const auto send = [this, api, seen, value, consent] {
+    const auto send = [this, api, seen, value, consent](const UserAction &action) {
         const bool isNew = seen.modRevision == 0;
         for (const Entry &entry : {entryWith(seen, value), isNew ? entryWith(seen, value) : seen}) {
             const Result<void> allowed =
@@ -98,31 +110,41 @@ QFuture<Result<Swapped>> ClusterKeys::write(Api api, const Entry &seen, const QB
             return ready(Result<Swapped>(
                 Error{.code = Error::Code::InvalidArgument, .detail = fault->message}));
         }
-        return keyspace(api).swap({seen, value}) | then(this, [this](const Result<Swapped> &done) {
-                   Q_EMIT written();
-                   return done;
-               });
+        return keyspace(api).swap({seen, value})
+               | then(this, [this, action](const Result<Swapped> &done) {
+                     if (done ? done->outcome == Swapped::Outcome::Done : done.error().retryable())
+                         m_session.edits().undoStack().add(action);
+                     Q_EMIT written();
+                     return done;
+                 });
     };
     if (const auto instance = KeyOwners::instanceOf(seen, owners(api).of(seen));
         instance && seen.modRevision != 0 && refusal().isEmpty()) {
         Edit edit = newEdit(Edit::Action::Edit, *instance);
         edit.after = value;
         return m_session.edits().editor().record({edit})
-               | then(this, [send](const Result<void> &) { return send(); })
+               | then(this,
+                      [send, edit](const Result<void> &) { return send({.edits = {edit.id}}); })
                | then(this, [this, edit](const Result<Swapped> &swapped) {
                      const bool isDone = swapped && swapped->outcome == Swapped::Outcome::Done;
                      m_session.edits().editor().settle({edit}, isDone ? 1 : 0);
                      return swapped;
                  });
     }
+    const UserAction raw{
+        .obstacle =
+            (seen.modRevision == 0
+                 ? tr("You created the key %1. Delete it in the Keys view.")
+                 : tr("You overwrote the key %1. Previous values are stored only for instances."))
+                .arg(keyLine(seen.key))};
     if (seen.modRevision != 0 || checkValue(api, seen, value))
-        return ready(true) | then(this, [send](bool) { return send(); });
+        return ready(true) | then(this, [send, raw](bool) { return send(raw); });
     // A swap alone would report an existing key with the same value as created.
     return keyspace(api).get(seen.key)
-           | then(this, [send](const Result<std::optional<Entry>> &found) {
+           | then(this, [send, raw](const Result<std::optional<Entry>> &found) {
                  if (found && *found)
                      return ready(Result<Swapped>(Swapped{Swapped::Outcome::Conflict, *found}));
-                 return found ? send() : ready(Result<Swapped>(found.error()));
+                 return found ? send(raw) : ready(Result<Swapped>(found.error()));
              });
 }
 

@@ -4,6 +4,7 @@
 #include "keys/keyspacev2.h"
 #include "keys/keyspacev3.h"
 #include "layout/editrules.h"
+#include "model/edit/editplan.h"
 #include "model/edit/writeguard.h"
 #include "model/keys/keyowners.h"
 
@@ -34,6 +35,7 @@ public:
 
     /// Why the value can't be written to the key. `seen` has a modRevision of 0 for a new key.
     std::optional<ValueFault> checkValue(Api api, const Entry &seen, const QByteArray &value) const;
+    EditPlan preview(Api api, const Entry &seen, const QByteArray &value) const; ///< of write()
     /// Creates the key, without a TTL, or replaces its value as Store::swap() does.
     QFuture<Result<Swapped>> write(Api api, const Entry &seen, const QByteArray &value,
                                    Consent consent);

@@ -6,6 +6,7 @@
 #include "model/keys/keytext.h"
 #include "model/rows/registrytitles.h"
 #include "model/session/session.h"
+#include "model/session/sessionedits.h"
 
 namespace EtcdRegistry {
 
@@ -166,12 +167,32 @@ void Removal::finishChecking()
              refusal.isEmpty() ? m_message : refusal);
 }
 
+QString Removal::question() const
+{
+    const QString cluster = m_keys.session().writeGuard().title();
+    if (m_target.kind == Kind::Key)
+        return tr("Delete this key on %1?").arg(cluster);
+    const bool isLease = m_target.kind == Kind::Lease;
+    const QString name = isLease ? leaseIdText(m_target.entry.lease) : keyLine(m_target.entry.key);
+    if (!m_count) {
+        return (isLease ? tr("Revoke lease %1 on %2?") : tr("Delete the prefix %1 on %2?"))
+            .arg(name, cluster);
+    }
+    if (isLease)
+        return tr("Revoke lease %1 on %2? It has %3.").arg(name, cluster, keyCountText(*m_count));
+    QString text =
+        tr("Delete the prefix %1 on %2? It has %3.").arg(name, cluster, keyCountText(*m_count));
+    if (*m_count > maxListed)
+        text += u' ' + tr("The first %L1 are listed.").arg(maxListed);
+    return text;
+}
+
 QStringList Removal::warnings() const
 {
     QStringList warnings;
     if (const qint64 instances = m_findings.instances; instances > 0) {
-        warnings += instances == 1 ? tr("1 instance will be deregistered.")
-                                   : tr("%L1 instances will be deregistered.").arg(instances);
+        warnings += instances == 1 ? tr("1 instance will leave.")
+                                   : tr("%L1 instances will leave.").arg(instances);
         if (m_findings.registries.size() == 1 && m_target.kind != Kind::Lease)
             warnings.last() += u' ' + deleteConsequence(*m_findings.registries.cbegin());
     }
@@ -293,12 +314,22 @@ void Removal::fail(const Error &error)
                                "confirm again.");
     if (m_progress > 0)
         message = tr("Deleted %1. %2").arg(keyCountText(m_progress), message);
+    if (m_progress > 0 || error.retryable())
+        recordAction(message);
     Q_EMIT m_keys.written(); // a write that timed out may have been applied
     check(message);
 }
 
+void Removal::recordAction(const QString &message)
+{
+    m_keys.session().edits().undoStack().add(
+        {.obstacle = tr("%1 No copy is kept of keys that are deleted in the Keys and Leases views.")
+                         .arg(message)});
+}
+
 void Removal::finish(const QString &message)
 {
+    recordAction(message);
     Q_EMIT m_keys.written();
     setState(State::Done, message);
 }

@@ -40,6 +40,7 @@ public:
     KeyListModel &keys() { return m_list; }
     std::optional<qint64> count() const { return m_count; } ///< known before all keys are checked
     qint64 progress() const { return m_progress; }          ///< keys checked, or deleted
+    QString question() const;                               ///< what the user is asked to confirm
     QStringList warnings() const;                           ///< what follows from it
 
     void commit(Consent consent);       ///< does nothing unless it is Ready
@@ -70,6 +71,7 @@ private:
     void removeEntries();
     void removeDirectories(QStringList directories, bool isAnyKept = false);
     void revoke();
+    void recordAction(const QString &message);
     void fail(const Error &error);
     void finish(const QString &message);
     void setState(State state, const QString &message);

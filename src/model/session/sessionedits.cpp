@@ -3,6 +3,8 @@
 
 #include "layout/editrules.h"
 #include "layout/titledlayout.h"
+#include "model/edit/edittexts.h"
+#include "model/health/review.h"
 #include "model/session/session.h"
 
 using namespace Qt::StringLiterals;
@@ -13,7 +15,10 @@ SessionEdits::SessionEdits(Session &session)
     : m_session(session)
     , m_editor(session.registry(), session.writeGuard())
     , m_watch(m_editor)
+    , m_undoStack(session)
 {
+    connect(&m_editor, &Editor::applied, &m_undoStack, &UndoStack::addStep);
+    connect(&m_editor, &Editor::editsChanged, &m_undoStack, &UndoStack::changed);
     connect(&m_watch, &EditWatch::changed, this, &SessionEdits::publish);
 }
 
@@ -62,6 +67,36 @@ QString SessionEdits::refusal(Edit::Action action, const Rows &rows) const
     return refusal;
 }
 
+EditRequest SessionEdits::completed(EditRequest request) const
+{
+    request.ours = m_session.ourInstances();
+    for (const auto pending = m_undoStack.pendingLeaves(); const Instance &each : pending)
+        request.leaving.insert(each.id());
+    request.countsTraffic = true;
+    return request;
+}
+
+EditPlan SessionEdits::leavePlan(const QList<Instance> &instances) const
+{
+    QHash<InstanceId, Instance> registered;
+    for (const Instance &instance : instances) {
+        if (registered.contains(instance.id()))
+            continue;
+        for (const Row &row : rowsOfService(m_session.rows(), ServiceId::of(instance)))
+            registered.insert(row.instance->id(), *row.instance);
+    }
+    EditPlan plan = planLeave(completed({.instances = instances}), registered);
+    if (m_session.isPaused() || m_session.isSilent()) {
+        plan.warnings += tr("The view is not current, so this may be the last instance.");
+        plan.harm = Harm::EmptiesService;
+    }
+    if (!error().isEmpty()) {
+        plan.warnings += noUndoWarning(error());
+        plan.harm = Harm::Irreversible;
+    }
+    return plan;
+}
+
 std::optional<Edit> SessionEdits::lastEdit() const
 {
     const Edits &edits = m_editor.edits();
@@ -100,7 +135,8 @@ std::optional<Edit> SessionEdits::editOf(const JournalEntry &entry) const
         return isOfKind && edit.instance.id() == InstanceId{entry.registry, entry.key}
                && edit.time.msecsTo(entry.time) >= -clockNoiseMs;
     });
-    if (found == edits.rend() || !found->isOpen() || found->time.msecsTo(entry.time) > maxDelayMs)
+    if (found == edits.rend() || !found->isOpen() || found->action == Edit::Action::Undo
+        || found->time.msecsTo(entry.time) > maxDelayMs)
         return {};
     return *found;
 }

@@ -5,6 +5,7 @@
 #include "model/edit/editor.h"
 #include "model/edit/editwatch.h"
 #include "model/edit/probe.h"
+#include "model/session/undostack.h"
 
 namespace EtcdRegistry {
 
@@ -22,6 +23,7 @@ public:
     static QString folderIn(const QString &servicesFolder);
 
     Editor &editor() { return m_editor; }
+    UndoStack &undoStack() { return m_undoStack; }
     /// Stores edits in a folder instead of in memory, once open() has identified the cluster.
     void storeIn(const QString &folder);
     QFuture<void>
@@ -31,6 +33,10 @@ public:
 
     /// Why the action is not available for any of the rows, for the user; empty: it is.
     QString refusal(Edit::Action action, const Rows &rows) const;
+    /// Adds what only the session knows: its registrations and its pending leaves.
+    EditRequest completed(EditRequest request) const;
+    EditPlan
+    leavePlan(const QList<Instance> &instances) const; ///< planLeave() for the current rows
     std::optional<Edit> lastEdit() const; ///< that could be undone, and is not itself an undo
     EditRequest undoRequest(const Edit &edit) const; ///< for the whole action that it belongs to
     /// The stored edit that caused this entry; no value: there is none that could be undone.
@@ -48,6 +54,7 @@ private:
     Session &m_session;
     Editor m_editor;
     EditWatch m_watch;
+    UndoStack m_undoStack;
     QString m_folder;
     QHash<InstanceId, Row> m_probed;
     bool m_hasOverlay = false;

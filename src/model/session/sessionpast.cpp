@@ -6,6 +6,7 @@
 #include "model/history/history.h"
 #include "model/history/pastdetection.h"
 #include "model/journal/journal.h"
+#include "model/session/sessionedits.h"
 #include "registryaccess.h"
 
 namespace EtcdRegistry {
@@ -42,7 +43,7 @@ void Session::answer(const QList<ServiceId> &services,
     using enum JournalEntry::What;
     if (services.isEmpty())
         return;
-    const auto before = m_answers.emplace_back(std::make_shared<ServiceRecords>());
+    const auto before = std::make_shared<ServiceRecords>(); // only m_thread uses it
     QMetaObject::invokeMethod(
         m_keeper, [=, this] { *before = m_keeper->answer(services, expectation, only); });
     const auto what = !expectation              ? Dismissed
@@ -51,21 +52,29 @@ void Session::answer(const QList<ServiceId> &services,
     QMetaObject::invokeMethod(m_journal, [=, this] {
         m_journal->recordAnswer(services, what, expectation.value_or(Expectation()).minimum);
     });
+    const auto undo = [this, before] {
+        QMetaObject::invokeMethod(m_keeper, [this, before] {
+            m_keeper->undo(*before);
+            QMetaObject::invokeMethod(m_journal, [this, undone = QMap(before->dismissals).keys()] {
+                m_journal->recordAnswer(undone, JournalEntry::What::AnswerUndone);
+            });
+        });
+        Q_EMIT answered(true);
+    };
+    m_edits->undoStack().add({.undoAnswer = undo});
     Q_EMIT answered(false);
+}
+
+bool Session::canUndoAnswer() const
+{
+    const UserActionPtr last = m_edits->undoStack().last();
+    return last && last->undoAnswer;
 }
 
 void Session::undoAnswer()
 {
-    if (m_answers.empty())
-        return;
-    QMetaObject::invokeMethod(m_keeper, [this, before = m_answers.back()] {
-        m_keeper->undo(*before);
-        QMetaObject::invokeMethod(m_journal, [this, undone = QMap(before->dismissals).keys()] {
-            m_journal->recordAnswer(undone, JournalEntry::What::AnswerUndone);
-        });
-    });
-    m_answers.pop_back();
-    Q_EMIT answered(true);
+    if (canUndoAnswer())
+        m_edits->undoStack().undo();
 }
 
 void Session::forget(const ServiceId &service)

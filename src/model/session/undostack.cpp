@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: MIT
+#include "model/session/undostack.h"
+
+#include "layout/layouts.h"
+#include "model/edit/edittexts.h"
+#include "model/session/session.h"
+#include "model/session/sessionedits.h"
+
+#include <QScopedValueRollback>
+
+namespace EtcdRegistry {
+
+bool UserAction::isEmpty() const
+{
+    return obstacle.isEmpty() && !undoAnswer && pending.isEmpty() && !batch && joined.isEmpty()
+           && paused.isEmpty() && resumed.isEmpty() && left.isEmpty() && edits.isEmpty();
+}
+
+UndoStack::UndoStack(Session &session)
+    : m_session(session)
+{
+    m_countdown.setSingleShot(true);
+    connect(&m_countdown, &QTimer::timeout, this, &UndoStack::startPendingLeaves);
+}
+
+UserActionPtr UndoStack::add(UserAction action)
+{
+    if (m_target)
+        return m_target;
+    QTimer::singleShot(0, this, &UndoStack::changed); // when the caller has filled it in
+    return m_actions.emplaceBack(std::make_shared<UserAction>(std::move(action)));
+}
+
+void UndoStack::addStep(const EditStep &step)
+{
+    if (step.edit.action != Edit::Action::Undo) {
+        const UserActionPtr action = last();
+        const bool isSame = action && action->edits.value(0).startsWith(step.edit.actionId());
+        (isSame ? action : add())->edits += step.edit.id;
+    } else if (step.status == EditStep::Status::Done) {
+        for (const UserActionPtr &action : std::as_const(m_actions))
+            action->edits.removeOne(step.closes.value(0));
+    }
+}
+
+UserActionPtr UndoStack::last() const
+{
+    const auto found =
+        std::find_if_not(m_actions.rbegin(), m_actions.rend(), std::mem_fn(&UserAction::isEmpty));
+    return found == m_actions.rend() ? nullptr : *found;
+}
+
+void UndoStack::skip(const UserActionPtr &action)
+{
+    m_actions.removeOne(action);
+    Q_EMIT changed();
+}
+
+QString UndoStack::refusal() const
+{
+    const UserActionPtr action = last();
+    const bool writes = !action || (!action->undoAnswer && action->pending.isEmpty());
+    return writes ? m_session.accessRefusal() : QString();
+}
+
+void UndoStack::undo()
+{
+    if (const UserActionPtr action = last(); action && !m_isUndoing)
+        undo(action, Consent::Ordinary);
+}
+
+void UndoStack::undo(const UserActionPtr &action, Consent consent)
+{
+    m_isUndoing = !action->batch.isNull();
+    if (action->batch) {
+        action->batch->stop();
+        connect(action->batch.data(), &QObject::destroyed, this,
+                [=, this] { undo(action, consent); });
+    } else if (action->undoAnswer) {
+        skip(action);
+        action->undoAnswer();
+        Q_EMIT undone(tr("Undid the last change to alerts."));
+    } else if (!action->pending.isEmpty() || action->isEmpty()) {
+        finish(action, tr("Cancelled. Nothing was changed."));
+        Q_EMIT pendingLeavesChanged();
+    } else if (!action->obstacle.isEmpty()) {
+        Q_EMIT refused(action, action->obstacle);
+    } else if (const auto allowed = m_session.writeGuard().check(Consent::Production); !allowed) {
+        Q_EMIT refused(action, allowed.error().message());
+    } else if (!action->joined.isEmpty()) {
+        undoJoin(action, consent);
+    } else if (!action->left.isEmpty()) {
+        undoLeave(action, consent);
+    } else if (!action->edits.isEmpty()) {
+        undoEdits(action);
+    } else {
+        undoHeartbeats(action);
+    }
+}
+
+void UndoStack::undoHeartbeats(const UserActionPtr &action)
+{
+    Registry &registry = m_session.registry();
+    const bool resumes = !action->paused.isEmpty();
+    QList<Instance> instances;
+    for (const auto all = m_session.registrations(); const Registration &each : all) {
+        if ((resumes ? action->paused : action->resumed).contains(each.id)) {
+            resumes ? registry.resume(each.id) : registry.pause(each.id);
+            instances += m_session.instanceOf(each);
+        }
+    }
+    if (instances.isEmpty())
+        Q_EMIT refused(action, tr("This app no longer keeps that registration alive."));
+    else
+        finish(action,
+               (resumes ? tr("Resumed the heartbeat of %1.") : tr("Paused the heartbeat of %1."))
+                   .arg(instancesTitle(instances)));
+}
+
+void UndoStack::undoJoin(const UserActionPtr &action, Consent consent)
+{
+    QList<Instance> instances;
+    for (const auto all = m_session.registrations(); const Registration &each : all) {
+        if (action->joined.contains(each.id))
+            instances += m_session.instanceOf(each);
+    }
+    const QString title = instancesTitle(instances);
+    if (instances.isEmpty()) {
+        Q_EMIT refused(action, tr("This app no longer keeps that registration alive."));
+    } else if (consent < m_session.writeGuard().requiredConsent()) {
+        Q_EMIT consentNeeded(action, tr("Undo Join: %1 will leave").arg(title),
+                             m_session.edits().leavePlan(instances));
+    } else {
+        const QScopedValueRollback unrecorded(m_target, std::make_shared<UserAction>());
+        follow(action, m_session.leave(instances, consent),
+               [=, this] { finish(action, tr("Undid Join: %1 left.").arg(title)); });
+    }
+}
+
+/// One registration at a time, as they may be in different registries.
+void UndoStack::undoLeave(const UserActionPtr &action, Consent consent)
+{
+    if (consent < m_session.writeGuard().requiredConsent()) {
+        Q_EMIT consentNeeded(
+            action,
+            tr("Undo Leave: %1 will join again").arg(instancesText(int(action->left.size()))), {});
+        return;
+    }
+    const Registration before = action->left.constFirst();
+    const RegistryId registry = idOf(before).registry;
+    Service service = before.service;
+    service.whenThere = WhenThere::Refuse;
+    if (const auto record = layoutOf(registry).encode(service);
+        !record || record->key != before.key || record->value != before.document) {
+        service.key = before.key;
+        service.document = before.document;
+    }
+    const QScopedValueRollback unrecorded(m_target, std::make_shared<UserAction>());
+    Batch *batch = m_session.join({service}, registry, Session::Upkeep::Heartbeats, consent);
+    follow(action, batch, [=, this, result = m_target] {
+        const qint64 id = result->joined.value(0);
+        if (before.state == Registration::State::Paused)
+            m_session.registry().pause(id);
+        for (const UserActionPtr &each : std::as_const(m_actions)) {
+            for (QList<qint64> *ids : {&each->joined, &each->paused, &each->resumed})
+                std::replace(ids->begin(), ids->end(), before.id, id);
+        }
+        action->left.removeFirst();
+        action->isEmpty() ? finish(action, tr("Undid Leave.")) : undo(action, consent);
+    });
+}
+
+void UndoStack::undoEdits(const UserActionPtr &action)
+{
+    const Edits edits = m_session.edits().editor().edits();
+    const auto edit = std::ranges::find(edits, action->edits.constLast(), &Edit::id);
+    if (edit == edits.end())
+        Q_EMIT refused(action, tr("The previous value is no longer stored."));
+    else
+        Q_EMIT planNeeded(action, *edit);
+}
+
+void UndoStack::follow(const UserActionPtr &action, Batch *batch, const std::function<void()> &next)
+{
+    m_isUndoing = true;
+    connect(batch, &Batch::finished, this, [this, next] {
+        m_isUndoing = false;
+        next();
+    });
+    connect(batch, &Batch::failed, this, [this, action](const Error &error) {
+        m_isUndoing = false;
+        Q_EMIT refused(action, error.message());
+    });
+}
+
+void UndoStack::finish(const UserActionPtr &action, const QString &message)
+{
+    skip(action);
+    Q_EMIT undone(message);
+}
+
+void UndoStack::leaveSoon(const QList<Instance> &instances, Consent consent)
+{
+    add({.pending = instances, .consent = consent});
+    m_countdown.start(std::chrono::seconds(5));
+    Q_EMIT pendingLeavesChanged();
+}
+
+QList<Instance> UndoStack::pendingLeaves() const
+{
+    QList<Instance> instances;
+    for (const UserActionPtr &action : m_actions)
+        instances += action->pending;
+    return instances;
+}
+
+void UndoStack::startPendingLeaves()
+{
+    for (const UserActionPtr &action : std::as_const(m_actions)) {
+        if (const QList<Instance> instances = std::exchange(action->pending, {});
+            !instances.isEmpty()) {
+            const QScopedValueRollback inPlace(m_target, action);
+            Q_EMIT leaveStarted(m_session.leave(instances, action->consent), instances,
+                                action->consent);
+        }
+    }
+}
+
+void UndoStack::cancelPendingLeaves()
+{
+    m_actions.removeIf([](const UserActionPtr &action) { return !action->pending.isEmpty(); });
+    Q_EMIT pendingLeavesChanged();
+    Q_EMIT changed();
+}
+
+} // namespace EtcdRegistry

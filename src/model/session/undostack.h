@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "holding/registration.h"
+#include "model/edit/editplan.h"
+#include "model/session/batch.h"
+
+#include <QPointer>
+#include <QTimer>
+
+namespace EtcdRegistry {
+
+class Session;
+
+/// One action of the user: the parts of it that have taken effect and are not undone yet.
+struct UserAction
+{
+    QString obstacle{};                  ///< why it can't be undone, in sentences
+    std::function<void()> undoAnswer{};  ///< of Session::answer()
+    QList<Instance> pending{};           ///< they leave when the countdown ends
+    Consent consent = Consent::Ordinary; ///< given for `pending`
+    QPointer<Batch> batch{};             ///< it is still being carried out
+    QList<qint64> joined{};              ///< IDs of our registrations, like the next two
+    QList<qint64> paused{};
+    QList<qint64> resumed{};
+    QList<Registration> left{};
+    QStringList edits{}; ///< IDs in the EditLog
+
+    bool isEmpty() const;
+};
+
+using UserActionPtr = std::shared_ptr<UserAction>;
+
+/// What the user has changed in a session, in order. The code that makes a change records it here;
+/// an undo is never recorded. An action stays the last one until it is undone or skipped. Owned by
+/// SessionEdits, and used in the session's thread.
+class UndoStack : public QObject
+{
+    Q_OBJECT
+public:
+    explicit UndoStack(Session &session);
+
+    UserActionPtr add(UserAction action = {}); ///< the caller may fill in the result later
+    void addStep(const EditStep &step);        ///< see Editor::applied()
+    UserActionPtr last() const;                ///< null: there is nothing to undo
+    void skip(const UserActionPtr &action);    ///< forgets it without undoing it
+    QString refusal() const; ///< why the guards forbid undoing last(); empty: they don't
+
+    /// Takes back last(). Ends with undone(), refused() or a request for confirmation.
+    void undo();
+    void undo(const UserActionPtr &action, Consent consent);
+
+    /// Leaves after five seconds, because clients react at once. It restarts the countdown.
+    void leaveSoon(const QList<Instance> &instances, Consent consent);
+    QList<Instance> pendingLeaves() const;
+    void startPendingLeaves();
+    void cancelPendingLeaves();
+
+Q_SIGNALS:
+    void changed();
+    void pendingLeavesChanged();
+    void leaveStarted(EtcdRegistry::Batch *batch, const QList<EtcdRegistry::Instance> &instances,
+                      EtcdRegistry::Consent consent);
+    void undone(const QString &message);
+    void refused(const EtcdRegistry::UserActionPtr &action, const QString &reason);
+    /// In production: ask, and call undo() again with the consent.
+    void consentNeeded(const EtcdRegistry::UserActionPtr &action, const QString &question,
+                       const EtcdRegistry::EditPlan &plan);
+    /// Stored edits are undone through the Editor: confirm and apply SessionEdits::undoRequest().
+    void planNeeded(const EtcdRegistry::UserActionPtr &action, const EtcdRegistry::Edit &edit);
+
+private:
+    void undoHeartbeats(const UserActionPtr &action);
+    void undoJoin(const UserActionPtr &action, Consent consent);
+    void undoLeave(const UserActionPtr &action, Consent consent);
+    void undoEdits(const UserActionPtr &action);
+    void follow(const UserActionPtr &action, Batch *batch, const std::function<void()> &next);
+    void finish(const UserActionPtr &action, const QString &message);
+
+    Session &m_session;
+    QList<UserActionPtr> m_actions;
+    UserActionPtr m_target; ///< what add() returns while this class itself calls the session
+    bool m_isUndoing = false;
+    QTimer m_countdown;
+};
+
+} // namespace EtcdRegistry
