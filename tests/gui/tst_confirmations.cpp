@@ -40,6 +40,7 @@ private:
     Session &session() const { return *m_window->page().session(); }
     bool open(bool isProduction);
     void ask(const QByteArray &action);
+    QPushButton *confirmButton() const { return child<QPushButton>(*m_dialog, u"confirmButton"_s); }
     void press(Qt::Key key) const { QTest::keyClick(m_dialog->focusWidget(), key); }
     void type(const QString &text) const { QTest::keyClicks(m_dialog->focusWidget(), text); }
     bool shows(const QString &text) const
@@ -90,8 +91,7 @@ bool TestConfirmations::open(bool isProduction)
     if (!m_window->open(m_etcd.connectionString(), isProduction ? production : Profile()))
         return false;
     m_keys = std::make_unique<ClusterKeys>(session());
-    m_keyCommands =
-        std::make_unique<KeyCommands>(*m_keys, m_window->page(), [] { return u"prod"_s; });
+    m_keyCommands = std::make_unique<KeyCommands>(*m_keys, m_window->page());
     return eventually(
         [this] { return session().accessRefusal().isEmpty() && session().knowsPast(); });
 }
@@ -114,11 +114,12 @@ void TestConfirmations::ask(const QByteArray &action)
                               : action == "drain" ? Action::Drain
                                                   : Action::Undrain,
                               instancesOf(session().rows()));
+    QTRY_VERIFY(m_window->page().findChild<ConfirmDialog *>());
     m_dialog = child<ConfirmDialog>(m_window->page(), {});
     QVERIFY(QTest::qWaitForWindowActive(m_dialog, hangLimit));
     if (action == "weight")
         type(u"10"_s);
-    QTRY_VERIFY(shows(u"Enter confirms"_s) && shows(u"Escape cancels."_s));
+    QTRY_VERIFY(!shows(u"Reading the"_s) && !shows(u"Nothing can be"_s));
 }
 
 void TestConfirmations::keysDoWhatItSays_data()
@@ -148,15 +149,19 @@ void TestConfirmations::keysDoWhatItSays()
     const qint64 revision = RawKeys::revision(m_etcd);
     for (const Qt::Key answer : {Qt::Key_Escape, Qt::Key_Return}) {
         ask(action);
-        if (isProduction) {
-            for (const QString &wrong : {QString(), u"wbe"_s}) {
+        const bool isHarmful = isRaw || action == "leave" || action == "drain";
+        QCOMPARE(confirmButton()->property("destructive").toBool(), isHarmful);
+        QCOMPARE(shows(u"web: 2 → 0 in traffic"_s), isHarmful && !isRaw);
+        QCOMPARE(shows(u"web: 0 → 2 in traffic"_s), action.startsWith("un"));
+        if (isProduction && isHarmful) {
+            for (const QString &wrong : {QString(), u"web"_s, u"2"_s, u"prod (production)"_s}) {
                 type(wrong);
                 press(Qt::Key_Return);
                 QVERIFY(shows(u"Nothing was changed. Type"_s));
             }
-            type(isRaw ? u"2"_s : u"web"_s);
+            type(u"prod"_s);
         }
-        QVERIFY(shows(u"Enter confirms. Escape cancels."_s));
+        QVERIFY(confirmButton()->isEnabled() && confirmButton()->isDefault());
         QCOMPARE(RawKeys::revision(m_etcd), revision);
         QVERIFY(!m_window->page().commands()->isLeaving());
         press(answer);
@@ -177,7 +182,8 @@ void TestConfirmations::enterKeepsAnInvalidWeightOpen()
     ask("weight");
     type(u"x"_s);
     press(Qt::Key_Enter);
-    QVERIFY(shows(u"Nothing can be changed"_s) && shows(u"0 of 2 instances"_s));
+    QVERIFY(shows(u"Nothing can be changed"_s)
+            && confirmButton()->text().endsWith(u"0 of 2 instances"_s));
 }
 
 void TestConfirmations::undoesTheWholeAction_data()
@@ -199,7 +205,7 @@ void TestConfirmations::undoesTheWholeAction()
     const QList<Instance> before = instancesOf(session().rows());
     QCOMPARE(before.size(), 4);
     ask(action);
-    QCOMPARE(shows(u"3 of 4 instances will change"_s), action == "drain");
+    QCOMPARE(confirmButton()->text().endsWith(u"3 of 4 instances"_s), action == "drain");
     press(Qt::Key_Return);
     QTRY_VERIFY(!m_dialog);
     QCOMPARE(shows(u"Drained 3 of 4 instances. user.rpc: go-zero can't"_s), action == "drain");

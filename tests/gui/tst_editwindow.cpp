@@ -199,8 +199,8 @@ void TestEditWindow::drainsAHostInProduction()
         QTRY_VERIFY(selectHost());
         m_window->trigger(action);
         QTRY_VERIFY(shows(u"go-zero can't be drained"_s));
-        QVERIFY(!child<QPushButton>(window(), u"confirmButton"_s)->isEnabled());
-        child(window(), u"nameField"_s)->setText(m_window->page().title());
+        QVERIFY(shows(action == "drain"_ba ? u"Drain 127.0.0.2"_s : u"Undrain 127.0.0.2"_s));
+        QVERIFY(!child(window(), u"nameField"_s)->isVisible()); // other instances stay in traffic
         QVERIFY(confirm());
         QTRY_COMPARE(row(key).instance->isDrained, action == "drain"_ba);
     }

@@ -28,7 +28,7 @@ private Q_SLOTS:
     void createsEditsAndDeletesAKey();
     void appliesTheLayoutsRules();
     void loadsMoreAsItScrolls();
-    void productionNeedsTheCount();
+    void productionNeedsTheName();
     void readOnlyDisablesEveryWrite();
     void linksInstanceKeyAndLease();
     void tabsInReadingOrder();
@@ -162,7 +162,7 @@ void TestKeysView::loadsMoreAsItScrolls()
     QCOMPARE(tree->rowCount(tree->index(0, 0)), 1001);
 }
 
-void TestKeysView::productionNeedsTheCount()
+void TestKeysView::productionNeedsTheName()
 {
     EtcdCluster etcd;
     QVERIFY(etcd.start() && RawKeys::put(etcd, "app/1", "1") && RawKeys::put(etcd, "app/2", "2"));
@@ -180,7 +180,7 @@ void TestKeysView::productionNeedsTheCount()
     QCOMPARE(part<QLabel>(window, "question")->text(),
              u"Delete the prefix app/ on prod (production)? It has 2 keys."_s);
     QVERIFY(!part(window, "confirmButton")->isEnabled());
-    part<QLineEdit>(window, "nameField")->setText(u"2"_s);
+    part<QLineEdit>(window, "nameField")->setText(u"prod"_s);
     click(window, "confirmButton");
     QTRY_COMPARE(view->model()->index(0, 0).data(), u"No keys"_s);
 }

@@ -19,6 +19,7 @@
 #include "model/rows/weburls.h"
 #include "model/session/batch.h"
 #include "model/session/session.h"
+#include "model/session/sessionedits.h"
 #include "model/session/settings.h"
 #include "process/freeport.h"
 #include "registryaccess.h"
@@ -37,34 +38,22 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-Commands::Commands(Session &session, const Settings &settings, const QString &clusterName,
-                   NoticeBar *notice, QWidget *window)
+Commands::Commands(Session &session, const Settings &settings, NoticeBar *notice, QWidget *window)
     : QObject(window)
     , m_session(session)
     , m_settings(settings)
-    , m_clusterName(clusterName)
+    , m_stack(session.edits().undoStack())
     , m_notice(notice)
     , m_window(window)
-    , m_undo(new NoticeBar(window))
+    , m_undo(new NoticeBar(window, InstanceState::Late))
     , m_edits(new EditCommands(session, notice, window))
 {
     m_edits->setParent(this);
-    m_edits->setClusterName(clusterName);
     connect(m_edits, &EditCommands::done, this, &Commands::done);
     if (window->layout())
         window->layout()->addWidget(m_undo);
-    m_leaveTimer.setSingleShot(true);
-    connect(&m_leaveTimer, &QTimer::timeout, this, [this] {
-        if (m_leaving.isEmpty()) // else it goes on to count them
-            m_undo->dismiss();
-        leaveNow(std::exchange(m_soonLeft, {}), m_soonConsent);
-    });
-}
-
-void Commands::setClusterName(const QString &name)
-{
-    m_clusterName = name;
-    m_edits->setClusterName(name);
+    connect(&m_stack, &UndoStack::pendingLeavesChanged, this, &Commands::showCountdown);
+    connect(&m_stack, &UndoStack::leaveStarted, this, &Commands::followLeave);
 }
 
 void Commands::join(Service prefilled, RegistryId registry, int port)
@@ -84,7 +73,7 @@ void Commands::join(Service prefilled, RegistryId registry, int port)
         if (checkWritable({.layout = each.layout()}))
             dialog->addRegistry(titles.registry(each), m_session.connectionOf(each));
     }
-    dialog->setWindowTitle(tr("Join on %1").arg(m_clusterName));
+    dialog->setWindowTitle(tr("Join on %1").arg(m_session.writeGuard().title()));
     dialog->setRegistered(m_session.rows());
     if (prefilled.hostname.isEmpty())
         prefilled.hostname = m_hostname;
@@ -94,7 +83,12 @@ void Commands::join(Service prefilled, RegistryId registry, int port)
     guard();
     connect(dialog, &JoinDialog::joinRequested, this,
             [=, this](const QList<Service> &services, bool takeOver) {
-                join(dialog, services, takeOver);
+                ConfirmDialog::askIfHarmful(
+                    m_session.writeGuard(),
+                    {tr("Replace the existing registration? This can't be undone."),
+                     tr("&Replace"),
+                     {.harm = takeOver ? Harm::Irreversible : Harm::None}},
+                    dialog, [=, this] { join(dialog, services, takeOver); });
             });
     dialog->open();
 }
@@ -200,53 +194,52 @@ void Commands::leave(const QList<Instance> &instances)
     const Consent consent = m_session.writeGuard().requiredConsent();
     const QSet<InstanceId> ours = m_session.ourInstances();
     const auto isOurs = [&](const Instance &instance) { return ours.contains(instance.id()); };
-    const auto others = instances.size() - std::ranges::count_if(instances, isOurs);
-    if (!isProduction && !m_settings.confirmLeaving.value())
-        return others > 0 ? leaveSoon(instances, consent) : leaveNow(instances, consent);
-
-    auto *dialog = new LeaveDialog(instances, ours, m_clusterName, m_window);
-    if (isProduction && others > 1)
-        dialog->askForName();
-    connect(&m_session, &Session::guardsChanged, dialog,
-            &QDialog::reject); // it asks by the old ones
-    connect(dialog, &LeaveDialog::leaveRequested, this, [=, this](const QList<Instance> &chosen) {
-        isProduction &&others > 0 ? leaveSoon(chosen, consent) : leaveNow(chosen, consent);
-    });
+    const bool asks = isProduction || m_settings.confirmLeaving.value();
+    const bool waits = (isProduction || !asks) && !std::ranges::all_of(instances, isOurs);
+    const auto proceed = [=, this] {
+        waits ? m_stack.leaveSoon(instances, consent)
+              : followLeave(m_session.leave(instances, consent), instances, consent);
+    };
+    if (!asks)
+        return proceed();
+    auto *dialog = new LeaveDialog(m_session, instances, m_window);
+    connect(dialog, &QDialog::accepted, this, proceed);
     dialog->open();
 }
 
-/// Leaves the user some time to think better of it: clients react at once.
-void Commands::leaveSoon(const QList<Instance> &instances, Consent consent)
+bool Commands::isLeaving() const
 {
-    constexpr auto timeToThink = std::chrono::seconds(5);
-    m_soonConsent = m_soonLeft.isEmpty() ? consent : std::min(m_soonConsent, consent);
-    m_soonLeft += instances;
-    m_leaveTimer.start(timeToThink);
-    m_undo->show(
-        m_soonLeft.size() == 1
-            ? tr("1 key will be deleted on %1 in 5 seconds.").arg(m_clusterName)
-            : tr("%n keys will be deleted on %1 in 5 seconds.", nullptr, int(m_soonLeft.size()))
-                  .arg(m_clusterName),
-        tr("&Undo"), [this] {
-            m_leaveTimer.stop();
-            m_soonLeft.clear();
-        });
+    return !m_stack.pendingLeaves().isEmpty() || !m_leaving.isEmpty();
 }
 
-void Commands::leaveNow(const QList<Instance> &instances, Consent consent)
+void Commands::showCountdown()
+{
+    const QList<Instance> pending = m_stack.pendingLeaves();
+    if (pending.isEmpty())
+        return m_undo->dismiss();
+    m_undo->show(tr("%1 will leave %2 in 5 seconds.")
+                     .arg(instancesTitle(pending), m_session.writeGuard().title()),
+                 tr("&Undo"), [this] { m_stack.cancelPendingLeaves(); });
+}
+
+void Commands::followLeave(Batch *batch, const QList<Instance> &instances, Consent consent)
 {
     constexpr int many = 20; // take long enough to be told of
-    Batch *batch = m_session.leave(instances, consent);
+    if (m_leaving.isEmpty()) // else it goes on to count them
+        showCountdown();
     m_leaving.append(batch);
     const auto tell = [this, of = instances.size()](int done) {
-        if (of < many || m_leaveTimer.isActive()) // whose notice has the button that matters more
+        if (of < many || !m_stack.pendingLeaves().isEmpty()) // the countdown matters more
             return;
-        m_undo->show(tr("Deleted %1 of %2 keys on %3.").arg(done).arg(of).arg(m_clusterName),
+        m_undo->show(tr("Deleted %1 of %2 keys on %3.")
+                         .arg(done)
+                         .arg(of)
+                         .arg(m_session.writeGuard().title()),
                      tr("&Stop"), [this] { keepTheRest(); });
     };
     const auto end = [this, batch](bool isDone) {
         const bool isStopped = !m_leaving.removeOne(batch);
-        if (!m_leaveTimer.isActive() && m_leaving.isEmpty())
+        if (!isLeaving())
             m_undo->dismiss();
         Q_EMIT leavingEnded(isDone && !isStopped);
     };
@@ -258,15 +251,15 @@ void Commands::leaveNow(const QList<Instance> &instances, Consent consent)
     connect(batch, &Batch::finished, this, [end] { end(true); });
     connect(batch, &Batch::failed, this, [=, this](const Error &error, int done) {
         // What was left already may have been registered again meanwhile, and is not touched.
-        m_notice->show(tr("Some instances could not be deregistered. %1").arg(error.message()),
+        m_notice->show(tr("Some instances could not leave. %1").arg(error.message()),
                        tr("Try again"), [this, consent, rest = instances.mid(done)]() mutable {
                            for (Instance &instance : rest) { // as they are shown now
                                if (const auto row = m_session.row(instance))
                                    instance = *row->instance;
                            }
-                           if (consent < m_session.writeGuard().requiredConsent())
+                           if (m_session.guards().isProduction) // the harm may differ by now
                                return leave(rest);
-                           leaveNow(rest, consent);
+                           followLeave(m_session.leave(rest, consent), rest, consent);
                        });
         end(false);
     });
@@ -274,9 +267,7 @@ void Commands::leaveNow(const QList<Instance> &instances, Consent consent)
 
 void Commands::keepTheRest()
 {
-    m_leaveTimer.stop();
-    m_soonLeft.clear();
-    m_undo->dismiss();
+    m_stack.cancelPendingLeaves();
     for (Batch *batch : std::exchange(m_leaving, {}))
         batch->stop();
 }
@@ -285,10 +276,10 @@ void Commands::whenLeft(const std::function<void()> &next)
 {
     if (!isLeaving())
         return next();
-    auto *box =
-        new QMessageBox(QMessageBox::NoIcon, tr("Pending deletions"),
-                        tr("Some keys are still waiting to be deleted on %1.").arg(m_clusterName),
-                        QMessageBox::NoButton, m_window);
+    auto *box = new QMessageBox(
+        QMessageBox::NoIcon, tr("Pending deletions"),
+        tr("Some keys are still waiting to be deleted on %1.").arg(m_session.writeGuard().title()),
+        QMessageBox::NoButton, m_window);
     box->setAttribute(Qt::WA_DeleteOnClose);
     const QPushButton *all = box->addButton(tr("&Delete them"), QMessageBox::AcceptRole);
     const QPushButton *none = box->addButton(tr("&Keep them"), QMessageBox::DestructiveRole);
@@ -298,10 +289,7 @@ void Commands::whenLeft(const std::function<void()> &next)
             keepTheRest();
             next();
         } else if (box->clickedButton() == all) {
-            if (m_leaveTimer.isActive()) {
-                m_leaveTimer.stop();
-                leaveNow(std::exchange(m_soonLeft, {}), m_soonConsent);
-            }
+            m_stack.startPendingLeaves();
             if (m_leaving.isEmpty())
                 return next();
             auto *answer = new QObject(this); // lives until the answer

@@ -8,7 +8,6 @@
 #include "model/rows/row.h"
 
 #include <QObject>
-#include <QTimer>
 
 #include <functional>
 
@@ -24,6 +23,7 @@ class NoticeBar;
 struct CopyFormat;
 class Session;
 class Settings;
+class UndoStack;
 
 /// Joins, leaves, inspects and copies instances of a session. Opens the dialogs that this takes,
 /// and shows its errors.
@@ -32,10 +32,8 @@ class Commands : public QObject
     Q_OBJECT
 public:
     /// `notice` shows errors for which no dialog is open.
-    Commands(Session &session, const Settings &settings, const QString &clusterName,
-             NoticeBar *notice, QWidget *window);
+    Commands(Session &session, const Settings &settings, NoticeBar *notice, QWidget *window);
 
-    void setClusterName(const QString &name); ///< as users know it
     void setDefaultHostname(const QString &hostname) { m_hostname = hostname; } ///< for join()
     EditCommands *edits() const { return m_edits; }
 
@@ -50,7 +48,7 @@ public:
     void exportTo(const QString &path, const InstanceTable &table); ///< returns at once
 
     /// Whether keys of others are still to be deleted, or are being deleted.
-    bool isLeaving() const { return m_leaveTimer.isActive() || !m_leaving.isEmpty(); }
+    bool isLeaving() const;
     /// Calls `next` once that is over: the user chooses whether they are deleted first, or kept.
     void whenLeft(const std::function<void()> &next);
 
@@ -63,23 +61,20 @@ private:
     void inspectAll(const QList<Row> &rows);
     void join(JoinDialog *dialog, const QList<Service> &services, bool takeOver);
     void taken(JoinDialog *dialog, RegistryId registry, const Service &service, const Error &error);
-    void leaveSoon(const QList<Instance> &instances, Consent consent);
-    void leaveNow(const QList<Instance> &instances, Consent consent);
+    void showCountdown();
+    void followLeave(Batch *batch, const QList<Instance> &instances, Consent consent);
     void keepTheRest();
     void ask(const QString &title, const QString &question, const QString &details,
              const std::function<void()> &open);
 
     Session &m_session;
     const Settings &m_settings;
-    QString m_clusterName;
+    UndoStack &m_stack;
     QString m_hostname;
     NoticeBar *m_notice;
     QWidget *m_window;
     NoticeBar *m_undo; ///< of its own, so that no other notice takes the button away
     EditCommands *m_edits;
-    QList<Instance> m_soonLeft;                ///< when m_leaveTimer ends
-    Consent m_soonConsent = Consent::Ordinary; ///< the least that was given for any of them
-    QTimer m_leaveTimer;
     QList<Batch *> m_leaving;
     Workers m_workers;
 };

@@ -29,7 +29,7 @@ ServiceMenu::ServiceMenu(Session &session, ServiceTree &tree, const InstancePane
     , m_tree(tree)
     , m_panel(panel)
     , m_join(tree.addAction(tr("&Join here..."), this, &ServiceMenu::joinRequested))
-    , m_leave(tree.addAction(tr("Deregister a&ll shown..."), this, &ServiceMenu::leaveRequested))
+    , m_leave(tree.addAction(tr("&Leave (all shown)..."), this, &ServiceMenu::leaveRequested))
     , m_dismiss(
           tree.addAction(tr("&Dismiss alerts"), this, [this] { m_session.answer(dismissable()); }))
     , m_minimum(tree.addAction(
@@ -39,12 +39,9 @@ ServiceMenu::ServiceMenu(Session &session, ServiceTree &tree, const InstancePane
               const ServiceCounts *service = findService(m_session.services(), id);
               askForMinimum(m_session, {id}, service ? service->expectation.minimum : 0, &m_tree);
           }))
-    , m_optional(tree.addAction(tr("Op&tional: may be absent"), this,
-                                [this](bool isOptional) {
-                                    m_session.expect(m_tree.scope().serviceId(),
-                                                     {.isOptional = isOptional});
-                                }))
-    , m_undo(tree.addAction(tr("&Undo last answer"), &session, &Session::undoAnswer))
+    , m_optional(tree.addAction(tr("Op&tional: may be absent"), this, [this](bool isOptional) {
+        m_session.expect(m_tree.scope().serviceId(), {.isOptional = isOptional});
+    }))
 {
     tree.addAction(tr("&Review changes..."), this,
                    [this] { (new ChangesDialog(m_session, &m_tree))->open(); });
@@ -58,7 +55,6 @@ ServiceMenu::ServiceMenu(Session &session, ServiceTree &tree, const InstancePane
     tree.setContextMenuPolicy(Qt::ActionsContextMenu);
     connect(&tree, &ServiceTree::scopeChanged, this, &ServiceMenu::updateActions);
     connect(&panel, &InstancePanel::selectionChanged, this, &ServiceMenu::updateActions);
-    connect(&session, &Session::answered, this, &ServiceMenu::updateActions);
     connect(&session, &Session::guardsChanged, this, &ServiceMenu::updateActions);
     connect(&session, &Session::updated, this, &ServiceMenu::updateActions);
     updateActions();
@@ -95,7 +91,6 @@ void ServiceMenu::updateActions()
     if (!scope.nameSpace) // not all of the cluster at once
         m_leave->setEnabled(false);
     m_dismiss->setEnabled(!dismissable().isEmpty());
-    m_undo->setEnabled(m_session.canUndoAnswer());
     const ServiceCounts *service =
         isOneService(scope) ? findService(m_session.services(), scope.serviceId()) : nullptr;
     for (QAction *action : {m_minimum, m_optional}) {

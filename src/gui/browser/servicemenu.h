@@ -40,7 +40,6 @@ private:
     QAction *m_dismiss;
     QAction *m_minimum;
     QAction *m_optional;
-    QAction *m_undo;
     QAction *m_hide = nullptr;
 };
 

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/edit/editplan.h"
+
 #include <QDialog>
 
+class QCheckBox;
 class QLabel;
 class QLineEdit;
 class QVBoxLayout;
@@ -17,48 +20,65 @@ class ScrollView;
 class ConfirmDialog : public QDialog
 {
     Q_OBJECT
-Q_SIGNALS:
-    void confirmed(); ///< the dialog stays open
-
-protected:
+public:
     /// All texts are plain.
     struct Content
     {
         QString question;
         QString button;
-        QStringList warnings{};
-        QStringList notes{};
+        EditPlan plan{}; ///< its harm decides on the button's colour and on a name to type
         QString error{};
-        QString required{}; ///< what the user must type first
-        QString blocker{};  ///< why it can't be confirmed now; shown instead of the keys
+        QString blocker{}; ///< why it can't be confirmed now
     };
 
-    ConfirmDialog(const QString &title, bool isDestructive, QWidget *parent);
+    /// Calls `proceed` if the user confirms. The guard must outlive the returned dialog.
+    static QDialog *ask(const WriteGuard &guard, const Content &content, QWidget *parent,
+                        const std::function<void()> &proceed);
+    /// For a change that `dialog` has shown already: asks only if a name must be typed.
+    template <typename Dialog>
+    static void askIfHarmful(const WriteGuard &guard, const Content &content, Dialog *dialog,
+                             const std::function<void()> &proceed)
+    {
+        if (guard.nameToType(content.plan.harm).isEmpty())
+            return proceed();
+        connect(ask(guard, content, dialog, proceed), &QDialog::rejected, dialog,
+                [dialog] { dialog->failed(tr("Cancelled. Nothing was changed.")); });
+    }
+
+Q_SIGNALS:
+    void confirmed(); ///< the dialog stays open
+
+protected:
+    ConfirmDialog(const QString &title, const WriteGuard &guard, QWidget *parent);
 
     /// Adds a widget below the question. The first one gets the focus.
     void addPart(QWidget *part, int stretch = 0);
+    QCheckBox *addDetails(QWidget *part); ///< returns the switch that shows it and the notes
     void setContent(const Content &content);
     const Content &content() const { return m_content; }
 
     bool event(QEvent *event) override;
-    bool eventFilter(QObject *watched, QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void showKeys();
+    void updateButton();
 
+    const WriteGuard &m_guard;
     Content m_content;
+    QString m_required; ///< what the user must type first
+    QStringList m_shownNotes;
     int m_neededHeight = 0;
     QWidget *m_firstPart = nullptr;
     QVBoxLayout *m_column;
     QLabel *m_question;
+    QLabel *m_traffic;
     ScrollView *m_notes;
+    QCheckBox *m_details;
     FieldMessage *m_error;
     QLabel *m_prompt;
     QLineEdit *m_typed;
     FieldMessage *m_keys;
     QPushButton *m_confirm;
-    QPushButton *m_cancel;
 };
 
 } // namespace EtcdRegistry

@@ -6,6 +6,7 @@
 #include "gui/edit/editdialog.h"
 #include "gui/edit/plandialog.h"
 #include "gui/widgets/noticebar.h"
+#include "model/base/timetext.h"
 #include "model/edit/edittexts.h"
 #include "model/rows/rowoverlay.h"
 #include "model/session/session.h"
@@ -24,9 +25,17 @@ EditCommands::EditCommands(Session &session, NoticeBar *notice, QWidget *window)
                                overwrittenText(addressText(edit.instance), edit.isDrain)));
     });
     connect(&session, &Session::tookOver, this, &EditCommands::warn);
-    connect(&session, &Session::cannotUndo, this, [this](const QString &reason) {
-        warn(tr("This deletion can't be undone. %1").arg(reason));
-    });
+    connect(&session, &Session::cannotUndo, this,
+            [this](const QString &reason) { warn(noUndoWarning(reason)); });
+    UndoStack *stack = &session.edits().undoStack();
+    connect(stack, &UndoStack::undone, this, &EditCommands::done);
+    connect(stack, &UndoStack::refused, this, &EditCommands::explain);
+    connect(stack, &UndoStack::planNeeded, this, &EditCommands::undoEdits);
+    connect(stack, &UndoStack::consentNeeded, this,
+            [=, this](const UserActionPtr &action, const QString &question, const EditPlan &plan) {
+                ConfirmDialog::ask(m_session.writeGuard(), {question, tr("&Undo"), plan}, m_window,
+                                   [=] { stack->undo(action, Consent::Production); });
+            });
 }
 
 void EditCommands::warn(const QString &message)
@@ -41,12 +50,45 @@ void EditCommands::run(Edit::Action action, const QList<Instance> &instances)
     if (action == Edit::Action::Edit)
         edit(instances.constFirst());
     else
-        confirm({.action = action, .instances = instances});
+        confirm({.action = action, .instances = instances},
+                actionText(action, instancesTitle(instances)));
 }
 
-void EditCommands::undo(const Edit &edit)
+void EditCommands::undoLast()
 {
-    confirm(m_session.edits().undoRequest(edit));
+    m_notice->dismiss();
+    if (m_session.edits().undoStack().last())
+        return m_session.edits().undoStack().undo();
+    // Other actions may have followed a stored edit, so it is only offered.
+    if (const std::optional<Edit> edit = m_session.edits().lastEdit())
+        m_notice->show(
+            tr("Nothing to undo in this session. An earlier change to %1 is stored (%2).")
+                .arg(plainLine(edit->instance.service), recentTimeText(edit->time)),
+            tr("Undo it..."), [this, edit] { undo(*edit); });
+}
+
+PlanDialog *EditCommands::undo(const Edit &edit)
+{
+    const EditRequest request = m_session.edits().undoRequest(edit);
+    return confirm(request,
+                   tr("Undo: %1").arg(actionText(edit.action, instancesTitle(request.instances))));
+}
+
+void EditCommands::undoEdits(const UserActionPtr &action, const Edit &edit)
+{
+    const PlanDialog *dialog = undo(edit);
+    connect(dialog, &QDialog::finished, this, [=, this] {
+        for (const EditStep &step : dialog->plan().steps) {
+            if (step.status > EditStep::Status::Done && !action->isEmpty())
+                return explain(action, step.message);
+        }
+    });
+}
+
+void EditCommands::explain(const UserActionPtr &action, const QString &reason)
+{
+    m_notice->show(tr("Your last action can't be undone. %1").arg(reason), tr("Skip it"),
+                   [this, action] { m_session.edits().undoStack().skip(action); });
 }
 
 void EditCommands::probe(const QList<Instance> &instances, ProbeDialog::Scope scope)
@@ -54,14 +96,15 @@ void EditCommands::probe(const QList<Instance> &instances, ProbeDialog::Scope sc
     (new ProbeDialog(m_session, instances, scope, m_window))->open();
 }
 
-void EditCommands::confirm(const EditRequest &request)
+PlanDialog *EditCommands::confirm(const EditRequest &request, const QString &question)
 {
-    auto *dialog = new PlanDialog(m_session, request, m_clusterName, m_window);
+    auto *dialog = new PlanDialog(m_session, request, question, m_window);
     connect(dialog, &PlanDialog::confirmed, m_notice, &NoticeBar::dismiss); // an earlier result
     connect(dialog, &PlanDialog::warned, this, &EditCommands::warn);
     connect(dialog, &QDialog::finished, this,
             [this, dialog, action = request.action] { report(action, {dialog->plan().steps}); });
     dialog->open();
+    return dialog;
 }
 
 void EditCommands::report(Edit::Action action, const EditPlan &result)
@@ -82,17 +125,15 @@ void EditCommands::report(Edit::Action action, const EditPlan &result)
 
 void EditCommands::edit(const Instance &instance)
 {
-    auto *dialog = new EditDialog(tr("Edit on %1").arg(m_clusterName), instance.key,
+    const WriteGuard &guard = m_session.writeGuard();
+    auto *dialog = new EditDialog(guard, tr("Edit on %1").arg(guard.title()), instance.key,
                                   instance.document, m_window);
     dialog->setValidator(
         [instance](const QByteArray &value) { return checkEditedValue(instance, value); });
     dialog->setNote(editConsequence(instance));
     dialog->setAdviser([this, instance](const QByteArray &value) {
-        return editWarnings(instance, value, m_session.rows()).join(u' ');
+        return previewEdit(instance, value, m_session.rows()).warnings.join(u' ');
     });
-    const auto guard = [this, dialog] { dialog->setProduction(m_session.guards().isProduction); };
-    connect(&m_session, &Session::guardsChanged, dialog, guard);
-    guard();
     connect(dialog, &EditDialog::saveRequested, this,
             [this, dialog, instance](const QByteArray &seen, const QByteArray &value) {
                 Instance known = instance;
@@ -115,11 +156,15 @@ void EditCommands::save(EditDialog *dialog, const EditRequest &request)
             dialog->failed(step.message);
         report(Edit::Action::Edit, result);
     };
-    m_session.edits().editor().plan(request)
+    m_session.edits().editor().plan(m_session.edits().completed(request))
         | then(dialog, [=, this](const Result<EditPlan> &plan) {
               if (!plan)
                   return dialog->failed(plan.error().message());
-              m_session.edits().editor().apply(*plan, consent) | then(dialog, show);
+              ConfirmDialog::askIfHarmful(
+                  m_session.writeGuard(), {dialog->windowTitle(), tr("&Save"), *plan}, dialog,
+                  [=, this] {
+                      m_session.edits().editor().apply(*plan, consent) | then(dialog, show);
+                  });
           });
 }
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "gui/edit/probedialog.h"
-#include "model/edit/editplan.h"
+#include "model/session/undostack.h"
 
 #include <QObject>
 
@@ -10,6 +10,7 @@ namespace EtcdRegistry {
 
 class EditDialog;
 class NoticeBar;
+class PlanDialog;
 class Session;
 
 /// Opens the dialogs that edit, weight, drain, restore and probe instances of a session, and
@@ -21,10 +22,9 @@ public:
     /// The dialogs are children of `window`. The session must outlive them.
     EditCommands(Session &session, NoticeBar *notice, QWidget *window);
 
-    void setClusterName(const QString &name) { m_clusterName = name; }
-
     void run(Edit::Action action, const QList<Instance> &instances); ///< Edit: only the first
-    void undo(const Edit &edit);
+    void undoLast();
+    PlanDialog *undo(const Edit &edit);
     void probe(const QList<Instance> &instances, ProbeDialog::Scope scope);
 
 Q_SIGNALS:
@@ -33,14 +33,15 @@ Q_SIGNALS:
 private:
     void edit(const Instance &instance);
     void save(EditDialog *dialog, const EditRequest &request);
-    void confirm(const EditRequest &request);
+    PlanDialog *confirm(const EditRequest &request, const QString &question);
+    void undoEdits(const UserActionPtr &action, const Edit &edit);
+    void explain(const UserActionPtr &action, const QString &reason);
     void report(Edit::Action action, const EditPlan &result);
     void warn(const QString &message);
 
     Session &m_session;
     NoticeBar *m_notice;
     QWidget *m_window;
-    QString m_clusterName;
 };
 
 } // namespace EtcdRegistry

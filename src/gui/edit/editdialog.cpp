@@ -13,7 +13,6 @@
 
 #include <QDialogButtonBox>
 #include <QPushButton>
-#include <QStyle>
 #include <QVBoxLayout>
 
 namespace EtcdRegistry {
@@ -21,9 +20,10 @@ namespace EtcdRegistry {
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-EditDialog::EditDialog(const QString &title, const QString &subject, const QByteArray &value,
-                       QWidget *parent)
+EditDialog::EditDialog(const WriteGuard &guard, const QString &title, const QString &subject,
+                       const QByteArray &value, QWidget *parent)
     : QDialog(parent)
+    , m_guard(guard)
     , m_text(value)
     , m_seen(value)
     , m_heading(new QLabel)
@@ -76,6 +76,7 @@ EditDialog::EditDialog(const QString &title, const QString &subject, const QByte
     m_next = buttons->addButton(QString(), QDialogButtonBox::AcceptRole);
     m_next->setObjectName(u"nextButton"_s);
     m_next->setDefault(true);
+    m_next->setProperty("primary", true);
     buttons->addButton(tr("&Cancel"), QDialogButtonBox::RejectRole);
     auto *layout = new QVBoxLayout(this);
     Measures::fitDialog(*layout);
@@ -91,6 +92,7 @@ EditDialog::EditDialog(const QString &title, const QString &subject, const QByte
     connect(m_back, &QPushButton::clicked, this, [this] { setStage(Stage::Editing); });
     connect(buttons, &QDialogButtonBox::accepted, this, &EditDialog::advance);
     connect(buttons, &QDialogButtonBox::rejected, this, &EditDialog::reject);
+    connect(&guard, &WriteGuard::changed, this, [this] { setStage(m_stage); });
     addAction(tr("Continue"), QKeySequence(u"Ctrl+Return"_s), m_next, &QPushButton::click);
     setStage(Stage::Editing);
     Measures::resizeOnScreen(*this, QSize(Measures::units(760), Measures::units(520)));
@@ -105,12 +107,6 @@ void EditDialog::setValidator(Validator validator)
 void EditDialog::setNote(const QString &note)
 {
     m_note->say(FieldMessage::Kind::Help, note);
-}
-
-void EditDialog::setProduction(bool isProduction)
-{
-    m_isProduction = isProduction;
-    setStage(m_stage);
 }
 
 /// toPlainText() would turn non-breaking spaces into spaces.
@@ -189,16 +185,12 @@ void EditDialog::setStage(Stage stage)
     m_changes->setVisible(!isEditing);
     m_back->setVisible(!isEditing);
     m_back->setEnabled(stage == Stage::Reviewing);
-    m_next->setText(isEditing                ? tr("&Review changes")
-                    : stage == Stage::Saving ? tr("Saving...")
-                    : m_isProduction         ? tr("&Save in production")
-                                             : tr("&Save"));
+    m_next->setText(isEditing                       ? tr("&Review changes")
+                    : stage == Stage::Saving        ? tr("Saving...")
+                    : m_guard.guards().isProduction ? tr("&Save in production")
+                                                    : tr("&Save"));
     m_next->setEnabled(isEditing
                        || (stage == Stage::Reviewing && (m_value != m_seen || m_allowsUnchanged)));
-    m_next->setProperty("destructive", m_isProduction && !isEditing);
-    m_next->setProperty("primary", !m_isProduction || isEditing);
-    m_next->style()->unpolish(m_next); // for the style sheet to see the properties
-    m_next->style()->polish(m_next);
     (isEditing ? m_editor : m_changes)->setFocus();
 }
 

@@ -3,6 +3,7 @@
 
 #include "layout/editrules.h"
 #include "model/base/valuetext.h"
+#include "model/edit/writeguard.h"
 
 #include <QDialog>
 #include <QTimer>
@@ -28,8 +29,8 @@ public:
     using Validator = std::function<std::optional<ValueFault>(const QByteArray &value)>;
 
     /// `subject`: what is edited, such as its key; shown as plain text.
-    EditDialog(const QString &title, const QString &subject, const QByteArray &value,
-               QWidget *parent = nullptr);
+    EditDialog(const WriteGuard &guard, const QString &title, const QString &subject,
+               const QByteArray &value, QWidget *parent = nullptr);
 
     void setValidator(Validator validator); ///< without one, any value can be saved
     void setNote(const QString &note);      ///< shown throughout, such as what the owner will do
@@ -38,7 +39,6 @@ public:
     {
         m_adviser = std::move(adviser);
     }
-    void setProduction(bool isProduction);              ///< the save button then says so
     void allowUnchanged() { m_allowsUnchanged = true; } ///< for a key that does not exist yet
 
     void reject() override; ///< asks first if something was typed
@@ -59,13 +59,13 @@ private:
     void advance();
     void setStage(Stage stage);
 
+    const WriteGuard &m_guard;
     const ValueText m_text;
     QByteArray m_seen;
     QByteArray m_value; ///< under review
     Validator m_validator;
     std::function<QString(const QByteArray &)> m_adviser;
     Stage m_stage = Stage::Editing;
-    bool m_isProduction = false;
     bool m_allowsUnchanged = false;
     QTimer m_checkTimer;
     QLabel *m_heading;

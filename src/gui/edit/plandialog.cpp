@@ -9,6 +9,7 @@
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
 
+#include <QCheckBox>
 #include <QFormLayout>
 #include <QLineEdit>
 
@@ -16,23 +17,13 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-static QString planTitle(Edit::Action action, const QString &clusterName)
-{
-    return (action == Edit::Action::Weight    ? PlanDialog::tr("Set weight on %1")
-            : action == Edit::Action::Drain   ? PlanDialog::tr("Drain on %1")
-            : action == Edit::Action::Undrain ? PlanDialog::tr("Undrain on %1")
-                                              : PlanDialog::tr("Undo on %1"))
-        .arg(clusterName);
-}
-
-PlanDialog::PlanDialog(Session &session, EditRequest request, const QString &clusterName,
+PlanDialog::PlanDialog(Session &session, EditRequest request, const QString &question,
                        QWidget *parent)
-    : ConfirmDialog(planTitle(request.action, clusterName),
-                    session.guards().isProduction || request.action == Edit::Action::Drain, parent)
+    : ConfirmDialog(session.writeGuard().title(), session.writeGuard(), parent)
     , m_session(session)
-    , m_request(std::move(request))
-    , m_isProduction(session.guards().isProduction)
-    , m_clusterName(clusterName)
+    , m_request(session.edits().completed(std::move(request)))
+    , m_consent(session.writeGuard().requiredConsent())
+    , m_question(question)
     , m_list(new InstanceList(tr("Change"), m_request.instances))
 {
     if (m_request.action == Edit::Action::Weight) {
@@ -48,7 +39,7 @@ PlanDialog::PlanDialog(Session &session, EditRequest request, const QString &clu
         addPart(row);
         connect(m_weight, &QLineEdit::textChanged, this, &PlanDialog::replan);
     }
-    addPart(m_list, 1);
+    m_showsList = addDetails(m_list);
     connect(this, &ConfirmDialog::confirmed, this, [this] { read(m_survey.has_value()); });
     connect(&session, &Session::guardsChanged, this,
             &PlanDialog::reject); // it asks by the old ones
@@ -142,21 +133,24 @@ void PlanDialog::showPlan()
     if (m_stage == Stage::Ready && m_plan.awaitsOwner())
         m_ownerTimer.start(EditPlan::retryInterval);
     const bool hasFailed = m_stage == Stage::Ready && !m_survey;
-    setContent(
-        {.question = done > 0
-                         ? doneText(m_request.action, done, total)
-                         : tr("%1 will change on %2:").arg(shareText(count, total), m_clusterName),
-         .button = hasFailed ? tr("Try &again") : withMnemonic(actionText(m_request.action, count)),
-         .warnings = m_plan.warnings + obstacleTexts(m_plan),
-         .notes = m_plan.notes,
-         .error = m_error,
-         .required = m_isProduction && total > 1 ? nameToConfirm(m_request.instances, m_clusterName)
-                                                 : QString(),
-         .blocker = m_isFinishing ? tr("Waiting for a heartbeat... Escape skips the rest.")
-                    : m_stage == Stage::Reading ? tr("Reading the current values...")
-                    : m_stage == Stage::Writing ? tr("Writing...")
-                    : count == 0 && !hasFailed  ? tr("Nothing can be changed. Escape closes.")
-                                                : QString()});
+    // Without a change in traffic, only the list says what will happen, or why nothing will.
+    if (m_stage == Stage::Ready && (hasFailed || (m_plan.traffic.isEmpty() && !m_weight)))
+        m_showsList->setChecked(true);
+    setContent({.question = done > 0 ? doneText(m_request.action, done, total) : m_question,
+                .button = hasFailed
+                              ? tr("Try &again")
+                              : withMnemonic(actionText(m_request.action, shareText(count, total))),
+                .plan = {{},
+                         m_plan.warnings + obstacleTexts(m_plan),
+                         m_plan.notes,
+                         m_plan.traffic,
+                         m_plan.harm},
+                .error = m_error,
+                .blocker = m_isFinishing ? tr("Waiting for a heartbeat... Escape skips the rest.")
+                           : m_stage == Stage::Reading ? tr("Reading the current values...")
+                           : m_stage == Stage::Writing ? tr("Writing...")
+                           : count == 0 && !hasFailed ? tr("Nothing can be changed. Escape closes.")
+                                                      : QString()});
 }
 
 void PlanDialog::write()
@@ -183,9 +177,7 @@ void PlanDialog::write()
     };
     m_stage = Stage::Writing;
     showPlan();
-    m_session.edits().editor().apply(m_plan,
-                                     m_isProduction ? Consent::Production : Consent::Ordinary)
-        | then(this, take);
+    m_session.edits().editor().apply(m_plan, m_consent) | then(this, take);
 }
 
 void PlanDialog::reject()

@@ -18,7 +18,7 @@ class PlanDialog : public ConfirmDialog
 {
     Q_OBJECT
 public:
-    PlanDialog(Session &session, EditRequest request, const QString &clusterName,
+    PlanDialog(Session &session, EditRequest request, const QString &question,
                QWidget *parent = nullptr);
 
     void reject() override; ///< not while it writes
@@ -35,13 +35,12 @@ private:
     void replan();
     void checkOwners();
     void showPlan();
-
     void write();
 
     Session &m_session;
     EditRequest m_request;
-    const bool m_isProduction;
-    const QString m_clusterName;
+    const Consent m_consent;
+    const QString m_question;
     QString m_error;
     bool m_isFinishing = false; ///< confirmed, but some steps still await their owners
     std::optional<EditSurvey> m_survey;
@@ -49,8 +48,8 @@ private:
     EditPlan m_plan;
     Stage m_stage = Stage::Reading;
     QLineEdit *m_weight = nullptr;
-
     InstanceList *m_list;
+    QCheckBox *m_showsList = nullptr;
 };
 
 } // namespace EtcdRegistry

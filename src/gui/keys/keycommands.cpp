@@ -4,16 +4,14 @@
 #include "gui/edit/editdialog.h"
 #include "gui/keys/newkeydialog.h"
 #include "gui/keys/removaldialog.h"
-#include "model/edit/editplan.h"
 #include "model/keys/keytext.h"
 #include "model/session/session.h"
 
 namespace EtcdRegistry {
 
-KeyCommands::KeyCommands(ClusterKeys &keys, QWidget &page, std::function<QString()> clusterName)
+KeyCommands::KeyCommands(ClusterKeys &keys, QWidget &page)
     : m_keys(keys)
     , m_page(page)
-    , m_clusterName(std::move(clusterName))
 {}
 
 void KeyCommands::create(Api api, const QString &prefix)
@@ -28,9 +26,10 @@ void KeyCommands::edit(Api api, const Entry &seen)
 {
     const auto current = std::make_shared<Entry>(seen); // follows each conflict
     const bool isNew = seen.modRevision == 0;
-    auto *dialog =
-        new EditDialog((isNew ? tr("New key on %1") : tr("Edit key on %1")).arg(m_clusterName()),
-                       keyLine(seen.key), seen.value, &m_page);
+    const WriteGuard &guard = m_keys.session().writeGuard();
+    auto *dialog = new EditDialog(
+        guard, (isNew ? tr("New key on %1") : tr("Edit key on %1")).arg(guard.title()),
+        keyLine(seen.key), seen.value, &m_page);
     if (isNew)
         dialog->allowUnchanged();
     else if (const auto instance = KeyOwners::instanceOf(seen, m_keys.owners(api).of(seen)))
@@ -42,17 +41,8 @@ void KeyCommands::edit(Api api, const Entry &seen)
         return m_keys.checkValue(api, *current, value);
     });
     dialog->setAdviser([this, api, current](const QByteArray &value) {
-        Entry written = *current;
-        written.value = value;
-        const auto instance = KeyOwners::instanceOf(*current, m_keys.owners(api).of(written));
-        return instance ? editWarnings(*instance, value, m_keys.session().rows()).join(u' ')
-                        : QString();
+        return m_keys.preview(api, *current, value).warnings.join(u' ');
     });
-    const auto showGuards = [this, dialog] {
-        dialog->setProduction(m_keys.session().guards().isProduction);
-    };
-    connect(&m_keys.session(), &Session::guardsChanged, dialog, showGuards);
-    showGuards();
 
     const auto answer = [this, dialog, current](const Result<Swapped> &result) {
         if (!result)
@@ -68,16 +58,21 @@ void KeyCommands::edit(Api api, const Entry &seen)
         dialog->conflicted(current->value);
     };
     connect(dialog, &EditDialog::saveRequested, this,
-            [this, dialog, api, current, answer](const QByteArray &, const QByteArray &value) {
-                m_keys.write(api, *current, value, m_keys.session().writeGuard().requiredConsent())
-                    | then(dialog, answer);
+            [=, this, &guard](const QByteArray &, const QByteArray &value) {
+                const auto write = [=, this, consent = guard.requiredConsent()] {
+                    m_keys.write(api, *current, value, consent) | then(dialog, answer);
+                };
+                ConfirmDialog::askIfHarmful(
+                    guard,
+                    {dialog->windowTitle(), tr("&Save"), m_keys.preview(api, *current, value)},
+                    dialog, write);
             });
     dialog->open();
 }
 
 void KeyCommands::remove(const Removal::Target &target)
 {
-    auto *dialog = new RemovalDialog(m_keys, target, m_clusterName(), &m_page);
+    auto *dialog = new RemovalDialog(m_keys, target, &m_page);
     connect(dialog, &QDialog::accepted, this,
             [this, dialog] { Q_EMIT done(dialog->removal().message()); });
     dialog->open();

@@ -3,8 +3,6 @@
 
 #include "model/keys/removal.h"
 
-#include <functional>
-
 class QWidget;
 
 namespace EtcdRegistry {
@@ -14,7 +12,7 @@ class KeyCommands : public QObject
 {
     Q_OBJECT
 public:
-    KeyCommands(ClusterKeys &keys, QWidget &page, std::function<QString()> clusterName);
+    KeyCommands(ClusterKeys &keys, QWidget &page);
 
     void create(Api api, const QString &prefix);
     void edit(Api api, const Entry &seen); ///< with a modRevision of 0: a new key
@@ -26,7 +24,6 @@ Q_SIGNALS:
 private:
     ClusterKeys &m_keys;
     QWidget &m_page;
-    const std::function<QString()> m_clusterName;
 };
 
 } // namespace EtcdRegistry

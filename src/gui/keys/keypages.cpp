@@ -56,8 +56,7 @@ KeyCommands &KeyPages::commands()
 {
     if (!m_commands) {
         m_clusterKeys = std::make_unique<ClusterKeys>(m_session);
-        m_commands = std::make_unique<KeyCommands>(*m_clusterKeys, *m_keysPage,
-                                                   [this] { return m_clusterName(); });
+        m_commands = std::make_unique<KeyCommands>(*m_clusterKeys, *m_keysPage);
         connect(m_commands.get(), &KeyCommands::done, this, &KeyPages::done);
     }
     return *m_commands;

@@ -6,7 +6,6 @@
 
 #include <QObject>
 
-#include <functional>
 #include <memory>
 
 namespace EtcdRegistry {
@@ -29,7 +28,6 @@ public:
     KeyPages(Session &session, Settings &settings);
     ~KeyPages() override;
 
-    void setClusterName(std::function<QString()> name) { m_clusterName = std::move(name); }
     QWidget *keysPage() const { return m_keysPage.get(); }
     QWidget *leasesPage() const { return m_leasesPage.get(); }
     KeysView &keys();
@@ -58,7 +56,6 @@ private:
 
     Session &m_session;
     Settings &m_settings;
-    std::function<QString()> m_clusterName = [] { return QString(); };
     std::unique_ptr<ClusterKeys> m_clusterKeys;
     std::unique_ptr<KeyCommands> m_commands;
     std::unique_ptr<QWidget> m_keysPage; ///< also the parent of all dialogs

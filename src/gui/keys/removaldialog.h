@@ -8,27 +8,22 @@ class QProgressBar;
 
 namespace EtcdRegistry {
 
-/// Lists what a delete or a revoke would remove, and carries it out when the user confirms. In
-/// production, the user must type the number of keys, because this can't be undone.
+/// Lists what a delete or a revoke would remove, and carries it out when the user confirms.
 class RemovalDialog : public ConfirmDialog
 {
     Q_OBJECT
 public:
-    RemovalDialog(ClusterKeys &keys, const Removal::Target &target, const QString &clusterName,
-                  QWidget *parent);
+    RemovalDialog(ClusterKeys &keys, const Removal::Target &target, QWidget *parent);
 
     const Removal &removal() const { return m_removal; }
     void reject() override; ///< waits for a write that is under way
 
 private:
-    QString question() const;
     QString buttonText() const;
     void follow();
 
     ClusterKeys &m_keys;
     Removal m_removal;
-    const QString m_clusterName;
-
     QProgressBar *m_progress;
 };
 
