@@ -140,6 +140,7 @@ etcd_registry_library(model
         session/settingsstore.cpp session/settingsstore.h
         session/storedlanguage.cpp session/storedlanguage.h
         session/storedname.h
+        session/undostack.cpp session/undostack.h
         transfer/importrecords.cpp transfer/importrecords.h
         transfer/recordplace.cpp transfer/recordplace.h
 )

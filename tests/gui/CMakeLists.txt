@@ -50,6 +50,7 @@ etcd_registry_tests(gui
         overview
         tabs
         confirmations
+        undo
         editwindow
         historyview
         loading

@@ -159,7 +159,7 @@ void leaveOthers(MainWindow &window)
                           .hasTtl = true,
                           .registry = {Api::V3, layout.name}});
     }
-    (new LeaveDialog(instances, {}, u"ops: demo"_s, &window))->open();
+    (new LeaveDialog(*window.session(), instances, &window))->open();
 }
 
 /// Triggers an action of the Keys or Leases view as soon as it has something to act on.

@@ -479,7 +479,7 @@ void TestConnections::readOnlyChangesNothing()
     QVERIFY(m_open.remove(Api::V3, u"services/web/1"_s));
 }
 
-/// Several instances of others take the service's name, and can be undone for a while.
+/// Emptying a service takes the connection's name, and can be undone for a while.
 void TestConnections::production()
 {
     for (const char *key : {"services/pay/1", "services/pay/2"})
@@ -492,9 +492,9 @@ void TestConnections::production()
     const auto leave = [this] {
         action(u"leaveAction"_s)->trigger();
         auto *dialog = the<LeaveDialog>();
-        auto *go = button(*dialog, u"Deregister 2 instances"_s);
+        auto *go = button(*dialog, u"Leave (2 instances)"_s);
         QVERIFY(!go->isEnabled());
-        QTest::keyClicks(dialog->findChild<QLineEdit *>(), u"pay"_s);
+        QTest::keyClicks(dialog->findChild<QLineEdit *>(), u"Shop"_s);
         QVERIFY(go->isEnabled());
         QTest::mouseClick(go, Qt::LeftButton);
     };
@@ -533,8 +533,8 @@ void TestConnections::closesWhileKeysAreToBeDeleted()
     select(25);
     action(u"leaveAction"_s)->trigger();
     QPointer<LeaveDialog> dialog = the<LeaveDialog>();
-    QTest::keyClicks(dialog->findChild<QLineEdit *>(), u"bulk"_s);
-    QTest::mouseClick(button(*dialog, u"Deregister 25 instances"_s), Qt::LeftButton);
+    QTest::keyClicks(dialog->findChild<QLineEdit *>(), u"Shop"_s);
+    QTest::mouseClick(button(*dialog, u"Leave (25 instances)"_s), Qt::LeftButton);
     QTRY_VERIFY(!dialog);
     m_window->close();
     QVERIFY(m_window->isVisible());
@@ -560,11 +560,13 @@ void TestConnections::asksForWhatItShows_data()
 void TestConnections::asksForWhatItShows()
 {
     QFETCH(QString, name);
-    Instance one, two;
-    one.service = two.service = name;
-    LeaveDialog dialog({one, two}, {}, u"Shop"_s);
+    Session session(*ConnectionString::parse(m_open.connectionString()));
+    session.setGuards({.isProduction = true});
+    session.writeGuard().setNames(name, name);
+    session.setPaused(true); // so any instance may be the last one
+    LeaveDialog dialog(session, QList<Instance>(2));
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
-    dialog.askForName();
+    QVERIFY(!button(dialog, u"Leave (2 instances)"_s)->isEnabled());
     auto *field = dialog.findChild<QLineEdit *>();
     static const QRegularExpression mnemonic(u"&(.)"_s); // "&&" is shown as "&"
     QString question;
@@ -573,7 +575,7 @@ void TestConnections::asksForWhatItShows()
             question = label->text().replace(mnemonic, u"\\1"_s);
     }
     field->setText(question.section(u'"', 1, -2)); // between the quotes
-    QVERIFY2(button(dialog, u"Deregister 2 instances"_s)->isEnabled(), qPrintable(question));
+    QVERIFY2(button(dialog, u"Leave (2 instances)"_s)->isEnabled(), qPrintable(question));
 }
 
 QTEST_MAIN(TestConnections)

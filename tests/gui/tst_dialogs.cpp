@@ -8,6 +8,7 @@
 #include "gui/widgets/fieldmessage.h"
 #include "layout/nativelayout.h"
 #include "model/join/joinlike.h"
+#include "model/session/session.h"
 #include "process/freeport.h"
 #include "testclock.h"
 #include "testmain.h"
@@ -15,6 +16,7 @@
 #include "widgets.h"
 
 #include <QApplication>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QPointer>
 #include <QScrollArea>
@@ -74,25 +76,25 @@ private Q_SLOTS:
         QTest::addColumn<int>("orphans");
         QTest::addColumn<QString>("buttonText");
         QTest::addColumn<QStringList>("notes");
-        QTest::newRow("ours") << 1 << 0 << 0 << u"Deregister 1 instance"_s
+        QTest::newRow("ours") << 1 << 0 << 0 << u"Leave"_s
                               << QStringList{
                                      u"This app will stop sending heartbeats for the instance."_s};
         QTest::newRow("somebody's")
-            << 0 << 1 << 0 << u"Deregister 1 instance"_s
+            << 0 << 1 << 0 << u"Leave"_s
             << QStringList{
                    u"An external client registered this instance. If that client is running, the instance reappears at the next heartbeat."_s};
         QTest::newRow("nobody's")
-            << 0 << 0 << 1 << u"Deregister 1 instance"_s
+            << 0 << 0 << 1 << u"Leave"_s
             << QStringList{
                    u"This instance has no heartbeat, so it will not re-register automatically."_s};
         QTest::newRow("three")
-            << 1 << 1 << 1 << u"Deregister 3 instances"_s
+            << 1 << 1 << 1 << u"Leave (3 instances)"_s
             << QStringList{
                    u"web: An external client registered this instance. If that client is running, the instance reappears at the next heartbeat. (1 instance)"_s,
                    u"web: This app will stop sending heartbeats for the instance. (1 instance)"_s,
                    u"web: This instance has no heartbeat, so it will not re-register automatically. (1 instance)"_s};
         QTest::newRow("two of somebody")
-            << 0 << 2 << 0 << u"Deregister 2 instances"_s
+            << 0 << 2 << 0 << u"Leave (2 instances)"_s
             << QStringList{
                    u"web: An external client registered this instance. If that client is running, the instance reappears at the next heartbeat. (2 instances)"_s};
     }
@@ -113,30 +115,37 @@ private Q_SLOTS:
             if (i < ours)
                 ourKeys.insert(instances.last().id());
         }
-        auto *dialog = new LeaveDialog(instances, ourKeys, u"R&D"_s);
+        const EditPlan plan = planLeave({.instances = instances, .ours = ourKeys}, {});
+        QCOMPARE(plan.warnings + plan.notes, notes);
+        Session unstarted(connectionTo(u"127.0.0.1:1"_s));
+        unstarted.writeGuard().setNames({}, u"R&D"_s);
+        auto *dialog = new LeaveDialog(unstarted, instances);
+        dialog->findChild<QCheckBox *>()->click();
         dialog->open();
         QStringList shown;
         for (const auto *note : dialog->findChild<QScrollArea *>()->findChildren<FieldMessage *>())
             shown.append(note->text());
-        QCOMPARE(shown, notes);
+        if (ours == 0) // this session has no registrations
+            QCOMPARE(shown, notes);
         const auto *list = dialog->findChild<QTreeWidget *>();
         QCOMPARE(list->topLevelItemCount(), keys.size());
         QCOMPARE(list->topLevelItem(0)->text(2), keys.first());
         QCOMPARE(list->topLevelItem(0)->text(0), u"shop/web"_s);
-        QVERIFY(dialog->findChild<QLabel *>()->text().endsWith(u"deleted on R&D:"));
+        QVERIFY(dialog->findChild<QLabel *>()->text().endsWith(u"will leave R&D"));
         QVERIFY(button(*dialog, buttonText)->isDefault());
 
-        QSignalSpy requested(dialog, &LeaveDialog::leaveRequested);
+        QSignalSpy requested(dialog, &QDialog::accepted);
         button(*dialog, buttonText)->click();
-        QCOMPARE(requested.takeFirst().first().value<QList<Instance>>(), instances);
+        QCOMPARE(requested.size(), 1);
         QVERIFY(!dialog->isVisible());
     }
 
     void heldEnterDoesNotConfirm()
     {
-        auto *dialog = new LeaveDialog({instanceOf(u"web"_s, 80)}, {}, u"demo cluster"_s);
+        Session unstarted(connectionTo(u"127.0.0.1:1"_s));
+        auto *dialog = new LeaveDialog(unstarted, {instanceOf(u"web"_s, 80)});
         dialog->open();
-        QSignalSpy requested(dialog, &LeaveDialog::leaveRequested);
+        QSignalSpy requested(dialog, &QDialog::accepted);
         QKeyEvent repeated(QEvent::KeyPress, Qt::Key_Return, {}, {}, true);
         QCoreApplication::sendEvent(dialog, &repeated);
         QVERIFY(dialog->isVisible());
@@ -226,10 +235,11 @@ private Q_SLOTS:
     /// Enter presses the button that has the keyboard, not the default one.
     void entersPressTheFocusedButton()
     {
-        auto *dialog = new LeaveDialog({instanceOf(u"web"_s, 80)}, {}, u"demo cluster"_s);
+        Session unstarted(connectionTo(u"127.0.0.1:1"_s));
+        auto *dialog = new LeaveDialog(unstarted, {instanceOf(u"web"_s, 80)});
         dialog->open();
-        QSignalSpy requested(dialog, &LeaveDialog::leaveRequested);
-        auto *leave = button(*dialog, u"Deregister 1 instance"_s);
+        QSignalSpy requested(dialog, &QDialog::accepted);
+        auto *leave = button(*dialog, u"Leave"_s);
         leave->setFocus();
         QTest::keyClick(leave, Qt::Key_Return);
         QCOMPARE(requested.size(), 1);

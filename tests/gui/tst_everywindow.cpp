@@ -2,6 +2,7 @@
 #include "everywindow.h"
 
 #include "gui/scenario/scenariodialog.h"
+#include "gui/style/colors.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/tableview.h"
@@ -19,6 +20,7 @@
 #include <QAction>
 #include <QApplication>
 #include <QComboBox>
+#include <QDialog>
 #include <QDirIterator>
 #include <QFile>
 #include <QHeaderView>
@@ -27,6 +29,7 @@
 #include <QMenu>
 #include <QMenuBar>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QRegularExpression>
 #include <QScrollArea>
 #include <QTabBar>
@@ -199,6 +202,7 @@ private Q_SLOTS:
     void comesToRest();
     void canBeHeard();
     void tabReachesEveryControl();
+    void highlightsWhatEnterPresses();
     void sharesNoMnemonic();
     void isEveryWindow();
 
@@ -206,7 +210,7 @@ private:
     /// What one visit in the default look has found, for all functions that check this look.
     struct Survey
     {
-        QStringList restless, unheard, unreached, sharedMnemonics, classes;
+        QStringList restless, unheard, unreached, misleading, sharedMnemonics, classes;
     };
     const Survey &survey();
 
@@ -463,6 +467,39 @@ void TestEveryWindow::tabReachesEveryControl()
     QVERIFY2(survey().unreached.isEmpty(), report(survey().unreached));
 }
 
+/// Enter presses the focused button, or else the default one. No other may be painted as filled.
+static void addMisleading(QStringList &found, const QString &name, QWidget &window)
+{
+    if (!qobject_cast<QDialog *>(&window))
+        return;
+    QList<QWidget *> controls = widgetsIn(window);
+    controls.removeIf([](const QWidget *each) {
+        return !each->isVisible() || !each->isEnabled() || !(each->focusPolicy() & Qt::TabFocus);
+    });
+    const QList<QColor> fills{Theme::color(Theme::Role::Accent, window.palette()),
+                              Theme::color(Theme::Role::Error, window.palette())};
+    for (QWidget *focused : std::as_const(controls)) {
+        focused->setFocus(Qt::TabFocusReason);
+        const bool isOnButton = qobject_cast<QPushButton *>(focused) != nullptr;
+        for (QWidget *each : std::as_const(controls)) {
+            auto *button = qobject_cast<QPushButton *>(each);
+            if (!button)
+                continue;
+            const QImage picture = button->grab().toImage();
+            const bool isFilled = fills.contains(picture.pixelColor(4, picture.height() / 2));
+            const bool isMain = button->property("primary").toBool();
+            if (isFilled != button->isDefault()
+                || (isOnButton ? isFilled && button != focused : isMain && !isFilled))
+                found.append(u"%1: %2, from %3"_s.arg(name, button->text(), nameOf(*focused)));
+        }
+    }
+}
+
+void TestEveryWindow::highlightsWhatEnterPresses()
+{
+    QVERIFY2(survey().misleading.isEmpty(), report(survey().misleading));
+}
+
 /// Alt and a letter do one thing in a window, and a letter does in a menu.
 static void addSharedMnemonics(QStringList &found, const QString &name, QWidget &window)
 {
@@ -511,6 +548,7 @@ const TestEveryWindow::Survey &TestEveryWindow::survey()
             addUnheard(m_survey->unheard, name, window);
             addSharedMnemonics(m_survey->sharedMnemonics, name, window);
             addUnreached(m_survey->unreached, name, window);
+            addMisleading(m_survey->misleading, name, window);
         });
     }
     return *m_survey;

@@ -170,7 +170,8 @@ void TestHostileWindow::isShownInDialogs()
     QCOMPARE(harmIn(document->toPlainText(), true), QString());
     QVERIFY(inspect.height() <= 700);
 
-    LeaveDialog leave({instance}, {}, u"cluster"_s);
+    Session unstarted(*ConnectionString::parse(u"127.0.0.1:1"_s));
+    LeaveDialog leave(unstarted, {instance});
     leave.setAttribute(Qt::WA_DeleteOnClose, false);
     leave.show();
     QCOMPARE(richLabelIn(leave), QString());
@@ -226,7 +227,7 @@ struct Fixture
     Settings settings{QString()};
     QWidget window;
     NoticeBar notice;
-    Commands commands{session, settings, u"cluster"_s, &notice, &window};
+    Commands commands{session, settings, &notice, &window};
 
     QList<Row> rows(int count) const
     {

@@ -361,7 +361,7 @@ void TestJournalPanel::browserSaysThatItHasGone()
     table->setFocus();
     table->setCurrentIndex(session.journal().index(0, 0));
     const auto *details = browser.findChild<DetailsPanel *>();
-    QVERIFY(details->findChild<SignLabel *>()->text().startsWith(u"Deregistered or expired."));
+    QVERIFY(details->findChild<SignLabel *>()->text().startsWith(u"Left or expired."));
     QVERIFY(details->findChild<QTextEdit *>()->toPlainText().contains(u"services/shop/orders/7"));
     QCOMPARE(browser.joinTemplate().name, QString()); // the scope is what it was
     QCOMPARE(QApplication::focusWidget(), table);

@@ -233,7 +233,7 @@ void TestKeyboard::walksTheWindow()
     QTRY_COMPARE(rows(), u"mine"_s);
     press(Qt::Key_Delete);
     QTRY_VERIFY(isInDialog());
-    QVERIFY(tabToButton(u"Deregister"_s));
+    QVERIFY(tabToButton(u"Leave"_s));
     press(Qt::Key_Return);
     QTRY_VERIFY(isBack());
     QTRY_COMPARE(rows(), QString());

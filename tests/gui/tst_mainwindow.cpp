@@ -326,7 +326,7 @@ void TestMainWindow::livesALife()
     QTest::mouseClick(buttonIn(held, u"Pause heartbeat"_s), Qt::LeftButton);
     QTRY_COMPARE(heldTable->model()->index(0, 0).data().toString(), u"Paused"_s);
     QVERIFY(waitForRows(1));
-    QTRY_VERIFY(textIn(inspector).contains(u"Deregistered or expired"_s, Qt::CaseInsensitive));
+    QTRY_VERIFY(textIn(inspector).contains(u"Left or expired"_s, Qt::CaseInsensitive));
     QVERIFY(the<InstancePanel>()->selectedRows().isEmpty()); // no other in its place
     QCOMPARE(heldTable->model()->rowCount(), 2);
 
@@ -342,7 +342,7 @@ void TestMainWindow::livesALife()
     QTest::keyClick(table(), Qt::Key_Delete);
     auto *leaving = the<LeaveDialog>();
     QVERIFY(leaving);
-    QTest::mouseClick(buttonIn(leaving, u"Deregister"_s), Qt::LeftButton);
+    QTest::mouseClick(buttonIn(leaving, u"Leave"_s), Qt::LeftButton);
     QVERIFY(waitForRows(0));
     QTRY_COMPARE(heldTable->model()->rowCount(), 0);
     QCOMPARE(m_resets, 0);

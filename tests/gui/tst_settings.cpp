@@ -152,7 +152,7 @@ void TestSettings::appliesAndKeepsEach()
     choose(field<QComboBox>(dialog, u"Delete entries"_s), u"After a month"_s);
     choose(field<QComboBox>(dialog, u"Motion"_s), u"Off"_s);
     QVERIFY(Motion::isOff());
-    box(dialog, u"Ask before deregistering instances"_s)->setChecked(false);
+    box(dialog, u"Ask before instances leave"_s)->setChecked(false);
     box(dialog, u"Ask before closing a connection"_s)->setChecked(false);
 
     restart();
@@ -170,7 +170,7 @@ void TestSettings::appliesAndKeepsEach()
     QCOMPARE(m_settings->journalDays.value(), 30);
     QCOMPARE(field<QComboBox>(dialog, u"Motion"_s)->currentText(), u"Off"_s);
     QVERIFY(Motion::isOff());
-    QVERIFY(!box(dialog, u"Ask before deregistering instances"_s)->isChecked());
+    QVERIFY(!box(dialog, u"Ask before instances leave"_s)->isChecked());
     QVERIFY(!m_settings->confirmLeaving.value());
     QVERIFY(!box(dialog, u"Ask before closing a connection"_s)->isChecked());
     QVERIFY(!m_settings->confirmClosing.value());

@@ -17,7 +17,6 @@
 #include "model/join/copyas.h"
 #include "model/session/alerts.h"
 #include "model/session/session.h"
-#include "model/session/sessionedits.h"
 #include "model/session/settings.h"
 
 #include <QAction>
@@ -165,10 +164,7 @@ void PageActions::setUpEditActions()
             m_page->commands()->edits()->run(action, instancesOf(m_page->targetRows()));
         });
     }
-    on("undo"_L1, [this] {
-        if (const std::optional<Edit> edit = m_page->session()->edits().lastEdit())
-            m_page->commands()->edits()->undo(*edit);
-    });
+    on("undo"_L1, [this] { m_page->commands()->edits()->undoLast(); });
     on("probe"_L1, [this] {
         // The demo's addresses are made up, and may be somebody's real machines.
         m_page->commands()->edits()->probe(instancesOf(m_page->targetRows()),

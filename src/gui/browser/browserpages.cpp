@@ -104,7 +104,6 @@ HistoryView &Browser::historyView()
 void Browser::setClusterName(const std::function<QString()> &name)
 {
     m_clusterName = name;
-    m_keyPages->setClusterName(name);
 }
 
 Browser::Page Browser::page() const

@@ -77,7 +77,7 @@ DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
     addEditButton(Edit::Action::Undrain, tr("Undrain..."), Qt::Key_N);
     buttons->addStretch();
     edits->addStretch();
-    m_leave->setToolTip(tr("Deregister this instance by deleting its key"));
+    m_leave->setToolTip(tr("Delete the key of this instance"));
     m_leave->setShortcut(QKeySequence(u"Alt+Shift+L"_s)); // the window has no letter left
     connect(m_beat, &QPushButton::clicked, this,
             [this] { m_session.toggleBeats({m_row->instance->id()}); });

@@ -31,7 +31,7 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
 {
     setAutoFillBackground(true);
     setBackgroundRole(QPalette::Base);
-    m_leave->setToolTip(tr("Deregister the selected instances by deleting their keys"));
+    m_leave->setToolTip(tr("Delete the keys of the selected instances"));
     m_leaveAction->setShortcut(Qt::Key_Delete);
     m_leaveAction->setShortcutContext(Qt::WidgetShortcut);
     m_table->addActions({m_beatAction, m_leaveAction});

@@ -91,7 +91,7 @@ void InspectDialog::setRow(const std::optional<Row> &row)
             m_ui->gone->say(FieldMessage::Kind::Warning, stateSentence(m_row, {}, {}));
         else if (m_clock.isActive())
             m_ui->gone->say(FieldMessage::Kind::Warning,
-                            tr("Deregistered or expired at %1. Showing last known value.")
+                            tr("Left or expired at %1. Showing last known value.")
                                 .arg(clockText(QDateTime::currentDateTime())));
         m_clock.stop();
         return;

@@ -5,6 +5,7 @@
 #include "gui/style/measures.h"
 #include "gui/widgets/signlabel.h"
 #include "model/session/session.h"
+#include "model/session/sessionedits.h"
 
 #include <QBoxLayout>
 #include <QPushButton>
@@ -34,6 +35,7 @@ CauseBar::CauseBar(Session &session, Lines lines, QWidget *parent)
     connect(m_changes.show, &QPushButton::clicked, this,
             [this] { (new ChangesDialog(m_session, this))->open(); });
     connect(m_changes.answer, &QPushButton::clicked, &session, &Session::undoAnswer);
+    connect(&session.edits().undoStack(), &UndoStack::changed, this, &CauseBar::refresh);
     m_undoOffer.setSingleShot(true);
     connect(&m_undoOffer, &QTimer::timeout, this, &CauseBar::refresh);
     connect(&session, &Session::answered, this, [this](bool isUndone) {
@@ -84,7 +86,7 @@ void CauseBar::refresh()
     m_changes.text->setSign(
         m_session.counts().questions > 0 ? std::optional(InstanceState::Unchecked) : std::nullopt);
     m_changes.show->setVisible(!changes.isEmpty());
-    m_changes.answer->setVisible(m_undoOffer.isActive());
+    m_changes.answer->setVisible(m_undoOffer.isActive() && m_session.canUndoAnswer());
 }
 
 } // namespace EtcdRegistry

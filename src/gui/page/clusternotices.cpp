@@ -60,10 +60,10 @@ void ClusterNotices::lookAtOurs(const QList<Registration> &registrations)
         return;
     m_bar->show(names.size() == 1
                     ? tr("Write conflict on %1: another process writes a different document to its "
-                         "key. Deregister your instance, or use another port.")
+                         "key. Let your instance leave, or use another port.")
                           .arg(names.first())
                     : tr("Write conflict on %1 of your registrations: another process writes "
-                         "different documents to their keys. Deregister them, or use other ports.")
+                         "different documents to their keys. Let them leave, or use other ports.")
                           .arg(names.size()),
                 tr("Show the &journal"), [this] { Q_EMIT journalRequested(); });
 }

@@ -139,6 +139,8 @@ void SessionPage::nameIt()
         m_title = tr("%1 (read-only)").arg(m_title);
     if (isProduction())
         m_title = tr("%1 (production)").arg(m_title);
+    m_session->writeGuard().setNames(
+        m_profile.name.isEmpty() ? clusterHost(m_connection) : m_profile.name, m_title);
 }
 
 void SessionPage::openDemo(const DemoOptions &options)
@@ -238,7 +240,7 @@ void SessionPage::follow()
 
 void SessionPage::makeCommands()
 {
-    m_commands = new Commands(*m_session, m_settings, m_title, m_notice, this);
+    m_commands = new Commands(*m_session, m_settings, m_notice, this);
     m_scenarios = new Scenarios(*m_session, m_notice, this);
     if (m_demo) {
         m_commands->setDefaultHostname(u"127.0.0.1"_s); // like the sample services
@@ -298,7 +300,6 @@ void SessionPage::makeGuard()
 void SessionPage::showGuards()
 {
     nameIt();
-    m_commands->setClusterName(m_title);
     Q_EMIT titleChanged();
     Q_EMIT offersChanged();
 }
@@ -345,7 +346,7 @@ void SessionPage::makeBrowser()
     connect(m_browser, &Browser::leaveRequested, m_commands, &Commands::leave);
     connect(m_browser, &Browser::editRequested, m_commands->edits(), &EditCommands::run);
     connect(m_browser, &Browser::undoRequested, m_commands->edits(), &EditCommands::undo);
-    connect(&m_session->edits().editor(), &Editor::editsChanged, m_browser,
+    connect(&m_session->edits().undoStack(), &UndoStack::changed, m_browser,
             [this] { Q_EMIT offersChanged(); });
     connect(m_browser->instances(), &InstancePanel::filterRequested, m_filter, &QLineEdit::setText);
     connect(m_browser, &Browser::clearFilterRequested, this, &SessionPage::clearFilter);

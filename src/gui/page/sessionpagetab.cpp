@@ -184,7 +184,8 @@ SessionPage::Offers SessionPage::offers() const
                    }));
     offers.setFlag(Offer::Held, isAnySelected([](const Row &row) { return row.ours; }));
     offers.setFlag(Offer::Target, !targetRows().isEmpty());
-    offers.setFlag(Offer::Undoable, m_session->edits().lastEdit().has_value());
+    offers.setFlag(Offer::Undoable,
+                   m_session->edits().undoStack().last() || m_session->edits().lastEdit());
     const KeyPages &keys = m_browser->keyPages();
     offers.setFlag(Offer::Key, keys.availability(KeyPages::Command::Edit).hasTarget);
     offers.setFlag(Offer::KeyOrPrefix, keys.availability(KeyPages::Command::Delete).hasTarget);
@@ -221,7 +222,7 @@ SessionPage::Refusals SessionPage::refusals() const
         && (m_loading || !m_session->registries().isComplete()))
         refusals.weight = refusals.drain = refusals.undrain =
             tr("Registries are still loading, so this host may have more instances.");
-    refusals.undo = m_session->accessRefusal();
+    refusals.undo = m_session->edits().undoStack().refusal();
     return refusals;
 }
 

@@ -8,6 +8,7 @@
 #include "gui/widgets/writeguards.h"
 #include "model/base/savefile.h"
 #include "model/session/session.h"
+#include "model/session/sessionedits.h"
 #include "scenario/scenariorunner.h"
 
 #include <QPointer>
@@ -27,6 +28,11 @@ Scenarios::Scenarios(Session &session, NoticeBar *notice, QWidget *window)
 {
     connect(m_dialog, &ScenarioDialog::runRequested, this, &Scenarios::confirmRun);
     connect(m_dialog, &ScenarioDialog::stopRequested, this, [this] { stop(); });
+    connect(this, &Scenarios::runningChanged, this, [this] {
+        m_session.edits().undoStack().add(
+            {isRunning() ? tr("You ran a scenario. Stop it instead.")
+                         : tr("You stopped a scenario. Run it again instead.")});
+    });
     connect(&session, &Session::ticked, this, &Scenarios::showRunning);
     connect(&session, &Session::leaving, this, &Scenarios::halt);
     connect(&session, &Session::guardsChanged, this, [this] {
@@ -107,7 +113,7 @@ void Scenarios::stop(const std::function<void()> &next)
     m_afterStop = next;
     if (std::exchange(m_stopping, true))
         return;
-    m_dialog->showState(State::Stopping, tr("Deregistering..."));
+    m_dialog->showState(State::Stopping, tr("Leaving..."));
     m_runner->stop()
         | then(&m_session.registry(), [self = QPointer(this)](const Result<void> &left) {
               if (!self)
@@ -122,7 +128,7 @@ void Scenarios::stopped(const Result<void> &left)
     QString text = tr("Stopped. %1.").arg(m_runner->report().text());
     if (!left) {
         text += u' '
-                + tr("Some instances could not be deregistered and will expire after their TTL. %1")
+                + tr("Some instances could not leave and will expire after their TTL. %1")
                       .arg(left.error().message());
     }
     m_dialog->showState(State::Idle, text);

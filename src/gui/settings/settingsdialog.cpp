@@ -235,7 +235,7 @@ void SettingsDialog::addJournal()
 void SettingsDialog::addQuestions()
 {
     addSection(tr("Confirmations"));
-    addSwitch(tr("Ask &before deregistering instances"), m_settings.confirmLeaving, [] {});
+    addSwitch(tr("Ask &before instances leave"), m_settings.confirmLeaving, [] {});
     addSwitch(
         tr("Ask b&efore closing a connection"), m_settings.confirmClosing, [] {},
         tr("If off, your registrations are removed without asking.\nProduction clusters always "

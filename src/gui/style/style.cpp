@@ -47,7 +47,7 @@ void paintFocus(const QStyleOption &option, QPainter &painter, const QWidget *wi
 {
     const auto *button = qobject_cast<const QPushButton *>(widget);
     const QRectF ring = button ? button->rect().adjusted(1, 1, -1, -1) : option.rect;
-    const bool onAccent = button && button->property("primary").toBool();
+    const bool onAccent = button && (button->isDefault() || button->property("primary").toBool());
     const double radius = 3 * Measures::unit();
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);

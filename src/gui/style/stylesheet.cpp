@@ -54,10 +54,12 @@ QPushButton { background: $base; border: 1px solid $line; border-radius: 4u; pad
 QPushButton:hover { background: $selection; }
 QPushButton:focus { border-color: $accent; }
 QPushButton:disabled { background: transparent; color: $faint; }
-QPushButton[primary="true"] { background: $accent; border-color: $accent; color: $base; font-weight: 600; }
-QPushButton[destructive="true"] { background: $error; border-color: $error; color: $base; font-weight: 600; }
-QPushButton[primary="true"]:focus, QPushButton[destructive="true"]:focus { border-color: $text; }
-QPushButton[primary="true"]:disabled, QPushButton[destructive="true"]:disabled { background: transparent; border-color: $line; color: $faint; }
+QPushButton[primary="true"], QPushButton[destructive="true"], QLabel#question { font-weight: 600; }
+QPushButton[primary="true"]:enabled, QPushButton:default:enabled { background: $accent; border-color: $accent; color: $base; }
+QDialog QPushButton[primary="true"]:!default:enabled { background: $base; border-color: $line; color: $text; }
+QDialog QPushButton[destructive="true"]:!default:enabled { color: $error; }
+QPushButton[destructive="true"]:default:enabled { background: $error; border-color: $error; }
+QPushButton[primary="true"]:focus:enabled, QPushButton:default:focus:enabled { border-color: $text; }
 QPushButton[flat="true"] { background: transparent; border-color: transparent; }
 QPushButton[flat="true"]:hover { background: $selection; }
 #demoPanel { background: $window; border-bottom: 1px solid $line; }

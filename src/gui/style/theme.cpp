@@ -7,10 +7,12 @@
 #include "gui/style/stylesheet.h"
 
 #include <QApplication>
+#include <QDialog>
 #include <QDialogButtonBox>
 #include <QEvent>
 #include <QLabel>
 #include <QPointer>
+#include <QPushButton>
 
 namespace EtcdRegistry::Theme {
 
@@ -52,10 +54,37 @@ public:
     }
 };
 
+/// Makes the button that Enter presses a dialog's default one, which the style sheet highlights.
+class DefaultButtons : public QObject
+{
+public:
+    using QObject::QObject;
+
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        const bool isShown = event->type() == QEvent::Show;
+        auto *button = isShown || event->type() == QEvent::FocusIn
+                           ? qobject_cast<QPushButton *>(watched)
+                           : nullptr;
+        const auto *dialog = button ? qobject_cast<QDialog *>(button->window()) : nullptr;
+        if (dialog && isShown && !event->spontaneous() && button->isDefault()) {
+            // A dialog misses a setDefault() from before the button became its child.
+            button->setDefault(false);
+            button->setDefault(true);
+        } else if (dialog && !isShown
+                   && std::ranges::any_of(dialog->findChildren<QPushButton *>(),
+                                          &QPushButton::isDefault)) {
+            button->setAutoDefault(true); // it is the default while it has the focus
+        }
+        return false;
+    }
+};
+
 void installWidgetFilters()
 {
     qApp->installEventFilter(new PlainLabels(qApp));
     qApp->installEventFilter(new ReachableButtons(qApp));
+    qApp->installEventFilter(new DefaultButtons(qApp));
 }
 Q_COREAPP_STARTUP_FUNCTION(installWidgetFilters) // before there is any window
 

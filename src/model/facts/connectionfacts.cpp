@@ -18,14 +18,19 @@ struct ConnectionFactsText
 
 } // namespace
 
-QString clusterName(const ConnectionString &connection)
+QString clusterHost(const ConnectionString &connection)
 {
     const QUrl url =
         connection.endpoints.isEmpty() ? connection.discovery : connection.endpoints.first();
-    const QString host = connection.usesKubernetes() ? connection.kubeName()
-                         : isUnixSocket(url)         ? url.path()
-                         : connection.lacksPort(url) ? url.adjusted(QUrl::RemovePort).authority()
-                                                     : url.authority();
+    return connection.usesKubernetes() ? connection.kubeName()
+           : isUnixSocket(url)         ? url.path()
+           : connection.lacksPort(url) ? url.adjusted(QUrl::RemovePort).authority()
+                                       : url.authority();
+}
+
+QString clusterName(const ConnectionString &connection)
+{
+    const QString host = clusterHost(connection);
     const QString place = connection.nameSpace.isEmpty()
                               ? host
                               : ConnectionFactsText::tr("%1 / %2").arg(host, connection.nameSpace);

@@ -9,6 +9,7 @@ namespace EtcdRegistry {
 
 /// The name of a cluster for users: its first node, and the namespace if the connection has one.
 QString clusterName(const ConnectionString &connection);
+QString clusterHost(const ConnectionString &connection); ///< without namespace and layout
 
 /// Explains a connection part by part.
 QList<Fact> connectionFacts(const ConnectionString &connection);

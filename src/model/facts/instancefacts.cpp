@@ -209,9 +209,9 @@ QString meaningOfLabel(const QString &label)
 
 QString goneText(std::optional<Change::Kind> how)
 {
-    return how == Change::Kind::Left      ? InstanceFactsText::tr("Deregistered.")
+    return how == Change::Kind::Left      ? InstanceFactsText::tr("Left the registry.")
            : how == Change::Kind::Expired ? InstanceFactsText::tr("Expired.")
-                                          : InstanceFactsText::tr("Deregistered or expired.");
+                                          : InstanceFactsText::tr("Left or expired.");
 }
 
 } // namespace EtcdRegistry

@@ -325,8 +325,7 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
         if (index.column() != State && index.column() != LivesOn)
             return meaningOf(index.column());
         if (isGone)
-            return tr(
-                "Deregistered or expired. The row is removed when the pointer leaves the table.");
+            return tr("Left or expired. The row is removed when the pointer leaves the table.");
         if (row.instance->isDrained) // its sentence quotes the document
             return plainTip(stateSentence(row, m_now, m_silentSince));
         return row.ours

@@ -62,8 +62,8 @@ public:
     {
         answer({service}, expected);
     }
-    bool canUndoAnswer() const { return !m_answers.empty(); }
-    void undoAnswer();                       ///< takes back the last answer()
+    bool canUndoAnswer() const;              ///< the user's last action was an answer()
+    void undoAnswer();                       ///< does nothing unless canUndoAnswer()
     void setDevelopment(bool isDevelopment); ///< see HealthMonitor
     void forget(const ServiceId &service);   ///< dismisses it without a trace
     /// Forgets all dismissals of a service, also those of other programs.
@@ -212,8 +212,6 @@ private:
     Stored m_stored = Stored::Unused;
     bool m_isIdentifying = false; ///< it stays set when that has succeeded
     QString m_storeError;
-    /// The records before each answer, which only m_thread reads and writes.
-    std::vector<std::shared_ptr<ServiceRecords>> m_answers;
     ExpectationsFile m_expectations;
     std::optional<QList<RegistryId>> m_expectedIn; ///< the readable registries when it was applied
     bool m_awaitsExpectations = false;

@@ -19,6 +19,21 @@ Result<void> withoutValue(const Result<T> &result)
     return result ? Result<void>() : Result<void>(result.error());
 }
 
+/// `earlier`: our registrations before the action.
+void recordJoin(UserAction &action, const Registration &joined, const QList<Registration> &earlier)
+{
+    action.joined += joined.id;
+    if (joined.found || joined.takenLease != 0
+        || std::ranges::count(earlier, joined.id, &Registration::id) > 0)
+        action.obstacle = Session::tr("Join replaced an existing registration.");
+}
+
+void recordJoin(UserAction &action, const Registry::WrittenOnce &, const QList<Registration> &)
+{
+    action.obstacle = Session::tr(
+        "The instance was registered without heartbeats. To remove it, select it and press Leave.");
+}
+
 } // namespace
 
 QString Session::layoutRefusal(RegistryId registry) const
@@ -37,9 +52,14 @@ void Session::toggleBeats(const QList<InstanceId> &ids)
     if (isReadOnly())
         return;
     const bool isPaused = isAnyBeatPaused(ids);
-    for (const InstanceId &each : ids) {
-        if (const auto id = m_ours.constFind(each); id != m_ours.cend())
-            isPaused ? m_registry.resume(*id) : m_registry.pause(*id);
+    const QSet<InstanceId> wanted(ids.begin(), ids.end());
+    const UserActionPtr action = m_edits->undoStack().add();
+    for (const auto all = registrations(); const Registration &each : all) {
+        if (wanted.contains(idOf(each))
+            && (each.state == Registration::State::Paused) == isPaused) {
+            isPaused ? m_registry.resume(each.id) : m_registry.pause(each.id);
+            (isPaused ? action->resumed : action->paused) += each.id;
+        }
     }
 }
 
@@ -51,11 +71,14 @@ Batch *Session::join(QList<Service> services, RegistryId registry, Upkeep upkeep
             assignRegistry(service, registry);
     }
     Registry &client = isOwn ? m_registry : m_registry.beside(connectionOf(registry));
-    const auto step = [this, services, registry, upkeep, consent, &client](int i) {
+    const UserActionPtr action = m_edits->undoStack().add();
+    const auto step = [=, this, &client, earlier = m_registry.registrations()](int i) {
         if (const Result<void> allowed = m_writeGuard.check(consent, layoutRefusal(registry));
             !allowed)
             return ready(allowed);
-        const auto report = [this, name = services[i].name](const auto &written) {
+        const auto report = [this, action, earlier, name = services[i].name](const auto &written) {
+            if (written)
+                recordJoin(*action, *written, earlier);
             if (written && written->takenLease != 0)
                 Q_EMIT tookOver(takenLeaseText(name, written->takenLease));
             return withoutValue(written);
@@ -64,7 +87,8 @@ Batch *Session::join(QList<Service> services, RegistryId registry, Upkeep upkeep
             return client.write(services[i]) | then(this, report);
         return client.join(services[i]) | then(this, report);
     };
-    return new Batch(int(services.size()), step, this);
+    action->batch = new Batch(int(services.size()), step, this);
+    return action->batch;
 }
 
 Batch *Session::leave(const QList<Instance> &instances, Consent consent)
@@ -76,17 +100,25 @@ Batch *Session::leave(const QList<Instance> &instances, Consent consent)
         qsizetype uncertain = 0;
     };
     const auto deletions = std::make_shared<Deletions>();
-    const auto remove = [this, consent, deletions](const Instance &instance) {
+    const UserActionPtr action = m_edits->undoStack().add();
+    QHash<InstanceId, Registration> ours;
+    for (const auto all = registrations(); const Registration &each : all)
+        ours.insert(idOf(each), each);
+    const auto remove = [this, consent, deletions, action, ours](const Instance &instance) {
         if (const Result<void> allowed =
                 m_writeGuard.check(consent, layoutRefusal(instance.registry));
             !allowed)
             return ready(allowed);
+        if (ours.contains(instance.id())) // its heartbeat stops even if the deletion fails
+            action->left += ours.value(instance.id());
         return m_registry.remove(instance)
-               | then(this, [deletions, id = instance.id()](const Result<bool> &removed) {
+               | then(this, [deletions, action, id = instance.id()](const Result<bool> &removed) {
                      Edits &records = deletions->records;
                      if (records.value(deletions->done).instance.id()
                          != id) // one of our registrations
                          return withoutValue(removed);
+                     if (removed ? *removed : removed.error().retryable())
+                         action->edits += records.at(deletions->done).id;
                      if (!removed)
                          deletions->uncertain = removed.error().retryable() ? 1 : 0;
                      else if (*removed)
@@ -123,6 +155,7 @@ Batch *Session::leave(const QList<Instance> &instances, Consent consent)
             m_edits->editor().settle(deletions->records, deletions->done, deletions->uncertain);
     };
     auto *batch = new Batch(int(instances.size()), step, this);
+    action->batch = batch;
     connect(batch, &Batch::finished, this, settle);
     connect(batch, &Batch::failed, this, settle);
     return batch;
@@ -145,7 +178,7 @@ void Session::leaveAll()
         names.removeDuplicates();
         const std::optional<Error> &error = notLeft.first().lastError;
         Q_EMIT leavingFailed(
-            tr("Could not deregister %1. %2 Remaining registrations will expire after their TTL.")
+            tr("%1 could not leave. %2 Remaining registrations will expire after their TTL.")
                 .arg(names.join(tr(", ")),
                      error ? error->message() : tr("The request timed out.")));
     });
