@@ -59,6 +59,7 @@ public:
     Api api() const { return connection.text().api.value_or(connection.cluster().api); }
     Registry *otherFor(const Service &service);
     Registry *otherWith(qint64 id) const;
+    QList<Holding *> holdersOf(const InstanceId &id);
     QFuture<Result<void>> leave(const QList<qint64> &ids);
     Leaving::Ended shutDown(QTimer *limit); ///< deletes the timer
     QFuture<Result<Snapshot>> list(const QString &name, const RegistryAccess::TakePage &take);
@@ -276,17 +277,36 @@ ConnectionString RegistryAccess::withChosenPorts(Registry &client, ConnectionStr
     return text;
 }
 
+/// Several, if clients of one registry were asked for by different names.
+QList<Holding *> Registry::Private::holdersOf(const InstanceId &id)
+{
+    QList<Holding *> holders;
+    if (holding.table().contains(id.key) && (id.registry.isNull() || id.registry.api() == api()))
+        holders += &holding;
+    for (const auto &other : others)
+        holders += other->d->holdersOf(id);
+    return holders;
+}
+
+bool RegistryAccess::holds(Registry &client, const InstanceId &id)
+{
+    return !client.d->holdersOf(id).isEmpty();
+}
+
+QFuture<Result<Swapped>> RegistryAccess::swap(Registry &client, RegistryId registry,
+                                              const Swap &swap)
+{
+    if (Holding *holder = client.d->holdersOf({registry, swap.seen.key}).value(0))
+        return holder->swap(swap);
+    Connection &target = connectionTo(client, registry);
+    return target.withStore<Swapped>([&target, swap] { return target.store().swap(swap); });
+}
+
 QFuture<Result<bool>> Registry::remove(const Instance &seen)
 {
-    QList<qint64> ids; // several, if clients of one registry were asked for by different names
-    const auto add = [&](const Private &client) {
-        const auto id = client.holding.table().idOf(seen.key);
-        if (id && (seen.registry.isNull() || seen.registry.api() == client.api()))
-            ids.append(*id);
-    };
-    add(*d);
-    for (const auto &other : d->others)
-        add(*other->d);
+    QList<qint64> ids;
+    for (const auto holders = d->holdersOf(seen.id()); const Holding *holder : holders)
+        ids += *holder->table().idOf(seen.key);
     if (!ids.isEmpty()) {
         return leave(ids) | then(this, [](const Result<void> &left) {
                    return left ? Result<bool>(true) : Result<bool>(left.error());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "etcd/swap.h"
 #include "registry.h"
 
 #include <functional>
@@ -15,6 +16,10 @@ struct RegistryAccess
     /// The connection to one registry of the cluster (null: the client's own), which lives as long
     /// as the client. Its store refuses the writes that the connection string or layout forbids.
     static Connection &connectionTo(Registry &client, RegistryId registry);
+    /// Whether the instance is a registration of this client.
+    static bool holds(Registry &client, const InstanceId &id);
+    /// Store::swap() in that registry. The client's own registrations keep the result.
+    static QFuture<Result<Swapped>> swap(Registry &client, RegistryId registry, const Swap &swap);
     /// `text`, in which each host without a port has the one that the client found open.
     static ConnectionString withChosenPorts(Registry &client, ConnectionString text);
 

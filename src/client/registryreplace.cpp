@@ -33,9 +33,8 @@ QFuture<Result<Registry::Replaced>> Registry::replace(const Instance &seen, cons
                             layoutOf(seen.registry)
                                 .decode(*swapped->current, seen.api, Instance::Clock::now()))};
     };
-    return target.withStore<Swapped>([&target, entry = seenEntry(seen), value] {
-        return target.store().replace(entry, value);
-    }) | then(this, translate);
+    return RegistryAccess::swap(*this, seen.registry, {seenEntry(seen), value})
+           | then(this, translate);
 }
 
 } // namespace EtcdRegistry

@@ -39,6 +39,36 @@ bool Heartbeat::change(const QString &key, const QByteArray &value)
     return !m_paused && !m_writes.isUnderWay(key);
 }
 
+QFuture<Result<Swapped>> Heartbeat::swap(Swap swap)
+{
+    const QString key = swap.seen.key;
+    if (swap.seen.modRevision == 0) // the lease may have changed since the key was deleted
+        swap.seen.lease = lease().id;
+    // Beats go on meanwhile, and must accept the key as it is both before and after the swap.
+    m_changedInBeat.insert(key);
+    if (swap.value)
+        m_keys[key].sent = *swap.value;
+    else
+        withhold(key);
+    const auto keep = [=, this, self = QPointer(this)](const Result<Swapped> &swapped) {
+        if (!self || !m_keys.contains(key))
+            return swapped;
+        const bool isDone = swapped && swapped->outcome == Swapped::Outcome::Done;
+        if (isDone && swap.value) {
+            Kept &kept = m_keys[key];
+            if (m_writes.isUnderWay(key) || kept.sent != *swap.value) // it wrote the old value
+                m_changed.insert(key);
+            kept.value = kept.confirmed = *swap.value;
+            m_changedInBeat.insert(key);
+            m_withheld.remove(key);
+        } else if (!isDone && !swap.value) {
+            m_withheld.remove(key);
+        }
+        return swapped;
+    };
+    return m_store.swap(swap) | then(&m_store, keep);
+}
+
 /// again: whether to try once more, with a new lease, if the current one turns out to have gone.
 QFuture<Result<void>> Heartbeat::write(const QString &key, WhenThere whenThere, bool again)
 {
@@ -46,6 +76,11 @@ QFuture<Result<void>> Heartbeat::write(const QString &key, WhenThere whenThere, 
         // Nothing is sent for a key that was released meanwhile.
         if (!granted || !self || !m_keys.contains(key))
             return ready(granted);
+        if (isWithheld(key)) {
+            m_changed.remove(key);
+            m_missing.remove(key);
+            return ready(granted);
+        }
         const Kept sent = m_keys.value(key);
         m_keys[key].sent = sent.value;
         const qint64 id = m_writes.nextId();
@@ -122,6 +157,7 @@ void Heartbeat::release(const QString &key)
     m_keys.remove(key);
     m_keyList.clear();
     m_writes.forget(key);
+    m_withheld.remove(key);
     m_changed.remove(key);
     m_missing.remove(key);
 }
@@ -194,7 +230,11 @@ void Heartbeat::beaten(Clock::time_point sent, const Result<Renewal> &renewal)
     }
     const bool isOurChange = // the beat found a key whose value we were changing
         !renewal->lost.isEmpty() && m_changedInBeat.contains(renewal->lost.first());
-    if (!renewal->lost.isEmpty() && !isOurChange) { // v2
+    if (isOurChange && m_changed.isEmpty() && !m_paused && !isEmpty()) {
+        m_beating = false; // no write follows that would renew the key
+        return beat();
+    }
+    if (!renewal->lost.isEmpty() && !isOurChange && m_withheld.isEmpty()) { // v2
         return gone(renewal->lost, renewal->directoryGone ? Cause::DirectoryGone
                                    : expired              ? Cause::Expired
                                                           : Cause::KeyGone);
@@ -217,7 +257,9 @@ void Heartbeat::beaten(Clock::time_point sent, const Result<Renewal> &renewal)
         if (!self)
             return;
         QStringList taken = lost ? *lost : QStringList();
-        taken.removeIf([&](const QString &key) { return self->m_changedInBeat.contains(key); });
+        taken.removeIf([&](const QString &key) {
+            return self->m_changedInBeat.contains(key) || self->isWithheld(key);
+        });
         if (!lost) {
             qCInfo(logRegistry) << "could not check the keys:" << lost.error().detail;
             if (lost.error().code == Error::Code::PermissionDenied)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "etcd/swap.h"
 #include "holding/heartbeatlease.h"
 #include "holding/keywrites.h"
 #include "holding/registration.h"
@@ -38,6 +39,13 @@ public:
     /// Changes the value of a held key. Returns false if it is too early to write it by hold(), as
     /// the heartbeat is paused or the key is being written; a later beat writes the value then.
     bool change(const QString &key, const QByteArray &value);
+
+    /// Carries out a swap of a held key and keeps its result: the new value, or the key's absence.
+    /// It does not extend the key's life, so a paused key still expires.
+    QFuture<Result<Swapped>> swap(Swap swap);
+    /// A withheld key was deleted to drain it. It is not written, but its lease is renewed.
+    bool isWithheld(const QString &key) const { return m_withheld.contains(key); }
+    void withhold(const QString &key) { m_withheld.insert(key); }
 
     Kept kept(const QString &key) const { return m_keys.value(key); }
     /// Stops keeping this key alive; the key itself is left alone.
@@ -112,6 +120,7 @@ private:
     /// Keys that were in m_changed when the beat began, or have changed since: the beat may find
     /// their old or their new value.
     QSet<QString> m_changedInBeat;
+    QSet<QString> m_withheld;
     QDeadlineTimer m_noLook; ///< until then: we had no right to read the keys of the lease
     bool m_wasThere = false; ///< v2: the last write found our value at the key
     bool m_beating = false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "holding/holding.h"
 
+#include "base/continuation.h"
 #include "layout/layouts.h"
 
 namespace EtcdRegistry {
@@ -56,6 +57,27 @@ QFuture<Result<void>> Holding::change(qint64 id, const QByteArray &document)
     const bool now = heartbeat && heartbeat->change(record->key, record->value);
     Q_EMIT m_table.changed({registration});
     return now ? heartbeat->hold(record->key, heartbeat->kept(record->key)) : later(Result<void>());
+}
+
+QFuture<Result<Swapped>> Holding::swap(const Swap &swap)
+{
+    const HeldRegistration *held = m_table.find(swap.seen.key);
+    if (!held || !held->heartbeat || held->registration.state == Registration::State::Leaving)
+        return m_connection.withStore<Swapped>(
+            [this, swap] { return m_connection.store().swap(swap); });
+    const auto adopt = [this, swap, id = held->registration.id](const Result<Swapped> &swapped) {
+        HeldRegistration *edited = m_table.find(id);
+        if (edited && swap.value && swapped && swapped->outcome == Swapped::Outcome::Done) {
+            const QString &key = swap.seen.key;
+            if (edited->registration.state == Registration::State::Paused
+                && edited->heartbeat->kept(key).value != *swap.value)
+                edited->heartbeat->change(key, *swap.value); // it has moved to another lease
+            edited->registration.document = *swap.value;
+            Q_EMIT m_table.changed({edited->registration});
+        }
+        return swapped;
+    };
+    return held->heartbeat->swap(swap) | then(this, adopt);
 }
 
 } // namespace EtcdRegistry

@@ -21,6 +21,8 @@ public:
     QFuture<Result<Registration>> join(const Service &service) { return m_joining.join(service); }
     /// Writes another document at the key of this registration; see Registry::change().
     QFuture<Result<void>> change(qint64 id, const QByteArray &document);
+    /// As Store::swap(). If the key is held, its registration keeps the result from then on.
+    QFuture<Result<Swapped>> swap(const Swap &swap);
     Leaving::Ended leave(const QList<qint64> &ids) { return m_leaving.leave(ids); }
     Leaving::Ended shutDown(const QTimer &limit) { return m_leaving.shutDown(limit); }
     void beatNow() { m_keepAlive.beatAllNow(); }

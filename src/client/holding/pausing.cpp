@@ -49,10 +49,13 @@ void Pausing::stopBeats(HeldRegistration &held)
         return;
     }
     const Kept kept = before->kept(key);
+    const bool isWithheld = before->isWithheld(key);
     m_keepAlive.release(held);
     held.former = before;
     held.heartbeat = m_keepAlive.newHeartbeat(held.registration.service);
     held.heartbeat->setPaused(true);
+    if (isWithheld)
+        held.heartbeat->withhold(key);
     moveAway(id, held.heartbeat->hold(key, kept));
 }
 
