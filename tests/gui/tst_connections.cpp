@@ -39,6 +39,7 @@
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QToolButton>
 #include <QTreeWidget>
 
 using namespace EtcdRegistry;
@@ -196,6 +197,10 @@ void TestConnections::fieldsAndStringAgree()
     };
     QLineEdit *connection = field(u"http://b:1"_s);
     QVERIFY(connection);
+    const auto shownFields = [&] {
+        return std::ranges::count_if(dialog.findChildren<QLineEdit *>(), &QWidget::isVisible);
+    };
+    QCOMPARE(shownFields(), 4);
     dialog.activateWindow();
     connection->setFocus();
     QTRY_VERIFY(connection->hasFocus());
@@ -205,6 +210,11 @@ void TestConnections::fieldsAndStringAgree()
     QCOMPARE(connection->text(), u"http://ops@b:1/ns"_s);
     QVERIFY(field(u"ops"_s));
     QCOMPARE(field(u"hunter2"_s)->echoMode(), QLineEdit::Password);
+    const auto headings = dialog.findChildren<QToolButton *>();
+    for (const int expected : {16, 6}) { // a section with a value stays open
+        std::ranges::for_each(headings, &QToolButton::click);
+        QCOMPARE(shownFields(), expected);
+    }
 
     field(u"ops"_s)->setFocus();
     QTest::keyClicks(field(u"ops"_s), u"2"_s);

@@ -6,6 +6,7 @@
 #include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/mnemonic.h"
 #include "gui/widgets/scrollview.h"
+#include "gui/widgets/writeguards.h"
 #include "model/connections/keychain.h"
 
 #include <QCheckBox>
@@ -13,10 +14,9 @@
 #include <QDialogButtonBox>
 #include <QFileDialog>
 #include <QFormLayout>
-#include <QLabel>
 #include <QLineEdit>
-#include <QMessageBox>
 #include <QPushButton>
+#include <QToolButton>
 
 namespace EtcdRegistry {
 
@@ -25,7 +25,7 @@ using Kind = FieldMessage::Kind;
 
 ProfileDialog::ProfileDialog(const Profile &profile, const QStringList &folders, QWidget *parent)
     : QDialog(parent)
-    , m_form(new QFormLayout)
+    , m_form(new QFormLayout(new QWidget))
     , m_outcome(new FieldMessage)
 {
     setAttribute(Qt::WA_DeleteOnClose);
@@ -48,10 +48,8 @@ ProfileDialog::ProfileDialog(const Profile &profile, const QStringList &folders,
 
     auto *layout = new QVBoxLayout(this);
     Measures::fitDialog(*layout);
-    auto *page = new QWidget;
-    page->setLayout(m_form);
     m_form->setContentsMargins({});
-    auto *view = new ScrollView(page, 80);
+    auto *view = new ScrollView(m_form->parentWidget(), 80);
     view->setFocusPolicy(Qt::NoFocus); // it follows the focus of its fields
     layout->addWidget(view);
     layout->addWidget(m_outcome);
@@ -156,38 +154,69 @@ QLineEdit *ProfileDialog::addFile(const QString &label, QString ConnectionString
     return line;
 }
 
+void ProfileDialog::addSection(const QString &title, const std::function<void()> &addRows)
+{
+    auto *heading = new QToolButton;
+    heading->setText(title);
+    heading->setCheckable(true);
+    heading->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_form->addRow(heading);
+    QWidget *page = m_form->parentWidget();
+    const int firstRow = m_form->rowCount();
+    const qsizetype firstLine = page->findChildren<QLineEdit *>().size();
+    addRows();
+    const QList<QLineEdit *> lines = page->findChildren<QLineEdit *>().mid(firstLine);
+    const auto fold = [=, this, endRow = m_form->rowCount()] {
+        if (!std::ranges::all_of(lines, &QString::isEmpty, &QLineEdit::text))
+            heading->setChecked(true);
+        heading->setArrowType(heading->isChecked() ? Qt::DownArrow : Qt::RightArrow);
+        for (int row = firstRow; row < endRow; ++row)
+            m_form->setRowVisible(row, heading->isChecked());
+    };
+    fold();
+    for (const QLineEdit *line : lines)
+        connect(line, &QLineEdit::textChanged, this, fold);
+    connect(heading, &QToolButton::toggled, this, [this, fold] {
+        fold();
+        layout()->itemAt(0)->widget()->updateGeometry(); // the scroll view
+        Measures::resizeOnScreen(*this, QSize(width(), layout()->totalSizeHint().height()));
+    });
+}
+
 void ProfileDialog::addOptions()
 {
     const QString kept = Keychain::isBuiltIn()
                              ? tr("Leave blank to use the keychain or be prompted")
                              : tr("Prompted for in each session");
-    addOption(tr("&User"), &ConnectionString::user, tr("none"));
-    m_password = addLine(tr("Pass&word"), kept);
-    addFile(tr("C&A certificate"), &ConnectionString::caFile);
-    addFile(tr("Client cert&ificate"), &ConnectionString::certFile);
-    addFile(tr("Client &key"), &ConnectionString::keyFile);
-    m_passphrase = addLine(tr("Key &passphrase"), kept);
+    addSection(tr("Authentication"), [&] {
+        addOption(tr("&User"), &ConnectionString::user, tr("none"));
+        m_password = addLine(tr("Pass&word"), kept);
+    });
+    addSection(tr("TLS certificates"), [&] {
+        addFile(tr("C&A certificate"), &ConnectionString::caFile);
+        addFile(tr("Client cert&ificate"), &ConnectionString::certFile);
+        addFile(tr("Client &key"), &ConnectionString::keyFile);
+        m_passphrase = addLine(tr("Key &passphrase"), kept);
+        addOption(tr("TLS ser&ver name"), &ConnectionString::serverName, tr("defaults to host"));
+    });
     for (QLineEdit *secret : {m_password, m_passphrase}) {
         secret->setEchoMode(QLineEdit::Password);
         secret->setEnabled(Keychain::isBuiltIn());
     }
-    addOption(tr("TLS ser&ver name"), &ConnectionString::serverName, tr("defaults to host"));
-    addOption(tr("Pro&xy"), &ConnectionString::proxy,
-              tr("e.g. %1").arg("socks5://127.0.0.1:1080"_L1));
-    addOption(tr("SS&H tunnel"), &ConnectionString::tunnel, tr("e.g. ops@bastion"));
-
-    auto *heading = new QLabel(tr("Kubernetes"));
-    heading->setTextFormat(Qt::PlainText);
-    QFont strong = font();
-    strong.setWeight(QFont::DemiBold);
-    heading->setFont(strong);
-    auto *help = new FieldMessage;
-    help->setHelp(tr("Runs kubectl port-forward. Needs one host above."));
-    m_form->addRow(heading, help);
-    addOption(tr("Ku&beconfig context"), &ConnectionString::kubeContext, tr("none"));
-    addOption(tr("Namespace"), &ConnectionString::kubeNamespace, tr("e.g. default"));
-    addOption(tr("Service or po&d"), &ConnectionString::kubeTarget,
-              tr("e.g. svc/etcd or pod/etcd-0"));
+    addSection(tr("Proxy or tunnel"), [this] {
+        addOption(tr("Pro&xy"), &ConnectionString::proxy,
+                  tr("e.g. %1").arg("socks5://127.0.0.1:1080"_L1));
+        addOption(tr("SS&H tunnel"), &ConnectionString::tunnel, tr("e.g. ops@bastion"));
+    });
+    addSection(tr("Kubernetes"), [this] {
+        auto *help = new FieldMessage;
+        help->setHelp(tr("Runs kubectl port-forward. Needs one host above."));
+        m_form->addRow({}, help);
+        addOption(tr("Ku&beconfig context"), &ConnectionString::kubeContext, tr("none"));
+        addOption(tr("Namespace"), &ConnectionString::kubeNamespace, tr("e.g. default"));
+        addOption(tr("Service or po&d"), &ConnectionString::kubeTarget,
+                  tr("e.g. svc/etcd or pod/etcd-0"));
+    });
 }
 
 /// Shows what the user has typed as the connection in the fields below it. They are disabled while
@@ -292,16 +321,10 @@ void ProfileDialog::fail(const QString &message)
 
 void ProfileDialog::reject()
 {
+    m_given.name = profile().name; // a name alone is not worth a question
     if (profile() == m_given)
         return QDialog::reject();
-    auto *box = new QMessageBox(QMessageBox::NoIcon, windowTitle(), tr("Discard your changes?"),
-                                QMessageBox::NoButton, this);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setTextFormat(Qt::PlainText);
-    QPushButton *discarding = box->addButton(tr("&Discard"), QMessageBox::DestructiveRole);
-    box->setDefaultButton(box->addButton(tr("&Keep editing"), QMessageBox::RejectRole));
-    connect(discarding, &QPushButton::clicked, this, [this] { QDialog::reject(); });
-    box->open();
+    confirmDiscard(this, [this] { QDialog::reject(); });
 }
 
 } // namespace EtcdRegistry

@@ -10,7 +10,6 @@ class QCheckBox;
 class QComboBox;
 class QFormLayout;
 class QLineEdit;
-class QPushButton;
 
 namespace EtcdRegistry {
 
@@ -51,6 +50,8 @@ private:
     QLineEdit *addFile(const QString &label, QString ConnectionString::*option = nullptr);
     void addMain(const Profile &profile, const QStringList &folders);
     void addOptions();
+    /// Folds the rows that `addRows` adds below a heading. They are shown while any has a value.
+    void addSection(const QString &title, const std::function<void()> &addRows);
 
     Profile profile() const;
     void takeSecretsApart();

@@ -37,8 +37,8 @@ QString examplesText(const QPalette &palette)
         {u"127.0.0.1:2379"_s, StartPage::tr("one node")},
         {u"10.0.0.1:2379,10.0.0.2:2379/shop?refresh=true"_s,
          StartPage::tr("several nodes, one namespace")},
-        {u"https://user:password@etcd.example.com:2379/?ca=/etc/ssl/ca.pem"_s,
-         StartPage::tr("TLS and authentication")},
+        {u"https://etcd.example.com:2379/?ca=/etc/ssl/ca.pem"_s,
+         StartPage::tr("TLS with your own CA")},
     }};
     QString rows;
     for (const auto &[example, meaning] : examples)
