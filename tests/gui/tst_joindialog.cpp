@@ -281,11 +281,12 @@ private Q_SLOTS:
         QTRY_VERIFY(!dialog);
     }
 
-    /// Escape asks before it throws away what was typed, and only then.
+    /// Escape asks before it throws away more than a few words, and only then.
     void asksBeforeItDiscards()
     {
         QPointer<JoinDialog> dialog = new JoinDialog(connectionTo(u"localhost"_s));
         dialog->open();
+        child(*dialog, u"name"_s)->setText(u"web"_s);
         QTest::keyClick(dialog, Qt::Key_Escape);
         QTRY_VERIFY(!dialog);
 
@@ -300,7 +301,7 @@ private Q_SLOTS:
             if (!dialog)
                 dialog = new JoinDialog(connectionTo(u"localhost"_s));
             dialog->open();
-            child(*dialog, u"name"_s)->setText(u"web"_s);
+            child<QPlainTextEdit>(*dialog, u"document"_s)->setPlainText(u"version=2\nzone=eu"_s);
             QTest::keyClick(dialog, Qt::Key_Escape);
             QVERIFY(dialog && dialog->isVisible());
             button(*dialog, answer)->click();

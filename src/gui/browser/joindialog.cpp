@@ -9,8 +9,6 @@
 #include "gui/widgets/scrollview.h"
 #include "gui/widgets/writeguards.h"
 #include "layout/layouts.h"
-#include "layout/valuerules.h"
-#include "model/join/joinlike.h"
 #include "ui_joindialog.h"
 
 #include <QComboBox>
@@ -155,16 +153,9 @@ void JoinDialog::setProduction(bool isProduction)
         refresh();
 }
 
-/// The first instance as clients will read it. Precondition: the plan has a record.
-Instance JoinDialog::planned() const
-{
-    return layoutOf(m_connection)
-        .decode({.key = m_plan.record->key, .value = m_plan.record->value}, registry().api(), {});
-}
-
 void JoinDialog::reject()
 {
-    if (m_busy || form() == m_given)
+    if (m_busy || !form().isWorthKeeping(m_given))
         return discard();
     confirmDiscard(this, [this] { discard(); });
 }
@@ -265,24 +256,7 @@ void JoinDialog::refresh()
     const LayoutDescription *layout = descriptionOf(m_connection);
     m_ui->protocol->setPlaceholderText(layout ? layout->usualProtocol() : u"http"_s);
     m_plan = JoinPlan::make(form(), m_connection);
-    if (m_isProduction && !m_plan.services.isEmpty() && m_plan.services.constFirst().port == 0
-        && planned().port.toInt() <= 0 && QUrl(planned().url).port() <= 0)
-        m_plan.remarks.insert(JoinPlan::Field::Port, {.text = tr("Required in production.")});
-    if (hasNeighbourRules(layout) && m_plan.record
-        && !m_plan.remarks.contains(JoinPlan::Field::Name)) {
-        const Instance written = planned();
-        Rows others = m_registered;
-        others.removeIf([&](const Row &row) {
-            return !layout->dns && row.instance->service != written.service;
-        });
-        if (const QStringList found = neighbourWarnings({written}, instancesOf(others));
-            !found.isEmpty())
-            m_plan.remarks.insert(JoinPlan::Field::Name, {false, found.join(u' ')});
-    }
-    if (m_plan.record && !m_plan.remarks.contains(JoinPlan::Field::Port)) {
-        if (const QString warning = duplicateWarning(planned(), m_registered); !warning.isEmpty())
-            m_plan.remarks.insert(JoinPlan::Field::Port, {false, warning});
-    }
+    m_plan.review(m_connection, m_registered, m_isProduction);
     m_ui->heartbeat->setEnabled(!leavesInPlace());
     m_ui->rejoins->setEnabled(!leavesInPlace());
     m_ui->ttl->setPlaceholderText(leavesInPlace() ? tr("none") : QString());
@@ -364,7 +338,7 @@ void JoinDialog::join(bool takeOver)
     }
     if (!m_isProduction)
         return request(takeOver);
-    const Instance first = planned();
+    const Instance first = m_plan.firstInstance(m_connection);
     const QString name = plainLine(first.service);
     const QString address = plainLine(first.url.isEmpty() ? first.host : first.url);
     const int count = int(missing().size());

@@ -45,7 +45,7 @@ public:
     /// In production the address needs a port, and joining is confirmed.
     void setProduction(bool isProduction);
 
-    void reject() override; ///< asks first where something was typed
+    void reject() override; ///< asks first if more than a few words were typed
 
 public Q_SLOTS:
     /// The first `done` of the `of` services of the last request are joined. When all are, the
@@ -74,7 +74,6 @@ private:
     void showButtons();
     void join(bool takeOver = false);
     void request(bool takeOver);
-    Instance planned() const;
     void joinElsewhere();
     QList<Service> missing() const;
     void discard();

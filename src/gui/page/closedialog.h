@@ -12,12 +12,12 @@ class CloseDialog : public QDialog
 {
     Q_OBJECT
 public:
-    /// `held`: the number of registrations. `closing`: the window closes, not just the connection.
+    /// `held`: the number of registrations, at least 1. `closing`: the whole window closes.
     CloseDialog(int held, const QString &clusterName, bool closing, QWidget *parent = nullptr);
 
 Q_SIGNALS:
     void leaveChosen();  ///< delete the keys of the registrations now
-    void expireChosen(); ///< just stop the heartbeats, if there are any
+    void expireChosen(); ///< just stop the heartbeats
 };
 
 } // namespace EtcdRegistry

@@ -7,6 +7,7 @@
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/writeguards.h"
 #include "model/base/savefile.h"
+#include "model/join/joinlike.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
 #include "scenario/scenariorunner.h"
@@ -149,9 +150,10 @@ void Scenarios::halt()
 void Scenarios::saveHeld()
 {
     chooseScenarioFile(m_window, QFileDialog::AcceptSave, {}, [this](const QString &path) {
-        const Scenario held =
-            Scenario::of(m_session.registry().registrations(), m_session.connection());
-        const QString error = saveFile(path, held.toText());
+        QList<Registration> held = m_session.registry().registrations();
+        for (Registration &each : held)
+            each = withEditedFields(each, m_session.instanceOf(each));
+        const QString error = saveFile(path, Scenario::of(held, m_session.connection()).toText());
         if (!error.isEmpty())
             m_notice->show(error, tr("Save as..."), [this] { saveHeld(); });
     });

@@ -3,6 +3,7 @@
 
 #include "base/localaddress.h"
 #include "base/plaintext.h"
+#include "holding/registration.h"
 #include "layout/documentfields.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
@@ -42,6 +43,23 @@ Service serviceLike(const Instance &instance, const ConnectionString &connection
         service.protocol = instance.url.first(std::max<qsizetype>(scheme, 0));
     }
     return service;
+}
+
+Registration withEditedFields(Registration registration, const Instance &instance)
+{
+    Service &service = registration.service;
+    const Result<Layout::Record> original = layoutOf(instance.registry).encode(service);
+    if (service.key.isEmpty() && (!original || original->value == registration.document))
+        return registration;
+    const Service like = serviceLike(instance, connectionFor(instance.registry, {}));
+    service.key.clear();
+    service.document = like.document;
+    if (!instance.isDrained) { // else it may have no address
+        service.hostname = like.hostname;
+        service.port = like.port;
+        service.protocol = like.protocol;
+    }
+    return registration;
 }
 
 int freePortLike(const Instance &instance, const Rows &rows, bool (*isTakenHere)(quint16 port))

@@ -8,6 +8,11 @@
 namespace EtcdRegistry {
 
 struct ConnectionString;
+struct Registration;
+
+/// The registration with its edits, as a scenario can describe it: by fields, without a fixed key.
+/// `instance` is what it has written.
+Registration withEditedFields(Registration registration, const Instance &instance);
 
 /// A service like this instance: same name, namespace, document and TTL (see ttlOf()).
 Service serviceLike(const Instance &instance, const ConnectionString &connection);

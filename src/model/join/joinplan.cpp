@@ -5,6 +5,8 @@
 #include "layout/documentfields.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "layout/valuerules.h"
+#include "model/join/joinlike.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -336,6 +338,49 @@ JoinForm formOf(const Service &service)
 QString secondsText(milliseconds duration)
 {
     return QString::number(double(duration.count()) / 1000, 'g', 12);
+}
+
+bool JoinForm::isWorthKeeping(const JoinForm &given) const
+{
+    constexpr qsizetype fewWords = 3; // a name, a host and a port
+    static const QRegularExpression separators(uR"([\s,=:])"_s);
+    qsizetype words = 0;
+    for (const auto field :
+         {&JoinForm::name, &JoinForm::nameSpace, &JoinForm::hostname, &JoinForm::port,
+          &JoinForm::protocol, &JoinForm::ttl, &JoinForm::heartbeat, &JoinForm::document}) {
+        if (this->*field != given.*field)
+            words += (this->*field).split(separators, Qt::SkipEmptyParts).size();
+    }
+    return words > fewWords;
+}
+
+Instance JoinPlan::firstInstance(const ConnectionString &connection) const
+{
+    return layoutOf(connection)
+        .decode({.key = record->key, .value = record->value}, connection.api.value_or(Api::V3), {});
+}
+
+void JoinPlan::review(const ConnectionString &connection, const Rows &registered, bool isProduction)
+{
+    if (!record)
+        return;
+    const Instance written = firstInstance(connection);
+    const auto warn = [this](Field field, const QString &text) {
+        if (!text.isEmpty() && !remarks.contains(field))
+            remarks.insert(field, {false, text});
+    };
+    if (isProduction && !services.isEmpty() && services.constFirst().port == 0
+        && written.port.toInt() <= 0 && QUrl(written.url).port() <= 0)
+        remarks.insert(Field::Port, {.text = QCoreApplication::translate(
+                                         "EtcdRegistry::JoinDialog", "Required in production.")});
+    if (const LayoutDescription *layout = descriptionOf(connection); hasNeighbourRules(layout)) {
+        Rows others = registered;
+        others.removeIf([&](const Row &row) {
+            return !layout->dns && row.instance->service != written.service;
+        });
+        warn(Field::Name, neighbourWarnings({written}, instancesOf(others)).join(u' '));
+    }
+    warn(Field::Port, duplicateWarning(written, registered));
 }
 
 } // namespace EtcdRegistry

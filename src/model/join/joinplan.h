@@ -3,6 +3,7 @@
 
 #include "base/connectionstring.h"
 #include "layout/layout.h"
+#include "model/rows/row.h"
 
 #include <QMap>
 
@@ -22,6 +23,9 @@ struct JoinForm
     int count = 1;
     bool rejoins = true;        ///< registers again when somebody else takes the key
     bool isLeftInPlace = false; ///< written once, without heartbeats; an empty `ttl` means none
+
+    /// Whether the fields that differ from `given` have more than a few words.
+    bool isWorthKeeping(const JoinForm &given) const;
 
     bool operator==(const JoinForm &) const = default;
 };
@@ -45,6 +49,11 @@ struct JoinPlan
 
     /// Warnings depend on the connection: on the namespace that it shows, and on its API.
     static JoinPlan make(const JoinForm &form, const ConnectionString &connection);
+    /// The first instance as clients will read it. Precondition: there is a record.
+    Instance firstInstance(const ConnectionString &connection) const;
+    /// Adds the remarks that depend on the cluster: duplicates, hidden DNS records, and the port
+    /// that production requires.
+    void review(const ConnectionString &connection, const Rows &registered, bool isProduction);
 };
 
 /// The form that gives this service again. Fields of the document that the form has itself, or that

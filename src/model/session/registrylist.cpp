@@ -239,6 +239,24 @@ QMap<RegistryId, bool> RegistryList::readable() const
     return isPartial;
 }
 
+QList<RegistryId> RegistryList::joinable() const
+{
+    QList<RegistryId> all;
+    const auto add = [&all](RegistryId each) {
+        if (!all.contains(each) && checkWritable({.layout = each.layout()}))
+            all += each;
+    };
+    for (const FoundRegistry &each : m_found.registries)
+        add(each.id());
+    std::sort(all.begin(), all.end());
+    std::ranges::for_each(shown() << m_own, add);
+    if (std::ranges::none_of(all, isNative))
+        add(RegistryId(m_own.api(), u"native"_s));
+    for (const LayoutDescription &layout : describedLayouts())
+        add(RegistryId(layout.api.value_or(m_onlyStore.value_or(Api::V3)), layout.name));
+    return all;
+}
+
 QStringList RegistryList::limits() const
 {
     const bool isPartial = std::any_of(m_statuses.cbegin(), m_statuses.cend(),

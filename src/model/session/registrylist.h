@@ -35,6 +35,9 @@ public:
     QList<RegistryId> shown() const { return m_statuses.keys(); }
     /// Those that are shown and have not failed, and whether the user may read only some keys.
     QMap<RegistryId, bool> readable() const;
+    /// Where an instance can join: the detected registries, the other shown ones, and then every
+    /// other writable framework at its default root.
+    QList<RegistryId> joinable() const;
     bool isShown(RegistryId registry) const { return m_statuses.contains(registry); }
     const Choices &choices() const { return m_choices; }
     /// The last registry that is shown can't be hidden.

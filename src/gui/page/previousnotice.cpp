@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: MIT
+#include "gui/page/previousnotice.h"
+
+#include "gui/widgets/noticebar.h"
+#include "gui/widgets/writeguards.h"
+#include "model/session/previousregistrations.h"
+#include "model/session/session.h"
+
+#include <QPushButton>
+
+namespace EtcdRegistry {
+
+QWidget *makePreviousNotice(Session &session, const QString &folder, QObject *owner, QWidget *page)
+{
+    auto *previous = new PreviousRegistrations(session, folder, owner);
+    auto *bar = new NoticeBar(page, std::nullopt);
+    const QPushButton *forget = bar->addButton(NoticeBar::tr("F&orget"));
+    const QString label = NoticeBar::tr("Register agai&n");
+    const auto restore = [=, &session] {
+        if (!session.guards().isProduction)
+            return previous->restore(Consent::Ordinary);
+        confirmInProduction(bar, NoticeBar::tr("Register %1 in production?").arg(previous->names()),
+                            label, [previous] { previous->restore(Consent::Production); });
+    };
+    QObject::connect(forget, &QPushButton::clicked, previous, &PreviousRegistrations::forget);
+    QObject::connect(previous, &QObject::destroyed, bar, &QObject::deleteLater);
+    QObject::connect(previous, &PreviousRegistrations::changed, bar, [=, &session] {
+        const bool canRestore = previous->isOffering() && session.accessRefusal().isEmpty();
+        bar->setNextStep(canRestore ? label : QString(), restore);
+        bar->setState(previous->text());
+    });
+    return bar;
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: MIT
+#include "apitest.h"
+#include "await.h"
+#include "etcdcluster.h"
+#include "gui/browser/joindialog.h"
+#include "model/base/savefile.h"
+#include "model/join/joinlike.h"
+#include "model/session/previousregistrations.h"
+#include "model/session/sessionedits.h"
+#include "peer.h"
+#include "testmain.h"
+#include "testwindow.h"
+
+#include <QComboBox>
+#include <QMessageBox>
+#include <QSignalSpy>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace OwnRegistrationTests {
+
+using Action = Edit::Action;
+
+/// The window's test registrations, from the first join on an empty etcd to the next session.
+class TestOwnRegistrations : public ApiTest
+{
+    Q_OBJECT
+
+    EtcdCluster m_etcd;
+    std::unique_ptr<TestWindow> m_window;
+
+    Session &session() const { return *m_window->page().session(); }
+    Registration last() const { return session().registrations().constLast(); }
+    PreviousRegistrations &previous() const
+    {
+        return *child<PreviousRegistrations>(m_window->page(), {});
+    }
+    std::optional<QByteArray> stored(const Registration &registration)
+    {
+        return m_etcd.get(*registration.service.api, registration.key);
+    }
+
+    bool reopen(const QString &options = {}, const Profile &profile = {})
+    {
+        if (m_window)
+            m_window->restart();
+        else
+            m_window = std::make_unique<TestWindow>();
+        return m_window->open(m_etcd.connectionString(options), profile);
+    }
+
+    bool join(const QString &registry, const QString &name)
+    {
+        const qsizetype before = session().registrations().size();
+        m_window->trigger("join");
+        const QPointer dialog = child<JoinDialog>(m_window->page(), {});
+        auto *selector = child<QComboBox>(*dialog, u"registry"_s);
+        if (selector->findText(registry) < 0)
+            return false;
+        Q_EMIT selector->activated(selector->findText(registry));
+        child(*dialog, u"name"_s)->setText(name);
+        child(*dialog, u"hostname"_s)->setText(u"127.0.0.1"_s);
+        child(*dialog, u"port"_s)->setText(u"81"_s);
+        child(*dialog, u"ttl"_s)->setText(u"600"_s);
+        child(*dialog, u"heartbeat"_s)->setText(u"0.1"_s);
+        button(*dialog, u"Register 1 instance"_s)->click();
+        return eventually([&] {
+            return !dialog && session().registrations().size() > before
+                   && session().row(session().instanceOf(last()));
+        });
+    }
+
+    /// Applies the action to the last registration. Returns why that failed, or an empty text.
+    QString apply(Action action)
+    {
+        SessionEdits &edits = session().edits();
+        const auto plan = await(
+            edits.editor().plan(edits.completed({.action = action,
+                                                 .instances = {session().instanceOf(last())},
+                                                 .fields = {{u"version"_s, u"edited"_s}},
+                                                 .weight = 7,
+                                                 .editId = edits.lastEdit().value_or(Edit()).id})));
+        if (!plan)
+            return plan.error().message();
+        const EditStep step = await(edits.editor().apply(*plan, Consent::Ordinary)).steps.at(0);
+        return step.status == EditStep::Status::Done ? QString() : step.message;
+    }
+
+    bool awaitHeartbeats()
+    {
+        return eventually(
+            [this, before = last().beatsSent] { return last().beatsSent > before + 2; });
+    }
+
+    bool leaveWithSession()
+    {
+        QSignalSpy left(&session(), &Session::leftAll);
+        session().leaveAll();
+        return left.wait(hangLimit);
+    }
+
+private Q_SLOTS:
+    void initTestCase() { QVERIFY2(m_etcd.start(), qPrintable(m_etcd.error())); }
+    void cleanup()
+    {
+        if (m_window)
+            leaveWithSession();
+        m_window.reset();
+    }
+
+    void heartbeatsCarryChanges_data()
+    {
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<QString>("registry");
+        QTest::addColumn<Action>("action");
+        QTest::newRow("edit v2") << u"?api=v2"_s << u"etcd-registry"_s << Action::Edit;
+        QTest::newRow("edit v3") << u"?api=v3"_s << u"etcd-registry"_s << Action::Edit;
+        QTest::newRow("weight") << u"?layout=native"_s << u"Kratos"_s << Action::Weight;
+        QTest::newRow("drain") << QString() << u"Kratos"_s << Action::Drain;
+        QTest::newRow("drain by deleting") << QString() << u"go-micro"_s << Action::Drain;
+    }
+    void heartbeatsCarryChanges()
+    {
+        QFETCH(QString, options);
+        QFETCH(QString, registry);
+        QFETCH(Action, action);
+        QVERIFY(reopen(options));
+        QVERIFY(join(registry, u"web"_s));
+        const auto original = stored(last());
+        QCOMPARE(apply(action), QString());
+        const auto changed = stored(last());
+        QVERIFY(changed != original);
+        QVERIFY(awaitHeartbeats());
+        QCOMPARE(stored(last()), changed);
+
+        const qint64 lease = last().lease;
+        session().toggleBeats({idOf(last())});
+        QTRY_VERIFY(lease == 0 || last().lease != lease);
+        QCOMPARE(stored(last()), changed);
+        QCOMPARE(apply(Action::Undo), QString());
+        session().toggleBeats({idOf(last())});
+        QVERIFY(awaitHeartbeats());
+        QCOMPARE(stored(last()), original);
+        QCOMPARE(last().rejoins, 0);
+        QVERIFY(!last().found);
+
+        QCOMPARE(apply(action), QString());
+        m_etcd.remove(*last().service.api, last().key);
+        QVERIFY(awaitHeartbeats());
+        QCOMPARE(stored(last()), changed);
+        QCOMPARE(apply(action == Action::Drain ? Action::Undrain : Action::Undo), QString());
+        QCOMPARE(stored(last()), original);
+    }
+
+    void npmSeesTheEdit_data() { onlyV2(); }
+    void npmSeesTheEdit()
+    {
+        if (const QString why = NpmPeer::whyNot(); !why.isEmpty())
+            QSKIP(qPrintable(why));
+        QVERIFY(reopen());
+        QVERIFY(join(u"etcd-registry"_s, u"web"_s));
+        QCOMPARE(apply(Action::Edit), QString());
+        QVERIFY(awaitHeartbeats());
+        NpmPeer peer(m_etcd.connectionString());
+        QCOMPARE(peer.ask({u"lookup"_s, u"web"_s})["version"_L1].toString(), u"edited"_s);
+    }
+
+    void offersThePreviousOnes()
+    {
+        QVERIFY(reopen());
+        for (const QString &registry : {u"etcd-registry"_s, u"Kratos"_s}) {
+            QVERIFY(join(registry, u"web"_s));
+            QCOMPARE(apply(Action::Edit), QString());
+            QVERIFY(withEditedFields(last(), session().instanceOf(last()))
+                        .service.document.contains("edited"));
+        }
+        QCOMPARE(apply(Action::Drain), QString());
+        const QList<Registration> kept = session().registrations();
+        QVERIFY(join(u"Kratos"_s, u"unwanted"_s));
+        session().leave({session().instanceOf(last())});
+        QTRY_COMPARE(session().registrations().size(), 2);
+        QVERIFY(leaveWithSession());
+
+        QVERIFY(reopen(u"?readonly=true"_s));
+        QTRY_VERIFY(previous().isOffering());
+        previous().restore(Consent::Production);
+        QTRY_VERIFY(previous().isOffering());
+
+        QVERIFY(reopen({}, {.name = u"eu"_s,
+                            .environment = Environment::Production,
+                            .connection = m_etcd.connectionString()}));
+        QTRY_VERIFY(previous().isOffering());
+        QCOMPARE(previous().names().count("web"_L1), 2);
+        button(m_window->page(), u"Register again"_s)->click();
+        drainEvents();
+        QVERIFY(session().registrations().isEmpty() && !stored(kept[0]) && !stored(kept[1]));
+        button(*child<QMessageBox>(m_window->page(), {}), u"Register again"_s)->click();
+        QTRY_COMPARE(session().rows().size(), 2);
+        QCOMPARE(session().registrations().size(), 2);
+        for (const Registration &each : kept)
+            QCOMPARE(stored(each), each.document);
+        QTRY_COMPARE(session().edits().undoStack().last()->joined.size(), 2);
+    }
+
+    void keepsToItsOwn()
+    {
+        QVERIFY(reopen(u"?api=v3"_s));
+        QVERIFY(join(u"etcd-registry"_s, u"taken"_s));
+        const Registration ours = last();
+        const QString folder = m_window->settings().servicesFolder();
+        const auto files = [&] {
+            return QDir(folder + "/registrations"_L1).entryInfoList({u"*.json"_s});
+        };
+        QTRY_COMPARE(files().size(), 1);
+        const QFileInfo file = files().constFirst();
+        QVERIFY(!(file.permissions() & (QFile::ReadGroup | QFile::ReadOther)));
+        const auto offerToAnother = [&] {
+            Session other(session().connection());
+            const PreviousRegistrations offer(other, folder, nullptr);
+            return QSignalSpy(&offer, &PreviousRegistrations::changed).wait(hangLimit)
+                       ? offer.text()
+                       : u"timeout"_s;
+        };
+        QCOMPARE(offerToAnother(), QString()); // its session is still open
+        QVERIFY(leaveWithSession());
+
+        QVERIFY(m_etcd.put(Api::V3, ours.key, "{}"));
+        QVERIFY(reopen());
+        QTRY_VERIFY(previous().isOffering());
+        button(m_window->page(), u"Register again"_s)->click();
+        QTRY_VERIFY(previous().text().contains("Could not register taken"_L1));
+        QCOMPARE(stored(ours), QByteArray("{}"));
+        button(m_window->page(), u"Forget"_s)->click();
+        QVERIFY(reopen());
+        QCOMPARE(offerToAnother(), QString());
+
+        QCOMPARE(saveFile(file.filePath(), R"({"version":2})"), QString());
+        QVERIFY(offerToAnother().contains("a newer release wrote it"_L1));
+    }
+};
+
+QTEST_MAIN(TestOwnRegistrations)
+
+} // namespace OwnRegistrationTests
+
+#include "tst_ownregistrations.moc"
