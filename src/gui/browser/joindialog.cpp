@@ -14,7 +14,6 @@
 #include <QComboBox>
 #include <QCompleter>
 #include <QPushButton>
-#include <QStyle>
 
 namespace EtcdRegistry {
 
@@ -54,8 +53,6 @@ JoinDialog::JoinDialog(const ConnectionString &connection, QWidget *parent)
     m_elsewhere = m_ui->buttons->addButton(QString(), QDialogButtonBox::ActionRole);
     connect(m_takeOver, &QPushButton::clicked, this, [this] { join(true); });
     connect(m_elsewhere, &QPushButton::clicked, this, &JoinDialog::joinElsewhere);
-    m_joinButton->setProperty("primary", true);
-    m_joinButton->style()->polish(m_joinButton); // for the style sheet to see the property
     auto *cancel = m_ui->buttons->button(QDialogButtonBox::Cancel);
     cancel->setText(tr("&Cancel"));
     m_ui->divider->setBackgroundRole(QPalette::Mid);

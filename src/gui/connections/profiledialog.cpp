@@ -41,7 +41,6 @@ ProfileDialog::ProfileDialog(const Profile &profile, const QStringList &folders,
     QPushButton *test = buttons->addButton(tr("&Test connection"), QDialogButtonBox::ActionRole);
     QPushButton *cancel = buttons->addButton(tr("&Cancel"), QDialogButtonBox::RejectRole);
     QPushButton *save = buttons->addButton(tr("&Save"), QDialogButtonBox::ActionRole);
-    save->setProperty("primary", true);
     connect(test, &QPushButton::clicked, this, &ProfileDialog::test);
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(save, &QPushButton::clicked, this, &ProfileDialog::save);
@@ -134,13 +133,10 @@ QLineEdit *ProfileDialog::addFile(const QString &label, QString ConnectionString
     browse->setAccessibleName(tr("Browse for %1").arg(withoutMnemonic(label)));
     auto *row = new QHBoxLayout;
     row->setSpacing(Measures::narrowGap());
-    const int place = m_form->rowCount() - 1;
-    const auto former = m_form->takeRow(place);
+    m_form->removeWidget(line);
     row->addWidget(line, 1);
     row->addWidget(browse);
-    m_form->addRow(former.labelItem->widget(), row);
-    delete former.labelItem;
-    delete former.fieldItem;
+    m_form->setLayout(m_form->rowCount() - 1, QFormLayout::FieldRole, row);
     connect(browse, &QPushButton::clicked, this, [this, line, option] {
         auto *dialog = new QFileDialog(this, tr("Select a file"), line->text());
         dialog->setAttribute(Qt::WA_DeleteOnClose);

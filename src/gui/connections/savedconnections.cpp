@@ -301,6 +301,7 @@ void SavedConnections::remove()
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
     QPushButton *remove = box->addButton(tr("&Remove"), QMessageBox::DestructiveRole);
+    remove->setProperty("destructive", true);
     box->setDefaultButton(box->addButton(tr("&Cancel"), QMessageBox::RejectRole));
     connect(remove, &QPushButton::clicked, this, [this, name = profile->name] {
         if (const QString fault = m_profiles.remove(name); !fault.isEmpty())

@@ -6,7 +6,6 @@
 #include <QDialogButtonBox>
 #include <QLabel>
 #include <QPushButton>
-#include <QStyle>
 #include <QVBoxLayout>
 
 namespace EtcdRegistry {
@@ -20,9 +19,7 @@ CloseDialog::CloseDialog(int held, const QString &clusterName, bool closing, QWi
     auto *question = new QLabel(
         held == 1 ? tr("You have 1 registration on %1.").arg(clusterName)
                   : tr("You have %n registrations on %1.", nullptr, held).arg(clusterName));
-    QFont strong = question->font();
-    strong.setWeight(QFont::DemiBold);
-    question->setFont(strong);
+    question->setObjectName("question");
     auto *choice = new QLabel(tr("Leave deletes the keys now. Otherwise clients see them until "
                                  "their TTL runs out, as after a crash."));
     for (QLabel *label : {question, choice}) {
@@ -37,8 +34,6 @@ CloseDialog::CloseDialog(int held, const QString &clusterName, bool closing, QWi
         buttons->addButton(closing ? tr("&Leave and quit") : tr("&Leave and disconnect"),
                            QDialogButtonBox::AcceptRole);
     buttons->addButton(tr("&Cancel"), QDialogButtonBox::RejectRole);
-    leave->setProperty("primary", true);
-    leave->style()->polish(leave); // for the style sheet to see the property
     connect(expire, &QPushButton::clicked, this, &CloseDialog::expireChosen);
     connect(leave, &QPushButton::clicked, this, &CloseDialog::leaveChosen);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
