@@ -115,6 +115,7 @@ etcd_registry_library(gui
         page/closedialog.cpp page/closedialog.h
         page/clusternotices.cpp page/clusternotices.h
         page/loadingview.cpp page/loadingview.h
+        page/previousnotice.cpp page/previousnotice.h
         page/recordings.cpp page/recordings.h
         page/secretdialog.cpp page/secretdialog.h
         page/secretprompter.cpp page/secretprompter.h

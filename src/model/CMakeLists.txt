@@ -129,6 +129,7 @@ etcd_registry_library(model
         session/clusteridentity.cpp session/clusteridentity.h
         session/expectationsfile.cpp session/expectationsfile.h
         session/ownexits.cpp session/ownexits.h
+        session/previousregistrations.cpp session/previousregistrations.h
         session/registrylist.cpp session/registrylist.h
         session/servicefile.cpp session/servicefile.h
         session/session.cpp session/session.h

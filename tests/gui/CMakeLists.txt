@@ -32,6 +32,7 @@ etcd_registry_tests(gui
         scenarios
         secretviews
         sessionpage
+        ownregistrations
         settings
         shortcuts
         start

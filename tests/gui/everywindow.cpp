@@ -20,6 +20,7 @@
 #include "gui/keys/removaldialog.h"
 #include "gui/overview/changesdialog.h"
 #include "gui/overview/summaryview.h"
+#include "gui/page/closedialog.h"
 #include "gui/page/secretdialog.h"
 #include "gui/page/secretprompter.h"
 #include "gui/page/sessionpage.h"
@@ -391,7 +392,8 @@ const QList<Step> &laterSteps()
              (new TestDialog(window.session()->connection(), &window))->open();
          },
          true},
-        action("disconnect", "disconnectAction"),
+        {"disconnect",
+         [](MainWindow &window) { (new CloseDialog(2, u"Shop EU"_s, false, &window))->open(); }},
         {"down",
          [](MainWindow &window) {
              Session &session = *window.session();

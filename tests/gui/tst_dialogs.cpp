@@ -166,7 +166,7 @@ private Q_SLOTS:
                 button(*dialog, text)->click();
             return std::pair(int(left.size()), int(expired.size()));
         };
-        QCOMPARE(answers(u"Deregister and quit"_s), std::pair(1, 0));
+        QCOMPARE(answers(u"Leave and quit"_s), std::pair(1, 0));
         QCOMPARE(answers(u"Let them expire"_s), std::pair(0, 1));
         QCOMPARE(answers(u"Cancel"_s), std::pair(0, 0));
         QCOMPARE(answers({}), std::pair(1, 0)); // the default
@@ -220,15 +220,15 @@ private Q_SLOTS:
 
     void closeAsksBeforeDisconnecting()
     {
-        auto *dialog = new CloseDialog(0, u"demo cluster"_s, false);
+        auto *dialog = new CloseDialog(1, u"demo cluster"_s, false);
         dialog->open();
         QCOMPARE(dialog->windowTitle(), u"Disconnect"_s);
         QSignalSpy chosen(dialog, &CloseDialog::expireChosen);
-        button(*dialog, u"Disconnect"_s)->click();
+        button(*dialog, u"Let it expire"_s)->click();
         QCOMPARE(chosen.size(), 1);
         dialog = new CloseDialog(2, u"demo cluster"_s, false);
         dialog->open();
-        QVERIFY(button(*dialog, u"Deregister and disconnect"_s));
+        QVERIFY(button(*dialog, u"Leave and disconnect"_s));
         dialog->reject();
     }
 

@@ -264,7 +264,7 @@ void TestKeyboard::walksTheWindow()
     // Disconnect: the next connection can be typed at once
     press(Qt::Key_D, Qt::ControlModifier);
     QTRY_VERIFY(isInDialog());
-    QVERIFY(tabToButton(u"Deregister"_s));
+    QVERIFY(tabToButton(u"Leave"_s));
     press(Qt::Key_Return);
     QTRY_VERIFY(!m_window->session() && isBack());
     QCOMPARE(focus()->objectName(), u"connectionField"_s);

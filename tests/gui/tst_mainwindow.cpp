@@ -126,7 +126,7 @@ private Q_SLOTS:
     void remembersWithoutPasswords();
     void asksBeforeItTakesAKey_data();
     void asksBeforeItTakesAKey();
-    void asksBeforeDisconnecting();
+    void disconnectsWithoutAsking();
     void cancelsConnecting();
     void choosesOnce();
     void hasRoomForLongNames();
@@ -817,17 +817,11 @@ void TestMainWindow::asksBeforeItTakesAKey()
     QVERIFY(m_cluster.remove(api, record.key));
 }
 
-void TestMainWindow::asksBeforeDisconnecting()
+void TestMainWindow::disconnectsWithoutAsking()
 {
     connectTo(m_cluster.connectionString(u"/first?api=v3"_s));
     const QPointer<Session> session = m_window->session();
     action("disconnectAction")->trigger();
-    QVERIFY(the<CloseDialog>() && the<CloseDialog>()->isVisible());
-    the<CloseDialog>()->reject();
-    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-    QCOMPARE(m_window->session(), session.data());
-    action("disconnectAction")->trigger();
-    QTest::mouseClick(buttonIn(the<CloseDialog>(), u"Disconnect"_s), Qt::LeftButton);
     QVERIFY(!m_window->session());
     QVERIFY(the<StartPage>()->isVisible());
     QCOMPARE(m_window->focusWidget(), m_window->findChild<QLineEdit *>(u"connectionField"_s));

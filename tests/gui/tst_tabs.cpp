@@ -296,7 +296,7 @@ void TestTabs::asksForEachTabBeforeQuitting()
     drainEvents();
     QCOMPARE(window->sessions().size(), 2);
     QVERIFY(!window->close());
-    button(window.page(), u"Deregister and quit"_s)->click();
+    button(window.page(), u"Leave and quit"_s)->click();
     drainEvents();
     child<CloseDialog>(window.page(), {})->reject(); // that of the second tab
     drainEvents();
@@ -306,7 +306,7 @@ void TestTabs::asksForEachTabBeforeQuitting()
     QVERIFY(!window->close());
     for (int tab = 0; tab < 2; ++tab) {
         QCOMPARE(window->tabs()->bar()->currentIndex(), tab);
-        button(window.page(), u"Deregister and quit"_s)->click();
+        button(window.page(), u"Leave and quit"_s)->click();
     }
     QTRY_COMPARE(window->sessions().size(), 0);
     QVERIFY(!window->isVisible());
@@ -336,7 +336,7 @@ void TestTabs::checksAgainBeforeClosingAnyway()
     const auto resume = qScopeGuard([this] { m_first.resume(0); });
     window.trigger(verb == "Quit"_L1 ? "quit" : "disconnect");
     QSignalSpy failed(&session, &Session::leavingFailed);
-    button(window.page(), u"Deregister and "_s + verb.toLower())->click();
+    button(window.page(), u"Leave and "_s + verb.toLower())->click();
     QVERIFY(failed.wait(hangLimit));
     drainEvents();
     if (joinsAgain) {

@@ -224,8 +224,10 @@ QString drainRefusal(RegistryId registry)
                           EditRulesText::tr("%1 has no known way to drain an instance."));
 }
 
-QString editConsequence(const Instance &instance)
+QString editConsequence(const Instance &instance, bool isOurs)
 {
+    if (isOurs)
+        return EditRulesText::tr("This is your registration: its heartbeats keep the change.");
     const LayoutDescription *about = descriptionOf(instance.registry);
     if (about && !about->ifEdited.isEmpty())
         return LayoutDescription::translated(about->ifEdited);

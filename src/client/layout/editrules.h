@@ -33,6 +33,7 @@ QString editRefusal(RegistryId registry);
 QString weightRefusal(RegistryId registry);
 QString drainRefusal(RegistryId registry);
 
-QString editConsequence(const Instance &instance); ///< whether its owner will overwrite an edit
+/// Whether its owner will overwrite an edit. `isOurs`: this app keeps it alive.
+QString editConsequence(const Instance &instance, bool isOurs = false);
 
 } // namespace EtcdRegistry

@@ -68,11 +68,9 @@ void Commands::join(Service prefilled, RegistryId registry, int port)
                               });
     }
     auto *dialog = new JoinDialog(m_session.connectionOf(registry), m_window);
-    const RegistryTitles titles(m_session.registries().shown());
-    for (const RegistryId each : titles.registries()) {
-        if (checkWritable({.layout = each.layout()}))
-            dialog->addRegistry(titles.registry(each), m_session.connectionOf(each));
-    }
+    const RegistryTitles titles(m_session.registries().joinable());
+    for (const RegistryId each : titles.registries())
+        dialog->addRegistry(titles.registry(each), m_session.connectionOf(each));
     dialog->setWindowTitle(tr("Join on %1").arg(m_session.writeGuard().title()));
     dialog->setRegistered(m_session.rows());
     if (prefilled.hostname.isEmpty())

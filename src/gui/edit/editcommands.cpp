@@ -130,7 +130,7 @@ void EditCommands::edit(const Instance &instance)
                                   instance.document, m_window);
     dialog->setValidator(
         [instance](const QByteArray &value) { return checkEditedValue(instance, value); });
-    dialog->setNote(editConsequence(instance));
+    dialog->setNote(editConsequence(instance, m_session.ourInstances().contains(instance.id())));
     dialog->setAdviser([this, instance](const QByteArray &value) {
         return previewEdit(instance, value, m_session.rows()).warnings.join(u' ');
     });

@@ -14,6 +14,7 @@
 #include "gui/history/historyview.h"
 #include "gui/keys/keypages.h"
 #include "gui/page/clusternotices.h"
+#include "gui/page/previousnotice.h"
 #include "gui/page/recordings.h"
 #include "gui/page/secretprompter.h"
 #include "gui/scenario/scenarios.h"
@@ -247,6 +248,9 @@ void SessionPage::makeCommands()
         m_recordings = new Recordings(*m_demo, *m_session, m_notice, this);
         connect(m_recordings, &Recordings::changed, this, &SessionPage::offersChanged);
         connect(m_recordings, &Recordings::done, this, &SessionPage::done);
+    } else {
+        m_messages->layout()->addWidget(
+            makePreviousNotice(*m_session, m_settings.servicesFolder(), m_commands, this));
     }
     connect(m_commands, &Commands::done, this, &SessionPage::done);
     connect(m_scenarios, &Scenarios::runningChanged, this, &SessionPage::offersChanged);

@@ -136,7 +136,7 @@ void SessionPage::askToClose(bool closing, const std::function<void(bool)> &next
         return m_scenarios->whenSaved(again);
     const qsizetype held = registrationsAtStake();
     const bool asks = m_settings.confirmClosing.value() || isProduction();
-    if (!asks || (held == 0 && (closing || m_state != State::Open)))
+    if (!asks || held == 0)
         return next(held > 0);
     auto *dialog = new CloseDialog(int(held), m_title, closing, this);
     connect(dialog, &CloseDialog::expireChosen, this, [next] { next(false); });

@@ -257,6 +257,8 @@ QFuture<Result<EditSurvey>> Editor::survey(const QList<Instance> &instances)
             Connection &target = RegistryAccess::connectionTo(m_registry, edit.instance.registry);
             collect(&replies->survey.pastKeys, edit.id,
                     [&target, edit] { return queryPastKey(target, edit); });
+            if (RegistryAccess::holds(m_registry, edit.instance.id())) // it outlives its leases
+                continue;
             if (const qint64 lease = edit.instance.lease; lease != 0 && !leases.contains(lease)) {
                 leases.insert(lease);
                 collect(&replies->leases, lease,
@@ -395,8 +397,8 @@ void Editor::applyNext(const std::shared_ptr<Run> &run)
     }
     Connection &target =
         RegistryAccess::connectionTo(m_registry, steps[run->next].edit.instance.registry);
-    target.withStore<Swapped>([&target, swap = steps[run->next].swap] {
-        return target.store().swap(swap);
+    target.withStore<Swapped>([this, step = steps[run->next]] {
+        return RegistryAccess::swap(m_registry, step.edit.instance.registry, step.swap);
     }) | then(this, [this, run, &target](const Result<Swapped> &swapped) {
         EditStep &step = run->plan.steps[run->next];
         if (!swapped) {

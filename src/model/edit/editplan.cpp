@@ -133,6 +133,8 @@ private:
     /// its key but may leave its lease, so without the key only a renewal shows that it runs.
     bool requireOwner(const Edit &edit)
     {
+        if (m_request.ours.contains(m_now.id()))
+            return true;
         const EditSurvey::Owner owner = m_survey.ownerOf(edit, m_request.time);
         // A late owner is awaited too, as it may always renew shortly before the lease ends.
         m_step.awaitsOwner = owner != EditSurvey::Owner::Renewing && !m_isRegistered;
@@ -204,9 +206,9 @@ private:
         }
         const QString &path = m_about->drain.path;
         const Edit *drain = m_drains.isEmpty() ? nullptr : m_drains.constLast();
-        const bool isOurs =
-            drain && !drain->deletesInstance()
-            && (m_now.api == Api::V2 || drain->instance.createRevision == m_now.createRevision);
+        const bool isOurs = drain && !drain->deletesInstance()
+                            && (m_now.api == Api::V2 || m_request.ours.contains(m_now.id())
+                                || drain->instance.createRevision == m_now.createRevision);
         if (isOurs && !requireOwner(*drain))
             return;
         if (!isOurs && !m_about->drain.restore.isEmpty()) {
@@ -466,17 +468,18 @@ QStringList compareTraffic(EditPlan &plan, const EditRequest &request,
     return warnings;
 }
 
-QStringList notesOf(const EditStep &step)
+QStringList notesOf(const EditStep &step, const QSet<InstanceId> &ours)
 {
     const Edit &edit = step.edit;
+    const QString consequence = editConsequence(edit.instance, ours.contains(edit.instance.id()));
     const LayoutDescription *about = descriptionOf(edit.instance.registry);
     switch (edit.action) {
     case Edit::Action::Edit:
-        return {editConsequence(edit.instance)};
+        return {consequence};
     case Edit::Action::Weight:
-        return {LayoutDescription::translated(about->weight.note), editConsequence(edit.instance)};
+        return {LayoutDescription::translated(about->weight.note), consequence};
     case Edit::Action::Drain:
-        return {LayoutDescription::translated(about->drain.note), editConsequence(edit.instance)};
+        return {LayoutDescription::translated(about->drain.note), consequence};
     default:
         return {};
     }
@@ -504,7 +507,7 @@ EditPlan planEdits(const EditRequest &request, const EditSurvey &survey)
     for (const Instance &instance : request.instances) {
         plan.steps.append(StepPlanner(request, survey, index, instance).plan());
         if (plan.steps.constLast().status == EditStep::Status::Planned) {
-            for (const QStringList notes = notesOf(plan.steps.constLast());
+            for (const QStringList notes = notesOf(plan.steps.constLast(), request.ours);
                  const QString &note : notes)
                 plan.notes +=
                     isMixed && !note.isEmpty()

@@ -110,7 +110,12 @@ QFuture<Result<Swapped>> ClusterKeys::write(Api api, const Entry &seen, const QB
             return ready(Result<Swapped>(
                 Error{.code = Error::Code::InvalidArgument, .detail = fault->message}));
         }
-        return keyspace(api).swap({seen, value})
+        const auto instance = KeyOwners::instanceOf(seen, owners(api).of(seen));
+        const bool isOurs =
+            !isNew && instance && RegistryAccess::holds(m_session.registry(), instance->id());
+        return (isOurs
+                    ? RegistryAccess::swap(m_session.registry(), instance->registry, {seen, value})
+                    : keyspace(api).swap({seen, value}))
                | then(this, [this, action](const Result<Swapped> &done) {
                      if (done ? done->outcome == Swapped::Outcome::Done : done.error().retryable())
                          m_session.edits().undoStack().add(action);

@@ -76,7 +76,11 @@ Batch *Session::join(QList<Service> services, RegistryId registry, Upkeep upkeep
         if (const Result<void> allowed = m_writeGuard.check(consent, layoutRefusal(registry));
             !allowed)
             return ready(allowed);
-        const auto report = [this, action, earlier, name = services[i].name](const auto &written) {
+        const auto report = [=, this, name = services[i].name](const auto &written) {
+            if (written && !registry.isNull()) {
+                m_registries.offer(registry); // so that no choice is stored where none is needed
+                m_registries.setShown(registry, true);
+            }
             if (written)
                 recordJoin(*action, *written, earlier);
             if (written && written->takenLease != 0)
