@@ -11,6 +11,7 @@
 #include "testwindow.h"
 
 #include <QAbstractItemModelTester>
+#include <QMenu>
 #include <QTest>
 
 using namespace EtcdRegistry;
@@ -73,6 +74,15 @@ void TestOverview::answersWithoutAClick()
     QTRY_COMPARE(cell(overview, 2, Summary::Versions), u"v1.10.0 × 4, v1.4.2 × 6"_s);
     QCOMPARE(cell(overview, 3, Summary::LastChange), QString());
 
+    // A context menu acts on its row, and does not navigate.
+    overview.setCurrentIndex(overview.model()->index(3, 0));
+    const ServiceId pointed = overview.summaries().at(3).totals.id();
+    Q_EMIT overview.customContextMenuRequested({});
+    window->findChild<QAction *>(u"optionalService"_s)->trigger();
+    overview.findChild<QMenu *>()->close();
+    QTRY_VERIFY(findService(window->session()->services(), pointed)->expectation.isOptional);
+    QVERIFY(overview.isVisible());
+
     clickRow(overview, 2);
     QCOMPARE(panel.model().scope().service, u"orders"_s);
     panel.enter();
@@ -106,6 +116,14 @@ void TestOverview::answersWithoutAClick()
     window->resize(1024, 700);
     window.trigger("showInstances");
     QCOMPARE_GE(rowsThatFit(), 12);
+    window.page().browser()->choose(Scope::of(pointed));
+    QVERIFY(details->isVisible());
+    QCOMPARE_GE(rowsThatFit(), 10);
+
+    const QAction *keyMenu = window->findChild<QMenu *>(u"keyMenu"_s)->menuAction();
+    QVERIFY(!keyMenu->isVisible());
+    window.trigger("showKeys");
+    QVERIFY(keyMenu->isVisible());
 
     window.trigger("showProblems");
     const InstanceId id = window->session()->rows().last().instance->id();

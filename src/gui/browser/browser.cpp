@@ -13,7 +13,6 @@
 #include "gui/journal/journalpanel.h"
 #include "gui/journal/journalundo.h"
 #include "gui/keys/keypages.h"
-#include "gui/overview/summaryview.h"
 #include "gui/problems/problemsview.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/tableview.h"
@@ -24,7 +23,6 @@
 #include <QAction>
 #include <QApplication>
 #include <QKeyEvent>
-#include <QMenu>
 #include <QScrollArea>
 #include <QTabBar>
 #include <QTabWidget>
@@ -188,22 +186,6 @@ bool Browser::eventFilter(QObject *watched, QEvent *event)
 
 void Browser::setUpTreeMenu()
 {
-    SummaryView *overview = m_instances->overview();
-    overview->setContextMenuPolicy(Qt::CustomContextMenu);
-    connect(overview, &QWidget::customContextMenuRequested, this,
-            [this, overview](QPoint position) {
-                const QModelIndex index = overview->indexAt(position);
-                if (!index.isValid())
-                    return;
-                // The scope changes next, which hides the overview but keeps its rows.
-                setScope(Scope::of(overview->summaries().at(index.row()).totals.id()));
-                auto *menu = new QMenu(this);
-                menu->setAttribute(Qt::WA_DeleteOnClose);
-                menu->addActions(m_tree->actions());
-                menu->addSeparator();
-                menu->addActions(overview->actions());
-                menu->popup(overview->viewport()->mapToGlobal(position));
-            });
     connect(m_serviceMenu, &ServiceMenu::joinRequested, this, &Browser::joinRequested);
     connect(m_serviceMenu, &ServiceMenu::leaveRequested, this, [this] {
         const InstanceModel &shown = m_instances->model(); // those that a filter hides stay

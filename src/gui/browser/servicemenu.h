@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/rows/serviceid.h"
+#include "model/rows/arrangement.h"
 
-#include <QObject>
+#include <QMenu>
+#include <QPointer>
 
-class QAction;
+class QAbstractItemView;
 
 namespace EtcdRegistry {
 
@@ -14,7 +15,7 @@ class InstancePanel;
 class ServiceTree;
 class Session;
 
-/// The context menu of the service tree, which acts on the selected scope. The tree owns it.
+/// The actions on the selected scope, or on the row whose context menu is open. The tree owns them.
 class ServiceMenu : public QObject
 {
     Q_OBJECT
@@ -27,8 +28,11 @@ public:
 Q_SIGNALS:
     void joinRequested();
     void leaveRequested(); ///< for all instances that are shown
+    void targetChanged();
 
 private:
+    const Scope &target() const;
+    void popup(const Scope &scope, QAbstractItemView &view, QPoint position);
     void updateActions();
     QList<ServiceId> dismissable() const;
 
@@ -41,6 +45,8 @@ private:
     QAction *m_minimum;
     QAction *m_optional;
     QAction *m_hide = nullptr;
+    QPointer<QMenu> m_popup;
+    Scope m_popupScope;
 };
 
 } // namespace EtcdRegistry

@@ -105,7 +105,6 @@ MomentPanel::MomentPanel(QWidget *parent)
     , m_document(new DocumentView)
 {
     m_banner->setObjectName(u"pastBanner"_s);
-    m_banner->setProperty("paused", true);
     m_tree->setObjectName(u"pastInstances"_s);
     m_tree->setAccessibleName(tr("Instances at that time"));
     m_tree->setFrameShape(QFrame::NoFrame);

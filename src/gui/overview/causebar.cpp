@@ -2,12 +2,12 @@
 #include "gui/overview/causebar.h"
 
 #include "gui/overview/changesdialog.h"
-#include "gui/style/measures.h"
-#include "gui/widgets/signlabel.h"
+#include "gui/widgets/noticebar.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
 
 #include <QBoxLayout>
+#include <QLabel>
 #include <QPushButton>
 
 namespace EtcdRegistry {
@@ -48,18 +48,10 @@ CauseBar::CauseBar(Session &session, Lines lines, QWidget *parent)
 
 CauseBar::Line CauseBar::addLine(const QString &name, const QString &show, const QString &answer)
 {
-    const Line line{new QFrame, new SignLabel, new QPushButton(show), new QPushButton(answer)};
-    line.frame->setObjectName(u"notice"_s);
-    line.text->setObjectName(name);
-    auto *row = new QHBoxLayout(line.frame);
-    row->setContentsMargins(Measures::wideGap(), Measures::smallGap(), Measures::cellPadding(),
-                            Measures::smallGap());
-    row->setSpacing(Measures::gap());
-    row->addWidget(line.text, 1, Qt::AlignVCenter);
-    row->addWidget(line.show);
-    row->addWidget(line.answer);
-    layout()->addWidget(line.frame);
-    return line;
+    auto *bar = new NoticeBar;
+    bar->findChild<QLabel *>()->setObjectName(name);
+    layout()->addWidget(bar);
+    return {bar, bar->addButton(show), bar->addButton(answer)};
 }
 
 void CauseBar::refresh()
@@ -68,11 +60,9 @@ void CauseBar::refresh()
     for (qsizetype i = 0; i < std::ssize(m_lines); ++i) {
         const Line &line = m_lines.at(i);
         const bool isShown = i < causes.size() && causes[i].isConfirmed;
-        line.frame->setVisible(isShown);
-        line.text->setText(isShown ? causes[i].text() : QString());
+        line.bar->setState(isShown ? causes[i].text() : QString());
         if (isShown) {
-            line.text->setSign(causes[i].down.isEmpty() ? InstanceState::Late
-                                                        : InstanceState::Down);
+            line.bar->setSign(causes[i].down.isEmpty() ? InstanceState::Late : InstanceState::Down);
             line.answer->setEnabled(
                 std::ranges::any_of(causes[i].members, [](const Lifetime &each) {
                     return each.exit != Exit::Running;
@@ -80,10 +70,9 @@ void CauseBar::refresh()
         }
     }
     const QString changes = ChangesDialog::summary(*m_session.update());
-    m_changes.frame->setVisible(!changes.isEmpty() || m_undoOffer.isActive());
-    m_changes.text->setText(
+    m_changes.bar->setState(
         changes.isEmpty() && m_undoOffer.isActive() ? tr("Your answer is stored.") : changes);
-    m_changes.text->setSign(
+    m_changes.bar->setSign(
         m_session.counts().questions > 0 ? std::optional(InstanceState::Unchecked) : std::nullopt);
     m_changes.show->setVisible(!changes.isEmpty());
     m_changes.answer->setVisible(m_undoOffer.isActive() && m_session.canUndoAnswer());

@@ -10,8 +10,8 @@ class QPushButton;
 
 namespace EtcdRegistry {
 
+class NoticeBar;
 class Session;
-class SignLabel;
 
 /// One line for each of a session's worst causes, and one for its questions and notes. It takes no
 /// room while there is none. The session must outlive it.
@@ -30,8 +30,7 @@ Q_SIGNALS:
 private:
     struct Line
     {
-        QWidget *frame = nullptr;
-        SignLabel *text = nullptr;
+        NoticeBar *bar = nullptr;
         QPushButton *show = nullptr;
         QPushButton *answer = nullptr;
     };
