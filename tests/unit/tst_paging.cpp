@@ -26,7 +26,7 @@ struct Walk
     int requests = 0;
     qint64 receivedAhead = 0; ///< keys in pages that were announced by rangeAhead()
 
-    Walk(const QByteArrayList &keys, const QList<KeyRange> &ranges, qint64 limit)
+    Walk(const QByteArrayList &keys, const QList<KeyRange> &ranges, qint64 limit, qint64 probe = 0)
     {
         std::optional<KeyRange> ahead;
         for (PageCursor cursor(ranges); !cursor.atEnd(); ++requests) {
@@ -39,12 +39,13 @@ struct Walk
             const auto first = std::lower_bound(keys.begin(), keys.end(), range.begin);
             const qint64 count =
                 (isOpen ? keys.end() : std::lower_bound(first, keys.end(), range.end)) - first;
-            const QByteArrayList page(first, first + std::min(count, limit));
+            const bool isProbe = probe > 0 && requests == 0;
+            const QByteArrayList page(first, first + std::min(count, isProbe ? probe : limit));
             received += page;
             visited += count;
             receivedAhead += wasAhead ? page.size() : 0;
-            QVERIFY(cursor.advance(
-                {page.value(0), page.value(page.size() - 1), page.size(), count, count > limit}));
+            QVERIFY(cursor.advance({page.value(0), page.value(page.size() - 1), page.size(), count,
+                                    count > page.size(), isProbe ? limit : 0}));
             QCOMPARE(cursor.received(), received.size());
         }
     }
@@ -146,6 +147,19 @@ private Q_SLOTS:
         }
     }
 
+    void countsAllOnlyInTheProbe()
+    {
+        for (const int services : {1, 20, 100}) {
+            QByteArrayList keys;
+            for (const Layout::Record &record : loadRecords(20'000, services))
+                keys += record.key.toUtf8();
+            keys = sortedSet(keys);
+            const Walk walk(keys, {rangeOf({})}, keys.size() / 20, 32);
+            QVERIFY(walk.received == keys);
+            QVERIFY2(walk.visited <= keys.size() * 5 / 2, QByteArray::number(walk.visited));
+        }
+    }
+
     void asksOnceForAShortListing()
     {
         const QByteArrayList keys{"a", "b", "c", "d", "e", "f"};
@@ -169,6 +183,7 @@ private Q_SLOTS:
             const int limit = random.bounded(1, 12);
             const Walk all(keys, {rangeOf({})}, limit);
             QCOMPARE(all.received, keys);
+            QCOMPARE(Walk(keys, {rangeOf({})}, limit, 2).received, keys);
             QVERIFY(all.requests <= 10 * (keys.size() / limit + 1));
 
             const Walk some(keys, subtracted({rangeOf({})}, rangeOf(u"a/"_s)), limit);

@@ -198,7 +198,9 @@ Result<void> ListingV3::Pages::advance(Page page, const HttpReply &reply)
     if (page.more && page.size > 0) {
         const qint64 size = reply.grpcStatus ? reply.body.size() : reply.body.size() * 3 / 4;
         limit = std::max<qint64>(1, listingPageBytes * page.size / size);
-        page.isProbe = full == 0;
+        if (full == 0)
+            page.nextLimit =
+                std::min<qint64>(limit, reply.grpcStatus ? entriesPerMessage : entriesPerPage);
     }
     if (!cursor.advance(page)) {
         Error error = protocolError(reply);

@@ -38,8 +38,7 @@ bool PageCursor::advance(const Page &page)
         begin = page.lastKey + '\0';
         if (m_ahead && (page.count > 2 * page.size || begin >= m_ahead->begin))
             m_ahead.reset();
-        if (!page.isProbe)
-            extrapolate(page);
+        extrapolate(page);
     } else if (!end.isEmpty()) {
         begin = end;
         if (page.size > 0)
@@ -73,7 +72,12 @@ void PageCursor::extrapolate(const Page &page)
     m_guess = {scale, position, step - step / 16}; // an overfull page needs another request
     m_pageSize = page.size;
     m_misses = 0;
-    moveEnd(nextGuess(1));
+    if (page.nextLimit == 0)
+        return moveEnd(nextGuess(1));
+    // A probe predicts poorly. It bounds one page, generously, and that page predicts the others.
+    if (m_remaining > 4 * page.nextLimit)
+        moveEnd(nextGuess(2 * page.nextLimit / page.size + 1));
+    m_guess.step = 0;
 }
 
 std::optional<PageCursor::Guess> PageCursor::nextGuess(quint64 factor) const

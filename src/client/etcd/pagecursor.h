@@ -25,7 +25,7 @@ public:
         qint64 size = 0;      ///< keys in the page
         qint64 count = 0;     ///< keys in the range
         bool more = false;    ///< the limit has cut the page short
-        bool isProbe = false; ///< the next pages are much longer, so this one predicts nothing
+        qint64 nextLimit = 0; ///< of the following pages, if this one is only a short probe
     };
 
     explicit PageCursor(QList<KeyRange> ranges); ///< sorted and disjoint
