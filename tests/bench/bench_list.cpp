@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int instances = 20000;
-constexpr int runs = 7;
+constexpr int runs = 21;
 
 struct Contender
 {
@@ -36,33 +36,34 @@ std::optional<double> measure(const Contender &contender)
     QProcess process;
     process.setWorkingDirectory(sourcePath("tests/interop"));
     process.setStandardOutputFile(QProcess::nullDevice());
-    process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     QElapsedTimer timer;
     timer.start();
     process.start(contender.program, contender.arguments);
     const bool finished = process.waitForFinished(60000);
     const double seconds = double(timer.nsecsElapsed()) / 1e9;
     if (!finished || process.exitStatus() != QProcess::NormalExit
-        || process.exitCode() != contender.exitCode)
+        || process.exitCode() != contender.exitCode) {
+        fail(QString::fromLocal8Bit(process.readAllStandardError()));
         return {};
+    }
     return seconds;
 }
 
-bool listsAll(const Contender &contender)
+bool listsAll(const Contender &contender, int otherRegistries)
 {
     QProcess process;
     process.start(contender.program, contender.arguments);
     process.waitForFinished(60000);
-    return QJsonDocument::fromJson(process.readAllStandardOutput()).array().size() == instances;
+    return QJsonDocument::fromJson(process.readAllStandardOutput()).array().size() == instances
+           && process.readAllStandardError().count("layout=") == otherRegistries;
 }
 
 /// Ours first, then those that it is compared with.
 std::vector<Contender> contenders(Api api, const QString &cli, const EtcdCluster &cluster)
 {
     const QString endpoint = cluster.endpoints().first().toString();
-    const QString suffix = api == Api::V2 ? u"/load?api=v2"_s : u"/load?api=v3"_s;
-    std::vector<Contender> all{
-        {u"etcd-registry"_s, cli, {u"-e"_s, endpoint + suffix, u"list"_s, u"--json"_s}}};
+    const QStringList list{u"-e"_s, endpoint, u"list"_s, u"--json"_s};
+    std::vector<Contender> all{{u"etcd-registry"_s, cli, list}};
     if (api == Api::V2) {
         all.push_back({u"curl"_s,
                        u"curl"_s,
@@ -90,6 +91,7 @@ std::vector<Contender> contenders(Api api, const QString &cli, const EtcdCluster
         all.push_back(
             {u"npm etcd-registry"_s, u"node"_s, {u"-e"_s, script, endpoint + u"/load"_s}});
     }
+    all.push_back({u"--layout native"_s, cli, list + QStringList{u"--layout"_s, u"native"_s}});
     return all;
 }
 
@@ -129,16 +131,17 @@ int compareEmpty(Api api, const QString &cli, EtcdCluster &cluster)
     return 0;
 }
 
-int compare(Api api, const QString &cli, EtcdCluster &cluster)
+int compare(Api api, const QString &cli, EtcdCluster &cluster, int otherRegistries)
 {
     std::vector<Contender> all = contenders(api, cli, cluster);
-    if (!listsAll(all.front()))
-        return fail(u"the list is not complete"_s);
+    if (!listsAll(all.front(), otherRegistries))
+        return fail(u"the list or its hint is not complete"_s);
     if (!measureAll(all, cluster))
         return 1;
     const double ours = median(all.front().seconds);
     for (size_t i = 1; i < all.size(); ++i) {
-        Line(api == Api::V2 ? u"list-20k-v2"_s : u"list-20k-v3"_s)
+        Line((api == Api::V2 ? u"list-20k-v2"_s : u"list-20k-v3"_s)
+             + (otherRegistries > 0 ? u"-mixed"_s : QString()))
             .value(ours, "s", all[i].name, median(all[i].seconds))
             .add("server_cpu_ms", median(all.front().serverCpu), 0)
             .add("its_server_cpu_ms", median(all[i].serverCpu), 0)
@@ -149,9 +152,9 @@ int compare(Api api, const QString &cli, EtcdCluster &cluster)
 
 } // namespace
 
-/// bench_list ETCD-REGISTRY: how long `etcd-registry list` takes for 20,000 instances in a real
-/// etcd, as a whole process, against curl for the same bytes, the npm client and etcdctl; and for
-/// none.
+/// bench_list ETCD-REGISTRY: how long a plain `etcd-registry list --json` takes as a whole process,
+/// against curl, the npm client, etcdctl and `--layout native`, which searches for no other
+/// registry. It lists no instances, then 20,000, then those beside two other registries.
 int main(int argc, char *argv[])
 {
     const QCoreApplication application(argc, argv);
@@ -159,7 +162,7 @@ int main(int argc, char *argv[])
         return fail(u"usage: bench_list ETCD-REGISTRY"_s);
     const QString cli = QString::fromLocal8Bit(argv[1]);
     for (const Api api : {Api::V2, Api::V3}) {
-        EtcdCluster cluster;
+        EtcdCluster cluster({.v2 = api == Api::V2});
         if (!cluster.start())
             return fail(cluster.error());
         if (api == Api::V2 && !cluster.servesV2())
@@ -170,7 +173,11 @@ int main(int argc, char *argv[])
             ConnectionString::parse(cluster.connectionString());
         if (!fill(*connection, api, instances))
             return fail(u"the instances could not be written"_s);
-        if (const int status = compare(api, cli, cluster))
+        if (const int status = compare(api, cli, cluster, 0))
+            return status;
+        if (!fill(*connection, api, foreignRecords(api), 3600))
+            return fail(u"the other registries could not be written"_s);
+        if (const int status = compare(api, cli, cluster, 2))
             return status;
     }
     return 0;

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "cli.h"
+#include "conditions.h"
 #include "doctor/nodechecks.h"
 #include "etcdcluster.h"
+#include "fill.h"
 #include "layout/usability.h"
 #include "model/session/session.h"
 #include "testmain.h"
@@ -32,6 +34,8 @@ private Q_SLOTS:
     void ignoresTheDeadlineWithoutQuorum_data();
     void ignoresTheDeadlineWithoutQuorum();
     void coversAllOnATerminal();
+    void namesSkippedRegistriesCheaply_data();
+    void namesSkippedRegistriesCheaply();
 
 private:
     bool start(const EtcdCluster::Options &options)
@@ -250,6 +254,51 @@ void TestCliFindings::coversAllOnATerminal()
     QVERIFY(m_etcd->get(Api::V3, key));
     const QByteArray output = runOnTerminal(u"leave pay --url 10.0.0.7:80"_s, "y\n");
     QVERIFY2(!m_etcd->get(Api::V3, key), output);
+}
+
+void TestCliFindings::namesSkippedRegistriesCheaply_data()
+{
+    QTest::addColumn<bool>("isV2");
+    QTest::addColumn<QByteArray>("metric");
+    QTest::addColumn<int>("maxExtra");
+    QTest::newRow("v2 listings") << true
+                                 << "etcd_debugging_store_reads_total{action=\"getRecursive"_ba
+                                 << 2;
+    QTest::newRow("v3 requests") << false << "grpc_server_started_total"_ba << 50;
+    QTest::newRow("v3 bytes") << false << "etcd_network_client_grpc_sent_bytes_total"_ba << 20'000;
+}
+
+void TestCliFindings::namesSkippedRegistriesCheaply()
+{
+    QFETCH(bool, isV2);
+    QFETCH(QByteArray, metric);
+    QFETCH(int, maxExtra);
+    QVERIFY(!isV2 || start({}));
+    if (isV2 && !m_etcd->servesV2())
+        QSKIP("This etcd has no v2 API");
+    const Api api = m_etcd->api();
+    // A slow request must not be sent twice.
+    const QString text = m_etcd->connectionString(u"?timeout=60000&deadline=60000"_s);
+    const ConnectionString connection = *ConnectionString::parse(text);
+    QVERIFY(fill(connection, api, loadRecords(500) + foreignRecords(api), 600));
+    // In v3 the native layout takes this key for a lock, and does not list it.
+    QVERIFY(m_etcd->put(api, u"services/billing/10.7.0.1:8080"_s, {}, 600));
+
+    const auto costOf = [&](Cli &cli) {
+        const double before = metricOf(*m_etcd, metric);
+        cli.run();
+        return metricOf(*m_etcd, metric) - before;
+    };
+    Cli plain({u"-e"_s, text, u"list"_s, u"--json"_s});
+    Cli native(plain.arguments() << u"--layout"_s << u"native"_s);
+    const double extra = costOf(plain) - costOf(native);
+    QVERIFY2(extra > 0 && extra <= maxExtra, QByteArray::number(extra));
+    QCOMPARE(plain.status(), 0);
+    QCOMPARE(plain.output, native.output);
+    QVERIFY2(plain.error.count("Skipped ") == 3
+                 && plain.error.count(": 100 instances of 5 services.") == 2
+                 && plain.error.contains("services: one instance."),
+             plain.error);
 }
 
 QTEST_GUILESS_MAIN(TestCliFindings)

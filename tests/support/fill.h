@@ -10,6 +10,9 @@ struct ConnectionString;
 /// The instances that fill() writes: `count` of them in services of the namespace "load", with
 /// documents of about 150 bytes.
 QList<Layout::Record> loadRecords(int count, int services = 20);
+/// 100 instances of Kratos (v3) or SkyDNS (v2), and 100 below /discovery whose layout is inferred
+/// if they have a TTL.
+QList<Layout::Record> foreignRecords(Api api);
 
 /// Writes records by the first node, as fast as etcd takes them: v3 `perTransaction` to a
 /// transaction and to a lease, v2 64 at a time. `ttl` in seconds; 0: for good. It blocks. False:

@@ -66,12 +66,18 @@ static QByteArray rowsWithStates(const Rows &rows, const Session &session, const
 
 QFuture<Result<Snapshot>> ListCommand::listOwn()
 {
+    const auto list = [this](const RegistryAccess::TakePage &take) {
+        return RegistryAccess::listByPages(m_registry, m_options.name(), take,
+                                           m_skipped ? m_skipped->inspector() : nullptr);
+    };
+    if (skipsRegistries(m_options))
+        m_skipped.emplace(m_registry);
     if (m_options.output == Options::Output::Table)
-        return SelectingCommand::listOwn() | then(this, [this](const Result<Snapshot> &all) {
+        return list({}) | then(this, [this](const Result<Snapshot> &all) {
                    return withDrainedAddresses(all);
                });
     if (!m_options.filter.isEmpty())
-        return SelectingCommand::listOwn();
+        return list({});
     // Nothing is printed before the listing is complete: it may fail or start again.
     m_pages = std::make_shared<ListText>(m_options, mentionsOtherStore());
     const auto take = [pages = m_pages](const QList<Instance> &page, bool isFirst) {
@@ -79,7 +85,7 @@ QFuture<Result<Snapshot>> ListCommand::listOwn()
             pages->clear();
         pages->add(page);
     };
-    return RegistryAccess::listByPages(m_registry, m_options.name(), take);
+    return list(take);
 }
 
 bool ListCommand::hasMatch(const Snapshot &own) const

@@ -61,28 +61,39 @@ static QFuture<std::optional<bool>> hasKeysOf(const QString &name, ConnectionStr
              });
 }
 
+QFuture<QList<FoundRegistry>> keepInNamespace(const QList<FoundRegistry> &found,
+                                              const ConnectionString &connection, QObject *context)
+{
+    if (connection.nameSpace.isEmpty() || found.isEmpty())
+        return ready(found);
+    QList<QFuture<std::optional<bool>>> checks;
+    for (const FoundRegistry &each : found) {
+        ConnectionString text = connectionFor(each.id(), connection);
+        text.nameSpace = connection.nameSpace;
+        checks += checkLayout(text) ? hasKeysOf({}, text, context) : ready(std::optional(false));
+    }
+    return whenAll(checks, context)
+           | then(context, [found](const QList<std::optional<bool>> &hasKeys) {
+                 QList<FoundRegistry> kept;
+                 for (qsizetype i = 0; i < found.size(); ++i) {
+                     if (hasKeys[i].value_or(true))
+                         kept += found[i];
+                 }
+                 return kept;
+             });
+}
+
 QFuture<OtherRegistries> findOtherRegistries(const ConnectionString &connection,
                                              std::chrono::milliseconds limit, QObject *context)
 {
-    return detectOthers(connection, limit, context) | then(context, [=](OtherRegistries others) {
-               if (connection.nameSpace.isEmpty() || others.found.isEmpty())
-                   return ready(others);
-               QList<QFuture<std::optional<bool>>> checks;
-               for (const FoundRegistry &each : std::as_const(others.found)) {
-                   ConnectionString text = connectionFor(each.id(), connection);
-                   text.nameSpace = connection.nameSpace;
-                   checks += checkLayout(text) ? hasKeysOf({}, text, context)
-                                               : ready(std::optional(false));
-               }
-               return whenAll(checks, context)
-                      | then(context, [others](const QList<std::optional<bool>> &hasKeys) mutable {
-                            for (qsizetype i = hasKeys.size() - 1; i >= 0; --i) {
-                                if (!hasKeys[i].value_or(true))
-                                    others.found.removeAt(i);
-                            }
-                            return others;
-                        });
-           });
+    return detectOthers(connection, limit, context)
+           | then(context, [=](const OtherRegistries &all) {
+                 return keepInNamespace(all.found, connection, context)
+                        | then(context, [others = all](const QList<FoundRegistry> &kept) mutable {
+                              others.found = kept;
+                              return others;
+                          });
+             });
 }
 
 /// The number of readable instances; -1: unknown.
@@ -187,22 +198,31 @@ QFuture<Options> withScope(Options options, QObject *context)
              });
 }
 
-QFuture<void> reportSkipped(const Options &options, QObject *context)
+bool skipsRegistries(const Options &options)
 {
-    const bool isExport = options.command == "export"_L1;
     const bool hasNamespace = !options.connection.nameSpace.isEmpty();
     const bool isLookup =
         !options.name().isEmpty() && (hasNamespace || options.command == "list"_L1);
-    const bool skips = !isLookup && !options.namesLayout && !options.allLayouts
-                       && !options.isWidened && (hasNamespace || !options.detectsRegistries());
+    return !isLookup && !options.namesLayout && !options.allLayouts && !options.isWidened
+           && (hasNamespace || !options.detectsRegistries());
+}
+
+void printSkipped(const QList<FoundRegistry> &registries)
+{
+    for (const FoundRegistry &each : registries)
+        complain(Command::tr("Skipped %1. Use %2 to select that registry.")
+                     .arg(each.toString(), each.options()));
+}
+
+QFuture<void> reportSkipped(const Options &options, QObject *context)
+{
+    const bool isExport = options.command == "export"_L1;
     const auto limit =
         isExport || options.command == "watch"_L1 ? 1min : 2s; // keeps the others quick
-    return (skips ? findOtherRegistries(options.connection, limit, context)
-                  : ready(OtherRegistries{.hasFailed = false}))
+    return (skipsRegistries(options) ? findOtherRegistries(options.connection, limit, context)
+                                     : ready(OtherRegistries{.hasFailed = false}))
            | then(context, [isExport](const OtherRegistries &others) {
-                 for (const FoundRegistry &each : others.found)
-                     complain(Command::tr("Skipped %1. Use %2 to select that registry.")
-                                  .arg(each.toString(), each.options()));
+                 printSkipped(others.found);
                  if (isExport && others.hasFailed)
                      complain(Command::tr("Other registries could not be detected."));
                  else if (isExport && !others.found.isEmpty())

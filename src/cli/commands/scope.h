@@ -28,6 +28,12 @@ QFuture<OtherRegistries> findOtherRegistries(const ConnectionString &connection,
 /// ambiguous.
 QFuture<Options> withScope(Options options, QObject *context);
 
+/// Those of the registries that may have keys in the connection's namespace, if it has one.
+QFuture<QList<FoundRegistry>> keepInNamespace(const QList<FoundRegistry> &found,
+                                              const ConnectionString &connection, QObject *context);
+
+bool skipsRegistries(const Options &options); ///< whether reportSkipped() searches
+void printSkipped(const QList<FoundRegistry> &registries);
 /// Names on stderr the registries that a command leaves out although no layout was chosen.
 QFuture<void> reportSkipped(const Options &options, QObject *context);
 

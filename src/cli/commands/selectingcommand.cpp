@@ -115,9 +115,12 @@ void SelectingCommand::finishListing(const QSet<QString> &shownKeys, ExitStatus 
 {
     if (m_search)
         return finish(m_search->reportGaps() ? status : Failed);
-    reportSkipped(m_options, this) | then(this, [this, shownKeys, status] {
+    const auto next = [this, shownKeys, status] {
         mentionsOtherStore() ? finishBeside(shownKeys, status) : finish(status);
-    });
+    };
+    if (m_skipped)
+        return m_skipped->report(next);
+    reportSkipped(m_options, this) | then(this, next);
 }
 
 /// A script does not wait for the note about the other store, unless it makes a backup.

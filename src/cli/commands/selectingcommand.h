@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "cli/commands/skippedregistries.h"
 #include "cli/commands/survey.h"
 
 namespace EtcdRegistry::Cli {
@@ -31,7 +32,8 @@ protected:
     void finishListing(const QSet<QString> &shownKeys, ExitStatus status = Done);
     bool mentionsOtherStore() const;
 
-    ServiceSearch *m_search = nullptr; ///< a child; null: the selection is from listOwn()
+    ServiceSearch *m_search = nullptr;          ///< a child; null: the selection is from listOwn()
+    std::optional<SkippedRegistries> m_skipped; ///< without it, finishListing() starts a search
 
 private:
     void search(const Result<Snapshot> &own);

@@ -4,6 +4,8 @@
 #include "layout/claims.h"
 #include "layout/layouts.h"
 
+#include <QCoreApplication>
+
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -56,6 +58,45 @@ QList<CandidatePtr> candidatesFor(const QList<Entry> &samples, Api api)
                                  / std::max(each->entries, each->votes);
     }
     return candidates;
+}
+
+QList<Entry> spreadOf(const QList<Entry> &entries, qsizetype count)
+{
+    QList<Entry> spread(std::min(entries.size(), count));
+    for (qsizetype i = 0; i < spread.size(); ++i)
+        spread[i] = entries[i * entries.size() / spread.size()];
+    return spread;
+}
+
+bool seemsToOwnAll(const Layout &layout, const QList<Entry> &entries)
+{
+    const QList<Entry> checked = spreadOf(entries, QuickSearch::maxChecks);
+    return std::ranges::all_of(checked, [&](const Entry &each) { return layout.owns(each); });
+}
+
+FoundRegistry countedIn(const QList<Entry> &entries, const Candidate &candidate, bool ownsAll)
+{
+    constexpr qsizetype maxDecoded = 2000;
+    FoundRegistry found = candidate.found;
+    if (found.api == Api::V2)
+        found.title = QCoreApplication::translate("EtcdRegistry::DetectionV2", "%1 in the v2 store")
+                          .arg(found.title);
+    found.keys = entries.size();
+    const QList<Entry> decoded = spreadOf(entries, maxDecoded);
+    QSet<QString> services;
+    for (const Entry &entry : decoded) {
+        if (ownsAll ? !candidate.layout->has(entry.key) : !candidate.layout->owns(entry))
+            continue;
+        const Instance instance = candidate.layout->decode(entry, found.api, {});
+        if (instance.problem != Instance::Problem::None)
+            continue;
+        ++found.instances;
+        services.insert(instance.nameSpace + u'/' + instance.service);
+    }
+    found.services = services.size();
+    found.hasMoreServices = decoded.size() < entries.size();
+    found.instances = found.instances * found.keys / std::max<qsizetype>(decoded.size(), 1);
+    return found;
 }
 
 } // namespace EtcdRegistry

@@ -25,9 +25,24 @@ struct Candidate
 };
 using CandidatePtr = std::shared_ptr<Candidate>;
 
+/// For a search that only gives a hint, and so estimates more of its counts.
+struct QuickSearch
+{
+    static constexpr qsizetype maxChecks = 16; ///< entries of a registry that stand for the others
+    QString excluded; ///< a top-level directory that is not read; empty: none
+};
+
 /// The registries that some entries of a store belong to: each entry votes for the layout and root
 /// that fit it best. A root of somebody's choice counts where key and value say more than a chance
 /// would. A pure function; any thread.
 QList<CandidatePtr> candidatesFor(const QList<Entry> &samples, Api api);
+
+/// At most `count` entries, evenly spaced.
+QList<Entry> spreadOf(const QList<Entry> &entries, qsizetype count);
+/// Whether a few of the entries suggest that the layout owns them all.
+bool seemsToOwnAll(const Layout &layout, const QList<Entry> &entries);
+/// The candidate with its counts among these entries, which are estimates for a long list.
+/// `ownsAll` saves the costly test whether an entry fits another layout better.
+FoundRegistry countedIn(const QList<Entry> &entries, const Candidate &candidate, bool ownsAll);
 
 } // namespace EtcdRegistry

@@ -27,35 +27,13 @@ static QStringList usualDirectories()
     return directories;
 }
 
-/// What a layout makes of a listing. Of a long one it reads a part, from all over it, for the
-/// user's window waits.
-static FoundRegistry read(const QList<Entry> &entries, const Candidate &candidate)
-{
-    FoundRegistry found = candidate.found;
-    found.title = DetectionV2::tr("%1 in the v2 store").arg(found.title);
-    found.keys = entries.size();
-    constexpr qsizetype mostRead = 2000;
-    const qsizetype read = std::min(entries.size(), mostRead);
-    QSet<QString> services;
-    for (qsizetype i = 0; i < read; ++i) {
-        const Entry &entry = entries[i * entries.size() / read];
-        if (!candidate.layout->owns(entry))
-            continue;
-        const Instance instance = candidate.layout->decode(entry, Api::V2, {});
-        if (instance.problem != Instance::Problem::None)
-            continue;
-        ++found.instances;
-        services.insert(instance.nameSpace + u'/' + instance.service);
-    }
-    found.services = services.size();
-    found.hasMoreServices = read < entries.size();
-    found.instances = found.instances * found.keys / std::max<qsizetype>(read, 1);
-    return found;
-}
-
-DetectionV2::DetectionV2(Connection &first)
+DetectionV2::DetectionV2(Connection &first, const std::optional<QuickSearch> &quick)
     : m_connection(Api::V2, first)
-{}
+    , m_isQuick(quick.has_value())
+{
+    if (quick && !quick->excluded.isEmpty())
+        m_skipped.insert(quick->excluded);
+}
 
 QFuture<QList<FoundRegistry>> DetectionV2::look()
 {
@@ -137,8 +115,11 @@ void DetectionV2::take(const QString &directory, const Result<Listing> &listing)
     qsizetype directories = 0;
     for (const Entry &entry : listing->entries) {
         if (!entry.key.endsWith(u'/')) {
-            if (files++ < samplesOfEach)
-                m_samples.append(entry);
+            if (files++ >= samplesOfEach)
+                continue;
+            m_samples.append(entry);
+            if (m_isQuick && detectedClaim(entry, Api::V2)) // count() lists its neighbours
+                files = samplesOfEach;
         } else if (directory.isEmpty() || directories++ < samplesOfEach) {
             const bool isUsual = std::ranges::any_of(usual, [&](const QString &root) {
                 return root.startsWith(entry.key) || entry.key.startsWith(root);
@@ -164,9 +145,13 @@ QFuture<QList<FoundRegistry>> DetectionV2::count(QList<CandidatePtr> candidates)
                 m_error = done[i].error();
                 continue;
             }
-            all.append(read(done[i]->entries, *candidates[i]));
+            const bool ownsAll =
+                m_isQuick && seemsToOwnAll(*candidates[i]->layout, done[i]->entries);
+            all.append(countedIn(done[i]->entries, *candidates[i], ownsAll));
             QSet<QString> otherKeys;
-            candidates[i]->layout->ownOf(done[i]->entries.mid(0, maxSearchedEntries), &otherKeys);
+            if (!ownsAll)
+                candidates[i]->layout->ownOf(done[i]->entries.mid(0, maxSearchedEntries),
+                                             &otherKeys);
             std::ranges::copy_if(done[i]->entries, std::back_inserter(others),
                                  [&](const Entry &each) { return otherKeys.contains(each.key); });
             m_known.insert(all.last().id());

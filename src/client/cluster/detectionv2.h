@@ -12,7 +12,8 @@ class DetectionV2 : public QObject
 {
     Q_OBJECT
 public:
-    explicit DetectionV2(Connection &first); ///< shares that connection, which must outlive it
+    /// Shares the connection, which must outlive it.
+    explicit DetectionV2(Connection &first, const std::optional<QuickSearch> &quick = {});
 
     /// The registries that no earlier call has found; none if the nodes do not serve v2. One call
     /// at a time. Later calls skip known registries, and large or forbidden directories.
@@ -31,6 +32,7 @@ private:
     QFuture<QList<FoundRegistry>> count(QList<CandidatePtr> candidates);
 
     Connection m_connection;
+    const bool m_isQuick;
     QStringList m_roots{QString()};
     QStringList m_unread;
     QSet<QString> m_skipped;

@@ -17,8 +17,9 @@ constexpr qsizetype maxPlacesPerSubtree = 64;
 constexpr qsizetype maxValuesForCounts = 500;
 constexpr int maxInferredRegistries = 24; ///< each takes a watch
 
-DetectionV3::DetectionV3(Connection &first)
+DetectionV3::DetectionV3(Connection &first, std::optional<QuickSearch> quick)
     : m_connection(Api::V3, first)
+    , m_quick(std::move(quick))
     , m_sampler(m_connection,
                 [](const Entry &entry) { return detectedClaim(entry, Api::V3).has_value(); })
 {}
@@ -26,6 +27,8 @@ DetectionV3::DetectionV3(Connection &first)
 QFuture<Result<Detection::Found>> DetectionV3::look(qint64 revision)
 {
     m_survey = std::make_unique<KeySurvey>(m_connection, revision);
+    if (m_quick)
+        m_survey->exclude(m_quick->excluded);
     const auto sample = [this, revision](const Result<void> &surveyed) {
         m_overview = std::move(m_survey->overview());
         m_sampler.begin(m_overview.keys, revision);
@@ -137,9 +140,11 @@ QStringList DetectionV3::undecidedKeys() const
         const Layout &layout = *winner.candidate->layout;
         for (const QString &prefix : winner.prefixes) {
             const QList<Entry> entries = entriesBelow(prefix);
+            qsizetype checksLeft = m_quick ? QuickSearch::maxChecks : entries.size();
             for (const Entry &entry : entries) {
                 if (keys.size() < maxValuesForCounts && !m_values.contains(entry.key)
-                    && layout.has(entry.key) && (!layout.owns(entry) || isContested(entry.key)))
+                    && layout.has(entry.key)
+                    && ((checksLeft-- > 0 && !layout.owns(entry)) || isContested(entry.key)))
                     keys.append(entry.key);
             }
         }

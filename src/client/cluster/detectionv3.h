@@ -15,7 +15,7 @@ namespace EtcdRegistry {
 class DetectionV3 : public QObject
 {
 public:
-    explicit DetectionV3(Connection &first);
+    explicit DetectionV3(Connection &first, std::optional<QuickSearch> quick = {});
 
     QFuture<Result<Detection::Found>> look(qint64 revision = 0); ///< 0: the current one
     KeySurvey::Overview takeOverview()
@@ -39,6 +39,7 @@ private:
     Detection::Found result() const;
 
     Connection m_connection;
+    const std::optional<QuickSearch> m_quick;
     std::unique_ptr<KeySurvey> m_survey;
     KeySurvey::Overview m_overview;
     ValueSampler m_sampler;

@@ -74,6 +74,8 @@ KeySurvey::KeySurvey(Connection &connection, const QList<KeyRange> &ranges, qint
 
 QFuture<Result<void>> KeySurvey::run()
 {
+    if (!m_excluded.isEmpty())
+        m_unread = subtracted(m_unread, rangeOf(m_excluded));
     if (m_unread.isEmpty() || (!m_isThorough && m_fullPages >= 2 * maxSurveyPages))
         return ready(Result<void>());
     if (m_fullPages > Listing::mostEntries / surveyPageSize)

@@ -35,6 +35,7 @@ public:
     /// treats those of well-known programs like any others.
     KeySurvey(Connection &connection, const QList<KeyRange> &ranges, qint64 revision);
 
+    void exclude(const QString &prefix) { m_excluded = prefix; } ///< before run(); empty: nothing
     QFuture<Result<void>> run();
     Overview &overview() { return m_overview; }
 
@@ -48,6 +49,7 @@ private:
     Connection &m_connection;
     Overview m_overview;
     QList<KeyRange> m_unread;
+    QString m_excluded;
     QHash<QString, int> m_skips; ///< by parent directory
     int m_fullPages = 0;
     qint64 m_revision = 0;

@@ -18,14 +18,17 @@ QList<Instance> instancesIn(const Listing &listing, const Layout &layout, Api ap
     return instances;
 }
 
-DecodedPages::DecodedPages(const Layout &layout, QString name, Take take)
+DecodedPages::DecodedPages(const Layout &layout, QString name, Take take, Inspect inspect)
     : m_layout(layout)
     , m_name(std::move(name))
     , m_take(std::move(take))
+    , m_inspect(std::move(inspect))
 {}
 
 void DecodedPages::read(const Listing &page, qint64)
 {
+    if (m_inspect)
+        m_inspect(page.entries);
     // A whole page of instances would not stay in the processor's cache.
     constexpr qsizetype entriesPerSlice = 2000;
     qsizetype begin = 0;

@@ -18,8 +18,9 @@ class DecodedPages : public PageReader
 public:
     /// `isFirst`: earlier pages are void.
     using Take = std::function<void(const QList<Instance> &page, bool isFirst)>;
+    using Inspect = std::function<void(const QList<Entry> &page)>; ///< before it is decoded
 
-    DecodedPages(const Layout &layout, QString name, Take take);
+    DecodedPages(const Layout &layout, QString name, Take take, Inspect inspect = {});
 
     void restart() override { m_isFirst = true; }
     void read(const Listing &page, qint64 total) override;
@@ -29,6 +30,7 @@ private:
     const Layout &m_layout;
     const QString m_name;
     const Take m_take;
+    const Inspect m_inspect;
     bool m_isFirst = true;
 };
 
