@@ -1285,10 +1285,6 @@ If fewer instances receive traffic, the service is degraded.</source>
         <translation>断开连接</translation>
     </message>
     <message>
-        <source>Disconnect from %1?</source>
-        <translation>要断开与 %1 的连接吗？</translation>
-    </message>
-    <message>
         <source>You have 1 registration on %1.</source>
         <translation>你在 %1 上有 1 个注册。</translation>
     </message>
@@ -1299,22 +1295,6 @@ If fewer instances receive traffic, the service is degraded.</source>
         </translation>
     </message>
     <message>
-        <source>The connection will be closed. Journal files are kept.</source>
-        <translation>连接将被关闭。事件日志文件会保留。</translation>
-    </message>
-    <message>
-        <source>Deregister it now, or let it expire? If you let it expire, clients see it until its TTL runs out, as after a crash.</source>
-        <translation>立即注销，还是等它过期？若等它过期，客户端在 TTL 结束前仍会看到它，如同崩溃之后。</translation>
-    </message>
-    <message>
-        <source>Deregister them now, or let them expire? If you let them expire, clients see them until their TTL runs out, as after a crash.</source>
-        <translation>立即注销，还是等它们过期？若等它们过期，客户端在 TTL 结束前仍会看到它们，如同崩溃之后。</translation>
-    </message>
-    <message>
-        <source>&amp;Disconnect</source>
-        <translation>断开连接(&amp;D)</translation>
-    </message>
-    <message>
         <source>Let it &amp;expire</source>
         <translation>等它过期(&amp;E)</translation>
     </message>
@@ -1323,16 +1303,20 @@ If fewer instances receive traffic, the service is degraded.</source>
         <translation>等它们过期(&amp;E)</translation>
     </message>
     <message>
-        <source>&amp;Deregister and quit</source>
-        <translation>注销实例并退出(&amp;D)</translation>
-    </message>
-    <message>
-        <source>&amp;Deregister and disconnect</source>
-        <translation>注销实例并断开连接(&amp;D)</translation>
-    </message>
-    <message>
         <source>&amp;Cancel</source>
         <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Leave deletes the keys now. Otherwise clients see them until their TTL runs out, as after a crash.</source>
+        <translation>注销会立即删除这些键。否则，客户端在 TTL 到期前仍能看到它们，如同进程崩溃。</translation>
+    </message>
+    <message>
+        <source>&amp;Leave and quit</source>
+        <translation>注销并退出(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Leave and disconnect</source>
+        <translation>注销并断开连接(&amp;L)</translation>
     </message>
 </context>
 <context>
@@ -1437,6 +1421,18 @@ If fewer instances receive traffic, the service is degraded.</source>
         <source>Enter a key.</source>
         <translation>请输入键。</translation>
     </message>
+    <message>
+        <source>This can&apos;t be undone.</source>
+        <translation>此操作无法撤销。</translation>
+    </message>
+    <message>
+        <source>You created the key %1. Delete it in the Keys view.</source>
+        <translation>你创建了键 %1。请在“键”视图中删除它。</translation>
+    </message>
+    <message>
+        <source>You overwrote the key %1. Previous values are stored only for instances.</source>
+        <translation>你覆盖了键 %1。只有实例的旧值会被保存。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ClusterNotices</name>
@@ -1457,14 +1453,6 @@ If fewer instances receive traffic, the service is degraded.</source>
         <translation>显示节点(&amp;W)</translation>
     </message>
     <message>
-        <source>Write conflict on %1: another process writes a different document to its key. Deregister your instance, or use another port.</source>
-        <translation>%1 发生写冲突：另一个进程向其键写入不同的文档。请注销你的实例，或改用其他端口。</translation>
-    </message>
-    <message>
-        <source>Write conflict on %1 of your registrations: another process writes different documents to their keys. Deregister them, or use other ports.</source>
-        <translation>你的 %1 个注册发生写冲突：另一个进程向它们的键写入不同的文档。请注销它们，或改用其他端口。</translation>
-    </message>
-    <message>
         <source>%1 belongs to another cluster, so it is not used. Remove it from the connection.</source>
         <translation>%1 属于另一个集群，不会被使用。请将它从连接中删除。</translation>
     </message>
@@ -1475,6 +1463,14 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>, </source>
         <translation>、</translation>
+    </message>
+    <message>
+        <source>Write conflict on %1: another process writes a different document to its key. Let your instance leave, or use another port.</source>
+        <translation>%1 发生写冲突：另一个进程向其键写入不同的文档。请注销你的实例，或改用其他端口。</translation>
+    </message>
+    <message>
+        <source>Write conflict on %1 of your registrations: another process writes different documents to their keys. Let them leave, or use other ports.</source>
+        <translation>你的 %1 个注册发生写冲突：另一个进程向它们的键写入不同的文档。请注销它们，或改用其他端口。</translation>
     </message>
 </context>
 <context>
@@ -1821,16 +1817,6 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>register an instance and keep it alive</source>
         <translation>注册实例并保活</translation>
-    </message>
-    <message>
-        <source>Without COMMAND, registers the instance immediately and keeps it alive. On SIGINT or SIGTERM, deregisters it and exits within three seconds.
-With COMMAND, runs it with PORT, HOST and SERVICE_NAME in its environment. The instance is registered when COMMAND accepts connections on the port, and deregistered when COMMAND exits. The exit status is that of COMMAND. Registration problems are reported on stderr.
-On SIGTERM, the instance is deregistered first. COMMAND receives SIGTERM after --wait, so that clients have time to stop using it, and SIGKILL after a further --slack. SIGINT skips --wait, and another signal cuts any wait short.
-SERVER.js is short for -- node SERVER.js.</source>
-        <translation>不带 COMMAND 时，立即注册实例并保活。收到 SIGINT 或 SIGTERM 后注销实例，并在三秒内退出。
-带 COMMAND 时，运行该命令，并在其环境中设置 PORT、HOST 和 SERVICE_NAME。COMMAND 在端口上接受连接后注册实例，COMMAND 退出时注销实例。退出状态即 COMMAND 的退出状态。注册问题会输出到 stderr。
-收到 SIGTERM 时先注销实例。经过 --wait 后才向 COMMAND 发送 SIGTERM，让客户端有时间停止使用它；再经过 --slack 后发送 SIGKILL。SIGINT 会跳过 --wait，再次收到信号则提前结束任何等待。
-SERVER.js 是 -- node SERVER.js 的简写。</translation>
     </message>
     <message>
         <source>apply a scenario file</source>
@@ -2408,6 +2394,16 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
         <source>Replay all events that etcd still has. This can block its writes for seconds. history prints an estimate first, and on a terminal asks for confirmation. watch replays what it missed during an interruption.</source>
         <translation>重放 etcd 仍保留的所有事件。这可能阻塞其写入数秒。history 会先输出估算结果，并在终端上请求确认。watch 会重放中断期间错过的事件。</translation>
     </message>
+    <message>
+        <source>Without COMMAND, registers the instance immediately and keeps it alive. On SIGINT or SIGTERM, deregisters it and exits. Gives up if the cluster confirms nothing for three seconds.
+With COMMAND, runs it with PORT, HOST and SERVICE_NAME in its environment. The instance is registered when COMMAND accepts connections on the port, and deregistered when COMMAND exits. The exit status is that of COMMAND. Registration problems are reported on stderr.
+On SIGTERM, the instance is deregistered first. COMMAND receives SIGTERM after --wait, so that clients have time to stop using it, and SIGKILL after a further --slack. SIGINT skips --wait, and another signal cuts any wait short.
+SERVER.js is short for -- node SERVER.js.</source>
+        <translation>不带 COMMAND 时，立即注册实例并保活。收到 SIGINT 或 SIGTERM 后注销实例并退出。如果集群三秒内没有任何确认，则放弃注销。
+带 COMMAND 时，运行该命令，并在其环境中设置 PORT、HOST 和 SERVICE_NAME。COMMAND 在端口上接受连接后注册实例，COMMAND 退出时注销实例。退出状态即 COMMAND 的退出状态。注册问题会输出到 stderr。
+收到 SIGTERM 时先注销实例。经过 --wait 后才向 COMMAND 发送 SIGTERM，让客户端有时间停止使用它；再经过 --slack 后发送 SIGKILL。SIGINT 会跳过 --wait，再次收到信号则提前结束任何等待。
+SERVER.js 是 -- node SERVER.js 的简写。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Commands</name>
@@ -2436,16 +2432,6 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
         <translation>要为每行打开一个窗口，共 %1 个吗？</translation>
     </message>
     <message>
-        <source>1 key will be deleted on %1 in 5 seconds.</source>
-        <translation>5 秒后将删除 %1 上的 1 个键。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n keys will be deleted on %1 in 5 seconds.</source>
-        <translation>
-            <numerusform>5 秒后将删除 %1 上的 %n 个键。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>&amp;Undo</source>
         <translation>撤销(&amp;U)</translation>
     </message>
@@ -2456,10 +2442,6 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
     <message>
         <source>&amp;Stop</source>
         <translation>停止(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Some instances could not be deregistered. %1</source>
-        <translation>部分实例未能注销。%1</translation>
     </message>
     <message>
         <source>Try again</source>
@@ -2536,6 +2518,22 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
     <message>
         <source>Include the lost instances of degraded services</source>
         <translation>包含降级服务中已丢失的实例</translation>
+    </message>
+    <message>
+        <source>Replace the existing registration? This can&apos;t be undone.</source>
+        <translation>替换已有的注册？此操作无法撤销。</translation>
+    </message>
+    <message>
+        <source>&amp;Replace</source>
+        <translation>替换(&amp;R)</translation>
+    </message>
+    <message>
+        <source>%1 will leave %2 in 5 seconds.</source>
+        <translation>%1 将在 5 秒后从 %2 注销。</translation>
+    </message>
+    <message>
+        <source>Some instances could not leave. %1</source>
+        <translation>部分实例未能注销。%1</translation>
     </message>
 </context>
 <context>
@@ -2815,20 +2813,20 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
         <translation>请输入“%1”以确认(&amp;T)：</translation>
     </message>
     <message>
-        <source>Enter or Escape cancels.</source>
-        <translation>按 Enter 或 Esc 取消。</translation>
-    </message>
-    <message>
-        <source>Enter confirms. Escape cancels.</source>
-        <translation>按 Enter 确认，按 Esc 取消。</translation>
-    </message>
-    <message>
-        <source>Enter confirms once the text matches. Escape cancels.</source>
-        <translation>输入一致后按 Enter 确认，按 Esc 取消。</translation>
-    </message>
-    <message>
         <source>Nothing was changed. Type &quot;%1&quot; exactly, or press Escape to cancel.</source>
         <translation>未做任何更改。请准确输入“%1”，或按 Esc 取消。</translation>
+    </message>
+    <message>
+        <source>Show deta&amp;ils</source>
+        <translation>显示详情(&amp;I)</translation>
+    </message>
+    <message>
+        <source>and %L1 more</source>
+        <translation>另有 %L1 个</translation>
+    </message>
+    <message>
+        <source>Cancelled. Nothing was changed.</source>
+        <translation>已取消，未做任何更改。</translation>
     </message>
 </context>
 <context>
@@ -3385,10 +3383,6 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
 <context>
     <name>EtcdRegistry::DemoCast</name>
     <message>
-        <source>Cannot register the sample services.</source>
-        <translation>无法注册示例服务。</translation>
-    </message>
-    <message>
         <source>No instance of %1 is available. Reset the demo first.</source>
         <translation>%1 没有可用的实例。请先重置演示。</translation>
     </message>
@@ -3462,10 +3456,6 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
 <context>
     <name>EtcdRegistry::DemoEffect</name>
     <message>
-        <source>In the tree, an instance of payments becomes late, then expiring, and expires after 10 s.</source>
-        <translation>在服务树中，payments 的一个实例先心跳延迟，再变为即将过期，10 秒后过期。</translation>
-    </message>
-    <message>
         <source>Graceful shutdown</source>
         <translation>优雅下线</translation>
     </message>
@@ -3476,10 +3466,6 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
     <message>
         <source>Scale to 20</source>
         <translation>扩容到 20 个</translation>
-    </message>
-    <message>
-        <source>In the tree, catalog grows to 20 instances.</source>
-        <translation>在服务树中，catalog 增加到 20 个实例。</translation>
     </message>
     <message>
         <source>Roll out a version</source>
@@ -3496,14 +3482,6 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
     <message>
         <source>An instance of auth is deleted, and its owner re-registers it a few seconds later.</source>
         <translation>auth 的一个实例被删除，几秒后其注册方将它重新注册。</translation>
-    </message>
-    <message>
-        <source>Write conflict</source>
-        <translation>写冲突</translation>
-    </message>
-    <message>
-        <source>The version of a gateway instance alternates, because two processes write the same key.</source>
-        <translation>gateway 的一个实例的版本来回变化，因为两个进程在写同一个键。</translation>
     </message>
     <message>
         <source>Kill a node</source>
@@ -3554,14 +3532,6 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
         <translation>横幅提示已超出存储配额：新实例无法注册，现有实例保持存活。</translation>
     </message>
     <message>
-        <source>Compact while offline</source>
-        <translation>离线时压缩</translation>
-    </message>
-    <message>
-        <source>The journal reports a full reload, so the version of legacy-billing is correct although its event was missed.</source>
-        <translation>事件日志报告了一次全量重新加载，因此即使错过了事件，legacy-billing 的版本仍然正确。</translation>
-    </message>
-    <message>
         <source>Kill a host</source>
         <translation>终止一台主机</translation>
     </message>
@@ -3586,12 +3556,20 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
         <translation>写入异常条目</translation>
     </message>
     <message>
-        <source>In shop, promotions has no TTL, search has a broken document, and a hostile name is shown as plain text.</source>
-        <translation>在 shop 中，promotions 没有 TTL，search 有损坏的文档，恶意名称显示为纯文本。</translation>
-    </message>
-    <message>
         <source>On the Nodes page, killed and hung nodes become healthy again, which restores quorum.</source>
         <translation>在节点页面，被终止和挂起的节点恢复健康，法定人数随之恢复。</translation>
+    </message>
+    <message>
+        <source>An instance of payments becomes late, then expiring, and expires after 10 s.</source>
+        <translation>payments 的一个实例先心跳延迟，再变为即将过期，10 秒后过期。</translation>
+    </message>
+    <message>
+        <source>The catalog service grows to 20 instances.</source>
+        <translation>catalog 服务增加到 20 个实例。</translation>
+    </message>
+    <message>
+        <source>In shop, promotions has no TTL, and search has a broken document.</source>
+        <translation>在 shop 中，promotions 没有 TTL，search 有损坏的文档。</translation>
     </message>
 </context>
 <context>
@@ -3616,18 +3594,6 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
 <context>
     <name>EtcdRegistry::DemoPanel</name>
     <message>
-        <source>Services</source>
-        <translation>服务</translation>
-    </message>
-    <message>
-        <source>Documents</source>
-        <translation>文档</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>节点</translation>
-    </message>
-    <message>
         <source>Rese&amp;t demo</source>
         <translation>重置演示(&amp;T)</translation>
     </message>
@@ -3648,24 +3614,32 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
         <translation>隐藏此面板。可从“视图”菜单重新打开。</translation>
     </message>
     <message>
-        <source>Take the guided tour</source>
-        <translation>开始功能导览</translation>
-    </message>
-    <message>
-        <source>What to watch</source>
-        <translation>观察要点</translation>
-    </message>
-    <message>
-        <source>Hover over a button to see what it does. Its indicator lights up when the effect is observed.</source>
-        <translation>将指针悬停在按钮上可查看其作用。观察到效果后，指示灯会亮起。</translation>
-    </message>
-    <message>
         <source>%1 of %2 nodes reachable. %3 instances, initially %4.</source>
         <translation>%2 个节点中有 %1 个可达。现有 %3 个实例，初始为 %4 个。</translation>
     </message>
     <message>
         <source>The demo has been reset.</source>
         <translation>演示已重置。</translation>
+    </message>
+    <message>
+        <source>Press a button to simulate an incident.</source>
+        <translation>点击按钮以模拟故障。</translation>
+    </message>
+    <message>
+        <source>Restore all nodes and sample services.</source>
+        <translation>恢复所有节点和示例服务。</translation>
+    </message>
+    <message>
+        <source>Guided tour</source>
+        <translation>功能导览</translation>
+    </message>
+    <message>
+        <source>effect observed</source>
+        <translation>已观察到效果</translation>
+    </message>
+    <message>
+        <source>waiting for the effect</source>
+        <translation>正在等待效果</translation>
     </message>
 </context>
 <context>
@@ -3795,10 +3769,6 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
         <translation>恢复流量...</translation>
     </message>
     <message>
-        <source>Deregister this instance by deleting its key</source>
-        <translation>删除键以注销此实例</translation>
-    </message>
-    <message>
         <source>Document</source>
         <translation>文档</translation>
     </message>
@@ -3833,6 +3803,10 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
     <message>
         <source>Let the instance expire, as if it had crashed</source>
         <translation>让实例过期，如同已崩溃</translation>
+    </message>
+    <message>
+        <source>Delete the key of this instance</source>
+        <translation>删除此实例的键</translation>
     </message>
 </context>
 <context>
@@ -4319,6 +4293,10 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
+    <message>
+        <source>Leave (%1)</source>
+        <translation>注销（%1）</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::EditCommands</name>
@@ -4327,16 +4305,40 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
         <translation>%1：%2。</translation>
     </message>
     <message>
-        <source>This deletion can&apos;t be undone. %1</source>
-        <translation>此删除无法撤销。%1</translation>
-    </message>
-    <message>
         <source>Edit on %1</source>
         <translation>在 %1 上编辑</translation>
     </message>
     <message>
         <source>Undo...</source>
         <translation>撤销...</translation>
+    </message>
+    <message>
+        <source>&amp;Undo</source>
+        <translation>撤销(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Nothing to undo in this session. An earlier change to %1 is stored (%2).</source>
+        <translation>本次会话中没有可撤销的操作。已保存对 %1 的一项较早更改（%2）。</translation>
+    </message>
+    <message>
+        <source>Undo it...</source>
+        <translation>撤销该更改...</translation>
+    </message>
+    <message>
+        <source>Undo: %1</source>
+        <translation>撤销：%1</translation>
+    </message>
+    <message>
+        <source>Your last action can&apos;t be undone. %1</source>
+        <translation>无法撤销上一次操作。%1</translation>
+    </message>
+    <message>
+        <source>Skip it</source>
+        <translation>跳过</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>保存(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -4519,6 +4521,34 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
         <source>A deleted key is restored only if its owner sends another heartbeat.</source>
         <translation>只有所有者再次发送心跳，已删除的键才会恢复。</translation>
     </message>
+    <message>
+        <source>%1: %2 → %3 in traffic</source>
+        <translation>%1：接收流量的实例 %2 → %3</translation>
+    </message>
+    <message>
+        <source>These are the last instances of %1.</source>
+        <translation>这些是 %1 仅剩的实例。</translation>
+    </message>
+    <message>
+        <source>This is the last instance of %1.</source>
+        <translation>这是 %1 的最后一个实例。</translation>
+    </message>
+    <message>
+        <source>This app will stop sending heartbeats for the instance.</source>
+        <translation>本应用将停止为该实例发送心跳。</translation>
+    </message>
+    <message>
+        <source>This instance has no heartbeat, so it will not re-register automatically.</source>
+        <translation>此实例没有心跳，不会自动重新注册。</translation>
+    </message>
+    <message>
+        <source>An external client registered this instance. If that client is running, the instance reappears at the next heartbeat.</source>
+        <translation>此实例由外部客户端注册。若该客户端正在运行，实例会在下一次心跳时重新出现。</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::EditRules</name>
@@ -4642,6 +4672,10 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
         <source>The document has no field %1. Write a dotted path, such as %2.</source>
         <translation>文档中没有字段 %1。请使用点分路径，例如 %2。</translation>
     </message>
+    <message>
+        <source>This is your registration: its heartbeats keep the change.</source>
+        <translation>这是你的注册：心跳会保留此更改。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Editor</name>
@@ -4676,21 +4710,6 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
     <message>
         <source>Nothing was drained, because %1 could not be restored afterwards. %2</source>
         <translation>未执行摘流，因为之后将无法恢复 %1。%2</translation>
-    </message>
-</context>
-<context>
-    <name>EtcdRegistry::EffectButton</name>
-    <message>
-        <source>waiting for the effect</source>
-        <translation>正在等待效果</translation>
-    </message>
-    <message>
-        <source>effect observed</source>
-        <translation>已观察到效果</translation>
-    </message>
-    <message>
-        <source>%1. %2</source>
-        <translation>%1。%2</translation>
     </message>
 </context>
 <context>
@@ -4874,22 +4893,29 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
     </message>
 </context>
 <context>
-    <name>EtcdRegistry::EventsPanel</name>
+    <name>EtcdRegistry::EventColumns</name>
     <message>
         <source>Time</source>
         <translation>时间</translation>
-    </message>
-    <message>
-        <source>Revision</source>
-        <translation>修订版本</translation>
     </message>
     <message>
         <source>Service</source>
         <translation>服务</translation>
     </message>
     <message>
+        <source>Registry</source>
+        <translation>注册中心</translation>
+    </message>
+    <message>
         <source>What happened</source>
         <translation>发生了什么</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::EventsPanel</name>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
     </message>
     <message>
         <source>Summary</source>
@@ -4906,10 +4932,6 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
     <message>
         <source>Changes to the document</source>
         <translation>文档的变更</translation>
-    </message>
-    <message>
-        <source>Registry</source>
-        <translation>注册中心</translation>
     </message>
 </context>
 <context>
@@ -5201,10 +5223,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>我的注册</translation>
     </message>
     <message>
-        <source>Deregister the selected instances by deleting their keys</source>
-        <translation>删除键以注销所选实例</translation>
-    </message>
-    <message>
         <source>Resume heart&amp;beat</source>
         <translation>恢复心跳(&amp;B)</translation>
     </message>
@@ -5227,6 +5245,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Let the selected registrations expire, as if they had crashed</source>
         <translation>让所选注册过期，如同已崩溃</translation>
+    </message>
+    <message>
+        <source>Delete the keys of the selected instances</source>
+        <translation>删除所选实例的键</translation>
     </message>
 </context>
 <context>
@@ -5342,32 +5364,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>%1：可能缺少修订版本 %2 到 %3 的事件：%4。</translation>
     </message>
     <message>
-        <source>%1 joined</source>
-        <translation>%1 已注册</translation>
-    </message>
-    <message>
-        <source>%1 joined with version %2</source>
-        <translation>%1 已注册，版本为 %2</translation>
-    </message>
-    <message>
         <source>%1 changed</source>
         <translation>%1 已变更</translation>
-    </message>
-    <message>
-        <source>%1 changed: %2</source>
-        <translation>%1 已变更：%2</translation>
-    </message>
-    <message>
-        <source>%1 left</source>
-        <translation>%1 已注销</translation>
-    </message>
-    <message>
-        <source>%1 expired</source>
-        <translation>%1 已过期</translation>
-    </message>
-    <message>
-        <source>%1 left or expired</source>
-        <translation>%1 已注销或过期</translation>
     </message>
     <message>
         <source>, </source>
@@ -5376,10 +5374,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>etcd did not confirm that it delivered all of them</source>
         <translation>etcd 未确认已全部送达</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -5593,6 +5587,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>&amp;Cancel</source>
         <translation>取消(&amp;C)</translation>
     </message>
+    <message>
+        <source>CSV (*.csv)</source>
+        <translation>CSV (*.csv)</translation>
+    </message>
+    <message>
+        <source>Plain text (*.txt)</source>
+        <translation>纯文本 (*.txt)</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Holding</name>
@@ -5659,12 +5661,12 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>复制 URL(&amp;U)</translation>
     </message>
     <message>
-        <source>Deregistered or expired at %1. Showing last known value.</source>
-        <translation>已于 %1 注销或过期。显示的是最后已知的值。</translation>
-    </message>
-    <message>
         <source>%1 on %2</source>
         <translation>%2 上的 %1</translation>
+    </message>
+    <message>
+        <source>Left or expired at %1. Showing last known value.</source>
+        <translation>已于 %1 注销或过期。显示的是最后已知的值。</translation>
     </message>
 </context>
 <context>
@@ -5842,20 +5844,20 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>在 v3 API 中，由一个或多个键共用的 TTL。</translation>
     </message>
     <message>
-        <source>Deregistered.</source>
-        <translation>已注销。</translation>
-    </message>
-    <message>
         <source>Expired.</source>
         <translation>已过期。</translation>
     </message>
     <message>
-        <source>Deregistered or expired.</source>
-        <translation>已注销或已过期。</translation>
-    </message>
-    <message>
         <source>expired %1 ago</source>
         <translation>已于 %1 前过期</translation>
+    </message>
+    <message>
+        <source>Left the registry.</source>
+        <translation>已注销。</translation>
+    </message>
+    <message>
+        <source>Left or expired.</source>
+        <translation>已注销或已过期。</translation>
     </message>
 </context>
 <context>
@@ -5935,10 +5937,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>已消失</translation>
     </message>
     <message>
-        <source>Deregistered or expired. The row is removed when the pointer leaves the table.</source>
-        <translation>已注销或已过期。指针离开表格后此行会被移除。</translation>
-    </message>
-    <message>
         <source>%1 Registered by this app.</source>
         <translation>%1 由本应用注册。</translation>
     </message>
@@ -6009,6 +6007,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Namespace</source>
         <translation>命名空间</translation>
+    </message>
+    <message>
+        <source>Left or expired. The row is removed when the pointer leaves the table.</source>
+        <translation>已注销或已过期。指针离开表格后此行会被移除。</translation>
     </message>
 </context>
 <context>
@@ -6832,10 +6834,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>%1 已注册，无 TTL</translation>
     </message>
     <message>
-        <source>%1  %2</source>
-        <translation>%1  %2</translation>
-    </message>
-    <message>
         <source>%1 left</source>
         <translation>%1 已注销</translation>
     </message>
@@ -6947,38 +6945,20 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>the last answer about %1 was undone</source>
         <translation>已撤销对 %1 的上一次答复</translation>
     </message>
+    <message>
+        <source>%1 joined with version %2</source>
+        <translation>%1 已注册，版本为 %2</translation>
+    </message>
+    <message>
+        <source>%1 changed: %2</source>
+        <translation>%1 已变更：%2</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::JournalModel</name>
     <message>
-        <source>d MMM HH:mm</source>
-        <translation>M月d日 HH:mm</translation>
-    </message>
-    <message>
-        <source>%1  %2
-%3</source>
-        <translation>%1  %2
-%3</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>Kind</source>
-        <translation>类型</translation>
-    </message>
-    <message>
-        <source>Service</source>
-        <translation>服务</translation>
-    </message>
-    <message>
-        <source>Event</source>
-        <translation>事件</translation>
-    </message>
-    <message>
-        <source>Registry</source>
-        <translation>注册中心</translation>
+        <source>%1 (%2 similar since %3)</source>
+        <translation>%1（自 %3 起另有 %2 条类似记录）</translation>
     </message>
 </context>
 <context>
@@ -7042,10 +7022,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>事件历史，最新的在前</translation>
     </message>
     <message>
-        <source>&amp;Copy</source>
-        <translation>复制(&amp;C)</translation>
-    </message>
-    <message>
         <source>Go to the &amp;newest</source>
         <translation>转到最新(&amp;N)</translation>
     </message>
@@ -7102,6 +7078,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Include passwords and tokens (JSON Lines only)</source>
         <translation>包含密码和令牌（仅限 JSON Lines）</translation>
+    </message>
+    <message>
+        <source>Follow the selection in the tree. Cluster events are always shown.</source>
+        <translation>跟随树中的选择。集群事件始终显示。</translation>
+    </message>
+    <message>
+        <source>&amp;Fold repeats</source>
+        <translation>折叠重复项(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Only %1</source>
+        <translation>仅 %1</translation>
     </message>
 </context>
 <context>
@@ -7289,6 +7277,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Nothing was saved, because the key has expired or was deleted. It is not created again.</source>
         <translation>未保存，因为该键已过期或被删除。不会重新创建它。</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>保存(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -8353,38 +8345,20 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>注销实例</translation>
     </message>
     <message>
-        <source>This key will be deleted on %1:</source>
-        <translation>将删除 %1 上的这个键：</translation>
-    </message>
-    <message numerus="yes">
-        <source>These %n keys will be deleted on %1:</source>
-        <translation>
-            <numerusform>将删除 %1 上的这 %n 个键：</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Key</source>
         <translation>键</translation>
     </message>
     <message>
-        <source>An external client registered this instance. If that client is running, the instance reappears at the next heartbeat.</source>
-        <translation>此实例由外部客户端注册。若该客户端正在运行，实例会在下一次心跳时重新出现。</translation>
+        <source>%1 will leave %2</source>
+        <translation>%1 将从 %2 注销</translation>
     </message>
     <message>
-        <source>This app will stop sending heartbeats for the instance.</source>
-        <translation>本应用将停止为该实例发送心跳。</translation>
+        <source>&amp;Leave</source>
+        <translation>注销(&amp;L)</translation>
     </message>
     <message>
-        <source>This instance has no heartbeat, so it will not re-register automatically.</source>
-        <translation>此实例没有心跳，不会自动重新注册。</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <translation>%1（%2）</translation>
-    </message>
-    <message>
-        <source>&amp;Deregister %1</source>
-        <translation>注销 %1(&amp;D)</translation>
+        <source>&amp;Leave (%1)</source>
+        <translation>注销 %1(&amp;L)</translation>
     </message>
 </context>
 <context>
@@ -8767,10 +8741,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>搜索所有键的名称或值</translation>
     </message>
     <message>
-        <source>Show the &amp;instance&apos;s key</source>
-        <translation>显示实例的键(&amp;I)</translation>
-    </message>
-    <message>
         <source>Show the key of the selected instance, with its revisions</source>
         <translation>显示所选实例的键及其修订版本</translation>
     </message>
@@ -8827,10 +8797,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>注销实例(&amp;L)...</translation>
     </message>
     <message>
-        <source>Deregister the selected instances by deleting their keys</source>
-        <translation>删除键以注销所选实例</translation>
-    </message>
-    <message>
         <source>&amp;Edit document...</source>
         <translation>编辑文档(&amp;E)...</translation>
     </message>
@@ -8865,10 +8831,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Und&amp;o last change...</source>
         <translation>撤销上次更改(&amp;O)...</translation>
-    </message>
-    <message>
-        <source>Restore the value before the last edit, drain or deletion</source>
-        <translation>恢复上次编辑、摘流或删除之前的值</translation>
     </message>
     <message>
         <source>C&amp;heck reachability...</source>
@@ -8931,10 +8893,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>停止(&amp;S)</translation>
     </message>
     <message>
-        <source>Stop the scenario and deregister its instances</source>
-        <translation>停止场景并注销其实例</translation>
-    </message>
-    <message>
         <source>Save &amp;my registrations as a scenario...</source>
         <translation>将我的注册保存为场景(&amp;M)...</translation>
     </message>
@@ -8985,10 +8943,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>&amp;Stop playing</source>
         <translation>停止播放(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Stop playback and deregister the recording&apos;s instances</source>
-        <translation>停止回放并注销录制中的实例</translation>
     </message>
     <message>
         <source>Refres&amp;h</source>
@@ -9205,6 +9159,34 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Save or correct a layout for keys in your own format</source>
         <translation>为自定义格式的键保存或更正布局</translation>
+    </message>
+    <message>
+        <source>Si&amp;mulate</source>
+        <translation>模拟(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Show its &amp;key</source>
+        <translation>显示其键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Delete the keys of the selected instances</source>
+        <translation>删除所选实例的键</translation>
+    </message>
+    <message>
+        <source>Take back your last action</source>
+        <translation>撤销上一次操作</translation>
+    </message>
+    <message>
+        <source>Stop the scenario and let its instances leave</source>
+        <translation>停止场景并注销其实例</translation>
+    </message>
+    <message>
+        <source>Stop playback and let the recording&apos;s instances leave</source>
+        <translation>停止回放并注销录制中的实例</translation>
+    </message>
+    <message>
+        <source>&amp;Manual</source>
+        <translation>手册(&amp;M)</translation>
     </message>
 </context>
 <context>
@@ -9926,6 +9908,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Got it</source>
         <translation>知道了</translation>
     </message>
+    <message>
+        <source>F&amp;orget</source>
+        <translation>不再保留(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Register agai&amp;n</source>
+        <translation>重新注册(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Register %1 in production?</source>
+        <translation>要在生产环境中注册 %1 吗？</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Notifier</name>
@@ -10114,22 +10108,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::PlanDialog</name>
     <message>
-        <source>Set weight on %1</source>
-        <translation>在 %1 上设置权重</translation>
-    </message>
-    <message>
-        <source>Drain on %1</source>
-        <translation>在 %1 上摘流</translation>
-    </message>
-    <message>
-        <source>Undrain on %1</source>
-        <translation>在 %1 上恢复流量</translation>
-    </message>
-    <message>
-        <source>Undo on %1</source>
-        <translation>在 %1 上撤销更改</translation>
-    </message>
-    <message>
         <source>Change</source>
         <translation>更改</translation>
     </message>
@@ -10156,10 +10134,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>restore the key after its owner&apos;s next heartbeat</source>
         <translation>在所有者下次心跳后恢复键</translation>
-    </message>
-    <message>
-        <source>%1 will change on %2:</source>
-        <translation>将在 %2 上更改 %1：</translation>
     </message>
     <message>
         <source>Waiting for a heartbeat... Escape skips the rest.</source>
@@ -10223,6 +10197,29 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1 – %2: %3</source>
         <translation>%1 – %2：%3</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::PreviousRegistrations</name>
+    <message>
+        <source>%1 Fix or delete the file to keep your test registrations.</source>
+        <translation>%1请修复或删除该文件，以便保存测试注册。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 个</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>Your previous test registrations: %1. %2</source>
+        <translation>上次的测试注册：%1。%2</translation>
+    </message>
+    <message>
+        <source>Could not register %1. %2</source>
+        <translation>无法注册 %1。%2</translation>
     </message>
 </context>
 <context>
@@ -10615,18 +10612,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>请输入连接的名称。</translation>
     </message>
     <message>
-        <source>Discard your changes?</source>
-        <translation>要放弃更改吗？</translation>
-    </message>
-    <message>
-        <source>&amp;Discard</source>
-        <translation>放弃(&amp;D)</translation>
-    </message>
-    <message>
-        <source>&amp;Keep editing</source>
-        <translation>继续编辑(&amp;K)</translation>
-    </message>
-    <message>
         <source>Expected services fi&amp;le</source>
         <translation>预期服务文件(&amp;L)</translation>
     </message>
@@ -10657,6 +10642,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>e.g. default</source>
         <translation>例如 default</translation>
+    </message>
+    <message>
+        <source>Authentication</source>
+        <translation>身份认证</translation>
+    </message>
+    <message>
+        <source>TLS certificates</source>
+        <translation>TLS 证书</translation>
+    </message>
+    <message>
+        <source>Proxy or tunnel</source>
+        <translation>代理或隧道</translation>
     </message>
 </context>
 <context>
@@ -11263,14 +11260,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>已没有可删除的内容。</translation>
     </message>
     <message>
-        <source>1 instance will be deregistered.</source>
-        <translation>将注销 1 个实例。</translation>
-    </message>
-    <message>
-        <source>%L1 instances will be deregistered.</source>
-        <translation>将注销 %L1 个实例。</translation>
-    </message>
-    <message>
         <source>This deletes what looks like a lock or an election. Another client could take it while its holder is still running.</source>
         <translation>要删除的内容看起来是锁或选举。在持有者仍在运行时，其他客户端就可能取得它。</translation>
     </message>
@@ -11318,25 +11307,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Deleted %1. %2</source>
         <translation>已删除 %1。%2</translation>
     </message>
-</context>
-<context>
-    <name>EtcdRegistry::RemovalDialog</name>
-    <message>
-        <source>Revoke lease</source>
-        <translation>撤销租约</translation>
-    </message>
-    <message>
-        <source>Delete keys</source>
-        <translation>删除键</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>进度</translation>
-    </message>
-    <message>
-        <source>Keys to be deleted</source>
-        <translation>将被删除的键</translation>
-    </message>
     <message>
         <source>Delete this key on %1?</source>
         <translation>要删除 %1 上的这个键吗？</translation>
@@ -11360,6 +11330,37 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>The first %L1 are listed.</source>
         <translation>仅列出前 %L1 个。</translation>
+    </message>
+    <message>
+        <source>1 instance will leave.</source>
+        <translation>1 个实例将被注销。</translation>
+    </message>
+    <message>
+        <source>%L1 instances will leave.</source>
+        <translation>%L1 个实例将被注销。</translation>
+    </message>
+    <message>
+        <source>%1 No copy is kept of keys that are deleted in the Keys and Leases views.</source>
+        <translation>%1 在“键”和“租约”视图中删除的键不会保留副本。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::RemovalDialog</name>
+    <message>
+        <source>Revoke lease</source>
+        <translation>撤销租约</translation>
+    </message>
+    <message>
+        <source>Delete keys</source>
+        <translation>删除键</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
+    </message>
+    <message>
+        <source>Keys to be deleted</source>
+        <translation>将被删除的键</translation>
     </message>
     <message>
         <source>&amp;Revoke lease</source>
@@ -11797,20 +11798,28 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>，</translation>
     </message>
     <message>
-        <source>Deregistering...</source>
-        <translation>正在注销...</translation>
-    </message>
-    <message>
         <source>Stopped. %1.</source>
         <translation>已停止。%1。</translation>
     </message>
     <message>
-        <source>Some instances could not be deregistered and will expire after their TTL. %1</source>
-        <translation>部分实例未能注销，将在 TTL 结束后过期。%1</translation>
-    </message>
-    <message>
         <source>Save as...</source>
         <translation>另存为...</translation>
+    </message>
+    <message>
+        <source>You ran a scenario. Stop it instead.</source>
+        <translation>你运行了一个场景。请改为停止它。</translation>
+    </message>
+    <message>
+        <source>You stopped a scenario. Run it again instead.</source>
+        <translation>你停止了一个场景。请改为重新运行它。</translation>
+    </message>
+    <message>
+        <source>Leaving...</source>
+        <translation>正在注销...</translation>
+    </message>
+    <message>
+        <source>Some instances could not leave and will expire after their TTL. %1</source>
+        <translation>部分实例未能注销，将在 TTL 到期后过期。%1</translation>
     </message>
 </context>
 <context>
@@ -11981,10 +11990,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>在此注册(&amp;J)...</translation>
     </message>
     <message>
-        <source>Deregister a&amp;ll shown...</source>
-        <translation>注销显示的所有实例(&amp;L)...</translation>
-    </message>
-    <message>
         <source>&amp;Dismiss alerts</source>
         <translation>忽略告警(&amp;D)</translation>
     </message>
@@ -12009,12 +12014,12 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>此项由连接的预期服务文件设定。</translation>
     </message>
     <message>
-        <source>&amp;Undo last answer</source>
-        <translation>撤销上一次答复(&amp;U)</translation>
-    </message>
-    <message>
         <source>&amp;Review changes...</source>
         <translation>查看变化(&amp;R)...</translation>
+    </message>
+    <message>
+        <source>&amp;Leave (all shown)...</source>
+        <translation>注销显示的全部实例(&amp;L)...</translation>
     </message>
 </context>
 <context>
@@ -12257,10 +12262,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         </translation>
     </message>
     <message>
-        <source>Could not deregister %1. %2 Remaining registrations will expire after their TTL.</source>
-        <translation>无法注销 %1。%2 其余注册将在 TTL 结束后过期。</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>、</translation>
     </message>
@@ -12288,6 +12289,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Inferred services do not count for the result. To include them, save their layout with detect --save NAME.</source>
         <translation>推断的服务不计入结果。要计入它们，请用 detect --save NAME 保存其布局。</translation>
     </message>
+    <message>
+        <source>Join replaced an existing registration.</source>
+        <translation>此次注册替换了已有的注册。</translation>
+    </message>
+    <message>
+        <source>The instance was registered without heartbeats. To remove it, select it and press Leave.</source>
+        <translation>该实例注册时未启用心跳。要移除它，请选中后点击“注销”。</translation>
+    </message>
+    <message>
+        <source>%1 could not leave. %2 Remaining registrations will expire after their TTL.</source>
+        <translation>无法注销 %1。%2 其余注册将在 TTL 到期后过期。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::SessionEdits</name>
@@ -12298,6 +12311,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Not drained.</source>
         <translation>未被摘流。</translation>
+    </message>
+    <message>
+        <source>The view is not current, so this may be the last instance.</source>
+        <translation>视图不是最新的，因此这可能是最后一个实例。</translation>
     </message>
 </context>
 <context>
@@ -12513,10 +12530,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>确认</translation>
     </message>
     <message>
-        <source>Ask &amp;before deregistering instances</source>
-        <translation>注销实例前询问(&amp;B)</translation>
-    </message>
-    <message>
         <source>Ask b&amp;efore closing a connection</source>
         <translation>关闭连接前询问(&amp;E)</translation>
     </message>
@@ -12553,6 +12566,10 @@ Production clusters always require confirmation.</source>
     <message>
         <source> MiB</source>
         <translation> MiB</translation>
+    </message>
+    <message>
+        <source>Ask &amp;before instances leave</source>
+        <translation>注销实例前询问(&amp;B)</translation>
     </message>
 </context>
 <context>
@@ -12857,10 +12874,6 @@ Production clusters always require confirmation.</source>
         <translation>多个节点，一个命名空间</translation>
     </message>
     <message>
-        <source>TLS and authentication</source>
-        <translation>TLS 和认证</translation>
-    </message>
-    <message>
         <source>Logo</source>
         <translation>徽标</translation>
     </message>
@@ -12899,6 +12912,10 @@ Production clusters always require confirmation.</source>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>TLS with your own CA</source>
+        <translation>使用自有 CA 的 TLS</translation>
     </message>
 </context>
 <context>
@@ -13417,6 +13434,14 @@ Production clusters always require confirmation.</source>
         <source>No matching service is recorded for this period.</source>
         <translation>此时间段内没有匹配服务的记录。</translation>
     </message>
+    <message>
+        <source>Crash</source>
+        <translation>崩溃</translation>
+    </message>
+    <message>
+        <source>Deploy</source>
+        <translation>部署</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::TitledLayout</name>
@@ -13641,6 +13666,49 @@ Production clusters always require confirmation.</source>
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::UndoStack</name>
+    <message>
+        <source>Undid the last change to alerts.</source>
+        <translation>已撤销对告警的上一次更改。</translation>
+    </message>
+    <message>
+        <source>Cancelled. Nothing was changed.</source>
+        <translation>已取消，未做任何更改。</translation>
+    </message>
+    <message>
+        <source>This app no longer keeps that registration alive.</source>
+        <translation>本应用已不再为该注册保活。</translation>
+    </message>
+    <message>
+        <source>Resumed the heartbeat of %1.</source>
+        <translation>已恢复 %1 的心跳。</translation>
+    </message>
+    <message>
+        <source>Paused the heartbeat of %1.</source>
+        <translation>已暂停 %1 的心跳。</translation>
+    </message>
+    <message>
+        <source>Undo Join: %1 will leave</source>
+        <translation>撤销注册：%1 将被注销</translation>
+    </message>
+    <message>
+        <source>Undid Join: %1 left.</source>
+        <translation>已撤销注册：%1 已注销。</translation>
+    </message>
+    <message>
+        <source>Undo Leave: %1 will join again</source>
+        <translation>撤销注销：%1将重新注册</translation>
+    </message>
+    <message>
+        <source>Undid Leave.</source>
+        <translation>已撤销注销。</translation>
+    </message>
+    <message>
+        <source>The previous value is no longer stored.</source>
+        <translation>原值已不再保存。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::UserFile</name>
     <message>
         <source>it is a binary file, not text</source>
@@ -13745,34 +13813,6 @@ Production clusters always require confirmation.</source>
         <translation>集群</translation>
     </message>
     <message>
-        <source>%1 of %2 broken</source>
-        <translation>%1 / %2 损坏</translation>
-    </message>
-    <message>
-        <source>%1 of %2 expiring</source>
-        <translation>%1 / %2 即将过期</translation>
-    </message>
-    <message>
-        <source>%1 of %2 late</source>
-        <translation>%1 / %2 心跳延迟</translation>
-    </message>
-    <message>
-        <source>%1 of %2 without TTL</source>
-        <translation>%1 / %2 无 TTL</translation>
-    </message>
-    <message>
-        <source>%1 of %2 paused</source>
-        <translation>%1 / %2 已暂停</translation>
-    </message>
-    <message>
-        <source>%1 of %2 not checked</source>
-        <translation>%1 / %2 未检查</translation>
-    </message>
-    <message>
-        <source>%1 of %2 drained</source>
-        <translation>%1 / %2 已摘流</translation>
-    </message>
-    <message>
         <source>last: %1 just now</source>
         <comment>last: late just now</comment>
         <translation>最近：刚刚%1</translation>
@@ -13814,6 +13854,36 @@ Production clusters always require confirmation.</source>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 down</source>
+        <translation>%1 个不可用</translation>
+    </message>
+    <message>
+        <source>%1 degraded</source>
+        <translation>%1 个降级</translation>
+    </message>
+    <message>
+        <source>%1 unknown</source>
+        <translation>%1 个未知</translation>
+    </message>
+    <message>
+        <source>%1 healthy</source>
+        <translation>%1 个健康</translation>
+    </message>
+    <message>
+        <source>Services: %1 · %2</source>
+        <translation>服务：%1 · %2</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <translation>
+            <numerusform>另有 %Ln 个</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13903,6 +13973,17 @@ Production clusters always require confirmation.</source>
     <message>
         <source>read and write permission are needed, to leave other clients&apos; keys alone</source>
         <translation>需要读写权限，以免改动其他客户端的键</translation>
+    </message>
+</context>
+<context>
+    <name>Manual</name>
+    <message>
+        <source>The manual is not installed. It is in the docs folder of the source code.</source>
+        <translation>未安装手册。手册位于源代码的 docs 文件夹中。</translation>
+    </message>
+    <message>
+        <source>No viewer could be started. Open %1 in a text editor.</source>
+        <translation>无法启动查看器。请用文本编辑器打开 %1。</translation>
     </message>
 </context>
 <context>

@@ -25,6 +25,7 @@ etcd_registry_library(cli
         commands/runcommand.cpp commands/runcommand.h
         commands/scope.cpp commands/scope.h
         commands/selectingcommand.cpp commands/selectingcommand.h
+        commands/skippedregistries.cpp commands/skippedregistries.h
         commands/statuscommand.cpp commands/statuscommand.h
         commands/survey.cpp commands/survey.h
         commands/transfer.cpp commands/transfer.h

@@ -62,7 +62,8 @@ public:
     QList<Holding *> holdersOf(const InstanceId &id);
     QFuture<Result<void>> leave(const QList<qint64> &ids);
     Leaving::Ended shutDown(QTimer *limit); ///< deletes the timer
-    QFuture<Result<Snapshot>> list(const QString &name, const RegistryAccess::TakePage &take);
+    QFuture<Result<Snapshot>> list(const QString &name, const RegistryAccess::TakePage &take,
+                                   const RegistryAccess::InspectPage &inspect);
     QFuture<Result<Snapshot>> withTtls(const Snapshot &snapshot, qsizetype mostLeases);
 
     Registry *q;
@@ -358,23 +359,25 @@ QList<Registration> Registry::registrations() const
 
 QFuture<Result<Snapshot>> Registry::list(const QString &name)
 {
-    return d->list(name, {});
+    return d->list(name, {}, {});
 }
 
 QFuture<Result<Snapshot>> RegistryAccess::listByPages(Registry &client, const QString &name,
-                                                      const TakePage &take)
+                                                      const TakePage &take,
+                                                      const InspectPage &inspect)
 {
-    return client.d->list(name, take);
+    return client.d->list(name, take, inspect);
 }
 
 QFuture<Result<Snapshot>> Registry::Private::list(const QString &name,
-                                                  const RegistryAccess::TakePage &take)
+                                                  const RegistryAccess::TakePage &take,
+                                                  const RegistryAccess::InspectPage &inspect)
 {
     const Layout &layout = layoutOf(connection.text());
     const auto scope =
         std::make_shared<KeyScope>(connection, layout.prefix(connection.text().nameSpace, name));
-    const auto pages = take ? std::make_shared<DecodedPages>(layout, name, take) : nullptr;
-    const auto decode = [this, name, scope, pages](const Result<Listing> &listing) {
+    const auto pages = take ? std::make_shared<DecodedPages>(layout, name, take, inspect) : nullptr;
+    const auto decode = [this, name, scope, pages, inspect](const Result<Listing> &listing) {
         const ConnectionString &text = connection.text();
         if (!listing)
             return ready(
@@ -389,7 +392,9 @@ QFuture<Result<Snapshot>> Registry::Private::list(const QString &name,
                             .observed = listing->observed,
                             .hasLeader = !listing->noLeader,
                             .isPartial = scope->isPartial()};
-        return decoders->run([listing, name, pages, head, &layout = layoutOf(text)] {
+        return decoders->run([listing, name, pages, inspect, head, &layout = layoutOf(text)] {
+            if (inspect)
+                inspect(listing->entries);
             Snapshot snapshot = head;
             snapshot.instances = instancesIn(*listing, layout, head.api, name);
             if (pages) // the listing has entries if it did not come in pages

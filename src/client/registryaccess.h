@@ -9,6 +9,7 @@
 namespace EtcdRegistry {
 
 class Connection;
+struct Entry;
 
 /// What our own programs need of a Registry beyond its public interface. Not installed.
 struct RegistryAccess
@@ -26,10 +27,13 @@ struct RegistryAccess
     /// Gets the instances of one page, sorted by instanceLess(), in a worker thread. `isFirst`: the
     /// listing begins, or begins again, and earlier pages are void.
     using TakePage = std::function<void(const QList<Instance> &page, bool isFirst)>;
+    /// Gets all entries of one page, also those that are not instances, in a worker thread.
+    using InspectPage = std::function<void(const QList<Entry> &page)>;
     /// As Registry::list(), but `take` gets the instances instead of the snapshot, so that they are
-    /// never all in memory. Pages come one at a time, in etcd's order.
+    /// never all in memory. Pages come one at a time, in etcd's order. Either function may be null.
     static QFuture<Result<Snapshot>> listByPages(Registry &client, const QString &name,
-                                                 const TakePage &take);
+                                                 const TakePage &take,
+                                                 const InspectPage &inspect = {});
     /// Adds the TTLs as Registry::listWithTtls() does. The client's store must be v3.
     static QFuture<Result<Snapshot>> withTtls(Registry &client, const Snapshot &snapshot,
                                               qsizetype maxLeases);
