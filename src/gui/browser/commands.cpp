@@ -50,8 +50,8 @@ Commands::Commands(Session &session, const Settings &settings, NoticeBar *notice
 {
     m_edits->setParent(this);
     connect(m_edits, &EditCommands::done, this, &Commands::done);
-    if (window->layout())
-        window->layout()->addWidget(m_undo);
+    if (const QWidget *messages = notice->parentWidget(); messages && messages->layout())
+        messages->layout()->addWidget(m_undo);
     connect(&m_stack, &UndoStack::pendingLeavesChanged, this, &Commands::showCountdown);
     connect(&m_stack, &UndoStack::leaveStarted, this, &Commands::followLeave);
 }
