@@ -41,6 +41,6 @@ function(etcd_registry_split target)
     if(NOT CMAKE_CONFIGURATION_TYPES) # moc's output would be a further unit
         set(moc ${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp)
         target_sources(${target} PRIVATE ${moc})
-        set_source_files_properties(${moc} PROPERTIES GENERATED ON SKIP_AUTOGEN ON UNITY_GROUP ${unit})
+        set_source_files_properties(${moc} PROPERTIES GENERATED ON SKIP_AUTOGEN ON UNITY_GROUP first)
     endif()
 endfunction()

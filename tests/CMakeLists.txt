@@ -5,7 +5,7 @@ set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TEST
 link_libraries(EtcdRegistry::Options)
 # The dev preset optimises only the product
 set(product_debug_flags "${CMAKE_CXX_FLAGS_DEBUG}")
-string(REPLACE "-O1" "" CMAKE_CXX_FLAGS_DEBUG "${CMAKE_CXX_FLAGS_DEBUG}")
+string(REPLACE "-Og" "" CMAKE_CXX_FLAGS_DEBUG "${CMAKE_CXX_FLAGS_DEBUG}")
 if(ETCD_REGISTRY_SANITIZE OR NOT CMAKE_BUILD_TYPE STREQUAL Debug)
     set(unoptimized -O0 -Wp,-U_FORTIFY_SOURCE) # optimising tests takes longer than running them
 endif()
