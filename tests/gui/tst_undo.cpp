@@ -82,10 +82,11 @@ private:
 void TestUndo::init()
 {
     IsolatedTest::init();
+    const QByteArray document =
+        "{\"id\":\"#\",\"name\":\"web\",\"endpoints\":[\"grpc://127.0.0.1:#\"]}";
     for (const char *id : {"1", "2", "3"})
-        QVERIFY(RawKeys::put(
-            m_etcd, "/microservices/web/"_ba + id,
-            R"({"id":"#","name":"web","endpoints":["grpc://127.0.0.1:#"]})"_ba.replace('#', id)));
+        QVERIFY(RawKeys::put(m_etcd, "/microservices/web/"_ba + id,
+                             QByteArray(document).replace('#', id)));
     m_window = std::make_unique<TestWindow>();
 }
 

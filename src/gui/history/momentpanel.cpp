@@ -77,8 +77,9 @@ public:
         if (index.column() == Registry)
             return instanceAt(index) ? QString() : registryPath(serviceAt(index.row()));
         if (const Instance *instance = instanceAt(index))
-            return index.column() == Name ? instanceLabel(*instance)
-                                          : plainLine(versionOf(*instance));
+            return index.column() == Name
+                       ? plainLine(JournalEntry::about(*instance, {}, {}).instance)
+                       : plainLine(versionOf(*instance));
         return index.column() == Name ? plainLine(serviceAt(index.row()).name)
                                       : instancesText(rowCount(index.siblingAtColumn(0)));
     }

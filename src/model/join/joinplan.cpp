@@ -33,8 +33,6 @@ constexpr milliseconds minV3Ttl = 2s;
 constexpr milliseconds maxTtl = 24h * 365;
 constexpr milliseconds minHeartbeat = 100ms;
 
-using Field = JoinPlan::Field;
-
 /// The range is not checked here, because the form explains its own limits.
 Result<milliseconds> typedDuration(const QString &text)
 {
@@ -122,6 +120,8 @@ public:
     }
 
 private:
+    using Field = JoinPlan::Field; // not the protobuf field
+
     void refuse(Field field, const QString &why) { m_plan.remarks.insert(field, {true, why}); }
     void warn(Field field, const QString &why) { m_plan.remarks.insert(field, {false, why}); }
 
