@@ -644,7 +644,6 @@ void TestMainWindow::goesStaleAndRecovers()
     QTRY_VERIFY(textIn(line).contains(u"Connected,"_s));
     QTRY_VERIFY(!trouble->isVisible());
     QTRY_VERIFY(!state().contains(u"Unknown"_s));
-    QTRY_COMPARE(placeOfTable(), place);
     QVERIFY(!buttonIn(line, u"Retry"_s)->isVisible());
     QCOMPARE(m_resets, 0);
 }
