@@ -140,23 +140,14 @@ private Q_SLOTS:
             QByteArrayList keys;
             for (const Layout::Record &record : loadRecords(20'000, services))
                 keys += record.key.toUtf8();
-            const Walk walk(sortedSet(keys), {rangeOf({})}, keys.size() / 20);
+            keys = sortedSet(keys);
+            const Walk probed(keys, {rangeOf({})}, keys.size() / 20, 32);
+            QVERIFY(probed.received == keys);
+            QVERIFY2(probed.visited <= keys.size() * 5 / 2, QByteArray::number(probed.visited));
+            const Walk walk(keys, {rangeOf({})}, keys.size() / 20);
             QVERIFY2(walk.visited <= keys.size() * 5 / 2, QByteArray::number(walk.visited));
             QVERIFY2(walk.receivedAhead >= keys.size() * 2 / 3,
                      QByteArray::number(walk.receivedAhead));
-        }
-    }
-
-    void countsAllOnlyInTheProbe()
-    {
-        for (const int services : {1, 20, 100}) {
-            QByteArrayList keys;
-            for (const Layout::Record &record : loadRecords(20'000, services))
-                keys += record.key.toUtf8();
-            keys = sortedSet(keys);
-            const Walk walk(keys, {rangeOf({})}, keys.size() / 20, 32);
-            QVERIFY(walk.received == keys);
-            QVERIFY2(walk.visited <= keys.size() * 5 / 2, QByteArray::number(walk.visited));
         }
     }
 
