@@ -61,7 +61,7 @@ void EditCommands::undoLast()
         return m_session.edits().undoStack().undo();
     // Other actions may have followed a stored edit, so it is only offered.
     if (const std::optional<Edit> edit = m_session.edits().lastEdit())
-        m_notice->show(
+        m_notice->inform(
             tr("Nothing to undo in this session. An earlier change to %1 is stored (%2).")
                 .arg(plainLine(edit->instance.service), recentTimeText(edit->time)),
             tr("Undo it..."), [this, edit] { undo(*edit); });
@@ -117,9 +117,9 @@ void EditCommands::report(Edit::Action action, const EditPlan &result)
     if (const QStringList problems = result.warnings + obstacleTexts(result); !problems.isEmpty()) {
         const Edit edit =
             std::ranges::find(result.steps, EditStep::Status::Done, &EditStep::status)->edit;
-        m_notice->show(outcome + u' ' + problems.join(u' '),
-                       action == Edit::Action::Drain ? tr("Undo...") : QString(),
-                       [this, edit] { undo(edit); });
+        m_notice->inform(outcome + u' ' + problems.join(u' '),
+                         action == Edit::Action::Drain ? tr("Undo...") : QString(),
+                         [this, edit] { undo(edit); });
     }
 }
 

@@ -39,6 +39,14 @@ NoticeBar::NoticeBar(QWidget *parent, std::optional<InstanceState> sign)
 
 void NoticeBar::show(const QString &message, const QString &nextStep, std::function<void()> action)
 {
+    inform(message, nextStep, std::move(action));
+    showSign(m_sign);
+}
+
+void NoticeBar::inform(const QString &message, const QString &nextStep,
+                       std::function<void()> action)
+{
+    showSign({});
     m_message->setText(message);
     m_next->setText(nextStep);
     m_action = std::move(action);
@@ -66,6 +74,7 @@ void NoticeBar::setState(const QString &state)
 
 void NoticeBar::showState()
 {
+    showSign(m_sign);
     m_next->setText(m_stateStep);
     m_next->setVisible(!m_stateStep.isEmpty());
     m_action = m_stateAction;
@@ -82,6 +91,12 @@ QPushButton *NoticeBar::addButton(const QString &text)
 }
 
 void NoticeBar::setSign(std::optional<InstanceState> sign)
+{
+    m_sign = sign;
+    showSign(sign);
+}
+
+void NoticeBar::showSign(std::optional<InstanceState> sign)
 {
     m_message->setSign(sign);
     QString tone = sign == InstanceState::Late ? u"warning"_s : u"neutral"_s;
