@@ -51,7 +51,6 @@ set(long_tst_doctor MOVED deadAndHungNodes memberWithoutItsData noMajority proxy
 set(long_tst_failover MOVED noMajority)
 set(long_tst_gate MOVED aNewLeaderIsNoHeartbeat)
 set(long_tst_history MOVED replaysManyRevisions equalsEtcdAtEveryCoveredRevision)
-set(long_tst_installed MOVED headersStandForThemselves)
 set(long_tst_live MOVED followsManyBeatsByListings survivesItsNodes tellsThatTheMajorityIsAway
     looksThroughAProxyThatBuffers comesBackAfterAHang)
 set(long_tst_mainwindow MOVED keepsItsPlace endsWhateverIsHeld)

@@ -939,6 +939,8 @@ void TestBrowser::elidesItsHeading()
     const auto *heading = m_browser->findChild<QLabel *>(u"heading"_s);
     QTRY_VERIFY(heading->text().contains(u"1 instance"_s));
     QVERIFY(heading->toolTip().isEmpty());
+    m_browser->panels()->findChild<QAction *>(u"tabs"_s)->trigger(); // the journal needs more width
+    drainEvents();
     for (const int width : {650, 550, 450}) {
         m_browser->resize(width, 700);
         QVERIFY(heading->sizeHint().width() <= heading->width());

@@ -11,7 +11,9 @@
 #include "testwindow.h"
 
 #include <QAbstractItemModelTester>
+#include <QDesktopServices>
 #include <QMenu>
+#include <QSignalSpy>
 #include <QTest>
 
 using namespace EtcdRegistry;
@@ -26,6 +28,10 @@ class TestOverview : public QObject
 private Q_SLOTS:
     void answersWithoutAClick();
     void showsWhatRanOnADeadHost();
+    void helpOpensTheManual();
+
+Q_SIGNALS:
+    void urlOpened(const QUrl &url);
 };
 
 static QString cell(const SummaryView &view, int row, Summary::Column column)
@@ -179,6 +185,17 @@ void TestOverview::showsWhatRanOnADeadHost()
     QCOMPARE(top.data().toString(), u"All services"_s);
     QCOMPARE(tree->currentIndex(), top);
     QCOMPARE(tree->indexBelow(top).data().toString(), u"api"_s);
+}
+
+void TestOverview::helpOpensTheManual()
+{
+    const QSignalSpy opened(this, &TestOverview::urlOpened);
+    QDesktopServices::setUrlHandler(u"file"_s, this, "urlOpened");
+    TestWindow().trigger("manual");
+    QDesktopServices::unsetUrlHandler(u"file"_s);
+    QCOMPARE(opened.size(), 1);
+    const QString path = opened.at(0).at(0).toUrl().toLocalFile();
+    QVERIFY2(path.endsWith(u"/docs/README.md") && QFile::exists(path), qPrintable(path));
 }
 
 QTEST_MAIN(TestOverview)

@@ -19,7 +19,6 @@
 #include "gui/widgets/viewswitch.h"
 #include "model/session/session.h"
 
-#include <QAbstractButton>
 #include <QAction>
 #include <QApplication>
 #include <QKeyEvent>
@@ -257,9 +256,8 @@ void Browser::setTopBar(QWidget *bar)
     QWidget *before = m_tree->previousInFocusChain(); // Tab reaches the bar before the tree
     while (before->focusPolicy() == Qt::NoFocus)
         before = before->previousInFocusChain();
-    const auto buttons = bar->findChildren<QAbstractButton *>();
-    for (QWidget *button : buttons)
-        setTabOrder(std::exchange(before, button), button);
+    bar->setFocusPolicy(Qt::TabFocus); // else it would keep its place
+    setTabOrder(before, bar);
 }
 
 void Browser::choose(const Scope &scope)

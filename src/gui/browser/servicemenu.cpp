@@ -33,7 +33,7 @@ ServiceMenu::ServiceMenu(Session &session, ServiceTree &tree, const InstancePane
                                 m_tree.setScope(target());
                                 Q_EMIT joinRequested();
                             }))
-    , m_leave(tree.addAction(tr("&Leave (all shown)..."), this,
+    , m_leave(tree.addAction(tr("&Leave..."), this,
                              [this] {
                                  m_tree.setScope(target());
                                  Q_EMIT leaveRequested();

@@ -56,8 +56,8 @@ ColumnFitter::ColumnFitter(TableView &table, const QList<ColumnFormat> &formats)
     std::ranges::stable_sort(m_going, {}, [&](int column) { return formats[column].dropOrder; });
 }
 
-/// A column shrinks only by a large step, and not under the pointer, so that it does not move with
-/// each update. It never gets narrower than its default width or the one that the user gave it.
+/// A column shrinks only by a large step, and not while the user points or scrolls. It never gets
+/// narrower than its default width or the one that the user gave it.
 void ColumnFitter::followContents()
 {
     const QAbstractItemView &view = m_table; // QTreeView hides sizeHintForColumn()
@@ -68,7 +68,8 @@ void ColumnFitter::followContents()
             std::max(std::min(view.sizeHintForColumn(column), Measures::characters(70)),
                      m_table.header()->sectionSizeHint(column));
         const bool shrinks = (width + Measures::characters(6)) / m_unit < known.needed
-                             && !view.viewport()->underMouse();
+                             && !view.viewport()->underMouse()
+                             && view.verticalScrollBar()->value() == 0;
         if (width / m_unit <= known.needed && !shrinks)
             continue;
         widen();
