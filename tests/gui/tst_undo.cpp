@@ -33,6 +33,7 @@ private Q_SLOTS:
     void takesBackTheLastActionOrSaysWhy();
     void cancelsOnlyTheLastPendingLeave();
     void staysAtAnOverwrittenChange();
+    void keepsADrainThroughLaterUndos();
     void onlyOffersAChangeOfAnEarlierSession();
     void anIrreversibleSaveNeedsTheName();
 
@@ -310,6 +311,24 @@ void TestUndo::staysAtAnOverwrittenChange()
     button(m_window->page(), u"Skip it"_s)->click();
     undo();
     QCOMPARE(RawKeys::get(m_etcd, all.first().key.toUtf8()), all.first().document);
+}
+
+void TestUndo::keepsADrainThroughLaterUndos()
+{
+    open();
+    const QStringList before = storedKeys();
+    for (const Kind kind : {Drain, Leave, Weight, Drain}) { // the second one undrains
+        const QList<Instance> all = instances();
+        perform(kind, {std::ranges::min(all, {}, &Instance::key)}, 7);
+        settle();
+        if (kind == Leave) {
+            undo();
+            settle();
+        }
+    }
+    for (int i = 0; i < 3; ++i)
+        undo();
+    QCOMPARE(storedKeys(), before);
 }
 
 void TestUndo::onlyOffersAChangeOfAnEarlierSession()

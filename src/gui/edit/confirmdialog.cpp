@@ -37,6 +37,7 @@ ConfirmDialog::ConfirmDialog(const QString &title, const WriteGuard &guard, QWid
     setWindowTitle(title);
     m_question->setObjectName(u"question"_s);
     m_notes->setAccessibleName(tr("Consequences"));
+    m_notes->setMinimumHeight(Measures::rowHeight());
     (new QVBoxLayout(m_notes->widget()))->setContentsMargins({});
     m_error->setObjectName(u"outcome"_s);
     m_prompt->setTextInteractionFlags(Qt::NoTextInteraction);

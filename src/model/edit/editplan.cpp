@@ -206,9 +206,14 @@ private:
         }
         const QString &path = m_about->drain.path;
         const Edit *drain = m_drains.isEmpty() ? nullptr : m_drains.constLast();
+        const auto restoredIt = [&](const Edit *each) { // by undoing a leave after the drain
+            return each->action == Edit::Action::Undo && !each->before && each->time >= drain->time
+                   && each->instance.lease == m_now.lease;
+        };
         const bool isOurs = drain && !drain->deletesInstance()
                             && (m_now.api == Api::V2 || m_request.ours.contains(m_now.id())
-                                || drain->instance.createRevision == m_now.createRevision);
+                                || drain->instance.createRevision == m_now.createRevision
+                                || std::ranges::any_of(m_edits, restoredIt));
         if (isOurs && !requireOwner(*drain))
             return;
         if (!isOurs && !m_about->drain.restore.isEmpty()) {
@@ -241,9 +246,9 @@ private:
         const Edit *edit = *found;
         m_step.closes += edit->id;
         // Undoing an undrain has made this drain again.
-        if (edit->isDrain && !m_drains.isEmpty()
-            && m_drains.constLast()->action == Edit::Action::Undo
-            && m_drains.constLast()->before == edit->before)
+        const bool isRenewed = edit->isDrain && !m_drains.isEmpty()
+                               && m_drains.constLast()->action == Edit::Action::Undo;
+        if (isRenewed && edit->deletesInstance())
             edit = m_drains.constLast();
         const auto written = m_survey.entries.constFind({m_now.registry, edit->key});
         const auto value =
@@ -256,7 +261,7 @@ private:
             return gone();
         const bool isOurs = m_request.ours.contains(m_now.id());
         if (value != edit->after || (m_now.lease != edit->instance.lease && !isOurs)
-            || !edit->isOpen())
+            || !(edit->isOpen() || isRenewed))
             return end(Status::Conflict, tr("The key was written again since, so undoing would "
                                             "overwrite a newer value."));
         if (edit->deletesInstance())
