@@ -360,6 +360,7 @@ void TestMainWindow::followsTheUserOnly()
     QCOMPARE(table()->model()->rowCount(), 2);
 
     const QModelIndex one = tree->model()->index(0, 0, tree->model()->index(1, 0));
+    tree->expand(one.parent());
     QTest::mouseClick(tree->viewport(), Qt::LeftButton, {}, tree->visualRect(one).center());
     QCOMPARE(tree->scope(), (Scope{u"a"_s, u"one"_s, m_window->session()->registries().own()}));
     QCOMPARE(table()->model()->rowCount(), 1);
@@ -415,7 +416,9 @@ void TestMainWindow::keepsItsPlace()
 
 void TestMainWindow::filtersAndCounts()
 {
-    connectTo(m_cluster.connectionString(u"/load?api=v3"_s));
+    const QString connection = m_cluster.connectionString(u"/load?api=v3"_s);
+    QVERIFY(fill(ConnectionString::parse(connection).value(), Api::V3, 120));
+    connectTo(connection);
     auto *filter = m_window->findChild<FilterField *>();
     const auto *document = the<DetailsPanel>()->findChild<DocumentView *>();
     QTRY_VERIFY(table()->model()->rowCount() > 100);
@@ -543,9 +546,12 @@ void TestMainWindow::copiesWhatIsTooLongToEdit()
     QVERIFY(waitForRows(1));
     table()->setCurrentIndex(table()->model()->index(0, 0));
     action("joinLikeAction")->trigger();
-    auto *notice = the<NoticeBar>();
-    QTRY_VERIFY(notice->isVisible());
-    QTest::mouseClick(buttonIn(notice, u"Copy document"_s), Qt::LeftButton);
+    const auto notices = m_window->findChildren<NoticeBar *>();
+    const auto notice = std::ranges::find_if(notices, [](const NoticeBar *each) {
+        return each->isVisible() && each->findChild<QLabel *>()->text().contains(u"too long");
+    });
+    QVERIFY(notice != notices.end());
+    QTest::mouseClick(buttonIn(*notice, u"Copy document"_s), Qt::LeftButton);
     const QString copied = QGuiApplication::clipboard()->text();
     QVERIFY(copied.contains(u"xxx"_s) && copied.contains(u"\\u202e"_s));
     QVERIFY(!copied.contains(u'\u202e'));
