@@ -106,9 +106,12 @@ void DemoFaults::write(int number)
     const QList<int> nodes = m_cluster.running();
     if (nodes.isEmpty() || m_isRighting)
         return;
-    static const QString megabyte = base64(QByteArray(1 << 20, ' '));
-    const QJsonObject request{{u"key"_s, base64("demo/fill/" + QByteArray::number(number))},
-                              {u"value"_s, megabyte}};
+    // The gateway is slow to decode a megabyte. It is sent once; each later revision copies it.
+    QJsonObject request{{u"key"_s, base64("demo/fill/data")}};
+    if (number == 1)
+        request.insert("value"_L1, base64(QByteArray(1 << 20, ' ')));
+    else
+        request.insert("ignore_value"_L1, true);
     const auto goOn = [this, resets = m_resets](int next) {
         if (resets == m_resets) // a write can wait for a leader until a reset is over
             write(next);
@@ -125,8 +128,8 @@ void DemoFaults::write(int number)
     m_cluster.ask(
         nodes.first(), u"kv/put"_s, request,
         [=, this, node = nodes.first()](const Answer &written) {
-            if (written)
-                goOn(number + 1);
+            if (written) // etcd measures its size only every 100 ms
+                QTimer::singleShot(100ms, this, [=] { goOn(number + 1); });
             else
                 m_cluster.ask(node, u"maintenance/alarm"_s, {{u"action"_s, u"GET"_s}}, check);
         });
