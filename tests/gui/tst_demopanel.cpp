@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "demo/recording.h"
 #include "demowindow.h"
+#include "gui/browser/commands.h"
 #include "gui/connections/startpage.h"
 #include "gui/demo/demopanel.h"
 #include "gui/demo/missingetcd.h"
+#include "gui/edit/editcommands.h"
 #include "gui/page/sessionpage.h"
 #include "gui/wall/wall.h"
 #include "gui/wall/walltile.h"
@@ -110,6 +112,27 @@ private Q_SLOTS:
         QTest::mouseClick(button(*wall, u"Reset demo"_s), Qt::LeftButton);
         QTRY_COMPARE(headline->text(), healthy);
         QTRY_COMPARE(demo.troubles(), QStringList());
+    }
+
+    void drainsTheTutorialsHostWithoutAnError()
+    {
+        DemoWindow demo;
+        QVERIFY(demo.start({.nodes = 1}));
+        const auto *page = demo.window().findChild<SessionPage *>();
+        QList<Instance> host = instancesOf(page->session()->rows());
+        host.removeIf([](const Instance &each) { return each.hostname != u"127.0.2.11"; });
+        page->commands()->edits()->run(Edit::Action::Drain, host);
+        QTRY_VERIFY(page->findChild<QPushButton *>(u"confirmButton"_s));
+        auto *confirm = page->findChild<QPushButton *>(u"confirmButton"_s);
+        QTRY_VERIFY(confirm->isEnabled());
+        confirm->click();
+        QVERIFY(shows(demo, Banner, u"Drained 8 of 9"_s));
+        const auto bars = page->findChildren<NoticeBar *>();
+        for (const NoticeBar *bar : bars)
+            QVERIFY(!bar->isVisible() || bar->property("tone").toString() == u"neutral");
+
+        QCOMPARE(demo.putRight(), u"The demo has been reset."_s);
+        QTRY_VERIFY2(demo.troubles().isEmpty(), qPrintable(demo.troubles().join(u'\n')));
     }
 
     void isReachedByTabWhereItStands()

@@ -113,16 +113,16 @@ void DemoPanel::makeRow()
         row->addWidget(button);
         return button;
     };
-    for (const QString &id : {u"kill-host"_s, u"kill-leader"_s, u"crash-loop"_s}) {
-        if (action(id))
-            m_optional += add(makeButton(id));
-    }
     auto *more = new QPushButton(tr("Simulate"));
     more->setObjectName(u"demoMore"_s);
     more->setMenu(new QMenu(more));
     more->menu()->setToolTipsVisible(true);
     more->menu()->addActions(actions());
-    setFocusProxy(add(more));
+    setFocusProxy(add(more)); // Tab would skip any button before it
+    for (const QString &id : {u"kill-host"_s, u"kill-leader"_s, u"crash-loop"_s}) {
+        if (action(id))
+            m_optional += add(makeButton(id));
+    }
     add(makeButton(u"put-right"_s));
 
     m_watch->setObjectName(u"demoWatch"_s);
