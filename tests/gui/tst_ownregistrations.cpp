@@ -5,6 +5,7 @@
 #include "gui/browser/joindialog.h"
 #include "model/base/savefile.h"
 #include "model/join/joinlike.h"
+#include "model/rows/registrytitles.h"
 #include "model/session/previousregistrations.h"
 #include "model/session/sessionedits.h"
 #include "peer.h"
@@ -63,7 +64,7 @@ class TestOwnRegistrations : public ApiTest
         child(*dialog, u"hostname"_s)->setText(u"127.0.0.1"_s);
         child(*dialog, u"port"_s)->setText(u"81"_s);
         child(*dialog, u"ttl"_s)->setText(u"600"_s);
-        child(*dialog, u"heartbeat"_s)->setText(u"0.1"_s);
+        child(*dialog, u"heartbeat"_s)->setText(u"0.2"_s);
         button(*dialog, u"Register 1 instance"_s)->click();
         return eventually([&] {
             return !dialog && session().registrations().size() > before
@@ -203,6 +204,22 @@ private Q_SLOTS:
         QTRY_COMPARE(session().edits().undoStack().last()->joined.size(), 2);
     }
 
+    void joinsAndRestoresEveryFramework()
+    {
+        QVERIFY(reopen());
+        const RegistryTitles titles(session().registries().joinable());
+        for (const RegistryId each : titles.registries())
+            QVERIFY2(join(titles.registry(each), each.layout()), qPrintable(each.layout()));
+        const QList<Registration> kept = session().registrations();
+        QVERIFY(leaveWithSession());
+        QVERIFY(reopen());
+        QTRY_VERIFY(previous().isOffering());
+        previous().restore(Consent::Ordinary);
+        QTRY_COMPARE(session().rows().size(), kept.size());
+        for (const Registration &each : kept)
+            QCOMPARE(stored(each), each.document);
+    }
+
     void keepsToItsOwn()
     {
         QVERIFY(reopen(u"?api=v3"_s));
@@ -223,6 +240,12 @@ private Q_SLOTS:
                        : u"timeout"_s;
         };
         QCOMPARE(offerToAnother(), QString()); // its session is still open
+        QVERIFY(reopen(u"?api=v3"_s));         // without leaving
+        QTRY_VERIFY(previous().isOffering() && session().rows().size() == 1);
+        previous().restore(Consent::Ordinary);
+        QTRY_COMPARE(session().registrations().size(), 1);
+        QVERIFY(awaitHeartbeats());
+        QCOMPARE(last().takenLease, 0);
         QVERIFY(leaveWithSession());
 
         QVERIFY(m_etcd.put(Api::V3, ours.key, "{}"));

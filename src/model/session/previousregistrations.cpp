@@ -40,6 +40,7 @@ QJsonObject previousRecord(const Registration &registration, const QString &owne
             {u"namespace"_s, service.nameSpace},
             {u"key"_s, registration.key},
             {u"value"_s, QString::fromUtf8(registration.document)},
+            {u"lease"_s, QString::number(registration.lease)},
             {u"ttlMs"_s, qint64(service.ttl.count())},
             {u"heartbeatMs"_s, qint64(service.heartbeat.count())},
             {u"rejoins"_s, service.whenTaken == Service::WhenTaken::Rejoin}};
@@ -61,6 +62,14 @@ Service previousService(const QJsonObject &record)
 RegistryId previousRegistry(const QJsonObject &record)
 {
     return RegistryId::fromString(record["registry"_L1].toString());
+}
+
+Instance previousInstance(const QJsonObject &record)
+{
+    const Service service = previousService(record);
+    const RegistryId registry = previousRegistry(record);
+    return layoutOf(registry).decode({.key = service.key, .value = service.document},
+                                     registry.api(), {});
 }
 
 void addPrevious(QMap<QString, QJsonObject> &records, const QJsonObject &record)
@@ -179,11 +188,8 @@ QString PreviousRegistrations::names() const
         if (names.size() == maxNames)
             return tr("%1 and %2 more")
                 .arg(names.join(tr(", ")), QString::number(m_offered.size() - maxNames));
-        const Service service = previousService(record);
-        const RegistryId registry = previousRegistry(record);
-        const Instance instance = layoutOf(registry).decode(
-            {.key = service.key, .value = service.document}, registry.api(), {});
-        names += plainText(u"%1 %2"_s.arg(service.name, instance.host).simplified(), maxLength);
+        const Instance instance = previousInstance(record);
+        names += plainText(u"%1 %2"_s.arg(instance.service, instance.host).simplified(), maxLength);
     }
     return names.join(tr(", "));
 }
@@ -209,7 +215,12 @@ void PreviousRegistrations::restore(Consent consent)
     };
     m_error.clear();
     for (const QJsonObject &record : std::as_const(m_offered)) {
-        const Service service = previousService(record);
+        Service service = previousService(record);
+        // A key that is still on the earlier session's lease is not another client's.
+        if (const std::optional<Row> row = m_session.row(previousInstance(record));
+            row && row->instance->document() == service.document
+            && QString::number(row->instance->lease) == record["lease"_L1].toString())
+            service.abandonedRevision = row->instance->modRevision;
         const Batch *batch = m_session.join({service}, previousRegistry(record),
                                             Session::Upkeep::Heartbeats, consent);
         const UserActionPtr action = undoStack.last();
