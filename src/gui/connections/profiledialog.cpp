@@ -16,6 +16,7 @@
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScreen>
 #include <QToolButton>
 
 namespace EtcdRegistry {
@@ -54,9 +55,9 @@ ProfileDialog::ProfileDialog(const Profile &profile, const QStringList &folders,
     layout->addWidget(m_outcome);
     layout->addWidget(buttons);
     save->setDefault(true); // only works once the button is in the dialog
-    Measures::resizeOnScreen(*this, layout->totalSizeHint());
     readConnection();
     takeSecretsApart();
+    Measures::resizeOnScreen(*this, layout->totalSizeHint());
     m_given = this->profile();
     m_name->setFocus();
 }
@@ -175,7 +176,10 @@ void ProfileDialog::addSection(const QString &title, const std::function<void()>
     connect(heading, &QToolButton::toggled, this, [this, fold] {
         fold();
         layout()->itemAt(0)->widget()->updateGeometry(); // the scroll view
-        Measures::resizeOnScreen(*this, QSize(width(), layout()->totalSizeHint().height()));
+        if (isVisible()) { // it grows as far as the screen's edge, and then scrolls
+            const int room = screen()->availableGeometry().bottom() - geometry().top();
+            resize(width(), std::min(room, layout()->totalSizeHint().height()));
+        }
     });
 }
 
