@@ -383,8 +383,8 @@ void TestConnections::showsRegistriesSideBySide()
     QTRY_COMPARE(places().size(), 1);
     the<Browser>()->setScope({u"Kratos"_s, {}});
     const auto actions = the<ServiceTree>()->actions();
-    actions.at(7)->trigger();
-    QCOMPARE(actions.at(7)->text(), u"&Hide this registry"_s);
+    actions.at(6)->trigger();
+    QCOMPARE(actions.at(6)->text(), u"&Hide this registry"_s);
     QTRY_COMPARE(places(), QStringList());
     QCOMPARE(session->registries().shown(), QList{session->registries().own()});
     QVERIFY(m_open.remove(Api::V3, kratos));
@@ -509,7 +509,7 @@ void TestConnections::production()
         QTest::mouseClick(go, Qt::LeftButton);
     };
     leave();
-    QTest::mouseClick(button(*m_window, u"Undo"_s), Qt::LeftButton);
+    QTest::mouseClick(button(*m_window, u"&Undo"_s), Qt::LeftButton);
     QTest::qWait(5500);
     QVERIFY(m_open.get(Api::V3, u"services/pay/1"_s));
     QElapsedTimer undoPeriod;

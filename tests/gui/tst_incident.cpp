@@ -277,7 +277,12 @@ void TestIncident::remembersARegistryThatIsEmptyNow()
     QTRY_COMPARE(stateOfService(payment()), u"down"_s);
     QCOMPARE(the<InstancePanel>().model().rowCount(), 1);
     QCOMPARE(the<InstancePanel>().model().row(0).instance->document(), QByteArray(paymentValue));
-    button(the<InstancePanel>(), u"Dismiss"_s)->click();
+    const auto buttons = the<InstancePanel>().findChildren<QPushButton *>();
+    const auto dismiss = std::ranges::find_if(buttons, [](const QPushButton *each) {
+        return each->isVisible() && each->text() == "Dismiss"_L1;
+    });
+    QVERIFY(dismiss != buttons.end());
+    (*dismiss)->click();
     QVERIFY(open(etcd.connectionString()));
     QCOMPARE(stateOfService(payment()), u"absent"_s);
 }
