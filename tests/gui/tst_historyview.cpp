@@ -122,8 +122,8 @@ private Q_SLOTS:
         QTRY_COMPARE(bytesInFile(path).count("joined with version"), 2);
         const QString csv = folder.filePath(u"incident.csv"_s);
         view.exportTo(csv);
-        QTRY_COMPARE(bytesInFile(csv).count(",joined,,checkout,"), 2);
-        QCOMPARE(bytesInFile(csv).count("\nbefore "), 2);
+        QTRY_COMPARE(bytesInFile(csv).count("\"joined\",\"\",\"checkout\""), 2);
+        QCOMPARE(bytesInFile(csv).count("\n\"before "), 2);
 
         QTest::keyClick(timeline, Qt::Key_Escape);
         QVERIFY(etcd.put(Api::V3, mail.key, mail.value));

@@ -190,10 +190,14 @@ void TestJournalPanel::keepsWhatIsChosenInItsPlace()
 void TestJournalPanel::fitsItsColumns()
 {
     Fixture journal;
-    journal.model.append(entries(0, 20));
+    QList<JournalEntry> list = entries(0, 20);
+    list.last().service = list.last().nameSpace = QString(200, u'w');
+    journal.model.append(list);
+    drainEvents();
     for (const int width : {900, 600}) {
         journal.panel.resize(width, journal.panel.height());
         QTRY_COMPARE(journal.table().header()->length(), journal.table().viewport()->width());
+        QCOMPARE_GT(journal.table().columnWidth(JournalModel::Text), Measures::characters(36));
     }
 }
 

@@ -164,6 +164,19 @@ private Q_SLOTS:
             QCOMPARE(series.states[i] == ServiceState::Degraded, series.counts[i] == 1);
     }
 
+    void keepsACrashBeforeALoopOutOfRollouts()
+    {
+        Story story({checkout(1, "v1"), checkout(2, "v1")});
+        story.happen(expired, checkout(1, "v1"), 20min);
+        for (int i = 0; i < 5; ++i) {
+            story.happen(joined, checkout(3, "v2"), 5s);
+            story.happen(expired, checkout(3, "v2"), 5s);
+        }
+        story.happen(joined, checkout(4, "v3"), 1min);
+        const HistorySpan span = spanOf(story.store);
+        QCOMPARE(span.events.first().role, EventRole::Crash);
+    }
+
     void summarizesRollouts_data()
     {
         QTest::addColumn<bool>("isObserved");

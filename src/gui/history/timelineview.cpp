@@ -236,7 +236,9 @@ void TimelineView::paintMarkers(QPainter &painter) const
 
 void TimelineView::paintIncidents(QPainter &painter) const
 {
-    for (int i = int(m_timeline.incidents.size()) - 1; i >= 0; --i) {
+    painter.setBackground(Theme::color(Role::Base, palette()));
+    painter.setBackgroundMode(Qt::OpaqueMode); // a label covers the lines that cross it
+    for (int i = 0; i < m_timeline.incidents.size(); ++i) {
         const Timeline::Incident &incident = m_timeline.incidents[i];
         const int x = qRound(xOf(incident.column));
         const int top = (2 + std::min(i, maxIncidentLabels)) * seriesHeight();
@@ -249,6 +251,7 @@ void TimelineView::paintIncidents(QPainter &painter) const
             painter.drawText(room, Qt::AlignVCenter | (isLeft ? Qt::AlignRight : Qt::AlignLeft),
                              Theme::elided(painter, incident.label, room.width()));
     }
+    painter.setBackgroundMode(Qt::TransparentMode);
 }
 
 void TimelineView::paintMark(QPainter &painter, EventRole mark, QPointF center) const

@@ -331,14 +331,15 @@ private:
     }
 
     /// An expiry belongs to a rollout only if its replacement had started or came at once, as with
-    /// clients that never deregister.
+    /// clients that never deregister. The start of a crash loop is no such replacement.
     bool isCrash(qsizetype event) const
     {
         const auto departure = m_departures.constFind(event);
         if (departure == m_departures.cend() || !departure->ended.isExact())
             return false;
         const qsizetype join = m_joins.value(departure->replacedAt, -1);
-        return join < 0 || !areClose(event, join, HealthRules::together);
+        return join < 0 || m_explained.contains(join)
+               || !areClose(event, join, HealthRules::together);
     }
 
     /// A rollout is a run in which one version arrives and others depart, in either order.
