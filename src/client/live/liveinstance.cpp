@@ -31,6 +31,11 @@ void deduceTtl(LiveInstance &live, Instance &instance, const Continuation &how)
     const bool written = !before || instance.modRevision != before->modRevision;
     if (instance.ttlTold) {
         live.ttlAtLeast = seen;
+        // An edit writes only the time that was left, so the known TTL is the better guess.
+        if (before && before->ttl > seen && before->document != instance.document) {
+            instance.ttl = before->ttl;
+            instance.ttlTold = false;
+        }
         return;
     }
     const auto own = *instance.expires + instance.cutShort;
