@@ -34,6 +34,26 @@ void recordJoin(UserAction &action, const Registry::WrittenOnce &, const QList<R
         "The instance was registered without heartbeats. To remove it, select it and press Leave.");
 }
 
+/// Ends once the registry is listed or has failed, so that a join after it is seen as an event.
+QFuture<void> showAndList(RegistryList &registries, RegistryId registry)
+{
+    const bool wasComplete = registries.isComplete(); // else the wait could be long
+    registries.offer(registry); // so that no choice is stored where none is needed
+    registries.setShown(registry, true);
+    const auto listed = std::make_shared<QPromise<void>>();
+    listed->start();
+    auto *waiter = new QObject(&registries);
+    const auto check = [=, &registries] {
+        if (!wasComplete || registries.isComplete()) {
+            listed->finish();
+            waiter->deleteLater();
+        }
+    };
+    QObject::connect(&registries, &RegistryList::changed, waiter, check);
+    check();
+    return listed->future();
+}
+
 } // namespace
 
 QString Session::layoutRefusal(RegistryId registry) const
@@ -72,15 +92,11 @@ Batch *Session::join(QList<Service> services, RegistryId registry, Upkeep upkeep
     }
     Registry &client = isOwn ? m_registry : m_registry.beside(connectionOf(registry));
     const UserActionPtr action = m_edits->undoStack().add();
-    const auto step = [=, this, &client, earlier = m_registry.registrations()](int i) {
+    const auto write = [=, this, &client, earlier = m_registry.registrations()](int i) {
         if (const Result<void> allowed = m_writeGuard.check(consent, layoutRefusal(registry));
             !allowed)
             return ready(allowed);
         const auto report = [=, this, name = services[i].name](const auto &written) {
-            if (written && !registry.isNull()) {
-                m_registries.offer(registry); // so that no choice is stored where none is needed
-                m_registries.setShown(registry, true);
-            }
             if (written)
                 recordJoin(*action, *written, earlier);
             if (written && written->takenLease != 0)
@@ -90,6 +106,12 @@ Batch *Session::join(QList<Service> services, RegistryId registry, Upkeep upkeep
         if (upkeep == Upkeep::None)
             return client.write(services[i]) | then(this, report);
         return client.join(services[i]) | then(this, report);
+    };
+    const auto step = [=, this](int i) {
+        if (registry.isNull() || m_registries.isShown(registry)
+            || !m_writeGuard.check(consent, layoutRefusal(registry)))
+            return write(i);
+        return showAndList(m_registries, registry) | then(this, [write, i] { return write(i); });
     };
     action->batch = new Batch(int(services.size()), step, this);
     return action->batch;
