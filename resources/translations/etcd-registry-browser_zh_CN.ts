@@ -2432,10 +2432,6 @@ SERVER.js 是 -- node SERVER.js 的简写。</translation>
         <translation>要为每行打开一个窗口，共 %1 个吗？</translation>
     </message>
     <message>
-        <source>&amp;Undo</source>
-        <translation>撤销(&amp;U)</translation>
-    </message>
-    <message>
         <source>Deleted %1 of %2 keys on %3.</source>
         <translation>已删除 %3 上 %2 个键中的 %1 个。</translation>
     </message>
@@ -2534,6 +2530,10 @@ SERVER.js 是 -- node SERVER.js 的简写。</translation>
     <message>
         <source>Some instances could not leave. %1</source>
         <translation>部分实例未能注销。%1</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
     </message>
 </context>
 <context>
@@ -9909,16 +9909,16 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>知道了</translation>
     </message>
     <message>
-        <source>F&amp;orget</source>
-        <translation>不再保留(&amp;O)</translation>
-    </message>
-    <message>
         <source>Register agai&amp;n</source>
         <translation>重新注册(&amp;N)</translation>
     </message>
     <message>
         <source>Register %1 in production?</source>
         <translation>要在生产环境中注册 %1 吗？</translation>
+    </message>
+    <message>
+        <source>Forge&amp;t</source>
+        <translation>不再保留(&amp;T)</translation>
     </message>
 </context>
 <context>
@@ -10146,6 +10146,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Changed %1. The list says why the rest was not.</source>
         <translation>已更改 %1。其余未更改的原因见列表。</translation>
+    </message>
+    <message>
+        <source>Enter a weight.</source>
+        <translation>请输入权重。</translation>
     </message>
 </context>
 <context>
@@ -12018,8 +12022,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>查看变化(&amp;R)...</translation>
     </message>
     <message>
-        <source>&amp;Leave (all shown)...</source>
-        <translation>注销显示的全部实例(&amp;L)...</translation>
+        <source>&amp;Leave...</source>
+        <translation>注销实例(&amp;L)...</translation>
     </message>
 </context>
 <context>

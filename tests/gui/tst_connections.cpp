@@ -509,7 +509,7 @@ void TestConnections::production()
         QTest::mouseClick(go, Qt::LeftButton);
     };
     leave();
-    QTest::mouseClick(button(*m_window, u"&Undo"_s), Qt::LeftButton);
+    QTest::mouseClick(button(*m_window, u"Undo"_s), Qt::LeftButton);
     QTest::qWait(5500);
     QVERIFY(m_open.get(Api::V3, u"services/pay/1"_s));
     QElapsedTimer undoPeriod;

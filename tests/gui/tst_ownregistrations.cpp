@@ -15,6 +15,7 @@
 #include <QComboBox>
 #include <QMessageBox>
 #include <QSignalSpy>
+#include <QTabWidget>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -154,6 +155,36 @@ private Q_SLOTS:
         QCOMPARE(stored(last()), original);
     }
 
+    void actsOnTheRegistrationThatWasClicked()
+    {
+        QVERIFY(reopen());
+        QTRY_VERIFY(session().registries().isComplete());
+        QVERIFY(join(u"go-micro"_s, u"first"_s));
+        QVERIFY(join(u"rpcx"_s, u"second"_s));
+        QVERIFY(!session().row(session().instanceOf(last()))->older); // its join was observed
+        SessionPage &page = m_window->page();
+        page.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(page.window()));
+        page.browser()->panels()->tabs()->setCurrentIndex(1);
+        auto *held = child<TableView>(page, u"registrations"_s);
+        QTRY_COMPARE(held->model()->rowCount(), 2);
+        held->setFocus();
+        for (const int row : {0, 1}) {
+            held->selectionModel()->select(held->model()->index(row, 0),
+                                           QItemSelectionModel::ClearAndSelect
+                                               | QItemSelectionModel::Rows);
+            QCOMPARE(page.targetRows().size(), 1);
+            QVERIFY(page.targetRows().at(0).instance->id()
+                    == idOf(session().registrations().at(row)));
+        }
+        TableView *table = page.browser()->instances()->table();
+        table->clearSelection();
+        table->setFocus();
+        QTest::keyClick(table, Qt::Key_Down); // it has only one row
+        QCOMPARE(page.targetRows().size(), 1);
+        QVERIFY(!held->selectionModel()->hasSelection());
+    }
+
     void npmSeesTheEdit_data() { onlyV2(); }
     void npmSeesTheEdit()
     {
@@ -267,4 +298,6 @@ QTEST_MAIN(TestOwnRegistrations)
 
 } // namespace OwnRegistrationTests
 
+#include "gui/browser/browser.h"
+#include "gui/browser/panels.h"
 #include "tst_ownregistrations.moc"

@@ -10,6 +10,8 @@
 #include <QPushButton>
 #include <QRegularExpression>
 
+#include <algorithm>
+
 /// Finding the parts of a window that a test looks at.
 namespace EtcdRegistry {
 
@@ -25,8 +27,9 @@ Widget *child(const QWidget &parent, const QString &name)
 /// With its mnemonic or without.
 inline QPushButton *button(const QWidget &parent, const QString &text)
 {
-    const auto buttons = parent.findChildren<QPushButton *>();
-    for (QPushButton *candidate : buttons) {
+    auto buttons = parent.findChildren<QPushButton *>();
+    std::ranges::stable_partition(buttons, &QWidget::isVisible);
+    for (QPushButton *candidate : std::as_const(buttons)) {
         if (candidate->text() == text || withoutMnemonic(candidate->text()) == text)
             return candidate;
     }

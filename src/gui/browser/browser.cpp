@@ -152,6 +152,12 @@ void Browser::setUpTabs()
         placeTools();
     };
     countHeld();
+    // Both tables have the same selection, so that no action applies to another instance.
+    connect(m_held, &HeldPanel::chosen, this, &Browser::showInstances);
+    connect(m_instances, &InstancePanel::selectionChanged, this, [this] {
+        if (m_instances->content()->isAncestorOf(QApplication::focusWidget()))
+            m_held->clearSelection();
+    });
     connect(m_held, &HeldPanel::countChanged, this, countHeld);
 
     connect(m_tabs, &QTabWidget::currentChanged, m_journal,
@@ -292,6 +298,7 @@ void Browser::chooseIfSeen()
         return;
     const Instance joined = *std::exchange(m_joined, std::nullopt);
     setPage(Page::Services);
+    m_held->clearSelection();
     if (!m_tree->scope().contains(joined) || !m_instances->showsInstances())
         m_tree->setScope(Scope::of(ServiceId::of(joined)));
     m_instances->select(joined.id());

@@ -150,13 +150,16 @@ void Browser::showInstances(const QList<InstanceId> &ids)
         if (wanted.contains(row.instance->id()))
             services.insert(ServiceId::of(*row.instance));
     }
+    const bool wasOnServices = page() == Page::Services;
     Q_EMIT clearFilterRequested();
     setFilter({}); // the field applies its text only later
     setScope(services.size() == 1 ? Scope::of(*services.cbegin()) : Scope());
     if (!m_instances->showsInstances())
         m_instances->setMode(InstancePanel::Mode::Instances);
+    m_instances->table()->clearSelection();
     m_instances->selectAll(wanted);
-    focusPage();
+    if (!wasOnServices)
+        focusPage();
 }
 
 void Browser::showEvent(QShowEvent *event)

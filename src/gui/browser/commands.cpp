@@ -217,7 +217,7 @@ void Commands::showCountdown()
         return m_undo->dismiss();
     m_undo->show(tr("%1 will leave %2 in 5 seconds.")
                      .arg(instancesTitle(pending), m_session.writeGuard().title()),
-                 tr("&Undo"), [this] { m_stack.cancelPendingLeaves(); });
+                 tr("Undo"), [this] { m_stack.cancelPendingLeaves(); });
 }
 
 void Commands::followLeave(Batch *batch, const QList<Instance> &instances, Consent consent)

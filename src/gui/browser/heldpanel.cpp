@@ -78,8 +78,11 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
             instances.append(m_session.instanceOf(m_model.at(index.row())));
         Q_EMIT leaveRequested(instances);
     });
-    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
-            &HeldPanel::updateButtons);
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
+        updateButtons();
+        if (const QList<InstanceId> ids = selectedIds(); !ids.isEmpty() && m_table->hasFocus())
+            Q_EMIT chosen(ids);
+    });
     connect(&session, &Session::registrationsChanged, this, &HeldPanel::showRegistrations);
     connect(&session, &Session::ticked, &m_model, &RegistrationModel::tick);
     connect(&session, &Session::updated, &m_model, &RegistrationModel::tick);
@@ -111,6 +114,11 @@ QList<InstanceId> HeldPanel::selectedIds() const
     for (const QModelIndex &index : rows)
         ids.append(idOf(m_model.at(index.row())));
     return ids;
+}
+
+void HeldPanel::clearSelection()
+{
+    m_table->clearSelection();
 }
 
 void HeldPanel::updateButtons()

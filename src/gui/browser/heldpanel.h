@@ -26,8 +26,10 @@ public:
 
     QString countText() const;                  ///< how many there are; empty: none
     void setJoinRefusal(const QString &reason); ///< see showRefusal()
+    void clearSelection();
 
 Q_SIGNALS:
+    void chosen(const QList<EtcdRegistry::InstanceId> &ids); ///< by the user
     void countChanged();
     void joinRequested();
     void leaveRequested(const QList<EtcdRegistry::Instance> &instances);

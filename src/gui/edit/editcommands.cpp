@@ -79,7 +79,7 @@ void EditCommands::undoEdits(const UserActionPtr &action, const Edit &edit)
     const PlanDialog *dialog = undo(edit);
     connect(dialog, &QDialog::finished, this, [=, this] {
         for (const EditStep &step : dialog->plan().steps) {
-            if (step.status > EditStep::Status::Done && !action->isEmpty())
+            if (step.status > EditStep::Status::Done && !step.awaitsOwner && !action->isEmpty())
                 return explain(action, step.message);
         }
     });

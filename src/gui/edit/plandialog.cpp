@@ -132,6 +132,7 @@ void PlanDialog::showPlan()
     }
     if (m_stage == Stage::Ready && m_plan.awaitsOwner())
         m_ownerTimer.start(EditPlan::retryInterval);
+    const bool needsWeight = m_weight && m_weight->text().isEmpty() && m_survey;
     const bool hasFailed = m_stage == Stage::Ready && !m_survey;
     // Without a change in traffic, only the list says what will happen, or why nothing will.
     if (m_stage == Stage::Ready && (hasFailed || (m_plan.traffic.isEmpty() && !m_weight)))
@@ -139,9 +140,10 @@ void PlanDialog::showPlan()
     setContent({.question = done > 0 ? doneText(m_request.action, done, total) : m_question,
                 .button = hasFailed
                               ? tr("Try &again")
-                              : withMnemonic(actionText(m_request.action, shareText(count, total))),
+                              : withMnemonic(actionText(
+                                  m_request.action, shareText(needsWeight ? total : count, total))),
                 .plan = {{},
-                         m_plan.warnings + obstacleTexts(m_plan),
+                         needsWeight ? QStringList() : m_plan.warnings + obstacleTexts(m_plan),
                          m_plan.notes,
                          m_plan.traffic,
                          m_plan.harm},
@@ -149,6 +151,7 @@ void PlanDialog::showPlan()
                 .blocker = m_isFinishing ? tr("Waiting for a heartbeat... Escape skips the rest.")
                            : m_stage == Stage::Reading ? tr("Reading the current values...")
                            : m_stage == Stage::Writing ? tr("Writing...")
+                           : needsWeight               ? tr("Enter a weight.")
                            : count == 0 && !hasFailed ? tr("Nothing can be changed. Escape closes.")
                                                       : QString()});
 }

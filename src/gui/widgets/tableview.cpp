@@ -12,9 +12,9 @@
 #include <QAbstractButton>
 #include <QAction>
 #include <QClipboard>
-#include <QEvent>
 #include <QGuiApplication>
 #include <QHeaderView>
+#include <QKeyEvent>
 #include <QMessageBox>
 #include <QScrollBar>
 
@@ -234,6 +234,15 @@ void TableView::dataChanged(const QModelIndex &topLeft, const QModelIndex &botto
                             const QList<int> &)
 {
     updateCells(topLeft, bottomRight);
+}
+
+void TableView::keyPressEvent(QKeyEvent *event)
+{
+    QTreeView::keyPressEvent(event);
+    // Qt selects a row only when the cursor moves, so never a table's only row.
+    if (event->key() >= Qt::Key_Home && event->key() <= Qt::Key_PageDown && selectionModel()
+        && !selectionModel()->hasSelection())
+        setCurrentIndex(currentIndex());
 }
 
 bool TableView::viewportEvent(QEvent *event)

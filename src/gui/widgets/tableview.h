@@ -47,6 +47,7 @@ Q_SIGNALS:
     void hovered(bool inside); ///< the pointer has come over the rows, or left them
 
 protected:
+    void keyPressEvent(QKeyEvent *event) override;
     bool viewportEvent(QEvent *event) override;
     void dataChanged(const QModelIndex &topLeft, const QModelIndex &bottomRight,
                      const QList<int> &roles) override;
