@@ -72,9 +72,7 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     connect(m_tree, &ServiceTree::widthNeeded, m_panels, &Panels::widenTree);
     setUpTabs();
     setUpTreeMenu();
-    auto *layout = new QHBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
+    auto *layout = Measures::withoutGaps(new QHBoxLayout(this));
     layout->addWidget(m_rail);
     layout->addWidget(m_panels);
     QWidget *before = m_tabs->tabBar(); // else Tab would skip the tools in the corner

@@ -54,9 +54,7 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
     buttons->addStretch();
     auto *filled = new QWidget;
     filled->setFocusProxy(m_table);
-    auto *layout = new QHBoxLayout(filled);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
+    auto *layout = Measures::withoutGaps(new QHBoxLayout(filled));
     layout->addWidget(m_table, 1);
     layout->addLayout(buttons);
 

@@ -108,9 +108,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     connect(join, &QPushButton::clicked, this, &InstancePanel::joinRequested);
     connect(clear, &QPushButton::clicked, this, &InstancePanel::clearFilterRequested);
 
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
+    auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     auto *top = new QHBoxLayout;
     top->setContentsMargins(0, 0, Measures::gap(), 0);
     top->addWidget(m_heading, 1);

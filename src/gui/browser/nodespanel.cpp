@@ -81,9 +81,7 @@ NodesPanel::NodesPanel(Session &session, QWidget *parent)
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
+    auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     layout->addWidget(m_title);
     // The nodes and the facts get room first, up to the height of their contents.
     layout->addWidget(m_table, 100);

@@ -49,9 +49,7 @@ Panels::Panels(QWidget *parent)
         splitter->setHandleWidth(1);
         splitter->setChildrenCollapsible(false);
     }
-    auto *column = new QVBoxLayout(m_pages->parentWidget());
-    column->setContentsMargins({});
-    column->setSpacing(0);
+    auto *column = Measures::withoutGaps(new QVBoxLayout(m_pages->parentWidget()));
     column->addWidget(m_pages, 1);
     m_pages->addWidget(m_side);
     m_pages->installEventFilter(this);

@@ -79,9 +79,7 @@ StartPage::StartPage(QWidget *parent)
     content->setLayout(layout());
     auto *view = new ScrollView(content, 0);
     view->setFocusPolicy(Qt::NoFocus); // it follows the focus
-    auto *outer = new QVBoxLayout(this);
-    outer->setContentsMargins({});
-    outer->setSpacing(0);
+    auto *outer = Measures::withoutGaps(new QVBoxLayout(this));
     outer->addWidget(view);
     m_ui->purpose->setForegroundRole(QPalette::PlaceholderText);
     m_ui->examples->setTextFormat(Qt::RichText);

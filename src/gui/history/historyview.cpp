@@ -64,9 +64,7 @@ HistoryView::HistoryView(History &history, std::function<QString()> clusterName,
 
 void HistoryView::setUpLayout()
 {
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
+    auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     QBoxLayout *heading = makeControlRow();
     heading->setContentsMargins(0, 0, Measures::cellPadding(), 0);
     layout->addLayout(heading);

@@ -124,9 +124,7 @@ MomentPanel::MomentPanel(QWidget *parent)
     splitter->addWidget(m_tree);
     splitter->addWidget(m_document);
     splitter->setSizes({Measures::units(1300), Measures::units(700)}); // as proportions
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
+    auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     layout->addWidget(m_banner);
     layout->addWidget(splitter, 1);
     setFocusProxy(m_tree);

@@ -60,9 +60,7 @@ JournalPanel::JournalPanel(JournalModel &model, QWidget *parent)
             &JournalPanel::clearFilter);
     m_message->setContentsMargins(Measures::cellPadding(), Measures::narrowGap(),
                                   Measures::cellPadding(), Measures::narrowGap());
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
+    auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     layout->addLayout(m_stack, 1);
     layout->addWidget(m_message);
     // In a stack without a parent the first page would show as a window of its own.

@@ -57,9 +57,7 @@ void ListPage::setParts(const Parts &parts)
     splitter->setSizes({Measures::units(1000), Measures::units(1000)}); // as proportions
     m_details->hide();
 
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
+    auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     layout->addWidget(m_title);
     layout->addLayout(controls);
     layout->addWidget(splitter, 1);

@@ -60,9 +60,7 @@ ValueView::ValueView(KeyHistory &history, QWidget *parent)
     controls->addStretch();
     controls->addWidget(m_earlier);
     controls->addWidget(m_later);
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
+    auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     layout->addLayout(controls);
     layout->addWidget(m_reveal, 0, Qt::AlignLeft);
     layout->addLayout(m_pages, 1);

@@ -2,6 +2,7 @@
 #include "gui/overview/causebar.h"
 
 #include "gui/overview/changesdialog.h"
+#include "gui/style/measures.h"
 #include "gui/widgets/noticebar.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
@@ -18,9 +19,7 @@ CauseBar::CauseBar(Session &session, Lines lines, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
 {
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
+    Measures::withoutGaps(new QVBoxLayout(this));
     constexpr qsizetype maxCauses = 3;
     for (qsizetype i = 0; i < maxCauses && lines == Lines::All; ++i) {
         const Line line = m_lines.emplaceBack(addLine(u"cause"_s, tr("Show"), tr("Dismiss")));

@@ -47,9 +47,7 @@ LoadingView::LoadingView(QWidget *parent)
     row->addWidget(m_message, 1, Qt::AlignVCenter);
     row->addWidget(m_progress);
     row->addWidget(m_cancel);
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
+    auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     layout->addWidget(bar);
     layout->addWidget(m_table, 1);
     setTabOrder(m_table, m_cancel); // a stray key press must not cancel

@@ -51,14 +51,10 @@ SessionPage::SessionPage(Settings &settings, QWidget *parent)
     , m_tools(new QWidget(this))
 {
     hide(); // else it would be shown as soon as its parent is
-    for (QWidget *column : QWidgetList{this, m_messages}) {
-        auto *layout = new QVBoxLayout(column);
-        layout->setContentsMargins({});
-        layout->setSpacing(0);
-    }
-    layout()->addWidget(m_messages);
+    Measures::withoutGaps(new QVBoxLayout(this))->addWidget(m_messages);
+    auto *messages = Measures::withoutGaps(new QVBoxLayout(m_messages));
     for (NoticeBar *bar : {m_notice, m_guardNotice, m_paused, m_trouble})
-        m_messages->layout()->addWidget(bar);
+        messages->addWidget(bar);
     m_trouble->setObjectName(u"trouble"_s);
     const auto apply = [this] { applySettings(); };
     settings.journalIsKept.onChange(this, apply);

@@ -102,9 +102,7 @@ ProblemsView::ProblemsView(Session &session, QWidget *parent)
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
+    auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     layout->addWidget(m_title);
     layout->addWidget(new CauseBar(session, CauseBar::Lines::ChangesOnly));
     layout->addLayout(m_pages, 1);
@@ -145,9 +143,7 @@ QWidget *ProblemsView::createList()
     connect(m_dismiss, &QPushButton::clicked, this, &ProblemsView::dismissCurrent);
 
     auto *list = new QWidget;
-    auto *layout = new QVBoxLayout(list);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
+    auto *layout = Measures::withoutGaps(new QVBoxLayout(list));
     layout->addWidget(m_table, 1);
     auto *footer = new QWidget;
     footer->setBackgroundRole(QPalette::Window);

@@ -2,6 +2,7 @@
 #include "gui/style/measures.h"
 
 #include <QApplication>
+#include <QBoxLayout>
 #include <QFontInfo>
 #include <QFormLayout>
 #include <QHeaderView>
@@ -265,6 +266,13 @@ void refit(QWidget &widget, double before)
          || qobject_cast<QFormLayout *>(layout))
         && !qobject_cast<QStatusBar *>(&widget))
         fitLayout(*layout, scale, [](QWidget &) {});
+}
+
+QBoxLayout *withoutGaps(QBoxLayout *layout)
+{
+    layout->setContentsMargins({});
+    layout->setSpacing(0);
+    return layout;
 }
 
 void fitDialog(QLayout &layout)

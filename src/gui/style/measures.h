@@ -3,6 +3,7 @@
 
 class QFont;
 class QHeaderView;
+class QBoxLayout;
 class QLayout;
 class QSize;
 class QWidget;
@@ -59,6 +60,7 @@ void refit(QWidget &widget, double before);
 void refitColumns(QHeaderView &header, double before);
 /// Sets the margins and the spacing of a dialog's outermost layout.
 void fitDialog(QLayout &layout);
+QBoxLayout *withoutGaps(QBoxLayout *layout); ///< removes its margins and spacing, and returns it
 /// Gives the window this size, as far as the screen has room.
 void resizeOnScreen(QWidget &window, const QSize &size);
 /// Makes the window as wide as that many characters, as far as the screen has room, and as high as

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/wall/captions.h"
 
+#include "gui/style/measures.h"
 #include "gui/wall/wallline.h"
 #include "gui/wall/walltexts.h"
 
@@ -17,9 +18,7 @@ static constexpr qint64 leastBetween = 1000; // ms: faster changes can't be read
 Captions::Captions(QWidget *parent)
     : QWidget(parent)
 {
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
+    auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     for (WallLine *&line : m_lines)
         layout->addWidget(line = new WallLine(this));
     m_timer.setInterval(100);
