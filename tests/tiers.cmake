@@ -84,7 +84,7 @@ set(test_seconds
     tst_longlisting=73 tst_mainwindow=76 tst_misconfigured=11 tst_network=161 tst_nodechanges=77
     tst_npmlife=21 tst_npmreadme=80 tst_overview=34 tst_problems=44 tst_program=25 tst_reach=38
     tst_quiet=85 tst_expectations=25 tst_prometheus=35 tst_wait=45 tst_portforward=30
-    tst_gate=70 tst_names=70
+    tst_gate=70 tst_names=70 tst_clifindings=64 tst_ownregistrations=60 tst_undo=45
     tst_recording=13 tst_referencecli=29 tst_referencewindow=53 tst_registries=68 tst_registry=42
     tst_releasedcommands=60 tst_replace=20 tst_replace_long=160 tst_replay=50 tst_replay_long=50
     tst_restore=120 tst_restore_long=60 tst_rotation=25 tst_run=77 tst_scenarios=14 tst_secrets=10

@@ -2,7 +2,9 @@
 #include "apitest.h"
 #include "await.h"
 #include "etcdcluster.h"
+#include "gui/browser/browser.h"
 #include "gui/browser/joindialog.h"
+#include "gui/browser/panels.h"
 #include "model/base/savefile.h"
 #include "model/join/joinlike.h"
 #include "model/rows/registrytitles.h"
@@ -298,6 +300,4 @@ QTEST_MAIN(TestOwnRegistrations)
 
 } // namespace OwnRegistrationTests
 
-#include "gui/browser/browser.h"
-#include "gui/browser/panels.h"
 #include "tst_ownregistrations.moc"

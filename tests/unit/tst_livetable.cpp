@@ -348,16 +348,16 @@ void TestLiveTable::tellsWhatWasGranted()
     // A longer one was granted meanwhile.
     table.reconcile(listing({entry(102, "{}", 29500ms)}, 102, t0 + 66s));
     QCOMPARE(ttl(table), 30000ms);
-    // An edit keeps the time that was left. The next heartbeat may confirm a shorter TTL.
-    for (const auto &[written, expected] : {std::pair(103, 30000ms), std::pair(104, 27000ms)}) {
-        told = entry(written, R"({"a":1})", 27s);
-        told.granted = 27s;
-        table.apply({put(told)}, written, t0 + 69s);
-        QCOMPARE(ttl(table), expected);
-    }
     // And a shorter one: it was not written before it was last looked at.
     table.reconcile(listing({entry(103, "{}", 4800ms)}, 103, t0 + 67s));
     QCOMPARE(ttl(table), 5000ms);
+    // An edit keeps the time that was left. The next heartbeat may confirm a shorter TTL.
+    for (const auto &[written, expected] : {std::pair(104, 5000ms), std::pair(105, 3000ms)}) {
+        told = entry(written, R"({"a":1})", 3s);
+        told.granted = 3s;
+        table.apply({put(told)}, written, t0 + 69s);
+        QCOMPARE(ttl(table), expected);
+    }
 
     const Instance left{.api = Api::V2, .hasTtl = true, .ttl = 900ms};
     QCOMPARE(grantedTtl(left, 10s), 10s);
