@@ -313,7 +313,7 @@ void TestWindowGuards::readOnlyLayoutsDisableWriting()
     QTRY_VERIFY(selectAll(2));
     QVERIFY(canJoin() && !action(u"leave"_s)->isEnabled());
     the<Browser>()->setScope({u""_s, {}, added});
-    QVERIFY(!canJoin());
+    QVERIFY(canJoin() && the<Browser>()->joinRegistry() != added);
 }
 
 void TestWindowGuards::guardScenarios()

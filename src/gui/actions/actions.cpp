@@ -110,11 +110,9 @@ QString writeRefusalOf(const QString &id, const SessionPage::Refusals &refusals)
         return refusals.anyKey;
     if (id == "editKey"_L1 || id == "deleteKeys"_L1)
         return refusals.selectedKey;
-    if (id == "join"_L1)
-        return refusals.scope;
     if (id == "joinLike"_L1 || id == "leave"_L1 || id == "beat"_L1)
         return refusals.selection;
-    if (id == "openScenario"_L1 || id == "editScenario"_L1)
+    if (id == "join"_L1 || id == "openScenario"_L1 || id == "editScenario"_L1)
         return refusals.connection;
     return id == "edit"_L1      ? refusals.edit
            : id == "weight"_L1  ? refusals.weight

@@ -356,7 +356,6 @@ void Browser::applyScope(const Scope &scope)
             m_visited.removeFirst();
         m_at = m_visited.size() - 1;
     }
-    showRefusals();
     m_instances->setScope(scope);
     m_journal->setScope(scope);
     placeTools();
@@ -371,7 +370,7 @@ QString Browser::writeRefusal() const
 
 void Browser::showRefusals()
 {
-    m_held->setJoinRefusal(writeRefusal());
+    m_held->setJoinRefusal(m_session.writeRefusal());
 }
 
 /// Shows the instance that an entry of the journal is about. If the instance has gone, only the
@@ -414,7 +413,7 @@ void Browser::setFilter(const InstanceFilter &filter)
 
 RegistryId Browser::joinRegistry() const
 {
-    if (!m_tree->scope().registry.isNull())
+    if (!m_tree->scope().registry.isNull() && writeRefusal().isEmpty())
         return m_tree->scope().registry;
     const auto row = m_instances->currentRow();
     return row && m_session.writeRefusal(row->instance->registry).isEmpty()

@@ -80,7 +80,7 @@ public:
     void showAsServices(); ///< for the selected keys, or else the registry in view
     void showNodes();
     Service joinTemplate() const; ///< with the name and namespace of the chosen service
-    /// That of the scope, else of the selected instance, else Session::mainRegistry().
+    /// That of the scope or the selected instance, if writable; else Session::mainRegistry().
     RegistryId joinRegistry() const;
     QString writeRefusal() const; ///< Session::writeRefusal() for the scope
 

@@ -75,7 +75,6 @@ public:
     /// Why nothing can be written, for the user; empty: it can.
     struct Refusals
     {
-        QString scope;      ///< to the registry that is selected in the tree
         QString selection;  ///< to those of the selected instances
         QString connection; ///< to the connection's own
         QString edit;       ///< to the first selected instance

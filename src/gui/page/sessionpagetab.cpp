@@ -203,10 +203,10 @@ SessionPage::Refusals SessionPage::refusals() const
 {
     if (m_state != State::Open)
         return {};
-    Refusals refusals{.scope = m_browser->writeRefusal(), .connection = m_session->writeRefusal()};
+    Refusals refusals{.connection = m_session->writeRefusal()};
     refusals.anyKey = m_browser->keyPages().availability(KeyPages::Command::Create).refusal;
     refusals.selectedKey = m_browser->keyPages().availability(KeyPages::Command::Delete).refusal;
-    refusals.selection = refusals.scope; // if nothing is selected
+    refusals.selection = m_browser->writeRefusal(); // if nothing is selected
     m_browser->instances()->isAnySelected([&](const Row &row) {
         refusals.selection = m_session->writeRefusal(row.instance->registry);
         return !refusals.selection.isEmpty();
