@@ -10225,6 +10225,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Could not register %1. %2</source>
         <translation>无法注册 %1。%2</translation>
     </message>
+    <message>
+        <source>an entry has no registry, key or TTL</source>
+        <translation>某个条目缺少注册中心、键或 TTL</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Probe</name>

@@ -293,6 +293,8 @@ private Q_SLOTS:
 
         QCOMPARE(saveFile(file.filePath(), R"({"version":2})"), QString());
         QVERIFY(offerToAnother().contains("a newer release wrote it"_L1));
+        QCOMPARE(saveFile(file.filePath(), R"({"version":1,"registrations":[{}]})"), QString());
+        QVERIFY(offerToAnother().contains("an entry has no registry"_L1));
     }
 };
 

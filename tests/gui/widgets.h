@@ -11,6 +11,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <functional>
 
 /// Finding the parts of a window that a test looks at.
 namespace EtcdRegistry {
@@ -28,7 +29,7 @@ Widget *child(const QWidget &parent, const QString &name)
 inline QPushButton *button(const QWidget &parent, const QString &text)
 {
     auto buttons = parent.findChildren<QPushButton *>();
-    std::ranges::stable_partition(buttons, &QWidget::isVisible);
+    std::stable_partition(buttons.begin(), buttons.end(), std::mem_fn(&QWidget::isVisible));
     for (QPushButton *candidate : std::as_const(buttons)) {
         if (candidate->text() == text || withoutMnemonic(candidate->text()) == text)
             return candidate;

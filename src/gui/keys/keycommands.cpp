@@ -59,12 +59,12 @@ void KeyCommands::edit(Api api, const Entry &seen)
         dialog->conflicted(current->value);
     };
     connect(dialog, &EditDialog::saveRequested, this,
-            [=, this, &guard](const QByteArray &, const QByteArray &value) {
-                const auto write = [=, this, consent = guard.requiredConsent()] {
+            [=, this, guard = &guard](const QByteArray &, const QByteArray &value) {
+                const auto write = [=, this, consent = guard->requiredConsent()] {
                     m_keys.write(api, *current, value, consent) | then(dialog, answer);
                 };
                 ConfirmDialog::askIfHarmful(
-                    guard,
+                    *guard,
                     {dialog->windowTitle(), tr("&Save"), m_keys.preview(api, *current, value)},
                     dialog, write);
             });

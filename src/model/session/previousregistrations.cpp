@@ -125,15 +125,23 @@ PreviousRegistrations::~PreviousRegistrations()
 
 Result<PreviousRegistrations::Records> PreviousRegistrations::read() const
 {
+    const auto withAdvice = [](Error error) {
+        error.detail =
+            tr("%1 Fix or delete the file to keep your test registrations.").arg(error.detail);
+        return error;
+    };
     const Result<QJsonObject> file = readClusterFile(m_path, previousVersion, previousList);
-    if (!file) {
-        return Error{.code = Error::Code::InvalidArgument,
-                     .detail = tr("%1 Fix or delete the file to keep your test registrations.")
-                                   .arg(file.error().detail)};
-    }
+    if (!file)
+        return withAdvice(file.error());
     Records records;
-    for (const QJsonArray all = file->value(previousList).toArray(); const auto &each : all)
-        addPrevious(records, each.toObject());
+    for (const QJsonArray all = file->value(previousList).toArray(); const auto &each : all) {
+        const QJsonObject record = each.toObject();
+        if (previousRegistry(record).isNull() || record["key"_L1].toString().isEmpty()
+            || !record["ttlMs"_L1].isDouble())
+            return withAdvice(
+                invalidClusterFile(m_path, tr("an entry has no registry, key or TTL")));
+        addPrevious(records, record);
+    }
     return records;
 }
 
