@@ -499,6 +499,9 @@ void TestCliScripts::printsWithoutALeader()
     QVERIFY2(etcd.start(), qPrintable(etcd.error()));
     const QByteArray value = R"({"name":"web","url":"http://h"})";
     QVERIFY(etcd.put(store == u"v2"_s ? Api::V2 : Api::V3, u"services/web/1"_s, value, 3600));
+    // A linearizable read returns once the survivor has applied that write.
+    const QByteArray anyKey = R"({"key":"AA=="})";
+    QTRY_COMPARE(etcd.request(Api::V3, "POST", u"/v3/kv/range"_s, anyKey, 1).status, 200);
     QVERIFY(etcd.kill(0) && etcd.kill(2));
     const auto isLed = [&] {
         return etcd.request(Api::V3, "POST", u"/v3/maintenance/status"_s, "{}", 1)
