@@ -17,8 +17,7 @@ set(long_tst_network WHOLE)
 
 # Volume
 set(long_tst_apply MOVED isSeenAsDescribed isStoppedWhileItJoins)
-set(long_tst_everywindow MOVED hasRoom
-    KEPT hasRoom:light-100-pseudo-800x500 hasRoom:light-200-en-1024x700)
+set(long_tst_everywindow MOVED hasRoom KEPT hasRoom:light-100-pseudo-800x500)
 set(long_tst_holding
     MOVED beatsWhileThousandsAreLeft leavesThousandsAtTheEnd doesNotStormAClusterInTrouble)
 set(long_tst_hostilemodels SCALED isShown isExported opensPagesOnly)
@@ -66,27 +65,40 @@ set(long_tst_verdict MOVED agreesEverywhere)
 # These compute and have no deadlines. They run at a low priority, so as not to delay heartbeats.
 set(computing_tests tst_hostilemodels tst_hostiletexts tst_simulation)
 
-# Approximate seconds on two cores. ctest starts the longest first.
+# The dev preset has ten job slots, because most tests mainly wait. A test that needs more CPU takes
+# more of them, or heartbeats and elections would miss their deadlines.
+set(long_test_slots 2)
+set(test_slots
+    tst_apply_long=4 tst_holding=2 # hundreds of heartbeats a second
+    tst_clistatus=4 tst_clistatus_long=4 # each command logs in to three nodes
+    tst_demobuttons_long=4 # three nodes with an election timeout of 0.5 s
+    tst_hostilemodels_long=1 tst_hostiletexts_long=1 tst_simulation=1) # at a low priority
+# These count failed calls and late heartbeats, to which other tests' load would add.
+set(serial_tests tst_goodguest_long tst_holding_long)
+
+# Approximate seconds beside the other tests on two cores, from 30. ctest starts the longest first.
 set(test_seconds
-    tst_apply=20 tst_apply_long=40 tst_authchanges=50 tst_authenticatednodes=13 tst_browser=23
-    tst_change=27 tst_cli=82 tst_cliconnection=15 tst_clidiff=27 tst_cliedit=110 tst_clihistory=16
-    tst_cliinput=30 tst_clilanguage=41 tst_cliscripts=91 tst_clistatus=63 tst_comparewindow=33
-    tst_clifailures=50 tst_confirmations=60 tst_releasedstores=15
-    tst_connections=31 tst_demobuttons=169 tst_demobuttons_long=30 tst_demoeffects=104
-    tst_demoeffects_long=50 tst_demonodes=78 tst_demooutages=71 tst_demopanel=28 tst_demosession=11
-    tst_docs=15 tst_doctor=91 tst_drains=73 tst_editwindow=39 tst_everywindow=70
-    tst_everywindow_long=110 tst_failover=101 tst_goodguest=30 tst_goodguest_long=70 tst_history=75
-    tst_historyview=16 tst_holding=64 tst_holding_long=40 tst_holdingfaults=87 tst_hostile=40
-    tst_hostileshells=25 tst_hostileshells_long=40 tst_hostilewindow=32 tst_incident=42
-    tst_frameworks=26 tst_inference=90 tst_installed=50 tst_interop=24 tst_keyreads=68 tst_keysview=36 tst_keywrites=45
-    tst_killeddemo=44 tst_leasechecks=101 tst_leasechecks_long=30 tst_live=159 tst_livecluster=29
-    tst_liveproof=110 tst_liveregistry=20 tst_livesoak=69 tst_loading=11 tst_localetcd=17
-    tst_longlisting=73 tst_mainwindow=76 tst_misconfigured=11 tst_network=161 tst_nodechanges=77
-    tst_npmlife=21 tst_npmreadme=80 tst_overview=34 tst_problems=44 tst_program=25 tst_reach=38
-    tst_quiet=85 tst_expectations=25 tst_prometheus=35 tst_wait=45 tst_portforward=30
-    tst_gate=70 tst_names=70 tst_clifindings=64 tst_ownregistrations=60 tst_undo=45
-    tst_recording=13 tst_referencecli=29 tst_referencewindow=53 tst_registries=68 tst_registry=42
-    tst_releasedcommands=60 tst_replace=20 tst_replace_long=160 tst_replay=50 tst_replay_long=50
-    tst_restore=120 tst_restore_long=60 tst_rotation=25 tst_run=77 tst_scenarios=14 tst_secrets=10
-    tst_secure=99 tst_sharedstore=78 tst_stress=31 tst_tabs=89 tst_tour=70 tst_valuerules=23
-    tst_verdict=70 tst_wall=15 tst_windowguards=25 tst_wires=42 tst_writeguard=29 tst_wrongnodes=91)
+    tst_apply_long=60 tst_authchanges=50 tst_browser=50 tst_cli=110 tst_cliconnection=40
+    tst_clidiff=80 tst_cliedit=60 tst_cliedit_long=60 tst_clifailures=70 tst_clifindings=80
+    tst_cliinput=70 tst_clilanguage=50 tst_clilanguage_long=40 tst_cliscripts=100
+    tst_cliscripts_long=40 tst_clistatus=80 tst_comparewindow=60 tst_confirmations=120
+    tst_connections=80 tst_demobuttons=30 tst_demobuttons_long=150 tst_demoeffects_long=90
+    tst_demonodes=30 tst_demonodes_long=60 tst_demooutages=70 tst_demopanel=70 tst_docs=30
+    tst_doctor=100 tst_doctor_long=40 tst_drains=90 tst_editwindow=120 tst_everywindow=230
+    tst_everywindow_long=160 tst_failover=70 tst_failover_long=40 tst_frameworks=30 tst_gate=60
+    tst_goodguest=30 tst_history=50 tst_history_long=30 tst_historyview=40 tst_holding=50
+    tst_holdingfaults=90 tst_hostile=100 tst_hostilemodels=80 tst_hostilemodels_long=300
+    tst_hostileshells=40 tst_hostileshells_long=100 tst_hostiletexts=70 tst_hostiletexts_long=200
+    tst_hostilewindow=100 tst_incident=120 tst_inference=110 tst_installed=120 tst_interop=80
+    tst_invariants=50 tst_keyreads=60 tst_keyreads_long=40 tst_keysview=80 tst_keywrites=60
+    tst_killeddemo=40 tst_leasechecks=60 tst_leasechecks_long=50 tst_live=50 tst_live_long=100
+    tst_livecluster=40 tst_liveproof=50 tst_liveproof_long=60 tst_liveregistry=40 tst_livesoak=70
+    tst_longlisting=60 tst_mainwindow=190 tst_names=130 tst_network=170 tst_nodechanges=30
+    tst_nodechanges_long=40 tst_npmlife=60 tst_npmreadme=80 tst_overview=70
+    tst_ownregistrations=120 tst_paging=50 tst_problems=40 tst_problems_long=50 tst_program=50
+    tst_prometheus=30 tst_quiet=110 tst_reach=40 tst_referencecli=50 tst_referencewindow=80
+    tst_registries=80 tst_registry=40 tst_releasedcommands=110 tst_replace_long=160 tst_replay=80
+    tst_replay_long=60 tst_restore=140 tst_restore_long=60 tst_rotation=30 tst_run=90 tst_secure=90
+    tst_sharedstore=120 tst_sharedstore_long=30 tst_simulation=200 tst_stress=80 tst_tabs=180
+    tst_tour=60 tst_tour_long=70 tst_undo=60 tst_valuerules=40 tst_verdict=150 tst_verdict_long=50
+    tst_wait=40 tst_windowguards=50 tst_wires=40 tst_writeguard=30 tst_wrongnodes=90)

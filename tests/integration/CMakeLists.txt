@@ -98,10 +98,3 @@ etcd_registry_label(debian installed)
 etcd_registry_label(etcds
     authchanges cli doctor drains goodguest history holding holdingfaults keyreads keywrites live liveproof members
     registry replace replay restore secure sharedstore wires wrongnodes)
-
-set_tests_properties(tst_holding PROPERTIES PROCESSORS 2) # thousands of heartbeats
-# Each command logs in to three nodes, which takes seconds of CPU time.
-set_tests_properties(tst_clistatus tst_clistatus_long PROPERTIES PROCESSORS 4)
-
-# It counts etcd's failed calls, to which timeouts beside the volume tests would add.
-set_tests_properties(tst_goodguest_long PROPERTIES RUN_SERIAL TRUE)

@@ -138,7 +138,7 @@ void TestApply::isSeenAsDescribed()
     QVERIFY(window.start());
     Cli cli({u"-e"_s, connection(api), u"apply"_s, file(R"({"registrations": [
       {"name": "steady", "count": 300, "port": 1000, "hostname": "h", "ttl": 10},
-      {"name": "crashing", "count": 100, "port": 1000, "hostname": "h",
+      {"name": "crashing", "count": 100, "port": 1000, "hostname": "h", "ttl": 10,
        "behaviour": {"crashAfter": 4}},
       {"name": "flapping", "count": 100, "port": 1000, "hostname": "h", "ttl": 4,
        "behaviour": {"flap": {"every": 5, "for": 2}}}]})")});
