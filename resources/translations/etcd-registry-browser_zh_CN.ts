@@ -1983,8 +1983,8 @@ With --layout all, the JSON object has the same fields as in list.</source>
         <translation>从 FILE 的第一行读取密码。</translation>
     </message>
     <message>
-        <source>Registry layout: native (default) or a framework&apos;s (see layouts). With all, the commands status, list, lookup, watch, export and doctor cover every detected registry.</source>
-        <translation>注册中心布局：native（默认）或某个框架的布局（参见 layouts）。设为 all 时，status、list、lookup、watch、export 和 doctor 命令涵盖所有检测到的注册中心。</translation>
+        <source>Registry layout: native or a framework&apos;s (see layouts). The default depends on the command. With all, the commands status, list, lookup, watch, export and doctor cover every detected registry.</source>
+        <translation>注册中心布局：native 或某个框架的布局（参见 layouts）。默认值取决于命令。设为 all 时，status、list、lookup、watch、export 和 doctor 命令涵盖所有检测到的注册中心。</translation>
     </message>
     <message>
         <source>Key prefix of the registry (default: the layout&apos;s).</source>
@@ -2215,9 +2215,9 @@ JSON 字段：layout、namespace、name、differences、a、b、fields 和 insta
         <translation>忽略此点分路径所指的字段；可重复使用。</translation>
     </message>
     <message>
-        <source>First adds to the history what happened since the last recording, as far as etcd can replay it without delaying writes. Then prints one line per event, the oldest first, from all detected registries. Gaps are reported on stderr. The exit status is 1 if there is no event.
+        <source>First adds to the history what happened since the last recording, as far as etcd can replay it without a long delay to writes. Then prints one line per event, the oldest first, from all detected registries. Gaps are reported on stderr. The exit status is 1 if there is no event.
 JSON fields: those of watch, and revision. etcd stores no times, so time is null for an event that was not observed; earliest and latest then give its bounds, if known. Inside a gap, the revision of a departure is null too.</source>
-        <translation>先在不延迟 etcd 写入的限度内，把自上次记录以来的事件补入历史记录，然后按从旧到新的顺序，为所有检测到的注册中心的每个事件输出一行。缺口在 stderr 上报告。没有事件时退出状态为 1。
+        <translation>先在不长时间延迟 etcd 写入的限度内，把自上次记录以来的事件补入历史记录，然后按从旧到新的顺序，为所有检测到的注册中心的每个事件输出一行。缺口在 stderr 上报告。没有事件时退出状态为 1。
 JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因此未被观察到的事件的 time 为 null；若已知其范围，则由 earliest 和 latest 给出。在缺口之内，实例消失事件的 revision 也为 null。</translation>
     </message>
     <message>
