@@ -15,6 +15,7 @@
 #include <QJsonDocument>
 #include <QSignalSpy>
 #include <QTest>
+#include <QThread>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -118,6 +119,25 @@ private Q_SLOTS:
             QCOMPARE(each.preview.size(), LoadProgress::maxPreview);
             QCOMPARE(each.preview.first()->key, m_records.first().key);
         }
+    }
+
+    void doesNotRepeatAListingThatIsSlowToApply()
+    {
+        bool isLive = false;
+        int repeats = 0;
+        LiveCluster live(*ConnectionString::parse(connection(u"?api=v3&wire=gateway"_s)));
+        connect(&live, &LiveCluster::opened, &live, &LiveCluster::follow);
+        // As long as the window takes for a million instances, and as a short suspend
+        connect(&live, &LiveCluster::began, &live, [] { QThread::sleep(6); });
+        connect(&live, &LiveCluster::observed, &live, [&](RegistryId, const Observation &seen) {
+            repeats += seen.source == Observation::Source::Listing ? 1 : 0;
+        });
+        connect(&live, &LiveCluster::statusChanged, &live, [&](RegistryId, const LiveStatus &now) {
+            isLive |= now.freshness == LiveStatus::Freshness::Live;
+        });
+        live.start();
+        QTRY_VERIFY(isLive);
+        QCOMPARE(repeats, 0);
     }
 
     void voidsEarlierPagesAfterACompaction()

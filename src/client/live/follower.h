@@ -31,6 +31,7 @@ public:
     /// The table has a listing that was requested at this time. Shortly afterwards a watch can
     /// start from it without a query of how far the store has moved on.
     void setListed(Clock::time_point requested) { m_listed = requested; }
+    Clock::time_point requested() const { return m_requested; }        ///< of the current watch
     void setReplaysAll(bool replaysAll) { m_replaysAll = replaysAll; } ///< see LiveCluster
     void follow();      ///< asks one node after the other for a watch
     void followLater(); ///< the same after a pause, longer each time until an event

@@ -209,6 +209,7 @@ void LiveSync::listed(const Result<Listing> &listing, milliseconds sinceLast)
     if (m_lister.isWantedAgain())
         return m_lister.list();
     m_isListingNecessary = m_hasGap = false;
+    m_listingApplied = Clock::now();
     if (!m_follower.isFollowing())
         m_follower.setListed(m_lister.began());
     if (byListings())
@@ -298,7 +299,10 @@ void LiveSync::watchOpened(qint64 revision)
     if (isV2())
         return resynchronise(); // for what was written before the stream opened
     const auto now = Clock::now();
-    m_hasGap |= m_report.status().time(now) < now; // as after a suspend
+    LiveStatus status = m_report.status();
+    // Applying a large listing keeps this thread busy for seconds, which is no gap.
+    status.heard = std::max(status.heard, m_listingApplied);
+    m_hasGap |= status.time(now) < now; // as after a suspend
     if (!m_follower.isCatchingUp())
         live();
     // The node lags behind, or the watch waits for a revision that another store reaches in years.

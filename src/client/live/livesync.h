@@ -111,8 +111,9 @@ private:
     /// Whether the cluster was out of sight since the last listing. It may have been restored from
     /// a backup meanwhile, which no event or revision shows.
     bool m_hasGap = false;
-    bool m_isRebuilt = false;          ///< whether what is known is of a cluster that is no more
-    bool m_isListingNecessary = false; ///< whether nothing goes on without the current listing
+    Clock::time_point m_listingApplied; ///< when the table last took a current listing
+    bool m_isRebuilt = false;           ///< whether what is known is of a cluster that is no more
+    bool m_isListingNecessary = false;  ///< whether nothing goes on without the current listing
     bool m_wasSilent = false; ///< whether nodes opened no watch in time before the last listing
     QList<std::pair<QList<Event>, qint64>> m_early; ///< v2: events before the first listing
     Clock::time_point m_busy;                       ///< v2: when listings last showed many changes

@@ -39,6 +39,9 @@ void Pulse::beat()
     if (since(std::exchange(m_beaten, Clock::now())) < sleepThreshold)
         return ask();
     if (m_follower.isFollowing()) {
+        // This watch began after the pause, which may have been the time to apply a large listing.
+        if (since(m_follower.requested()) < sleepThreshold - pulseInterval)
+            return ask();
         m_follower.end({.code = Error::Code::Timeout,
                         .endpoint = m_follower.endpoint().toString(),
                         .detail = tr("this machine was suspended")});
