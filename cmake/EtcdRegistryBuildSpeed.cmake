@@ -2,7 +2,7 @@
 option(CMAKE_UNITY_BUILD "Combine source files into larger units, which builds faster" ON)
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF) # moc need not wait for the libraries that a target links
 # moc is given these folders, and would spend most of its time reading the C++ standard library.
-list(FILTER CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES EXCLUDE REGEX "/c\\+\\+/")
+list(FILTER CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES EXCLUDE REGEX "/c\\+\\+(/|$)")
 
 # No object names the checkout, so that ccache can share it between clones.
 target_compile_options(etcd-registry-options INTERFACE -ffile-prefix-map=${PROJECT_SOURCE_DIR}=.)
