@@ -26,16 +26,20 @@ extract() {
         resources/layouts/*.json
 } >"$scratch/resources.cpp"
 
+# After an enum class with an underlying type, Qt 6.8's lupdate loses track of the namespace.
+cp -r src "$scratch"
+find "$scratch/src" -type f -exec sed -i -E 's/(enum class \w+) : [[:alnum:]_:]+/\1/' {} +
+
 status=0
 for file in resources/translations/*.ts; do
     updated=$scratch/${file##*/}
     cp "$file" "$updated"
     lupdate -silent -locations none -no-obsolete -disable-heuristic similartext \
-        -I src -I src/client src ui "$scratch/resources.cpp" -ts "$updated" 2>"$scratch/warnings" ||
-        status=1
+        -I "$scratch/src" -I "$scratch/src/client" "$scratch/src" ui "$scratch/resources.cpp" \
+        -ts "$updated" 2>"$scratch/warnings" || status=1
     # After a warning, lupdate may file a text under a context in which it is never looked up.
     if [ -s "$scratch/warnings" ]; then
-        cat "$scratch/warnings"
+        sed "s|$scratch/||" "$scratch/warnings"
         status=1
     fi
     [ $# -eq 0 ] || cp "$updated" "$file"
