@@ -34,6 +34,7 @@ private Q_SLOTS:
     void acceptsManyLookups();
     void importsItsOwnOutput_data();
     void importsItsOwnOutput();
+    void printsJsonOfASingleWrite();
     void restoresAKeyWrittenByHand();
     void copiesTheReferenceCluster();
     void readsAPasswordFile();
@@ -205,6 +206,21 @@ void TestCliInput::importsItsOwnOutput()
         const auto cli = shell(start + u"er import f --write-only"_s);
         QVERIFY2(cli->status() == 0, cli->error + text);
         QCOMPARE(m_etcd.get(Api::V3, key), value);
+    }
+}
+
+void TestCliInput::printsJsonOfASingleWrite()
+{
+    int round = 0;
+    for (const QString &mode : {u"--write-only"_s, u"--no-ttl"_s}) {
+        for (const QString &options :
+             {u"--layout native --json"_s, u"--layout kratos --json"_s,
+              u"--layout go-micro --output jsonl"_s, u"--layout go-zero --json"_s}) {
+            const QString arguments = u"once%1 %2"_s.arg(++round).arg(options);
+            const auto joined = shell(u"er join %1 -h 192.0.2.1 -p 80 %2"_s.arg(arguments, mode));
+            QVERIFY2(joined->output.contains("192.0.2.1"), joined->output + joined->error);
+            QCOMPARE(joined->output, shell(u"er list "_s + arguments)->output);
+        }
     }
 }
 

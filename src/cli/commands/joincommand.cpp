@@ -3,7 +3,6 @@
 
 #include "base/continuation.h"
 #include "cli/output/output.h"
-#include "layout/layouts.h"
 #include "process/terminationsignals.h"
 
 #include <utility>
@@ -83,10 +82,8 @@ void JoinCommand::tellJoined()
 {
     QList<Instance> instances;
     for (const Service &service : m_options.services) {
-        if (!service.isPermanent)
-            continue;
-        const ConnectionString own = connectionFor(service, m_options.connection);
-        instances += RegistrationReporter::instanceOf(layoutOf(own).encode(service).value(), own);
+        if (service.isPermanent)
+            instances += RegistrationReporter::encoded(service, m_options.connection);
     }
     instances.removeIf([this](const Instance &each) { return m_skipped.contains(each.key); });
     if (!instances.isEmpty())

@@ -103,7 +103,7 @@ void WriteCommand::writeNext()
               if (!isInPlace)
                   complain(tr("Not written: %1").arg(written->key));
               m_expiring += !written->skipped && service.restores && !service.isPermanent;
-              if (isInPlace
+              if (isInPlace && !m_options.isJson()
                   && !print(plainText(written->key, wholeText, Secrets::Shown).toUtf8() + '\n'))
                   return finish(Failed);
               const qsizetype all = m_options.services.size();
@@ -117,6 +117,13 @@ void WriteCommand::writeNext()
 
 void WriteCommand::finishWriting()
 {
+    if (m_options.isJson()) { // only join has this option, and it skips no key
+        QList<Instance> instances;
+        for (const Service &service : std::as_const(m_options.services))
+            instances += RegistrationReporter::encoded(service, m_options.connection);
+        if (!print(text(instances, m_options, Options::Output::Default)))
+            return finish(Failed);
+    }
     if (m_expiring > 0)
         complain(tr("Keys that will expire after their TTL, unless their owners register them "
                     "again: %1. To keep them alive, import without --write-only.")

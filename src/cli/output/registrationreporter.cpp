@@ -45,6 +45,12 @@ Instance RegistrationReporter::instanceOf(const Layout::Record &record,
     return layoutOf(connection).decode({.key = record.key, .value = record.value}, Api::V3, {});
 }
 
+Instance RegistrationReporter::encoded(const Service &service, const ConnectionString &connection)
+{
+    const ConnectionString own = connectionFor(service, connection);
+    return instanceOf(layoutOf(own).encode(service).value(), own);
+}
+
 Instance RegistrationReporter::instanceOf(const Registration &registration,
                                           const ConnectionString &connection)
 {

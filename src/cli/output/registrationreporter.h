@@ -26,6 +26,8 @@ public:
     /// wait for a line about each.
     QList<Instance> instances() const;
 
+    /// What was written for `service`, which its layout must have accepted.
+    static Instance encoded(const Service &service, const ConnectionString &connection);
     static Instance instanceOf(const Layout::Record &record, const ConnectionString &connection);
     static Instance instanceOf(const Registration &registration,
                                const ConnectionString &connection);
