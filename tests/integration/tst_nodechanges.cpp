@@ -2,8 +2,11 @@
 // The lambdas end with a local sender or context, before the variables that they capture.
 // clazy:excludeall=lambda-in-connect
 #include "await.h"
+#include "cluster/connection.h"
+#include "etcd/apiv3.h"
 #include "etcdcluster.h"
 #include "registry.h"
+#include "registryaccess.h"
 #include "testmain.h"
 #include "waiting.h"
 
@@ -26,6 +29,7 @@ private Q_SLOTS:
     void followsQuickReplacements();
     void showsAFailureAtOnce();
     void knowsLeadersOfOtherClusters();
+    void keepsANodeThatRefusesReachable();
 };
 
 /// All three nodes are replaced, one after the other, by others at other addresses.
@@ -119,6 +123,35 @@ void TestNodeChanges::knowsLeadersOfOtherClusters()
     QTest::qWait(1000);
     QVERIFY2(changes.size() < 10, qPrintable(QString::number(changes.size())));
     QCOMPARE(std::ranges::count_if(registry.nodes(), &Node::leader), 2);
+}
+
+/// A refusal carries no cluster ID, so it does not count as an answer. The node is alive, though.
+void TestNodeChanges::keepsANodeThatRefusesReachable()
+{
+    EtcdCluster one, other;
+    QVERIFY2(one.start() && other.start(), qPrintable(one.error() + other.error()));
+    Registry registry(*ConnectionString::parse(one.endpoints().constFirst().toString() + u','
+                                               + other.endpoints().constFirst().toString()
+                                               + u"/?api=v3"_s));
+    QVERIFY(await(registry.list()));
+    registry.setNodesInterval(60s);
+    Transport &transport = RegistryAccess::connectionTo(registry, {}).transport();
+    int refusals = 0;
+    int falseAlarms = 0;
+    const QObject context;
+    connect(&transport, &Transport::failedOver, &context, [&](const QUrl &, const Error &error) {
+        if (error.code != Error::Code::Unidentified)
+            return;
+        ++refusals;
+        const Node &node = registry.nodes().constLast();
+        falseAlarms += !node.reachable && node.lastError && node.lastError->code == error.code;
+    });
+    QVERIFY(one.kill(0));
+    constexpr qint64 futureRevision = 1000;
+    const Message read{{ApiV3::Range::key, "key"_ba}, {ApiV3::Range::revision, futureRevision}};
+    QVERIFY(await(transport.send(ApiV3::requestOf(ApiV3::range, read))));
+    QVERIFY(refusals > 0);
+    QCOMPARE(falseAlarms, 0);
 }
 
 QTEST_GUILESS_MAIN(TestNodeChanges)

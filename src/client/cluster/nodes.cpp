@@ -37,10 +37,12 @@ Nodes::Nodes(Connection &connection, QObject *parent)
                 if (connection.cluster().version.isEmpty())
                     return;
                 // A request may fail for reasons of its own: a write takes too long without a
-                // leader, and etcd's grpc-proxy has no v2. Whether the node lives it is asked.
+                // leader, etcd's grpc-proxy has no v2, and a refusal names no cluster. A probe then
+                // decides whether the node is alive.
                 const bool isAsked =
                     m_askTimer.isActive()
-                    && (error.code == Error::Code::Timeout || error.code == Error::Code::NotServed);
+                    && (error.code == Error::Code::Timeout || error.code == Error::Code::NotServed
+                        || error.code == Error::Code::Unidentified);
                 if (isAsked)
                     expectChange();
                 else
