@@ -47,9 +47,12 @@ bool fill(const ConnectionString &connection, Api api, const QList<Layout::Recor
           int ttl, qsizetype perTransaction)
 {
     const QUrl endpoint = connection.endpoints.first();
-    // A large transaction keeps etcd busy enough
+    // A few large requests keep etcd busy. More would queue, and time out on a busy machine.
+    constexpr qsizetype largeValue = 100'000;
+    const bool isLarge = (api == Api::V3 && perTransaction > 1)
+                         || (!records.isEmpty() && records.first().value.size() >= largeValue);
     return PlainHttp::sendAll(endpoint, fillRequests(endpoint, api, records, ttl, perTransaction),
-                              api == Api::V2 || perTransaction == 1 ? 64 : 4);
+                              isLarge ? 4 : 64);
 }
 
 } // namespace EtcdRegistry

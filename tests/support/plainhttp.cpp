@@ -117,8 +117,10 @@ bool PlainHttp::sendAll(const QUrl &endpoint, const QList<Request> &requests, in
         for (size_t j = 0; j < many; ++j)
             all[j].send(requests[i + qsizetype(j)]);
         for (size_t j = 0; j < many; ++j) {
-            const int status = all[j].receive().status;
-            done &= status >= 200 && status < 300;
+            const Reply reply = all[j].receive();
+            if ((reply.status < 200 || reply.status >= 300) && std::exchange(done, false))
+                qWarning("HTTP status %d (0: no response): %s", reply.status,
+                         reply.body.constData());
         }
     }
     return done;
