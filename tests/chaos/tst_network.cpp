@@ -3,6 +3,7 @@
 #include "cli.h"
 #include "conditions.h"
 #include "fakeserver.h"
+#include "http/transport.h"
 #include "nginx.h"
 #include "peernetwork.h"
 #include "registry.h"
@@ -195,6 +196,25 @@ private Q_SLOTS:
         Cli doctor({u"-e"_s, text, u"doctor"_s});
         doctor.run();
         QVERIFY2(doctor.status() == 0, doctor.output + doctor.error);
+    }
+
+    void keepsTimeoutAfterBrokenConnection()
+    {
+        EtcdCluster etcd;
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        auto relay = std::make_unique<Relay>(portOf(etcd));
+        relay->setRoundTrip(400ms);
+        Transport transport(*ConnectionString::parse(hostOf(*relay)));
+        const QUrl endpoint = transport.pool().first();
+        transport.meet(endpoint, 1);
+        const HttpRequest version{.path = "/version"};
+        VERIFY_RESULT(await(transport.ask(endpoint, version, 60s)));
+        const auto before = transport.timeout(endpoint);
+        QCOMPARE_GT(before, 2s);
+
+        relay.reset();
+        QVERIFY(!await(transport.ask(endpoint, version)));
+        QCOMPARE(transport.timeout(endpoint), before);
     }
 
     void awaitsSlowLogin_data()

@@ -39,6 +39,17 @@ private Q_SLOTS:
         QCOMPARE(timeouts.attempt(m_node, m_now + 2s), 1000ms);
     }
 
+    void keepsRoundTripWhileAnotherConnectionOpens()
+    {
+        Timeouts timeouts = with({});
+        timeouts.requestTook(m_node, m_now - 400ms, m_now);
+        timeouts.handshakeTook(m_node, 0ms, m_now + 100ms); // with a local tunnel
+        timeouts.requestTook(m_node, m_now, m_now + 400ms);
+        QCOMPARE(timeouts.attempt(m_node), 2400ms);
+        timeouts.requestTook(m_node, m_now, m_now + 200ms);
+        QCOMPARE(timeouts.attempt(m_node), 1200ms);
+    }
+
     void explicitValuesAreLimits()
     {
         Timeouts timeouts = with(u"timeout=1000&deadline=5000"_s);

@@ -47,8 +47,11 @@ void Timeouts::requestTook(const QUrl &endpoint, Time started, Time now)
     if (took > maxRoundTrip)
         return;
     Path &path = m_paths[endpoint];
-    if (path.connected >= started) // the handshakes took their share
-        took /= usesTls(endpoint) ? 3 : 2;
+    if (path.connected >= started) {
+        // Only bounds are known: it may have waited for the handshakes, or used an older socket.
+        const Duration known = path.requests.isEmpty() ? 0ms : path.roundTrip();
+        took = std::clamp(known, took / (usesTls(endpoint) ? 3 : 2), took);
+    }
     if (path.requests.size() == kept)
         path.requests.removeFirst();
     path.requests.append(took);

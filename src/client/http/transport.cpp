@@ -162,14 +162,16 @@ void Transport::reconnectProbes(const QUrl &endpoint, BootClock::time_point aske
     m_channels.reconnect(endpoint, Channels::Scope::Probes, asked);
 }
 
-/// A refusal takes a round trip too, and is all that a gRPC-only port gives to HTTP/1.1.
+/// A refusal takes a round trip too, and is all that a gRPC-only port gives to HTTP/1.1. Once
+/// an endpoint has worked, only responses count: a connection can break at any moment of a request.
 void Transport::measure(const QUrl &endpoint, const HttpRequest &request, Time started,
                         const Result<HttpReply> &result)
 {
     if (!result && result.error().code == Error::Code::Timeout)
         return;
     const Time now = BootClock::now();
-    if (!request.large && request.effect != Effect::Login)
+    const bool isRoundTrip = result || !m_pool.hasBelonged(endpoint);
+    if (isRoundTrip && !request.large && request.effect != Effect::Login)
         m_channels.route().timeouts().requestTook(endpoint, started, now);
     m_lastResponse = now;
     m_silences = 0;
