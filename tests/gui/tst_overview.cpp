@@ -148,9 +148,10 @@ void TestOverview::showsWhatRanOnADeadHost()
     QVERIFY2(etcd.start(), qPrintable(etcd.error()));
     const TestWindow window;
     QVERIFY(window.open(etcd.connectionString(u"?api=v3"_s)));
+    // The window must see the leases late before they expire, or it only asks about the loss.
     for (const QString &name : {u"api"_s, u"web"_s}) {
         for (const auto &[host, ttl] :
-             {std::pair(u"10.0.0.1"_s, 600), {u"10.0.0.10"_s, 600}, {u"10.0.0.7"_s, 3}}) {
+             {std::pair(u"10.0.0.1"_s, 600), {u"10.0.0.10"_s, 600}, {u"10.0.0.7"_s, 15}}) {
             const auto record = nativeLayout().encode({.name = name, .hostname = host, .port = 80});
             QVERIFY(etcd.put(Api::V3, record->key, record->value, ttl));
         }
