@@ -90,12 +90,20 @@ void TestFailover::oneNodeInTrouble()
 
     // For a whole TTL, heartbeats and operations meet their deadlines without the victim.
     int port = 9000;
+    const auto isHeld = [](const Instance &each) { return each.port.toInt() < 9000; };
     const auto joinListLeave = [&] {
         const auto joined = await(registry.join(service(port++)));
         QVERIFY2(joined, qPrintable(joined ? QString() : joined.error().message()));
-        const auto listed = await(registry.list());
-        QVERIFY2(listed, qPrintable(listed ? QString() : listed.error().message()));
-        QCOMPARE(listed->instances.size(), held + 1);
+        // A v2 listing comes from one member, which may not have applied the join yet.
+        const QDeadlineTimer catchUp(api == Api::V2 ? hangLimit : 0);
+        qsizetype size = 0;
+        do {
+            const auto listed = await(registry.list());
+            QVERIFY2(listed, qPrintable(listed ? QString() : listed.error().message()));
+            QCOMPARE(std::ranges::count_if(listed->instances, isHeld), held);
+            size = listed->instances.size();
+        } while (size != held + 1 && !catchUp.hasExpired());
+        QCOMPARE(size, held + 1);
         QVERIFY(await(registry.leave(joined->id)));
     };
     QVERIFY(waitForTtl(m_etcd, api, 6s, (victim + 1) % 3, [&] {
