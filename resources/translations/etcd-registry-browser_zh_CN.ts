@@ -6060,6 +6060,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>没有符合筛选条件的内容</translation>
     </message>
     <message>
+        <source>No instances on this host</source>
+        <translation>此主机上没有实例</translation>
+    </message>
+    <message>
+        <source>It had instances of %1. Open a service to see what is known.</source>
+        <translation>它曾有 %1 的实例。打开一个服务可查看已知情况。</translation>
+    </message>
+    <message>
         <source>No instance of %1</source>
         <translation>%1 没有实例</translation>
     </message>

@@ -12,6 +12,7 @@
 
 #include <QAbstractItemModelTester>
 #include <QDesktopServices>
+#include <QLabel>
 #include <QMenu>
 #include <QSignalSpy>
 #include <QTest>
@@ -28,6 +29,7 @@ class TestOverview : public QObject
 private Q_SLOTS:
     void answersWithoutAClick();
     void showsWhatRanOnADeadHost();
+    void explainsAHostWithoutRows();
     void helpOpensTheManual();
 
 Q_SIGNALS:
@@ -186,6 +188,32 @@ void TestOverview::showsWhatRanOnADeadHost()
     QCOMPARE(top.data().toString(), u"All services"_s);
     QCOMPARE(tree->currentIndex(), top);
     QCOMPARE(tree->indexBelow(top).data().toString(), u"api"_s);
+}
+
+void TestOverview::explainsAHostWithoutRows()
+{
+    EtcdCluster etcd;
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString(u"?api=v3"_s)));
+    window->session()->setDevelopment(true); // losses are questions, which have no rows
+    for (const auto &[name, host, ttl] : {std::tuple(u"db"_s, u"10.0.0.1"_s, 600),
+                                          {u"api"_s, u"10.0.0.7"_s, 15},
+                                          {u"web"_s, u"10.0.0.7"_s, 15}}) {
+        const auto record = nativeLayout().encode({.name = name, .hostname = host, .port = 80});
+        QVERIFY(etcd.put(Api::V3, record->key, record->value, ttl));
+    }
+    window.trigger("showHosts");
+    auto &hosts = *child<SummaryView>(window.page(), u"hosts"_s);
+    QTRY_COMPARE(cell(hosts, 0, Summary::Lost), u"api, web"_s);
+    clickRow(hosts, 0);
+    const auto shows = [&](const QString &text) {
+        return std::ranges::any_of(window->findChildren<QLabel *>(), [&](const QLabel *label) {
+            return label->isVisible() && label->text().contains(text);
+        });
+    };
+    QTRY_VERIFY(shows(u"No instances on this host"_s));
+    QVERIFY(shows(u"It had instances of api, web."_s));
 }
 
 void TestOverview::helpOpensTheManual()

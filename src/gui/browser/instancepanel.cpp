@@ -42,6 +42,22 @@ const ServiceCounts *serviceInScope(const InstanceModel &model)
     return scope.service.isNull() ? nullptr : findService(model.services(), scope.serviceId());
 }
 
+QString lostOnHostText(const InstanceModel &model, const QString &host)
+{
+    const auto wasOnHost = [&](const Lifetime &each) {
+        return each.hasFailed() && each.instance->hostname() == host;
+    };
+    QStringList names;
+    for (const ServiceCounts &service : model.services()) {
+        if (std::ranges::any_of(service.missing, wasOnHost))
+            names.append(service.service);
+    }
+    if (names.isEmpty())
+        return {};
+    return InstancePanel::tr("It had instances of %1. Open a service to see what is known.")
+        .arg(plainText(names.join(u", "), 200));
+}
+
 } // namespace
 
 InstancePanel::InstancePanel(Session &session, QWidget *parent)
@@ -361,6 +377,10 @@ void InstancePanel::summarize()
         m_stack->setCurrentWidget(m_overview);
     } else if (m_model.arrangement().isFiltering()) {
         m_nothingMatches->setText(tr("Filtering…"), tr("Press Escape in the filter to cancel."));
+        m_stack->setCurrentWidget(m_nothingMatches);
+    } else if (hasHostFilter() && m_filterFault.isEmpty() && targetRows().isEmpty()) {
+        m_nothingMatches->setText(tr("No instances on this host"),
+                                  lostOnHostText(m_model, m_openedHost.name));
         m_stack->setCurrentWidget(m_nothingMatches);
     } else if (m_session.update()->rows.isEmpty()) {
         tellEmpty();
