@@ -86,6 +86,7 @@ etcd_registry_tests(integration
         replay
         textrecords
         inference
+        scopes
 )
 if(ETCD_REGISTRY_SANITIZE)
     target_compile_definitions(integration_tests PRIVATE ETCD_REGISTRY_SANITIZED)
