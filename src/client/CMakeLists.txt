@@ -36,6 +36,7 @@ etcd_registry_library(client
         http/addresses.cpp http/addresses.h
         http/answerjudge.cpp http/answerjudge.h
         http/attempt.cpp http/attempt.h
+        http/brokenconnection.cpp http/brokenconnection.h
         http/channels.cpp http/channels.h
         http/crypto.cpp http/crypto.h
         http/dialedsocket.h
@@ -48,14 +49,16 @@ etcd_registry_library(client
         http/hedging.cpp http/hedging.h
         http/http.h
         http/http1exchange.cpp http/http1exchange.h
+        http/http1request.cpp http/http1request.h
         http/http1response.cpp http/http1response.h
         http/identitycheck.cpp http/identitycheck.h
         http/idlesockets.cpp http/idlesockets.h
         http/linesplitter.cpp http/linesplitter.h
+        http/managerpool.cpp http/managerpool.h
         http/nodepings.cpp http/nodepings.h
         http/operation.h
         http/pem.cpp http/pem.h
-        http/pipeline.cpp http/pipeline.h
+        http/replyexchange.cpp http/replyexchange.h
         http/route.cpp http/route.h
         http/sshtunnel.cpp http/portforward.cpp
         http/tunnel.cpp http/tunnel.h

@@ -4,7 +4,6 @@
 #include "conditions.h"
 #include "etcdcluster.h"
 #include "fakeserver.h"
-#include "http/pipeline.h"
 #include "http/route.h"
 #include "http/transport.h"
 #include "registry.h"
@@ -117,24 +116,23 @@ void TestSecure::sharesConnectionsOverTls()
 {
     EtcdCluster etcd({.tls = true});
     QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    Route route(*ConnectionString::parse(etcd.connectionString()));
-    Pipeline pipeline(etcd.endpoints().first(), route);
-    QTRY_VERIFY(pipeline.makeRoom());
-    size_t written = 0;
-    for (size_t i = 0; i < Pipeline::requestsOnEach; ++i) {
-        pipeline.send({.method = "POST",
-                       .path = "/v3/kv/put",
-                       .body = "{\"key\":\"" + QByteArray::number(qsizetype(i)).toBase64() + "\"}"},
-                      {}, 10s, [&](const std::optional<HttpReply> &reply) {
-                          written += reply && reply->status == 200;
-                      });
+    const auto write = [](Transport &transport, int key) {
+        transport.countRegistrations(Channels::maxManagedRegistrations + 1); // for our own client
+        return await(
+            transport.send({.method = "POST",
+                            .path = "/v3/kv/put",
+                            .body = "{\"key\":\"" + QByteArray::number(key).toBase64() + "\"}",
+                            .frequent = true}));
+    };
+    Transport transport(*ConnectionString::parse(etcd.connectionString()));
+    for (int key = 0; key < 16; ++key) {
+        const auto reply = write(transport, key);
+        QVERIFY(reply && reply->status == 200);
     }
-    QTRY_COMPARE(written, Pipeline::requestsOnEach);
 
     // The system knows no such CA.
-    Route withoutCa(*ConnectionString::parse(etcd.endpoints().first().toString()));
-    Pipeline stranger(etcd.endpoints().first(), withoutCa);
-    QVERIFY(!QTest::qWaitFor([&] { return stranger.makeRoom(); }, 500));
+    Transport stranger(*ConnectionString::parse(etcd.endpoints().first().toString()));
+    QCOMPARE(write(stranger, 0).error().code, Error::Code::Tls);
 }
 
 void TestSecure::trustsOneCertificate_data()

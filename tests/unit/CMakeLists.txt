@@ -45,7 +45,7 @@ etcd_registry_tests(unit
         modelvalues
         pacer
         pastedconnection
-        pipeline
+        httpclients
         presence
         profiles
         registrationstate

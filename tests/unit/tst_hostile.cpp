@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "hostile.h"
 #include "http/attempt.h"
-#include "http/http1exchange.h"
+#include "http/replyexchange.h"
 #include "http/route.h"
 #include "testclock.h"
 #include "testmain.h"
@@ -169,12 +169,15 @@ void TestHostile::dripsForEver()
     FakeServer node;
     node.on("/", answer);
     Route route(*ConnectionString::parse(node.url().toString()));
-    const QByteArray request = http1Request(node.url(), {.path = "/"}, {});
+    ManagerPool pool;
+    const HttpRequest request{.path = "/"};
     std::optional<Result<HttpReply>> result;
     QElapsedTimer timer;
     timer.start();
     auto *attempt = new Attempt(
-        [&] { return std::make_unique<Http1Exchange>(node.url(), request, route, nullptr); },
+        [&] {
+            return std::make_unique<ReplyExchange>(node.url(), request, QByteArray(), route, pool);
+        },
         node.url(), 100ms, [&](Result<HttpReply> reply) { result = std::move(reply); }, this);
     attempt->beLarge(QDeadlineTimer(500), QDeadlineTimer(QDeadlineTimer::Forever),
                      [](const auto &tell) { tell(true); });

@@ -294,8 +294,11 @@ NodeVerdict verdictOf(const HttpRequest &request, const HttpReply &reply)
 
 bool maySpeakGrpcOnly(const Error &error)
 {
+    // To Qt, a port that ends HTTP/1.1 after the handshake looks like one that refuses a
+    // certificate.
     return error.code == Error::Code::Unreachable || error.code == Error::Code::NotServed
-           || error.code == Error::Code::Protocol || error.httpStatus == 502;
+           || error.code == Error::Code::Tls || error.code == Error::Code::Protocol
+           || error.httpStatus == 502;
 }
 
 Classifier etcdClassifier()

@@ -41,6 +41,7 @@ public:
     HeldRegistration *find(const QString &key) { return m_byKey.value(key); }
 
     bool isEmpty() const { return m_held.empty(); }
+    qsizetype size() const { return qsizetype(m_held.size()); }
     bool contains(qint64 id) const { return m_held.contains(id); }
     bool contains(const QString &key) const { return m_byKey.contains(key); }
     QList<Registration> registrations() const;

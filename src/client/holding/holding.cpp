@@ -13,10 +13,18 @@ Holding::Holding(Connection &connection)
     , m_pausing(connection, m_table, m_keepAlive)
     , m_leaving(connection, m_table, m_keepAlive, m_lateWrites)
 {
+    connect(&m_table, &HeldTable::changed, this, &Holding::reportCount);
+    connect(&m_table, &HeldTable::removed, this, &Holding::reportCount);
     connect(&m_table, &HeldTable::changed, this, &Holding::changed);
     connect(&m_table, &HeldTable::removed, this, &Holding::removed);
     connect(&m_lateWrites, &LateWrites::leftAgain, this, &Holding::leftAgain);
     connect(&m_lateWrites, &LateWrites::unseen, &m_keepAlive, &KeepAlive::moveFrom);
+}
+
+void Holding::reportCount()
+{
+    const qsizetype count = m_table.size();
+    m_connection.transport().countRegistrations(count - std::exchange(m_reportedCount, count));
 }
 
 void Holding::close()

@@ -38,6 +38,8 @@ Q_SIGNALS:
     void leftAgain(const EtcdRegistry::Registration &registration); ///< see LateWrites
 
 private:
+    void reportCount();
+
     Connection &m_connection;
     HeldTable m_table;
     LateWrites m_lateWrites;
@@ -45,6 +47,7 @@ private:
     Joining m_joining;
     Pausing m_pausing;
     Leaving m_leaving;
+    qsizetype m_reportedCount = 0;
 };
 
 } // namespace EtcdRegistry

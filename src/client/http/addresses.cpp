@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: MIT
 #include "http/addresses.h"
 
+#include "base/connectionstring.h"
 #include "platform/network.h"
 
 #include <QCoreApplication>
 #include <QPromise>
-#include <QUrl>
 
 #include <thread>
 
 namespace EtcdRegistry {
+
+quint16 portOf(const QUrl &endpoint)
+{
+    return quint16(endpoint.port(usesTls(endpoint) ? 443 : 80));
+}
 
 static Addresses::Found resolveName(const QByteArray &name, const QString &notFound)
 {

@@ -5,8 +5,11 @@
 
 #include <QFuture>
 #include <QHostAddress>
+#include <QUrl>
 
 namespace EtcdRegistry {
+
+quint16 portOf(const QUrl &endpoint); ///< its own, or that of its scheme
 
 /// The IP addresses of one host name, in the order in which to try them. Lives in the thread that
 /// made it.

@@ -132,8 +132,8 @@ void Attempt::timeOut()
 void Attempt::finish()
 {
     const bool isGivenUp = m_timedOut || m_tooLong;
+    m_isUncertain |= m_exchange->isUncertain();
     if (!isGivenUp && m_exchange->isUntouched() && m_sends < sendsAtMost) {
-        m_isUncertain |= m_exchange->isUncertain();
         m_exchange->disconnect(this);
         m_exchange.release()->deleteLater(); // as it is what called us
         return send();

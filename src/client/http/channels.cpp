@@ -3,6 +3,8 @@
 
 #include "base/log.h"
 #include "http/http1exchange.h"
+#include "http/http1request.h"
+#include "http/replyexchange.h"
 
 #include <algorithm>
 
@@ -27,15 +29,30 @@ std::optional<Error> Channels::objection(const HttpRequest &request) const
     return m_route.fault();
 }
 
-/// Requests by gRPC share few connections, and are counted as the first tier's.
+/// Requests by gRPC share few connections, and are counted as the first tier's. v2 heartbeats are
+/// not counted: Heartbeats limits them, and on a slow cluster they would starve all others.
 bool Channels::isFree(const QUrl &endpoint, const HttpRequest &request, int tier) const
 {
+    if (request.frequent)
+        return true;
     const bool isUrgent = request.within > 0ms;
     const int inFlight = m_inFlight.value(endpoint)[size_t(tier)];
     if (request.grpcMethod.isEmpty() || !m_grpc.isSpokenBy(endpoint))
         return inFlight < inFlightPerTier + isUrgent;
     constexpr int keptForUrgent = 16;
     return tier == 0 && inFlight < GrpcNodes::callsAtOnce - (isUrgent ? 0 : keptForUrgent);
+}
+
+void Channels::take(const QUrl &endpoint, const HttpRequest &request, int tier)
+{
+    if (!request.frequent)
+        ++m_inFlight[endpoint][size_t(tier)];
+}
+
+void Channels::release(const QUrl &endpoint, const HttpRequest &request, int tier)
+{
+    if (!request.frequent)
+        --m_inFlight[endpoint][size_t(tier)];
 }
 
 static void appendHeader(HttpRequest &request, const QByteArray &line)
@@ -63,6 +80,13 @@ Channels::Addressed Channels::addressed(const QUrl &endpoint, HttpRequest reques
     return {std::move(request), login};
 }
 
+/// Qt has no Unix sockets before 6.8, and takes several times the CPU for each request.
+bool Channels::needsOwnClient(const QUrl &endpoint, const HttpRequest &request) const
+{
+    return isUnixSocket(endpoint) || (request.frequent && m_registrations > maxManagedRegistrations)
+           || !ReplyExchange::preservesPath(request.path);
+}
+
 /// kind: none for a stream.
 std::unique_ptr<Exchange> Channels::exchange(const QUrl &endpoint, const HttpRequest &request,
                                              std::optional<GrpcNodes::Kind> kind)
@@ -72,9 +96,14 @@ std::unique_ptr<Exchange> Channels::exchange(const QUrl &endpoint, const HttpReq
         return kind ? m_grpc.call(endpoint, sent, login, *kind)
                     : m_grpc.stream(endpoint, sent, login);
     }
-    appendHeader(sent, "Connection: keep-alive"); // for proxies that speak HTTP/1.0
-    return std::make_unique<Http1Exchange>(endpoint, http1Request(endpoint, sent, login), m_route,
-                                           kind ? &m_idle[endpoint] : nullptr);
+    if (needsOwnClient(endpoint, sent)) {
+        return std::make_unique<Http1Exchange>(endpoint, http1Request(endpoint, sent, login),
+                                               m_route, kind ? &m_idle[endpoint] : nullptr);
+    }
+    ManagerPool &pool =
+        kind ? m_managers[endpoint]
+             : m_streamManagers.try_emplace(endpoint, ManagerPool::Use::Streams).first->second;
+    return std::make_unique<ReplyExchange>(endpoint, sent, login, m_route, pool);
 }
 
 std::unique_ptr<Exchange> Channels::send(const QUrl &endpoint, const HttpRequest &request)
@@ -93,18 +122,6 @@ std::unique_ptr<Exchange> Channels::stream(const QUrl &endpoint, const HttpReque
     return exchange(endpoint, request, std::nullopt);
 }
 
-bool Channels::makeRoomInPipeline(const QUrl &endpoint)
-{
-    return m_pipelines.try_emplace(endpoint, endpoint, m_route).first->second.makeRoom();
-}
-
-void Channels::sendInPipeline(const QUrl &endpoint, const HttpRequest &request,
-                              std::chrono::milliseconds timeout, Pipeline::Done done)
-{
-    const auto [sent, login] = addressed(endpoint, request);
-    m_pipelines.at(endpoint).send(sent, login, timeout, std::move(done));
-}
-
 void Channels::reconnect(const QUrl &endpoint, Scope scope, BootClock::time_point started)
 {
     constexpr auto cost = 500ms;
@@ -119,16 +136,17 @@ void Channels::reconnect(const QUrl &endpoint, Scope scope, BootClock::time_poin
     qCDebug(logTransport) << "reconnecting to" << endpoint;
     m_route.useNextAddress(endpoint);
     m_idle.erase(endpoint);
+    m_managers.erase(endpoint);
+    m_streamManagers.erase(endpoint);
     if (scope == Scope::Probes)
         return m_grpc.retire(endpoint, GrpcNodes::Kind::Probe);
     m_grpc.retire(endpoint);
-    if (const auto pipeline = m_pipelines.find(endpoint); pipeline != m_pipelines.end())
-        pipeline->second.retire();
 }
 
 void Channels::closeAll()
 {
-    m_pipelines.clear();
+    m_managers.clear();
+    m_streamManagers.clear();
     m_idle.clear();
     m_grpc.closeAll();
     m_inFlight.clear();

@@ -4,7 +4,7 @@
 #include "http/grpcnodes.h"
 #include "http/http.h"
 #include "http/idlesockets.h"
-#include "http/pipeline.h"
+#include "http/managerpool.h"
 #include "http/route.h"
 
 #include <QHash>
@@ -20,14 +20,17 @@ namespace EtcdRegistry {
 class Exchange;
 
 /// The open connections to the nodes, through which all requests leave: by gRPC to nodes that speak
-/// it, else by HTTP/1.1. Knows which node has one free; whom to ask is Transport's to decide. Lives
-/// in the thread that made it.
+/// it, else through QNetworkAccessManager. needsOwnClient() has the exceptions. Knows which node
+/// has a free connection; whom to ask is Transport's to decide. Lives in the thread that made it.
 class Channels
 {
 public:
     /// HTTP/1.1 connections to a node are counted in tiers of five. Using up a tier on all nodes
     /// before the next one spreads a burst of requests.
     static constexpr int tiers = 6;
+    /// Above this number, v2 heartbeats through QNetworkAccessManager would take over 5 % of a
+    /// core.
+    static constexpr qsizetype maxManagedRegistrations = 500;
 
     explicit Channels(const ConnectionString &connection);
 
@@ -46,21 +49,18 @@ public:
     /// proxy. A v3 token then has a header of its own.
     void setProxyAuthorization(const QByteArray &value) { m_proxyAuthorization = value; }
     void allowWrites() { m_isReadOnly = false; }
+    void countRegistrations(qsizetype added) { m_registrations += added; }
 
     /// Whether this tier has a free connection to the node.
     bool isFree(const QUrl &endpoint, const HttpRequest &request, int tier) const;
-    void take(const QUrl &endpoint, int tier) { ++m_inFlight[endpoint][size_t(tier)]; }
-    void release(const QUrl &endpoint, int tier) { --m_inFlight[endpoint][size_t(tier)]; }
+    void take(const QUrl &endpoint, const HttpRequest &request, int tier);
+    void release(const QUrl &endpoint, const HttpRequest &request, int tier);
 
     std::unique_ptr<Exchange> send(const QUrl &endpoint, const HttpRequest &request);
     /// On a connection that no request of send() can hold up.
     std::unique_ptr<Exchange> ask(const QUrl &endpoint, const HttpRequest &request);
     /// On a connection that carries only streams.
     std::unique_ptr<Exchange> stream(const QUrl &endpoint, const HttpRequest &request);
-    /// For requests that are HttpRequest::frequent: see Pipeline.
-    bool makeRoomInPipeline(const QUrl &endpoint);
-    void sendInPipeline(const QUrl &endpoint, const HttpRequest &request,
-                        std::chrono::milliseconds timeout, Pipeline::Done done);
 
     enum class Scope {
         Probes, ///< the connections of ask(); behind a balancer, others lead to other members
@@ -88,6 +88,7 @@ private:
     };
 
     Addressed addressed(const QUrl &endpoint, HttpRequest request) const;
+    bool needsOwnClient(const QUrl &endpoint, const HttpRequest &request) const;
     std::unique_ptr<Exchange> exchange(const QUrl &endpoint, const HttpRequest &request,
                                        std::optional<GrpcNodes::Kind> kind);
 
@@ -100,7 +101,9 @@ private:
     QHash<QUrl, std::array<int, tiers>> m_inFlight;
     QHash<QUrl, Reconnects> m_reconnects;
     std::map<QUrl, IdleSockets> m_idle;
-    std::map<QUrl, Pipeline> m_pipelines;
+    std::map<QUrl, ManagerPool> m_managers;
+    std::map<QUrl, ManagerPool> m_streamManagers;
+    qsizetype m_registrations = 0;
     GrpcNodes m_grpc;
 };
 

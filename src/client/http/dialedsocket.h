@@ -18,10 +18,10 @@ public:
     using Socket::Socket;
 
     void dial(const QUrl &endpoint, std::shared_ptr<Addresses> addresses,
-              const std::optional<Dialer::LocalPort> &forward, QIODevice::OpenMode mode)
+              const std::optional<Dialer::LocalPort> &forward)
     {
-        const auto adopt = [this, mode](qintptr descriptor) {
-            this->setSocketDescriptor(descriptor, QAbstractSocket::ConnectedState, mode);
+        const auto adopt = [this](qintptr descriptor) {
+            this->setSocketDescriptor(descriptor);
             Q_EMIT this->connected();
             if constexpr (std::is_same_v<Socket, QSslSocket>) {
                 if (this->state() == QAbstractSocket::ConnectedState)

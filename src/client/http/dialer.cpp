@@ -11,8 +11,6 @@
 
 #include <algorithm>
 
-using namespace std::chrono_literals;
-
 namespace EtcdRegistry {
 
 Dialer::Dialer(const QUrl &endpoint, std::shared_ptr<Addresses> addresses,
@@ -39,7 +37,7 @@ Dialer::Dialer(const QUrl &endpoint, std::shared_ptr<Addresses> addresses,
         return;
     }
     connect(&m_stagger, &QTimer::timeout, this, &Dialer::dialNext);
-    m_stagger.start(250ms);
+    m_stagger.start(stagger);
     m_addresses->lookUp(endpoint.host())
         | then(this, [this](const Addresses::Found &found) { resolved(found); });
 }
@@ -97,7 +95,7 @@ void Dialer::dialNext()
             fail(socket->error(), socket->errorString());
     };
     connect(socket, &QTcpSocket::errorOccurred, this, failed, Qt::QueuedConnection);
-    socket->connectToHost(address, quint16(m_endpoint.port(usesTls(m_endpoint) ? 443 : 80)));
+    socket->connectToHost(address, portOf(m_endpoint));
 }
 
 void Dialer::succeed(qintptr descriptor)

@@ -27,6 +27,8 @@ public:
 
     using LocalPort = QFuture<Result<quint16>>;
 
+    static constexpr std::chrono::milliseconds stagger{250};
+
     /// `addresses`: of the endpoint's host. `forward`: a port of 127.0.0.1 to use instead.
     Dialer(const QUrl &endpoint, std::shared_ptr<Addresses> addresses,
            const std::optional<LocalPort> &forward, Connected connected, Failed failed,

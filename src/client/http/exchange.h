@@ -10,13 +10,16 @@
 
 namespace EtcdRegistry {
 
-/// One request to one node and its answer, whichever way they travel: see Http1Exchange (HTTP/1.1)
-/// and Http2Exchange (gRPC). The request is sent at once; signals come from the event loop.
-/// Deleting an exchange aborts the request.
+/// One request to one node and its answer, whichever way they travel: Channels chooses among
+/// ReplyExchange, Http1Exchange and Http2Exchange. The request is sent at once; signals come from
+/// the event loop. Deleting an exchange aborts the request.
 class Exchange : public QObject
 {
     Q_OBJECT
 public:
+    /// Bytes that are read ahead while the event loop is busy; the node has to wait with the rest.
+    static constexpr qsizetype readAhead = 1024 * 1024;
+
     /// The HTTP status; 0 until the head of the answer is here. A gRPC error counts as the status
     /// that etcd's JSON gateway gives it.
     virtual int status() const = 0;
@@ -36,7 +39,7 @@ public:
     /// go another way then. Precondition: isFinished().
     virtual bool isUntouched() const { return false; }
 
-    /// Whether the node may have carried out a request that isUntouched() all the same.
+    /// Whether the node may have carried out a copy of the request to which no response came.
     virtual bool isUncertain() const { return false; }
 
     /// Whether the body is one of gRPC: see Grpc::frameSize().

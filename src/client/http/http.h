@@ -48,8 +48,7 @@ struct HttpRequest
     /// The request would do harm in another cluster: a node that has not shown lately that it
     /// belongs to this one has to do so first.
     bool onlyHere = false;
-    /// The request and its answer are small, and there are many like it: they may go through a
-    /// Pipeline, several in one write.
+    /// A v2 heartbeat: each registration sends its own, so there may be very many.
     bool frequent = false;
     /// The read needs a leader, and its caller falls back to a serializable read on NoLeader. It
     /// waits for an election, but not for the deadline.

@@ -1,40 +1,16 @@
 // SPDX-License-Identifier: MIT
 #include "http/http1exchange.h"
 
-#include "base/version.h"
-#include "http/http.h"
+#include "http/brokenconnection.h"
 #include "http/route.h"
 
 #include <QCoreApplication>
 #include <QSslSocket>
-#include <QStringBuilder>
 
 #include <algorithm>
 #include <cstring>
 
-using namespace Qt::StringLiterals;
-
 namespace EtcdRegistry {
-
-QByteArray http1Request(const QUrl &endpoint, const HttpRequest &request,
-                        const QByteArray &authorization)
-{
-    // Without Accept, etcd takes a gateway request for one of the user whom the server's
-    // certificate names. etcd compresses nothing, and nothing here would decompress.
-    QByteArray head = request.method % ' ' % request.path % " HTTP/1.1\r\nHost: "
-                      % originOf(endpoint).authority(QUrl::FullyEncoded).toLatin1()
-                      % "\r\nUser-Agent: " % userAgent
-                      % "\r\nAccept: application/json\r\nAccept-Encoding: identity\r\n";
-    if (!request.body.isEmpty())
-        head += "Content-Type: " % request.contentType % "\r\n";
-    if (request.method != "GET")
-        head += "Content-Length: " % QByteArray::number(request.body.size()) % "\r\n";
-    if (!authorization.isEmpty())
-        head += "Authorization: " % authorization % "\r\n";
-    if (!request.header.isEmpty())
-        head += request.header % "\r\n";
-    return head % "\r\n" % request.body;
-}
 
 Http1Exchange::Http1Exchange(const QUrl &endpoint, QByteArray request, Route &route,
                              IdleSockets *idle)
@@ -138,41 +114,19 @@ void Http1Exchange::lost()
     finish(socketFailure());
 }
 
-/// Certificates and protocols can be the cause only on a new connection that has reached the node.
 Error Http1Exchange::socketFailure() const
 {
-    const QAbstractSocket::SocketError error = m_socket->error();
-    const bool isClosed = error == QAbstractSocket::RemoteHostClosedError;
-    QString why = isClosed ? QCoreApplication::translate("Transport", "Connection closed")
-                           : m_socket->errorString();
-    Error::Code code = Error::Code::Unreachable;
-    QString hint = u"%1"_s;
-    if (m_response.hasBegun()) {
-        why = QCoreApplication::translate("Transport", "the response was truncated");
-    } else if (!m_isConnected && m_socket->proxy().type() == QNetworkProxy::HttpProxy) {
-        hint = QCoreApplication::translate("Transport", "the proxy opened no connection: %1");
-    } else if (!m_isFresh || !m_isConnected) {
-        // Qt's text says all that is known.
-    } else if (!usesTls(m_endpoint)) {
-        if (isClosed)
-            hint = QCoreApplication::translate(
-                "Transport", "the server may require https, or serve gRPC only: %1");
-    } else if (!m_encrypted.isValid()) {
-        code = Error::Code::Tls;
-        if (!m_tlsDetail.isEmpty())
-            why = m_tlsDetail;
-        else if (isClosed || why.contains("wrong version number"_L1))
-            hint =
-                QCoreApplication::translate("Transport", "the server may be using plain http: %1");
-    } else if (!isClosed || !m_encrypted.hasExpired(200)) {
-        // With TLS 1.3 a node refuses a missing or wrong client certificate right after the
-        // handshake, by an alert; the connection may be closed before that arrives.
-        code = Error::Code::Tls;
-        hint = QCoreApplication::translate(
-            "Transport",
-            "the node closed the connection; it may require a different client certificate: %1");
-    }
-    return {.code = code, .detail = hint.arg(why)};
+    return BrokenConnection{.reason = m_socket->errorString(),
+                            .certificateError = m_tlsDetail,
+                            .encrypted = m_encrypted,
+                            .usesTls = usesTls(m_endpoint),
+                            .usesHttpProxy = m_socket->proxy().type() == QNetworkProxy::HttpProxy,
+                            .isFresh = m_isFresh,
+                            .wasConnected = m_isConnected,
+                            .wasClosed =
+                                m_socket->error() == QAbstractSocket::RemoteHostClosedError,
+                            .hasResponded = m_response.hasBegun()}
+        .diagnosis();
 }
 
 void Http1Exchange::finish(std::optional<Error> failure)

@@ -12,21 +12,13 @@
 namespace EtcdRegistry {
 
 class Route;
-struct HttpRequest;
 
-/// The request as HTTP/1.1 sends it. `authorization`: the header's value; empty: none.
-QByteArray http1Request(const QUrl &endpoint, const HttpRequest &request,
-                        const QByteArray &authorization);
-
-/// A request over HTTP/1.1. It does not use QNetworkAccessManager, which can't reach a Unix socket,
-/// choose among a name's addresses, or close the connections to one host.
+/// A request over HTTP/1.1 on a socket of our own, for the few that ReplyExchange cannot carry:
+/// see Channels.
 class Http1Exchange : public Exchange
 {
     Q_OBJECT
 public:
-    /// Bytes that are read ahead while the event loop is busy; the node has to wait with the rest.
-    static constexpr qsizetype readAhead = 1024 * 1024;
-
     /// `request`: from http1Request(). `idle` lends a connection, and gets it afterwards if it
     /// still exists; null: the request has a connection of its own.
     Http1Exchange(const QUrl &endpoint, QByteArray request, Route &route, IdleSockets *idle);

@@ -4,11 +4,7 @@
 #include <QAbstractEventDispatcher>
 #include <QSslSocket>
 
-using namespace std::chrono_literals;
-
 namespace EtcdRegistry {
-
-constexpr auto maxSurplusTime = 3s;
 
 void SocketCloser::operator()(QTcpSocket *socket) const
 {
@@ -49,7 +45,6 @@ void IdleSockets::add(OwnedSocket socket)
 
 OwnedSocket IdleSockets::take()
 {
-    constexpr auto maxIdleTime = 50s; // balancers and NATs forget a connection after a minute
     std::erase_if(m_idle, [oldest = BootClock::now() - maxIdleTime](const Idle &idle) {
         return idle.since < oldest || idle.socket->state() != QAbstractSocket::ConnectedState;
     });

@@ -27,6 +27,9 @@ class IdleSockets : public QObject
 public:
     /// Further sockets are closed after a few seconds: the event loop polls each one in every turn.
     static constexpr size_t maxKept = 5;
+    static constexpr std::chrono::seconds maxSurplusTime{3};
+    /// Balancers and NATs forget an idle connection after a minute.
+    static constexpr std::chrono::seconds maxIdleTime{50};
 
     IdleSockets();
 

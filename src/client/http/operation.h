@@ -18,8 +18,8 @@ constexpr qsizetype attemptsAtOnce = 3;
 struct Run
 {
     QUrl endpoint;
-    Attempt *attempt = nullptr; ///< null: the request is in a pipeline
-    int tier = 0;               ///< see Channels
+    Attempt *attempt = nullptr;
+    int tier = 0; ///< see Channels
     EndpointPool::Clock::time_point started = EndpointPool::Clock::now();
 
     std::chrono::milliseconds age() const

@@ -22,11 +22,6 @@ namespace EtcdRegistry {
 
 constexpr auto looksEach = 1s;
 
-static quint16 portOf(const QUrl &endpoint)
-{
-    return quint16(endpoint.port(usesTls(endpoint) ? 443 : 80));
-}
-
 Route::Route(const ConnectionString &connection)
     : m_connection(connection)
     , m_isSecure(std::ranges::any_of(connection.endpoints, usesTls) || connection.requiresTls()
@@ -49,9 +44,18 @@ void Route::readFilesIfChanged()
         written.append(file.isEmpty() ? QDateTime() : QFileInfo(expandedPath(file)).lastModified());
     if (m_tls && written == m_written)
         return;
-    const Result<QSslConfiguration> tls = tlsConfiguration(m_connection, m_passphrase);
+    Result<QSslConfiguration> tls = tlsConfiguration(m_connection, m_passphrase);
     if (m_tls && *m_tls && !tls)
         return;
+    if (tls) {
+        QSslConfiguration configuration = *tls;
+        // A resumed session would skip the check of the server's certificate.
+        configuration.setSslOption(QSsl::SslOptionDisableSessionSharing, true);
+        m_hasAnchor =
+            !m_connection.caFile.isEmpty()
+            && !std::ranges::all_of(configuration.caCertificates(), &QSslCertificate::isSelfSigned);
+        tls = configuration;
+    }
     m_tls = tls;
     m_written = written;
 }
@@ -119,7 +123,6 @@ QNetworkProxy Route::proxyTo(const QUrl &endpoint) const
     return proxy;
 }
 
-/// Whether the options pin or ca accept a server certificate despite these errors.
 bool Route::isTrusted(const QSslCertificate &certificate, const QList<QSslError> &errors) const
 {
     return (!m_connection.pin.isEmpty()
@@ -163,46 +166,92 @@ void Route::measureHandshakes(QTcpSocket &socket, const QUrl &endpoint)
         QObject::connect(secure, &QSslSocket::encrypted, secure, measure);
 }
 
-/// Whether the host is a name that this machine resolves, and not a proxy.
-static bool isResolvedHere(const QUrl &endpoint, const QNetworkProxy &proxy)
+/// The proxy that a socket would choose for DefaultProxy.
+static QNetworkProxy applicationProxy(const QString &host, quint16 port)
 {
-    if (!QHostAddress(endpoint.host()).isNull() || proxy.type() != QNetworkProxy::DefaultProxy)
-        return false;
-    const QNetworkProxyQuery query(endpoint.host(), portOf(endpoint));
-    return QNetworkProxyFactory::proxyForQuery(query).value(0).type() == QNetworkProxy::NoProxy;
+    return QNetworkProxyFactory::proxyForQuery(QNetworkProxyQuery(host, port)).value(0);
 }
 
-void Route::connect(QTcpSocket &socket, const QUrl &endpoint, QIODevice::OpenMode mode)
+std::shared_ptr<Addresses> Route::addressesOf(const QUrl &endpoint)
+{
+    if (isUnixSocket(endpoint) || !QHostAddress(endpoint.host()).isNull()
+        || proxyTo(endpoint).type() != QNetworkProxy::DefaultProxy
+        || applicationProxy(endpoint.host(), portOf(endpoint)).type() != QNetworkProxy::NoProxy)
+        return {};
+    std::shared_ptr<Addresses> &addresses = m_addresses[endpoint.authority()];
+    if (!addresses)
+        addresses = std::make_shared<Addresses>();
+    return addresses;
+}
+
+std::optional<QFuture<Result<quint16>>> Route::forwardTo(const QUrl &endpoint) const
+{
+    if (!m_connection.usesKubernetes())
+        return {};
+    if (endpoint == m_connection.endpoints.value(0))
+        return m_tunnel->port(m_timeouts.loginDeadline({}));
+    return ready(
+        Result<quint16>(Error{.detail = QCoreApplication::translate(
+                                  "Transport", "the port-forward leads to only one member")}));
+}
+
+QString Route::serverNameOf(const QUrl &endpoint) const
+{
+    return m_connection.serverName.isEmpty() ? originOf(endpoint).host() : m_connection.serverName;
+}
+
+Route::Destination Route::destination(const QUrl &endpoint, const QString &host, quint16 port)
+{
+    Destination found{.proxy = proxyTo(endpoint)};
+    found.origin.setScheme(endpoint.scheme());
+    found.origin.setHost(host);
+    found.origin.setPort(port);
+    if (found.proxy.type() == QNetworkProxy::DefaultProxy) {
+        // Where there is no proxy, DefaultProxy stays. With NoProxy, Qt would read each response's
+        // head with one system call per byte, which triples the cost of a heartbeat.
+        const QNetworkProxy chosen = applicationProxy(host, port);
+        if (chosen.type() != QNetworkProxy::NoProxy && host != endpoint.host())
+            found.proxy = QNetworkProxy::NoProxy; // there is none for the name
+        else if (chosen.type() != QNetworkProxy::NoProxy && chosen.isTransparentProxy())
+            found.proxy = chosen;
+    }
+    if (found.proxy.type() == QNetworkProxy::HttpProxy
+        || found.proxy.type() == QNetworkProxy::Socks5Proxy) {
+        // With this capability, Qt refuses an address of another family than the proxy's own.
+        QNetworkProxy::Capabilities capabilities = QNetworkProxy::TunnelingCapability;
+        capabilities.setFlag(QNetworkProxy::HostNameLookupCapability, QHostAddress(host).isNull());
+        found.proxy.setCapabilities(capabilities);
+    }
+    if (usesTls(endpoint)) {
+        readFilesIfChanged();
+        found.tls = m_tls && *m_tls ? **m_tls : QSslConfiguration::defaultConfiguration();
+        found.serverName = serverNameOf(endpoint);
+        found.needsOwnManager = !m_connection.pin.isEmpty() || m_hasAnchor;
+    }
+    return found;
+}
+
+void Route::connect(QTcpSocket &socket, const QUrl &endpoint)
 {
     measureHandshakes(socket, endpoint);
     socket.setProxy(proxyTo(endpoint));
     auto *secure = qobject_cast<QSslSocket *>(&socket);
-    if (!m_connection.usesKubernetes() && !isUnixSocket(endpoint)
-        && !isResolvedHere(endpoint, socket.proxy())) {
+    std::shared_ptr<Addresses> addresses = addressesOf(endpoint);
+    const std::optional<Dialer::LocalPort> forward = forwardTo(endpoint);
+    if (!addresses && !forward && !isUnixSocket(endpoint)) {
         if (secure)
             secure->connectToHostEncrypted(endpoint.host(), portOf(endpoint),
-                                           m_connection.serverName, mode);
+                                           m_connection.serverName);
         else
-            socket.connectToHost(endpoint.host(), portOf(endpoint), mode);
+            socket.connectToHost(endpoint.host(), portOf(endpoint));
         return;
     }
-    std::shared_ptr<Addresses> &addresses = m_addresses[endpoint.authority()];
     if (!addresses)
         addresses = std::make_shared<Addresses>();
-    std::optional<Dialer::LocalPort> forward;
-    if (m_connection.usesKubernetes()) {
-        forward = endpoint == m_connection.endpoints.value(0)
-                      ? m_tunnel->port(m_timeouts.loginDeadline({}))
-                      : ready(Result<quint16>(
-                          Error{.detail = QCoreApplication::translate(
-                                    "Transport", "the port-forward leads to only one member")}));
-    }
     if (!secure)
-        return static_cast<DialedSocket<QTcpSocket> &>(socket).dial(endpoint, addresses, forward,
-                                                                    mode);
-    secure->setPeerVerifyName(m_connection.serverName.isEmpty() ? originOf(endpoint).host()
-                                                                : m_connection.serverName);
-    static_cast<DialedSocket<QSslSocket> *>(secure)->dial(endpoint, addresses, forward, mode);
+        return static_cast<DialedSocket<QTcpSocket> &>(socket).dial(endpoint, addresses, forward);
+    secure->setPeerVerifyName(serverNameOf(endpoint));
+    static_cast<DialedSocket<QSslSocket> *>(secure)->dial(endpoint, addresses, forward);
 }
 
 QFuture<Result<void>> Route::tryToConnect(const QUrl &endpoint, std::chrono::milliseconds limit,

@@ -9,7 +9,6 @@
 
 #include <QDateTime>
 #include <QDeadlineTimer>
-#include <QIODevice>
 #include <QNetworkProxy>
 #include <QSslConfiguration>
 
@@ -42,11 +41,32 @@ public:
     Timeouts &timeouts() { return m_timeouts; } ///< which each handshake updates
     const Timeouts &timeouts() const { return m_timeouts; }
 
+    /// What a QNetworkAccessManager needs to reach an endpoint.
+    struct Destination
+    {
+        QUrl origin; ///< scheme, host or address, and port
+        QNetworkProxy proxy;
+        std::optional<QSslConfiguration> tls;
+        QString serverName; ///< to expect in the certificate
+        /// Whether each connection needs a manager of its own, because isTrusted() has to see each
+        /// certificate. A manager reuses ignored errors for a handshake that no reply waits for.
+        bool needsOwnManager = false;
+
+        bool operator==(const Destination &) const = default;
+    };
+    /// `host` and `port`: the endpoint's own, one of addressesOf() it, or those of its forward.
+    Destination destination(const QUrl &endpoint, const QString &host, quint16 port);
+    /// Null unless the endpoint's host is a name that this machine resolves.
+    std::shared_ptr<Addresses> addressesOf(const QUrl &endpoint);
+    /// The port of 127.0.0.1 that leads to the endpoint; no value without a port-forward.
+    std::optional<QFuture<Result<quint16>>> forwardTo(const QUrl &endpoint) const;
+    /// Whether the options pin or ca accept a server certificate despite these errors.
+    bool isTrusted(const QSslCertificate &certificate, const QList<QSslError> &errors) const;
+
     /// A socket for the endpoint, with TLS for https. connect() takes no other socket.
     QTcpSocket *newSocket(const QUrl &endpoint, QObject *parent,
                           const QList<QByteArray> &protocols = {});
-    void connect(QTcpSocket &socket, const QUrl &endpoint,
-                 QIODevice::OpenMode mode = QIODevice::ReadWrite);
+    void connect(QTcpSocket &socket, const QUrl &endpoint);
     /// Whether the endpoint accepts a connection, which is closed before any TLS handshake.
     QFuture<Result<void>> tryToConnect(const QUrl &endpoint, std::chrono::milliseconds limit,
                                        QObject *context);
@@ -56,7 +76,7 @@ public:
 
 private:
     void readFilesIfChanged();
-    bool isTrusted(const QSslCertificate &certificate, const QList<QSslError> &errors) const;
+    QString serverNameOf(const QUrl &endpoint) const;
     void measureHandshakes(QTcpSocket &socket, const QUrl &endpoint);
 
     ConnectionString m_connection;
@@ -64,6 +84,7 @@ private:
     std::shared_ptr<Tunnel> m_tunnel; ///< null: none
     std::optional<Result<QSslConfiguration>> m_tls; ///< set if m_isSecure
     QList<QDateTime> m_written;                     ///< when the files of m_tls were
+    bool m_hasAnchor = false;                       ///< `ca` has a certificate that is not a root
 
     QDeadlineTimer m_nextLook{0}; ///< at the files
     QString m_passphrase;

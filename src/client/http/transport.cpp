@@ -93,8 +93,6 @@ void Transport::send(const HttpRequest &request, Done done)
     auto operation = std::make_shared<Operation>();
     operation->request = request;
     operation->done = std::move(done);
-    if (request.frequent && startInPipeline(operation))
-        return;
     m_waiting.insert(firstBehind(*operation), operation);
     // From the event loop, so that a future never finishes inside the call that made it.
     QMetaObject::invokeMethod(this, &Transport::dispatch, Qt::QueuedConnection);
@@ -125,6 +123,7 @@ QFuture<Result<HttpReply>> Transport::ask(const QUrl &endpoint, const HttpReques
         if (result) {
             HttpReply reply = std::move(result).value();
             reply.anonymous = isAnonymous;
+            reply.sent = started;
             result = std::move(reply);
         }
         measure(endpoint, request, started, result);

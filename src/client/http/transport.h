@@ -37,9 +37,6 @@ class Stream;
 /// third of its timeout. Other writes, which would only add to the load of a cluster in trouble, do
 /// so only where a write that began later was answered in a quarter of their time.
 ///
-/// Frequent requests go through a Pipeline to the node that is first in the pool's order. Requests
-/// that the pipeline hands back are sent again like all others.
-///
 /// A result has a value for any whole HTTP answer that the classifier accepts: by default any below
 /// 500. The first node that names its cluster decides which one this is, and answers from another
 /// cluster count as failures of their nodes. Where nodes of this cluster have moved to another, and
@@ -127,6 +124,8 @@ public:
     void setProxyAuthorization(const QByteArray &value) { m_channels.setProxyAuthorization(value); }
     bool hasAuthorization(Api api) const { return !m_channels.authorization(api).isEmpty(); }
     void allowWrites() { m_channels.allowWrites(); } ///< lifts ConnectionString::readOnly
+    /// The client keeps so many more registrations alive, or fewer: see HttpRequest::frequent.
+    void countRegistrations(qsizetype added) { m_channels.countRegistrations(added); }
 
     EndpointPool &pool() { return m_pool; }
     const QUrl &lastAnswered() const { return m_lastAnswered; }
@@ -142,7 +141,6 @@ private:
     using Time = BootClock::time_point;
 
     const Timeouts &timeouts() const { return m_channels.route().timeouts(); }
-    bool startInPipeline(const std::shared_ptr<Operation> &operation);
     std::deque<std::shared_ptr<Operation>>::iterator firstBehind(const Operation &operation);
     void dispatch();
     std::optional<std::pair<QUrl, int>> freeNode(const Operation &operation) const;
@@ -164,7 +162,7 @@ private:
                                         Time started) const;
     void started(const std::shared_ptr<Operation> &operation, const Run &run,
                  std::chrono::milliseconds timeout);
-    void handedBack(const QUrl &endpoint, const std::shared_ptr<Operation> &operation);
+    void resend(const QUrl &endpoint, const std::shared_ptr<Operation> &operation);
     void finished(const QUrl &endpoint, const std::shared_ptr<Operation> &operation,
                   Result<HttpReply> result);
     void answered(const Run &run, const std::shared_ptr<Operation> &operation, HttpReply reply);
@@ -172,7 +170,6 @@ private:
     bool lacksLeader() const;
     void noteNoLeader(Operation &operation);
     bool isQuorumLost(const Operation &operation) const;
-    void release(const Run &run);
     void hedge(const std::shared_ptr<Operation> &operation);
     void startAnother(const std::shared_ptr<Operation> &operation);
     void giveUp(const Operation &operation);

@@ -69,36 +69,12 @@ std::optional<std::pair<QUrl, int>> Transport::freeNode(const Operation &operati
     return {};
 }
 
-/// Sends the request through the pipeline to the best node; false if there is no room in it.
-bool Transport::startInPipeline(const std::shared_ptr<Operation> &operation)
-{
-    const QUrl endpoint = m_pool.first();
-    if (endpoint.isEmpty() || m_channels.objection(operation->request))
-        return false;
-    if (!m_channels.makeRoomInPipeline(endpoint))
-        return false;
-    const auto timeout = timeoutOf(*operation, endpoint, BootClock::now());
-    const auto take = [this, endpoint, operation, timeout](std::optional<HttpReply> reply) {
-        if (operation->running.empty()) // another node was quicker
-            return;
-        if (reply)
-            return finished(endpoint, operation, *std::move(reply));
-        if (const Run &run = *operation->runOn(endpoint); run.age() >= timeout)
-            m_channels.reconnect(endpoint, Channels::Scope::All, run.started);
-        handedBack(endpoint, operation);
-    };
-    m_channels.sendInPipeline(endpoint, operation->request, timeout, take);
-    m_running.push_back(operation);
-    started(operation, {.endpoint = endpoint}, timeout);
-    return true;
-}
-
 void Transport::start(const QUrl &endpoint, int tier, const std::shared_ptr<Operation> &operation)
 {
     const HttpRequest &request = operation->request;
     const Time now = BootClock::now();
     const auto timeout = timeoutOf(*operation, endpoint, now);
-    m_channels.take(endpoint, tier);
+    m_channels.take(endpoint, request, tier);
     const bool isAsked = request.onlyHere && !m_identification.path.isEmpty()
                          && m_pool.clusterId() != 0 && !m_pool.isProven(endpoint);
     Attempt *attempt =

@@ -39,10 +39,9 @@ static bool mayChange(const Error &error, const EndpointPool &pool)
     }
 }
 
-/// The pipeline has handed the request back: it is sent again, if there is time.
-void Transport::handedBack(const QUrl &endpoint, const std::shared_ptr<Operation> &operation)
+/// Sends the request again, if there is time, without counting a failure of the node.
+void Transport::resend(const QUrl &endpoint, const std::shared_ptr<Operation> &operation)
 {
-    operation->running.erase(operation->runOn(endpoint));
     operation->tried.removeOne(endpoint);
     operation->uncertain = true;
     if (!operation->running.empty())
@@ -65,15 +64,13 @@ void Transport::finished(const QUrl &endpoint, const std::shared_ptr<Operation> 
 {
     const auto found = operation->runOn(endpoint);
     const Run run = *found;
-    release(run);
+    m_channels.release(endpoint, operation->request, run.tier);
     operation->running.erase(found);
     measure(endpoint, operation->request, run.started, result);
     if (!result)
         return failed(run, operation, result.error());
-    if (needsGrpc(endpoint, *operation, *result)) {
-        operation->running.push_back(run);
-        return handedBack(endpoint, operation);
-    }
+    if (needsGrpc(endpoint, *operation, *result))
+        return resend(endpoint, operation);
     if (const auto objection = m_judge.objection(operation->request, *result)) {
         if (objection->isDoubt)
             operation->doubtful = *result;
@@ -106,7 +103,7 @@ void Transport::answered(const Run &run, const std::shared_ptr<Operation> &opera
         if (other.started < run.started)
             m_pool.overtaken(other.endpoint,
                              isShortRead ? std::optional(other.age()) : std::nullopt);
-        release(other);
+        m_channels.release(other.endpoint, operation->request, other.tier);
         delete other.attempt;
     }
     m_running.remove(operation);
@@ -228,13 +225,6 @@ bool Transport::isQuorumLost(const Operation &operation) const
     return operation.request.hasFallback && lacksLeader()
            && *m_lastNoLeader - m_firstNoLeader >= maxElectionTime
            && operation.failures.summary({}, {}).code == Error::Code::NoLeader;
-}
-
-/// Counts the run's connection as free again.
-void Transport::release(const Run &run)
-{
-    if (run.attempt)
-        m_channels.release(run.endpoint, run.tier);
 }
 
 /// Ends an operation for which no node gave an answer that counts.

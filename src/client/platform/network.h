@@ -31,10 +31,6 @@ struct NewSocket
 NewSocket connectToUnixSocket(const QString &path); ///< always fails on Windows
 NewSocket duplicateSocket(qintptr descriptor);
 
-/// Whether a socket may be unbuffered if it is not read at once in readyRead(). On Windows, Qt
-/// would repeat that signal for a closed connection until it is read, and no timer would fire.
-bool canDeferUnbufferedReads();
-
 QString connectionRefusedText();
 
 /// For QLibrary: the name of the libcrypto that Qt's OpenSSL backend has loaded.

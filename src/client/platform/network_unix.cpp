@@ -71,11 +71,6 @@ NewSocket duplicateSocket(qintptr descriptor)
     return {.error = QAbstractSocket::SocketResourceError, .reason = qt_error_string(errno)};
 }
 
-bool canDeferUnbufferedReads()
-{
-    return true;
-}
-
 QString connectionRefusedText()
 {
     return qt_error_string(ECONNREFUSED);

@@ -49,11 +49,6 @@ NewSocket duplicateSocket(qintptr descriptor)
             .reason = qt_error_string(WSAGetLastError())};
 }
 
-bool canDeferUnbufferedReads()
-{
-    return false;
-}
-
 QString connectionRefusedText()
 {
     return qt_error_string(WSAECONNREFUSED);
