@@ -32,7 +32,8 @@ set(long_tst_paging SCALED coversAnyKeysExactlyOnce)
 set(long_tst_registry MOVED lists20000)
 set(long_tst_replace SCALED racesWithoutLosingAnEdit)
 set(long_tst_replay MOVED hasEveryEventOfACrashLoop replaysInTurnOnAFollower)
-set(long_tst_restore MOVED survivorsKeepTheirLeases KEPT survivorsKeepTheirLeases:gateway)
+set(long_tst_restore MOVED survivorsKeepTheirLeases restoresAfterAnElection
+    KEPT survivorsKeepTheirLeases:gateway)
 
 # Further faults and set-ups of features that other classes test in the first tier
 foreach(class authchanges demooutages holdingfaults hostile npmlife npmreadme quiet referencewindow
@@ -98,7 +99,8 @@ set(test_seconds
     tst_ownregistrations=120 tst_paging=50 tst_problems=40 tst_problems_long=50 tst_program=50
     tst_prometheus=30 tst_quiet=110 tst_reach=40 tst_referencecli=50 tst_referencewindow=80
     tst_registries=80 tst_registry=40 tst_releasedcommands=110 tst_replace_long=160 tst_replay=80
-    tst_replay_long=60 tst_restore=140 tst_restore_long=60 tst_rotation=30 tst_run=90 tst_secure=90
+    tst_replay_long=60 tst_restore=140 tst_restore_long=60 tst_rotation=30 tst_run=90 tst_scopes=120
+    tst_secure=90
     tst_sharedstore=120 tst_sharedstore_long=30 tst_simulation=200 tst_stress=80 tst_tabs=180
     tst_tour=60 tst_tour_long=70 tst_undo=60 tst_valuerules=40 tst_verdict=150 tst_verdict_long=50
     tst_wait=40 tst_windowguards=50 tst_wires=40 tst_writeguard=30 tst_wrongnodes=90)

@@ -80,6 +80,7 @@ etcd_registry_library(client
         etcd/keysapi.cpp etcd/keysapi.h
         etcd/leadersv2.cpp etcd/leadersv2.h
         etcd/leaseid.cpp etcd/leaseid.h
+        etcd/leaserenewal.cpp etcd/leaserenewal.h
         etcd/listingv3.cpp etcd/listingv3.h
         etcd/message.cpp etcd/message.h
         etcd/pagecursor.cpp etcd/pagecursor.h

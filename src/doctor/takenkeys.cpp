@@ -4,6 +4,7 @@
 #include "base/continuation.h"
 #include "base/ready.h"
 #include "etcd/leaseid.h"
+#include "etcd/leaserenewal.h"
 
 #include <QPromise>
 #include <QTimer>
@@ -16,19 +17,14 @@ namespace EtcdRegistry {
 static QFuture<bool> awaitLeaseRenewal(KeyspaceV3 &keyspace, qint64 lease,
                                        std::optional<LeaseTime> first = {})
 {
-    const auto judge = [&keyspace, lease, first,
-                        sent = BootClock::now()](const Result<LeaseDetails> &reply) {
-        constexpr auto rounding = 2s;
+    const auto judge = [&keyspace, lease, first](const Result<LeaseDetails> &reply) {
         constexpr auto maxWait = 12s;
-        // An election renews all leases.
-        if (!reply || reply->time.left < 1s || (first && first->term != reply->time.term))
+        if (!reply)
             return ready(false);
-        LeaseTime start = first.value_or(reply->time);
-        if (!first)
-            start.observed = BootClock::now();
-        const bool isRenewed = sent + reply->time.left > start.observed + start.left + rounding;
-        if (isRenewed || sent > start.observed + maxWait)
-            return ready(isRenewed);
+        const LeaseTime start = first.value_or(reply->time);
+        const LeaseRenewal renewal = renewalBetween(start, reply->time);
+        if (renewal != LeaseRenewal::NotSeen || reply->time.observed > start.observed + maxWait)
+            return ready(renewal == LeaseRenewal::Seen);
         const auto pause = std::make_shared<QPromise<void>>();
         pause->start();
         QTimer::singleShot(1s, &keyspace, [pause] { pause->finish(); });

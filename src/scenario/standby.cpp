@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "cluster/connection.h"
+#include "etcd/leaserenewal.h"
 #include "registryaccess.h"
 
 #include <QPointer>
@@ -75,22 +76,26 @@ void Standby::assess(qint64 lease, const Result<LeaseTime> &time)
     const LeaseMark mark = markOf(lease);
     const bool isRestore = mark.mode == WriteMode::Restore;
     const bool hasEnded = !time && time.error().code == Error::Code::NotFound;
-    if (!isRestore && owner.expires) {
-        const bool wasRevoked = hasEnded && Clock::now() < *owner.expires;
-        const bool wasRenewed = time && time->observed + time->left > *owner.expires + 1500ms;
-        if (wasRevoked || wasRenewed)
+    if (!isRestore && owner.reading) {
+        if (hasEnded && Clock::now() < owner.reading->observed + owner.reading->left)
+            return; // its owner has revoked it
+        const LeaseRenewal renewal =
+            time ? renewalBetween(*owner.reading, *time) : LeaseRenewal::NotSeen;
+        if (renewal == LeaseRenewal::Seen)
             return;
+        if (renewal == LeaseRenewal::Incomparable)
+            owner.reading.reset();
     }
     if (hasEnded || (time && isRestore && time->left <= abandonedAt(mark, time->granted))) {
         for (const Waiter &waiter : std::as_const(owner.waiters))
             join(waiter);
         return;
     }
-    if (time && !owner.expires)
-        owner.expires = time->observed + time->left;
-    const milliseconds pause = !time       ? 5s
-                               : isRestore ? standbyStep
-                                           : std::max(time->left / 2, 100ms);
+    if (time && !owner.reading)
+        owner.reading = *time;
+    milliseconds pause = 5s;
+    if (time)
+        pause = isRestore ? standbyStep : std::max(std::min(time->left, time->granted) / 2, 100ms);
     m_due.emplace(Clock::now() + pause, lease);
     m_owners.insert(lease, owner);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "etcd/values.h"
 #include "registry.h"
 
 #include <QTimer>
@@ -9,8 +10,6 @@
 #include <map>
 
 namespace EtcdRegistry {
-
-struct LeaseTime;
 
 /// Registers services that a restore has skipped (see Service::restores) once the owner of their
 /// key proves to be gone, as after a killed import. Another program's lease is observed only until
@@ -38,7 +37,7 @@ private:
     struct Owner
     {
         QList<Waiter> waiters;
-        std::optional<Clock::time_point> expires; ///< by the first query; up to 1 s early
+        std::optional<LeaseTime> reading; ///< the first one since the last election
     };
 
     void queryNext();

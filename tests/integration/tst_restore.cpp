@@ -43,6 +43,7 @@ private Q_SLOTS:
     void writeOnlyRefreshesItsKeys();
     void overlappingRestart();
     void restoresOnlyWhatWasAbandoned();
+    void restoresAfterAnElection();
     void keepsAnEditedKeyWhenItMoves();
     void exportsAPastRevision();
     void failsUnlessTheDocumentIsInPlace();
@@ -320,6 +321,27 @@ void TestRestore::failsUnlessTheDocumentIsInPlace()
     QCOMPARE(stop(hold(u"apply -"_s, scenario)), 3);
     QCOMPARE(RawKeys::get(*m_etcd, m_key), owned);
     QCOMPARE(ownerOf(m_key), lease);
+}
+
+/// The new leader extends the dead owner's lease, which is no renewal.
+void TestRestore::restoresAfterAnElection()
+{
+    QVERIFY(m_etcd.emplace(EtcdClusterOptions{.members = 3}).start());
+    m_connection = m_etcd->connectionString(u"?api=v3"_s);
+    const qint64 lease = RawKeys::grant(*m_etcd, 12);
+    QVERIFY(RawKeys::put(*m_etcd, m_key, "{}", lease));
+    const Process cli = start(u"import -"_s, m_line);
+    QTRY_VERIFY(cli->errorSoFar().contains("Skipped "));
+    const auto timeLeft = [&] {
+        const QJsonObject id{{u"ID"_s, QString::number(lease)}};
+        return m_etcd->post(u"/v3/lease/timetolive"_s, id).json().value(u"TTL").toString().toInt();
+    };
+    const int first = timeLeft();
+    QTRY_VERIFY(timeLeft() <= first - 3);
+    const int leader = m_etcd->waitForLeader();
+    QVERIFY(leader >= 0 && m_etcd->moveLeader(leader, (leader + 1) % 3));
+    QTRY_VERIFY(ownerOf(m_key) > 0 && ownerOf(m_key) != lease);
+    stop(cli);
 }
 
 void TestRestore::worksWithoutReadPermission()

@@ -84,6 +84,7 @@ etcd_registry_tests(unit
         packedinstance
         paging
         clock
+        leaserenewal
     ${grpc}
 )
 

@@ -3,15 +3,13 @@
 
 #include "base/continuation.h"
 #include "cluster/connection.h"
+#include "etcd/leaserenewal.h"
 #include "model/health/processes.h"
 #include "registryaccess.h"
 
 using namespace std::chrono_literals;
 
 namespace EtcdRegistry::Cli {
-
-/// etcd reports whole seconds, and many clients renew once as soon as they have registered.
-constexpr auto minRenewalStep = 1500ms;
 
 RenewalCheck::RenewalCheck(Registry &client)
     : m_client(client)
@@ -61,17 +59,15 @@ void RenewalCheck::poll()
 
 void RenewalCheck::query(const InstanceId &id, qint64 lease)
 {
-    const auto take = [this, id, lease, sent = BootClock::now()](const Result<LeaseTime> &time) {
+    const auto take = [this, id, lease](const Result<LeaseTime> &time) {
         --m_inFlight;
         const auto watched = m_watched.find(id);
-        // An overdue lease can stay at zero, and during an election none has a deadline.
-        if (!time || time->left < 1s || time->left > time->granted + 1s
-            || watched == m_watched.end() || watched->first->lease != lease)
+        if (!time || watched == m_watched.end() || watched->first->lease != lease)
             return;
-        if (std::exchange(watched->term, time->term)
-            != time->term) { // a new leader extends all leases
-            watched->deadline = time->observed + time->left;
-        } else if (sent + time->left > watched->deadline + minRenewalStep) {
+        const LeaseRenewal renewal = renewalBetween(watched->reading.value_or(*time), *time);
+        if (!watched->reading || renewal == LeaseRenewal::Incomparable) {
+            watched->reading = *time;
+        } else if (renewal == LeaseRenewal::Seen) {
             watched->hasRenewed = true;
             Q_EMIT renewed();
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "etcd/values.h"
 #include "model/rows/row.h"
 #include "registry.h"
 
@@ -29,8 +30,7 @@ private:
     struct Watched
     {
         PackedInstancePtr first;
-        std::optional<qint64> term{};     ///< of the first reading of its lease
-        BootClock::time_point deadline{}; ///< by that reading, at the latest
+        std::optional<LeaseTime> reading{}; ///< of its lease, with which later ones are compared
         bool hasRenewed = false;
     };
 

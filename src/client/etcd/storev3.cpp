@@ -230,7 +230,8 @@ Result<LeaseTime> leaseTimeIn(const Result<HttpReply> &reply)
     const qint64 granted = answer->integer(V3::Lease::grantedTtl);
     if (left < 0 && granted <= 0) // with a granted TTL, it is overdue but not revoked
         return expiredLease(*reply);
-    return LeaseTime{ttlOf(left), ttlOf(granted), termIn(*answer), reply->received};
+    return LeaseTime{ttlOf(left), ttlOf(granted), termIn(*answer), reply->received,
+                     reply->received - reply->sent};
 }
 
 Result<LeaseList> leaseListIn(const Result<HttpReply> &reply)

@@ -148,6 +148,7 @@ struct LeaseTime
     std::chrono::milliseconds granted{0};
     qint64 term = 0; ///< see Lease
     BootClock::time_point observed{};
+    BootClock::duration roundTrip{0}; ///< etcd read the lease at most this long before `observed`
 };
 
 /// How often a write that succeeded is carried out.

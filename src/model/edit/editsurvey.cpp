@@ -2,6 +2,7 @@
 #include "model/edit/editsurvey.h"
 
 #include "etcd/leaseid.h"
+#include "etcd/leaserenewal.h"
 #include "layout/layouts.h"
 #include "live/liveinstance.h"
 #include "model/rows/serviceid.h"
@@ -11,9 +12,6 @@
 #include <algorithm>
 
 namespace EtcdRegistry {
-
-/// etcd rounds the remaining time of a lease down to this.
-constexpr std::chrono::seconds leaseTimeResolution{1};
 
 static QString entryDigest(const Entry &entry)
 {
@@ -93,13 +91,18 @@ EditSurvey::Owner EditSurvey::ownerOf(const Edit &edit, const QDateTime &request
     timed.expires = time->observed + time->left + leaseTimeResolution;
     if (beatDue(LiveInstance{.instance = std::make_shared<const Instance>(timed)}) < time->observed)
         return Owner::Late;
-    // A new leader extends every lease, also those of dead owners.
-    const bool isComparable =
-        edit.expires.isValid() && edit.term == time->term && time->left <= time->granted;
-    const QDateTime unrenewedEnd =
-        std::max(edit.expires, requested.addMSecs(time->granted.count()));
-    return isComparable && began.addMSecs(time->left.count()) > unrenewedEnd ? Owner::Renewing
-                                                                             : Owner::Awaited;
+    if (!edit.expires.isValid())
+        return Owner::Awaited;
+    // The stored deadline is in wall-clock time, so both readings are counted from `began`.
+    const LeaseTime marked{.left = std::chrono::milliseconds(began.msecsTo(edit.expires))
+                                   - leaseTimeResolution,
+                           .granted = time->granted,
+                           .term = edit.term};
+    const LeaseTime current{.left = time->left, .granted = time->granted, .term = time->term};
+    const bool isSinceRequest =
+        began.addMSecs(time->left.count()) > requested.addMSecs(time->granted.count());
+    return isSinceRequest && renewalBetween(marked, current) == LeaseRenewal::Seen ? Owner::Renewing
+                                                                                   : Owner::Awaited;
 }
 
 bool EditSurvey::isSuperseded(const Edit &edit) const
