@@ -21,7 +21,7 @@ room(cluster ${layout} layout http)
 room(holding ${cluster} cluster)
 room(live ${cluster} cluster)
 room(keys ${cluster} cluster)
-room(client ${cluster} cluster holding live)
+room(client ${cluster} cluster holding live platform)
 
 room(process platform)
 room(doctor ${cluster} cluster keys model/rows)

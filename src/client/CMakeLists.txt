@@ -201,6 +201,7 @@ etcd_registry_library(client
         live/replay.cpp live/replay.h
         live/replaylane.cpp live/replaylane.h
         live/storecheck.cpp live/storecheck.h
+        leaveonquit.cpp
         registry.cpp registry.h
         registryaccess.h registryreplace.cpp
         registrywrite.cpp registrywrite.h
@@ -210,7 +211,8 @@ set_source_files_properties(base/version.cpp PROPERTIES
     COMPILE_DEFINITIONS ETCD_REGISTRY_VERSION="${PROJECT_VERSION}" SKIP_PRECOMPILE_HEADERS ON)
 
 etcd_registry_platform_sources(etcd-registry-client
-    platform/files platform/helperprocess platform/network platform/shell)
+    platform/files platform/helperprocess platform/network platform/shell
+    platform/terminationsignals)
 if(WIN32)
     etcd_registry_windows_sources(etcd-registry-client platform/job_win.cpp platform/job_win.h)
     target_link_libraries(etcd-registry-client PRIVATE ws2_32)

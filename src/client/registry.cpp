@@ -2,6 +2,7 @@
 #include "registry.h"
 
 #include "base/continuation.h"
+#include "base/log.h"
 #include "base/ready.h"
 #include "base/workers.h"
 #include "cluster/connection.h"
@@ -17,7 +18,9 @@
 #include "registryaccess.h"
 #include "registrywrite.h"
 
+#include <QJsonDocument>
 #include <QRandomGenerator>
+#include <QThread>
 
 #include <algorithm>
 
@@ -90,6 +93,43 @@ Registry::Registry(const ConnectionString &connection, Registry &first)
     d->forwardSignals();
 }
 
+Registry::Registry(QObject *parent, const Result<ConnectionString> &parsed)
+    : Registry(parsed ? *parsed : ConnectionString(), parent)
+{
+    if (!parsed)
+        d->connection.setFault(parsed.error());
+    for (const QString &warning : parsed ? parsed->warnings : QStringList{parsed.error().message()})
+        qCWarning(logRegistry).noquote() << warning;
+}
+
+/// moveToThread() leaves the sockets and timers behind, so that no heartbeat would be sent.
+std::optional<Error> Registry::threadError() const
+{
+    const QThread *home = d->connection.thread();
+    if (QThread::currentThread() == home && thread() == home)
+        return {};
+    const Error error{.code = Error::Code::InvalidArgument,
+                      .detail = tr("A Registry works only in the thread that created it. Create it "
+                                   "in the thread that uses it, instead of moving it there.")};
+    qCWarning(logRegistry).noquote() << error.message();
+    return error;
+}
+
+/// The future of an operation that is refused without touching the client.
+template <typename T>
+static QFuture<Result<T>> refusal(const Error &error)
+{
+    return ready(Result<T>(error));
+}
+
+/// An empty list would mean that everything was deregistered.
+static QFuture<QList<Registration>> refusedShutDown(const Error &error)
+{
+    return ready(QList{Registration{.state = Registration::State::Failed,
+                                    .cause = Registration::Cause::Refused,
+                                    .lastError = error}});
+}
+
 void Registry::Private::forwardSignals()
 {
     connect(nodes.get(), &Nodes::changed, q, &Registry::nodesChanged);
@@ -127,6 +167,8 @@ Service Registry::makeService(const QString &name) const
 
 QFuture<Result<Cluster>> Registry::open()
 {
+    if (const auto error = threadError())
+        return refusal<Cluster>(*error);
     return d->connection.open();
 }
 
@@ -140,6 +182,8 @@ static bool isSameRegistry(const ConnectionString &a, const ConnectionString &b)
 
 Registry &Registry::beside(const ConnectionString &text)
 {
+    if (threadError()) // whose operations fail
+        return *this;
     ConnectionString wanted = withLayout(text);
     wanted.readOnly |= connection().readOnly;
     for (const auto &other : d->others) {
@@ -170,13 +214,33 @@ Registry *Registry::Private::otherWith(qint64 id) const
 
 QFuture<Result<Registration>> Registry::join(const Service &service)
 {
+    if (const auto error = threadError())
+        return refusal<Registration>(*error);
     if (Registry *other = d->otherFor(service))
         return other->join(service);
     return d->holding.join(service);
 }
 
+QFuture<Result<Registration>> Registry::join(QAnyStringView name, const QJsonObject &fields)
+{
+    if (const auto error = threadError())
+        return refusal<Registration>(*error);
+    Service service = makeService(name.toString());
+    service.document = QJsonDocument(fields).toJson(QJsonDocument::Compact);
+    return d->holding.join(service, WhenUnavailable::Retry)
+           | then(this, [name = service.name](const Result<Registration> &joined) {
+                 if (!joined) { // callers often drop the future
+                     qCWarning(logRegistry).noquote()
+                         << tr("%1 is not registered. %2").arg(name, joined.error().message());
+                 }
+                 return joined;
+             });
+}
+
 QFuture<Result<void>> Registry::change(qint64 registration, const QByteArray &document)
 {
+    if (const auto error = threadError())
+        return refusal<void>(*error);
     if (Registry *other = d->otherWith(registration))
         return other->change(registration, document);
     return d->holding.change(registration, document);
@@ -196,6 +260,8 @@ QFuture<Result<void>> Registry::Private::leave(const QList<qint64> &ids)
 
 QFuture<Result<void>> Registry::leave(qint64 registration)
 {
+    if (const auto error = threadError())
+        return refusal<void>(*error);
     if (!d->holding.table().contains(registration) && !d->otherWith(registration)) {
         return d->connection.transport().later(Result<void>(Holding::notHeld()));
     }
@@ -204,11 +270,15 @@ QFuture<Result<void>> Registry::leave(qint64 registration)
 
 QFuture<Result<void>> Registry::leave(const QList<qint64> &registrations)
 {
+    if (const auto error = threadError())
+        return refusal<void>(*error);
     return d->leave(registrations);
 }
 
 QFuture<Result<void>> Registry::leave(const QString &name)
 {
+    if (const auto error = threadError())
+        return refusal<void>(*error);
     QList<qint64> ids = d->holding.table().idsOf(name);
     for (const auto &other : d->others)
         ids += other->d->holding.table().idsOf(name);
@@ -217,6 +287,8 @@ QFuture<Result<void>> Registry::leave(const QString &name)
 
 QFuture<Result<void>> Registry::leaveAll()
 {
+    if (const auto error = threadError())
+        return refusal<void>(*error);
     QList<qint64> ids = d->holding.table().ids();
     for (const auto &other : d->others)
         ids += other->d->holding.table().ids();
@@ -236,6 +308,8 @@ Leaving::Ended Registry::Private::shutDown(QTimer *limit)
 
 QFuture<QList<Registration>> Registry::shutDown(std::chrono::milliseconds limit)
 {
+    if (const auto error = threadError())
+        return refusedShutDown(*error);
     auto *timer = new QTimer(this);
     timer->start(limit);
     return d->shutDown(timer);
@@ -243,6 +317,8 @@ QFuture<QList<Registration>> Registry::shutDown(std::chrono::milliseconds limit)
 
 QFuture<QList<Registration>> Registry::shutDownFully(std::chrono::milliseconds limit)
 {
+    if (const auto error = threadError())
+        return refusedShutDown(*error);
     auto *timer = new QTimer(this);
     // Counted in ticks, which a busy event loop drops: our own delays are not the cluster's.
     constexpr auto tick = 100ms;
@@ -305,6 +381,8 @@ QFuture<Result<Swapped>> RegistryAccess::swap(Registry &client, RegistryId regis
 
 QFuture<Result<bool>> Registry::remove(const Instance &seen)
 {
+    if (const auto error = threadError())
+        return refusal<bool>(*error);
     QList<qint64> ids;
     for (const auto holders = d->holdersOf(seen.id()); const Holding *holder : holders)
         ids += *holder->table().idOf(seen.key);
@@ -326,6 +404,8 @@ QFuture<Result<bool>> Registry::remove(const Instance &seen)
 
 QFuture<Result<Registry::WrittenOnce>> Registry::write(const Service &service)
 {
+    if (const auto error = threadError())
+        return refusal<Registry::WrittenOnce>(*error);
     if (Registry *other = d->otherFor(service))
         return other->write(service);
     return writeOnce(d->connection, service, this);
@@ -333,6 +413,8 @@ QFuture<Result<Registry::WrittenOnce>> Registry::write(const Service &service)
 
 void Registry::pause(qint64 id)
 {
+    if (threadError())
+        return;
     if (Registry *other = d->otherWith(id))
         other->pause(id);
     d->holding.pause(id);
@@ -340,6 +422,8 @@ void Registry::pause(qint64 id)
 
 void Registry::resume(qint64 id)
 {
+    if (threadError())
+        return;
     if (Registry *other = d->otherWith(id))
         other->resume(id);
     d->holding.resume(id);
@@ -347,6 +431,8 @@ void Registry::resume(qint64 id)
 
 QList<Registration> Registry::registrations() const
 {
+    if (threadError())
+        return {};
     QList<Registration> all = d->holding.table().registrations();
     for (const auto &other : d->others)
         all += other->registrations();
@@ -359,6 +445,8 @@ QList<Registration> Registry::registrations() const
 
 QFuture<Result<Snapshot>> Registry::list(const QString &name)
 {
+    if (const auto error = threadError())
+        return refusal<Snapshot>(*error);
     return d->list(name, {}, {});
 }
 
@@ -408,6 +496,8 @@ QFuture<Result<Snapshot>> Registry::Private::list(const QString &name,
 
 QFuture<Result<Snapshot>> Registry::listWithTtls(const QString &name, qsizetype mostLeases)
 {
+    if (const auto error = threadError())
+        return refusal<Snapshot>(*error);
     return list(name) | then(this, [this, mostLeases](const Result<Snapshot> &snapshot) {
                // Leases are known to the leader only.
                const bool mayAsk = snapshot && snapshot->api == Api::V3 && snapshot->hasLeader;
@@ -466,6 +556,8 @@ QFuture<Result<Snapshot>> Registry::Private::withTtls(const Snapshot &snapshot,
 
 QFuture<Result<std::optional<Instance>>> Registry::lookup(const QString &name)
 {
+    if (const auto error = threadError())
+        return refusal<std::optional<Instance>>(*error);
     return list(name)
            | then(this,
                   [name](const Result<Snapshot> &snapshot) -> Result<std::optional<Instance>> {
@@ -481,6 +573,8 @@ QFuture<Result<std::optional<Instance>>> Registry::lookup(const QString &name)
 
 QFuture<std::optional<Api>> Registry::otherStore(const QSet<QString> &known, const QString &name)
 {
+    if (threadError())
+        return ready(std::optional<Api>());
     const auto look = [=, this](const Result<Cluster> &cluster) {
         const LayoutDescription *description = descriptionOf(connection());
         if (!cluster || (description && description->api)) // its clients use one store only
@@ -509,6 +603,8 @@ QFuture<std::optional<Api>> Registry::otherStore(const QSet<QString> &known, con
 
 QFuture<QStringList> Registry::elsewhere(const QString &name)
 {
+    if (const auto error = threadError())
+        return ready(QStringList{error->message()});
     return open() | then(this, [this, name](const Result<Cluster> &cluster) {
                if (!cluster)
                    return ready(QStringList());
@@ -518,11 +614,16 @@ QFuture<QStringList> Registry::elsewhere(const QString &name)
 
 const QList<Node> &Registry::nodes() const
 {
+    static const QList<Node> none;
+    if (threadError())
+        return none;
     return d->nodes->nodes();
 }
 
 QFuture<Result<QList<Node>>> Registry::members()
 {
+    if (const auto error = threadError())
+        return refusal<QList<Node>>(*error);
     return d->connection.withStore<QList<Node>>([this] {
         if (connection().user.isEmpty())
             return d->members.survey();
@@ -542,11 +643,15 @@ QFuture<Result<QList<Node>>> Registry::members()
 
 QFuture<Error> Registry::explained(const Error &error)
 {
+    if (threadError())
+        return ready(error);
     return d->members.explained(error);
 }
 
 void Registry::setNodesInterval(std::chrono::milliseconds interval)
 {
+    if (threadError())
+        return;
     d->nodes->setInterval(interval);
 }
 

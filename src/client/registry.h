@@ -2,15 +2,19 @@
 #pragma once
 
 #include "base/connectionstring.h"
+#include "base/continuation.h"
 #include "cluster/cluster.h"
 #include "cluster/node.h"
 #include "holding/registration.h"
 #include "layout/snapshot.h"
 
+#include <QAnyStringView>
 #include <QFuture>
+#include <QJsonObject>
 #include <QObject>
 #include <QSet>
 
+#include <concepts>
 #include <limits>
 #include <memory>
 
@@ -29,15 +33,24 @@ namespace EtcdRegistry {
 /// connection's. A service of another layout than the connection's is held and written in that one,
 /// as if it were of this connection.
 ///
-/// Lives in the thread that made it. Its destructor stops all heartbeats at once but deletes no
-/// keys: call leaveAll() first, or the registrations expire with their TTL. It also cancels pending
-/// futures, which skips their continuations. With Qt's own `.then()`, attach only one, let its
-/// context outlive the future or the registry, and end the registry from it with deleteLater().
+/// Lives in the thread that made it. In any other, or after moveToThread(), every call logs a
+/// warning and does nothing, and a future has an InvalidArgument error at once.
+///
+/// Its destructor stops all heartbeats at once but deletes no keys: use leaveOnQuit() or
+/// shutDown(), or the registrations expire with their TTL. It also cancels pending futures, which
+/// skips their continuations. With Qt's own `.then()`, attach only one, let its context outlive the
+/// future or the registry, and end the registry from it with deleteLater().
 class Registry : public QObject
 {
     Q_OBJECT
 public:
     explicit Registry(const ConnectionString &connection, QObject *parent = nullptr);
+    /// Parses a connection string, such as "10.0.0.1:2379,10.0.0.2:2379/shop", and logs its
+    /// warnings. If it is invalid, every operation fails with the reason. Since 1.3.0.
+    template <std::convertible_to<QAnyStringView> Text>
+    explicit Registry(const Text &connection, QObject *parent = nullptr)
+        : Registry(parent, ConnectionString::parse(QAnyStringView(connection).toString()))
+    {}
     ~Registry() override;
 
     const ConnectionString &connection() const;
@@ -56,9 +69,16 @@ public:
     /// if this client's connection string is.
     Registry &beside(const ConnectionString &other);
 
-    /// Registers a service and keeps it alive until it is left, come what may: a beat that fails is
-    /// tried again for ever, and a key that has gone is put again (but see Service::whenTaken).
+    /// Registers a service, or fails if that is not possible now. Once registered, it is kept alive
+    /// until it is left: a beat that fails is tried again for ever, and a key that has gone is put
+    /// again (but see Service::whenTaken).
     QFuture<Result<Registration>> join(const Service &service);
+    /// Registers a service with these fields, such as `{{"port", 8080}}`, and the settings of
+    /// makeService(). While etcd is unavailable, it keeps trying at most 2 s apart: it logs a
+    /// warning, and registrationsChanged() reports the state Joining with a `lastError`. The future
+    /// finishes once the service is registered or left, or with an error that a retry cannot fix,
+    /// which is logged too. Since 1.3.0.
+    QFuture<Result<Registration>> join(QAnyStringView name, const QJsonObject &fields);
 
     /// Writes another document of the same name and URL for a registration that we hold. If it
     /// cannot be written now, because of an error or a pause, a later beat writes it.
@@ -72,6 +92,7 @@ public:
     QFuture<Result<void>> leave(const QList<qint64> &registrations);
     /// Leaves all that we hold of this service, in any namespace. Returns the first error, if any.
     QFuture<Result<void>> leave(const QString &name);
+    /// Leaves all that we hold. Returns the first error, if any.
     QFuture<Result<void>> leaveAll();
 
     /// For the end of the program: stops all beats and leaves all registrations at once. Finishes
@@ -82,9 +103,16 @@ public:
     /// that responds gets the time to delete any number of keys.
     QFuture<QList<Registration>> shutDownFully(std::chrono::milliseconds limit = shutDownLimit);
 
+    /// Runs shutDown() when the application quits, and delays its exit until that has finished.
+    /// Ctrl+C, SIGTERM, SIGHUP and their Windows equivalents then call QCoreApplication::quit(),
+    /// and a second one ends the process at once. On Unix, a signal that the program ignores or
+    /// handles stays so. Only for a registry of the main thread. Since 1.3.0.
+    void leaveOnQuit();
+
     /// Deletes this instance, whoever owns it (a living owner will put it back), unless it was
     /// registered anew or changed since it was seen: Conflict. A registration that we hold is left
-    /// instead. Returns false if there was no such key. If Instance::registry is set, it decides
+    /// instead. Returns false if there was no such key, unless a try
+    /// without a response may have deleted it. If Instance::registry is set, it decides
     /// on the store and on whether the layout allows the delete.
     QFuture<Result<bool>> remove(const Instance &seen);
 
@@ -141,7 +169,7 @@ public:
     QFuture<QStringList> elsewhere(const QString &name = {});
 
     QList<Registration> registrations() const; ///< in the order of joining
-    const QList<Node> &nodes() const;
+    const QList<Node> &nodes() const;          ///< as last queried: see setNodesInterval()
     /// Asks all members of the cluster, and hosts of the connection that are no members, once for
     /// their state. Fails if no node tells who is a member.
     QFuture<Result<QList<Node>>> members();
@@ -156,7 +184,7 @@ Q_SIGNALS:
     void registrationRemoved(qint64 registration); ///< after it was left or failed
     /// A late write brought back the key of a registration that was left; it was deleted again.
     void leftAgain(const EtcdRegistry::Registration &registration);
-    void nodesChanged();
+    void nodesChanged(); ///< see nodes()
     /// All nodes that answer belong to another cluster now: it was rebuilt. All registrations that
     /// we hold are put there at once.
     void clusterReplaced();
@@ -172,6 +200,10 @@ private:
     friend struct RegistryAccess;
 
     Registry(const ConnectionString &connection, Registry &first);
+    Registry(QObject *parent, const Result<ConnectionString> &parsed);
+
+    /// Logs and returns an error if the caller must not use this object from its thread.
+    std::optional<Error> threadError() const;
 
     class Private;
     std::unique_ptr<Private> d;

@@ -9,6 +9,8 @@ namespace EtcdRegistry {
 
 QFuture<Result<Registry::Replaced>> Registry::replace(const Instance &seen, const QByteArray &value)
 {
+    if (const auto error = threadError())
+        return ready(Result<Replaced>(*error));
     Connection &target = RegistryAccess::connectionTo(*this, seen.registry);
     const auto refuse = [&target](const Error &error) {
         return target.transport().later(Result<Replaced>(error));

@@ -8,4 +8,4 @@ etcd_registry_library(process
         localetcd.cpp localetcd.h
 )
 etcd_registry_platform_sources(etcd-registry-process
-    childprocess etcdguard portreservation terminal terminationsignals utf8locale)
+    childprocess etcdguard portreservation terminal utf8locale)

@@ -114,6 +114,11 @@ void TestDocs::libraryExampleIsRealCode()
                  qPrintable(file));
         QVERIFY2(program.contains(excerpt), qPrintable(file));
     }
+    const QString body = sourceText(u"examples/service/main.cpp"_s)
+                             .section(u"app(argc, argv);\n"_s, 1)
+                             .section(u"    return app.exec();"_s, 0, 0);
+    QVERIFY2(body.count(u'\n') <= 8, qPrintable(body));
+    QVERIFY(DocPage(u"README.md"_s).code.value(u"cpp"_s).simplified().contains(body.simplified()));
 }
 
 void TestDocs::sourceFolders()

@@ -5,6 +5,7 @@
 #include "testmain.h"
 #include "waiting.h"
 
+#include <QCryptographicHash>
 #include <QDirIterator>
 #include <QProcess>
 #include <QTemporaryDir>
@@ -114,18 +115,25 @@ private Q_SLOTS:
         QVERIFY2(cluster.start(), qPrintable(cluster.error()));
         if (api == Api::V2 && !cluster.servesV2())
             QSKIP("this etcd has no v2");
+        QVERIFY(cluster.kill(0));
         QProcess service;
         service.setProcessChannelMode(QProcess::MergedChannels);
-        service.start(m_folder.filePath(u"build/example/service"_s),
-                      {cluster.connectionString(api == Api::V2 ? u"?api=v2"_s : u"?api=v3"_s)});
+        const QString connection =
+            cluster.connectionString(api == Api::V2 ? u"?api=v2&ttl=600"_s : u"?api=v3&ttl=600"_s);
+        service.start(m_folder.filePath(u"build/example/service"_s), {connection});
         QTRY_VERIFY(service.canReadLine());
-        const QString key = QString::fromLocal8Bit(service.readLine().trimmed());
-        QVERIFY2(key.startsWith("services/example/"_L1), qPrintable(key));
-        const auto document = cluster.get(api, key);
-        QVERIFY(document && document->contains(R"("name":"example")"));
-        QTRY_VERIFY(service.canReadLine());
-        const QByteArray found = service.readLine().trimmed();
-        QVERIFY2(found.startsWith("http://") && document->contains(found), found);
+        const QByteArray warning = service.readLine();
+        QVERIFY2(warning.contains("waiting for etcd"), warning);
+        QVERIFY(cluster.restart(0));
+        QByteArray found;
+        QTRY_VERIFY(service.canReadLine()
+                    && (found = service.readLine().trimmed()).startsWith("http://"));
+        QVERIFY2(found.endsWith(":8080"), found);
+        const QString key =
+            "services/orders/"_L1
+            + QString::fromLatin1(
+                QCryptographicHash::hash("orders-" + found, QCryptographicHash::Sha1).toHex());
+        QVERIFY(cluster.get(api, key));
         service.terminate();
         QVERIFY(service.waitForFinished(hangLimit));
         QCOMPARE(service.exitStatus(), QProcess::NormalExit);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Runs the reference cluster for manual use, until SIGINT or SIGTERM. The output is a shell script.
-#include "process/terminationsignals.h"
+#include "platform/terminationsignals.h"
 #include "referencecluster.h"
 
 #include <QCoreApplication>

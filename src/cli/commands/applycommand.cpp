@@ -6,7 +6,7 @@
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "layout/layouts.h"
-#include "process/terminationsignals.h"
+#include "platform/terminationsignals.h"
 
 #include <utility>
 

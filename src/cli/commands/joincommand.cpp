@@ -3,7 +3,7 @@
 
 #include "base/continuation.h"
 #include "cli/output/output.h"
-#include "process/terminationsignals.h"
+#include "platform/terminationsignals.h"
 
 #include <utility>
 

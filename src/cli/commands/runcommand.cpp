@@ -5,8 +5,8 @@
 #include "base/sentence.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
+#include "platform/terminationsignals.h"
 #include "process/freeport.h"
-#include "process/terminationsignals.h"
 
 #include <QHostAddress>
 #include <QNetworkInterface>

@@ -19,7 +19,7 @@
 #include "model/rows/registrytitles.h"
 #include "model/session/clusteridentity.h"
 #include "model/session/sessionedits.h"
-#include "process/terminationsignals.h"
+#include "platform/terminationsignals.h"
 
 #include <QDateTime>
 

@@ -63,6 +63,11 @@ Connection::Connection(const ConnectionString &text, Connection *first)
 
 Connection::~Connection() = default;
 
+void Connection::setFault(const Error &error)
+{
+    m_shared->setFault(error);
+}
+
 QFuture<Result<Cluster>> Connection::open()
 {
     if (m_store)

@@ -38,6 +38,9 @@ public:
     Transport &transport();
     bool isBorrowed() const { return !m_owned; } ///< whether it uses the transport of another
 
+    /// open() fails with this error from now on, also in the connections that borrow from this one.
+    void setFault(const Error &error);
+
     QFuture<Result<Cluster>> open();
     /// The first part of open(): opens the tunnel, and asks for the passphrase of the certificate's
     /// key. Whoever asks nodes before the connection is open needs it.

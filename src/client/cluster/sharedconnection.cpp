@@ -55,6 +55,8 @@ Store *SharedConnection::store(Api api) const
 
 QFuture<Result<Cluster>> SharedConnection::open(std::optional<Api> api)
 {
+    if (m_fault)
+        return m_transport.later(Result<Cluster>(*m_fault));
     if (const Api preferred = api.value_or(Api::V2); store(preferred))
         return m_transport.later(Result<Cluster>(Cluster{preferred, m_version}));
     return m_waiters[api].wait([this, api] {

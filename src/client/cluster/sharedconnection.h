@@ -32,6 +32,7 @@ public:
     QFuture<Result<void>> reach(); ///< see Connection::reach()
     QFuture<Result<void>> choosePorts();
     void close();
+    void setFault(const Error &error) { m_fault = error; } ///< open() fails with it from now on
 
     Transport &transport() { return m_transport; }
     Store *store(Api api) const; ///< null until it is open
@@ -67,6 +68,7 @@ private:
     QByteArray m_gatewayPath = "/v3";
     QString m_version;
     bool m_hasPorts;
+    std::optional<Error> m_fault;
     Waiters<Result<void>> m_clusterWaiters;
     std::map<std::optional<Api>, Waiters<Result<Cluster>>> m_waiters;
 };

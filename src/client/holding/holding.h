@@ -18,7 +18,11 @@ public:
     /// Stops all heartbeats and drops all registrations, for good. Call it before the store goes.
     void close();
 
-    QFuture<Result<Registration>> join(const Service &service) { return m_joining.join(service); }
+    QFuture<Result<Registration>> join(const Service &service,
+                                       WhenUnavailable whenUnavailable = WhenUnavailable::Fail)
+    {
+        return m_joining.join(service, whenUnavailable);
+    }
     /// Writes another document at the key of this registration; see Registry::change().
     QFuture<Result<void>> change(qint64 id, const QByteArray &document);
     /// As Store::swap(). If the key is held, its registration keeps the result from then on.

@@ -2,8 +2,11 @@
 #include "holding/joining.h"
 
 #include "base/continuation.h"
+#include "base/log.h"
 #include "cluster/deniedkeys.h"
 #include "layout/layouts.h"
+
+#include <QRandomGenerator>
 
 using namespace std::chrono_literals;
 
@@ -19,7 +22,7 @@ Joining::Joining(Connection &connection, HeldTable &table, KeepAlive &keepAlive,
     , m_lateWrites(lateWrites)
 {}
 
-QFuture<Result<Registration>> Joining::join(const Service &service)
+QFuture<Result<Registration>> Joining::join(const Service &service, WhenUnavailable whenUnavailable)
 {
     const auto refuse = [this](const Error &error) {
         return m_connection.transport().later(Result<Registration>(error));
@@ -43,12 +46,18 @@ QFuture<Result<Registration>> Joining::join(const Service &service)
     m_keepAlive.startReviews();
     Q_EMIT m_table.changed({joining});
 
-    Waiting waiting{.id = joining.id, .promise = {}};
+    Waiting waiting{.id = joining.id, .promise = {}, .whenUnavailable = whenUnavailable};
     waiting.promise.start();
     const auto future = waiting.promise.future();
     m_waiting.push_back(std::move(waiting));
     next();
     return future;
+}
+
+void Joining::close()
+{
+    m_waiting.clear();
+    m_resting.clear();
 }
 
 void Joining::next()
@@ -60,8 +69,10 @@ void Joining::next()
         m_connection.withStore<void>([this, id = one->id] { return put(id); })
             | then(this, [this, one](const Result<void> &put) {
                   --m_underWay;
-                  one->promise.addResult(joined(one->id, put));
-                  one->promise.finish();
+                  if (put || !retry(*one, put.error())) {
+                      one->promise.addResult(joined(one->id, put));
+                      one->promise.finish();
+                  }
                   next();
               });
     }
@@ -73,12 +84,57 @@ QFuture<Result<void>> Joining::put(qint64 id)
     if (!held) // left meanwhile
         return m_connection.transport().later(Result<void>());
     const Registration &registration = held->registration;
+    m_lateWrites.forget(registration.key); // of an earlier try
     held->heartbeat = m_keepAlive.heartbeatFor(registration.service);
     return held->heartbeat->hold(registration.key,
                                  {.value = registration.document,
                                   .revision = registration.service.abandonedRevision,
                                   .mode = heldMode(registration.service)},
                                  registration.service.whenThere);
+}
+
+/// Takes the join over if it is to be tried again.
+bool Joining::retry(Waiting &join, const Error &error)
+{
+    HeldRegistration *held = m_table.find(join.id);
+    if (join.whenUnavailable == WhenUnavailable::Fail || !error.retryable() || !held
+        || held->registration.state != Registration::State::Joining)
+        return false;
+    abandonWrite(*held);
+    held->heartbeat.reset();
+    Registration &registration = held->registration;
+    if (!registration.lastError || registration.lastError->code != error.code) {
+        qCWarning(logRegistry).noquote()
+            << tr("%1 is not registered yet, and is waiting for etcd. %2")
+                   .arg(registration.service.name, error.message());
+    }
+    registration.lastError = error;
+    registration.cause = Registration::Cause::Refused;
+
+    const auto longest = 250ms * (1 << std::min(join.failures++, 3));
+    const auto pause = longest - longest * QRandomGenerator::global()->bounded(25) / 100;
+    QTimer::singleShot(pause, this, [this, id = join.id] {
+        if (auto resting = m_resting.extract(id))
+            m_waiting.push_back(std::move(resting.mapped()));
+        next();
+    });
+    m_resting.emplace(registration.id, std::move(join));
+    Q_EMIT m_table.changed({registration});
+    return true;
+}
+
+/// After a failed write, which etcd may still carry out.
+void Joining::abandonWrite(HeldRegistration &held)
+{
+    if (!held.heartbeat)
+        return;
+    const Heartbeat &heartbeat = *held.heartbeat;
+    const QString &key = held.registration.key;
+    if (heartbeat.hasLease() && heartbeat.isUncertain(key)) {
+        m_lateWrites.expect(m_connection.store(), held.registration, heartbeat.kept(key),
+                            heartbeat.lease());
+    }
+    m_keepAlive.release(held);
 }
 
 Result<Registration> Joining::joined(qint64 id, const Result<void> &put)
@@ -96,14 +152,7 @@ Result<Registration> Joining::joined(qint64 id, const Result<void> &put)
                            registration.service.name);
         registration.lastError = error;
         held->happen(RegistrationEvent::Refused, Registration::Cause::Refused);
-        if (held->heartbeat) {
-            const Heartbeat &heartbeat = *held->heartbeat;
-            if (heartbeat.hasLease() && heartbeat.isUncertain(registration.key)) {
-                m_lateWrites.expect(m_connection.store(), registration,
-                                    heartbeat.kept(registration.key), heartbeat.lease());
-            }
-            m_keepAlive.release(*held);
-        }
+        abandonWrite(*held);
         const Registration ended = registration;
         Q_EMIT m_table.changed({ended});
         m_table.forget({id});
@@ -113,6 +162,7 @@ Result<Registration> Joining::joined(qint64 id, const Result<void> &put)
         return error;
     }
     held->happen(RegistrationEvent::Written, Registration::Cause::Beat);
+    registration.lastError.reset();
     registration.joinedAt = registration.lastBeat = QDateTime::currentDateTimeUtc();
     registration.lease = held->heartbeat->lease().id;
     m_keepAlive.begin(*held->heartbeat);

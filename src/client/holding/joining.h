@@ -7,6 +7,7 @@
 #include <QPromise>
 
 #include <deque>
+#include <map>
 
 namespace EtcdRegistry {
 
@@ -15,6 +16,9 @@ inline bool isSkipped(const Service &service, const QByteArray &value, const Ins
 {
     return service.restores && (service.whenThere == WhenThere::Replace || found.document == value);
 }
+
+/// What a join does after an error that may pass, such as an etcd that has not started yet.
+enum class WhenUnavailable { Fail, Retry };
 
 /// Joins services, a few hundred at a time: joining a registration takes several times the
 /// resources that holding it takes.
@@ -25,19 +29,24 @@ public:
     Joining(Connection &connection, HeldTable &table, KeepAlive &keepAlive, LateWrites &lateWrites);
 
     /// Returns the registration once its key is written, or the error. Until then the registration
-    /// is held already, in the state Joining, and may be left.
-    QFuture<Result<Registration>> join(const Service &service);
-    void close() { m_waiting.clear(); } ///< cancels joins that wait for their turn
+    /// is held already, in the state Joining, and may be left. While it is retried, it has a
+    /// `lastError`.
+    QFuture<Result<Registration>> join(const Service &service, WhenUnavailable whenUnavailable);
+    void close(); ///< cancels joins that wait for their turn or for a retry
 
 private:
     struct Waiting
     {
         qint64 id;
         QPromise<Result<Registration>> promise;
+        WhenUnavailable whenUnavailable;
+        int failures = 0;
     };
 
     void next();
     QFuture<Result<void>> put(qint64 id);
+    bool retry(Waiting &join, const Error &error);
+    void abandonWrite(HeldRegistration &held);
     Result<Registration> joined(qint64 id, const Result<void> &put);
 
     Connection &m_connection;
@@ -45,6 +54,7 @@ private:
     KeepAlive &m_keepAlive;
     LateWrites &m_lateWrites;
     std::deque<Waiting> m_waiting;
+    std::map<qint64, Waiting> m_resting; ///< until their retry, by registration
     int m_underWay = 0;
 };
 

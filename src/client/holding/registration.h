@@ -52,7 +52,7 @@ struct Registration
     int beatsMissed = 0;            ///< failed
     int rejoins = 0;                ///< how often the key had gone and was put again
     qint64 lease = 0;               ///< v3: the id of its lease
-    std::optional<Error> lastError; ///< of the last beat; none if it succeeded
+    std::optional<Error> lastError; ///< of the last beat or try to join; none after success
     /// The last instance with another document that was at the key when we wrote it; null: none.
     InstancePtr found;
     /// Whether `found` came back after we had replaced it: two owners fight over the key.

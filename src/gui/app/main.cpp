@@ -13,8 +13,8 @@
 #include "model/connections/profiles.h"
 #include "model/session/settings.h"
 #include "model/session/storedlanguage.h"
+#include "platform/terminationsignals.h"
 #include "process/terminal.h"
-#include "process/terminationsignals.h"
 #include "process/utf8locale.h"
 
 #include <QApplication>

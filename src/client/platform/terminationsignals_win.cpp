@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #ifdef _WIN32
-#include "process/terminationsignals.h"
+#include "platform/terminationsignals.h"
 
 #include <csignal>
 #include <mutex>

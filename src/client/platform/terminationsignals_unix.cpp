@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "process/terminationsignals.h"
+#include "platform/terminationsignals.h"
 
 #include <QSocketNotifier>
 #include <QTimer>
@@ -43,12 +43,13 @@ extern "C" void tellPipe(int received, siginfo_t *info, void *)
     [[maybe_unused]] const auto written = write(pipeEnds[1], &number, 1);
 }
 
-/// Ignored signals stay ignored.
+/// Signals that are ignored, or that the program handles itself, stay so.
 void handleWith(const struct sigaction &action)
 {
     for (const int signal : caught) {
         struct sigaction former = {};
-        if (sigaction(signal, nullptr, &former) == 0 && former.sa_handler != SIG_IGN)
+        if (sigaction(signal, nullptr, &former) == 0
+            && (former.sa_handler == SIG_DFL || former.sa_sigaction == tellPipe))
             sigaction(signal, &action, nullptr);
     }
 }
