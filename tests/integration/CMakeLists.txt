@@ -86,6 +86,7 @@ etcd_registry_tests(integration
         replay
         textrecords
         inference
+        carriers
         shortapi
         scopes
 )

@@ -200,7 +200,7 @@ QFuture<Result<bool>> StoreV3::remove(const Entry &seen)
                if (isThere)
                    return Error{.code = Error::Code::Conflict,
                                 .endpoint = reply->endpoint.toString()};
-               return false;
+               return reply->uncertain; // a copy whose response was lost may have deleted it
            });
 }
 

@@ -114,8 +114,16 @@ struct WritesV2::Put
     Lease lease;
     WhenThere whenThere;
     Written written{};
-    bool isThere = false; ///< our value, at own.revision: only its TTL has to be renewed
+    bool isThere = false;     ///< our value, at own.revision: only its TTL has to be renewed
+    bool isUncertain = false; ///< see HttpReply; of the latest request
     int rounds = 0;
+
+    /// Whether this is what a copy of the put has just written, whose response was lost.
+    bool isResult(const Entry &entry) const
+    {
+        return isUncertain && entry.value == own.value && entry.hasTtl == (lease.ttl > 0ms)
+               && std::chrono::abs(lease.ttl - entry.timeLeft.value_or(0ms)) <= lease.ttl / 10;
+    }
 
     bool mayRestoreOver(const Entry &entry, bool isForeign) const
     {
@@ -169,6 +177,7 @@ QFuture<Result<Written>> WritesV2::sendPut(const std::shared_ptr<Put> &put)
                // again, unless it named an index, which the key never has again.
                if (reply->uncertain && put->own.revision == 0)
                    put->written.applied = Applied::MaybeAgain;
+               put->isUncertain = reply->uncertain;
                const auto error = errorIn(*reply);
                if (!error) {
                    put->written.revision = Json::integer(reply->etcdIndex);
@@ -212,6 +221,11 @@ QFuture<Result<Written>> WritesV2::putOver(const std::shared_ptr<Put> &put)
                } else if (entry && !put->own.isOurs(entry->value)) {
                    put->written.found = entry;
                    put->written.refused = put->whenThere == WhenThere::Refuse;
+               } else if (entry && put->isResult(*entry)) {
+                   put->written.revision = entry->modRevision;
+                   if (put->own.mode == WriteMode::Restore)
+                       m_restoredAt.insert(put->key, entry->modRevision);
+                   return ready(Result<Written>(put->written));
                }
                return put->written.refused ? ready(Result<Written>(put->written)) : sendPut(put);
            });
@@ -353,7 +367,9 @@ static constexpr auto removed = [](const Result<HttpReply> &reply) -> Result<boo
     const auto error = errorIn(*reply);
     if (!error)
         return true;
-    if (error->etcdCode == keyNotFound || error->etcdCode == compareFailed)
+    if (error->etcdCode == keyNotFound) // a copy whose response was lost may have deleted it
+        return reply->uncertain;
+    if (error->etcdCode == compareFailed)
         return false;
     return *error;
 };

@@ -60,6 +60,13 @@ struct WritesV3::Write
         return isOnOurLease(entry) || !markOf(entry.lease).isRenewed();
     }
 
+    /// Whether this is what a copy of the put has written, whose response was lost.
+    bool isResult(const Entry &entry) const
+    {
+        return puts && entry.modRevision != own.revision && entry.lease == lease.id
+               && entry.value == own.value;
+    }
+
     /// Takes note of what is at the key. Returns whether there is still something to do.
     bool saw(const std::optional<Entry> &entry)
     {
@@ -266,15 +273,19 @@ void WritesV3::lookAndSend(const Writes &writes, bool uncertain)
             if (uncertain && write.own.revision == 0)
                 write.written.applied = Applied::MaybeAgain;
             const auto found = there.constFind(write.key);
-            if (error)
+            if (error) {
                 write.finish(*error);
-            else if (++write.rounds == mostRounds)
+            } else if (uncertain && found != there.cend() && write.isResult(*found)) {
+                write.written.revision = found->modRevision;
+                write.finish(write.written);
+            } else if (++write.rounds == mostRounds) {
                 write.finish(
                     Error{.code = Error::Code::Conflict, .endpoint = reply->endpoint.toString()});
-            else if (write.saw(found == there.cend() ? std::nullopt : std::optional(*found)))
+            } else if (write.saw(found == there.cend() ? std::nullopt : std::optional(*found))) {
                 again->push_back(std::move(write));
-            else
+            } else {
                 write.finish(write.written);
+            }
         }
         if (!again->empty())
             sendTogether(again, true);
