@@ -5,7 +5,10 @@
 #
 #   list           `etcd-registry list`, 20,000 instances: the whole process, against curl, npm and
 #                  etcdctl, with what each takes of the server's processor; and in an empty
-#                  registry, against 1.5 times curl and 50 ms
+#                  registry, against 1.5 times curl and 50 ms. BASELINE_COMMAND may name the command
+#                  of another commit, to measure beside it
+#   lookup-miss    `lookup` of an absent service among 100,000 instances, v2 and v3: against
+#                  BASELINE_COMMAND, or else against listing them
 #   list-100k      100,000 instances, v2 and v3: until all are in the window's model, against a raw
 #                  read of the same bytes, by HTTP or gRPC
 #   list-1m        1,000,000 instances against `etcdctl get --prefix`, with the server's CPU time
@@ -68,7 +71,7 @@ cd "$(dirname "$0")/.."
 names=("$@")
 [ $# -gt 0 ] || names=(
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
-    compare-20k undrain-1k recorder-20k
+    compare-20k undrain-1k recorder-20k lookup-miss
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower no-quorum
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
@@ -92,6 +95,10 @@ for name in "${names[@]}"; do
     list)
         build etcd-registry bench_list
         build/ci/bin/bench_list "$PWD/build/ci/bin/etcd-registry"
+        ;;
+    lookup-miss)
+        build etcd-registry bench_list
+        build/ci/bin/bench_list "$PWD/build/ci/bin/etcd-registry" --miss
         ;;
     list-1m)
         build bench_scale

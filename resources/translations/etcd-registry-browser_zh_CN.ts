@@ -595,10 +595,6 @@ If fewer instances receive traffic, the service is degraded.</source>
         <translation>此集群中没有其他服务使用原生格式。%1 的客户端看不到此实例：请使用 %2 为其注册。</translation>
     </message>
     <message>
-        <source>Skipped %1. Use %2 to select that registry.</source>
-        <translation>已跳过 %1。使用 %2 可选择该注册中心。</translation>
-    </message>
-    <message>
         <source>Other registries could not be detected.</source>
         <translation>无法检测其他注册中心。</translation>
     </message>
@@ -609,6 +605,38 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>Add --layout all to include other frameworks.</source>
         <translation>添加 --layout all 以包含其他框架。</translation>
+    </message>
+    <message>
+        <source>%1 is already registered in %2 (%3). That registry&apos;s clients will not see this native instance, and lookup now returns it instead of theirs.</source>
+        <translation>%1 已注册在 %2（%3）中。该注册中心的客户端看不到这个原生实例，而 lookup 现在会返回它，不再返回那些实例。</translation>
+    </message>
+    <message>
+        <source>%1 (with api=v2 in the connection string)</source>
+        <translation>%1（并在连接字符串中加上 api=v2）</translation>
+    </message>
+    <message>
+        <source>Skipped %1.</source>
+        <translation>已跳过 %1。</translation>
+    </message>
+    <message>
+        <source>To select a registry, use %1.</source>
+        <translation>要选择注册中心，请使用 %1。</translation>
+    </message>
+    <message>
+        <source> or </source>
+        <translation> 或 </translation>
+    </message>
+    <message>
+        <source>Several registries are inferred. To select one, use %1.</source>
+        <translation>推断出了多个注册中心。要选择其中一个，请使用 %1。</translation>
+    </message>
+    <message>
+        <source>The inferred registry could not be detected. Check the connection, or name its key prefix with --root.</source>
+        <translation>未能检测到推断的注册中心。请检查连接，或用 --root 指定其键前缀。</translation>
+    </message>
+    <message>
+        <source>Using %1.</source>
+        <translation>使用 %1。</translation>
     </message>
 </context>
 <context>
@@ -992,6 +1020,17 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>split: %1 has another leader</source>
         <translation>已分裂：%1 有另一个 Leader</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::NameSearch</name>
+    <message>
+        <source>%1 is in a registry that was not selected. Use %2.</source>
+        <translation>%1 位于未选中的注册中心。请使用 %2。</translation>
+    </message>
+    <message>
+        <source>Other namespaces were searched only in part. To search them all, run: etcd-registry list --layout all --output table %1</source>
+        <translation>只搜索了部分其他命名空间。要全部搜索，请运行：etcd-registry list --layout all --output table %1</translation>
     </message>
 </context>
 <context>
@@ -1811,6 +1850,22 @@ If fewer instances receive traffic, the service is degraded.</source>
         <source>%1 could mean %2. Use one of these names.</source>
         <translation>%1 可能指 %2。请使用其中一个名称。</translation>
     </message>
+    <message>
+        <source> or </source>
+        <translation> 或 </translation>
+    </message>
+    <message>
+        <source>Did you mean %1?</source>
+        <translation>是否要找 %1？</translation>
+    </message>
+    <message>
+        <source>To select %1, remove the namespace from the connection string.</source>
+        <translation>要选择 %1，请从连接字符串中删除命名空间。</translation>
+    </message>
+    <message>
+        <source>Using %1, which is in another namespace.</source>
+        <translation>将使用 %1，它位于另一个命名空间。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::CommandTable</name>
@@ -1895,12 +1950,6 @@ JSON 字段：layout、namespace、name、url、key、reachable、status、ms �
     <message>
         <source>print a random instance of a service</source>
         <translation>随机输出服务的一个实例</translation>
-    </message>
-    <message>
-        <source>Instances that are out of traffic are skipped. In the native layout, names that differ only in punctuation share a key prefix; an exact match of NAME is preferred.
-With --layout all, the JSON object has the same fields as in list.</source>
-        <translation>跳过不接收流量的实例。在原生布局中，仅标点不同的名称共用一个键前缀；优先选择与 NAME 完全匹配的实例。
-使用 --layout all 时，JSON 对象的字段与 list 相同。</translation>
     </message>
     <message>
         <source>print registry events as they happen</source>
@@ -2398,11 +2447,19 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
         <source>Without COMMAND, registers the instance immediately and keeps it alive. On SIGINT or SIGTERM, deregisters it and exits. Gives up if the cluster confirms nothing for three seconds.
 With COMMAND, runs it with PORT, HOST and SERVICE_NAME in its environment. The instance is registered when COMMAND accepts connections on the port, and deregistered when COMMAND exits. The exit status is that of COMMAND. Registration problems are reported on stderr.
 On SIGTERM, the instance is deregistered first. COMMAND receives SIGTERM after --wait, so that clients have time to stop using it, and SIGKILL after a further --slack. SIGINT skips --wait, and another signal cuts any wait short.
-SERVER.js is short for -- node SERVER.js.</source>
+SCRIPT is short for -- node SCRIPT. It is a file, with or without its extension, or a package&apos;s folder.</source>
         <translation>不带 COMMAND 时，立即注册实例并保活。收到 SIGINT 或 SIGTERM 后注销实例并退出。如果集群三秒内没有任何确认，则放弃注销。
 带 COMMAND 时，运行该命令，并在其环境中设置 PORT、HOST 和 SERVICE_NAME。COMMAND 在端口上接受连接后注册实例，COMMAND 退出时注销实例。退出状态即 COMMAND 的退出状态。注册问题会输出到 stderr。
 收到 SIGTERM 时先注销实例。经过 --wait 后才向 COMMAND 发送 SIGTERM，让客户端有时间停止使用它；再经过 --slack 后发送 SIGKILL。SIGINT 会跳过 --wait，再次收到信号则提前结束任何等待。
-SERVER.js 是 -- node SERVER.js 的简写。</translation>
+SCRIPT 是 -- node SCRIPT 的简写。它可以是文件（可省略扩展名），也可以是软件包的文件夹。</translation>
+    </message>
+    <message>
+        <source>A bare NAME is searched only in the connection&apos;s namespace: in the native registry, then in the others. To look in another namespace, write a path such as native/staging/db.
+Instances that are out of traffic are skipped. In the native layout, names that differ only in punctuation share a key prefix; an exact match of NAME is preferred.
+With --layout all, the JSON object has the same fields as in list.</source>
+        <translation>单独的 NAME 只在连接的命名空间中查找：先查原生注册中心，再查其他注册中心。要在另一个命名空间中查找，请写出路径，例如 native/staging/db。
+跳过不接收流量的实例。在原生布局中，仅标点不同的名称共用一个键前缀；优先选择与 NAME 完全匹配的实例。
+使用 --layout all 时，JSON 对象的字段与 list 相同。</translation>
     </message>
 </context>
 <context>
@@ -5293,6 +5350,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Exit status:</source>
         <translation>退出状态：</translation>
     </message>
+    <message>
+        <source>Examples:</source>
+        <translation>示例：</translation>
+    </message>
+    <message>
+        <source>Service names:</source>
+        <translation>服务名称：</translation>
+    </message>
+    <message>
+        <source>For example orders, kratos/orders or native/staging/orders. join takes NAME literally.</source>
+        <translation>例如 orders、kratos/orders 或 native/staging/orders。join 按字面使用 NAME。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::History</name>
@@ -6667,6 +6736,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>The instance was deregistered before its registration completed.</source>
         <translation>实例在注册完成之前已被注销。</translation>
+    </message>
+    <message>
+        <source>%1 is not registered yet, and is waiting for etcd. %2</source>
+        <translation>%1 尚未注册，正在等待 etcd。%2</translation>
     </message>
 </context>
 <context>
@@ -10986,6 +11059,22 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Only an instance from a listing can be replaced.</source>
         <translation>只能替换来自列表的实例。</translation>
+    </message>
+    <message>
+        <source>leaveOnQuit() needs a registry of the main thread. Call shutDown() before the registry&apos;s thread ends.</source>
+        <translation>leaveOnQuit() 需要主线程中的 Registry。请在 Registry 所在线程结束之前调用 shutDown()。</translation>
+    </message>
+    <message>
+        <source>%1 could not be deregistered, and will expire.</source>
+        <translation>%1 未能注销，将会过期。</translation>
+    </message>
+    <message>
+        <source>A Registry works only in the thread that created it. Create it in the thread that uses it, instead of moving it there.</source>
+        <translation>Registry 只能在创建它的线程中使用。请在使用它的线程中创建，不要把它移到该线程。</translation>
+    </message>
+    <message>
+        <source>%1 is not registered. %2</source>
+        <translation>%1 未注册。%2</translation>
     </message>
 </context>
 <context>

@@ -17,15 +17,16 @@ etcd_registry_library(cli
         commands/joincommand.cpp commands/joincommand.h
         commands/layoutcommands.cpp commands/layoutcommands.h
         commands/memberscommand.cpp commands/memberscommand.h
+        commands/namesearch.cpp commands/namesearch.h
         commands/portwatch.cpp commands/portwatch.h
         commands/probecommand.cpp commands/probecommand.h
         commands/profilelist.cpp commands/profilelist.h
         commands/prometheusfiles.cpp commands/prometheusfiles.h
+        commands/registrysearch.cpp commands/registrysearch.h
         commands/renewalcheck.cpp commands/renewalcheck.h
         commands/runcommand.cpp commands/runcommand.h
         commands/scope.cpp commands/scope.h
         commands/selectingcommand.cpp commands/selectingcommand.h
-        commands/skippedregistries.cpp commands/skippedregistries.h
         commands/statuscommand.cpp commands/statuscommand.h
         commands/survey.cpp commands/survey.h
         commands/transfer.cpp commands/transfer.h
@@ -48,6 +49,7 @@ etcd_registry_library(cli
         output/resulttable.cpp output/resulttable.h
         output/servicestatus.cpp output/servicestatus.h
         output/table.cpp output/table.h
+        usage/commandscope.h
         usage/commandtable.cpp usage/commandtable.h
         usage/completion.cpp
         usage/help.cpp usage/help.h

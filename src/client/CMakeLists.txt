@@ -151,6 +151,7 @@ etcd_registry_library(client
         cluster/ownkeys.cpp cluster/ownkeys.h
         cluster/pastbudget.cpp cluster/pastbudget.h
         cluster/portchoice.cpp cluster/portchoice.h
+        cluster/servicescan.cpp cluster/servicescan.h
         cluster/sharedconnection.cpp cluster/sharedconnection.h
         cluster/statusqueries.cpp cluster/statusqueries.h
         cluster/valuesampler.cpp cluster/valuesampler.h

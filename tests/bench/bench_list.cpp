@@ -55,7 +55,13 @@ bool listsAll(const Contender &contender, int otherRegistries)
     process.start(contender.program, contender.arguments);
     process.waitForFinished(60000);
     return QJsonDocument::fromJson(process.readAllStandardOutput()).array().size() == instances
-           && process.readAllStandardError().count("layout=") == otherRegistries;
+           && process.readAllStandardError().count("Skipped ") == otherRegistries;
+}
+
+/// The command of another commit; empty: none.
+QString baseline()
+{
+    return qEnvironmentVariable("BASELINE_COMMAND");
 }
 
 /// Ours first, then those that it is compared with.
@@ -92,14 +98,16 @@ std::vector<Contender> contenders(Api api, const QString &cli, const EtcdCluster
             {u"npm etcd-registry"_s, u"node"_s, {u"-e"_s, script, endpoint + u"/load"_s}});
     }
     all.push_back({u"--layout native"_s, cli, list + QStringList{u"--layout"_s, u"native"_s}});
+    if (!baseline().isEmpty())
+        all.push_back({u"BASELINE_COMMAND"_s, baseline(), list});
     return all;
 }
 
 /// In turns, so that a busy machine is busy for all. False: one of them failed.
-bool measureAll(std::vector<Contender> &all, EtcdCluster &cluster)
+bool measureAll(std::vector<Contender> &all, EtcdCluster &cluster, int count = runs)
 {
     const qint64 server = cluster.member(0).pid();
-    for (int run = 0; run < runs; ++run) {
+    for (int run = 0; run < count; ++run) {
         for (Contender &contender : all) {
             const auto before = cpuTimeOf(server);
             const std::optional<double> seconds = measure(contender);
@@ -150,16 +158,48 @@ int compare(Api api, const QString &cli, EtcdCluster &cluster, int otherRegistri
     return 0;
 }
 
+/// The same `lookup` of an absent service, or a `list`, by our command and by a reference.
+int compareWithReference(const QString &name, const QString &cli, EtcdCluster &cluster,
+                         const QString &options, bool isMiss)
+{
+    const QStringList connection{u"-e"_s, cluster.endpoints().constFirst().toString() + options};
+    const QStringList list = connection + QStringList{u"list"_s, u"--json"_s};
+    const QStringList words = isMiss ? connection + QStringList{u"lookup"_s, u"absent"_s} : list;
+    std::vector<Contender> all{{u"etcd-registry"_s, cli, words, int(isMiss)}};
+    if (baseline().isEmpty())
+        all.push_back({u"list"_s, cli, list});
+    else
+        all.push_back({u"BASELINE_COMMAND"_s, baseline(), words, int(isMiss)});
+    if (!measureAll(all, cluster, isMiss ? 7 : runs))
+        return 1;
+    Line(name)
+        .value(median(all[0].seconds), "s", all[1].name, median(all[1].seconds))
+        .add("server_cpu_ms", median(all[0].serverCpu), 0)
+        .add("its_server_cpu_ms", median(all[1].serverCpu), 0)
+        .print();
+    return 0;
+}
+
+int compareMiss(Api api, const QString &cli, EtcdCluster &cluster)
+{
+    if (!fill(*ConnectionString::parse(cluster.connectionString()), api, loadRecords(100'000, 100)))
+        return fail(u"the instances could not be written"_s);
+    const QString name = api == Api::V2 ? u"lookup-miss-v2"_s : u"lookup-miss-v3"_s;
+    return compareWithReference(name, cli, cluster, {}, true);
+}
+
 } // namespace
 
 /// bench_list ETCD-REGISTRY: how long a plain `etcd-registry list --json` takes as a whole process,
 /// against curl, the npm client, etcdctl and `--layout native`, which searches for no other
 /// registry. It lists no instances, then 20,000, then those beside two other registries.
+/// With --miss, it looks up an absent service among 100,000 instances instead.
 int main(int argc, char *argv[])
 {
     const QCoreApplication application(argc, argv);
-    if (argc != 2)
-        return fail(u"usage: bench_list ETCD-REGISTRY"_s);
+    const bool isMiss = QCoreApplication::arguments().value(2) == "--miss"_L1;
+    if (argc != (isMiss ? 3 : 2))
+        return fail(u"usage: bench_list ETCD-REGISTRY [--miss]"_s);
     const QString cli = QString::fromLocal8Bit(argv[1]);
     for (const Api api : {Api::V2, Api::V3}) {
         EtcdCluster cluster({.v2 = api == Api::V2});
@@ -167,6 +207,11 @@ int main(int argc, char *argv[])
             return fail(cluster.error());
         if (api == Api::V2 && !cluster.servesV2())
             continue;
+        if (isMiss) {
+            if (const int status = compareMiss(api, cli, cluster))
+                return status;
+            continue;
+        }
         if (const int status = compareEmpty(api, cli, cluster))
             return status;
         const Result<ConnectionString> connection =
@@ -175,6 +220,10 @@ int main(int argc, char *argv[])
             return fail(u"the instances could not be written"_s);
         if (const int status = compare(api, cli, cluster, 0))
             return status;
+        if (api == Api::V3 && !baseline().isEmpty()
+            && compareWithReference(u"list-20k-gateway"_s, cli, cluster, u"?wire=gateway"_s, false)
+                   != 0)
+            return 1;
         if (!fill(*connection, api, foreignRecords(api), 3600))
             return fail(u"the other registries could not be written"_s);
         if (const int status = compare(api, cli, cluster, 2))

@@ -200,7 +200,7 @@ void TestCli::helpAndVersion()
         Cli help(arguments);
         help.run();
         QCOMPARE(help.status(), 0);
-        QVERIFY(help.output.startsWith("Usage: etcd-registry [options] COMMAND"));
+        QVERIFY(help.output.contains("\nUsage: etcd-registry [options] COMMAND"));
         QVERIFY(help.output.simplified().contains("Exit status: 0 Success. 1 Nothing was found"));
         QCOMPARE(help.error, QByteArray());
     }

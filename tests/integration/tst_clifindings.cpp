@@ -239,8 +239,8 @@ void TestCliFindings::coversAllOnATerminal()
     const QString key = u"/microservices/pay/a"_s;
     QVERIFY(m_etcd->put(Api::V3, key,
                         "{\"id\":\"a\",\"name\":\"pay\",\"endpoints\":[\"grpc://10.0.0.7:80\"]}"));
-    QVERIFY(run(u"join web -p 80 --no-ttl"_s).contains("layout=kratos"));
-    QVERIFY(!run(u"join mail -p 80 --write-only"_s).contains("layout=kratos"));
+    QVERIFY(run(u"join web -p 80 --no-ttl"_s).contains("--layout kratos"));
+    QVERIFY(!run(u"join mail -p 80 --write-only"_s).contains("--layout kratos"));
     QVERIFY(run(u"list"_s).contains("Skipped Kratos"));
     Cli watch({u"-e"_s, m_etcd->connectionString(), u"watch"_s});
     QVERIFY(watch.startAndReadError());

@@ -74,7 +74,7 @@ void TestCliLanguage::translatesHelpAndWrapsIt()
     for (const QString &words : {u"--help"_s, u"help join"_s, u"help status"_s, u"help edit"_s}) {
         run(words);
         QCOMPARE(m_status, 0);
-        QVERIFY2(m_output.startsWith("用法"), m_output.constData());
+        QVERIFY2(m_output.contains("用法"), m_output.constData());
         const QStringList lines = QString::fromUtf8(m_output).split(u'\n');
         for (const QString &line : lines) {
             const auto wide = std::ranges::count_if(line, [](QChar c) { return c >= u'\u3000'; });

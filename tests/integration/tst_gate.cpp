@@ -94,7 +94,7 @@ void TestGate::judgesRolloutsAsDocumented()
         Cli &gate = *gates.emplace_back(f.command({}));
         QProcessEnvironment variables = gate.processEnvironment();
         variables.insert(u"PATH"_s, programPath("") + u':' + variables.value(u"PATH"_s));
-        variables.insert(u"SERVICE"_s, QString::fromUtf8(each.name));
+        variables.insert(u"SERVICE"_s, "kratos/"_L1 + QString::fromUtf8(each.name));
         variables.insert(u"VERSION"_s, u"2.1.0"_s);
         variables.insert(u"REPLICAS"_s, QString::number(each.replicas));
         variables.insert(u"TIMEOUT"_s, each.isSound ? u"3m"_s : u"22s"_s);

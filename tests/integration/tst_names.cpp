@@ -126,13 +126,13 @@ void TestNames::shortNames_data()
     row("tty list web", 0, "10 11 13 15", "EXPIRES IN");
     row("tty leave orders --dry-run", 0, "12");
     row("tty leave greeter", 2, "", both);
-    row("lookup orders", 0, "12", "Using native/shop/eu/orders");
+    row("lookup orders", 1, "", "Did you mean native/shop/eu/orders?");
     row("lookup orders --layout native", 1, "");
-    row("lookup greeter", 2, "", both);
+    row("lookup greeter", 1, "", "etcd-naming/prod/greeter or etcd-naming/test/greeter");
     row("lookup greeter -e $E/prod", 0, "16");
     row("lookup 'gRPC naming / test / greeter'", 0, "17");
     row("lookup 'Kratos (/staging/)/web'", 0, "15");
-    row("list cart.rpc --json", 0, "18", "[\"127.0.0.1:18\"]");
+    row("list aihc/cart.rpc --json", 0, "18", "[\"127.0.0.1:18\"]");
     row("list native//orders", 1, "");
     row("lookup native/orders", 1, "", "native/shop/eu/orders");
     row("wait native/orders --for 0", 1, "");

@@ -2,6 +2,7 @@
 #include "cli.h"
 #include "docpage.h"
 #include "etcdcluster.h"
+#include "fill.h"
 #include "testmain.h"
 
 #include <QFile>
@@ -108,6 +109,78 @@ private Q_SLOTS:
         found.sort();
         found.removeDuplicates();
         QCOMPARE(found.join(u' '), ports);
+    }
+
+    void says_data()
+    {
+        QTest::addColumn<QString>("text");
+        const auto row = [](const char *words, const char *text) {
+            QTest::newRow(words) << QString::fromUtf8(text);
+        };
+        row("lookup db", "Did you mean native/staging/db?");
+        row("export cache", "Did you mean native/staging/cache or native/test/eu/cache?");
+        row("list greeter", "Did you mean etcd-naming/prod/greeter or etcd-naming/test/greeter?");
+        row("lookup db -e $E/prod", "To select native/staging/db, remove the namespace");
+        row("lookup stok", "Did you mean 'inferred (/acme/svc)/stock'?");
+        row("status Pay", "Did you mean kratos/pay?");
+        row("lookup pay --layout native", "Use --layout kratos.");
+        row("tty list staging", "staging is a namespace.");
+        row("list", "--layout inferred --root /acme/svc");
+        row("wait db --for 0", "Using native/staging/db, which is in another namespace.");
+        row("wait db --renewed --only --for 0", "Using native/staging/db");
+        row("edit db --field a=b --dry-run", "Using native/staging/db");
+        row("drain greeter --url 127.0.0.1:17 --dry-run", "Using etcd-naming/test/greeter");
+        row("expect inferred/stock --min 3", "If you mean inferred (/acme/svc)/stock, write");
+        row("--help", "[LAYOUT/][NAMESPACE/]NAME");
+    }
+
+    void says()
+    {
+        QFETCH(QString, text);
+        run(QString::fromUtf8(QTest::currentDataTag()));
+        QVERIFY2(m_printed.contains(text), qPrintable(m_printed));
+        for (const auto surprise : {"Not searched"_L1, "layout=kratos"_L1, "kratos/inferred"_L1})
+            QVERIFY2(!m_printed.contains(surprise), qPrintable(m_printed));
+    }
+
+    void joinWarnsOfANamesake()
+    {
+        m_hasV2.reset();
+        QCOMPARE(run(u"join pay -p 1 --write-only"_s), 0);
+        QVERIFY2(m_printed.contains("already registered in Kratos (--layout kratos)"_L1),
+                 qPrintable(m_printed));
+        QCOMPARE(run(u"join greeter -p 1 --write-only -e $E/prod"_s), 0);
+        QVERIFY2(m_printed.contains("--layout etcd-naming"_L1), qPrintable(m_printed));
+        QCOMPARE(run(u"join greeter -p 1 --write-only -e $E/dev"_s), 0);
+        QCOMPARE(m_printed, m_output);
+    }
+
+    void aMissReadsNoWholeRegistry()
+    {
+        m_hasV2.reset();
+        const auto connection = ConnectionString::parse(etcd().connectionString());
+        QVERIFY(fill(*connection, etcd().api(), loadRecords(10'000, 100)));
+        // What etcd has written to its sockets and files
+        const auto written = [this] {
+            QFile counters(u"/proc/%1/io"_s.arg(etcd().member(0).pid()));
+            const QByteArray text = counters.open(QIODevice::ReadOnly) ? counters.readAll() : "";
+            return capturesOf(QString::fromLatin1(text), uR"(wchar: (\d+))"_s)
+                .value(0)
+                .toLongLong();
+        };
+        const auto costOf = [&](const QString &words, int status) {
+            const qint64 before = written();
+            return run(words) == status ? written() - before : -1;
+        };
+        const qint64 whole = costOf(u"list --layout native"_s, 0);
+        QVERIFY(whole > 2'000'000);
+        for (const QString &words : {u"lookup native/prod/db"_s, u"lookup db --layout native"_s,
+                                     u"export db -e $E/prod"_s, u"lookup db"_s}) {
+            const qint64 cost = costOf(words, 1);
+            QVERIFY2(cost > 0 && cost < whole * 6 / 10,
+                     qPrintable(u"%1: %2"_s.arg(words).arg(cost)));
+        }
+        QVERIFY2(m_printed.contains("native/staging/db"_L1), qPrintable(m_printed));
     }
 };
 

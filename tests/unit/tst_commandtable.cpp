@@ -5,8 +5,11 @@
 #include "paths.h"
 #include "testmain.h"
 
+#include <QDir>
 #include <QFile>
 #include <QProcess>
+#include <QScopeGuard>
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace EtcdRegistry;
@@ -21,6 +24,8 @@ class TestCommandTable : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void acceptsAliases();
+    void takesTheScriptsOfNpm();
+    void helpBeginsWithExamples();
     void suggestsACommand_data();
     void suggestsACommand();
     void documentsEveryConnectionOption();
@@ -52,6 +57,30 @@ void TestCommandTable::acceptsAliases()
     QVERIFY(helpText().contains(u"(alias: register)"));
     QVERIFY(manualPage().contains(u"Alias: deregister."));
     QVERIFY(completionScript(u"zsh"_s).contains(u" deregister)\n"));
+}
+
+void TestCommandTable::takesTheScriptsOfNpm()
+{
+    const QTemporaryDir folder;
+    const auto restore = qScopeGuard([before = QDir::currentPath()] { QDir::setCurrent(before); });
+    QVERIFY(QDir::setCurrent(folder.path()) && QDir().mkdir(u"app"_s));
+    for (const QString &name : {u"server.js"_s, u"s.cjs"_s, u"inspect.js"_s})
+        QVERIFY(QFile(name).open(QIODevice::WriteOnly));
+    for (const QString &word :
+         {u"server"_s, u"."_s, u"app"_s, u"s.cjs"_s, u"inspect"_s, u"/s.cjs"_s}) {
+        QCOMPARE(std::get<Options>(parsed("join web "_L1 + word)).program,
+                 (QStringList{u"node"_s, "./"_L1 + word}));
+    }
+    QVERIFY(messageOf(u"join my service"_s).startsWith("Unexpected argument service."_L1));
+}
+
+void TestCommandTable::helpBeginsWithExamples()
+{
+    const QStringList first = helpText().section(u"\n\n"_s, 0, 0).split(u'\n');
+    QCOMPARE(first.size(), 4);
+    for (const QString &example : first.sliced(1))
+        QVERIFY2(std::holds_alternative<Options>(parsed(example.trimmed().section(u' ', 1))),
+                 qPrintable(example));
 }
 
 void TestCommandTable::suggestsACommand_data()

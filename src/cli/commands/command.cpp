@@ -4,10 +4,15 @@
 #include "base/continuation.h"
 #include "base/duration.h"
 #include "base/ready.h"
+#include "cli/commands/namesearch.h"
 #include "cli/commands/scope.h"
+#include "cli/options/selection.h"
 #include "cli/output/output.h"
+#include "cluster/elsewhere.h"
+#include "cluster/servicescan.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "layout/servicenames.h"
 #include "layout/valuerules.h"
 #include "model/facts/detectionnotes.h"
 #include "model/session/ownexits.h"
@@ -22,6 +27,8 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace EtcdRegistry::Cli {
+
+constexpr auto maxHintTime = 5s; ///< the result is known, and the user waits
 
 Command::Command(Options options)
     : m_options(std::move(options))
@@ -46,6 +53,66 @@ Command::Command(Options options)
     });
 }
 
+Command::~Command() = default;
+
+NameSearch &Command::nameSearch()
+{
+    if (!m_nameSearch)
+        m_nameSearch = std::make_unique<NameSearch>(m_registry, m_options);
+    return *m_nameSearch;
+}
+
+QFuture<void> Command::reportSkipped()
+{
+    if (!skipsRegistries(m_options))
+        return whenAll(QList<QFuture<void>>(), this);
+    if (!m_registrySearch)
+        m_registrySearch =
+            std::make_unique<RegistrySearch>(m_registry, RegistrySearch::Mode::Counted);
+    return m_registrySearch->result(m_options.scope.maxSearchTime)
+           | then(this, [this](const FoundRegistries &found) {
+                 if (!found.others.isEmpty())
+                     complain(skippedText(found.others));
+                 if (m_options.scope.isBackup && found.hasFailed)
+                     complain(tr("Other registries could not be detected."));
+                 else if (m_options.scope.isBackup && !found.others.isEmpty())
+                     complain(tr("Add --layout all to include other frameworks."));
+             });
+}
+
+QFuture<QStringList> Command::hintsForNothingFound()
+{
+    Connection &own = RegistryAccess::connectionTo(m_registry, {});
+    const Layout &layout = layoutOf(own.text());
+    const QFuture<QString> slash =
+        leadingSlashHint(RegistryAccess::connectionTo(m_registry, layout.id(Api::V3)), own.text(),
+                         m_options.name(), this);
+    const auto withSlash = [this, slash](const QStringList &hints) {
+        return slash | then(this, [hints](const QString &hint) {
+                   QStringList all = hints + QStringList{hint};
+                   all.removeAll(QString());
+                   return all;
+               });
+    };
+    if (!m_options.name().isEmpty()) {
+        return nameSearch().nearMisses()
+               | then(this, [withSlash](const NameSearch::NearMisses &misses) {
+                     return withSlash(misses.hints);
+                 });
+    }
+    m_registrySearch = std::make_unique<RegistrySearch>(m_registry, RegistrySearch::Mode::Counted);
+    return m_registrySearch->result(m_options.connection.deadline)
+           | then(this, [this, withSlash,
+                         ownId = layout.id(own.cluster().api)](FoundRegistries found) {
+                 found.all.removeIf([ownId](const FoundRegistry &each) {
+                     return each.id() == ownId || each.layout == "native"_L1 || each.instances == 0;
+                 });
+                 const bool isWhole = m_options.connection.nameSpace.isEmpty();
+                 return withSlash(
+                     {skippedText(found.all), isWhole ? found.unrecognisedText : QString()});
+             });
+}
+
 void Command::finishWith(const QByteArray &output)
 {
     finish(print(output) ? Done : Failed);
@@ -66,7 +133,10 @@ void Command::finishEmpty(const QList<Instance> &others)
                            .arg(name, m_options.url));
         return finish(NothingFound);
     }
-    m_registry.elsewhere(name) | then(this, [=, this](const QStringList &elsewhere) {
+    const auto report = [=, this,
+                         isReported = std::make_shared<bool>()](const QStringList &elsewhere) {
+        if (std::exchange(*isReported, true))
+            return;
         const ConnectionString &text = m_options.connection;
         if (!tellBroken(others))
             complain(tr("Nothing found under %1 on %2. Check the name and namespace.")
@@ -74,7 +144,9 @@ void Command::finishEmpty(const QList<Instance> &others)
         for (const QString &sentence : elsewhere)
             complain(sentence);
         finishBeside(keysOf(others), NothingFound);
-    });
+    };
+    hintsForNothingFound() | then(this, report);
+    QTimer::singleShot(maxHintTime, this, [report] { report({}); });
 }
 
 void Command::noteOwnExits(const QList<Instance> &instances)
@@ -155,32 +227,51 @@ QFuture<void> Command::warnAbout(const QList<Service> &services)
                       complain(warning);
               });
     }
-    if (m_options.command == "join"_L1 && m_options.scope != Options::Scope::Named
-        && !m_options.dryRun)
-        checks += warnIfOnlyNative();
+    if (m_options.command == "join"_L1 && !m_options.namesLayout && !m_options.dryRun)
+        checks += warnIfNotNative();
     return whenAll(checks, this);
 }
 
-/// Runs beside the registration, so the native registry may have this service already.
-QFuture<void> Command::warnIfOnlyNative()
+/// Warns if the service's clients probably use another framework. Runs beside the registration, so
+/// the native registry may have this service already.
+QFuture<void> Command::warnIfNotNative()
 {
-    return findOtherRegistries(m_options.connection, 2s, this)
-           | then(this, [this](const OtherRegistries &others) {
-                 const auto warn = [this, found = others.found](const Result<Snapshot> &native) {
-                     const auto isOurs = [this](const Instance &each) {
-                         return each.service == m_options.name();
-                     };
-                     if (!found.isEmpty() && native
-                         && std::ranges::all_of(native->instances, isOurs))
-                         complain(
-                             tr("No other service in this cluster uses the native format. Clients "
-                                "of %1 will not see this instance: use %2 to register it for them.")
-                                 .arg(found.first().title, found.first().options()));
-                 };
-                 return (others.found.isEmpty() ? ready(Result<Snapshot>(Snapshot()))
-                                                : m_registry.list())
-                        | then(this, warn);
-             });
+    const auto promise = std::make_shared<QPromise<void>>();
+    promise->start();
+    const auto warn = [promise](const QString &warning) {
+        if (!promise->future().isFinished() && !warning.isEmpty())
+            complain(warning);
+        promise->finish();
+    };
+    QTimer::singleShot(m_options.scope.maxSearchTime, this, [warn] { warn({}); });
+    const auto warnIfAlone = [this, warn](const FoundRegistry &largest) {
+        scanServices(RegistryAccess::connectionTo(m_registry, {}), m_options.name(), this)
+            | then(this, [this, warn, largest](const ServiceScan &native) {
+                  const auto isOurs = [this](const Instance &each) {
+                      return mayBeNamed(each, m_options.name());
+                  };
+                  if (!native.isComplete || !std::ranges::all_of(native.services, isOurs))
+                      return warn({});
+                  warn(tr("No other service in this cluster uses the native format. Clients "
+                          "of %1 will not see this instance: use %2 to register it for them.")
+                           .arg(largest.title, layoutOptions(largest)));
+              });
+    };
+    nameSearch().instances() | then(this, [=, this](const Result<QList<Instance>> &namesakes) {
+        const QList<FoundRegistry> others = nameSearch().registries().result().others;
+        for (const FoundRegistry &each : others) {
+            if (namesakes && std::ranges::count(*namesakes, each.id(), &Instance::registry) > 0) {
+                return warn(
+                    tr("%1 is already registered in %2 (%3). That registry's clients will not see "
+                       "this native instance, and lookup now returns it instead of theirs.")
+                        .arg(m_options.name(), each.title, layoutOptions(each)));
+            }
+        }
+        if (others.isEmpty() || !m_options.connection.nameSpace.isEmpty())
+            return warn({});
+        warnIfAlone(others.constFirst());
+    });
+    return promise->future();
 }
 
 void Command::callAfter(std::chrono::milliseconds time, const std::function<void()> &call)

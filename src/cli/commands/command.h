@@ -8,6 +8,9 @@
 
 namespace EtcdRegistry::Cli {
 
+class NameSearch;
+class RegistrySearch;
+
 constexpr qsizetype writesAtOnce = 64; // etcd commits parallel writes to the disk together
 
 /// Base class of the commands, which run on an event loop. Call start() once; finished() is emitted
@@ -17,6 +20,7 @@ class Command : public QObject
     Q_OBJECT
 public:
     explicit Command(Options options);
+    ~Command() override;
 
     virtual void start() = 0;
 
@@ -29,6 +33,9 @@ protected:
     void finishEmpty(const QList<Instance> &others);
     /// Tells if the other store has more than these, unless it takes long, and finishes.
     void finishBeside(const QSet<QString> &shownKeys, ExitStatus status);
+    /// Names on stderr the registries that are left out although the user chose no layout.
+    QFuture<void> reportSkipped();
+    NameSearch &nameSearch(); ///< starts with the first call
     /// Tells how many values are no documents; false: none.
     bool tellBroken(const QList<Instance> &instances) const;
     /// Prints the layouts' warnings about services that are about to be registered. Some need a
@@ -51,10 +58,13 @@ protected:
 
     Options m_options;
     Registry m_registry;
+    std::unique_ptr<RegistrySearch> m_registrySearch; ///< null: reportSkipped() starts it
 
 private:
-    QFuture<void> warnIfOnlyNative();
+    QFuture<QStringList> hintsForNothingFound();
+    QFuture<void> warnIfNotNative();
 
+    std::unique_ptr<NameSearch> m_nameSearch;
     bool m_isPartial = false; ///< see Snapshot::isPartial
     bool m_toldLeaderless = false;
     bool m_isEnding = false;

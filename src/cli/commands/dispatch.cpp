@@ -54,7 +54,7 @@ std::variant<Options, Message> prepareCommand(const QStringList &arguments)
         return listProfiles(*options);
     if (options->command == "layouts"_L1)
         return listLayouts(*options);
-    if (options->detectsRegistries() || !options->moment.isNull() || options->allLayouts
+    if (options->detectsRegistries() || !options->moment.isNull() || options->coversAll()
         || options->command == "doctor"_L1 || options->command == "diff"_L1)
         options->warnings += Settings().problems();
     if (options->command == "import"_L1)

@@ -67,7 +67,7 @@ QByteArray jsonOf(const Finding &finding)
 void DoctorCommand::start()
 {
     readPast(m_session);
-    if (m_options.allLayouts)
+    if (m_options.coversAll())
         SurveyCommand::start();
     else
         examine({m_options.connection});
@@ -75,14 +75,14 @@ void DoctorCommand::start()
 
 void DoctorCommand::surveyFailed(const Error &)
 {
-    if (m_options.allLayouts) // the doctor explains the error
+    if (m_options.coversAll()) // the doctor explains the error
         examine({m_options.connection});
     partDone();
 }
 
 void DoctorCommand::surveyed()
 {
-    if (m_options.allLayouts) {
+    if (m_options.coversAll()) {
         QList<ServiceCounts> services = m_session.services();
         services.removeIf([this](const ServiceCounts &each) {
             return !isSelected(each.id(), m_options) || isAdvisory(each.id(), m_session, m_options);
@@ -136,7 +136,7 @@ void DoctorCommand::examine(const QList<ConnectionString> &registries)
             }
         }
         partDone();
-        if (m_options.allLayouts)
+        if (m_options.coversAll())
             return;
         // Leases and other registries can be read only from a cluster with a leader.
         const bool isLeaderless = std::ranges::any_of(m_report.findings, [](const Finding &each) {
@@ -237,7 +237,7 @@ void DoctorCommand::reportServices()
     }
     const QString where = m_options.connection.toString();
     // With all layouts, the check Registries has reported the session's errors.
-    const QStringList errors = m_options.allLayouts ? QStringList() : m_session.errors();
+    const QStringList errors = m_options.coversAll() ? QStringList() : m_session.errors();
     if (const QString gaps = (errors + QStringList{m_session.pastWarning()}).join(u' ').trimmed();
         !gaps.isEmpty())
         found += Finding{Finding::Check::Down, Severity::Unknown, gaps, where, {}};

@@ -83,6 +83,9 @@ void EditCommand::surveyed()
         return finishWithoutMatch(!named.isEmpty());
     if (refuse(ambiguity(servicesOf(m_request.instances), m_options)))
         return;
+    if (const QString note = namesakeNote(servicesOf(m_request.instances), m_options);
+        !note.isEmpty())
+        complain(note);
     if (m_session.isReadOnly() && !m_options.dryRun)
         return fail({.code = Error::Code::ReadOnly});
     if (m_request.action == Edit::Action::Edit && m_request.fields.isEmpty() && !readFromEditor())

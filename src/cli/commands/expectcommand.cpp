@@ -47,9 +47,13 @@ QList<ServiceId> ExpectCommand::namedServices() const
     }
     if (named.isEmpty() && m_options.hasPath())
         named = placesFor(m_options.name(), possible);
+    // Such a path is no name for a new service.
+    if (named.isEmpty() && m_options.hasPath()
+        && resolveName(knownServices(), m_options) != NameFit::None)
+        return {};
     const ServiceId own{m_session.registries().own(), m_options.connection.nameSpace,
                         m_options.name()};
-    if (possible.isEmpty() || m_options.isWidened
+    if (possible.isEmpty() || m_options.coverage == Options::Coverage::Widened
         || (!m_session.registries().isAutomatic() && possible.contains(own)))
         possible = {own};
     if (named.size() > 1 && !m_session.registries().isAutomatic() && named.contains(own))
@@ -66,6 +70,8 @@ void ExpectCommand::surveyed()
     if (m_options.setsBaseline)
         return setBaseline();
     const QList<ServiceId> services = namedServices();
+    if (services.isEmpty() && m_options.expectation) // resolveAmong() has printed the full name
+        return finish(WrongUsage);
     if (services.isEmpty() && m_options.undoes) {
         complain(tr("No service named %1 has been dismissed.").arg(m_options.name()));
         return finish(NothingFound);

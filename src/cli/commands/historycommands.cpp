@@ -2,7 +2,6 @@
 #include "cli/commands/historycommands.h"
 
 #include "base/plaintext.h"
-#include "cli/commands/scope.h"
 #include "cli/output/historyoutput.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
@@ -135,7 +134,7 @@ HistoryQuery HistoryCommand::query() const
     HistoryQuery query{.from = m_options.moment,
                        .maxEvents = maxPrinted,
                        .withSummaries = m_options.output == Options::Output::Default};
-    if (!m_options.name().isEmpty() || m_options.allLayouts || m_options.isWidened)
+    if (!m_options.name().isEmpty() || m_options.coversOthers())
         query.isWanted = [options = m_options](const ServiceId &service) {
             return isSelected(service, options);
         };
@@ -213,7 +212,7 @@ void ListAtCommand::surveyed()
                   complain(state.error().message());
                   finish(Failed);
               } else if (resolveAmong(servicesOf(state->instances))) {
-                  reportSkipped(m_options, this) | then(this, [this, state] { report(*state); });
+                  reportSkipped() | then(this, [this, state] { report(*state); });
               }
           });
 }
@@ -239,7 +238,7 @@ void ListAtCommand::report(PastState state)
                         "rev:N."));
     } else if (instances.isEmpty()) {
         complain(tr("No matching instance was registered at %1.").arg(m_options.moment.toString()));
-        if (!m_options.allLayouts && !m_options.isWidened)
+        if (!m_options.coversOthers())
             complain(tr("Add --layout all to include other frameworks."));
     }
     const bool hasOutput =
@@ -256,7 +255,7 @@ QByteArray ListAtCommand::output(const QList<Instance> &instances) const
 {
     using Output = Options::Output;
 
-    if (m_options.output != Output::Table && !(m_options.isJson() && m_options.allLayouts))
+    if (m_options.output != Output::Table && !(m_options.isJson() && m_options.coversAll()))
         return text(instances, m_options, Output::Names);
     ResultTable table(m_options, {u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s, u"URL"_s, u"VERSION"_s},
                       3);

@@ -4,6 +4,7 @@
 #include "base/continuation.h"
 #include "base/plaintext.h"
 #include "base/ready.h"
+#include "cli/commands/namesearch.h"
 #include "cli/commands/scope.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
@@ -31,7 +32,7 @@ namespace EtcdRegistry::Cli {
 /// Whether the results of a search are printed with their layouts and states.
 static bool showsStates(const Options &options)
 {
-    return options.output == Options::Output::Table || (options.allLayouts && options.isJson());
+    return options.output == Options::Output::Table || (options.coversAll() && options.isJson());
 }
 
 static QByteArray rowsWithStates(const Rows &rows, const Session &session, const Options &options)
@@ -68,10 +69,12 @@ QFuture<Result<Snapshot>> ListCommand::listOwn()
 {
     const auto list = [this](const RegistryAccess::TakePage &take) {
         return RegistryAccess::listByPages(m_registry, m_options.name(), take,
-                                           m_skipped ? m_skipped->inspector() : nullptr);
+                                           m_registrySearch ? m_registrySearch->inspector()
+                                                            : nullptr);
     };
     if (skipsRegistries(m_options))
-        m_skipped.emplace(m_registry);
+        m_registrySearch =
+            std::make_unique<RegistrySearch>(m_registry, RegistrySearch::Mode::BesideListing);
     if (m_options.output == Options::Output::Table)
         return list({}) | then(this, [this](const Result<Snapshot> &all) {
                    return withDrainedAddresses(all);
@@ -100,7 +103,7 @@ void ListCommand::selected(const Snapshot &snapshot)
     if (m_search && showsStates(m_options))
         m_search->checkLeases(
             [this, services = servicesOf(snapshot.instances)] { printRows(services); });
-    else if (!m_search && m_pages)
+    else if (m_isOwnListing && m_pages)
         printPages();
     else if (m_options.filter.dependsOnState())
         readTtls(snapshot, printAll);
@@ -198,7 +201,7 @@ QFuture<Result<Snapshot>> ListCommand::withDrainedAddresses(const Result<Snapsho
 void LookupCommand::selected(const Snapshot &snapshot)
 {
     const QList<Instance> &all = snapshot.instances;
-    const bool isPath = m_search && m_options.hasPath() && !all.isEmpty();
+    const bool isPath = !m_isOwnListing && m_options.hasPath() && !all.isEmpty();
     const QList<Instance> candidates =
         lookupCandidates(all, isPath ? all.first().service : m_options.name());
     if (candidates.isEmpty())
@@ -213,7 +216,7 @@ void LookupCommand::selected(const Snapshot &snapshot)
         if (m_times[chosen.key]++ == 0)
             m_found += chosen;
         tellProgress(++m_lookups, m_options.count);
-    } while (m_search && m_lookups < m_options.count);
+    } while (!m_isOwnListing && m_lookups < m_options.count);
     if (m_lookups < m_options.count)
         return start();
     std::ranges::stable_sort(m_found, std::greater(),
@@ -264,7 +267,7 @@ bool LeaveCommand::isNamed(const Instance &instance) const
 {
     if (!isNamedExactly(instance, m_options)) // a listing also has names with the same slug
         return false;
-    if (!m_search || m_options.name().isEmpty())
+    if (m_isOwnListing || m_options.name().isEmpty())
         return isInOwnNamespace(instance, m_options);
     // A service's own name may contain slashes, and is still a bare name.
     return !m_options.isUnattended || instance.service != m_options.name();
@@ -279,11 +282,6 @@ bool LeaveCommand::hasMatch(const Snapshot &own) const
 {
     return std::ranges::any_of(own.instances,
                                [this](const Instance &each) { return accepts(each); });
-}
-
-bool LeaveCommand::maySearch() const
-{
-    return m_options.hasPath() || (!m_options.isUnattended && !m_options.namesLayout);
 }
 
 void LeaveCommand::selected(const Snapshot &snapshot)
@@ -302,7 +300,7 @@ void LeaveCommand::selected(const Snapshot &snapshot)
         if (const Result<void> writable = checkWritable(connection); !writable)
             return fail(writable.error());
     }
-    reportSkipped(m_options, this) | then(this, [this, instances] {
+    reportSkipped() | then(this, [this, instances] {
         if (m_options.dryRun) {
             complain(tr("This would deregister instances of %1. Nothing was deleted.")
                          .arg(fullNames(servicesOf(instances))));
@@ -392,10 +390,18 @@ void LeaveCommand::lookForOwners()
         || m_since.hasExpired(
             (std::min(m_options.connection.heartbeat, usualBeat) + pause).count()))
         return finish(Done);
-    const auto listing =
-        m_search
-            ? ready(Result<Snapshot>(Snapshot{.instances = instancesOf(m_search->selectedRows())}))
-            : listOwn();
+    auto listing = ready(Result<Snapshot>(Snapshot()));
+    if (m_search) {
+        listing =
+            ready(Result<Snapshot>(Snapshot{.instances = instancesOf(m_search->selectedRows())}));
+    } else if (m_isOwnListing) {
+        listing = listOwn();
+    } else {
+        listing =
+            nameSearch().instances() | then(this, [](const Result<QList<Instance>> &found) {
+                return found ? Result<Snapshot>(Snapshot{.instances = *found}) : found.error();
+            });
+    }
     listing | then(this, [this, pause](const Result<Snapshot> &snapshot) {
         if (!snapshot) // the deletions themselves succeeded
             return finish(Done);

@@ -56,7 +56,6 @@ public:
 
 private:
     bool hasMatch(const Snapshot &own) const override;
-    bool maySearch() const override;
     bool accepts(const Instance &found) const override;
     void selected(const Snapshot &snapshot) override;
     bool isNamed(const Instance &instance) const;

@@ -2,39 +2,27 @@
 #pragma once
 
 #include "cli/options/options.h"
-#include "cluster/foundregistry.h"
 
 #include <QFuture>
 
 namespace EtcdRegistry::Cli {
 
-// Which registries a command covers. Futures finish from the event loop of `context`.
+// Applies a command's CommandScope: which registries it covers, and where it searches for a name.
 
-struct OtherRegistries
-{
-    QList<FoundRegistry> found; ///< all but native ones
-    bool isNativeEmpty = false; ///< false also if the search failed
-    bool hasFailed = true;
-    bool isRestricted = false; ///< some keys could not be searched, although etcd responds
+/// The options with their `coverage`, with api=v2 if only that store has the registry, and with the
+/// root of an inferred one. The future finishes from the event loop of `context`. If the registry
+/// or the name of a watch is ambiguous, the application exits instead.
+QFuture<Options> withScope(const Options &options, QObject *context);
+
+/// Where to search after the connection's own registry and namespace have no match.
+enum class SearchRange : std::uint8_t {
+    Nowhere,
+    Named,    ///< where a path leads, and for a bare name the same namespace of other registries
+    Anywhere, ///< a person reads which service was chosen
 };
+SearchRange searchRangeOf(const Options &options);
 
-/// With a namespace, finds only those that have keys in it.
-/// Finds none if the search fails or exceeds `limit`. The command reports an unusable cluster.
-QFuture<OtherRegistries> findOtherRegistries(const ConnectionString &connection,
-                                             std::chrono::milliseconds limit, QObject *context);
-
-/// The options, extended to the detected registries if the command is to cover them, and with
-/// api=v2 if only that store has the registry. Exits the application if the name of a watch is
-/// ambiguous.
-QFuture<Options> withScope(Options options, QObject *context);
-
-/// Those of the registries that may have keys in the connection's namespace, if it has one.
-QFuture<QList<FoundRegistry>> keepInNamespace(const QList<FoundRegistry> &found,
-                                              const ConnectionString &connection, QObject *context);
-
-bool skipsRegistries(const Options &options); ///< whether reportSkipped() searches
-void printSkipped(const QList<FoundRegistry> &registries);
-/// Names on stderr the registries that a command leaves out although no layout was chosen.
-QFuture<void> reportSkipped(const Options &options, QObject *context);
+/// Whether the command leaves out registries although the user chose no layout.
+bool skipsRegistries(const Options &options);
 
 } // namespace EtcdRegistry::Cli

@@ -2,8 +2,10 @@
 #include "cli/commands/selectingcommand.h"
 
 #include "base/continuation.h"
+#include "cli/commands/namesearch.h"
 #include "cli/commands/scope.h"
 #include "cli/output/output.h"
+#include "layout/layouts.h"
 #include "model/session/sessionedits.h"
 #include "process/terminal.h"
 #include "registryaccess.h"
@@ -16,71 +18,112 @@ namespace EtcdRegistry::Cli {
 
 void SelectingCommand::start()
 {
-    if (m_options.allLayouts)
-        return search(Snapshot());
+    if (m_options.coversAll())
+        return survey(Snapshot());
     listOwn() | then(this, [this](const Result<Snapshot> &own) {
-        if ((own ? !hasMatch(*own) : own.error().code == Error::Code::PermissionDenied)
-            && maySearch())
-            return search(own);
-        own ? selected(*own) : fail(own.error());
+        const bool isMiss =
+            own ? !hasMatch(*own) : own.error().code == Error::Code::PermissionDenied;
+        const SearchRange range = isMiss ? searchRangeOf(m_options) : SearchRange::Nowhere;
+        if (range == SearchRange::Nowhere)
+            return own ? selected(*own) : fail(own.error());
+        // Only a survey knows which keys a restricted user may read.
+        range == SearchRange::Named &&own && !own->isPartial ? searchByName(own) : survey(own);
     });
 }
 
-bool SelectingCommand::maySearch() const
+void SelectingCommand::searchByName(const Result<Snapshot> &own)
 {
-    if (m_options.namesLayout)
-        return m_options.hasPath();
-    return !m_options.name().isEmpty()
-           || (!m_options.connection.nameSpace.isEmpty() && isTerminal(stdout));
+    m_options.widen();
+    nameSearch().instances() | then(this, [this, own](const Result<QList<Instance>> &found) {
+        // A survey reports what it cannot read, and finds the states for a table.
+        if (!found || (!found->isEmpty() && m_options.output == Options::Output::Table))
+            return survey(own);
+        if (found->isEmpty())
+            return missed(own);
+        m_options.fit = resolveName(servicesOf(*found), m_options);
+        Snapshot snapshot{.instances = *found, .hasLeader = own->hasLeader};
+        snapshot.instances.removeIf(
+            [this](const Instance &each) { return !isSelected(each, m_options); });
+        if (!select(snapshot))
+            selected(*own);
+    });
 }
 
-void SelectingCommand::search(const Result<Snapshot> &own)
+/// A path that omits a namespace or a root selects nothing, but it can be ambiguous.
+void SelectingCommand::missed(const Result<Snapshot> &own)
 {
-    m_options.isWidened = !m_options.namesLayout;
+    nameSearch().nearMisses() | then(this, [this, own](const NameSearch::NearMisses &misses) {
+        Options weakest = m_options;
+        weakest.fit = resolveName(misses.services, m_options);
+        QList<ServiceId> meant = misses.services;
+        meant.removeIf([&](const ServiceId &id) { return !isSelected(id, weakest); });
+        const bool isPartialPath = weakest.fit > NameFit::None && weakest.fit < NameFit::AnyLayout;
+        if (!isPartialPath || !m_options.url.isEmpty() || !refuse(ambiguity(meant, m_options)))
+            selected(*own);
+    });
+}
+
+void SelectingCommand::survey(const Result<Snapshot> &own)
+{
+    m_options.widen();
     m_search = new ServiceSearch(m_options, this);
     connect(m_search, &Command::finished, this, &SelectingCommand::finish);
     // For drained instances; finding the cluster's file costs a round trip.
     if (const QString folder = ServiceFile::defaultFolder();
-        m_options.command == "list"_L1 && m_options.allLayouts
+        m_options.command == "list"_L1 && m_options.coversAll()
         && QFile::exists(SessionEdits::folderIn(folder)))
         m_search->session().storeServicesIn(folder, ServiceFile::Access::ReadOnly);
     m_search->run() | then(this, [this, own](const Result<void> &result) {
-        result || !m_options.allLayouts ? searched(own) : fail(result.error());
+        result || !m_options.coversAll() ? surveyed(own) : fail(result.error());
     });
 }
 
-void SelectingCommand::searched(const Result<Snapshot> &own)
+void SelectingCommand::surveyed(const Result<Snapshot> &own)
 {
     m_options.fit = m_search->fit();
+    const bool takesNamesakes =
+        m_options.coversAll() || searchRangeOf(m_options) == SearchRange::Anywhere;
     Snapshot found{.hasLeader = !m_search->session().status().error};
     for (const Rows rows = m_search->selectedRows(); const Row &row : rows) {
         Instance instance = *row.instance;
         if (instance.ttl
             && row.ttlAtLeast.count() > 0) // as listed, instead of the live view's guess
             instance.ttl = row.ttlAtLeast;
-        if (accepts(instance))
+        if (takesNamesakes || !isNamesakeElsewhere(instance, m_options))
             found.instances += instance;
     }
-    if (m_options.allLayouts)
-        return selected(found);
+    if (select(found))
+        return;
+    std::exchange(m_search, nullptr)->deleteLater();
+    own ? selected(*own) : fail(own.error());
+}
+
+/// Goes on with what a search has found. Returns false if none of that counts.
+bool SelectingCommand::select(Snapshot found)
+{
+    m_isOwnListing = false;
+    found.instances.removeIf([this](const Instance &each) { return !accepts(each); });
+    if (m_options.coversAll()) {
+        selected(found);
+        return true;
+    }
     if (!m_options.name().isEmpty())
         found.instances = preferOwnNamespace(found.instances, m_options);
-    if (found.instances.isEmpty()) {
-        std::exchange(m_search, nullptr)->deleteLater();
-        return own ? selected(*own) : fail(own.error());
-    }
+    m_isOwnListing = found.instances.isEmpty();
     const QList<ServiceId> services = servicesOf(found.instances);
-    if (refuse(ambiguity(services, m_options)))
-        return;
+    if (m_isOwnListing || refuse(ambiguity(services, m_options)))
+        return !m_isOwnListing;
     if (const QString names = fullNames(services); names != m_options.name())
         complain(tr("Using %1.").arg(names));
     selected(found);
+    return true;
 }
 
 Registry &SelectingCommand::registryOf(RegistryId id)
 {
-    return m_search ? m_search->session().registry().beside(m_search->session().connectionOf(id))
-                    : m_registry;
+    if (m_search)
+        return m_search->session().registry().beside(m_search->session().connectionOf(id));
+    return m_isOwnListing ? m_registry : m_registry.beside(connectionFor(id, scopeOf(m_options)));
 }
 
 void SelectingCommand::readTtls(const Snapshot &snapshot,
@@ -91,7 +134,7 @@ void SelectingCommand::readTtls(const Snapshot &snapshot,
     if (leased == snapshot.instances.end() || !snapshot.hasLeader) // only a leader knows leases
         return next(snapshot);
     Registry &registry = registryOf(leased->registry);
-    if (m_options.command == "export"_L1) {
+    if (m_options.scope.isBackup) {
         connect(&registry, &Registry::leasesQueried, this, [](qsizetype done, qsizetype total) {
             tellProgress(done, total, tr("Reading TTLs"));
         });
@@ -115,18 +158,15 @@ void SelectingCommand::finishListing(const QSet<QString> &shownKeys, ExitStatus 
 {
     if (m_search)
         return finish(m_search->reportGaps() ? status : Failed);
-    const auto next = [this, shownKeys, status] {
-        mentionsOtherStore() ? finishBeside(shownKeys, status) : finish(status);
-    };
-    if (m_skipped)
-        return m_skipped->report(next);
-    reportSkipped(m_options, this) | then(this, next);
+    reportSkipped() | then(this, [this, shownKeys, status] {
+        m_isOwnListing &&mentionsOtherStore() ? finishBeside(shownKeys, status) : finish(status);
+    });
 }
 
 /// A script does not wait for the note about the other store, unless it makes a backup.
 bool SelectingCommand::mentionsOtherStore() const
 {
-    return !m_options.connection.api && (isTerminal(stderr) || m_options.command == "export"_L1);
+    return !m_options.connection.api && (isTerminal(stderr) || m_options.scope.isBackup);
 }
 
 } // namespace EtcdRegistry::Cli

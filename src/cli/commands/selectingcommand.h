@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "cli/commands/skippedregistries.h"
 #include "cli/commands/survey.h"
 
 namespace EtcdRegistry::Cli {
 
 /// Base class of the commands that act once on the instances of NAME. It lists the connection's own
-/// registry, which takes one request. It searches the cluster only if that finds nothing, or for
-/// --layout all.
+/// registry, which takes one request. It searches the cluster only if that finds nothing, as far
+/// as searchRangeOf() allows, or for --layout all.
 class SelectingCommand : public Command
 {
     Q_OBJECT
@@ -19,7 +18,6 @@ public:
 protected:
     virtual QFuture<Result<Snapshot>> listOwn() { return m_registry.list(m_options.name()); }
     virtual bool hasMatch(const Snapshot &own) const { return !own.instances.isEmpty(); }
-    virtual bool maySearch() const;
     virtual bool accepts(const Instance &found) const { return hasUrl(found, m_options); }
     virtual void selected(const Snapshot &snapshot) = 0; ///< it may be empty
 
@@ -32,12 +30,15 @@ protected:
     void finishListing(const QSet<QString> &shownKeys, ExitStatus status = Done);
     bool mentionsOtherStore() const;
 
-    ServiceSearch *m_search = nullptr;          ///< a child; null: the selection is from listOwn()
-    std::optional<SkippedRegistries> m_skipped; ///< without it, finishListing() starts a search
+    bool m_isOwnListing = true;        ///< the selection is from listOwn()
+    ServiceSearch *m_search = nullptr; ///< a child; null: the selection has no states
 
 private:
-    void search(const Result<Snapshot> &own);
-    void searched(const Result<Snapshot> &own);
+    void searchByName(const Result<Snapshot> &own);
+    void missed(const Result<Snapshot> &own);
+    void survey(const Result<Snapshot> &own);
+    void surveyed(const Result<Snapshot> &own);
+    bool select(Snapshot found);
 };
 
 } // namespace EtcdRegistry::Cli

@@ -4,7 +4,6 @@
 #include "base/json.h"
 #include "base/plaintext.h"
 #include "cli/commands/historycommands.h"
-#include "cli/commands/scope.h"
 #include "cli/output/output.h"
 #include "cli/output/prometheus.h"
 #include "cli/output/resulttable.h"
@@ -35,8 +34,7 @@ void StatusCommand::surveyed()
                   if (gap.revisions.from == 0 && gap.revisions.reason == GapReason::Compacted)
                       complain(Session::tr("Earlier losses may be missing. %1").arg(gap.text()));
               }
-              reportSkipped(m_options, this)
-                  | then(this, [this] { checkLeases([this] { report(); }); });
+              reportSkipped() | then(this, [this] { checkLeases([this] { report(); }); });
           });
 }
 

@@ -2,6 +2,7 @@
 #include "cli/commands/survey.h"
 
 #include "cli/output/output.h"
+#include "cluster/servicescan.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
@@ -185,6 +186,22 @@ void SurveyCommand::reportNothingFound() const
     complain(m_options.name().isEmpty()
                  ? tr("No service is registered on %1.").arg(where)
                  : tr("No service named %1 is registered on %2.").arg(m_options.name(), where));
+    if (m_options.name().isEmpty())
+        return;
+    QList<Instance> running;
+    QList<ServiceId> others;
+    for (const ServiceCounts &each : m_session.services()) {
+        if (each.counts.total() == 0 || isSelected(each.id(), m_options))
+            continue;
+        running +=
+            {.nameSpace = each.nameSpace, .service = each.service, .registry = each.registry};
+        others += each.id();
+    }
+    QStringList hints = namespaceHints(running, m_options.connection.nameSpace, m_options.name());
+    if (resolveName(others, m_options) == NameFit::None) // else resolveAmong() has named them
+        hints += suggestions(resembling(others, m_options), m_options);
+    for (const QString &hint : std::as_const(hints))
+        complain(hint);
 }
 
 ServiceSearch::ServiceSearch(const Options &options, QObject *parent)

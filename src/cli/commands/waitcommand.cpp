@@ -110,6 +110,11 @@ void WaitCommand::select()
     for (const ServiceId &id : std::as_const(m_services))
         std::ranges::copy(rowsOfService(m_session.rows(), id), std::back_inserter(m_rows));
     m_wasSeen |= !m_rows.isEmpty();
+    if (const QString note = namesakeNote(m_services, m_options);
+        !note.isEmpty() && std::exchange(m_namesakeNote, note) != note) {
+        showProgress({});
+        complain(note);
+    }
 }
 
 void WaitCommand::count()
@@ -204,7 +209,7 @@ QString WaitCommand::goneDoubt() const
         return doubt.isEmpty() ? doubt : (m_options.filter.hints(m_rows) << doubt).join(u' ');
     }
     const QString name = m_options.name(), scope = m_options.connection.nameSpace;
-    if (m_options.namesLayout && !m_options.allLayouts
+    if (m_options.namesLayout && !m_options.coversAll()
         && namesOtherLayout(name, m_options.connection.layout))
         return tr("%1 is not in the layout %2. Remove the layout from the name or the connection.")
             .arg(name, m_options.connection.layout);

@@ -41,6 +41,7 @@ private:
     QSet<RegistryId>
         m_inOwnNamespace;        ///< where the service was seen there: other namespaces don't count
     QList<ServiceId> m_services; ///< that NAME fits
+    QString m_namesakeNote;      ///< as last printed
     Rows m_rows;                 ///< theirs
     Rows m_others;               ///< those that the filter rejects
     qsizetype m_matching = 0;    ///< processes in traffic; with --gone, instances

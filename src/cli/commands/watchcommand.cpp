@@ -6,7 +6,6 @@
 #include "base/json.h"
 #include "base/plaintext.h"
 #include "cli/commands/historycommands.h"
-#include "cli/commands/scope.h"
 #include "cli/options/selection.h"
 #include "cli/output/eventoutput.h"
 #include "cli/output/output.h"
@@ -156,7 +155,7 @@ bool WatchCommand::isWanted(const Instance &instance) const
 void WatchCommand::begin(RegistryId registry, const QList<PackedLiveInstance> &instances)
 {
     if (!std::exchange(m_begun, true)) {
-        reportSkipped(m_options, this);
+        reportSkipped();
         openEditLog();
     }
     if (m_options.verbose) {

@@ -122,7 +122,7 @@ Result<void> readExpectationsFile(Options &options)
     if (file.path.isEmpty())
         return {};
     file.connection = options.connection;
-    if (options.allLayouts)
+    if (options.coversAll())
         file.connection.layout = u"all"_s;
     file.read();
     if (file.skipped > 0)

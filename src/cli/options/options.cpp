@@ -20,6 +20,8 @@
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
+#include <QDir>
+#include <QFileInfo>
 
 #include <algorithm>
 #include <optional>
@@ -29,6 +31,22 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry::Cli {
 namespace {
+
+/// The argument with which node runs what npm's command would load for this word: a file, with or
+/// without its extension, or a package's folder. Empty if there is none.
+QString nodeScript(const QString &word)
+{
+    const auto exists = [](const QString &path) {
+        return std::ranges::any_of(std::array{""_L1, ".js"_L1, ".json"_L1, ".node"_L1},
+                                   [&](auto suffix) { return QFileInfo::exists(path + suffix); });
+    };
+    if (QDir::isAbsolutePath(word) && exists(word))
+        return word;
+    // npm takes every path as relative, and node would take a bare "inspect" for its own command.
+    if (const QString path = "./"_L1 + word; exists(path))
+        return path;
+    return word.endsWith(".js"_L1) ? word : QString();
+}
 
 class CommandLine
 {
@@ -136,6 +154,7 @@ private:
         if (!command || words[0] == "help"_L1)
             return fail(unknownCommandText(words.value(command ? 1 : 0)));
         m_result.command = command->name;
+        m_result.scope = command->scope;
         m_result.arguments = words.mid(1);
         if (m_result.arguments.size() < command->least)
             return fail(tr("%1 needs %2.").arg(words[0], command->arguments));
@@ -166,8 +185,8 @@ private:
         m_result.savedLayout = m_parser.value(u"save"_s);
         m_result.isLayoutWritable = m_parser.isSet(u"writable"_s);
         m_result.yes = m_parser.isSet(u"yes"_s);
-        m_result.isUnattended = (m_result.isEdit() || command->name == "leave"_L1)
-                                && (m_result.yes || !isTerminal(stdin));
+        m_result.isUnattended =
+            command->scope.changesInstances && (m_result.yes || !isTerminal(stdin));
         m_result.check = m_parser.isSet(u"check"_s);
         m_result.writeOnly = m_parser.isSet(u"write-only"_s) || m_parser.isSet(u"no-ttl"_s);
         m_result.dryRun = m_parser.isSet(u"dry-run"_s);
@@ -211,11 +230,12 @@ private:
         const QString server = m_result.arguments.value(1);
         if (server.isEmpty())
             return true;
-        if (!server.endsWith(".js"_L1) || !m_result.program.isEmpty())
+        const QString script = nodeScript(server);
+        if (script.isEmpty() || !m_result.program.isEmpty())
             return fail(tr("Unexpected argument %1. Put a command after --, and quote a name that "
                            "contains spaces.")
                             .arg(server));
-        m_result.program = QStringList{u"node"_s, server};
+        m_result.program = QStringList{u"node"_s, script};
         return true;
     }
 
@@ -357,16 +377,10 @@ private:
             return fail(known.error().detail);
         m_result.namesLayout = connection.layout != "native"_L1 || connection.isNativeOnly
                                || m_parser.isSet(u"layout"_s);
-        if (!m_result.namesLayout && connection.nameSpace.isEmpty()) {
-            const bool isScript = !isTerminal(stdout) || m_parser.isSet(u"output"_s)
-                                  || m_parser.isSet(u"json"_s) || m_parser.isSet(u"yes"_s);
-            m_result.scope = isScript ? Options::Scope::Native : Options::Scope::Detected;
-        }
-        const QStringList readers{u"copy-as"_s, u"doctor"_s, u"export"_s, u"list"_s,
-                                  u"lookup"_s,  u"status"_s, u"watch"_s};
+        m_result.isScript = !isTerminal(stdout) || m_parser.isSet(u"output"_s)
+                            || m_parser.isSet(u"json"_s) || m_parser.isSet(u"yes"_s);
         const LayoutDescription *description = descriptionOf(connection);
-        m_result.mayUseV2 = description && !description->api && !connection.api
-                            && (readers.contains(m_result.command) || m_result.detectsRegistries());
+        m_result.hasDefaultApi = description && !description->api && !connection.api;
         connection = withLayout(connection);
         if (description || m_result.command == "detect"_L1 || m_result.command == "doctor"_L1
             || m_result.detectsRegistries())
@@ -376,15 +390,18 @@ private:
 
     bool readAllLayouts()
     {
-        const QStringList commands{u"status"_s, u"list"_s,    u"lookup"_s, u"watch"_s,
-                                   u"export"_s, u"doctor"_s,  u"detect"_s, u"members"_s,
-                                   u"probe"_s,  u"history"_s, u"wait"_s};
-        if (!commands.contains(m_result.command) && !m_result.printsExpectations)
+        if (!m_result.scope.acceptsAll && !m_result.printsExpectations) {
+            QStringList commands;
+            for (const CommandInfo &each : commandTable()) {
+                if (each.scope.acceptsAll)
+                    commands += each.name;
+            }
             return fail(tr("%1 needs one layout. --layout all is for %2.")
                             .arg(m_result.command, commands.join(u", "_s)));
+        }
         if (m_parser.isSet(u"root"_s))
             return fail(tr("--root can't be used with --layout all, which detects the roots."));
-        m_result.allLayouts = true;
+        m_result.coverage = Options::Coverage::All;
         m_result.connection.layout = ConnectionString().layout;
         m_result.connection.root.clear();
         m_result.warnings += layoutFileErrors();
@@ -441,16 +458,21 @@ private:
 
 } // namespace
 
+void Options::widen()
+{
+    if (!namesLayout && coverage == Coverage::Own)
+        coverage = Coverage::Widened;
+}
+
 bool Options::isEdit() const
 {
-    return QStringList{u"edit"_s, u"weight"_s, u"drain"_s, u"undrain"_s}.contains(command);
+    return scope.changesInstances && scope.registries == CommandScope::Registries::Detected;
 }
 
 bool Options::detectsRegistries() const
 {
-    return isEdit() || command == "status"_L1 || command == "probe"_L1 || command == "history"_L1
-           || records || command == "dismiss"_L1 || command == "expect"_L1 || command == "wait"_L1
-           || publishes() || !expectations.path.isEmpty();
+    return scope.registries == CommandScope::Registries::Detected || records || publishes()
+           || !expectations.path.isEmpty();
 }
 
 Message usageError(const QString &reason, const QString &command)

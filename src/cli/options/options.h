@@ -4,6 +4,7 @@
 #include "base/connectionstring.h"
 #include "base/secrets.h"
 #include "cli/options/diffoptions.h"
+#include "cli/usage/commandscope.h"
 #include "layout/service.h"
 #include "model/edit/editplan.h"
 #include "model/history/moment.h"
@@ -47,22 +48,22 @@ struct WaitCondition
 struct Options
 {
     enum class Output { Default, Names, Table, Json, JsonLines, Prometheus };
-    /// Which registries list, lookup, watch, leave and doctor cover.
-    enum class Scope {
-        Named,    ///< the user gave a layout or a namespace
-        Native,   ///< for scripts; other registries are reported as skipped
-        Detected, ///< on a terminal
+    enum class Coverage : std::uint8_t {
+        Own,     ///< the connection's registry, and the detected ones if detectsRegistries()
+        Widened, ///< all registries, as the native one does not have NAME
+        All,     ///< as by --layout all; the connection has the native layout then
     };
 
     QString command;       ///< a name in commandTable()
     QStringList arguments; ///< what follows the command
     QStringList program;   ///< join: the program to run, and its arguments
     ConnectionString connection;
-    Scope scope = Scope::Named;
-    bool namesLayout = true; ///< the user chose a layout, or all
-    bool isWidened = false;  ///< it covers all registries, as the native one does not have NAME
-    NameFit fit = NameFit::AnyLayout; ///< the weakest reading of NAME that selects a service
-    InstanceFilter filter;            ///< --where
+    CommandScope scope;                ///< the command's
+    Coverage coverage = Coverage::Own; ///< decided by withScope()
+    bool namesLayout = true;           ///< the user chose a layout, or all
+    bool isScript = true;              ///< a program reads the output, or gives the answers
+    NameFit fit = NameFit::AnyLayout;  ///< the weakest reading of NAME that selects a service
+    InstanceFilter filter;             ///< --where
     Output output = Output::Default;
     bool forShells = false; ///< Output::Names: each ends with a NUL, not with a line break
     bool color = false;     ///< whether standard output is coloured
@@ -72,11 +73,10 @@ struct Options
     bool check = false;
     bool writeOnly = false;
     bool dryRun = false;
-    bool records = false;      ///< watch --record
-    bool replaysAll = false;   ///< history --full
-    bool mayUseV2 = false;     ///< the command only reads, and v3 is just its layout's default
-    bool allLayouts = false;   ///< --layout all; the connection has the native layout then
-    bool isProduction = false; ///< by its saved connection
+    bool records = false;              ///< watch --record
+    bool replaysAll = false;           ///< history --full
+    bool hasDefaultApi = false;        ///< v3 is only its layout's default
+    bool isProduction = false;         ///< by its saved connection
     std::optional<bool> isDevelopment; ///< by its saved connection; no value: that does not say
     bool setsBaseline = false;         ///< dismiss --baseline
     bool printsLayout = false;         ///< detect --print
@@ -115,6 +115,9 @@ struct Options
     /// Programs connect to what lookup prints.
     Secrets secrets() const { return command == u"lookup" ? Secrets::Shown : Secrets::Masked; }
     bool publishes() const { return !metricsFile.isEmpty() || !targetsFile.isEmpty(); }
+    bool coversAll() const { return coverage == Coverage::All; }
+    bool coversOthers() const { return coverage != Coverage::Own; }
+    void widen();                   ///< to Coverage::Widened, unless the user chose a layout
     bool isEdit() const;            ///< the command is edit, weight, drain or undrain
     bool detectsRegistries() const; ///< unless it is given a layout or a namespace
 };

@@ -2,11 +2,13 @@
 #include "cli/options/selection.h"
 
 #include "base/plaintext.h"
+#include "cli/usage/unknowncommand.h"
 #include "layout/layoutdescription.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
 #include "layout/titledlayout.h"
+#include "model/join/copyas.h"
 #include "model/rows/registrytitles.h"
 
 #include <QCoreApplication>
@@ -15,10 +17,15 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {
 
+struct SelectionText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::CommandLine)
+};
+
 ConnectionString scopeOf(const Options &options)
 {
     ConnectionString connection = options.connection;
-    if (options.allLayouts || options.isWidened)
+    if (options.coversOthers())
         connection.nameSpace.clear(); // isSelected() applies it to every registry
     else if (!options.detectsRegistries())
         connection.isNativeOnly = true;
@@ -28,8 +35,7 @@ ConnectionString scopeOf(const Options &options)
 static NameFit selectionFit(const Instance &instance, const Options &options)
 {
     const QString &scope = options.connection.nameSpace;
-    if ((options.allLayouts || options.isWidened) && !scope.isEmpty()
-        && !isBelow(instance.nameSpace, scope))
+    if (options.coversOthers() && !scope.isEmpty() && !isBelow(instance.nameSpace, scope))
         return NameFit::None;
     const QString name = options.name();
     if (name.isEmpty())
@@ -37,19 +43,23 @@ static NameFit selectionFit(const Instance &instance, const Options &options)
     const NameFit fit = hasExactName(instance, name) || hasName(instance, name)
                             ? NameFit::Literal
                             : nameFit(name, ServiceId::of(instance), scope);
-    const bool isFallback = (options.isWidened && !scope.isEmpty() && !isNative(instance.registry))
+    const bool isFallback = (options.coverage == Options::Coverage::Widened && !scope.isEmpty()
+                             && !isNative(instance.registry))
                             || (fit == NameFit::Literal && isInferred(instance.registry));
     return isFallback ? std::min(fit, NameFit::Widened) : fit;
 }
 
+static Instance sampleOf(const ServiceId &service)
+{
+    return {.nameSpace = service.nameSpace,
+            .service = service.name,
+            .key = layoutOf(service.registry).prefix(service.nameSpace, service.name),
+            .registry = service.registry};
+}
+
 static NameFit selectionFit(const ServiceId &service, const Options &options)
 {
-    return selectionFit(
-        Instance{.nameSpace = service.nameSpace,
-                 .service = service.name,
-                 .key = layoutOf(service.registry).prefix(service.nameSpace, service.name),
-                 .registry = service.registry},
-        options);
+    return selectionFit(sampleOf(service), options);
 }
 
 NameFit resolveName(const QList<ServiceId> &services, const Options &options)
@@ -57,7 +67,7 @@ NameFit resolveName(const QList<ServiceId> &services, const Options &options)
     return bestFit(services, [&](const ServiceId &id) { return selectionFit(id, options); });
 }
 
-QString fullNames(const QList<ServiceId> &services)
+static QStringList pathsOf(const QList<ServiceId> &services)
 {
     QList<RegistryId> registries;
     for (const ServiceId &id : services)
@@ -67,21 +77,69 @@ QString fullNames(const QList<ServiceId> &services)
     for (const ServiceId &id : services)
         names += titles.layout(id.registry) + u'/' + servicePath({{}, id.nameSpace, id.name});
     names.removeDuplicates();
-    return plainText(names.join(u", "), 1000);
+    return names;
+}
+
+QString fullNames(const QList<ServiceId> &services)
+{
+    return plainText(pathsOf(services).join(u", "), 1000);
+}
+
+static bool fitsName(const ServiceId &id, const Options &options)
+{
+    return nameFit(options.name(), id, options.connection.nameSpace) != NameFit::None
+           || (!options.hasPath() && mayBeNamed(sampleOf(id), options.name()));
+}
+
+QList<ServiceId> resembling(QList<ServiceId> services, const Options &options)
+{
+    constexpr qsizetype maxSuggestions = 10;
+    const auto fits = [&options](const ServiceId &id) { return fitsName(id, options); };
+    const QString typed = options.name().section(u'/', -1).toLower();
+    const bool isSpeltRight = std::ranges::any_of(services, fits);
+    services.removeIf([&](const ServiceId &id) {
+        return isSpeltRight ? !fits(id) : typed.size() < 2 || !isTypoOf(typed, id.name.toLower());
+    });
+    std::sort(services.begin(), services.end());
+    services.erase(std::unique(services.begin(), services.end()), services.end());
+    return services.mid(0, maxSuggestions);
+}
+
+QStringList suggestions(const QList<ServiceId> &services, const Options &options)
+{
+    QList<ServiceId> inside;
+    QList<ServiceId> outside;
+    const QString &own = options.connection.nameSpace;
+    for (const ServiceId &id : services)
+        (own.isEmpty() || isBelow(id.nameSpace, own) ? inside : outside) += id;
+    const auto typeable = [](const QList<ServiceId> &some) {
+        QStringList paths = pathsOf(some);
+        for (QString &path : paths)
+            path = shellWord(path);
+        return plainText(paths.join(SelectionText::tr(" or ")), 1000);
+    };
+    QStringList sentences;
+    if (!inside.isEmpty())
+        sentences += SelectionText::tr("Did you mean %1?").arg(typeable(inside));
+    if (!outside.isEmpty()) {
+        sentences +=
+            SelectionText::tr("To select %1, remove the namespace from the connection string.")
+                .arg(typeable(outside));
+    }
+    return sentences;
 }
 
 QString ambiguity(const QList<ServiceId> &services, const Options &options)
 {
     // Reading may cover both stores, but a change must name one.
-    const bool writes = options.isEdit() || options.command == "leave"_L1;
+    const bool writes = options.scope.changesInstances;
     const auto isFirst = [&](const ServiceId &id) {
         return isSamePlace(id, services.first())
                && (!writes || id.registry == services.first().registry);
     };
     if (options.name().isEmpty() || std::ranges::all_of(services, isFirst))
         return {};
-    return QCoreApplication::translate("EtcdRegistry::CommandLine",
-                                       "%1 could mean %2. Use one of these names.")
+    return SelectionText::tr("%1 could mean %2. Use one of these names.")
         .arg(options.name(), fullNames(services));
 }
 
@@ -138,6 +196,22 @@ bool isInOwnNamespace(const Instance &instance, const Options &options)
     return instance.nameSpace == own
            || (about && own.isEmpty()
                && instance.nameSpace == about->usualParts.value(u"namespace"_s));
+}
+
+bool isNamesakeElsewhere(const Instance &instance, const Options &options)
+{
+    // A service's own name may contain slashes, and is still a bare name.
+    const bool isBare = !options.hasPath() || hasName(instance, options.name());
+    return !options.name().isEmpty() && isBare && !isInOwnNamespace(instance, options);
+}
+
+QString namesakeNote(QList<ServiceId> services, const Options &options)
+{
+    services.removeIf(
+        [&options](const ServiceId &id) { return !isNamesakeElsewhere(sampleOf(id), options); });
+    if (services.isEmpty())
+        return {};
+    return SelectionText::tr("Using %1, which is in another namespace.").arg(fullNames(services));
 }
 
 QList<Instance> preferOwnNamespace(QList<Instance> instances, const Options &options)

@@ -18,6 +18,12 @@ QString fullNames(const QList<ServiceId> &services);
 QString ambiguity(const QList<ServiceId> &services, const Options &options);
 QList<ServiceId> servicesOf(const QList<Instance> &instances); ///< each once, if they are sorted
 
+/// For a NAME that selected nothing: a few of these services that it fits in any way, or else
+/// those whose name differs by one typing mistake. Sorted.
+QList<ServiceId> resembling(QList<ServiceId> services, const Options &options);
+/// Sentences that say what to type for these services.
+QStringList suggestions(const QList<ServiceId> &services, const Options &options);
+
 /// Whether NAME, which may be a path such as Kratos/cart, and the namespace select it for reading.
 bool isSelected(const Instance &instance, const Options &options);
 bool isSelected(const ServiceId &service, const Options &options);
@@ -28,6 +34,10 @@ bool matchesFilter(const Instance &instance, const Options &options); ///< as on
 bool isNamedExactly(const Instance &instance, const Options &options);
 /// Whether it is in the connection's namespace, or without one in its layout's usual namespace.
 bool isInOwnNamespace(const Instance &instance, const Options &options);
+/// Whether NAME is only its bare name, and it is in another namespace than the connection's.
+bool isNamesakeElsewhere(const Instance &instance, const Options &options);
+/// A sentence that names those of the services that are such namesakes; empty for none.
+QString namesakeNote(QList<ServiceId> services, const Options &options);
 /// Drops those of other namespaces, unless the connection has none and their registry has no
 /// choice, or NAME is a path to them.
 QList<Instance> preferOwnNamespace(QList<Instance> instances, const Options &options);

@@ -13,7 +13,7 @@ static bool namesLayout(const Instance &instance, const Options &options)
 {
     const bool isDetected =
         options.detectsRegistries() && instance.registry.layout() != options.connection.layout;
-    return options.allLayouts || isDetected;
+    return options.coversAll() || isDetected;
 }
 
 QString eventWord(Change::Kind kind)

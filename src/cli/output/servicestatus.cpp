@@ -100,8 +100,9 @@ std::vector<ServiceStatus> serviceStatuses(const Session &session, const Options
 bool isAdvisory(const ServiceId &id, const Session &session, const Options &options)
 {
     // A watch takes a bare name in every registry.
-    const bool isNamed =
-        options.command == "watch"_L1 ? options.hasPath() : !options.name().isEmpty();
+    const bool isNamed = options.scope.fallback == CommandScope::Fallback::InAdvance
+                             ? options.hasPath()
+                             : !options.name().isEmpty();
     if (isNamed || !session.registries().isAdvisory(id.registry))
         return false;
     const ServiceCounts *service = findService(session.services(), id);

@@ -29,6 +29,42 @@ const Table &inCurrentLanguage(Table (*make)())
     return table;
 }
 
+namespace Scopes {
+
+using enum CommandScope::Registries;
+using enum CommandScope::Fallback;
+constexpr std::chrono::minutes thorough{1};
+
+constexpr CommandScope own{};
+constexpr CommandScope cluster{.acceptsAll = true};
+constexpr CommandScope lookup{.fallback = SameNamespace, .acceptsAll = true, .fallsBackToV2 = true};
+constexpr CommandScope listing{.registries = OthersOnTerminal,
+                               .fallback = AnyNamespaceOnTerminal,
+                               .acceptsAll = true,
+                               .fallsBackToV2 = true};
+constexpr CommandScope backup{.fallback = AnyNamespaceOnTerminal,
+                              .acceptsAll = true,
+                              .fallsBackToV2 = true,
+                              .isBackup = true,
+                              .maxSearchTime = thorough};
+constexpr CommandScope copy{.fallback = AnyNamespaceOnTerminal, .fallsBackToV2 = true};
+constexpr CommandScope removal{.fallback = AnyNamespaceIfAttended, .changesInstances = true};
+constexpr CommandScope events{.registries = AllOnTerminal,
+                              .fallback = InAdvance,
+                              .acceptsAll = true,
+                              .fallsBackToV2 = true,
+                              .maxSearchTime = thorough};
+constexpr CommandScope diagnosis{
+    .registries = AllOnTerminalOrIfEmpty, .acceptsAll = true, .fallsBackToV2 = true};
+constexpr CommandScope survey{.registries = Detected, .acceptsAll = true, .fallsBackToV2 = true};
+constexpr CommandScope answer{.registries = Detected, .fallsBackToV2 = true};
+constexpr CommandScope change{
+    .registries = Detected, .fallsBackToV2 = true, .changesInstances = true};
+constexpr CommandScope gate{
+    .registries = Detected, .fallback = Awaited, .acceptsAll = true, .fallsBackToV2 = true};
+
+} // namespace Scopes
+
 QStringList copyFormatNames()
 {
     QStringList names;
@@ -47,7 +83,7 @@ QList<CommandInfo> CommandTable::commands()
     const QStringList edit = QStringList{u"url"_s, u"dry-run"_s, u"yes"_s} + output;
     QList<CommandInfo> table{
         {u"join"_s,
-         u"NAME [SERVER.js | -- COMMAND [ARGUMENT...]]"_s,
+         u"NAME [SCRIPT | -- COMMAND [ARGUMENT...]]"_s,
          tr("register an instance and keep it alive"),
          tr("Without COMMAND, registers the instance immediately and keeps it alive. On SIGINT or "
             "SIGTERM, deregisters it and exits. Gives up if the cluster confirms nothing for "
@@ -59,11 +95,13 @@ QList<CommandInfo> CommandTable::commands()
             "On SIGTERM, the instance is deregistered first. COMMAND receives SIGTERM after "
             "--wait, so that clients have time to stop using it, and SIGKILL after a further "
             "--slack. SIGINT skips --wait, and another signal cuts any wait short.\n"
-            "SERVER.js is short for -- node SERVER.js."),
+            "SCRIPT is short for -- node SCRIPT. It is a file, with or without its extension, or a "
+            "package's folder."),
          1,
          2,
          service + QStringList{u"wait"_s, u"slack"_s, u"check"_s, u"write-only"_s, u"no-ttl"_s}
              + output + QStringList{u"verbose"_s},
+         Scopes::own,
          {},
          false,
          u"register"_s},
@@ -78,6 +116,7 @@ QList<CommandInfo> CommandTable::commands()
          1,
          1,
          QStringList{u"dry-run"_s} + output,
+         Scopes::own,
          {},
          true},
         {u"leave"_s,
@@ -90,6 +129,7 @@ QList<CommandInfo> CommandTable::commands()
          0,
          1,
          QStringList{u"url"_s, u"dry-run"_s, u"yes"_s, u"verbose"_s} + output,
+         Scopes::removal,
          {},
          false,
          u"deregister"_s},
@@ -106,25 +146,25 @@ QList<CommandInfo> CommandTable::commands()
             "framework does not support the change, and 3 on a conflict.\n"
             "JSON fields: layout, namespace, name, url, key, action, result, message, writtenKey, "
             "before and after."),
-         1, 1, QStringList{u"field"_s} + edit},
+         1, 1, QStringList{u"field"_s} + edit, Scopes::change},
         {u"weight"_s, u"NAME N"_s, tr("set the weight of a service's instances"),
          tr("Writes N as the framework expects it. Weight 0 is refused where it means the default "
             "weight. Output and exit statuses are those of edit."),
-         2, 2, edit},
+         2, 2, edit, Scopes::change},
         {u"drain"_s, u"NAME"_s, tr("take a service's instances out of traffic"),
          tr("Without --url, drains all instances of NAME. The previous value is stored on this "
             "machine first, for undrain and etcd-registry-browser. Output and exit statuses are "
             "those of edit."),
-         1, 1, edit},
+         1, 1, edit, Scopes::change},
         {u"undrain"_s, u"NAME"_s, tr("put drained instances back into traffic"),
-         tr("Restores what drain changed. Output and exit statuses are those of edit."), 1, 1,
-         edit},
+         tr("Restores what drain changed. Output and exit statuses are those of edit."), 1, 1, edit,
+         Scopes::change},
         {u"probe"_s, u"NAME"_s, tr("check whether a service's instances are reachable"),
          tr("Opens a TCP connection to each instance, or requests --path, through the connection's "
             "proxy or tunnel. Checks 20 at a time, for up to 3 s each, without following redirects "
             "or sending credentials. The exit status is 0 if all are reachable, else 1.\n"
             "JSON fields: layout, namespace, name, url, key, reachable, status, ms and message."),
-         1, 1, QStringList{u"url"_s, u"path"_s, u"grpc"_s} + output},
+         1, 1, QStringList{u"url"_s, u"path"_s, u"grpc"_s} + output, Scopes::survey},
         {u"status"_s, u"[NAME]"_s, tr("show the state of each service, worst first"),
          tr("Covers all detected registries, unless a layout or a namespace is given. A service is "
             "down if no instance is in traffic. It is degraded if it has lost instances, is "
@@ -139,7 +179,7 @@ QList<CommandInfo> CommandTable::commands()
             "unchecked, broken, drained, versions (a count per version), root, expected, "
             "reasons (an array) and confirmed (false if nothing shows that a change is a "
             "failure)."),
-         0, 1, QStringList{u"expect"_s, u"verbose"_s} + output},
+         0, 1, QStringList{u"expect"_s, u"verbose"_s} + output, Scopes::survey},
         {u"wait"_s, u"NAME"_s, tr("wait until a service has the wanted instances"),
          tr("Finds the service in any detected registry, even if neither exists yet, and continues "
             "through a failover. Late instances do not count. Without --for, there is no time "
@@ -149,16 +189,18 @@ QList<CommandInfo> CommandTable::commands()
             "misread NAME or the filter.\n"
             "JSON fields, at every exit status: name, met, matching, others and message."),
          1, 1,
-         QStringList{u"min"_s, u"where"_s, u"only"_s, u"renewed"_s, u"gone"_s, u"for"_s} + output},
+         QStringList{u"min"_s, u"where"_s, u"only"_s, u"renewed"_s, u"gone"_s, u"for"_s} + output,
+         Scopes::gate},
         {u"dismiss"_s, u"[NAME]"_s, tr("accept a service's losses, or that it is gone"),
          tr("Ends the alarm for the instances that it has lost so far, here and in the window. "
             "Later losses count again. An absent service also loses its minimum. Nothing is "
             "written to etcd. The exit status is 1 if there is nothing to dismiss."),
-         0, 1, QStringList{u"baseline"_s, u"undo"_s} + output},
+         0, 1, QStringList{u"baseline"_s, u"undo"_s} + output, Scopes::answer},
         {u"expect"_s, u"[NAME]"_s, tr("set a service's minimum, or mark it as optional"),
          tr("The choice is stored on this machine, and applies to status, doctor and the window. "
             "Nothing is written to etcd."),
-         0, 1, QStringList{u"min"_s, u"optional"_s, u"clear"_s, u"print"_s} + output},
+         0, 1, QStringList{u"min"_s, u"optional"_s, u"clear"_s, u"print"_s} + output,
+         Scopes::answer},
         {u"list"_s, u"[NAME]"_s, tr("list registered instances"),
          tr("Prints the service name of each instance in or under the connection's namespace. NAME "
             "selects one service. On a terminal, prints a table with URLs and, for up to 1,000 "
@@ -170,12 +212,15 @@ QList<CommandInfo> CommandTable::commands()
             "compacted, from the history. A time must have been recorded. If a registry's "
             "instances are not known for that "
             "moment, the exit status is 3."),
-         0, 1, QStringList{u"where"_s, u"at"_s, u"verbose"_s} + output},
+         0, 1, QStringList{u"where"_s, u"at"_s, u"verbose"_s} + output, Scopes::listing},
         {u"lookup"_s, u"NAME"_s, tr("print a random instance of a service"),
-         tr("Instances that are out of traffic are skipped. In the native layout, names that "
+         tr("A bare NAME is searched only in the connection's namespace: in the native registry, "
+            "then in the others. "
+            "To look in another namespace, write a path such as native/staging/db.\n"
+            "Instances that are out of traffic are skipped. In the native layout, names that "
             "differ only in punctuation share a key prefix; an exact match of NAME is preferred.\n"
             "With --layout all, the JSON object has the same fields as in list."),
-         1, 1, QStringList{u"count"_s} + output},
+         1, 1, QStringList{u"count"_s} + output, Scopes::lookup},
         {u"watch"_s, u"[NAME]"_s, tr("print registry events as they happen"),
          tr("Prints one line per event until SIGINT or SIGTERM. The event \"gone\" means that an "
             "instance either left or expired; --until accepts it for both.\n"
@@ -192,7 +237,8 @@ QList<CommandInfo> CommandTable::commands()
          0, 1,
          QStringList{u"for"_s, u"until"_s, u"full"_s, u"record"_s, u"expect"_s, u"metrics"_s,
                      u"targets"_s, u"verbose"_s}
-             + output},
+             + output,
+         Scopes::events},
         {u"history"_s, u"[NAME]"_s, tr("print past registry events"),
          tr("First adds to the history what happened since the last recording, as far as etcd can "
             "replay it without a long delay to writes. Then prints one line per event, the oldest "
@@ -202,18 +248,19 @@ QList<CommandInfo> CommandTable::commands()
             "an event that was not "
             "observed; earliest and latest then give its bounds, if known. Inside a gap, the "
             "revision of a departure is null too."),
-         0, 1, QStringList{u"since"_s, u"url"_s, u"full"_s, u"yes"_s} + output},
+         0, 1, QStringList{u"since"_s, u"url"_s, u"full"_s, u"yes"_s} + output, Scopes::survey},
         {u"members"_s, u""_s, tr("list cluster members and their health"),
          tr("Prints a row for each advertised client URL, and for any other host in the connection "
             "string. An unreachable member is reported under STATUS and does not fail the "
             "command."),
-         0, 0, output},
+         0, 0, output, Scopes::cluster},
         {u"detect"_s, u"[PREFIX]"_s, tr("detect the service registries in a cluster"),
          tr("Samples keys from across the cluster. With --json, prints the values to pass to "
             "--layout and --root.\n"
             "--print and --save make a layout file for the inferred registry, or for the keys "
             "under PREFIX."),
-         0, 1, QStringList{u"print"_s, u"save"_s, u"writable"_s, u"yes"_s} + output},
+         0, 1, QStringList{u"print"_s, u"save"_s, u"writable"_s, u"yes"_s} + output,
+         Scopes::cluster},
         {u"layouts"_s,
          {},
          tr("list the supported registry layouts"),
@@ -228,13 +275,13 @@ QList<CommandInfo> CommandTable::commands()
             "In a pipe, examines only the native registry, unless that is empty.\n"
             "The exit status is 0 if no problem is found, 1 if there are warnings or errors, and 3 "
             "if no node is reachable."),
-         0, 0, QStringList{u"expect"_s, u"verbose"_s} + output},
+         0, 0, QStringList{u"expect"_s, u"verbose"_s} + output, Scopes::diagnosis},
         {u"export"_s, u"[NAME]"_s, tr("export instances as JSON lines"),
          tr("Prints one JSON object per instance, with its key, TTL in seconds and document, and "
             "its layout unless that is native. The v2 API does not report the original TTL, so the "
             "remaining TTL or the connection's is used, whichever is longer. Invalid values, and "
             "keys that are not UTF-8, are skipped and counted on stderr."),
-         0, 1, QStringList{u"at"_s}},
+         0, 1, QStringList{u"at"_s}, Scopes::backup},
         {u"import"_s,
          u"FILE"_s,
          tr("register exported instances and keep them alive"),
@@ -248,6 +295,7 @@ QList<CommandInfo> CommandTable::commands()
          1,
          1,
          QStringList{u"write-only"_s, u"let-go"_s, u"no-take-over"_s},
+         Scopes::own,
          {},
          true},
         {u"diff"_s,
@@ -267,12 +315,13 @@ QList<CommandInfo> CommandTable::commands()
          2,
          2,
          QStringList{u"addresses"_s, u"namespace"_s, u"ignore"_s} + output,
+         Scopes::own,
          {},
          true},
         {u"copy-as"_s, u"FORMAT NAME"_s, tr("print commands that recreate a service's instances"),
          tr("FORMAT is one of %1. Passwords are omitted: set PASSWORD before running the commands.")
              .arg(copyFormatNames().join(u", "_s)),
-         2, 2, QStringList{u"url"_s}, copyFormatNames()},
+         2, 2, QStringList{u"url"_s}, Scopes::copy, copyFormatNames()},
         {u"profiles"_s,
          {},
          tr("list saved connections"),
@@ -288,6 +337,7 @@ QList<CommandInfo> CommandTable::commands()
             "For bash: source <(etcd-registry completion bash)"),
          1,
          1,
+         {},
          {},
          {u"bash"_s, u"zsh"_s, u"fish"_s}},
         {u"manual"_s, {}, tr("generate the manual page (view it with man -l -)"), {}, 0, 0, {}},

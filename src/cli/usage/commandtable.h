@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "cli/usage/commandscope.h"
+
 #include <QHash>
 #include <QList>
 #include <QString>
@@ -33,6 +35,7 @@ struct CommandInfo
     QString text;      ///< further sentences; a line break begins a paragraph
     int least, most;   ///< number of arguments
     QStringList options;
+    CommandScope scope = {};
     QStringList choices = {}; ///< all allowed values of the first argument; empty: any
     bool file = false;        ///< the arguments may be names of files
     QString alias = {};       ///< a second name; empty: none

@@ -108,7 +108,11 @@ QString helpText(const CommandInfo *command)
             + wrapped(command->description(), 0, 0) + u'\n';
         return text + u'\n' + HelpText::tr("Options:") + u'\n' + optionLines(optionsOf(command));
     }
-    QString text = HelpText::tr("Usage: etcd-registry [options] COMMAND ...") + u"\n\n"_s
+    QString text = HelpText::tr("Examples:")
+                   + u"\n  etcd-registry -e 10.0.0.1:2379 status"
+                     "\n  etcd-registry -e 10.0.0.1:2379 join orders --port 8080"
+                     "\n  etcd-registry -e 10.0.0.1:2379 lookup orders\n\n"_s
+                   + HelpText::tr("Usage: etcd-registry [options] COMMAND ...") + u"\n\n"_s
                    + wrapped(HelpText::tr("Register, discover and monitor services in etcd."), 0, 0)
                    + u"\n\n"_s + HelpText::tr("Commands:") + u'\n';
     for (const CommandInfo &each : commandTable())
@@ -117,6 +121,11 @@ QString helpText(const CommandInfo *command)
                          ? each.summary
                          : HelpText::tr("%1 (alias: %2)").arg(each.summary, each.alias),
                      14);
+    text += u'\n' + HelpText::tr("Service names:") + u"\n  [LAYOUT/][NAMESPACE/]NAME\n  "_s
+            + wrapped(HelpText::tr("For example orders, kratos/orders or native/staging/orders. "
+                                   "join takes NAME literally."),
+                      2, 2)
+            + u'\n';
     text += u'\n'
             + HelpText::tr("Global options (for command options, see etcd-registry help COMMAND):")
             + u'\n' + optionLines(optionsOf(nullptr)) + u'\n' + HelpText::tr("Connection string:")

@@ -17,16 +17,6 @@ struct UnknownCommandText
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::CommandLine)
 };
 
-/// Whether at most one letter is added, missing, wrong or swapped with its neighbour.
-bool isTypoOf(QStringView word, QStringView name)
-{
-    const qsizetype same = std::ranges::mismatch(word, name).in1 - word.begin();
-    const QStringView a = word.sliced(same), b = name.sliced(same);
-    return a.mid(1) == b || a == b.mid(1) || a.mid(1) == b.mid(1)
-           || (a.size() > 1 && b.size() > 1 && a[0] == b[1] && a[1] == b[0]
-               && a.mid(2) == b.mid(2));
-}
-
 QString suggestedCommand(const QString &word)
 {
     static const QHash<QString, QString> synonyms{
@@ -62,6 +52,15 @@ QString suggestedCommand(const QString &word)
 }
 
 } // namespace
+
+bool isTypoOf(QStringView word, QStringView name)
+{
+    const qsizetype same = std::ranges::mismatch(word, name).in1 - word.begin();
+    const QStringView a = word.sliced(same), b = name.sliced(same);
+    return a.mid(1) == b || a == b.mid(1) || a.mid(1) == b.mid(1)
+           || (a.size() > 1 && b.size() > 1 && a[0] == b[1] && a[1] == b[0]
+               && a.mid(2) == b.mid(2));
+}
 
 QString unknownCommandText(const QString &word)
 {

@@ -29,7 +29,8 @@ using CandidatePtr = std::shared_ptr<Candidate>;
 struct QuickSearch
 {
     static constexpr qsizetype maxChecks = 16; ///< entries of a registry that stand for the others
-    QString excluded; ///< a top-level directory that is not read; empty: none
+    QString excluded;       ///< a top-level directory that is not read; empty: none
+    bool withCounts = true; ///< v2 has to list a whole registry for them
 };
 
 /// The registries that some entries of a store belong to: each entry votes for the layout and root

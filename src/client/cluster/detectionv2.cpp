@@ -30,6 +30,7 @@ static QStringList usualDirectories()
 DetectionV2::DetectionV2(Connection &first, const std::optional<QuickSearch> &quick)
     : m_connection(Api::V2, first)
     , m_isQuick(quick.has_value())
+    , m_withCounts(!quick || quick->withCounts)
 {
     if (quick && !quick->excluded.isEmpty())
         m_skipped.insert(quick->excluded);
@@ -134,6 +135,14 @@ QFuture<QList<FoundRegistry>> DetectionV2::count(QList<CandidatePtr> candidates)
     static constexpr qsizetype maxSearchedEntries = 20'000;
     candidates.removeIf(
         [this](const CandidatePtr &each) { return m_known.contains(each->found.id()); });
+    if (!m_withCounts) {
+        QList<FoundRegistry> found;
+        for (const CandidatePtr &each : std::as_const(candidates)) {
+            found += each->found;
+            found.last().instances = each->votes;
+        }
+        return ready(found);
+    }
     QList<QFuture<Result<Listing>>> listings;
     for (const CandidatePtr &each : std::as_const(candidates))
         listings.append(m_connection.store().list(each->layout->prefix({})));

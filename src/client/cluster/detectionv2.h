@@ -33,6 +33,7 @@ private:
 
     Connection m_connection;
     const bool m_isQuick;
+    const bool m_withCounts;
     QStringList m_roots{QString()};
     QStringList m_unread;
     QSet<QString> m_skipped;

@@ -4,32 +4,18 @@
 #include "base/continuation.h"
 #include "base/plaintext.h"
 #include "cluster/detection.h"
+#include "cluster/servicescan.h"
 #include "etcd/gatewayjson.h"
 #include "layout/claims.h"
 #include "layout/layouts.h"
 
 #include <QLocale>
-#include <QMap>
-#include <QSet>
 
 using namespace std::chrono_literals;
 
 using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
-
-/// A few of the names.
-static QString someOf(const QSet<QString> &names, const QString &separator)
-{
-    constexpr qsizetype most = 5;
-    QStringList some = names.values();
-    some.sort();
-    for (QString &each : some)
-        each = each.isEmpty() ? Elsewhere::tr("(no namespace)") : plainLine(each);
-    if (some.size() > most)
-        some = some.first(most) << u"..."_s;
-    return some.join(separator);
-}
 
 static ConnectionString with(ConnectionString text, Api api, Api first)
 {
@@ -69,6 +55,22 @@ QFuture<Result<qint64>> countStrayKeys(Connection &connection, const QString &pr
              });
 }
 
+QFuture<QString> leadingSlashHint(Connection &v3, const ConnectionString &text, const QString &name,
+                                  QObject *context)
+{
+    const QString prefix = u'/' + layoutOf(text).prefix(text.nameSpace, name);
+    if (prefix.size() == 1) // a layout without a root; these would be all other programs' keys
+        return ready(QString());
+    return countStrayKeys(v3, prefix, context)
+           | then(context, [prefix](const Result<qint64> &count) {
+                 if (!count || *count == 0)
+                     return QString();
+                 return Elsewhere::tr("Keys under %2 in the v3 store: %1. Registry clients ignore "
+                                      "them because of the leading slash.")
+                     .arg(QLocale().toString(*count), prefix);
+             });
+}
+
 Elsewhere::Elsewhere(const ConnectionString &text, Api api, const QString &name, QObject *parent)
     : QObject(parent)
     , m_api(api)
@@ -88,7 +90,8 @@ QFuture<QStringList> Elsewhere::look()
 {
     m_promise.start();
     const QFuture<QStringList> future = m_promise.future();
-    lookBehindSlash();
+    leadingSlashHint(m_v3, m_v3.text(), m_name, this)
+        | then(this, [this](const QString &hint) { found(hint); });
     lookForOthers();
     lookInNamespaces(m_api == Api::V2 ? m_v2 : m_v3);
     return future;
@@ -121,65 +124,20 @@ void Elsewhere::lookInNamespaces(Connection &connection)
 {
     if (m_name.isEmpty())
         return found({});
-    keysBelow(connection, layoutOf(connection.text()).prefix({}))
-        | then(this, [this, &connection](const Result<Listing> &listing) {
-              const bool isFound = listing && findInNamespaces(listing->entries, connection.text());
+    scanServices(connection, m_name, this)
+        | then(this, [this, &connection](const ServiceScan &scan) {
+              const std::optional<Api> store = connection.text().api;
+              const QStringList hints =
+                  namespaceHints(scan.services, connection.text().nameSpace, m_name,
+                                 store == m_api ? std::nullopt : store);
+              m_found += hints;
               const LayoutDescription *description = descriptionOf(connection.text());
               const bool hasOneStore = description && description->api;
-              if (isFound || hasOneStore || connection.text().api != m_api)
+              if (!hints.isEmpty() || hasOneStore || connection.text().api != m_api)
                   found({});
               else
                   lookInNamespaces(m_api == Api::V2 ? m_v3 : m_v2);
           });
-}
-
-/// Tells in which other namespaces there is a service of the name, and whether the name is a
-/// namespace or has one before it, as in "shop/web". False: none of these.
-bool Elsewhere::findInNamespaces(const QList<Entry> &entries, const ConnectionString &text)
-{
-    const Layout &layout = layoutOf(text);
-    const QString path = text.nameSpace.isEmpty() ? m_name : text.nameSpace + u'/' + m_name;
-    QMap<QString, QSet<QString>> services; // by the namespace that the name is or has
-    QSet<QString> others;
-    for (const Entry &entry : entries) {
-        const Instance each = layout.decode(entry, *text.api, {});
-        const QString whole = each.nameSpace + u'/' + each.service;
-        if (m_name.indexOf(u'/') > 0 && (whole == m_name || whole == path))
-            services[each.nameSpace].insert(each.service);
-        else if ((each.nameSpace + u'/').startsWith(path + u'/'))
-            services[path].insert(each.service);
-        if (each.nameSpace != text.nameSpace && !others.contains(each.nameSpace)
-            && entry.key.startsWith(layout.prefix(each.nameSpace, m_name)))
-            others.insert(each.nameSpace);
-    }
-    const QString store = text.api == m_api ? QString() : text.api == Api::V2 ? u"v2"_s : u"v3"_s;
-    for (const auto &[nameSpace, names] : services.asKeyValueRange()) {
-        const QString plain = plainLine(nameSpace);
-        m_found.append(tr("%1 is a namespace. Write it after the hosts, as in HOST/%2, and use the "
-                          "service name %3.")
-                           .arg(plain, store.isEmpty() ? plain : plain + u"?api="_s + store,
-                                someOf(names, tr(" or "))));
-    }
-    if (!others.isEmpty())
-        m_found.append(tr("%1 is registered in other namespaces: %2%3.")
-                           .arg(plainLine(m_name), someOf(others, u", "_s),
-                                store.isEmpty() ? store : tr(" (%1 store: api=%1)").arg(store)));
-    return !services.isEmpty() || !others.isEmpty();
-}
-
-void Elsewhere::lookBehindSlash()
-{
-    const ConnectionString &text = m_v3.text();
-    const QString prefix = u'/' + layoutOf(text).prefix(text.nameSpace, m_name);
-    if (prefix.size() == 1) // a layout without a root; these would be all other programs' keys
-        return found({});
-    countStrayKeys(m_v3, prefix, this) | then(this, [this, prefix](const Result<qint64> &stray) {
-        const qint64 count = stray ? *stray : 0;
-        found(count == 0 ? QString()
-                         : tr("Keys under %2 in the v3 store: %1. Registry clients ignore "
-                              "them because of the leading slash.")
-                               .arg(QLocale().toString(count), prefix));
-    });
 }
 
 void Elsewhere::found(const QString &sentence)

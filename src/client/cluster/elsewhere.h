@@ -14,6 +14,11 @@ QFuture<Result<Listing>> keysBelow(Connection &connection, const QString &prefix
 QFuture<Result<qint64>> countStrayKeys(Connection &connection, const QString &prefix,
                                        QObject *context);
 
+/// A sentence about v3 keys that the connection would find, but for their leading slash; or empty.
+/// `text`: the user's connection. `v3`: one to the v3 store.
+QFuture<QString> leadingSlashHint(Connection &v3, const ConnectionString &text, const QString &name,
+                                  QObject *context);
+
 /// Looks where else a service may be registered, for a user who has found nothing: in the v3 store
 /// below a prefix with a leading slash, in other frameworks' registries, and a name in all
 /// namespaces. For the same one in the other store see Registry::otherStore(). Looks once at each,
@@ -30,10 +35,8 @@ public:
     QFuture<QStringList> look(); ///< what was found, in whole sentences; to be called once
 
 private:
-    void lookBehindSlash();
     void lookForOthers();
     void lookInNamespaces(Connection &connection);
-    bool findInNamespaces(const QList<Entry> &entries, const ConnectionString &text);
     void found(const QString &sentence);
 
     Api m_api;

@@ -72,6 +72,14 @@ bool hasName(const Instance &instance, const QString &name)
            && instance.service.split(serviceSeparator).contains(name);
 }
 
+bool mayBeNamed(const Instance &instance, const QString &name)
+{
+    const Layout &layout = layoutOf(instance.registry);
+    if (descriptionOf(instance.registry))
+        return hasName(instance, name);
+    return layout.prefix({}, instance.service) == layout.prefix({}, name);
+}
+
 bool mayHaveNativeName(const Instance &instance, const QString &name)
 {
     // Keys have a dash for each character outside ASCII, and a document may have no other name.

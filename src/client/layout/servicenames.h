@@ -21,6 +21,9 @@ bool hasName(const Instance &instance, const QString &name);
 /// one name, but Chinese names of one length only share the prefix.
 bool mayHaveNativeName(const Instance &instance, const QString &name);
 
+/// hasName() for an instance that was decoded from its key alone, which may have only a slug.
+bool mayBeNamed(const Instance &instance, const QString &name);
+
 /// The stricter test for deleting: never true for a record that is listed under a longer DNS name.
 bool hasExactName(const Instance &instance, const QString &name);
 

@@ -322,4 +322,10 @@ QList<CopyFormat> copyFormats()
     };
 }
 
+QString shellWord(const QString &text)
+{
+    static const QRegularExpression plain(uR"(\A[A-Za-z0-9_./][A-Za-z0-9_./:@-]*\z)"_s);
+    return text.contains(plain) ? text : shellQuoted(text);
+}
+
 } // namespace EtcdRegistry

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cli/commands/registrysearch.h"
+#include "cli/options/options.h"
+#include "cluster/servicescan.h"
+#include "model/rows/serviceid.h"
+
+namespace EtcdRegistry::Cli {
+
+/// Looks for NAME beyond the connection's own registry and namespace. It reads the key prefixes
+/// that NAME may stand for and a bounded number of other keys, never a whole registry. Main thread;
+/// the client must outlive it.
+class NameSearch : public QObject
+{
+    Q_OBJECT
+public:
+    NameSearch(Registry &client, Options options);
+
+    QFuture<FoundRegistries> registries() const { return m_registries; }
+    /// The instances that NAME selects as a path, or as a bare name in the connection's namespace.
+    /// Sorted. Fails if a registry could not be found or read, and so may have more.
+    QFuture<Result<QList<Instance>>> instances();
+
+    struct NearMisses
+    {
+        QList<ServiceId> services; ///< that exist, and have NAME or a similar name
+        QStringList hints;         ///< sentences with what to type instead
+    };
+    QFuture<NearMisses> nearMisses(); ///< searches only once
+
+private:
+    QList<RegistryId> withOwn(const QList<FoundRegistry> &found) const;
+    QList<ServiceId> readingsIn(RegistryId registry) const;
+    QFuture<Result<QList<Instance>>> list(const QList<ServiceId> &services);
+    QFuture<ServiceScan> servicesOfRegistry(RegistryId registry, const FoundRegistries &found);
+    QFuture<NearMisses> scan(const FoundRegistries &found);
+    QFuture<NearMisses> confirm(const QList<ServiceId> &candidates, const FoundRegistries &found,
+                                NearMisses misses, bool isComplete);
+
+    Registry &m_client;
+    Options m_options;
+    RegistrySearch m_search;
+    QFuture<FoundRegistries> m_registries;
+    std::optional<QFuture<NearMisses>> m_nearMisses;
+};
+
+} // namespace EtcdRegistry::Cli
