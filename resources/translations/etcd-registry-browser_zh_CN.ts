@@ -1025,12 +1025,12 @@ If fewer instances receive traffic, the service is degraded.</source>
 <context>
     <name>EtcdRegistry::Cli::NameSearch</name>
     <message>
-        <source>%1 is in a registry that was not selected. Use %2.</source>
-        <translation>%1 位于未选中的注册中心。请使用 %2。</translation>
-    </message>
-    <message>
         <source>Other namespaces were searched only in part. To search them all, run: etcd-registry list --layout all --output table %1</source>
         <translation>只搜索了部分其他命名空间。要全部搜索，请运行：etcd-registry list --layout all --output table %1</translation>
+    </message>
+    <message>
+        <source>%1 is in a registry that was not selected. Use that name with %2.</source>
+        <translation>%1 位于未选中的注册中心。请使用该名称，并加上 %2。</translation>
     </message>
 </context>
 <context>
@@ -1667,10 +1667,6 @@ If fewer instances receive traffic, the service is degraded.</source>
         <translation>%1 不运行命令：请删除 -- 之后的参数。</translation>
     </message>
     <message>
-        <source>Unexpected argument %1. Put a command after --, and quote a name that contains spaces.</source>
-        <translation>多余的参数 %1。请把命令放在 -- 之后，含空格的名称请加引号。</translation>
-    </message>
-    <message>
         <source>--path must be a URL path that begins with /.</source>
         <translation>--path 必须是以 / 开头的 URL 路径。</translation>
     </message>
@@ -1865,6 +1861,10 @@ If fewer instances receive traffic, the service is degraded.</source>
     <message>
         <source>Using %1, which is in another namespace.</source>
         <translation>将使用 %1，它位于另一个命名空间。</translation>
+    </message>
+    <message>
+        <source>Unexpected argument %1. After the name, join takes one existing node script. Put a command after --, a port after --port, and quote a name that contains spaces.</source>
+        <translation>意外的参数 %1。join 在名称之后只接受一个已存在的 node 脚本。请把命令写在 -- 之后，端口写在 --port 之后，并给含空格的名称加引号。</translation>
     </message>
 </context>
 <context>

@@ -123,7 +123,7 @@ private Q_SLOTS:
         row("lookup db -e $E/prod", "To select native/staging/db, remove the namespace");
         row("lookup stok", "Did you mean 'inferred (/acme/svc)/stock'?");
         row("status Pay", "Did you mean kratos/pay?");
-        row("lookup pay --layout native", "Use --layout kratos.");
+        row("lookup pay --layout native", "Use that name with --layout kratos.");
         row("tty list staging", "staging is a namespace.");
         row("list", "--layout inferred --root /acme/svc");
         row("wait db --for 0", "Using native/staging/db, which is in another namespace.");
@@ -153,6 +153,16 @@ private Q_SLOTS:
         QVERIFY2(m_printed.contains("--layout etcd-naming"_L1), qPrintable(m_printed));
         QCOMPARE(run(u"join greeter -p 1 --write-only -e $E/dev"_s), 0);
         QCOMPARE(m_printed, m_output);
+    }
+
+    void tellsChineseNamesApart()
+    {
+        m_hasV2.reset();
+        QCOMPARE(run(u"join 订单 -p 1 --write-only -e $E/staging?ttl=3600"_s), 0);
+        QCOMPARE(run(u"lookup 订单"_s), 1);
+        QVERIFY2(m_printed.contains(u"native/staging/订单"), qPrintable(m_printed));
+        QCOMPARE(run(u"lookup 用户"_s), 1);
+        QVERIFY2(!m_printed.contains("staging"_L1), qPrintable(m_printed));
     }
 
     void aMissReadsNoWholeRegistry()

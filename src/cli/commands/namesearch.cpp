@@ -209,8 +209,9 @@ QFuture<NameSearch::NearMisses> NameSearch::confirm(const QList<ServiceId> &cand
             if (isCovered || id.registry == own || registry == found.all.end()) {
                 byPath += id;
             } else {
-                misses.hints += tr("%1 is in a registry that was not selected. Use %2.")
-                                    .arg(fullNames({id}), layoutOptions(*registry));
+                misses.hints +=
+                    tr("%1 is in a registry that was not selected. Use that name with %2.")
+                        .arg(fullNames({id}), layoutOptions(*registry));
             }
         }
         misses.services = byPath;

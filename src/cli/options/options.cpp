@@ -165,6 +165,8 @@ private:
         const qsizetype sides = command->name == "diff"_L1 ? command->most : 0;
         if (std::ranges::any_of(m_result.arguments.mid(sides), isAddress))
             return fail(tr("Unexpected URL argument. Pass a connection string with --etcd."));
+        if (m_result.arguments.size() > command->most && command->name == "join"_L1)
+            return failForJoin(m_result.arguments[command->most]);
         if (m_result.arguments.size() > command->most) {
             return fail(tr("Unexpected argument %1. Quote a name that contains spaces.")
                             .arg(m_result.arguments[command->most]));
@@ -225,6 +227,14 @@ private:
         return true;
     }
 
+    bool failForJoin(const QString &argument)
+    {
+        return fail(
+            tr("Unexpected argument %1. After the name, join takes one existing node script. Put a "
+               "command after --, a port after --port, and quote a name that contains spaces.")
+                .arg(argument));
+    }
+
     bool readProgram()
     {
         const QString server = m_result.arguments.value(1);
@@ -232,9 +242,7 @@ private:
             return true;
         const QString script = nodeScript(server);
         if (script.isEmpty() || !m_result.program.isEmpty())
-            return fail(tr("Unexpected argument %1. Put a command after --, and quote a name that "
-                           "contains spaces.")
-                            .arg(server));
+            return failForJoin(server);
         m_result.program = QStringList{u"node"_s, script};
         return true;
     }

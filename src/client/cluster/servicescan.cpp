@@ -171,13 +171,15 @@ QStringList namespaceHints(const QList<Instance> &services, const QString &nameS
     const QString path = nameSpace.isEmpty() ? name : nameSpace + u'/' + name;
     QMap<QString, QSet<QString>> inside; // by the namespace that the name is or has
     QSet<QString> others;
+    // Other names, such as Chinese ones of one length, share their keys' prefix.
+    const bool isAscii = std::ranges::all_of(name, [](QChar c) { return c.unicode() < 128; });
     for (const Instance &each : services) {
         const QString whole = each.nameSpace + u'/' + each.service;
         if (name.indexOf(u'/') > 0 && (whole == name || whole == path))
             inside[each.nameSpace].insert(each.service);
         else if (isBelow(each.nameSpace, path))
             inside[path].insert(each.service);
-        if (each.nameSpace != nameSpace && mayBeNamed(each, name))
+        if (each.nameSpace != nameSpace && (isAscii ? mayBeNamed(each, name) : hasName(each, name)))
             others.insert(each.nameSpace);
     }
     const QString store = otherStore == Api::V2 ? u"v2"_s : u"v3"_s;

@@ -77,7 +77,8 @@ bool mayBeNamed(const Instance &instance, const QString &name)
     const Layout &layout = layoutOf(instance.registry);
     if (descriptionOf(instance.registry))
         return hasName(instance, name);
-    return layout.prefix({}, instance.service) == layout.prefix({}, name);
+    return layout.prefix({}, instance.service) == layout.prefix({}, name)
+           && mayHaveNativeName(instance, name);
 }
 
 bool mayHaveNativeName(const Instance &instance, const QString &name)
