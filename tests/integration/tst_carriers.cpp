@@ -228,13 +228,13 @@ private Q_SLOTS:
             tls.setPeerVerifyMode(QSslSocket::VerifyNone);
             return tls;
         };
-        int requests = 0;
+        const auto requests = std::make_shared<int>(0);
         QSslServer server;
         server.setSslConfiguration(identity(u"server"_s));
         connect(&server, &QSslServer::pendingConnectionAvailable, &server, [&] {
             QTcpSocket *client = server.nextPendingConnection();
-            connect(client, &QTcpSocket::readyRead, client, [&requests, client] {
-                requests += int(client->readAll().count("GET "));
+            connect(client, &QTcpSocket::readyRead, client, [requests, client] {
+                *requests += int(client->readAll().count("GET "));
                 client->write("HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
             });
         });
@@ -249,7 +249,7 @@ private Q_SLOTS:
         const auto reply = await(transport.send({.path = "/"}));
         QVERIFY(!reply);
         QCOMPARE(reply.error().code, Error::Code::Tls);
-        QCOMPARE(requests, 2);
+        QCOMPARE(*requests, 2);
     }
 
     /// Qt reports the end of HTTP/1.1 on such a port like a refused client certificate.

@@ -155,6 +155,17 @@ private Q_SLOTS:
         QCOMPARE(m_printed, m_output);
     }
 
+    void refusesToGuessAmongInferredRegistries()
+    {
+        m_hasV2.reset();
+        for (const QString &name : {u"a"_s, u"b"_s})
+            QVERIFY(etcd().put(Api::V3, u"/other/svc/%1/pod-1"_s.arg(name),
+                               "{\"listen\":\"127.0.0.1:1\"}", 3600));
+        QCOMPARE(run(u"wait stock --layout inferred --gone --json"_s), 2);
+        QVERIFY2(m_output.startsWith(u"[{") && m_output.contains("--root /other/svc"_L1),
+                 qPrintable(m_printed));
+    }
+
     void tellsChineseNamesApart()
     {
         m_hasV2.reset();

@@ -131,7 +131,7 @@ void TestSecure::sharesConnectionsOverTls()
     }
 
     // The system knows no such CA.
-    Transport stranger(*ConnectionString::parse(etcd.endpoints().first().toString()));
+    Transport stranger(*ConnectionString::parse(etcd.endpoints().constFirst().toString()));
     QCOMPARE(write(stranger, 0).error().code, Error::Code::Tls);
 }
 

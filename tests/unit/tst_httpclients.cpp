@@ -126,7 +126,7 @@ private Q_SLOTS:
         QTest::addColumn<Answer>("answer");
         QTest::addColumn<QByteArray>("method");
         QTest::addColumn<QByteArray>("body");
-        for (const QByteArray method : {"PUT", "POST", "DELETE"}) {
+        for (const QByteArray &method : QByteArrayList{"PUT", "POST", "DELETE"}) {
             const QByteArray body = method == "DELETE" ? "" : "ttl=10";
             QTest::addRow("%s, closed", method.constData()) << FakeServer::drop() << method << body;
             QTest::addRow("%s, reset", method.constData()) << FakeServer::reset() << method << body;

@@ -89,9 +89,9 @@ QFuture<Result<QList<Instance>>> NameSearch::list(const QList<ServiceId> &servic
             merged += *each;
         }
         std::ranges::sort(merged, [](const auto &a, const auto &b) { return clusterLess(a, b); });
-        const auto repeated = std::ranges::unique(
-            merged, [](const auto &a, const auto &b) { return isSameRow(a, b); });
-        merged.resize(merged.size() - qsizetype(repeated.size()));
+        const auto isSame = [](const auto &a, const auto &b) { return isSameRow(a, b); };
+        const auto end = std::unique(merged.begin(), merged.end(), isSame);
+        merged.resize(end - merged.begin());
         return merged;
     };
     return whenAll(listings, this) | then(this, merge);

@@ -6,6 +6,7 @@
 #include "cli/commands/command.h"
 #include "cli/commands/registrysearch.h"
 #include "cli/commands/survey.h"
+#include "cli/options/healthoptions.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
 #include "process/terminal.h"
@@ -165,8 +166,9 @@ static QFuture<Options> withInferredRoot(Options options, QObject *context)
     const LayoutDescription *about = descriptionOf(options.connection);
     if (!about || !about->isInferred || !options.connection.root.isEmpty())
         return ready(options);
-    const auto refuse = [](const QString &reason, ExitStatus status) {
+    const auto refuse = [options](const QString &reason, ExitStatus status) {
         complain(reason);
+        print(failedWaitOutput(options, options.name(), reason));
         QCoreApplication::exit(status);
         return QFuture<Options>(); // cancelled
     };

@@ -2,6 +2,7 @@
 #include "cli/options/healthoptions.h"
 
 #include "base/json.h"
+#include "base/plaintext.h"
 #include "base/userfile.h"
 #include "model/connections/profiles.h"
 
@@ -141,6 +142,16 @@ QByteArray waitResultJson(const QString &name, const QString &message, bool isMe
                          {u"matching"_s, QByteArray::number(matching)},
                          {u"others"_s, QByteArray::number(others)},
                          {u"message"_s, Json::quoted(message)}});
+}
+
+QByteArray failedWaitOutput(const Options &options, const QString &name, const QString &reason)
+{
+    if (options.command != "wait"_L1 || !options.isJson())
+        return {};
+    const QByteArray result = plainJson(waitResultJson(name, reason));
+    if (options.output == Options::Output::Json)
+        return '[' + result + "]\n";
+    return result + '\n';
 }
 
 } // namespace EtcdRegistry::Cli

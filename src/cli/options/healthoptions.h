@@ -20,4 +20,7 @@ Result<void> readExpectationsFile(Options &options);
 QByteArray waitResultJson(const QString &name, const QString &message, bool isMet = false,
                           qsizetype matching = 0, qsizetype others = 0);
 
+/// What wait --json prints if it cannot begin; empty for other commands and formats.
+QByteArray failedWaitOutput(const Options &options, const QString &name, const QString &reason);
+
 } // namespace EtcdRegistry::Cli

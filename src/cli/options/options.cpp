@@ -97,11 +97,9 @@ public:
         if (m_error.isEmpty())
             return m_result;
         Message message{WrongUsage, m_error};
-        if (words.value(0) == "wait"_L1 && readOutput() && m_result.isJson()) {
-            const QByteArray result = plainJson(waitResultJson(words.value(1), message.text));
-            message.result =
-                m_result.output == Options::Output::Json ? QByteArray('[' + result + ']') : result;
-            message.result += '\n';
+        if (words.value(0) == "wait"_L1 && readOutput()) {
+            m_result.command = words.constFirst();
+            message.result = failedWaitOutput(m_result, words.value(1), message.text);
         }
         return message;
     }

@@ -101,8 +101,8 @@ QList<ServiceId> resembling(QList<ServiceId> services, const Options &options)
         return isSpeltRight ? !fits(id) : typed.size() < 2 || !isTypoOf(typed, id.name.toLower());
     });
     std::sort(services.begin(), services.end());
-    services.erase(std::unique(services.begin(), services.end()), services.end());
-    return services.mid(0, maxSuggestions);
+    const auto end = std::unique(services.begin(), services.end());
+    return services.first(std::min<qsizetype>(end - services.begin(), maxSuggestions));
 }
 
 QStringList suggestions(const QList<ServiceId> &services, const Options &options)
