@@ -158,10 +158,12 @@ private Q_SLOTS:
     void refusesToGuessAmongInferredRegistries()
     {
         m_hasV2.reset();
-        for (const QString &name : {u"a"_s, u"b"_s})
-            QVERIFY(etcd().put(Api::V3, u"/other/svc/%1/pod-1"_s.arg(name),
-                               "{\"listen\":\"127.0.0.1:1\"}", 3600));
-        QCOMPARE(run(u"wait stock --layout inferred --gone --json"_s), 2);
+        for (const int port : {21, 22}) {
+            QVERIFY(etcd().put(Api::V3, u"/other/svc/app%1/pod-1"_s.arg(QChar(u'a' + port - 21)),
+                               "{\"listen\":\"127.0.0.1:" + QByteArray::number(port) + "\"}",
+                               3600));
+        }
+        QCOMPARE(run(u"wait stock --layout inferred --gone --for 0 --json"_s), 2);
         QVERIFY2(m_output.startsWith(u"[{") && m_output.contains("--root /other/svc"_L1),
                  qPrintable(m_printed));
     }
