@@ -81,6 +81,7 @@ etcd_registry_library(model
         items/instancemodel.cpp items/instancemodel.h
         items/nodemodel.cpp items/nodemodel.h
         items/registrationmodel.cpp items/registrationmodel.h
+        items/serviceitems.cpp items/serviceitems.h
         items/servicemodel.cpp items/servicemodel.h
         items/summarymodel.cpp items/summarymodel.h
         items/tablemodel.cpp items/tablemodel.h
@@ -113,7 +114,6 @@ etcd_registry_library(model
         rows/instancestate.cpp rows/instancestate.h
         rows/namefit.cpp rows/namefit.h
         rows/past.cpp rows/past.h
-        rows/presence.cpp rows/presence.h
         rows/registrytitles.cpp rows/registrytitles.h
         rows/row.cpp rows/row.h
         rows/rowoverlay.cpp rows/rowoverlay.h

@@ -46,7 +46,6 @@ etcd_registry_tests(unit
         pacer
         pastedconnection
         httpclients
-        presence
         profiles
         registrationstate
         rowkeeper

@@ -96,12 +96,12 @@ private Q_SLOTS:
         session.start();
         QTRY_VERIFY(session.freshness() == Session::Freshness::Live && node.streams(watchV2) > 0);
         node.push(watchV2, "{\"action\":\"set\",\"node\":" + setRemaining(1000) + "}\n");
-        QTRY_COMPARE(states.join(u' '), u"Alive"_s);
+        QTRY_COMPARE(states.join(u' '), u"Healthy"_s);
 
         int remaining = 1000;
         for (const auto &[seconds, expected] :
-             {std::pair(400, u"Alive"_s), std::pair(370, u"Alive Late"_s),
-              std::pair(130, u"Alive Late Expiring"_s)}) {
+             {std::pair(400, u"Healthy"_s), std::pair(370, u"Healthy Late"_s),
+              std::pair(130, u"Healthy Late Expiring"_s)}) {
             setRemaining(remaining -= seconds);
             advanceClock(std::chrono::seconds(seconds));
             QTest::qWait(5000); // simulated, for the next listing

@@ -112,7 +112,7 @@ void TestHostileModels::isShown()
 
     ServiceModel services;
     services.setServices({{text, text, {}}});
-    QCOMPARE(services.rowCount(services.index(1, 0)), 1);
+    QVERIFY(services.find({text, text}).isValid());
     QCOMPARE(harmInModel(services), QString());
 
     JournalModel journal(10);

@@ -50,9 +50,10 @@ void TestInstanceModel::showsAScope_data()
     QTest::newRow("whole registry")
         << Scope{} << QStringList{u"a/x/1"_s, u"a/x/2"_s, u"a/y/1"_s, u"a/b/x/1"_s, u"page/1"_s};
     QTest::newRow("namespace, not those below it")
-        << Scope{u"a"_s, {}} << QStringList{u"a/x/1"_s, u"a/x/2"_s, u"a/y/1"_s};
+        << Scope{u"a"_s, {}} << QStringList{u"a/x/1"_s, u"a/x/2"_s, u"a/y/1"_s, u"a/b/x/1"_s};
     QTest::newRow("service") << Scope{u"a"_s, u"x"_s} << QStringList{u"a/x/1"_s, u"a/x/2"_s};
-    QTest::newRow("no namespace") << Scope{u""_s, {}} << QStringList{u"page/1"_s};
+    QTest::newRow("registry") << Scope{
+        u""_s, {}} << QStringList{u"a/x/1"_s, u"a/x/2"_s, u"a/y/1"_s, u"a/b/x/1"_s, u"page/1"_s};
     QTest::newRow("gone") << Scope{u"z"_s, {}} << QStringList();
 }
 
@@ -238,7 +239,7 @@ void TestInstanceModel::addsFields()
     QCOMPARE(textAt(model, 0, InstanceModel::FixedColumns), u"z1"_s);
     QCOMPARE(textAt(model, 0, InstanceModel::FixedColumns + 1), QString());
     QCOMPARE(model.headerData(InstanceModel::FixedColumns, Qt::Horizontal, Qt::DisplayRole),
-             u"zone"_s);
+             u"Zone"_s);
     model.sort(InstanceModel::FixedColumns, Qt::AscendingOrder);
     model.setFields({});
     QCOMPARE(model.registryColumn(), int(InstanceModel::FixedColumns));

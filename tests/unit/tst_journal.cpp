@@ -289,7 +289,7 @@ void TestJournal::tellsOfFlappingOnce()
         fixture.journal.recordLoops(causes);
         return fixture.texts();
     };
-    const QStringList flaps{u"flapping: a:80 rejoined 3 times within 10 minutes"_s};
+    const QStringList flaps{u"restarting: a:80 rejoined 3 times within 10 minutes"_s};
     QCOMPARE(textsAfter({loop}), QStringList()); // it was before this session
     loop.members[0].ended.earliest = QDateTime::currentMSecsSinceEpoch();
     QCOMPARE(textsAfter({{.members = loop.members}}), QStringList());

@@ -126,7 +126,8 @@ void TestJournalEntry::entriesSurviveTheFile()
     for (int kind = 0; kind < JournalEntry::kindCount; ++kind) {
         const JournalEntry entry{.time = time, .kind = Kind(kind)};
         QCOMPARE(int(JournalEntry::fromJson(entry.toJson())->kind), kind);
-        QCOMPARE(kindName(Kind(kind)), kindWord(Kind(kind))); // in English
+        QCOMPARE(kindName(Kind(kind)), // in English
+                 Kind(kind) == Kind::Flapping ? u"restarting"_s : QString(kindWord(Kind(kind))));
     }
     for (const QByteArray &bad :
          {QByteArray("{"), QByteArray("[]"), QByteArray("{\"kind\":\"joined\"}"),

@@ -171,9 +171,9 @@ void TestModelValues::beatsAreDue()
 void TestModelValues::sentences()
 {
     Row row = makeRows({u"a/x/1"_s}, start)[0];
-    QCOMPARE(stateSentence(row, start), u"Alive: TTL 8.0 s / about 10 s."_s);
+    QCOMPARE(stateSentence(row, start), u"Healthy: TTL 8.0 s / about 10 s."_s);
     edit(row, [](Instance &i) { i.ttlTold = true; }); // v2 tells a listing only what is left
-    QCOMPARE(stateSentence(row, start), u"Alive: TTL 8.0 s / 10 s."_s);
+    QCOMPARE(stateSentence(row, start), u"Healthy: TTL 8.0 s / 10 s."_s);
     edit(row, [](Instance &i) { i.expires = start + 3400ms; });
     row.state = InstanceState::Late;
     QCOMPARE(stateSentence(row, start), u"Late: heartbeat 1.6 s overdue; expires in 3.4 s."_s);
@@ -191,7 +191,7 @@ void TestModelValues::sentences()
     QCOMPARE(stateSentence(row, start),
              u"Paused: this app is not sending heartbeats; the instance will expire."_s);
     row.state = InstanceState::Alive;
-    QCOMPARE(stateSentence(row, start), u"Alive: remaining TTL not known yet."_s);
+    QCOMPARE(stateSentence(row, start), u"Healthy: remaining TTL not known yet."_s);
     row.state = InstanceState::NoTtl;
     QVERIFY(stateSentence(row, start).startsWith(u"No TTL: it never expires"_s));
     row.state = InstanceState::Broken;

@@ -184,7 +184,7 @@ void TestTranslations::fallsBackToEnglish()
     QCOMPARE(QLocale().language(), QLocale::Chinese);
     useLanguage(u"xx"_s);
     QCOMPARE(currentLanguage(), u"en"_s);
-    QCOMPARE(stateName(InstanceState::Alive), u"Alive"_s);
+    QCOMPARE(stateName(InstanceState::Alive), u"Healthy"_s);
     QCOMPARE(QLocale(), before);
 }
 

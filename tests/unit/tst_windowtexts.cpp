@@ -256,7 +256,7 @@ void TestWindowTexts::tellsBeats()
         row.cadence = 5s;
         row.beats = 3;
     }
-    QTEST(factOf(shortFacts(row, {}), u"Heartbeats"_s), "text");
+    QTEST(factOf(moreFacts(row, {}, start), u"Heartbeats"_s), "text");
 }
 
 void TestWindowTexts::saysTheSameOfALease_data()
@@ -274,16 +274,13 @@ void TestWindowTexts::saysTheSameOfALease_data()
 void TestWindowTexts::saysTheSameOfALease()
 {
     QFETCH(Instance, instance);
-    QTEST(factOf(instanceFacts(instance, start), u"Lease"_s), "text");
-    QTEST(factOf(shortFacts(rowOf(instance), {}), u"Lease"_s), "text");
+    QTEST(factOf(moreFacts(rowOf(instance), {}, start), u"Lease ID"_s), "text");
 }
 
 void TestWindowTexts::tellsWhereOneBelonged()
 {
     const QList<Fact> facts = placeFacts({.service = u"web"_s, .key = u"services/web/1"_s});
-    QCOMPARE(facts, (QList<Fact>{{u"Key"_s, u"services/web/1"_s},
-                                 {u"Namespace"_s, u"none"_s},
-                                 {u"Service"_s, u"web"_s}}));
+    QCOMPARE(facts, (QList<Fact>{{u"Service"_s, u"web"_s}, {u"Key"_s, u"services/web/1"_s}}));
 }
 
 void TestWindowTexts::savesForItsOwner()

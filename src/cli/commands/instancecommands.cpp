@@ -50,7 +50,7 @@ static QByteArray rowsWithStates(const Rows &rows, const Session &session, const
             instance.nameSpace,
             instance.service,
             instance.url,
-            stateName(row.state),
+            releasedStateName(row.state),
             versionOf(instance),
             !instance.hasTtl || hasCountdown(row, session.now()) ? timeLeft(instance) : u"-"_s};
         table.add(instance.service, cells.first(header.size()), [&] {

@@ -217,7 +217,7 @@ static Rows rowsOf(const QList<Instance> &instances)
 static QString stateText(const Row &row)
 {
     const bool isKnown = row.state != InstanceState::Alive || row.instance->expires;
-    return isKnown ? stateName(row.state) : u"-"_s;
+    return isKnown ? releasedStateName(row.state) : u"-"_s;
 }
 
 /// Scripts may read the common fields by position, so the layout's other columns follow them.

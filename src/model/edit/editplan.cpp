@@ -426,20 +426,35 @@ QStringList compareTraffic(EditPlan &plan, const EditRequest &request,
         present.remove(id);
         planned.remove(id);
     }
-    std::map<ServiceId, std::pair<int, int>> counts; // in traffic, before and after
-    for (const Instance &each : std::as_const(present))
-        counts[ServiceId::of(each)].first += isInTraffic(each);
-    for (const Instance &each : std::as_const(planned))
-        counts[ServiceId::of(each)].second += isInTraffic(each);
-    for (const EditStep &step : std::as_const(plan.steps))
-        counts[ServiceId::of(step.edit.instance)].second +=
-            step.awaitsOwner && isInTraffic(step.edit.instance);
-    for (const auto &[service, count] : counts) {
-        if (request.countsTraffic && count.first != count.second)
-            plan.traffic += StepPlanner::tr("%1: %2 → %3 in traffic")
-                                .arg(plainLine(servicePath({{}, service.nameSpace, service.name})),
-                                     QString::number(count.first), QString::number(count.second));
+    std::map<ServiceId, TrafficChange> changes;
+    for (const Instance &each : std::as_const(present)) {
+        TrafficChange &change = changes[ServiceId::of(each)];
+        change.before += isInTraffic(each);
+        change.affected += plan.steps.isEmpty() && !planned.contains(each.id());
     }
+    for (const Instance &each : std::as_const(planned))
+        changes[ServiceId::of(each)].after += isInTraffic(each);
+    for (const EditStep &step : std::as_const(plan.steps)) {
+        TrafficChange &change = changes[ServiceId::of(step.edit.instance)];
+        change.after += step.awaitsOwner && isInTraffic(step.edit.instance);
+        change.affected += step.awaitsOwner || step.status == EditStep::Status::Planned;
+    }
+    // A service whose instances are all drained or broken can be emptied by leaving too.
+    QSet<ServiceId> kept;
+    for (const Instance &each : std::as_const(planned))
+        kept.insert(ServiceId::of(each));
+    for (auto &[service, change] : changes) {
+        change.service = service;
+        change.isEmptied = (change.before > 0 && change.after == 0)
+                           || (plan.steps.isEmpty() && !kept.contains(service));
+        if (change.isEmptied)
+            plan.harm = Harm::EmptiesService;
+        if (request.countsTraffic
+            && (change.before != change.after || (plan.steps.isEmpty() && change.affected > 0)))
+            plan.traffic += change;
+    }
+    std::ranges::stable_sort(plan.traffic, std::greater(), &TrafficChange::isEmptied);
+
     const auto before = trafficPools(present), after = trafficPools(planned);
     auto pools = before;
     pools.insert(after.begin(), after.end());
@@ -455,14 +470,12 @@ QStringList compareTraffic(EditPlan &plan, const EditRequest &request,
             reported = service;
         const QString name =
             plainLine(protocol.isEmpty() ? service.name : u"%1 (%2)"_s.arg(service.name, protocol));
-        QString warning =
-            (!isEmpty ? StepPlanner::tr("This leaves %1 without a positive total weight.")
-             : !request.countsTraffic
-                 ? StepPlanner::tr("This takes the last instance of %1 out of traffic.")
-             : counts[service].first - counts[service].second > 1
-                 ? StepPlanner::tr("These are the last instances of %1.")
-                 : StepPlanner::tr("This is the last instance of %1."))
-                .arg(name);
+        QString warning;
+        if (!isEmpty)
+            warning = StepPlanner::tr("This leaves %1 without a positive total weight.").arg(name);
+        else if (!request.countsTraffic || !protocol.isEmpty())
+            warning =
+                StepPlanner::tr("This takes the last instance of %1 out of traffic.").arg(name);
         if (const LayoutDescription *about = descriptionOf(service.registry))
             warning +=
                 u' '
@@ -470,6 +483,8 @@ QStringList compareTraffic(EditPlan &plan, const EditRequest &request,
         warnings += warning.trimmed();
         plan.harm = Harm::EmptiesService;
     }
+    warnings.removeAll(QString());
+    warnings.removeDuplicates();
     return warnings;
 }
 
@@ -495,6 +510,16 @@ QStringList notesOf(const EditStep &step, const QSet<InstanceId> &ours)
 qsizetype EditPlan::count(EditStep::Status status) const
 {
     return std::ranges::count(steps, status, &EditStep::status);
+}
+
+QList<ServiceId> EditPlan::emptied() const
+{
+    QList<ServiceId> services;
+    for (const TrafficChange &change : traffic) {
+        if (change.isEmptied)
+            services += change.service;
+    }
+    return services;
 }
 
 bool EditPlan::awaitsOwner() const
@@ -547,43 +572,27 @@ EditPlan planLeave(const EditRequest &request, const QHash<InstanceId, Instance>
     for (const Instance &instance : request.instances) {
         remaining.remove(instance.id());
         if (request.ours.contains(instance.id()))
-            notes[StepPlanner::tr("This app will stop sending heartbeats for the instance.")] +=
-                instance.service;
+            notes[StepPlanner::tr("This app will stop sending heartbeats.")] += instance.service;
         else if (!instance.hasTtl)
             notes[StepPlanner::tr(
-                "This instance has no heartbeat, so it will not re-register automatically.")] +=
+                "An instance without a heartbeat will not join again by itself.")] +=
                 instance.service;
         else if (!isNative(instance.registry))
             warnings[deleteConsequence(instance.registry)] += instance.service;
         else
             warnings[StepPlanner::tr(
-                "An external client registered this instance. If that client is running, the "
-                "instance reappears at the next heartbeat.")] += instance.service;
+                "A process that still runs will join again at its next heartbeat.")] +=
+                instance.service;
     }
     const auto texts = [&request](const QMap<QString, QStringList> &services) {
         QStringList all;
         for (auto each = services.cbegin(); each != services.cend(); ++each)
-            all += request.instances.size() == 1
-                       ? each.key()
-                       : StepPlanner::tr("%1 (%2)").arg(aboutServices(*each, each.key()),
-                                                        instancesText(int(each->size())));
+            all += request.instances.size() == each->size() ? each.key()
+                                                            : aboutServices(*each, each.key());
         return all;
     };
     EditPlan plan{.notes = texts(notes), .harm = Harm::Deletes};
     plan.warnings = compareTraffic(plan, request, registered, remaining) + texts(warnings);
-    // A service whose instances are all drained or broken can be emptied too.
-    QSet<ServiceId> kept;
-    for (const Instance &each : std::as_const(remaining)) {
-        if (!request.leaving.contains(each.id()))
-            kept.insert(ServiceId::of(each));
-    }
-    for (const Instance &each : registered) {
-        if (plan.harm < Harm::EmptiesService && !kept.contains(ServiceId::of(each))) {
-            plan.warnings.prepend(
-                StepPlanner::tr("This is the last instance of %1.").arg(plainLine(each.service)));
-            plan.harm = Harm::EmptiesService;
-        }
-    }
     return plan;
 }
 

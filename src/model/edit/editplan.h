@@ -33,7 +33,7 @@ struct EditRequest
     bool isPreview = false;     ///< plan as if that heartbeat had come; never apply such a step
     QSet<InstanceId> ours{};    ///< Undo: this app keeps them alive, on whichever lease
     QSet<InstanceId> leaving{}; ///< about to be deleted, so they don't count as in traffic
-    bool countsTraffic = false; ///< fill in EditPlan::traffic, and word the warnings to follow it
+    bool countsTraffic = false; ///< fill in EditPlan::traffic, and omit the warnings that it covers
 };
 
 /// What a request means for one instance, and later how that ended.
@@ -62,18 +62,29 @@ struct EditStep
     std::chrono::milliseconds leaseTtl{0}; ///< with awaitsOwner; 0: unknown
 };
 
+/// What a change means for one service: a row of the confirmation.
+struct TrafficChange
+{
+    ServiceId service;
+    int affected = 0; ///< instances that are changed or deleted
+    int before = 0;   ///< in traffic
+    int after = 0;
+    bool isEmptied = false; ///< it loses its last instance
+};
+
 struct EditPlan
 {
     static constexpr std::chrono::milliseconds retryInterval{700};
 
     QList<EditStep> steps;
-    QStringList warnings;  ///< such as that a service loses its last instance
-    QStringList notes;     ///< what clients and owners will do
-    QStringList traffic{}; ///< "cart: 3 → 2 in traffic", for each service where that changes
+    QStringList warnings;           ///< such as that a service loses its last instance
+    QStringList notes;              ///< what clients and owners will do
+    QList<TrafficChange> traffic{}; ///< the emptied services first
     Harm harm = Harm::None;
 
     qsizetype count(EditStep::Status status) const;
-    bool awaitsOwner() const; ///< a step does, so plan again after retryInterval
+    QList<ServiceId> emptied() const; ///< see TrafficChange
+    bool awaitsOwner() const;         ///< a step does, so plan again after retryInterval
 };
 
 /// Pure, but for the clock and random IDs; any thread.

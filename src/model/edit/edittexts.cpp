@@ -109,6 +109,12 @@ QString nameToConfirm(const QList<Instance> &instances, const QString &fallback)
     return canBeTyped && isShared ? service : fallback;
 }
 
+QString productionJoinWarning()
+{
+    return EditText::tr("Real clients will be sent to every registered address, whether or not a "
+                        "service is listening there.");
+}
+
 QString noUndoWarning(const QString &reason)
 {
     return EditText::tr("This change can't be undone. %1").arg(reason);

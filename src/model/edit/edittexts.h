@@ -23,6 +23,7 @@ QStringList obstacleTexts(const EditPlan &plan);
 /// service, or `fallback` if there are several or it can't be typed as it is shown.
 QString nameToConfirm(const QList<Instance> &instances, const QString &fallback);
 
+QString productionJoinWarning();
 QString noUndoWarning(const QString &reason); ///< `reason`: why the change is not stored
 
 /// That running a copied command would take one of these keys from its owner; empty: it would not.

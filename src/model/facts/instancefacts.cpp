@@ -78,9 +78,10 @@ QString timeLeftText(const Instance &instance, Instance::Clock::time_point now)
                : InstanceFactsText::tr("not known yet");
 }
 
-QString nameSpaceText(const Instance &instance)
+QList<Fact> withoutEmptyFacts(QList<Fact> facts)
 {
-    return instance.nameSpace.isEmpty() ? InstanceFactsText::tr("none") : instance.nameSpace;
+    facts.removeIf([](const Fact &fact) { return fact.second.isEmpty(); });
+    return facts;
 }
 
 QString timeText(const QDateTime &time, const QDateTime &now)
@@ -106,37 +107,10 @@ QString beatsText(const LiveInstance &live)
 
 } // namespace
 
-QList<Fact> instanceFacts(const Instance &instance, Instance::Clock::time_point now, bool isSilent)
-{
-    QList<Fact> facts{
-        {InstanceFactsText::tr("Key"), instance.key},
-        {InstanceFactsText::tr("Expected key"), expectedKey(instance)},
-        {InstanceFactsText::tr("Registry"),
-         isNative(instance.registry) ? QString() : RegistryTitles().registry(instance.registry)},
-        {InstanceFactsText::tr("Namespace"), nameSpaceText(instance)},
-        {InstanceFactsText::tr("Service"), instance.service},
-        {InstanceFactsText::tr("Host"), instance.hostname},
-        {InstanceFactsText::tr("Port"), instance.port},
-        {InstanceFactsText::tr("URL"), endpointsOf(instance).join(u", "_s)},
-        {InstanceFactsText::tr("API"), instance.api == Api::V2 ? u"v2"_s : u"v3"_s},
-        {InstanceFactsText::tr("Revision"), revisionText(instance)},
-        {InstanceFactsText::tr("Lease"), leaseText(instance)},
-        {InstanceFactsText::tr("TTL"), ttlText(instance)},
-        {InstanceFactsText::tr("Expires in"),
-         isSilent ? InstanceFactsText::tr("unknown") : timeLeftText(instance, now)},
-        {InstanceFactsText::tr("Loaded"),
-         InstanceFactsText::tr("%1 ago").arg(
-             durationText(duration_cast<milliseconds>(now - instance.observed)))},
-    };
-    facts.removeIf([](const Fact &fact) { return fact.second.isEmpty(); });
-    return facts;
-}
-
 QList<Fact> placeFacts(const Instance &instance)
 {
-    return {{InstanceFactsText::tr("Key"), instance.key},
-            {InstanceFactsText::tr("Namespace"), nameSpaceText(instance)},
-            {InstanceFactsText::tr("Service"), instance.service}};
+    return {{InstanceFactsText::tr("Service"), servicePath(ServiceId::of(instance))},
+            {InstanceFactsText::tr("Key"), instance.key}};
 }
 
 SeenTimes seenTimes(const LiveInstance &live, Instance::Clock::time_point now,
@@ -160,27 +134,45 @@ SeenTimes seenTimes(const LiveInstance &live, Instance::Clock::time_point now,
 QList<Fact> shortFacts(const Row &row, const SeenTimes &times)
 {
     const Instance &instance = *row.instance;
-    if (row.state == InstanceState::Down) {
-        return {{InstanceFactsText::tr("Key"), instance.key},
-                {InstanceFactsText::tr("Revision"), revisionText(instance)},
-                {InstanceFactsText::tr("Lease"), leaseText(instance)}};
-    }
-    QList<Fact> facts{
-        {InstanceFactsText::tr("Key"), instance.key},
-        {InstanceFactsText::tr("Registered by"),
-         row.ours ? InstanceFactsText::tr("this app") : InstanceFactsText::tr("external client")},
-        {InstanceFactsText::tr("First seen"), times.first},
-        {InstanceFactsText::tr("Last changed"), times.changed},
-        {InstanceFactsText::tr("Heartbeats"), beatsText(row)},
-        {InstanceFactsText::tr("Revision"), revisionText(instance)},
-        {InstanceFactsText::tr("Lease"), leaseText(instance)}};
+    QList<Fact> facts = placeFacts(instance);
+    facts += {InstanceFactsText::tr("Expected key"), expectedKey(instance)};
     if (const QStringList endpoints = endpointsOf(instance); endpoints.size() > 1) {
         constexpr qsizetype maxRows = 4;
         for (qsizetype i = 0; i < std::min(endpoints.size(), maxRows); ++i)
-            facts.insert(i + 1, {i == 0 ? InstanceFactsText::tr("Endpoints") : QString(),
-                                 endpoints.mid(i, i + 1 < maxRows ? 1 : -1).join(u", ")});
+            facts += {i == 0 ? InstanceFactsText::tr("Endpoints") : QString(),
+                      endpoints.mid(i, i + 1 < maxRows ? 1 : -1).join(u", ")};
     }
-    return facts;
+    if (instance.lease != 0)
+        facts += {InstanceFactsText::tr("Lease"), QString::number(quint64(instance.lease), 16)};
+    facts += {InstanceFactsText::tr("TTL"), ttlText(instance)};
+    if (row.state != InstanceState::Down)
+        facts += {InstanceFactsText::tr("First seen"), times.first};
+    return withoutEmptyFacts(facts);
+}
+
+QList<Fact> moreFacts(const Row &row, const SeenTimes &times, Instance::Clock::time_point now,
+                      bool isSilent)
+{
+    const Instance &instance = *row.instance;
+    QList<Fact> facts{{InstanceFactsText::tr("Host"), instance.hostname},
+                      {InstanceFactsText::tr("Port"), instance.port},
+                      {InstanceFactsText::tr("URL"), instance.url},
+                      {InstanceFactsText::tr("API"), instance.api == Api::V2 ? u"v2"_s : u"v3"_s},
+                      {InstanceFactsText::tr("Revision"), revisionText(instance)},
+                      {InstanceFactsText::tr("Lease ID"), leaseText(instance)}};
+    if (row.state == InstanceState::Down)
+        return withoutEmptyFacts(facts);
+    facts += QList<Fact>{
+        {InstanceFactsText::tr("Expires in"),
+         isSilent ? InstanceFactsText::tr("unknown") : timeLeftText(instance, now)},
+        {InstanceFactsText::tr("Heartbeats"), beatsText(row)},
+        {InstanceFactsText::tr("Registered by"),
+         row.ours ? InstanceFactsText::tr("this app") : InstanceFactsText::tr("external client")},
+        {InstanceFactsText::tr("Last changed"), times.changed},
+        {InstanceFactsText::tr("Loaded"),
+         InstanceFactsText::tr("%1 ago").arg(
+             durationText(duration_cast<milliseconds>(now - instance.observed)))}};
+    return withoutEmptyFacts(facts);
 }
 
 QList<Fact> explainedWords()

@@ -13,11 +13,6 @@ namespace EtcdRegistry {
 /// A label and the text that belongs to it.
 using Fact = std::pair<QString, QString>;
 
-/// All that is known of an instance and its key, in the user's language and in a fixed order,
-/// except its state (see stateSentence()) and its document. Facts without a text are left out.
-QList<Fact> instanceFacts(const Instance &instance, Instance::Clock::time_point now,
-                          bool isSilent = false);
-
 /// Where an instance belongs. This is known even if the instance has gone.
 QList<Fact> placeFacts(const Instance &instance);
 
@@ -32,8 +27,11 @@ struct SeenTimes
 SeenTimes seenTimes(const LiveInstance &live, Instance::Clock::time_point now,
                     const QDateTime &wallTime);
 
-/// The facts to show beside the document of an instance: who keeps it alive, and how.
+/// The main facts about an instance, in the user's language. Those without a text are left out.
 QList<Fact> shortFacts(const Row &row, const SeenTimes &times);
+/// All others, except its state (see stateSentence()) and its document.
+QList<Fact> moreFacts(const Row &row, const SeenTimes &times, Instance::Clock::time_point now,
+                      bool isSilent = false);
 
 /// Words that newcomers may not know, each with a sentence that explains it.
 QList<Fact> explainedWords();

@@ -118,15 +118,10 @@ void HealthMonitor::recordOutage(EpochMs end)
 
 void HealthMonitor::setHeard(bool isHeard, EpochMs now)
 {
-    if (isHeard == (!m_observed.isEmpty() && m_observed.last().second == HealthClock::never))
+    if (isHeard == m_isHeard.value_or(false))
         return;
-    if (isHeard && !m_observed.isEmpty())
+    if (std::exchange(m_isHeard, isHeard) && isHeard)
         recordOutage(now);
-    m_observed.removeIf([now](TimeSpan each) { return each.second < now - inMs(1h); });
-    if (isHeard)
-        m_observed.append({now, HealthClock::never});
-    else
-        m_observed.last().second = now;
     m_isDirty = true;
 }
 
@@ -227,7 +222,7 @@ void HealthMonitor::setDevelopment(std::optional<bool> isDevelopment)
     m_isDirty = true;
 }
 
-void HealthMonitor::dismiss(const ServiceId &id, const QList<Lifetime> &only)
+void HealthMonitor::dismiss(const ServiceId &id, const QList<Lifetime> &only, bool keepsMinimum)
 {
     Tracked &service = touch(id);
     Dismissal &dismissal = service.dismissal;
@@ -241,7 +236,7 @@ void HealthMonitor::dismiss(const ServiceId &id, const QList<Lifetime> &only)
             dismissal.revision = std::max(dismissal.revision, each.instance->modRevision + 1);
         }
     }
-    if (isAbsent && only.isEmpty() && service.expectation.minimum > 0) {
+    if (isAbsent && only.isEmpty() && !keepsMinimum && service.expectation.minimum > 0) {
         dismissal.removedMinimum = service.expectation.minimum;
         dismissal.revision = std::max<qint64>(dismissal.revision, 1);
         expect(id, {});
@@ -279,20 +274,13 @@ ResolvedExpectations HealthMonitor::trackExpected(const QList<ServiceCounts> &re
 }
 
 /// Reads only the documents that have changed.
-void HealthMonitor::follow(const RowsUpdate &difference, const HealthClock &clock)
+void HealthMonitor::follow(const RowsUpdate &difference)
 {
     std::pair<ServiceId, Tracked *> last;
     const auto count = [&](const Row &row, int delta) {
         if (const ServiceId id = ServiceId::of(*row.instance); !last.second || id != last.first)
             last = {id, &touch(id)};
         last.second->stats.countVersion(*row.instance, delta);
-        if (row.state != InstanceState::Late && row.state != InstanceState::Expiring)
-            return;
-        auto &spans = last.second->past.lateSpans;
-        if (delta > 0)
-            spans.insert(row.instance->key(), {clock.now, HealthClock::never});
-        else if (const auto latest = spans.find(row.instance->key()); latest != spans.end())
-            latest->second = clock.now;
     };
     auto changed = difference.changed.cbegin();
     for (qsizetype i = 0; i < m_rows.size(); ++i) {
@@ -322,9 +310,6 @@ void HealthMonitor::review(const ServiceId &id, Tracked &service, const HealthCl
         if (Stamp &start = service.past.starts[row.instance->key()]; start.latest == 0)
             start.latest = clock.now;
     }
-    service.past.lateSpans.removeIf([&](QMultiHash<QString, TimeSpan>::iterator each) {
-        return each->second < clock.now - inMs(1h);
-    });
     m_pasts.insert(id, service.past);
     const ServiceReview before =
         std::exchange(service.review, reviewService(id, m_rows, service, m_cluster, clock));
@@ -526,7 +511,7 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
 {
     const bool isSameBase = before.constData() == m_rows.constData();
     RowsUpdate update = updateOf(m_rows, registered);
-    follow(update, clock);
+    follow(update);
     if (std::ssize(m_services) > update.services.size() + maxAbsentServices)
         dropOldestAbsent();
     const ResolvedExpectations expected = trackExpected(update.services);
@@ -613,7 +598,6 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
     update.registered = rows;
     update.dormant = dormant;
     update.pasts = m_pasts;
-    update.observed = m_observed;
     update.dismissed = dismissed;
     update.unlisted = unlisted;
     update.ambiguities = expected.ambiguities;

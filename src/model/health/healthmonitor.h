@@ -28,7 +28,7 @@ public:
     void restore(const ServiceRecords &records);
 
     /// Dismisses some departures of a service, by default all, and the minimum of an absent one.
-    void dismiss(const ServiceId &id, const QList<Lifetime> &only = {});
+    void dismiss(const ServiceId &id, const QList<Lifetime> &only = {}, bool keepsMinimum = false);
     void expect(const ServiceId &id, const Expectation &expectation);
     /// What the last two change, for undo().
     ServiceRecords recordsOf(const QList<ServiceId> &services);
@@ -54,7 +54,7 @@ private:
     };
 
     Tracked &touch(const ServiceId &id);
-    void follow(const RowsUpdate &difference, const HealthClock &clock);
+    void follow(const RowsUpdate &difference);
     void review(const ServiceId &id, Tracked &service, const HealthClock &clock);
     void recordOutage(EpochMs end);
     void sampleStarts();
@@ -70,7 +70,7 @@ private:
     ExpectedServices m_expected;
     ClusterPast m_cluster;
     QHash<ServiceId, ServicePast> m_pasts; ///< as of their last review; see RowsUpdate
-    QList<TimeSpan> m_observed;
+    std::optional<bool> m_isHeard;         ///< no value: etcd has not been heard yet
     bool m_needsSamples = false; ///< only unobserved departures do, so observed events add none
     std::optional<bool> m_isDevelopment;
     Rows m_rows; ///< registered, as of the last update

@@ -120,11 +120,12 @@ void RowKeeper::merge(const RecentPast &past)
 
 ServiceRecords RowKeeper::answer(const QList<ServiceId> &services,
                                  const std::optional<Expectation> &expectation,
-                                 const QList<Lifetime> &only)
+                                 const QList<Lifetime> &only, bool keepsMinimum)
 {
     ServiceRecords before = m_services.recordsOf(services);
     for (const ServiceId &id : services)
-        expectation ? m_services.expect(id, *expectation) : m_services.dismiss(id, only);
+        expectation ? m_services.expect(id, *expectation)
+                    : m_services.dismiss(id, only, keepsMinimum);
     Q_EMIT recordsChanged(m_services.takeChanges());
     schedule();
     return before;

@@ -49,7 +49,7 @@ public:
     /// Sets the expectation; without one, dismisses. Returns what undo() needs.
     ServiceRecords answer(const QList<ServiceId> &services,
                           const std::optional<Expectation> &expectation,
-                          const QList<Lifetime> &only);
+                          const QList<Lifetime> &only, bool keepsMinimum = false);
     void undo(const ServiceRecords &before);
     void setDevelopment(bool isDevelopment) { m_services.setDevelopment(isDevelopment); }
     void setExpected(const ExpectedServices &entries) { m_services.setExpected(entries); }

@@ -396,7 +396,7 @@ QString InstanceModel::text(const Row &row, int column) const
         return instance.api == Api::V2 ? u"v2"_s : u"v3"_s;
     default:
         if (column == registryColumn())
-            return m_titles.group(instance.registry, instance.nameSpace);
+            return m_titles.location(instance.registry, instance.nameSpace);
         return maskField(m_fields[column - FixedColumns],
                          columnText(row, m_fields[column - FixedColumns]));
     }
@@ -441,8 +441,9 @@ QVariant InstanceModel::headerData(int section, Qt::Orientation orientation, int
         const bool number = section == Port || section == UpFor || section == LastBeat;
         return int(Qt::AlignVCenter | (number ? Qt::AlignRight : Qt::AlignLeft));
     }
+    const QString field = m_fields.value(section - FixedColumns);
     if (role == Qt::ToolTipRole)
-        return meaningOf(section);
+        return field.isEmpty() ? meaningOf(section) : plainTip(field);
     if (role != Qt::DisplayRole)
         return {};
     if (section == registryColumn())
@@ -450,7 +451,15 @@ QVariant InstanceModel::headerData(int section, Qt::Orientation orientation, int
     const QStringList titles{QString(),        tr("Service"),        tr("Host"),
                              tr("Port"),       tr("Address"),        tr("Seen for"),
                              tr("Expires in"), tr("Last heartbeat"), tr("API")};
-    return plainLine((titles + m_fields).value(section));
+    if (field.isEmpty())
+        return titles.value(section);
+    // "Zone" for metadata.zone, unless another column would read the same
+    const auto lastName = [](const QString &path) { return path.section(u'.', -1).toLower(); };
+    const QString name = field.section(u'.', -1);
+    const QString word = name.left(1).toUpper() + name.mid(1);
+    const bool isClear = !name.isEmpty() && name.front().isLetter() && !titles.contains(word)
+                         && std::ranges::count(m_fields, lastName(field), lastName) == 1;
+    return plainLine(isClear ? word : field);
 }
 
 } // namespace EtcdRegistry

@@ -92,7 +92,7 @@ QString stateName(Registration::State state)
     case Registration::State::Joining:
         return RegistrationModel::tr("Joining");
     case Registration::State::Alive:
-        return RegistrationModel::tr("Alive");
+        return RegistrationModel::tr("Healthy");
     case Registration::State::Late:
         return RegistrationModel::tr("Late");
     case Registration::State::Lost:

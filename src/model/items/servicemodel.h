@@ -3,7 +3,6 @@
 
 #include "model/base/mergesorted.h"
 #include "model/rows/arrangement.h"
-#include "model/rows/registrytitles.h"
 
 #include <QAbstractItemModel>
 
@@ -13,25 +12,30 @@
 
 namespace EtcdRegistry {
 
-/// A tree of namespaces and their services, with the number of their instances in each state. Above
-/// them is an item for all services. The others are sorted by name, with services without a
-/// namespace last; or worst first, by the worst state of an instance and then by the number of
-/// instances in trouble. The model never resets, and moves items without removing them, so that
-/// they stay selected and expanded. Services that vanish can stay for a while, without instances.
+struct ServiceBranch;
+struct ServiceItem;
+
+/// A tree of registries, nested namespaces and services, with the number of their instances in each
+/// state. The first row stands for all services. A single registry has no row of its own.
+///
+/// The native registry comes first, and namespaces come before services; or the worst come first.
+/// The model never resets, and moves items without removing them, so that they stay selected and
+/// expanded. Services that vanish can stay for a while, without instances.
 class ServiceModel : public MergingModel<QAbstractItemModel>
 {
     Q_OBJECT
 public:
     enum Role {
-        /// "shop/eu"; empty: services without a namespace; invalid: all services
-        NameSpaceRole = Qt::UserRole + 1,
-        ServiceRole,  ///< null string for a namespace
-        CountsRole,   ///< StateCounts
+        KindRole = Qt::UserRole + 1, ///< Kind; invalid for a label, like the other roles
+        CountsRole,                  ///< StateCounts
         MatchingRole, ///< int: the instances that pass the filters; invalid: there is no filter
         NewsRole,     ///< News
+        SignRole,     ///< InstanceState: of a service, or the worst one below the row
+        TagRole,      ///< a word that qualifies the name, such as "inferred"
     };
-    /// What has become of a service or a namespace lately.
-    enum class News { None, Come, Gone };
+    enum class Kind : quint8 { All, Registry, NameSpace, Service };
+    /// What has become of a row lately.
+    enum class News : quint8 { None, Come, Gone };
 
     explicit ServiceModel(QObject *parent = nullptr);
     ~ServiceModel() override;
@@ -47,22 +51,20 @@ public:
     void setLinger(std::chrono::milliseconds linger) { m_linger = linger; }
     /// While the rows are steady, none goes, and new services wait.
     void setSteady(bool steady) { m_steady = steady; }
+    /// Services with a paused registration of ours. They keep their rows after it has expired.
+    void setPaused(const QList<ServiceId> &services) { m_paused = services; }
 
     int waiting() const { return m_waiting; }  ///< the number of new services that wait
     bool hasNews() const { return m_hasNews; } ///< setServices() is to be called when they are old
 
-    /// Rows at the end that are no services: what else is in the store. They can't be selected, and
-    /// have no role but their text's.
+    /// Rows at the end that say what else is in the store. They can't be selected.
     void setLabels(const QStringList &labels);
     const QStringList &labels() const { return m_labels; }
 
-    /// The index of a service, or of a namespace where `service` is null; invalid: there is none.
-    QModelIndex find(const QString &nameSpace, const QString &service = {},
-                     RegistryId registry = {}) const;
+    /// Invalid: it has no row. That of a single registry is the row of all services.
+    QModelIndex find(const Scope &scope) const;
     Scope scopeOf(const QModelIndex &index) const; ///< all services for an invalid index
-    /// Whether all services are in one native registry without a namespace. That group then stands
-    /// for all services, and views hide the first row.
-    bool isFlat() const { return m_isFlat; }
+    bool hasRegistryLevel() const { return m_hasRegistryLevel; }
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
     QModelIndex parent(const QModelIndex &child) const override;
@@ -72,29 +74,23 @@ public:
     Qt::ItemFlags flags(const QModelIndex &index) const override;
 
 private:
-    struct Item;
-    struct Service;
-    struct NameSpace;
-    using NameSpaces = std::vector<std::unique_ptr<NameSpace>>;
+    using Items = std::vector<ServiceItem>;
 
-    void mergeServices(int row, std::vector<Service> wanted);
-    template <typename Items>
+    void merge(ServiceBranch &branch, Items wanted, const QModelIndex &parent);
     void ease(const Items &items, Items &wanted);
-    template <typename Items>
     void rank(Items &items, Items &wanted, const QModelIndex &parent);
-    template <typename Items>
     void reorder(Items &items, const QModelIndex &parent);
+    const ServiceItem *itemAt(const QModelIndex &index) const; ///< null for a label
+    QString textOf(const QModelIndex &index) const;
 
-    bool isLabel(const QModelIndex &index) const;
-
-    NameSpaces m_nameSpaces;
+    std::unique_ptr<ServiceBranch> m_root;
     QList<ServiceCounts> m_services;
-    RegistryTitles m_titles;
+    QList<ServiceId> m_paused;
     QStringList m_labels;
     bool m_worstFirst = false;
     bool m_ranked = false; ///< whether the items are sorted worst first now
     bool m_held = false;
-    bool m_isFlat = false;
+    bool m_hasRegistryLevel = false;
     std::chrono::milliseconds m_linger{};
     bool m_steady = false;
     int m_waiting = 0;

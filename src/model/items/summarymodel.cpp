@@ -81,7 +81,10 @@ void SummaryModel::setNow(Instance::Clock::time_point now, bool isSilent, bool k
 
 InstanceState SummaryModel::sign(int row) const
 {
-    return signOf(shownState(stateOf(at(row).totals), m_isSilent, m_knowsPast));
+    const ServiceState state = stateOf(at(row).totals);
+    if (state == ServiceState::Unknown && !m_isSilent)
+        return summarySignOf(at(row).totals);
+    return signOf(shownState(state, m_isSilent, m_knowsPast));
 }
 
 QList<SummaryModel::VersionShare> SummaryModel::versions(const Summary &summary)
@@ -180,7 +183,7 @@ QList<SummaryModel::ColumnSpec> SummaryModel::columns(SummaryModel *model, bool 
         return areHosts ? QString() : model->m_titles.service(each.totals.id());
     };
     const auto registry = [model](Item each) {
-        return model->m_titles.group(each.totals.registry, each.totals.nameSpace);
+        return model->m_titles.location(each.totals.registry, each.totals.nameSpace);
     };
     const auto count = [](Item each) {
         const int total = each.totals.counts.total();

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "model/join/joinlike.h"
 
+#include "base/json.h"
+#include "base/jsonedit.h"
+#include "base/jsonpath.h"
 #include "base/localaddress.h"
 #include "base/plaintext.h"
 #include "holding/registration.h"
 #include "layout/documentfields.h"
+#include "layout/editrules.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "model/base/documentdifference.h"
@@ -15,6 +19,7 @@
 #include <QDateTime>
 #include <QHostAddress>
 #include <QJsonDocument>
+#include <QRegularExpression>
 #include <QSet>
 
 namespace EtcdRegistry {
@@ -28,7 +33,90 @@ struct JoinLikeText
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::JoinLike)
 };
 
+/// A native document repeats its address in port, hostname, host and url. The fields that the user
+/// has not changed follow the one that was changed.
+QByteArray withConsistentAddress(const QByteArray &before, QByteArray edited)
+{
+    const auto field = [](const QByteArray &document, QStringView name) {
+        return Json::text(Json::valueAt(document, name));
+    };
+    const auto isChanged = [&](QStringView name) {
+        return field(before, name) != field(edited, name);
+    };
+    const auto set = [&edited](const QString &name, const QByteArray &json) {
+        if (const auto result = Json::withValueAt(edited, name, json))
+            edited = *result;
+    };
+    const bool isUrlChanged = isChanged(u"url");
+    if (!isUrlChanged && !isChanged(u"host") && !isChanged(u"hostname") && !isChanged(u"port"))
+        return edited;
+    AddressParts address{{}, field(edited, u"hostname"), field(edited, u"port")};
+    if (isUrlChanged || isChanged(u"host")) {
+        const QString typed = field(edited, isUrlChanged ? u"url" : u"host");
+        address = splitAddress(typed).value_or(AddressParts{{}, typed, {}});
+        set(u"hostname"_s, Json::quoted(address.hostname));
+        if (!address.port.isEmpty() && address.port != field(edited, u"port"))
+            set(u"port"_s, QByteArray::number(address.port.toInt()));
+    }
+    const QString host = address.port.isEmpty() ? address.hostname
+                                                : Layout::addressOf(address.hostname, address.port);
+    set(u"host"_s, Json::quoted(host));
+    if (!isUrlChanged)
+        set(u"url"_s,
+            Json::quoted(
+                field(before, u"url").replace("://"_L1 + field(before, u"host"), "://"_L1 + host)));
+    return edited;
+}
+
 } // namespace
+
+Instance plannedInstance(const Service &service, RegistryId registry)
+{
+    const Layout &layout = layoutOf(registry);
+    const auto record = layout.encode(service);
+    return record ? layout.decode({.key = record->key, .value = record->value}, registry.api(), {})
+                  : Instance();
+}
+
+std::optional<AddressParts> splitAddress(const QString &text)
+{
+    static const QRegularExpression address(
+        uR"(^(?:([A-Za-z][\w+.-]*)://)?(\[[^\]\s]+\]|[^\s:/@?#\[\]]+)(?::(\d+))?([/?]\S*)?$)"_s);
+    const QRegularExpressionMatch match = address.match(text.trimmed());
+    if (!match.hasMatch() || (match.capturedLength(1) == 0 && match.capturedLength(3) == 0))
+        return {};
+    return AddressParts{match.captured(1), match.captured(2), match.captured(3)};
+}
+
+std::optional<Service> movedService(const Registration &registration, const Instance &instance,
+                                    const QByteArray &value)
+{
+    Service service = registration.service;
+    service.key.clear();
+    service.whenThere = WhenThere::Refuse;
+    service.restores = false;
+    service.abandonedRevision = 0;
+    if (descriptionOf(instance.registry)) {
+        const Instance edited = withValue(instance, value);
+        if (edited.host.isEmpty() || edited.host == instance.host
+            || !instance.key.contains(instance.hostname))
+            return {};
+        const Service like = serviceLike(edited, connectionFor(instance.registry, {}));
+        service.document = like.document;
+        service.hostname = like.hostname;
+        service.port = like.port;
+        service.protocol = like.protocol;
+    } else {
+        if (Json::valueAt(value, u"name") != Json::valueAt(instance.document, u"name"))
+            return {};
+        service.document = withConsistentAddress(instance.document, value);
+        service.hostname.clear();
+        service.protocol.clear();
+        service.port = 0;
+    }
+    const auto record = layoutOf(instance.registry).encode(service);
+    return record && record->key != instance.key ? std::optional(service) : std::nullopt;
+}
 
 Service serviceLike(const Instance &instance, const ConnectionString &connection)
 {

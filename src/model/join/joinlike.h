@@ -17,6 +17,23 @@ Registration withEditedFields(Registration registration, const Instance &instanc
 /// A service like this instance: same name, namespace, document and TTL (see ttlOf()).
 Service serviceLike(const Instance &instance, const ConnectionString &connection);
 
+/// The service as clients will read it; empty if the registry refuses it.
+Instance plannedInstance(const Service &service, RegistryId registry);
+
+/// The parts of "host:port" or of a URL; those that it lacks are empty.
+struct AddressParts
+{
+    QString protocol;
+    QString hostname;
+    QString port;
+};
+std::optional<AddressParts> splitAddress(const QString &text); ///< no value: it is neither
+
+/// What to register in place of our instance if the edited value has another address, which is
+/// part of its key. No value: the edit can be made in place.
+std::optional<Service> movedService(const Registration &registration, const Instance &instance,
+                                    const QByteArray &value);
+
 /// Returns the next free port on the host of the instance: no instance of any service is registered
 /// with it and, if the host is this machine, `isTakenHere` says that no program listens on it. 0:
 /// there is none, or the instance has no port.

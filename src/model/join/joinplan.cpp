@@ -102,7 +102,7 @@ public:
             if (const auto record = layoutOf(m_connection).encode(m_service))
                 m_plan.record = *record;
             else
-                refuse(Field::Document, record.error().detail);
+                refuse(faultyField(), record.error().detail);
             if (const QStringList warnings = joinWarnings(m_service, m_connection);
                 !warnings.isEmpty())
                 warn(Field::Document, warnings.join(u' '));
@@ -129,6 +129,29 @@ private:
     {
         return std::any_of(m_plan.remarks.begin(), m_plan.remarks.end(),
                            [](const JoinPlan::Remark &remark) { return remark.error; });
+    }
+
+    /// A layout does not say which input it refuses, so each is replaced in turn by a plain one.
+    Field faultyField() const
+    {
+        const auto acceptsWith = [this](auto member, const auto &value) {
+            Service service = m_service;
+            service.*member = value;
+            return layoutOf(m_connection).encode(service).has_value();
+        };
+        if (acceptsWith(&Service::document, "{}"_ba))
+            return Field::Document;
+        if (acceptsWith(&Service::port, 80))
+            return Field::Port;
+        if (acceptsWith(&Service::hostname, u"127.0.0.1"_s))
+            return Field::Hostname;
+        if (acceptsWith(&Service::protocol, QString()))
+            return Field::Protocol;
+        for (const QString &nameSpace : {QString(), u"a"_s, u"a/b"_s, u"a/b/c"_s}) {
+            if (acceptsWith(&Service::nameSpace, nameSpace))
+                return Field::NameSpace;
+        }
+        return acceptsWith(&Service::name, u"a"_s) ? Field::Name : Field::Document;
     }
 
     void checkName()
@@ -282,6 +305,22 @@ private:
 };
 
 } // namespace
+
+JoinInputs JoinInputs::of(const ConnectionString &connection)
+{
+    using Value = LayoutDescription::Value;
+    const LayoutDescription *about = descriptionOf(connection);
+    if (!about)
+        return {};
+    Service sample{.name = u"a"_s, .hostname = u"127.0.0.1"_s, .port = 80};
+    const auto plain = layoutOf(connection).encode(sample);
+    sample.protocol = u"other"_s;
+    const auto other = layoutOf(connection).encode(sample);
+    return {.nameSpace = about->key.indexOf(u"namespace") >= 0,
+            .protocol = !plain || !other || *plain != *other,
+            .fields = about->value == Value::Json || about->value == Value::Query
+                      || !about->usualParts.isEmpty() || !about->keyFields.isEmpty()};
+}
 
 JoinPlan JoinPlan::make(const JoinForm &form, const ConnectionString &connection)
 {

@@ -30,6 +30,16 @@ struct JoinForm
     bool operator==(const JoinForm &) const = default;
 };
 
+/// The optional inputs that a registry's format has a place for.
+struct JoinInputs
+{
+    bool nameSpace = true;
+    bool protocol = true;
+    bool fields = true;
+
+    static JoinInputs of(const ConnectionString &connection);
+};
+
 /// What follows from a form: the services to join, or what is wrong, field by field. A value.
 struct JoinPlan
 {

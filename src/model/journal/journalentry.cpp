@@ -354,7 +354,7 @@ QString kindName(JournalEntry::Kind kind)
     case Kind::Late:
         return JournalEntryText::tr("late");
     case Kind::Flapping:
-        return JournalEntryText::tr("flapping");
+        return JournalEntryText::tr("restarting");
     case Kind::Ours:
         return JournalEntryText::tr("ours");
     case Kind::Node:

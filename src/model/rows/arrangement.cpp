@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "base/parallel.h"
+#include "layout/titledlayout.h"
 #include "model/rows/servicestate.h"
 
 #include <algorithm>
@@ -22,10 +23,36 @@ constexpr size_t fewDocuments = 100; ///< the same for an order by a document's 
 
 } // namespace
 
+QString parentNameSpace(const QString &nameSpace)
+{
+    constexpr int maxDepth = 12; // a key can have thousands of segments
+    qsizetype end = 0;
+    int depth = 0;
+    for (qsizetype i = 1; i + 1 < nameSpace.size() && depth < maxDepth; ++i) {
+        if (nameSpace[i] == u'/' && nameSpace[i - 1] != u'/') { // no segment is empty
+            end = i;
+            ++depth;
+        }
+    }
+    return nameSpace.first(end);
+}
+
+Scope Scope::parent() const
+{
+    if (!nameSpace || isRegistry())
+        return {};
+    return {service.isNull() ? parentNameSpace(*nameSpace) : *nameSpace, {}, registry};
+}
+
 bool Scope::contains(const ServiceId &id) const
 {
-    return (!nameSpace || (id.registry == registry && id.nameSpace == *nameSpace))
-           && (service.isNull() || id.name == service);
+    if (!service.isNull() && id.name != service)
+        return false;
+    if (!nameSpace)
+        return true;
+    return id.registry == registry
+           && (service.isNull() ? nameSpace->isEmpty() || isBelow(id.nameSpace, *nameSpace)
+                                : id.nameSpace == *nameSpace);
 }
 
 Arrangement::Arrangement(QObject *parent)
@@ -103,24 +130,6 @@ void Arrangement::setStateFilter(StateFilter state)
     Q_EMIT changed();
 }
 
-/// The rows of the scope: they are neighbours, as rows are sorted by namespace and service.
-std::pair<int, int> Arrangement::scopeRange() const
-{
-    if (!m_scope.nameSpace)
-        return {0, int(m_rows.size())};
-    const ServiceId wanted = m_scope.serviceId();
-    const auto nameOfRow = [&wanted](const Row &row) {
-        ServiceId id = ServiceId::of(*row.instance);
-        if (wanted.name.isNull())
-            id.name.clear();
-        return id;
-    };
-    // Not equal_range(): clang 14 can't compile the one of this standard library.
-    const auto begin = std::ranges::lower_bound(m_rows, wanted, std::less(), nameOfRow);
-    const auto end = std::ranges::upper_bound(m_rows, wanted, std::less(), nameOfRow);
-    return {int(begin - m_rows.begin()), int(end - m_rows.begin())};
-}
-
 /// Whether the filters let row `i` through.
 bool Arrangement::passes(int i, const ServiceCounts &service) const
 {
@@ -140,16 +149,19 @@ bool Arrangement::passes(int i, const ServiceCounts &service) const
 
 std::vector<int> Arrangement::shown() const
 {
-    const auto [begin, end] = scopeRange();
     std::vector<char> wanted(m_rows.size());
     int next = 0;
+    size_t inScope = 0;
     for (const ServiceCounts &service : m_services) {
         const int first = std::exchange(next, next + service.counts.rows());
-        for (int i = std::max(first, begin); i < std::min(next, end); ++i)
+        if (m_scope.nameSpace && !m_scope.contains(service.id()))
+            continue;
+        inScope += next - first;
+        for (int i = first; i < next; ++i)
             wanted[i] = passes(i, service);
     }
     std::vector<int> shown;
-    shown.reserve(end - begin);
+    shown.reserve(inScope);
     for (int i : m_sorted) {
         if (wanted[i])
             shown.push_back(i);

@@ -19,15 +19,20 @@ namespace EtcdRegistry {
 /// Selects instances by their own state, or by that of their service. No value: all.
 using StateFilter = std::optional<std::variant<InstanceState, ServiceState>>;
 
-/// Which part of the registry a table shows: all of it, a namespace's own services, or a service.
+/// The namespace that directly contains this one; empty: its registry does.
+QString parentNameSpace(const QString &nameSpace);
+
+/// Which part of a cluster a table shows: all of it, a registry, a namespace with those below it,
+/// or a service.
 struct Scope
 {
-    std::optional<QString> nameSpace; ///< no value: all; empty: services without a namespace
+    std::optional<QString> nameSpace; ///< no value: all; empty without a service: the registry
     QString service;                  ///< null: all services
     RegistryId registry = {};         ///< of the namespace
 
     static Scope of(const ServiceId &id) { return {id.nameSpace, id.name, id.registry}; }
-    Scope group() const { return {nameSpace, {}, registry}; } ///< without the service
+    Scope parent() const; ///< one level up; above a registry are all services
+    bool isRegistry() const { return nameSpace && nameSpace->isEmpty() && service.isNull(); }
     ServiceId serviceId() const { return {registry, nameSpace.value_or(QString()), service}; }
     bool contains(const ServiceId &id) const;
     bool contains(const AnyInstance auto &instance) const
@@ -96,7 +101,6 @@ private:
     };
 
     bool isLarge() const;
-    std::pair<int, int> scopeRange() const;
     bool passes(int i, const ServiceCounts &service) const;
     void move(const RowsUpdate &update);
     void judge(const std::vector<int> &rows);

@@ -297,6 +297,8 @@ Result<InstanceFilter> InstanceFilter::parse(const QString &text)
         term.spellings.append({Needle(text), Needle(wanted)});
         if (halfWidth(text) != text)
             term.spellings.append({Needle(halfWidth(text)), Needle(halfWidth(wanted))});
+        if (term.field == "state"_L1 && wanted == "healthy"_L1) // the window's word
+            term.spellings.append({Needle(text), Needle(stateWord(InstanceState::Alive))});
         filter.m_terms.append(term);
     }
     return filter;

@@ -100,7 +100,7 @@ QString stateName(InstanceState state)
 {
     switch (state) {
     case InstanceState::Alive:
-        return InstanceStateText::tr("Alive");
+        return InstanceStateText::tr("Healthy");
     case InstanceState::Paused:
         return InstanceStateText::tr("Paused");
     case InstanceState::NoTtl:
@@ -119,15 +119,22 @@ QString stateName(InstanceState state)
         return InstanceStateText::tr("Down");
     case InstanceState::Failed:
         return InstanceStateText::tr("Failed");
+    case InstanceState::Question:
+        return InstanceStateText::tr("Gone");
     }
     Q_UNREACHABLE();
+}
+
+QString releasedStateName(InstanceState state)
+{
+    return state == InstanceState::Alive ? InstanceStateText::tr("Alive") : stateName(state);
 }
 
 QString stateWord(InstanceState state)
 {
     static constexpr std::array words{"alive"_L1,    "paused"_L1, "no TTL"_L1,  "late"_L1,
                                       "expiring"_L1, "broken"_L1, "drained"_L1, "unchecked"_L1,
-                                      "down"_L1,     "failed"_L1};
+                                      "down"_L1,     "failed"_L1, "gone"_L1};
     return words[size_t(state)];
 }
 
@@ -158,6 +165,9 @@ QString stateMeaning(InstanceState state)
         return InstanceStateText::tr("A lost instance, or a service with no instance in traffic.");
     case InstanceState::Failed:
         return InstanceStateText::tr("It is registered, but reports a failure or no longer runs.");
+    case InstanceState::Question:
+        return InstanceStateText::tr("A service is gone or smaller, with no evidence of a failure. "
+                                     "Problems asks whether this was intended.");
     }
     Q_UNREACHABLE();
 }

@@ -26,6 +26,7 @@ enum class InstanceState {
     Unchecked, ///< it is not known whether its lease is being renewed
     Down,      ///< no longer registered: a down or degraded service has lost it
     Failed,    ///< it reports a failure, or lacks its sign of life
+    Question,  ///< only a sign: a service is gone or smaller, with no evidence of a failure
 };
 
 /// All states, the worst last.
@@ -55,6 +56,8 @@ Instance::Clock::time_point directoryEndsSoon(const PackedInstance &instance);
 
 /// "Alive", "Late", ... in the user's language.
 QString stateName(InstanceState state);
+QString
+releasedStateName(InstanceState state); ///< in the tables of the command, which scripts read
 
 /// The word for the state in filters and files, whatever the language: "late", "no TTL", ...
 QString stateWord(InstanceState state);

@@ -57,7 +57,6 @@ struct ServicePast
     QList<Lifetime> departures{};
     QHash<QString, Stamp> starts{}; ///< of registered keys, where known
     Stamp lastChange{};
-    QMultiHash<QString, TimeSpan> lateSpans{}; ///< of the last hour, by key
 
     /// Adds what another source knows. If both have a departure, observed times win.
     void merge(const ServicePast &other);

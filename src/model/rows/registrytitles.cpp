@@ -92,6 +92,13 @@ QString RegistryTitles::group(RegistryId id, const QString &nameSpace) const
                : RegistryTitlesText::tr("%1 / %2").arg(registry(id), plainLine(nameSpace));
 }
 
+QString RegistryTitles::location(RegistryId id, const QString &nameSpace) const
+{
+    return nameSpace.isEmpty() || m_registries.size() <= 1
+               ? group(id, nameSpace)
+               : RegistryTitlesText::tr("%1 / %2").arg(registry(id), plainLine(nameSpace));
+}
+
 QString RegistryTitles::service(const ServiceId &id) const
 {
     return m_registries.size() <= 1 && id.nameSpace.isEmpty()

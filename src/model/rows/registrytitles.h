@@ -27,6 +27,8 @@ public:
     QString layout(RegistryId id) const;   ///< the same with the name that --layout takes
     /// "shop", "Kratos", "go-zero / shop", or "(no namespace)" in a native registry that is alone.
     QString group(RegistryId id, const QString &nameSpace) const;
+    /// The same for a column titled Registry, in which a namespace never stands alone.
+    QString location(RegistryId id, const QString &nameSpace) const;
     QString
     service(const ServiceId &id) const; ///< "Kratos / payment", or "payment" if that is clear
 

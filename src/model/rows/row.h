@@ -110,7 +110,6 @@ struct RowsUpdate
     bool isDevelopment = false;          ///< see HealthMonitor::setDevelopment()
     QList<ServiceId> dormant;            ///< optional services that are absent, and no longer shown
     QHash<ServiceId, ServicePast> pasts; ///< the record of lifetimes
-    QList<TimeSpan> observed;            ///< when this program heard etcd
     QList<ServiceId> dismissed;          ///< services with a dismissal
     QList<ServiceCounts> unlisted;       ///< absent services that have a note, but no row
     QStringList ambiguities; ///< sentences about expected names that could not be resolved

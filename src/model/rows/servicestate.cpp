@@ -76,6 +76,14 @@ InstanceState signOf(ServiceState state)
     return std::array{Drained, Alive, Unchecked, Late, Down}[size_t(state)];
 }
 
+InstanceState summarySignOf(const ServiceCounts &service)
+{
+    if (isQuestion(service) && stateOf(service) == ServiceState::Unknown)
+        return InstanceState::Question;
+    const ServiceState state = stateOf(service);
+    return state == ServiceState::Healthy ? service.counts.worst() : signOf(state);
+}
+
 QString stateWord(ServiceState state)
 {
     static constexpr std::array words{"finished"_L1, "healthy"_L1, "unknown"_L1, "degraded"_L1,
@@ -153,9 +161,7 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
     const QString lost = locale.toString(service.lost), up = locale.toString(service.inTraffic);
     const Symptoms &symptoms = service.symptoms;
     if (service.counts.questions > 0 && service.downSince.isValid())
-        return {(service.isDevelopment ? ServiceStateText::tr("Stopped, was %1")
-                                       : ServiceStateText::tr("Gone, was %1"))
-                    .arg(lost)};
+        return {ServiceStateText::tr("Gone, was %1").arg(lost)};
     if (service.counts.downServices > 0) {
         const QString down = stateName(InstanceState::Down);
         const LayoutDescription *layout = descriptionOf(service.registry);

@@ -19,7 +19,9 @@ ServiceState stateOf(const ServiceCounts &service);
 ServiceState releasedStateOf(const ServiceCounts &service);
 bool isQuestion(const ServiceCounts &service); ///< and no alarm
 InstanceState signOf(ServiceState state);      ///< the instance state whose sign and colour it has
-QString stateWord(ServiceState state);         ///< for scripts, in every language: "healthy", ...
+/// The sign of a service, or of a group with these counts. Its most notable instance counts too.
+InstanceState summarySignOf(const ServiceCounts &service);
+QString stateWord(ServiceState state); ///< for scripts, in every language: "healthy", ...
 /// The state that views show; see Session for `isSilent` and `knowsPast`.
 ServiceState shownState(ServiceState state, bool isSilent, bool knowsPast);
 /// Higher is worse: by state, then by the share of instances affected, then unfinished rollouts.

@@ -72,9 +72,12 @@ void Alerts::checkCauses(const QList<Cause> &causes)
         if (!known.contains(identity) && (!isCertain || std::ranges::none_of(cause.members, isNew)))
             continue;
         m_causes.insert(identity);
+        QStringList down;
+        for (const ServiceId &id : cause.down)
+            down += plainLine(servicePath(id));
         if (!known.contains(identity)
             && std::ranges::any_of(services, [this](const ServiceId &id) { return isWanted(id); }))
-            Q_EMIT raised({Alert::Kind::Cause, identity, cause.text()});
+            Q_EMIT raised({Alert::Kind::Cause, identity, cause.text(), down});
     }
 }
 

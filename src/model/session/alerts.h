@@ -25,8 +25,9 @@ struct Alert
     }; ///< the worst first
 
     Kind kind = Kind::ServiceDown;
-    QString service; ///< a plain line; empty: the alert is about the cluster
-    QString cause{}; ///< see Cause::text(); `service` then identifies the cause
+    QString service;    ///< a plain line; empty: the alert is about the cluster
+    QString cause{};    ///< see Cause::text(); `service` then identifies the cause
+    QStringList down{}; ///< the services that the cause has taken down
 
     bool operator==(const Alert &) const = default;
 };

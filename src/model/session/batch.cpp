@@ -13,6 +13,13 @@ Batch::Batch(int count, Step step, QObject *parent)
     QMetaObject::invokeMethod(this, &Batch::next, Qt::QueuedConnection);
 }
 
+void Batch::setPaused(bool isPaused)
+{
+    m_isPaused = isPaused;
+    if (!isPaused && std::exchange(m_isWaiting, false))
+        QMetaObject::invokeMethod(this, &Batch::next, Qt::QueuedConnection);
+}
+
 void Batch::next()
 {
     if (m_done == m_count || m_isStopped) {
@@ -20,6 +27,9 @@ void Batch::next()
         deleteLater();
         return;
     }
+    m_isWaiting = m_isPaused;
+    if (m_isWaiting)
+        return;
     m_step(m_done) | then(this, [this](const Result<void> &result) {
         if (result) {
             Q_EMIT progressed(++m_done, m_count);

@@ -23,6 +23,8 @@ public:
 
     void stop() { m_isStopped = true; } ///< no further step begins; finished() follows
 
+    void setPaused(bool isPaused); ///< while it is, no further step begins
+
 Q_SIGNALS:
     void progressed(int done, int of);
     void finished();
@@ -35,6 +37,8 @@ private:
     Step m_step;
     int m_done = 0;
     bool m_isStopped = false;
+    bool m_isPaused = false;
+    bool m_isWaiting = false; ///< for the end of the pause
 };
 
 } // namespace EtcdRegistry

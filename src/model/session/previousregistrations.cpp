@@ -56,7 +56,8 @@ Service previousService(const QJsonObject &record)
             .heartbeat = std::chrono::milliseconds(record["heartbeatMs"_L1].toInteger()),
             .whenTaken = record["rejoins"_L1].toBool() ? Rejoin : LetGo,
             .whenThere = WhenThere::Refuse,
-            .key = record["key"_L1].toString()};
+            .key = record["key"_L1].toString(),
+            .restores = true};
 }
 
 RegistryId previousRegistry(const QJsonObject &record)
@@ -150,7 +151,8 @@ void PreviousRegistrations::update()
     using enum Registration::State;
     Records current;
     for (const auto all = m_session.registrations(); const Registration &each : all) {
-        if (each.state != Joining && each.state != Leaving && !each.service.restores)
+        if (each.state != Joining && each.state != Leaving
+            && (!each.service.restores || each.service.whenThere == WhenThere::Refuse))
             addPrevious(current, previousRecord(each, m_owner));
     }
     if (current == m_stored)
@@ -233,7 +235,12 @@ void PreviousRegistrations::restore(Consent consent)
                                             Session::Upkeep::Heartbeats, consent);
         const UserActionPtr action = undoStack.last();
         ++m_joining;
-        connect(batch, &Batch::finished, this, [finish, action] { finish(*action); });
+        connect(batch, &Batch::finished, this, [=, this] {
+            if (action->joined.isEmpty())
+                m_error = tr("%1 was skipped, because its key is registered already.")
+                              .arg(plainLine(service.name));
+            finish(*action);
+        });
         connect(batch, &Batch::failed, this, [=, this](const Error &error) {
             m_error = tr("Could not register %1. %2").arg(plainLine(service.name), error.message());
             finish(*action);

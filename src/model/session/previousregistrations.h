@@ -27,8 +27,8 @@ public:
     QString names() const; ///< of the first offered services, with their addresses; a plain line
     QString text() const;  ///< the offer and the last error, for the user; empty: there is neither
 
-    /// Registers the offered ones under the session's guards, but replaces no other document. Those
-    /// that fail stay on offer.
+    /// Registers the offered ones under the session's guards, but takes no other client's key.
+    /// Those that fail stay on offer.
     void restore(Consent consent);
     void forget(); ///< the offer, for good, and the error
 

@@ -56,14 +56,12 @@ public:
     /// Sets the expectation; without one, dismisses. See HealthMonitor. It is journalled.
     void answer(const QList<ServiceId> &services,
                 const std::optional<Expectation> &expectation = {},
-                const QList<Lifetime> &only = {});
+                const QList<Lifetime> &only = {}, bool keepsMinimum = false);
     void dismiss(const ServiceId &service) { answer({service}); }
     void expect(const ServiceId &service, const Expectation &expected)
     {
         answer({service}, expected);
     }
-    bool canUndoAnswer() const;              ///< the user's last action was an answer()
-    void undoAnswer();                       ///< does nothing unless canUndoAnswer()
     void setDevelopment(bool isDevelopment); ///< see HealthMonitor
     void forget(const ServiceId &service);   ///< dismisses it without a trace
     /// Forgets all dismissals of a service, also those of other programs.
@@ -173,7 +171,6 @@ Q_SIGNALS:
     void freshnessChanged();            ///< or the registries, isComplete() or errors()
     void silenceChanged(bool isSilent); ///< see isSilent()
     void registrationsChanged();
-    void answered(bool isUndone);
     void nodesChanged();
     void nodeSeen(const EtcdRegistry::Node &node); ///< for each node, when one has changed
 

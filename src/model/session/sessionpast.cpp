@@ -38,14 +38,16 @@ void Session::restore(ServiceRecords records)
 }
 
 void Session::answer(const QList<ServiceId> &services,
-                     const std::optional<Expectation> &expectation, const QList<Lifetime> &only)
+                     const std::optional<Expectation> &expectation, const QList<Lifetime> &only,
+                     bool keepsMinimum)
 {
     using enum JournalEntry::What;
     if (services.isEmpty())
         return;
     const auto before = std::make_shared<ServiceRecords>(); // only m_thread uses it
-    QMetaObject::invokeMethod(
-        m_keeper, [=, this] { *before = m_keeper->answer(services, expectation, only); });
+    QMetaObject::invokeMethod(m_keeper, [=, this] {
+        *before = m_keeper->answer(services, expectation, only, keepsMinimum);
+    });
     const auto what = !expectation              ? Dismissed
                       : expectation->isOptional ? MadeOptional
                                                 : MinimumSet;
@@ -59,22 +61,8 @@ void Session::answer(const QList<ServiceId> &services,
                 m_journal->recordAnswer(undone, JournalEntry::What::AnswerUndone);
             });
         });
-        Q_EMIT answered(true);
     };
     m_edits->undoStack().add({.undoAnswer = undo});
-    Q_EMIT answered(false);
-}
-
-bool Session::canUndoAnswer() const
-{
-    const UserActionPtr last = m_edits->undoStack().last();
-    return last && last->undoAnswer;
-}
-
-void Session::undoAnswer()
-{
-    if (canUndoAnswer())
-        m_edits->undoStack().undo();
 }
 
 void Session::forget(const ServiceId &service)

@@ -22,6 +22,8 @@ Result<void> withoutValue(const Result<T> &result)
 /// `earlier`: our registrations before the action.
 void recordJoin(UserAction &action, const Registration &joined, const QList<Registration> &earlier)
 {
+    if (joined.service.restores && joined.found) // the key was left to its owner
+        return;
     action.joined += joined.id;
     if (joined.found || joined.takenLease != 0
         || std::ranges::count(earlier, joined.id, &Registration::id) > 0)

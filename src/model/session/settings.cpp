@@ -35,6 +35,8 @@ ViewSettings::ViewSettings(SettingsStore &store, const QString &group, const Vie
                      model ? model->instanceFields.value() : QStringList())
     , scope(store, group + "scope"_L1)
     , scopeRegistry(store, group + "scopeRegistry"_L1)
+    , expanded(store, group + "expanded"_L1)
+    , collapsed(store, group + "collapsed"_L1)
     , hasDefaultFields(store, group + "hasDefaultFields"_L1,
                        model && model->hasDefaultFields.value())
     , filter(store, group + "filter"_L1)

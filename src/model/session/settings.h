@@ -61,7 +61,7 @@ struct ViewSettings
     Setting<QByteArray> columns; ///< this and the next four: as Qt saves them
     Setting<QByteArray> stack;
     Setting<QByteArray> side;
-    Setting<QByteArray> details;
+    Setting<QByteArray> details; ///< used up to 1.2.0
     Setting<QByteArray> instanceColumns;
     Setting<double> columnUnit;          ///< in pixels: that in which instanceColumns was saved
     Setting<int> hiddenColumns;          ///< see HiddenColumns
@@ -69,7 +69,9 @@ struct ViewSettings
     Setting<QStringList> instanceFields; ///< document fields that have a column
     Setting<QStringList> scope;          ///< namespace and service; shorter: all of them
     Setting<QString> scopeRegistry;      ///< RegistryId::toString()
-    Setting<bool> hasDefaultFields;      ///< the layouts chose instanceFields, not the user
+    Setting<QStringList> expanded;       ///< by the user, in the tree: "REGISTRY NAMESPACE"
+    Setting<QStringList> collapsed;
+    Setting<bool> hasDefaultFields; ///< the layouts chose instanceFields, not the user
     Setting<QString> filter;
     Setting<int> state; ///< the chip that is chosen: an InstanceState; -1: none
     Setting<int> tab;

@@ -20,6 +20,7 @@ UndoStack::UndoStack(Session &session)
     : m_session(session)
 {
     m_countdown.setSingleShot(true);
+    m_countdown.setInterval(std::chrono::seconds(5));
     connect(&m_countdown, &QTimer::timeout, this, &UndoStack::startPendingLeaves);
 }
 
@@ -87,10 +88,10 @@ void UndoStack::undo(const UserActionPtr &action, Consent consent)
         Q_EMIT refused(action, action->obstacle);
     } else if (const auto allowed = m_session.writeGuard().check(Consent::Production); !allowed) {
         Q_EMIT refused(action, allowed.error().message());
+    } else if (!action->left.isEmpty()) { // first, so that a move leaves no gap
+        undoLeave(action, consent);
     } else if (!action->joined.isEmpty()) {
         undoJoin(action, consent);
-    } else if (!action->left.isEmpty()) {
-        undoLeave(action, consent);
     } else if (!action->edits.isEmpty()) {
         undoEdits(action);
     } else {
@@ -143,13 +144,17 @@ void UndoStack::undoLeave(const UserActionPtr &action, Consent consent)
     if (consent < m_session.writeGuard().requiredConsent()) {
         Q_EMIT consentNeeded(
             action,
-            tr("Undo Leave: %1 will join again").arg(instancesText(int(action->left.size()))), {});
+            action->joined.isEmpty()
+                ? tr("Undo Leave: %1 will join again").arg(instancesText(int(action->left.size())))
+                : tr("Undo Edit: the instance will return to its previous address"),
+            {});
         return;
     }
     const Registration before = action->left.constFirst();
     const RegistryId registry = idOf(before).registry;
     Service service = before.service;
     service.whenThere = WhenThere::Refuse;
+    service.restores = true; // another client may have registered the key meanwhile
     if (const auto record = layoutOf(registry).encode(service);
         !record || record->key != before.key || record->value != before.document) {
         service.key = before.key;
@@ -158,7 +163,11 @@ void UndoStack::undoLeave(const UserActionPtr &action, Consent consent)
     const QScopedValueRollback unrecorded(m_target, std::make_shared<UserAction>());
     Batch *batch = m_session.join({service}, registry, Session::Upkeep::Heartbeats, consent);
     follow(action, batch, [=, this, result = m_target] {
-        const qint64 id = result->joined.value(0);
+        if (result->joined.isEmpty()) {
+            Q_EMIT refused(action, tr("Another client has registered that key meanwhile."));
+            return;
+        }
+        const qint64 id = result->joined.constFirst();
         if (before.state == Registration::State::Paused)
             m_session.registry().pause(id);
         for (const UserActionPtr &each : std::as_const(m_actions)) {
@@ -202,8 +211,28 @@ void UndoStack::finish(const UserActionPtr &action, const QString &message)
 void UndoStack::leaveSoon(const QList<Instance> &instances, Consent consent)
 {
     add({.pending = instances, .consent = consent});
-    m_countdown.start(std::chrono::seconds(5));
+    holdCountdown(m_isCountdownHeld);
     Q_EMIT pendingLeavesChanged();
+}
+
+void UndoStack::holdCountdown(bool isHeld)
+{
+    m_isCountdownHeld = isHeld;
+    isHeld ? m_countdown.stop() : m_countdown.start();
+}
+
+Batch *UndoStack::move(const Instance &from, const Service &service, Consent consent)
+{
+    const UserActionPtr action = add();
+    const QScopedValueRollback inPlace(m_target, action);
+    Batch *batch = m_session.join({service}, from.registry, Session::Upkeep::Heartbeats, consent);
+    connect(batch, &Batch::finished, this, [=, this] {
+        if (action->joined.isEmpty() || m_isUndoing)
+            return;
+        const QScopedValueRollback sameAction(m_target, action);
+        Q_EMIT leaveStarted(m_session.leave({from}, consent), {from}, consent);
+    });
+    return batch;
 }
 
 QList<Instance> UndoStack::pendingLeaves() const

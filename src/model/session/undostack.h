@@ -50,9 +50,14 @@ public:
     void undo();
     void undo(const UserActionPtr &action, Consent consent);
 
+    /// Registers `service` and then deregisters our instance `from`, as one action. Returns the
+    /// batch of the first half; the second follows its success, with leaveStarted().
+    Batch *move(const Instance &from, const Service &service, Consent consent);
+
     /// Leaves after five seconds, because clients react at once. It restarts the countdown.
     void leaveSoon(const QList<Instance> &instances, Consent consent);
     QList<Instance> pendingLeaves() const;
+    void holdCountdown(bool isHeld); ///< when it is released, it starts again
     void startPendingLeaves();
     void cancelPendingLeaves();
 
@@ -81,6 +86,7 @@ private:
     QList<UserActionPtr> m_actions;
     UserActionPtr m_target; ///< what add() returns while this class itself calls the session
     bool m_isUndoing = false;
+    bool m_isCountdownHeld = false;
     QTimer m_countdown;
 };
 
