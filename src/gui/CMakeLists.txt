@@ -30,6 +30,7 @@ etcd_registry_library(gui
         widgets/exportdialog.cpp widgets/exportdialog.h
         widgets/factsview.cpp widgets/factsview.h
         widgets/fieldmessage.cpp widgets/fieldmessage.h
+        widgets/foldbutton.cpp widgets/foldbutton.h
         widgets/jsonhighlighter.cpp widgets/jsonhighlighter.h
         widgets/linklabel.cpp widgets/linklabel.h
         widgets/mnemonic.h
@@ -46,7 +47,6 @@ etcd_registry_library(gui
         compare/differencetables.cpp compare/differencetables.h
         compare/sourcepicker.cpp compare/sourcepicker.h
         wall/captions.cpp wall/captions.h
-        wall/clickrings.cpp wall/clickrings.h
         wall/wall.cpp wall/wall.h
         wall/wallline.cpp wall/wallline.h
         wall/wallpage.cpp wall/wallpage.h
@@ -59,6 +59,7 @@ etcd_registry_library(gui
         history/timelineview.cpp history/timelineview.h
         journal/journalpanel.cpp journal/journalpanel.h
         journal/journalundo.cpp journal/journalundo.h
+        problems/answers.cpp problems/answers.h
         problems/clusterfindings.cpp problems/clusterfindings.h
         problems/problemfinder.cpp problems/problemfinder.h
         problems/problemmodel.cpp problems/problemmodel.h
@@ -81,8 +82,7 @@ etcd_registry_library(gui
         scenario/scenarioeditor.cpp scenario/scenarioeditor.h
         scenario/scenariofile.cpp scenario/scenariofile.h
         scenario/scenarios.cpp scenario/scenarios.h
-        overview/causebar.cpp overview/causebar.h
-        overview/changesdialog.cpp overview/changesdialog.h
+        overview/banner.cpp overview/banner.h
         overview/summarydelegate.cpp overview/summarydelegate.h
         overview/summaryview.cpp overview/summaryview.h
         browser/browser.cpp browser/browser.h
@@ -101,10 +101,9 @@ etcd_registry_library(gui
         browser/nodespanel.cpp browser/nodespanel.h
         browser/otherstorenotice.cpp browser/otherstorenotice.h
         browser/panels.cpp browser/panels.h
-        browser/presencestrip.cpp browser/presencestrip.h
         browser/scopeheading.cpp browser/scopeheading.h
         browser/servicedelegate.cpp browser/servicedelegate.h
-        browser/servicemenu.cpp browser/servicemenu.h
+        browser/selection.cpp browser/selection.h
         browser/servicetree.cpp browser/servicetree.h
         browser/statechips.cpp browser/statechips.h
         demo/demochoice.cpp demo/demochoice.h
@@ -147,7 +146,6 @@ etcd_registry_library(gui
         actions/shortcutsdialog.cpp actions/shortcutsdialog.h
         settings/appearance.cpp settings/appearance.h
         settings/language.cpp settings/language.h
-        settings/pseudolanguage.cpp settings/pseudolanguage.h
         settings/settingsdialog.cpp settings/settingsdialog.h
         settings/windowplace.cpp settings/windowplace.h
         window/aboutbox.cpp window/aboutbox.h

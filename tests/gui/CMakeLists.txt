@@ -8,6 +8,7 @@ etcd_registry_tests(gui
         ../unit/hostiletexts.cpp ../unit/hostiletexts.h
         demowindow.cpp demowindow.h
         everywindow.cpp everywindow.h
+        pseudolanguage.cpp pseudolanguage.h
     CLASSES
         browser
         comparewindow
@@ -31,6 +32,7 @@ etcd_registry_tests(gui
         scenariodialog
         scenarios
         secretviews
+        selection
         sessionpage
         ownregistrations
         settings
@@ -62,7 +64,7 @@ add_dependencies(gui_tests etcd-registry etcd-registry-browser)
 
 etcd_registry_label(debian start)
 
-add_executable(pictures EXCLUDE_FROM_ALL pictures.cpp everywindow.cpp) # see tests/pictures.sh
+add_executable(pictures EXCLUDE_FROM_ALL pictures.cpp everywindow.cpp pseudolanguage.cpp) # see tests/pictures.sh
 target_link_libraries(pictures PRIVATE EtcdRegistry::Gui testsupport)
 
 add_executable(docpictures EXCLUDE_FROM_ALL docpictures.cpp demowindow.cpp) # see CONTRIBUTING.md

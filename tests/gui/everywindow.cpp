@@ -18,7 +18,6 @@
 #include "gui/history/timelineview.h"
 #include "gui/keys/keytree.h"
 #include "gui/keys/removaldialog.h"
-#include "gui/overview/changesdialog.h"
 #include "gui/overview/summaryview.h"
 #include "gui/page/closedialog.h"
 #include "gui/page/secretdialog.h"
@@ -287,6 +286,11 @@ const QList<Step> &laterSteps()
         {"journal", [](MainWindow &window) { showTab(window, 0); }},
         {"held", [](MainWindow &window) { showTab(window, 1); }},
         action("join", "joinAction"),
+        {"join-options",
+         [](MainWindow &window) {
+             child<QAction>(window, u"joinAction"_s)->trigger();
+             child<QAbstractButton>(window, u"options"_s)->click();
+         }},
         {"join-discard",
          [](MainWindow &window) {
              child<QAction>(window, u"joinAction"_s)->trigger();
@@ -403,12 +407,11 @@ const QList<Step> &laterSteps()
                  qFatal("nothing is down");
              window.findChild<ServiceTree *>()->setScope(Scope::of(absent));
          }},
-        {"changes",
-         [](MainWindow &window) { (new ChangesDialog(*window.session(), &window))->open(); }},
+        {"optional", [](MainWindow &window) { triggerWhenEnabled(window, u"optionalAction"_s); }},
         {"minimum",
          [](MainWindow &window) {
              auto *tree = window.findChild<ServiceTree *>();
-             tree->actions().at(3)->trigger();
+             triggerWhenEnabled(window, u"requiredAction"_s);
              tree->setScope({});
          }},
         action("paused", "pauseAction"),

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "etcdcluster.h"
-#include "gui/settings/pseudolanguage.h"
+#include "pseudolanguage.h"
 
 #include <QFont>
 #include <QSize>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/settings/pseudolanguage.h"
+#include "pseudolanguage.h"
 
 #include <QRegularExpression>
 

@@ -224,7 +224,7 @@ void TestBrowser::keepsEverythingInPlace()
     m_table->sortByColumn(InstanceModel::Host, Qt::AscendingOrder);
     m_browser->setFilter(InstanceFilter::parse(u"!zone:z7"_s).value());
     QVERIFY(settles());
-    m_tree->expand(m_tree->model()->index(1, 0)); // the others start collapsed
+    m_tree->collapse(m_tree->model()->index(2, 0));
     const QAbstractItemModel *model = m_table->model();
     const int middle = model->rowCount() / 2;
     for (int row : {middle + 1, middle + 2, middle + 5})
@@ -331,6 +331,7 @@ void TestBrowser::putsTheWorstFirst()
     m_settings->worstFirst.set(true);
     show(rows);
     QAbstractItemModel *model = m_tree->model();
+    m_tree->collapseAll();
     m_browser->setScope({u"n1"_s, u"s2"_s});
     QVERIFY(m_tree->isExpanded(model->index(2, 0))); // to show the selected service
     m_tree->expand(model->index(3, 0));
@@ -599,9 +600,9 @@ void TestBrowser::leadsBack()
     const Scope nameSpace{u"n1"_s, {}}, service{u"n1"_s, u"s2"_s};
     m_browser->setScope(service);
     auto *heading = m_browser->findChild<QLabel *>(u"heading"_s);
-    Q_EMIT heading->linkActivated(u"#namespace"_s);
+    Q_EMIT heading->linkActivated(u"#1"_s);
     QTRY_COMPARE(m_tree->scope(), nameSpace);
-    Q_EMIT heading->linkActivated(u"#"_s);
+    Q_EMIT heading->linkActivated(u"#0"_s);
     QTRY_COMPARE(m_tree->scope(), Scope());
     QVERIFY(!heading->text().contains(u"<a"_s)); // there is nowhere to go back to
 
@@ -720,6 +721,7 @@ void TestBrowser::goesFromPaneToPane()
     m_browser->activateWindow();
     QTRY_COMPARE(QApplication::activeWindow(), m_browser.get());
     m_session->journal().append({JournalEntry()});
+    m_browser->showJournal();
     m_tree->setFocus();
     QList<QWidget *> panes;
     for (int i = 0; i < 3; ++i) { // nothing is chosen: there are no details
@@ -886,6 +888,7 @@ void TestBrowser::fitsTheTablesBelow()
             m_browser->setPage(Browser::Page::Services);
         tabs->setCurrentIndex(tabs->indexOf(panel));
         const auto *table = panel->findChild<TableView *>();
+        m_browser->panels()->setTabsOpen(true);
         for (const int width : {800, 900, 1024, 1200}) {
             m_browser->resize(width, 700);
             QTRY_VERIFY(table->isVisible() && table->width() > Measures::characters(40));
@@ -935,22 +938,23 @@ void TestBrowser::hasRoomForBothBeats()
 void TestBrowser::elidesItsHeading()
 {
     show(makeRows({u"a-long-namespace/with-a-service-of-a-long-name/1"_s}));
+    m_browser->resize(1500, 700);
     m_browser->setScope({u"a-long-namespace"_s, u"with-a-service-of-a-long-name"_s});
     const auto *heading = m_browser->findChild<QLabel *>(u"heading"_s);
     QTRY_VERIFY(heading->text().contains(u"1 instance"_s));
-    QVERIFY(heading->toolTip().isEmpty());
+    QTRY_COMPARE(heading->toolTip(), QString());
     m_browser->panels()->findChild<QAction *>(u"tabs"_s)->trigger(); // the journal needs more width
     drainEvents();
     for (const int width : {650, 550, 450}) {
         m_browser->resize(width, 700);
+        drainEvents();
         QVERIFY(heading->sizeHint().width() <= heading->width());
-        QVERIFY(heading->text().contains(u'…'));
-        QVERIFY(heading->toolTip().contains(u"with-a-service-of-a-long-name"_s));
-        QVERIFY(heading->toolTip().contains(u"1 instance"_s));
+        QVERIFY(heading->text().contains(u"with-a-service")); // the levels above go first
     }
+    QVERIFY(heading->toolTip().contains(u"with-a-service-of-a-long-name"_s));
+    QVERIFY(heading->toolTip().contains(u"1 instance"_s));
 }
 
-/// The details do what the menu of the row does.
 void TestBrowser::hasButtonsForWhatIsHeld()
 {
     Rows rows = makeRows({u"a/x/1"_s, u"a/x/2"_s, u"a/x/3"_s});
@@ -966,14 +970,8 @@ void TestBrowser::hasButtonsForWhatIsHeld()
     QVERIFY(button(*details, u"Pause heartbeat"_s)->isVisible());
     choose(2);
     QVERIFY(button(*details, u"Resume heartbeat"_s)->isVisible());
-    QPushButton *leave = button(*details, u"Leave..."_s);
-    const QSignalSpy asked(m_browser.get(), &Browser::leaveRequested);
-    drainEvents(); // the details are laid out when they open
-    QTest::mouseClick(leave, Qt::LeftButton);
-    QCOMPARE(asked.size(), 1);
-    QCOMPARE(asked[0][0].value<QList<Instance>>().value(0).key, rows[2].instance->key());
     choose(0);
-    QVERIFY(!leave->isVisible());
+    QVERIFY(!child<QPushButton>(*details, u"heartbeatButton"_s)->isVisible());
 }
 
 void TestBrowser::explainsItsWords()
@@ -981,12 +979,13 @@ void TestBrowser::explainsItsWords()
     show(makeRows({u"a/x/1"_s}));
     QVERIFY(settles());
     m_table->setCurrentIndex(m_table->model()->index(0, 0));
+    child<QAbstractButton>(*m_browser, u"more"_s)->click();
     const auto *facts = m_browser->findChild<DetailsPanel *>()->findChild<FactsView *>();
     const auto tipOf = [facts](const QString &text) {
         return facts->document()->find(text).charFormat().toolTip();
     };
     QVERIFY(tipOf(u"Heartbeats"_s).contains(u"TTL renewals"_s));
-    QVERIFY(tipOf(u"Lease"_s).contains(u"share"_s));
+    QVERIFY(tipOf(u"TTL"_s).contains(u"Time to live"_s));
     QCOMPARE(tipOf(u"external client"_s), QString());
 }
 

@@ -151,8 +151,9 @@ void TestConfirmations::keysDoWhatItSays()
         ask(action);
         const bool isHarmful = isRaw || action == "leave" || action == "drain";
         QCOMPARE(confirmButton()->property("destructive").toBool(), isHarmful);
-        QCOMPARE(shows(u"web: 2 → 0 in traffic"_s), isHarmful && !isRaw);
-        QCOMPARE(shows(u"web: 0 → 2 in traffic"_s), action.startsWith("un"));
+        QCOMPARE(consequencesIn(*m_dialog) == u"Kratos/web, 2, 2 → 0, Last instances",
+                 isHarmful && !isRaw);
+        QCOMPARE(consequencesIn(*m_dialog) == u"Kratos/web, 2, 0 → 2", action.startsWith("un"));
         if (isProduction && isHarmful) {
             for (const QString &wrong : {QString(), u"web"_s, u"2"_s, u"prod (production)"_s}) {
                 type(wrong);

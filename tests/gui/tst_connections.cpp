@@ -321,7 +321,7 @@ void TestConnections::showsOtherRegistries()
     child<QPlainTextEdit>(*dialog, u"document"_s)->setPlainText(u"metadata=none"_s);
     QCOMPARE(child<FieldMessage>(*dialog, u"documentMessage"_s)->kind(), FieldMessage::Kind::Error);
     child<QPlainTextEdit>(*dialog, u"document"_s)->clear();
-    QTest::mouseClick(button(*dialog, u"Register 1 instance"_s), Qt::LeftButton);
+    QTest::mouseClick(button(*dialog, u"Join"_s), Qt::LeftButton);
     QTRY_COMPARE(page->session()->rows().size(), 2);
     QVERIFY(m_open.remove(Api::V3, mine));
     page->session()->leaveAll();
@@ -366,7 +366,7 @@ void TestConnections::showsRegistriesSideBySide()
     child<QLineEdit>(*dialog, u"port"_s)->setText(u"91"_s);
     const QString key = child<QPlainTextEdit>(*dialog, u"keyView"_s)->toPlainText();
     QVERIFY2(key.startsWith(u"/microservices/web/"_s), qPrintable(key));
-    QTest::mouseClick(button(*dialog, u"Register 1 instance"_s), Qt::LeftButton);
+    QTest::mouseClick(button(*dialog, u"Join"_s), Qt::LeftButton);
     QTRY_COMPARE(places().count(u"Kratos/web"_s), 2);
     QCOMPARE(session->registry().registrations().size(), 1);
     QVERIFY(m_open.get(Api::V3, key));
@@ -382,9 +382,8 @@ void TestConnections::showsRegistriesSideBySide()
     QVERIFY(m_open.put(Api::V3, kratos, "{}"));
     QTRY_COMPARE(places().size(), 1);
     the<Browser>()->setScope({u"Kratos"_s, {}});
-    const auto actions = the<ServiceTree>()->actions();
-    actions.at(6)->trigger();
-    QCOMPARE(actions.at(6)->text(), u"&Hide this registry"_s);
+    child<QAction>(*m_window, u"hideRegistryAction"_s)->trigger();
+    QTRY_VERIFY(the<ServiceTree>()->services().labels().contains(u"1 registry is hidden"));
     QTRY_COMPARE(places(), QStringList());
     QCOMPARE(session->registries().shown(), QList{session->registries().own()});
     QVERIFY(m_open.remove(Api::V3, kratos));

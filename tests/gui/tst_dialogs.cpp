@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
+#include "gui/browser/detailspanel.h"
 #include "gui/browser/inspectdialog.h"
 #include "gui/browser/leavedialog.h"
+#include "gui/edit/instancelist.h"
 #include "gui/page/closedialog.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/documentview.h"
@@ -76,27 +78,18 @@ private Q_SLOTS:
         QTest::addColumn<int>("orphans");
         QTest::addColumn<QString>("buttonText");
         QTest::addColumn<QStringList>("notes");
-        QTest::newRow("ours") << 1 << 0 << 0 << u"Leave"_s
-                              << QStringList{
-                                     u"This app will stop sending heartbeats for the instance."_s};
-        QTest::newRow("somebody's")
-            << 0 << 1 << 0 << u"Leave"_s
-            << QStringList{
-                   u"An external client registered this instance. If that client is running, the instance reappears at the next heartbeat."_s};
-        QTest::newRow("nobody's")
-            << 0 << 0 << 1 << u"Leave"_s
-            << QStringList{
-                   u"This instance has no heartbeat, so it will not re-register automatically."_s};
-        QTest::newRow("three")
-            << 1 << 1 << 1 << u"Leave (3 instances)"_s
-            << QStringList{
-                   u"web: An external client registered this instance. If that client is running, the instance reappears at the next heartbeat. (1 instance)"_s,
-                   u"web: This app will stop sending heartbeats for the instance. (1 instance)"_s,
-                   u"web: This instance has no heartbeat, so it will not re-register automatically. (1 instance)"_s};
+        const QString ours = u"This app will stop sending heartbeats."_s;
+        const QString others =
+            u"A process that still runs will join again at its next heartbeat."_s;
+        const QString orphans = u"An instance without a heartbeat will not join again by itself."_s;
+        QTest::newRow("ours") << 1 << 0 << 0 << u"Leave"_s << QStringList{ours};
+        QTest::newRow("somebody's") << 0 << 1 << 0 << u"Leave"_s << QStringList{others};
+        QTest::newRow("nobody's") << 0 << 0 << 1 << u"Leave"_s << QStringList{orphans};
+        QTest::newRow("three") << 1 << 1 << 1 << u"Leave (3 instances)"_s
+                               << QStringList{"web: "_L1 + others, "web: "_L1 + orphans,
+                                              "web: "_L1 + ours};
         QTest::newRow("two of somebody")
-            << 0 << 2 << 0 << u"Leave (2 instances)"_s
-            << QStringList{
-                   u"web: An external client registered this instance. If that client is running, the instance reappears at the next heartbeat. (2 instances)"_s};
+            << 0 << 2 << 0 << u"Leave (2 instances)"_s << QStringList{others};
     }
     void leave()
     {
@@ -120,18 +113,18 @@ private Q_SLOTS:
         Session unstarted(connectionTo(u"127.0.0.1:1"_s));
         unstarted.writeGuard().setNames({}, u"R&D"_s);
         auto *dialog = new LeaveDialog(unstarted, instances);
-        dialog->findChild<QCheckBox *>()->click();
+        child<QAbstractButton>(*dialog, u"details"_s)->click();
         dialog->open();
         QStringList shown;
         for (const auto *note : dialog->findChild<QScrollArea *>()->findChildren<FieldMessage *>())
             shown.append(note->text());
         if (ours == 0) // this session has no registrations
             QCOMPARE(shown, notes);
-        const auto *list = dialog->findChild<QTreeWidget *>();
+        const auto *list = dialog->findChild<InstanceList *>();
         QCOMPARE(list->topLevelItemCount(), keys.size());
         QCOMPARE(list->topLevelItem(0)->text(2), keys.first());
         QCOMPARE(list->topLevelItem(0)->text(0), u"shop/web"_s);
-        QVERIFY(dialog->findChild<QLabel *>()->text().endsWith(u"will leave R&D"));
+        QVERIFY(dialog->findChild<QLabel *>()->text().endsWith(u"from R&D?"));
         QVERIFY(button(*dialog, buttonText)->isDefault());
 
         QSignalSpy requested(dialog, &QDialog::accepted);
@@ -175,19 +168,20 @@ private Q_SLOTS:
     void inspect()
     {
         Instance instance = instanceOf(u"web"_s, 8081);
-        QPointer<InspectDialog> dialog = new InspectDialog(rowOf(instance));
+        Session unstarted(connectionTo(u"127.0.0.1:1"_s));
+        QPointer<InspectDialog> dialog = new InspectDialog(unstarted, rowOf(instance));
         dialog->show();
+        child<QAbstractButton>(*dialog, u"more"_s)->click();
         const auto *facts = child<FactsView>(*dialog, u"facts"_s);
         const auto *state = child<QLabel>(*dialog, u"state"_s);
-        const auto *gone = child<QLabel>(*dialog, u"gone"_s);
         for (const QString &fact :
-             {instance.key, u"shop"_s, u"web"_s, u"10.0.3.18:8081"_s, u"http://10.0.3.18:8081"_s,
-              u"v3"_s, u"created 1042, changed 8831"_s,
+             {instance.key, u"shop/web"_s, u"http://10.0.3.18:8081"_s, u"v3"_s,
+              u"created 1042, changed 8831"_s,
               u"7587848943213480448 (694d746965900a00 in etcdctl)"_s, u"10 s"_s})
             QVERIFY2(facts->toPlainText().contains(fact), qPrintable(fact));
-        QVERIFY(state->text().startsWith(u"Alive"));
-        QVERIFY(!gone->isVisible());
-        button(*dialog, u"Copy document"_s)->click();
+        QVERIFY(state->text().contains(u"Healthy"));
+
+        button(*dialog, u"Copy"_s)->click();
         QCOMPARE(QGuiApplication::clipboard()->text().toUtf8(), instance.document);
         button(*dialog, u"Copy key"_s)->click();
         QCOMPARE(QGuiApplication::clipboard()->text(), instance.key);
@@ -197,23 +191,16 @@ private Q_SLOTS:
         instance.modRevision = 9000;
         instance.document.replace("8081", "8082");
         instance.problem = Instance::Problem::KeyMismatch;
-        dialog->setRow(rowOf(instance));
+        dialog->details()->setRow(rowOf(instance));
         QVERIFY(facts->toPlainText().contains(u"changed 9000"));
         QVERIFY(facts->toPlainText().contains(instanceOf(u"web"_s, 8082).key)); // the expected one
         QVERIFY(child<DocumentView>(*dialog, u"document"_s)->toPlainText().contains(u"8082"));
-        QVERIFY(state->text().startsWith(u"Broken"));
+        QVERIFY(state->text().contains(u"Broken"));
 
-        dialog->setRow({});
-        QVERIFY(gone->isVisible());
-        QVERIFY(!state->isVisible());
-        const QString since = gone->text();
-        dialog->setRow({});
-        QCOMPARE(gone->text(), since);
+        Q_EMIT unstarted.ticked(); // the session does not have it
+        QVERIFY(state->text().endsWith(u"Showing last known value."));
         QVERIFY(facts->toPlainText().contains(u"changed 9000"));
         QVERIFY(child<DocumentView>(*dialog, u"document"_s)->toPlainText().contains(u"8082"));
-        dialog->setRow(rowOf(instance));
-        QVERIFY(!gone->isVisible());
-        QVERIFY(state->isVisible());
         dialog->close();
         QTRY_VERIFY(!dialog);
     }
@@ -244,13 +231,14 @@ private Q_SLOTS:
         QTest::keyClick(leave, Qt::Key_Return);
         QCOMPARE(requested.size(), 1);
 
-        InspectDialog inspector(rowOf(instanceOf(u"web"_s, 8081)));
+        InspectDialog inspector(unstarted, rowOf(instanceOf(u"web"_s, 8081)));
         inspector.setAttribute(Qt::WA_DeleteOnClose, false);
         inspector.show();
+        child<QAbstractButton>(inspector, u"more"_s)->click();
         auto *copy = button(inspector, u"Copy key"_s);
         copy->setFocus();
         QGuiApplication::clipboard()->clear();
-        QTest::keyClick(copy, Qt::Key_Return);
+        QTest::keyClick(copy, Qt::Key_Space);
         QCOMPARE(QGuiApplication::clipboard()->text(), instanceOf(u"web"_s, 8081).key);
         QVERIFY(inspector.isVisible());
     }
@@ -269,26 +257,6 @@ private Q_SLOTS:
         Instance here = instanceOf(u"web"_s, server.serverPort() - 1);
         here.hostname = u"127.0.0.1"_s;
         QVERIFY(freePortLike(here, {}, &isPortTaken) > server.serverPort());
-    }
-
-    void inspectCountsDown()
-    {
-        InspectDialog dialog(rowOf(instanceOf(u"web"_s, 8081)));
-        dialog.setAttribute(Qt::WA_DeleteOnClose, false);
-        dialog.show();
-        const auto *facts = child<FactsView>(dialog, u"facts"_s);
-        advanceBootClock(1s);
-        static const QRegularExpression lessThanNine(u"Expires in\n[0-8]\\."_s);
-        QTRY_VERIFY(facts->toPlainText().contains(lessThanNine));
-        dialog.setRow({});
-        const QString before = facts->toPlainText();
-        // A second dialog shows when the first would have been refreshed.
-        InspectDialog running(rowOf(instanceOf(u"web"_s, 8082)));
-        running.setAttribute(Qt::WA_DeleteOnClose, false);
-        running.show();
-        advanceBootClock(1s);
-        QTRY_VERIFY(child<FactsView>(running, u"facts"_s)->toPlainText().contains(lessThanNine));
-        QCOMPARE(facts->toPlainText(), before);
     }
 };
 

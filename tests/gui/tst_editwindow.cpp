@@ -4,7 +4,9 @@
 #include "gui/browser/browser.h"
 #include "gui/browser/joindialog.h"
 #include "gui/browser/leavedialog.h"
+#include "gui/browser/panels.h"
 #include "gui/edit/editdialog.h"
+#include "gui/edit/instancelist.h"
 #include "gui/edit/plandialog.h"
 #include "gui/edit/probedialog.h"
 #include "gui/overview/summaryview.h"
@@ -76,8 +78,8 @@ private:
     {
         return eventually([&] {
             m_window->page().browser()->chooseJoined(*row(key).instance);
-            return m_window->page().selectedRows().size() == 1
-                   && m_window->page().selectedRows().constFirst().instance->key() == key;
+            return m_window->page().selection().rows.size() == 1
+                   && m_window->page().selection().rows.constFirst().instance->key() == key;
         });
     }
     /// Presses the button of the open PlanDialog, and waits until that has closed.
@@ -92,6 +94,7 @@ private:
     }
     bool selectEntry(const QString &key, JournalEntry::Kind kind) const
     {
+        m_window->page().browser()->panels()->setTabsOpen(true);
         auto *table = child<TableView>(window(), u"journal"_s);
         return eventually([&] {
             for (int i = 0; i < session().journal().rowCount(); ++i) {
@@ -193,7 +196,7 @@ void TestEditWindow::drainsAHostInProduction()
             if (hosts->summaries().rows().at(i).totals.service == "127.0.0.2"_L1)
                 hosts->setCurrentIndex(hosts->model()->index(i, 0));
         }
-        return m_window->page().targetRows().size() == 2;
+        return m_window->page().selection().registered().size() == 2;
     };
     for (const char *action : {"drain", "undrain"}) {
         QTRY_VERIFY(selectHost());
@@ -247,7 +250,7 @@ void TestEditWindow::showsAddressAndWarningsInFull()
     QVERIFY(open() && select(key));
     m_window->trigger("drain");
     const PlanDialog *dialog = child<PlanDialog>(window(), {});
-    QTRY_VERIFY(shows(u"last instance"_s));
+    QTRY_VERIFY(consequencesIn(*dialog).endsWith(u"Last instance"));
     const int height = dialog->height();
     child<FieldMessage>(*dialog, u"outcome"_s)
         ->say(FieldMessage::Kind::Error, u"word "_s.repeated(150));
@@ -263,7 +266,7 @@ void TestEditWindow::showsAddressAndWarningsInFull()
     QTRY_VERIFY(child<QAction>(window(), u"undoAction"_s)->isEnabled());
     m_window->trigger("undo");
     const QTreeWidgetItem *item =
-        child<QTreeWidget>(*child<PlanDialog>(window(), {}), {})->topLevelItem(0);
+        child<InstanceList>(*child<PlanDialog>(window(), {}), {})->topLevelItem(0);
     QCOMPARE(item->text(1), url);
     QVERIFY(item->toolTip(0).remove(u'\n').endsWith(name));
 }
@@ -308,7 +311,7 @@ void TestEditWindow::duplicatesAndLeavesInPlace()
     QVERIFY(!shows(u"is already registered"_s));
     child<QCheckBox>(*dialog, u"leftInPlace"_s)->click();
     child(*dialog, u"ttl"_s)->clear();
-    button(*dialog, u"Register 1 instance"_s)->click();
+    button(*dialog, u"Join"_s)->click();
     QTRY_COMPARE(session().counts()[InstanceState::NoTtl], 1);
     QVERIFY(session().registrations().isEmpty());
 }

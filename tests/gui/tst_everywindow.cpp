@@ -156,14 +156,17 @@ QString withoutData(QString text)
     static const QRegularExpression formats(
         u"<[a-z/][^>]*>|&nbsp;|&|"                             // markup and mnemonics
         "\\w+://[^\\s<]+|[\\d.,:]+/[^\\s<]+|services(/\\S+)?|" // addresses and keys
-        "https?$|^version=\\S+\\nweight=\\d+$|" // examples of what can be typed into a field
+        "https?$|^version=\\S+\\nweight=\\d+$|" // examples of what can be typed into a
+                                                // field
         "version, |, version|node\\d|held:yes|(service|namespace):|state, store, key, port|"
         "etcd-registry|\\d (UTC|[KMG]iB)|" // the names of a format and of a time zone
-        "metadata\\.(zone|weight)|^version$|eu-central-1\\w|-beta|-rc1|" // default columns
-        "^eu$|, eu,|(/microservices|geo)/\\S*|\\b[0-9a-f]{12,40}\\b|"    // keys and lease IDs
+        "metadata\\.(zone|weight)|^version$|\\b(Version|Zone|Weight)\\b|eu-central-1\\w|-beta|-"
+        "rc1|"                                                            // default columns
+        "^eu($|:)|, eu,|(/microservices|geo)/\\S*|\\b[0-9a-f]{12,40}\\b|" // keys and lease IDs
         "^endpoints(?= \\[)|" // the field that a drain changes
         // The segments and fields of a sample key
-        "/microservices|/[0-9a-f-]+…[0-9a-f-]+|(?<= )(id|name|version|metadata/\\w+|endpoints/0): "
+        "/microservices|/[0-9a-f-]+…[0-9a-f-]+|(?<= "
+        ")(id|name|version|metadata/\\w+|endpoints/0): "
         "[^⟧]+|"
         // Journal entries that an earlier visit recorded in its language
         "no\\sresponse\\swithin\\s\\d+\\sm?s|the HTTP/2 handshake timed out"_s);

@@ -111,7 +111,7 @@ private Q_SLOTS:
         QVERIFY(past->isVisible());
         past->setCurrentIndex(past->model()->index(0, 0, past->model()->index(0, 0)));
         QVERIFY(child<QPlainTextEdit>(view, u"pastDocument"_s)->toPlainText().contains(u"<b>mail"));
-        QVERIFY(!window.page().offers().testFlag(SessionPage::Offer::Target));
+        QVERIFY(!window.page().offers().testFlag(SessionPage::Offer::Registered));
 
         QTest::keyClick(timeline, Qt::Key_Right, Qt::ShiftModifier);
         QTRY_COMPARE(lastColumnOf(events), (QStringList{u"c:80 joined with version v2"_s,

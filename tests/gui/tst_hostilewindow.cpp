@@ -4,6 +4,7 @@
 #include "gui/browser/inspectdialog.h"
 #include "gui/browser/instancedelegate.h"
 #include "gui/browser/leavedialog.h"
+#include "gui/edit/instancelist.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/documentview.h"
 #include "gui/widgets/emptystate.h"
@@ -154,8 +155,8 @@ void TestHostileWindow::isShownInDialogs()
 {
     QFETCH(QString, text);
     const Instance instance = hostileInstance(text);
-    InspectDialog inspect(rowOf(instance), [] { return Instance::Clock::now(); });
-    inspect.setRow(rowOf(instance));
+    Session session(ConnectionString::parse(u"127.0.0.1:1"_s).value());
+    InspectDialog inspect(session, rowOf(instance));
     inspect.setAttribute(Qt::WA_DeleteOnClose, false);
     inspect.show();
     QCOMPARE(richLabelIn(inspect), QString());
@@ -165,17 +166,17 @@ void TestHostileWindow::isShownInDialogs()
     QCOMPARE(harmIn(facts->toPlainText().remove(QChar(0xfdd0)).remove(QChar(0xfdd1)), true),
              QString());
     QVERIFY(facts->toPlainText().size() < 15 * longestLine);
-    QVERIFY(facts->height() <= 400);
     const auto *document = inspect.findChild<DocumentView *>();
     QCOMPARE(harmIn(document->toPlainText(), true), QString());
     QVERIFY(inspect.height() <= 700);
+    QVERIFY(!document->visibleRegion().isEmpty()); // long facts scroll, and displace nothing
 
     Session unstarted(*ConnectionString::parse(u"127.0.0.1:1"_s));
     LeaveDialog leave(unstarted, {instance});
     leave.setAttribute(Qt::WA_DeleteOnClose, false);
     leave.show();
     QCOMPARE(richLabelIn(leave), QString());
-    const auto *list = leave.findChild<QTreeWidget *>();
+    const auto *list = leave.findChild<InstanceList *>();
     for (int column = 0; column < list->columnCount(); ++column) {
         const QString shown = list->topLevelItem(0)->text(column);
         QCOMPARE(harmIn(shown), QString());

@@ -3,6 +3,7 @@
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/joindialog.h"
 #include "gui/browser/servicetree.h"
+#include "gui/edit/confirmdialog.h"
 #include "gui/style/theme.h"
 #include "gui/wall/walltile.h"
 #include "gui/widgets/chip.h"
@@ -10,6 +11,7 @@
 #include "gui/widgets/fieldmessage.h"
 #include "gui/window/mainwindow.h"
 #include "layout/nativelayout.h"
+#include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
@@ -52,7 +54,7 @@ private:
     }
     QString stateOfService(const ServiceId &id) const;
     QStringList groups() const;
-    bool triggerInTree(const QString &text) const;
+    bool trigger(const QString &id) const;
 
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<Settings> m_settings;
@@ -105,23 +107,21 @@ QString TestIncident::stateOfService(const ServiceId &id) const
 
 QStringList TestIncident::groups() const
 {
+    const RegistryTitles titles(session().services());
     QStringList names;
-    const QAbstractItemModel &tree = *the<ServiceTree>().model();
-    for (int row = 0; row < tree.rowCount(); ++row) {
-        if (tree.hasChildren(tree.index(row, 0)))
-            names.append(tree.index(row, 0).data().toString());
+    for (const RegistryId registry : titles.registries()) {
+        const QModelIndex row = the<ServiceTree>().services().find({u""_s, {}, registry});
+        names += row.row() > 0 ? row.data().toString() : titles.registry(registry);
     }
     return names;
 }
 
-bool TestIncident::triggerInTree(const QString &text) const
+bool TestIncident::trigger(const QString &id) const
 {
-    const auto actions = the<ServiceTree>().actions();
-    const auto found = std::ranges::find(actions, text, &QAction::iconText);
-    if (found == actions.end() || !(*found)->isEnabled())
-        return false;
-    (*found)->trigger();
-    return true;
+    auto *action = child<QAction>(*m_window, id + "Action"_L1);
+    const bool isEnabled = action->isEnabled();
+    action->trigger();
+    return isEnabled;
 }
 
 void TestIncident::seesACrashAndTheRecovery()
@@ -197,7 +197,7 @@ void TestIncident::showsBothStoresAndLaterRegistries()
     QTRY_VERIFY(groups().contains("Kratos"_L1));
     QCOMPARE(the<InstancePanel>().model().fields(), QStringList{u"version"_s});
     the<Browser>().setScope(Scope::of(payment()));
-    QVERIFY(triggerInTree(u"Hide this registry"_s));
+    QVERIFY(trigger(u"hideRegistry"_s));
     QTRY_COMPARE(session().rows().size(), 2);
     QCOMPARE(stateOfService(payment()), u"absent"_s);
     QVERIFY(open(etcd.connectionString()));
@@ -237,7 +237,7 @@ void TestIncident::joinsTheRegistryInUse()
     QTest::keyClick(selector, Qt::Key_Up);
     const QString written = key();
     QVERIFY(written.startsWith("/microservices/trial/"_L1));
-    button(dialog, u"Register 1 instance"_s)->click();
+    button(dialog, u"Join"_s)->click();
     const ServiceId trial{payment().registry, {}, u"trial"_s};
     QTRY_COMPARE(stateOfService(trial), u"healthy"_s);
     QVERIFY(etcd.get(Api::V3, written));
@@ -266,7 +266,7 @@ void TestIncident::remembersARegistryThatIsEmptyNow()
     QVERIFY(etcd.put(Api::V3, paymentKey, paymentValue));
     QVERIFY(open(etcd.connectionString()));
     the<Browser>().setScope(Scope::of(payment()));
-    QVERIFY(triggerInTree(u"Set minimum instances"_s));
+    QVERIFY(trigger(u"required"_s));
     the<QInputDialog>().setIntValue(2);
     the<QInputDialog>().accept();
     QTRY_COMPARE(stateOfService(payment()), u"degraded"_s);
@@ -277,12 +277,13 @@ void TestIncident::remembersARegistryThatIsEmptyNow()
     QTRY_COMPARE(stateOfService(payment()), u"down"_s);
     QCOMPARE(the<InstancePanel>().model().rowCount(), 1);
     QCOMPARE(the<InstancePanel>().model().row(0).instance->document(), QByteArray(paymentValue));
-    const auto buttons = the<InstancePanel>().findChildren<QPushButton *>();
-    const auto dismiss = std::ranges::find_if(buttons, [](const QPushButton *each) {
-        return each->isVisible() && each->text() == "Dismiss"_L1;
-    });
-    QVERIFY(dismiss != buttons.end());
-    (*dismiss)->click();
+    QVERIFY(trigger(u"accept"_s)); // it says first what that does, and keeps the minimum
+    button(the<ConfirmDialog>(), u"Accept as normal"_s)->click();
+    QTRY_COMPARE(the<InstancePanel>().model().rowCount(), 0);
+    QCOMPARE(stateOfService(payment()), u"down"_s);
+    QVERIFY(trigger(u"required"_s));
+    the<QInputDialog>().setIntValue(0);
+    the<QInputDialog>().accept();
     QVERIFY(open(etcd.connectionString()));
     QCOMPARE(stateOfService(payment()), u"absent"_s);
 }

@@ -12,6 +12,7 @@
 
 #include <QApplication>
 #include <QCheckBox>
+#include <QClipboard>
 #include <QPointer>
 #include <QSignalSpy>
 #include <QSpinBox>
@@ -62,8 +63,7 @@ private Q_SLOTS:
         good("host name", u"hostname"_s, u"web-1.example.com"_s);
         good("IPv6", u"hostname"_s, u"[fe80::1]"_s);
         row("bare IPv6", u"hostname"_s, u"fe80::1"_s, Kind::Error, u"[brackets]"_s);
-        row("port in host", u"hostname"_s, u"web:80"_s, Kind::Error, u"Port field"_s);
-        row("URL as host", u"hostname"_s, u"http://web"_s, Kind::Error, u"without protocol"_s);
+        row("path in host", u"hostname"_s, u"web/x"_s, Kind::Error, u"without protocol"_s);
         good("no port", u"port"_s, u""_s);
         good("last port", u"port"_s, u"65535"_s);
         row("port 0", u"port"_s, u"0"_s, Kind::Error, u"from 1 to 65535"_s);
@@ -112,7 +112,7 @@ private Q_SLOTS:
         QVERIFY2(remark->text().contains(message), qPrintable(remark->text()));
         const bool isError = remark->kind() == FieldMessage::Kind::Error;
         QCOMPARE(child<QWidget>(dialog, field)->property("invalid").toBool(), isError);
-        button(dialog, u"Register 1 instance"_s)->click();
+        button(dialog, u"Join"_s)->click();
         QCOMPARE(requested.size(), isError ? 0 : 1);
     }
 
@@ -140,9 +140,33 @@ private Q_SLOTS:
         child(dialog, u"name"_s)->setText(u"web.prod"_s);
         // The one fault is told once: Kitex needs a port
         QCOMPARE(child<FieldMessage>(dialog, u"countMessage"_s)->text(), QString());
-        QVERIFY(child<FieldMessage>(dialog, u"documentMessage"_s)->text().contains(u"port"_s));
+        QVERIFY(child<FieldMessage>(dialog, u"portMessage"_s)->text().contains(u"port"_s));
         const JoinDialog other(connectionTo(u"localhost?layout=kratos"_s));
         QCOMPARE(child(other, u"protocol"_s)->placeholderText(), u"grpc"_s);
+        QVERIFY(!child(other, u"nameSpace"_s)->isVisibleTo(&other));
+        const JoinDialog plain(connectionTo(u"localhost?layout=go-zero"_s));
+        QVERIFY(child<QWidget>(plain, u"document"_s)->isHidden());
+    }
+
+    void spreadsAPastedAddress_data()
+    {
+        QTest::addColumn<QString>("parts");
+        QTest::newRow("10.0.0.1:8080") << u" 10.0.0.1 8080"_s;
+        QTest::newRow("https://web.example/health") << u"https web.example "_s;
+        QTest::newRow("grpc://[::1]:9") << u"grpc [::1] 9"_s;
+    }
+
+    void spreadsAPastedAddress()
+    {
+        for (const QString &field : {u"hostname"_s, u"port"_s}) {
+            const JoinDialog dialog(connectionTo(u"localhost"_s));
+            QGuiApplication::clipboard()->setText(QString::fromLatin1(QTest::currentDataTag()));
+            child(dialog, field)->paste();
+            QTEST(u"%1 %2 %3"_s.arg(child(dialog, u"protocol"_s)->text(),
+                                    child(dialog, u"hostname"_s)->text(),
+                                    child(dialog, u"port"_s)->text()),
+                  "parts");
+        }
     }
 
     void showsTheWholeFormWithoutScrolling()
@@ -155,7 +179,7 @@ private Q_SLOTS:
         dialog.setProduction(true); // adds a message to the port
         dialog.show();
         QVERIFY(QTest::qWaitForWindowExposed(&dialog));
-        const auto *hint = child<QWidget>(dialog, u"documentMessage"_s);
+        const auto *hint = child<QWidget>(dialog, u"options"_s);
         QTRY_COMPARE(hint->visibleRegion().boundingRect(), hint->rect());
     }
 
@@ -165,7 +189,7 @@ private Q_SLOTS:
         dialog.show();
         const auto *remark = child<FieldMessage>(dialog, u"nameMessage"_s);
         QVERIFY(!remark->isVisible());
-        button(dialog, u"Register 1 instance"_s)->click();
+        button(dialog, u"Join"_s)->click();
         QVERIFY(remark->isVisible());
         QCOMPARE(dialog.focusWidget()->objectName(), u"name"_s);
         QCOMPARE(child(dialog, u"nameSpace"_s)->text(), u"shop"_s);
@@ -196,7 +220,7 @@ private Q_SLOTS:
         child(dialog, u"heartbeat"_s)->setText(u"2.5"_s);
         child<QPlainTextEdit>(dialog, u"document"_s)->setPlainText(typed);
         QSignalSpy requested(&dialog, &JoinDialog::joinRequested);
-        button(dialog, u"Register 1 instance"_s)->click();
+        button(dialog, u"Join"_s)->click();
 
         Service expected;
         expected.name = u"order service"_s;
@@ -231,7 +255,7 @@ private Q_SLOTS:
         QCOMPARE(child<QCheckBox>(*dialog, u"rejoins"_s)->isChecked(), !rejoins);
         child<QCheckBox>(*dialog, u"rejoins"_s)->click();
         QSignalSpy requested(dialog, &JoinDialog::joinRequested);
-        button(*dialog, u"Register 1 instance"_s)->click();
+        button(*dialog, u"Join"_s)->click();
         const auto services = requested.takeFirst().first().value<QList<Service>>();
         QCOMPARE(services.first().whenTaken == Service::WhenTaken::Rejoin, rejoins);
         dialog->joined(1, 1);
@@ -246,7 +270,7 @@ private Q_SLOTS:
         child<QSpinBox>(*dialog, u"count"_s)->setValue(3);
         QCOMPARE(child<QLabel>(*dialog, u"others"_s)->text(), u"and 2 more on ports 8081-8082"_s);
         QSignalSpy requested(dialog, &JoinDialog::joinRequested);
-        auto *join = button(*dialog, u"Register 3 instances"_s);
+        auto *join = button(*dialog, u"Join (3 instances)"_s);
         QVERIFY(join);
         join->click();
         const auto services = requested.takeFirst().first().value<QList<Service>>();
@@ -257,18 +281,18 @@ private Q_SLOTS:
             QCOMPARE(services[i].heartbeat, 4000ms);
         }
 
-        QCOMPARE(join->text(), u"Registering 1 of 3..."_s);
+        QCOMPARE(join->text(), u"Joining (1 of 3)..."_s);
         QVERIFY(!join->isEnabled());
         dialog->reject();
         QVERIFY(dialog->isVisible()); // it has to tell how it went
         dialog->joined(1, 3);
-        QCOMPARE(join->text(), u"Registering 2 of 3..."_s);
+        QCOMPARE(join->text(), u"Joining (2 of 3)..."_s);
         dialog->failed(u"No answer."_s);
         QCOMPARE(child<QLabel>(*dialog, u"outcome"_s)->text(), u"Registered 1 of 3. No answer."_s);
         QVERIFY(child<QLabel>(*dialog, u"outcome"_s)->isVisible());
         QCOMPARE(child(*dialog, u"name"_s)->text(), u"web"_s);
         QCOMPARE(child(*dialog, u"port"_s)->text(), u"8080"_s);
-        QCOMPARE(withoutMnemonic(join->text()), u"Register 2 instances"_s);
+        QCOMPARE(withoutMnemonic(join->text()), u"Join (2 instances)"_s);
 
         join->click();
         QCOMPARE(requested.takeFirst().first().value<QList<Service>>(), services.mid(1));
@@ -319,7 +343,7 @@ private Q_SLOTS:
         child(dialog, u"name"_s)->setText(u"web"_s);
         child(dialog, u"port"_s)->setText(u"80"_s);
         QSignalSpy requested(&dialog, &JoinDialog::joinRequested);
-        button(dialog, u"Register 1 instance"_s)->click();
+        button(dialog, u"Join"_s)->click();
         QCOMPARE(requested.takeFirst().last().toBool(), false);
         dialog.taken(u"Somebody else has it."_s, 81);
         QCOMPARE(child<QLabel>(dialog, u"outcome"_s)->text(), u"Somebody else has it."_s);
@@ -347,7 +371,7 @@ private Q_SLOTS:
         child(dialog, u"port"_s)->setText(u"80"_s);
         child<QSpinBox>(dialog, u"count"_s)->setValue(3);
         QSignalSpy requested(&dialog, &JoinDialog::joinRequested);
-        button(dialog, u"Register 3 instances"_s)->click();
+        button(dialog, u"Join (3 instances)"_s)->click();
         requested.clear();
         dialog.joined(1, 3);
         dialog.taken(u"Somebody else has it."_s, 90);

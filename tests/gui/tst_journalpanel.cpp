@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/browser.h"
 #include "gui/browser/detailspanel.h"
-#include "gui/browser/presencestrip.h"
 #include "gui/journal/journalpanel.h"
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
@@ -113,8 +112,7 @@ private Q_SLOTS:
     void exports();
     void saysWhyThereIsNothing();
     void browserSaysThatItHasGone();
-    void detailsShowTheHour();
-    void stripTellsTimes();
+    void detailsShowMoreFacts();
 };
 
 void TestJournalPanel::followsTheNewest()
@@ -371,7 +369,7 @@ void TestJournalPanel::browserSaysThatItHasGone()
     QCOMPARE(QApplication::focusWidget(), table);
 }
 
-void TestJournalPanel::detailsShowTheHour()
+void TestJournalPanel::detailsShowMoreFacts()
 {
     Session session(connectionTo(u"http://127.0.0.1:1"_s));
     DetailsPanel details(session);
@@ -384,6 +382,7 @@ void TestJournalPanel::detailsShowTheHour()
     row.firstSeen = Instance::Clock::now() - 10min;
     row.older = true;
     details.setRow(row);
+    child<QAbstractButton>(details, u"more"_s)->click();
     QVERIFY(facts().contains(u"not known yet"));
     QVERIFY(facts().contains(u"not since this app connected"));
     row.cadence = 5s;
@@ -392,33 +391,6 @@ void TestJournalPanel::detailsShowTheHour()
     details.setRow(row);
     QVERIFY2(facts().contains(u"12 per minute, every 5.0 s"), qPrintable(facts()));
     QVERIFY(!facts().contains(u"not since"));
-    const auto *strip = details.findChild<PresenceStrip *>();
-    QVERIFY(strip->isVisible());
-    // This session has never heard etcd.
-    QCOMPARE(strip->textAt(strip->width() - 1).section(u' ', -1), u"unknown"_s);
-}
-
-void TestJournalPanel::stripTellsTimes()
-{
-    PresenceStrip strip;
-    strip.resize(360, 14);
-    Presence::Steps steps{};
-    steps[118] = Presence::Present | Presence::Absent;
-    steps[119] = Presence::Late;
-    strip.setSteps(steps, QDateTime(QDate(2026, 1, 1), QTime(12, 0)));
-    QCOMPARE(strip.textAt(359), u"11:59:30 – 12:00:00: late"_s);
-    QCOMPARE(strip.textAt(354), u"11:59:00 – 11:59:30: gone, present"_s);
-    QCOMPARE(strip.textAt(0), u"11:00:00 – 11:00:30: unknown"_s);
-    QCOMPARE(strip.accessibleDescription(),
-             u"The last hour: late during 0.5, gone during 0.5, unknown for 59 minutes"_s);
-    const QImage image = strip.grab().toImage();
-    const auto colorAt = [&](int step, int y) { return image.pixelColor(step * 3, y); };
-    QCOMPARE(colorAt(119, 2), Theme::color(InstanceState::Late, strip.palette()));
-    QCOMPARE(colorAt(118, 2), Theme::color(Theme::Role::Line, strip.palette()));
-    QCOMPARE(colorAt(118, 12), Theme::color(InstanceState::Alive, strip.palette()));
-    strip.setSteps(steps, {}, true);
-    QCOMPARE(strip.grab().toImage().pixelColor(118 * 3, 12),
-             Theme::color(Theme::Role::Dim, strip.palette()));
 }
 
 QTEST_MAIN(TestJournalPanel)

@@ -162,13 +162,12 @@ void TestKeyboard::walksTheWindow()
     // Go round by Tab, as one reads
     const QStringList read{u"clusterTabs"_s,
                            u"&Join..."_s,
-                           u"&Pause view"_s,
                            u"filter"_s,
                            u"servicesPage"_s,
                            u"EtcdRegistry::ServiceTree"_s,
                            u"instancesMode"_s,
                            u"instances"_s,
-                           u"EtcdRegistry::DocumentView"_s,
+                           u"document"_s,
                            u"qt_tabwidget_tabbar"_s};
     QStringList reached;
     press(Qt::Key_Down); // chooses a row, so that there are details
@@ -205,11 +204,13 @@ void TestKeyboard::walksTheWindow()
     fill(u"mine"_s);
     QVERIFY(tabTo(u"port"_s));
     fill(u"8080"_s);
+    QVERIFY(tabTo(u"options"_s));
+    press(Qt::Key_Space);
     QVERIFY(tabTo(u"ttl"_s));
     fill(u"2"_s);
     QVERIFY(tabTo(u"count"_s));
     fill(u"3"_s);
-    QVERIFY(tabToButton(u"Register 3"_s));
+    QVERIFY(tabToButton(u"Join (3"_s));
     press(Qt::Key_Return);
     QTRY_VERIFY(isBack());
     QTRY_COMPARE(rows(), u"cart mine mine mine orders search"_s);
@@ -217,9 +218,9 @@ void TestKeyboard::walksTheWindow()
     // Pause the one that is chosen, from its menu, and see it expire
     QVERIFY(tabTo<QWidget>([this](const QWidget *each) { return each == table(); }));
     const auto *panel = m_window->findChild<InstancePanel *>();
-    QTRY_VERIFY(panel->isAnySelected([](const Row &row) { return row.ours; }));
+    QTRY_VERIFY(std::ranges::any_of(panel->selectedRows(), &Row::ours));
     const InstanceId chosen = panel->currentRow().value().instance->id();
-    press(Qt::Key_I, Qt::AltModifier);
+    press(Qt::Key_E, Qt::AltModifier);
     QTRY_VERIFY(QApplication::activePopupWidget());
     press(Qt::Key_B);
     QTRY_VERIFY(m_window->session()->isAnyBeatPaused({chosen}));

@@ -224,8 +224,8 @@ void TestKeysView::linksInstanceKeyAndLease()
     QTRY_VERIFY(valueIn(window).contains(u":%1"_s.arg(instance.port)));
     click(window, "showInstanceButton");
     QCOMPARE(window.page().browser()->page(), Browser::Page::Services);
-    QTRY_COMPARE(window.page().selectedRows().size(), 1);
-    QCOMPARE(window.page().selectedRows().constFirst().instance->key(), instance.key);
+    QTRY_COMPARE(window.page().selection().rows.size(), 1);
+    QCOMPARE(window.page().selection().rows.constFirst().instance->key(), instance.key);
 
     window.trigger("showKey");
     click(window, "showLeaseButton");

@@ -263,7 +263,7 @@ void TestMainWindow::join(const QString &nameSpace, const QString &name, int por
     type(u"hostname"_s, u"10.9.8.7"_s);
     type(u"port"_s, QString::number(port));
     type(u"ttl"_s, ttl);
-    QPushButton *button = buttonIn(dialog, u"Register"_s);
+    QPushButton *button = buttonIn(dialog, u"Join"_s);
     QVERIFY(button && button->isEnabled());
     QTest::mouseClick(button, Qt::LeftButton);
     QVERIFY2(eventually([&] { return !open || !open->isVisible(); }),
@@ -320,13 +320,16 @@ void TestMainWindow::livesALife()
     QVERIFY(inspector->findChild<QPlainTextEdit *>()->toPlainText().contains(u"\"port\": 8080"_s));
 
     // Pause its beat, and see it expire
+    the<Browser>()->showJournal();
+    the<QTabWidget>()->setCurrentIndex(1);
     auto *held = the<HeldPanel>();
     auto *heldTable = held->findChild<TableView *>();
+    drainEvents(); // the panel unfolds
     heldTable->setCurrentIndex(heldTable->model()->index(0, 0));
     QTest::mouseClick(buttonIn(held, u"Pause heartbeat"_s), Qt::LeftButton);
     QTRY_COMPARE(heldTable->model()->index(0, 0).data().toString(), u"Paused"_s);
     QVERIFY(waitForRows(1));
-    QTRY_VERIFY(textIn(inspector).contains(u"Left or expired"_s, Qt::CaseInsensitive));
+    QTRY_VERIFY(textIn(inspector).contains(u"Expired."_s, Qt::CaseInsensitive));
     QVERIFY(the<InstancePanel>()->selectedRows().isEmpty()); // no other in its place
     QCOMPARE(heldTable->model()->rowCount(), 2);
 
@@ -807,7 +810,7 @@ void TestMainWindow::asksBeforeItTakesAKey()
     type(u"nameSpace"_s, u"taken"_s);
     type(u"hostname"_s, u"10.9.8.7"_s);
     type(u"port"_s, u"80"_s);
-    QTest::mouseClick(buttonIn(dialog, u"Register 1"_s), Qt::LeftButton);
+    QTest::mouseClick(buttonIn(dialog, u"Join"_s), Qt::LeftButton);
     auto *takeOver = buttonIn(dialog, u"Take over"_s);
     QTRY_VERIFY(takeOver->isVisible());
     QVERIFY2(textIn(dialog).contains(said), qPrintable(textIn(dialog)));
@@ -913,8 +916,9 @@ void TestMainWindow::namesEveryControl()
             if (!each->inherits("QTabBar") && !qobject_cast<const QSplitter *>(each)
                 && (!face || face->text(QAccessible::Name).isEmpty()))
                 missing += what + u"name"_s;
-            const bool isInMenu =
-                name.endsWith(u"Tab") || each->parent()->inherits("EtcdRegistry::ViewSwitch");
+            const bool isInMenu = name.endsWith(u"Tab") || name == "more"_L1
+                                  || each->property("link").toBool()
+                                  || each->parent()->inherits("EtcdRegistry::ViewSwitch");
             const QAction *action = each->actions().value(0);
             const bool hasActionKey = action && !action->shortcut().isEmpty();
             if (button && button->shortcut().isEmpty() && !hasActionKey && !isInMenu)
@@ -984,7 +988,8 @@ void TestMainWindow::takesNoKeysFromTextFields()
     }
     editing.insert(QKeySequence(u"Ctrl+Backspace"_s));
     for (const QAction *each : m_window->findChildren<QAction *>()) {
-        if (each->shortcutContext() == Qt::WidgetShortcut)
+        if (each->shortcutContext() == Qt::WidgetShortcut
+            || each == action("undoAction")) // see tst_selection
             continue;
         for (const QKeySequence &key : each->shortcuts())
             QVERIFY2(!editing.contains(key), qPrintable(each->text() + u' ' + key.toString()));

@@ -14,7 +14,7 @@
 #include "widgets.h"
 
 #include <QApplication>
-#include <QFormLayout>
+#include <QGridLayout>
 #include <QHeaderView>
 #include <QScreen>
 #include <QStandardItemModel>
@@ -73,9 +73,9 @@ void TestMeasures::growsWithTheFont()
 {
     for (const auto measure :
          {&Measures::rowHeight, &Measures::headerHeight, &Measures::headingHeight,
-          &Measures::statusHeight, &Measures::chipHeight, &Measures::stripHeight,
-          &Measures::lifeBarHeight, &Measures::hairGap, &Measures::cellPadding,
-          &Measures::dialogMargin, &Measures::signWidth, &Measures::cornerRadius}) {
+          &Measures::statusHeight, &Measures::chipHeight, &Measures::lifeBarHeight,
+          &Measures::hairGap, &Measures::cellPadding, &Measures::dialogMargin, &Measures::signWidth,
+          &Measures::cornerRadius}) {
         const int before = with(1, measure);
         const int after = with(2, measure);
         QVERIFY(before > 0);
@@ -130,7 +130,7 @@ void TestMeasures::formsGrow()
         const JoinDialog dialog(connectionTo(u"localhost"_s));
         const auto *layout = child<QWidget>(dialog, u"form"_s)->layout();
         return std::pair(child<QWidget>(dialog, u"port"_s)->maximumWidth(),
-                         qobject_cast<const QFormLayout *>(layout)->verticalSpacing());
+                         qobject_cast<const QGridLayout *>(layout)->verticalSpacing());
     };
     const auto [port, spacing] = with(1, form);
     const auto [largePort, largeSpacing] = with(2, form);

@@ -11,7 +11,6 @@
 #include "testwindow.h"
 
 #include <QAbstractItemModelTester>
-#include <QDesktopServices>
 #include <QLabel>
 #include <QMenu>
 #include <QSignalSpy>
@@ -30,10 +29,6 @@ private Q_SLOTS:
     void answersWithoutAClick();
     void showsWhatRanOnADeadHost();
     void explainsAHostWithoutRows();
-    void helpOpensTheManual();
-
-Q_SIGNALS:
-    void urlOpened(const QUrl &url);
 };
 
 static QString cell(const SummaryView &view, int row, Summary::Column column)
@@ -85,9 +80,10 @@ void TestOverview::answersWithoutAClick()
     // A context menu acts on its row, and does not navigate.
     overview.setCurrentIndex(overview.model()->index(3, 0));
     const ServiceId pointed = overview.summaries().at(3).totals.id();
-    Q_EMIT overview.customContextMenuRequested({});
-    window->findChild<QAction *>(u"optionalService"_s)->trigger();
-    overview.findChild<QMenu *>()->close();
+    Q_EMIT overview.customContextMenuRequested(
+        overview.visualRect(overview.currentIndex()).center());
+    window.trigger("optional");
+    QApplication::activePopupWidget()->close();
     QTRY_VERIFY(findService(window->session()->services(), pointed)->expectation.isOptional);
     QVERIFY(overview.isVisible());
 
@@ -117,7 +113,8 @@ void TestOverview::answersWithoutAClick()
     const auto *leave = window->findChild<QAction *>(u"leaveAction"_s);
     QVERIFY(leave->isEnabled());
     window.trigger("showNodes");
-    QVERIFY(!leave->isEnabled() && !window->findChild<QWidget *>(u"serviceMenu"_s)->isEnabled());
+    QVERIFY(!leave->isEnabled() && !leave->toolTip().isEmpty());
+    overview.clearSelection();
     window.trigger("showServices");
     QVERIFY(!leave->isEnabled() && !details->isVisible());
 
@@ -174,11 +171,13 @@ void TestOverview::showsWhatRanOnADeadHost()
     QTRY_COMPARE(hosts.model()->rowCount(), 3);
     clickRow(hosts, 1);
     QTRY_COMPARE(window.page().browser()->instances()->model().rowCount(), 2);
-    QCOMPARE(window.page().targetRows().size(), 2); // the tool bar acts on the opened host
-    QCOMPARE(window.page().targetRows().constFirst().instance->hostname(), u"10.0.0.1"_s);
+    QCOMPARE(window.page().selection().registered().size(),
+             2); // the tool bar acts on the opened host
+    QCOMPARE(window.page().selection().registered().constFirst().instance->hostname(),
+             u"10.0.0.1"_s);
     QVERIFY(window->findChild<QAction *>(u"probeAction"_s)->isEnabled());
-    window.page().browser()->instances()->enter();
-    QCOMPARE(window.page().targetRows().size(), 1);
+    QCOMPARE(window.page().browser()->instances()->selectedRows().size(),
+             2); // they are highlighted
     window.trigger("showServices");
     QTRY_COMPARE(window.page().browser()->instances()->model().rowCount(), 6);
 
@@ -214,17 +213,6 @@ void TestOverview::explainsAHostWithoutRows()
     };
     QTRY_VERIFY(shows(u"No instances on this host"_s));
     QVERIFY(shows(u"It had instances of api, web."_s));
-}
-
-void TestOverview::helpOpensTheManual()
-{
-    const QSignalSpy opened(this, &TestOverview::urlOpened);
-    QDesktopServices::setUrlHandler(u"file"_s, this, "urlOpened");
-    TestWindow().trigger("manual");
-    QDesktopServices::unsetUrlHandler(u"file"_s);
-    QCOMPARE(opened.size(), 1);
-    const QString path = opened.at(0).at(0).toUrl().toLocalFile();
-    QVERIFY2(path.endsWith(u"/docs/README.md") && QFile::exists(path), qPrintable(path));
 }
 
 QTEST_MAIN(TestOverview)

@@ -5,6 +5,7 @@
 #include "gui/browser/browser.h"
 #include "gui/browser/joindialog.h"
 #include "gui/browser/panels.h"
+#include "gui/edit/confirmdialog.h"
 #include "model/base/savefile.h"
 #include "model/join/joinlike.h"
 #include "model/rows/registrytitles.h"
@@ -15,7 +16,6 @@
 #include "testwindow.h"
 
 #include <QComboBox>
-#include <QMessageBox>
 #include <QSignalSpy>
 #include <QTabWidget>
 
@@ -68,7 +68,7 @@ class TestOwnRegistrations : public ApiTest
         child(*dialog, u"port"_s)->setText(u"81"_s);
         child(*dialog, u"ttl"_s)->setText(u"600"_s);
         child(*dialog, u"heartbeat"_s)->setText(u"0.2"_s);
-        button(*dialog, u"Register 1 instance"_s)->click();
+        button(*dialog, u"Join"_s)->click();
         return eventually([&] {
             return !dialog && session().registrations().size() > before
                    && session().row(session().instanceOf(last()));
@@ -175,15 +175,15 @@ private Q_SLOTS:
             held->selectionModel()->select(held->model()->index(row, 0),
                                            QItemSelectionModel::ClearAndSelect
                                                | QItemSelectionModel::Rows);
-            QCOMPARE(page.targetRows().size(), 1);
-            QVERIFY(page.targetRows().at(0).instance->id()
+            QCOMPARE(page.selection().registered().size(), 1);
+            QVERIFY(page.selection().registered().at(0).instance->id()
                     == idOf(session().registrations().at(row)));
         }
         TableView *table = page.browser()->instances()->table();
         table->clearSelection();
         table->setFocus();
         QTest::keyClick(table, Qt::Key_Down); // it has only one row
-        QCOMPARE(page.targetRows().size(), 1);
+        QCOMPARE(page.selection().registered().size(), 1);
         QVERIFY(!held->selectionModel()->hasSelection());
     }
 
@@ -229,7 +229,7 @@ private Q_SLOTS:
         button(m_window->page(), u"Register again"_s)->click();
         drainEvents();
         QVERIFY(session().registrations().isEmpty() && !stored(kept[0]) && !stored(kept[1]));
-        button(*child<QMessageBox>(m_window->page(), {}), u"Register again"_s)->click();
+        button(*child<ConfirmDialog>(m_window->page(), {}), u"Register again"_s)->click();
         QTRY_COMPARE(session().rows().size(), 2);
         QCOMPARE(session().registrations().size(), 2);
         for (const Registration &each : kept)
@@ -280,6 +280,19 @@ private Q_SLOTS:
         QVERIFY(awaitHeartbeats());
         QCOMPARE(last().takenLease, 0);
         QVERIFY(leaveWithSession());
+
+        // Its real owner has started meanwhile, with an equal document.
+        QVERIFY(m_etcd.put(Api::V3, ours.key, ours.document, 600));
+        QVERIFY(reopen());
+        QTRY_VERIFY(previous().isOffering() && session().rows().size() == 1);
+        const qint64 ownersLease = session().rows().at(0).instance->lease;
+        previous().restore(Consent::Ordinary);
+        QTRY_VERIFY2(previous().text().contains("taken was skipped"_L1),
+                     qPrintable(previous().text()));
+        QVERIFY(session().registrations().isEmpty() && !session().edits().undoStack().last());
+        QVERIFY(reopen());
+        QTRY_COMPARE(session().rows().size(), 1);
+        QCOMPARE(session().rows().at(0).instance->lease, ownersLease);
 
         QVERIFY(m_etcd.put(Api::V3, ours.key, "{}"));
         QVERIFY(reopen());

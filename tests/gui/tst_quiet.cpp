@@ -103,7 +103,7 @@ private Q_SLOTS:
         QStringList labels;
         for (const auto actions = bar->actions(); const QAction *action : actions)
             labels += withoutMnemonic(action->iconText());
-        QCOMPARE(labels.join(u' '), u"Join... Edit... Drain... Leave... Inspect Pause view"_s);
+        QCOMPARE(labels.join(u' '), u"Join... Inspect Edit... Drain... Leave..."_s);
 
         // Shortcuts work without their chip, and without a menu item.
         window->activateWindow();
@@ -242,6 +242,7 @@ private:
         browser.choose({u"Kratos"_s, isIncident ? u"cart"_s : QString(longName)});
         QTRY_VERIFY(
             !instances->model()->index(1, InstanceModel::LivesOn).data().toString().isEmpty());
+        window.trigger("journal");
         check(u"journal"_s);
         window.trigger("showServices");
         check(u"overview"_s);

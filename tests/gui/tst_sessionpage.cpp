@@ -98,7 +98,7 @@ private Q_SLOTS:
         QVERIFY(b->tools()->findChild<FilterField *>()->text().isEmpty());
         a->session()->setPaused(true);
         QVERIFY(!b->session()->isPaused());
-        a->browser()->instances()->table()->selectAll();
+        a->browser()->instances()->currentTable()->selectAll();
         QVERIFY(a->offers().testFlag(SessionPage::Offer::Selection));
         QVERIFY(!b->offers().testFlag(SessionPage::Offer::Selection));
 

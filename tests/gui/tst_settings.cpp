@@ -2,7 +2,6 @@
 #include "gui/browser/joindialog.h"
 #include "gui/connections/startpage.h"
 #include "gui/settings/appearance.h"
-#include "gui/settings/language.h"
 #include "gui/settings/settingsdialog.h"
 #include "gui/settings/windowplace.h"
 #include "gui/style/colors.h"
@@ -17,6 +16,7 @@
 #include "model/session/settings.h"
 
 #include "isolatedtest.h"
+#include "model/base/translation.h"
 #include "testmain.h"
 #include "waiting.h"
 #include "widgets.h"
@@ -210,9 +210,9 @@ void TestSettings::speaksTheLanguagesThatAreThere()
     QCOMPARE(SettingsDialog::tr("Settings"), u"Settings"_s); // until the next start
     restart();
     QCOMPARE(m_settings->language.value(), u"nl"_s);
-    speak(u"en"_s);
+    useLanguage(u"en"_s);
     QCOMPARE(SettingsDialog::tr("Settings"), u"Settings"_s);
-    speak(m_settings->language.value());
+    useLanguage(m_settings->language.value());
     QCOMPARE(SettingsDialog::tr("Settings"), u"Instellingen"_s);
     const auto translators = qApp->findChildren<QTranslator *>();
     qDeleteAll(translators);

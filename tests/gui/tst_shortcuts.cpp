@@ -145,7 +145,7 @@ void TestShortcuts::givesAndTakes()
     pressButton(u"Reassign shortcut"_s);
     QCOMPARE(keysOf("joinAction"), QString());
     QCOMPARE(keysOf("refreshAction"), u"Ctrl+J"_s);
-    QVERIFY(action("refreshAction")->toolTip().endsWith(u"Ctrl+J"_s));
+    QCOMPARE(action("refreshAction")->toolTip().section(u'\n', -1), u"Ctrl+J"_s);
     QVERIFY(!action("joinAction")->toolTip().contains(u"Ctrl"_s));
 
     choose(u"ctrl+j"_s); // Refresh, by its keys

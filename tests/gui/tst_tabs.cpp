@@ -146,7 +146,7 @@ void TestTabs::actsOnTheVisibleClusterOnly()
     window.trigger("previousTab");
     QCOMPARE(&window.page(), pages[0]);
     QVERIFY(!child<ScenarioDialog>(*pages[1], {})->isVisible());
-    button(*dialog, u"Register 1 instance"_s)->click();
+    button(*dialog, u"Join"_s)->click();
     QTRY_VERIFY(m_second.get(Api::V3, keyOf(u"web"_s)));
     QVERIFY(!m_first.get(Api::V3, keyOf(u"web"_s)));
 
@@ -163,7 +163,7 @@ void TestTabs::watchesHiddenTabs()
     const QString nameSpace = service({}).nameSpace;
     for (const QString &name : {u"a"_s, u"<b>"_s}) {
         window.page().browser()->setScope({nameSpace, name, hidden.registries().own()});
-        child<QAction>(window.page(), u"notifyService"_s)->trigger();
+        window.trigger("notifyService");
     }
     QVERIFY(await(hidden.registry().join(service(u"mine"_s))));
     QVERIFY(window.open(at(m_second)));
@@ -260,9 +260,9 @@ void TestTabs::searchesAllTabs()
         child(palette, {})->setText(text);
         return child<QTreeWidget>(palette, {})->model()->index(0, column).data().toString();
     };
-    QCOMPARE(best(u"register"_s), u"Instance: Join / register"_s);
-    QCOMPARE(best(u"deregister"_s), u"Instance: Leave / deregister"_s);
-    QCOMPARE(best(u"delete"_s, 1), u"select an instance first"_s);
+    QCOMPARE(best(u"register"_s), u"Edit: Join / register"_s);
+    QCOMPARE(best(u"deregister"_s), u"Edit: Leave / deregister"_s);
+    QCOMPARE(best(u"delete"_s, 1), u"Select an instance, service or host first."_s);
     QCOMPARE(best(u"billing"_s, 1), u"eu"_s);
     QTest::keyClick(child(palette, {}), Qt::Key_Return);
     QCOMPARE(window.page().name(), u"eu"_s);

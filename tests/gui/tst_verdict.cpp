@@ -3,8 +3,6 @@
 #include "await.h"
 #include "cli.h"
 #include "gui/browser/instancepanel.h"
-#include "gui/browser/servicemenu.h"
-#include "gui/overview/changesdialog.h"
 #include "gui/overview/summaryview.h"
 #include "gui/problems/problemfinder.h"
 #include "gui/style/theme.h"
@@ -18,6 +16,7 @@
 #include "referencecluster.h"
 #include "testmain.h"
 #include "waiting.h"
+#include "widgets.h"
 
 #include <QApplication>
 #include <QJsonArray>
@@ -158,8 +157,7 @@ private Q_SLOTS:
                 QVERIFY(cluster.restartInstance(chosen[i], 9s));
             QTRY_VERIFY(!loops || session.rows().size() == cluster.instances().size());
         }
-        const auto *line = window.findChild<InstancePanel *>()->findChild<QLabel *>(
-            isWatched ? u"cause"_s : u"changesLine"_s);
+        const auto *line = window.findChild<QLabel *>(u"cause"_s);
         QTRY_VERIFY2(line->isVisible() && line->text().contains(cause), qPrintable(line->text()));
         QVERIFY2(notified.join(u' ').contains(cause) == isWatched,
                  qPrintable(notified.join(u'|') + line->text()));
@@ -175,7 +173,7 @@ private Q_SLOTS:
                 == (isWatched ? 1 : 0));
         QStringList inProblems;
         for (const Problem &each : problems) {
-            if (each.service)
+            if (each.service && each.section == Problem::Section::Findings)
                 inProblems += each.finding.where;
         }
         QStringList inDoctor;
@@ -304,20 +302,16 @@ private Q_SLOTS:
         window.connectTo(cluster.connectionString());
         QTRY_VERIFY(window.session() && window.session()->knowsPast());
         Session &session = *window.session();
-        const auto *line =
-            window.findChild<InstancePanel *>()->findChild<QLabel *>(u"changesLine"_s);
+        const auto *line = window.findChild<QLabel *>(u"cause"_s);
         QTRY_VERIFY2(line->text().endsWith(u"1 service is gone, 1 service is smaller."),
                      qPrintable(line->text()));
         QTRY_COMPARE(session.counts()[InstanceState::Unchecked], 0);
         QCOMPARE(session.counts().worst(), InstanceState::Unchecked);
         photograph(window, u"reopened"_s);
 
-        // Dismiss takes the selected row alone.
+        // An answer takes the selected row alone.
         auto *overview = window.findChild<InstancePanel *>()->overview();
-        QAction *dismiss = nullptr;
-        for (const QList<QAction *> all = window.findChild<ServiceMenu *>()->actions();
-             QAction * each : all)
-            dismiss = each->text() == u"&Dismiss alerts" ? each : dismiss;
+        auto *dismiss = window.findChild<QAction *>(u"acceptAction"_s);
         QVERIFY(dismiss && !dismiss->isEnabled());
         QTRY_VERIFY(overview->model()->rowCount() > 0
                     && overview->summaries().at(0).totals.counts.questions == 1);
@@ -325,23 +319,25 @@ private Q_SLOTS:
         dismiss->trigger();
         QTRY_COMPARE(session.counts().questions, 1);
 
-        auto *dialog = new ChangesDialog(session, &window);
-        dialog->open();
-        const auto click = [dialog](const QString &text) {
-            for (const auto all = dialog->findChildren<QPushButton *>(); QPushButton * each : all) {
-                if (each->text().remove(u'&') == text)
-                    each->click();
-            }
+        auto *undo = window.findChild<QAction *>(u"undoAction"_s);
+        QTRY_VERIFY(undo->isEnabled());
+        undo->trigger();
+        QTRY_COMPARE(session.counts().questions, 2);
+        button(*line->parentWidget(), u"Show"_s)->click();
+        auto *problems = window.findChild<QTreeView *>(u"problems"_s);
+        QTRY_VERIFY(problems->isVisible());
+        const auto subject = [problems](int row) {
+            return problems->model()->index(row, 0).data().toString();
         };
-        const QAbstractItemModel *changes = dialog->findChild<QTreeView *>(u"changes"_s)->model();
-        click(u"Undo"_s);
-        QTRY_COMPARE(changes->rowCount(), 3);
-        QCOMPARE(changes->index(2, 3).data().toString(), u"9 up, was 10"_s);
-        photograph(*dialog, u"changes"_s);
-        click(u"Use today as the baseline"_s);
-        QTRY_COMPARE(changes->rowCount(), 0);
+        QTRY_COMPARE(subject(0), u"Was this intended? (2)"_s);
+        QCOMPARE(subject(3), u"Notes (1)"_s);
+        QCOMPARE(problems->model()->rowCount(), 4); // they are folded
+        photograph(window, u"changes"_s);
+        problems->selectAll();
+        button(window, u"Accept as normal"_s)->click();
+        QTRY_COMPARE(problems->model()->rowCount(), 0);
         QTRY_COMPARE(statusOf(cluster.connectionString()), States());
-        click(u"Undo"_s);
+        undo->trigger();
         QTRY_COMPARE(statusOf(cluster.connectionString()).size(), 2);
         const auto entries = [&session](JournalEntry::What what) {
             return std::ranges::count(await(session.history().span({}))->notes, what,

@@ -354,16 +354,9 @@ void TestWall::comesAndGoesByItsKeys()
         QVERIFY(wall && wall->isFullScreen());
         QTRY_COMPARE(QApplication::activeWindow(), wall.data());
 
-        QTest::mouseClick(wall->windowHandle(), Qt::LeftButton, {}, {200, 300});
-        const auto *ring = wall->findChild<QWidget *>(u"clickRing"_s);
-        QVERIFY(ring);
-        QCOMPARE(ring->geometry().center(), QPoint(200, 300));
-
         QTest::keyClick(wall, leaves);
         QTRY_VERIFY(!wall);
     }
-    QTest::mouseClick(window.windowHandle(), Qt::LeftButton, {}, {5, 5});
-    QVERIFY(!window.findChild<QWidget *>(u"clickRing"_s));
 }
 
 QTEST_MAIN(TestWall)

@@ -6,6 +6,7 @@
 #include "gui/browser/joindialog.h"
 #include "gui/connections/profiledialog.h"
 #include "gui/connections/startpage.h"
+#include "gui/edit/confirmdialog.h"
 #include "gui/page/sessionpage.h"
 #include "gui/scenario/scenariodialog.h"
 #include "gui/scenario/scenarios.h"
@@ -29,7 +30,6 @@
 #include <QAction>
 #include <QCheckBox>
 #include <QComboBox>
-#include <QMessageBox>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
@@ -272,19 +272,18 @@ void TestWindowGuards::productionJoinNeedsAPortAndAConfirmation()
     QVERIFY(open(member(0) + u"?layout=kratos"_s));
     action(u"join"_s)->trigger();
     auto *dialog = the<JoinDialog>();
-    const QSignalSpy requested(dialog, &JoinDialog::joinRequested);
     child(*dialog, u"name"_s)->setText(u"checkout"_s);
     QTest::keyClick(dialog, Qt::Key_Return);
-    QVERIFY(!the<QMessageBox>());
+    QVERIFY(!the<ConfirmDialog>());
     child(*dialog, u"port"_s)->setText(u"9000"_s);
     QTest::keyClick(dialog, Qt::Key_Return);
-    QVERIFY(the<QMessageBox>());
-    QVERIFY(the<QMessageBox>()->text().contains(":9000"_L1));
-    QTest::keyClick(the<QMessageBox>(), Qt::Key_Return); // cancels
-    QTRY_VERIFY(!the<QMessageBox>());
-    QVERIFY(requested.isEmpty());
+    QVERIFY(the<ConfirmDialog>());
+    QVERIFY(child<QLabel>(*dialog, u"question"_s)->text().contains(":9000"_L1));
+    QTest::keyClick(the<ConfirmDialog>(), Qt::Key_Escape);
+    QTRY_VERIFY(!the<ConfirmDialog>());
+    QVERIFY(session().registrations().isEmpty());
     QTest::keyClick(dialog, Qt::Key_Return);
-    button(*the<QMessageBox>(), u"Register 1 instance"_s)->click();
+    button(*the<ConfirmDialog>(), u"Join"_s)->click();
     QTRY_VERIFY(session().rows().size() == 1);
     // Later tests would detect this registry and count its row.
     QVERIFY(await(session().registry().leaveAll()));

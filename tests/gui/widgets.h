@@ -9,6 +9,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QTreeWidget>
 
 #include <algorithm>
 #include <functional>
@@ -35,6 +36,22 @@ inline QPushButton *button(const QWidget &parent, const QString &text)
             return candidate;
     }
     qFatal("no button %s", qPrintable(text));
+}
+
+/// The table of the open confirmation: "Kratos/web, 2, 2 → 0, Last instances" for each row.
+inline QString consequencesIn(const QWidget &window)
+{
+    QStringList rows;
+    for (const QTreeWidget *table : window.findChildren<QTreeWidget *>(QStringLiteral("traffic"))) {
+        for (int row = 0; table->isVisible() && row < table->topLevelItemCount(); ++row) {
+            QStringList cells;
+            for (int column = 0; column < table->columnCount(); ++column)
+                cells += table->topLevelItem(row)->text(column);
+            cells.removeAll(QString());
+            rows += cells.join(u", ");
+        }
+    }
+    return rows.join(u'\n');
 }
 
 inline ConnectionString connectionTo(const QString &text)

@@ -38,15 +38,17 @@ constexpr std::pair<QLatin1StringView, SessionPage::Offer> needs[]{
     {"leave"_L1, SessionPage::Offer::Registered},
     {"beat"_L1, SessionPage::Offer::Held},
     {"edit"_L1, SessionPage::Offer::Registered},
-    {"weight"_L1, SessionPage::Offer::Target},
-    {"drain"_L1, SessionPage::Offer::Target},
-    {"undrain"_L1, SessionPage::Offer::Target},
-    {"probe"_L1, SessionPage::Offer::Target},
+    {"weight"_L1, SessionPage::Offer::Registered},
+    {"drain"_L1, SessionPage::Offer::Registered},
+    {"undrain"_L1, SessionPage::Offer::Registered},
+    {"probe"_L1, SessionPage::Offer::Registered},
     {"undo"_L1, SessionPage::Offer::Undoable},
     {"copyUrl"_L1, SessionPage::Offer::Selection},
     {"copyKey"_L1, SessionPage::Offer::Selection},
     {"copyDocument"_L1, SessionPage::Offer::Selection},
-    {"copyRows"_L1, SessionPage::Offer::Selection},
+    {"copyRows"_L1, SessionPage::Offer::Rows},
+    {"notifyService"_L1, SessionPage::Offer::Service},
+    {"hideRegistry"_L1, SessionPage::Offer::Registry},
     {"copyAs"_L1, SessionPage::Offer::Document},
     {"openUrl"_L1, SessionPage::Offer::WebUrl},
     {"stopScenario"_L1, SessionPage::Offer::RunningScenario},
@@ -114,15 +116,64 @@ QString writeRefusalOf(const QString &id, const SessionPage::Refusals &refusals)
         return refusals.selection;
     if (id == "join"_L1 || id == "openScenario"_L1 || id == "editScenario"_L1)
         return refusals.connection;
-    return id == "edit"_L1      ? refusals.edit
-           : id == "weight"_L1  ? refusals.weight
-           : id == "drain"_L1   ? refusals.drain
-           : id == "undrain"_L1 ? refusals.undrain
-           : id == "undo"_L1    ? refusals.undo
-                                : QString();
+    const std::initializer_list<std::pair<QLatin1StringView, const QString &>> others{
+        {"edit"_L1, refusals.edit},       {"weight"_L1, refusals.weight},
+        {"drain"_L1, refusals.drain},     {"undrain"_L1, refusals.undrain},
+        {"undo"_L1, refusals.undo},       {"accept"_L1, refusals.accept},
+        {"optional"_L1, refusals.expect}, {"required"_L1, refusals.expect}};
+    for (const auto &[name, refusal] : others) {
+        if (id == name)
+            return refusal;
+    }
+    return {};
 }
 
-/// Actions whose keys mean something else in a text field, and so act in the table only.
+/// What the user can do to enable an action that has nothing to act on.
+QString hintFor(SessionPage::Offer need)
+{
+    using enum SessionPage::Offer;
+    switch (need) {
+    case Selection:
+    case Rows:
+        return Actions::tr("Select rows in the table first.");
+    case Registered:
+        return Actions::tr("Select an instance, service or host first.");
+    case Document:
+        return Actions::tr("Select an instance with a JSON document first.");
+    case WebUrl:
+        return Actions::tr("Select an instance with an HTTP address first.");
+    case Held:
+        return Actions::tr("Select one of your own registrations first.");
+    case Registration:
+        return Actions::tr("You have no registrations.");
+    case Service:
+        return Actions::tr("Select one service first.");
+    case Registry:
+        return Actions::tr("Select one of several registries in the tree first.");
+    case Undoable:
+        return Actions::tr("There is nothing to undo.");
+    case Key:
+    case KeyOrPrefix:
+        return Actions::tr("Select a key in the Keys view first.");
+    case Lease:
+        return Actions::tr("Select a lease in the Leases view first.");
+    case RunningScenario:
+    case Recording:
+    case Playing:
+        return Actions::tr("Nothing is running.");
+    case Demo:
+        return Actions::tr("This needs a demo session.");
+    case Unsaved:
+        return Actions::tr("This needs a connection that is not saved yet.");
+    case None:
+    case Page:
+        break;
+    }
+    return Actions::tr("Connect to a cluster first.");
+}
+
+/// Actions whose keys mean something else in a text field, and so act in the tree and the tables
+/// only.
 constexpr std::array inTableOnly{"inspect"_L1,      "leave"_L1,    "copyUrl"_L1, "copyKey"_L1,
                                  "copyDocument"_L1, "copyRows"_L1, "openUrl"_L1};
 
@@ -144,7 +195,18 @@ QList<QKeySequence> shortcutsOf(const QAction *action, const QString &id)
         return {QKeySequence(u"Ctrl+Shift+Tab"_s), QKeySequence(u"Ctrl+PgUp"_s)};
     if (id == "inspect"_L1)
         return {Qt::Key_Return, Qt::Key_Enter};
-    return action->shortcuts();
+    if (id == "undo"_L1)
+        return {QKeySequence(u"Ctrl+Z"_s), QKeySequence(u"Ctrl+Alt+Z"_s)};
+    QList<QKeySequence> shortcuts = action->shortcuts();
+    for (const auto &[name, key] : {std::pair("edit"_L1, Qt::Key_E),
+                                    {"weight"_L1, Qt::Key_W},
+                                    {"drain"_L1, Qt::Key_R},
+                                    {"undrain"_L1, Qt::Key_N},
+                                    {"leave"_L1, Qt::Key_L}}) {
+        if (id == name) // released as the keys of buttons in the details
+            shortcuts += Qt::ALT | Qt::SHIFT | key;
+    }
+    return shortcuts;
 }
 
 QStringList textsOf(const QList<QKeySequence> &shortcuts)
@@ -222,6 +284,9 @@ QStringList Actions::synonymsOf(const QAction &action)
     const QHash<QString, QStringList> synonyms{
         {u"join"_s, {tr("register")}},
         {u"leave"_s, {tr("deregister"), tr("delete"), tr("remove")}},
+        {u"accept"_s, {tr("dismiss")}},
+        {u"optional"_s, {tr("optional")}},
+        {u"required"_s, {tr("minimum")}},
         {u"probe"_s, {tr("probe"), tr("ping")}},
         {u"disconnect"_s, {tr("disconnect")}},
         {u"showServices"_s, {tr("overview")}},
@@ -339,13 +404,14 @@ void Actions::enable(SessionPage::Offers offers, const SessionPage::Refusals &re
     m_offers = offers;
     for (QAction *action : std::as_const(m_actions)) {
         const SessionPage::Offer need = needOf(action);
-        const QString refusal = writeRefusalOf(idOf(action), refusals);
-        action->setEnabled(refusal.isEmpty()
-                           && (need == SessionPage::Offer::None || offers.testFlag(need)));
-        QString toolTip = m_toolTips[action];
+        QString refusal = writeRefusalOf(idOf(action), refusals);
+        if (refusal.isEmpty() && need != SessionPage::Offer::None && !offers.testFlag(need))
+            refusal = hintFor(offers ? need : SessionPage::Offer::Page);
+        action->setEnabled(refusal.isEmpty());
+        QString toolTip = refusal.isEmpty() ? m_toolTips[action] : refusal;
         if (const QKeySequence keys = action->shortcut(); !keys.isEmpty())
             toolTip += u'\n' + keys.toString(QKeySequence::NativeText);
-        action->setToolTip(refusal.isEmpty() ? toolTip : refusal);
+        action->setToolTip(toolTip);
     }
 }
 

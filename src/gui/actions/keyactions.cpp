@@ -30,7 +30,7 @@ void PageActions::setUpKeyActions()
     connect(m_actions["revokeLease"_L1], &QAction::triggered, this,
             [this] { m_page->browser()->keyPages().leases().revoke(); });
     connect(m_actions["showKey"_L1], &QAction::triggered, this, [this] {
-        if (const QList<Row> rows = m_page->selectedRows(); !rows.isEmpty())
+        if (const QList<Row> rows = m_page->selection().registered(); !rows.isEmpty())
             m_page->browser()->keyPages().showKey(rows.first().instance->api,
                                                   rows.first().instance->key());
     });

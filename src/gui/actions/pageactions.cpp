@@ -6,11 +6,11 @@
 #include "gui/browser/commands.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/panels.h"
-#include "gui/browser/servicemenu.h"
 #include "gui/demo/demopanel.h"
 #include "gui/edit/editcommands.h"
 #include "gui/overview/summaryview.h"
 #include "gui/page/recordings.h"
+#include "gui/problems/answers.h"
 #include "gui/scenario/scenarios.h"
 #include "gui/wall/wall.h"
 #include "gui/widgets/tableview.h"
@@ -40,6 +40,7 @@ PageActions::PageActions(const Actions &actions, Settings &settings, QObject *pa
 {
     setUpInstanceActions();
     setUpEditActions();
+    setUpServiceActions();
     setUpScenarioActions();
     setUpDemoActions();
     setUpViewActions();
@@ -50,8 +51,8 @@ PageActions::PageActions(const Actions &actions, Settings &settings, QObject *pa
 void PageActions::setCurrent(SessionPage *page)
 {
     m_page = page;
-    QMenu *panels = m_actions.menu("panels"_L1), *service = m_actions.menu("service"_L1);
-    for (QMenu *menu : {panels, service, m_actions.menu("simulate"_L1)}) {
+    QMenu *panels = m_actions.menu("panels"_L1);
+    for (QMenu *menu : {panels, m_actions.menu("simulate"_L1)}) {
         menu->clear();
         menu->setEnabled(page != nullptr);
     }
@@ -65,17 +66,18 @@ void PageActions::setCurrent(SessionPage *page)
     if (!page)
         return;
     panels->addActions(page->browser()->panels()->actions());
-    service->addActions(page->browser()->serviceMenu()->actions());
 }
 
 void PageActions::update()
 {
-    m_actions.menu("service"_L1)
-        ->setEnabled(m_page && m_page->browser()->page() == Browser::Page::Services);
-    const bool isHeartbeatPaused =
-        m_page && m_page->browser()->instances()->isAnySelected([](const Row &row) {
-            return row.ours && row.state == InstanceState::Paused;
-        });
+    const Selection selected = m_page ? m_page->selection() : Selection();
+    m_actions["notifyService"_L1]->setChecked(
+        selected.services.size() == 1
+        && (m_page->alerts()->isEnabled()
+            || m_page->alerts()->isEnabled(selected.services.constFirst())));
+    const bool isHeartbeatPaused = std::ranges::any_of(selected.rows, [](const Row &row) {
+        return row.ours && row.state == InstanceState::Paused;
+    });
     m_actions["beat"_L1]->setText(isHeartbeatPaused ? tr("Resume heart&beat")
                                                     : tr("Pause heart&beat"));
     m_actions["beat"_L1]->setIconText(Actions::nameOf(*m_actions["beat"_L1]));
@@ -95,63 +97,59 @@ void PageActions::attach(SessionPage *page)
         connect(panel, &DemoPanel::tourRequested, m_actions["tour"_L1], &QAction::trigger);
     }
 
+    QList<QAction *> menu = m_actions.menu("edit"_L1)->actions();
+    menu.removeIf([this](const QAction *action) { // they do not act on the selection
+        return action == m_actions["undo"_L1] || action == m_actions["export"_L1]
+               || action == m_actions.menu("scenario"_L1)->menuAction();
+    });
+    menu += {m_actions["openUrl"_L1], m_actions["exportView"_L1]};
+    QList<QAction *> shortcuts = m_actions.all();
+    shortcuts.removeIf([this](const QAction *action) { // summaries have their own Copy
+        return action->shortcutContext() != Qt::WidgetShortcut
+               || action == m_actions["copyRows"_L1];
+    });
+    page->browser()->setMenu(menu, shortcuts);
     TableView *table = page->browser()->instances()->table();
-    table->addActions({m_actions["inspect"_L1], m_actions["beat"_L1], m_actions["leave"_L1],
-                       m_actions["joinLike"_L1]});
-    const QList<QAction *> traffic{m_actions["weight"_L1], m_actions["drain"_L1],
-                                   m_actions["undrain"_L1], m_actions["probe"_L1]};
-    table->addAction(QString())->setSeparator(true);
-    table->addAction(m_actions["edit"_L1]);
-    table->addActions(traffic);
-    SummaryView *hosts = page->browser()->instances()->hosts();
-    hosts->insertActions(hosts->copyAction(), traffic);
-    auto *separator = new QAction(table);
-    separator->setSeparator(true);
-    table->addActions({separator, m_actions["copyUrl"_L1], m_actions["copyKey"_L1],
-                       m_actions["copyDocument"_L1], m_actions["copyRows"_L1],
-                       m_actions.menu("copyAs"_L1)->menuAction(), m_actions["openUrl"_L1],
-                       m_actions["export"_L1]});
+    table->addAction(m_actions["copyRows"_L1]);
     connect(table, &QAbstractItemView::doubleClicked, m_actions["inspect"_L1], &QAction::trigger);
 }
 
 void PageActions::setUpInstanceActions()
 {
     m_actions["inspect"_L1]->setIconText(tr("I&nspect"));
-    m_actions["pause"_L1]->setIconText(tr("&Pause view")); // constant, so that no button moves
     on("join"_L1, [this] {
         m_page->commands()->join(m_page->browser()->joinTemplate(),
                                  m_page->browser()->joinRegistry());
     });
     on("joinLike"_L1, [this] {
-        if (const QList<Row> rows = m_page->selectedRows(); !rows.isEmpty())
+        if (const QList<Row> rows = m_page->selection().rows; !rows.isEmpty())
             m_page->commands()->joinLike(*rows.first().instance);
     });
-    on("inspect"_L1, [this] { m_page->commands()->inspect(m_page->selectedRows()); });
+    on("inspect"_L1, [this] { m_page->commands()->inspect(m_page->selection().rows); });
     on("beat"_L1, [this] { m_page->session()->toggleBeats(selectedIds()); });
     on("leave"_L1, [this] {
-        QList<Instance> instances;
-        for (const Row &row : m_page->selectedRows()) {
-            if (row.state != InstanceState::Down)
-                instances.append(*row.instance);
-        }
-        m_page->commands()->leave(instances);
+        const Selection selected = m_page->selection();
+        m_page->commands()->leave(instancesOf(selected.registered()), selected.groupName);
     });
     on("copyUrl"_L1, [this] { copy(&urlToCopy); });
     on("copyKey"_L1, [this] { copy(&keyToCopy); });
     on("copyDocument"_L1, [this] { copy(&documentToCopy); });
     on("copyRows"_L1, [this] {
-        QGuiApplication::clipboard()->setText(m_page->browser()->instances()->selectedText());
+        const InstancePanel *panel = m_page->browser()->instances();
+        if (QAction *ofSummary = panel->currentTable()->copyAction())
+            return ofSummary->trigger();
+        QGuiApplication::clipboard()->setText(panel->selectedText());
     });
     const QList<CopyFormat> formats = copyFormats();
     for (const CopyFormat &format : formats) {
         connect(m_actions.menu("copyAs"_L1)->addAction(format.label), &QAction::triggered, this,
-                [this, format] { m_page->commands()->copyAs(format, m_page->selectedRows()); });
+                [this, format] { m_page->commands()->copyAs(format, m_page->selection().rows); });
     }
     on("export"_L1, [this] {
         const InstancePanel *instances = m_page->browser()->instances();
         m_page->commands()->exportTable(instances->shown(), exportName(instances->model().scope()));
     });
-    on("openUrl"_L1, [this] { m_page->commands()->openUrls(m_page->selectedRows()); });
+    on("openUrl"_L1, [this] { m_page->commands()->openUrls(m_page->selection().rows); });
 }
 
 void PageActions::setUpEditActions()
@@ -161,15 +159,33 @@ void PageActions::setUpEditActions()
          {std::pair("edit"_L1, Action::Edit), std::pair("weight"_L1, Action::Weight),
           std::pair("drain"_L1, Action::Drain), std::pair("undrain"_L1, Action::Undrain)}) {
         on(id, [this, action = action] {
-            m_page->commands()->edits()->run(action, instancesOf(m_page->targetRows()));
+            const Selection selected = m_page->selection();
+            m_page->commands()->edits()->run(action, instancesOf(selected.registered()),
+                                             selected.groupName);
         });
     }
     on("undo"_L1, [this] { m_page->commands()->edits()->undoLast(); });
     on("probe"_L1, [this] {
         // The demo's addresses are made up, and may be somebody's real machines.
-        m_page->commands()->edits()->probe(instancesOf(m_page->targetRows()),
+        m_page->commands()->edits()->probe(instancesOf(m_page->selection().registered()),
                                            m_page->isDemo() ? ProbeDialog::Scope::Loopback
                                                             : ProbeDialog::Scope::All);
+    });
+}
+
+void PageActions::setUpServiceActions()
+{
+    using enum Answers::Kind;
+    for (const auto &answer :
+         {std::pair("accept"_L1, Accept), {"optional"_L1, Optional}, {"required"_L1, Required}})
+        on(answer.first, [this, answer] {
+            m_page->browser()->answers().give(answer.second, m_page->selection());
+        });
+    on("notifyService"_L1, [this](bool enabled) {
+        m_page->alerts()->setEnabled(enabled, m_page->selection().services.value(0));
+    });
+    on("hideRegistry"_L1, [this] {
+        m_page->session()->registries().setShown(m_page->selection().place.registry, false);
     });
 }
 
@@ -198,7 +214,12 @@ void PageActions::setUpViewActions()
 {
     on("refresh"_L1, [this] { m_page->session()->refresh(); });
     on("pause"_L1, [this](bool paused) { m_page->session()->setPaused(paused); });
-    on("exportView"_L1, [this] { m_page->browser()->exportPage(); });
+    on("exportView"_L1, [this] {
+        Browser *browser = m_page->browser();
+        if (browser->page() == Browser::Page::Services && browser->instances()->showsInstances())
+            return m_actions["export"_L1]->trigger();
+        browser->exportPage();
+    });
     on("journal"_L1, [this] { m_page->browser()->showJournal(); });
     on("present"_L1, [this] {
         if (auto *shown = m_page->browser()->findChild<Wall *>()) {
@@ -261,7 +282,7 @@ void PageActions::setUpPageSwitches()
 QList<InstanceId> PageActions::selectedIds() const
 {
     QList<InstanceId> ids;
-    for (const Row &row : m_page->selectedRows())
+    for (const Rows rows = m_page->selection().rows; const Row &row : rows)
         ids.append(row.instance->id());
     return ids;
 }
@@ -269,7 +290,7 @@ QList<InstanceId> PageActions::selectedIds() const
 void PageActions::copy(const std::function<QString(const Instance &)> &textOf)
 {
     QStringList texts;
-    for (const Row &row : m_page->selectedRows())
+    for (const Rows rows = m_page->selection().rows; const Row &row : rows)
         texts.append(textOf(*row.instance));
     QGuiApplication::clipboard()->setText(texts.join(u'\n'));
 }

@@ -30,6 +30,7 @@ private:
     void on(QLatin1StringView id, auto slot);
     void setUpInstanceActions();
     void setUpEditActions();
+    void setUpServiceActions();
     void setUpScenarioActions();
     void setUpDemoActions();
     void setUpViewActions();

@@ -22,16 +22,18 @@ static void addPageEntries(QList<PaletteEntry> &entries, SessionPage *page, bool
     };
     if (namesCluster)
         entries.append({cluster, Palette::tr("open tab"), PageScope{page, {}}});
-    Scope group;
+    QSet<ServiceId> groups;
     const QList<ServiceCounts> &services = page->session()->services();
     const RegistryTitles titles(services);
     for (const ServiceCounts &each : services) {
         const Scope scope = Scope::of(each.id());
-        if (std::exchange(group, scope.group()) != group
-            && (!each.nameSpace.isEmpty() || titles.registries().size() > 1))
-            add(titles.group(each.registry, each.nameSpace),
-                each.nameSpace.isEmpty() ? Palette::tr("registry") : Palette::tr("namespace"),
-                group);
+        for (Scope group = scope.parent(); group.nameSpace && !groups.contains(group.serviceId());
+             group = group.parent()) {
+            groups.insert(group.serviceId());
+            if (!group.isRegistry() || titles.registries().size() > 1)
+                add(titles.group(group.registry, *group.nameSpace),
+                    group.isRegistry() ? Palette::tr("registry") : Palette::tr("namespace"), group);
+        }
         add(titles.service(each.id()), Palette::tr("service"), scope);
     }
 }
@@ -51,9 +53,7 @@ QList<PaletteEntry> paletteEntries(const Actions &actions, const QList<SessionPa
             Palette::tr("%1: %2").arg(Actions::menuOf(*action), Actions::nameOf(*action));
         if (!synonyms.isEmpty())
             text = Palette::tr("%1 / %2").arg(text, synonyms.first());
-        const QString obstacle = actions["join"_L1]->isEnabled()
-                                     ? Palette::tr("select an instance first")
-                                     : Palette::tr("read-only");
+        const QString obstacle = action->toolTip().section(u'\n', 0, 0);
         entries.append(
             {text, action->isEnabled() ? Actions::keysOf(*action) : obstacle, action, synonyms});
     }

@@ -6,10 +6,10 @@
 #include "gui/app/tourpictures.h"
 #include "gui/demo/demochoice.h"
 #include "gui/settings/appearance.h"
-#include "gui/settings/language.h"
 #include "gui/style/theme.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/pagetabs.h"
+#include "model/base/translation.h"
 #include "model/connections/profiles.h"
 #include "model/session/settings.h"
 #include "model/session/storedlanguage.h"
@@ -100,7 +100,7 @@ QString faultWithoutWindow(int argc, char *argv[])
         const Utf8Locale locale;
         return QCoreApplication(argc, argv);
     }();
-    speak(storedLanguage());
+    useLanguage(storedLanguage());
     OpeningDisplay::translate();
     const bool hasOptionsOfQt =
         std::ranges::any_of(application.arguments(), [](const QString &word) {
@@ -124,7 +124,7 @@ int main(int argc, char *argv[])
         return QApplication(argc, argv);
     }();
     Settings settings;
-    speak(settings.language.value());
+    useLanguage(settings.language.value());
     QNetworkProxyFactory::setUseSystemConfiguration(false); // unless the connection says so
     QGuiApplication::setDesktopFileName(u"etcd-registry-browser"_s);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/browser.h"
 
+#include "base/plaintext.h"
 #include "gui/browser/detailspanel.h"
 #include "gui/browser/heldpanel.h"
 #include "gui/browser/instancecolumns.h"
@@ -8,15 +9,17 @@
 #include "gui/browser/instancetimes.h"
 #include "gui/browser/nodespanel.h"
 #include "gui/browser/panels.h"
-#include "gui/browser/servicemenu.h"
 #include "gui/browser/servicetree.h"
 #include "gui/journal/journalpanel.h"
 #include "gui/journal/journalundo.h"
 #include "gui/keys/keypages.h"
 #include "gui/problems/problemsview.h"
+#include "gui/style/fonts.h"
 #include "gui/style/measures.h"
+#include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/tableview.h"
 #include "gui/widgets/viewswitch.h"
+#include "model/base/timetext.h"
 #include "model/session/session.h"
 
 #include <QAction>
@@ -63,15 +66,16 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     , m_problems(new ProblemsView(session))
     , m_keyPages(std::make_unique<KeyPages>(session, settings))
     , m_historyPage(new QWidget)
-    , m_serviceMenu(new ServiceMenu(session, *m_tree, *m_instances))
+    , m_latest(new ElidedLabel(m_tabs))
 {
     setUpRail(); // in the order of the Tab key
     m_panels->setPanels(m_tree, m_instances, m_details,
                         {m_problems, scrollable(m_nodes), m_keyPages->keysPage(),
                          m_keyPages->leasesPage(), m_historyPage});
+    m_panels->setBanner(m_instances->banner());
     connect(m_tree, &ServiceTree::widthNeeded, m_panels, &Panels::widenTree);
     setUpTabs();
-    setUpTreeMenu();
+    m_tree->restore(m_view);
     auto *layout = Measures::withoutGaps(new QHBoxLayout(this));
     layout->addWidget(m_rail);
     layout->addWidget(m_panels);
@@ -91,7 +95,9 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     connect(m_tree, &ServiceTree::scopeChanged, this, &Browser::applyScope);
     connect(m_instances, &InstancePanel::selectionChanged, this, [this] {
         if (const auto row = m_instances->currentRow()) {
-            m_joined.reset();
+            // A row that arrives above the highlighted one is no choice by the user.
+            if (!m_details->row() || m_details->row()->instance->id() != row->instance->id())
+                m_joined.reset();
             m_details->setRow(row);
         } else if (!m_instances->showsInstances()) {
             m_details->setRow({});
@@ -108,7 +114,6 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     connect(m_journal, &JournalPanel::chosen, this, &Browser::chooseInstance);
     connect(m_held, &HeldPanel::joinRequested, this, &Browser::joinRequested);
     connect(m_held, &HeldPanel::leaveRequested, this, &Browser::leaveRequested);
-    connect(m_details, &DetailsPanel::leaveRequested, this, &Browser::leaveRequested);
     connect(m_details, &DetailsPanel::editRequested, this, &Browser::editRequested);
     connect(new JournalUndo(session, *m_journal), &JournalUndo::requested, this,
             &Browser::undoRequested);
@@ -120,10 +125,15 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     });
     connect(&session, &Session::guardsChanged, this, &Browser::showRefusals);
     showRefusals();
-    const auto showNotes = [this] { m_tree->setLabels(m_session.registries().notes()); };
-    connect(&session.registries(), &RegistryList::changed, this, showNotes);
+    connect(&session.registries(), &RegistryList::changed, this, &Browser::showTreeNotes);
     connect(&session.registries(), &RegistryList::hidden, this, &Browser::leaveHidden);
-    showNotes();
+    connect(&session, &Session::registrationsChanged, this, &Browser::showPausedServices);
+    connect(m_tree, &QTreeView::clicked, this, [this](const QModelIndex &index) {
+        if (!index.flags().testFlag(Qt::ItemIsSelectable))
+            Q_EMIT registriesRequested();
+    });
+    showTreeNotes();
+
     const auto applySettings = [this] {
         m_tree->setWorstFirst(m_settings.worstFirst.value());
         m_instances->times()->setFlashing(m_settings.flash.value());
@@ -158,8 +168,21 @@ void Browser::setUpTabs()
     });
     connect(m_held, &HeldPanel::countChanged, this, countHeld);
 
-    connect(m_tabs, &QTabWidget::currentChanged, m_journal,
-            [this] { m_journal->tools()->setVisible(m_tabs->currentWidget() == m_journal); });
+    connect(m_tabs, &QTabWidget::currentChanged, this, &Browser::placeTools);
+    connect(m_panels, &Panels::foldedChanged, this, &Browser::placeTools);
+    m_latest->setObjectName(u"latestEvent"_s);
+    m_latest->setTextFormat(Qt::PlainText);
+    m_latest->setFont(Theme::smallFont(font()));
+    m_latest->setForegroundRole(QPalette::PlaceholderText);
+    m_latest->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    connect(&m_session.journal(), &JournalModel::appended, this,
+            [this](const QList<JournalEntry> &added) {
+                if (added.isEmpty())
+                    return;
+                const JournalEntry &entry = added.constLast();
+                m_latest->setText(u"%1  %2: %3"_s.arg(
+                    clockText(entry.time), plainLine(subjectText(entry)), plainLine(entry.text())));
+            });
     m_tabs->installEventFilter(this);
 }
 
@@ -170,14 +193,17 @@ void Browser::placeTools()
     const int tabsWidth = m_tabs->tabBar()->sizeHint().width();
     // Qt counts the "&" of a mnemonic that follows Chinese text, and would elide tabs that fit.
     m_tabs->setElideMode(tabsWidth > m_tabs->width() ? Qt::ElideRight : Qt::ElideNone);
-    const int needed = tabsWidth + tools->sizeHint().width();
-    const bool isBeside = needed <= m_tabs->width();
-    if (isBeside == (m_tabs->cornerWidget() == tools))
-        return;
-    m_tabs->setCornerWidget(isBeside ? tools : nullptr);
-    if (!isBeside)
-        m_journal->takeTools();
-    tools->setVisible(m_tabs->currentWidget() == m_journal);
+    const bool isBeside = tabsWidth + tools->sizeHint().width() <= m_tabs->width();
+    if (isBeside != (m_tabs->cornerWidget() == tools)) {
+        m_tabs->setCornerWidget(isBeside ? tools : nullptr);
+        if (!isBeside)
+            m_journal->takeTools();
+    }
+    tools->setVisible(m_tabs->currentWidget() == m_journal && !m_panels->areTabsFolded());
+    const int left = tabsWidth + Measures::wideGap();
+    m_latest->setGeometry(left, 0, m_tabs->width() - left - Measures::wideGap(),
+                          m_tabs->tabBar()->sizeHint().height());
+    m_latest->setVisible(m_panels->areTabsFolded());
 }
 
 bool Browser::eventFilter(QObject *watched, QEvent *event)
@@ -187,19 +213,32 @@ bool Browser::eventFilter(QObject *watched, QEvent *event)
     return QWidget::eventFilter(watched, event);
 }
 
-void Browser::setUpTreeMenu()
+void Browser::showTreeNotes()
 {
-    connect(m_serviceMenu, &ServiceMenu::joinRequested, this, &Browser::joinRequested);
-    connect(m_serviceMenu, &ServiceMenu::leaveRequested, this, [this] {
-        const InstanceModel &shown = m_instances->model(); // those that a filter hides stay
-        QList<Instance> instances;
-        for (int row = 0; row < shown.rowCount(); ++row) {
-            if (!shown.isGone(row) && shown.row(row).state != InstanceState::Down)
-                instances.append(*shown.row(row).instance);
+    QStringList notes = m_session.registries().notes();
+    if (const qsizetype hidden = m_session.registries().choices().keys(false).size())
+        notes +=
+            hidden == 1 ? tr("1 registry is hidden") : tr("%L1 registries are hidden").arg(hidden);
+    m_tree->setLabels(notes);
+}
+
+void Browser::showPausedServices()
+{
+    QList<ServiceId> paused;
+    if (std::ranges::count(m_session.registry().registrations(), Registration::State::Paused,
+                           &Registration::state)
+        > 0) {
+        for (const QList<Registration> all = m_session.registrations();
+             const Registration &each : all) {
+            if (each.state != Registration::State::Paused)
+                continue;
+            const ServiceId id = ServiceId::of(m_session.instanceOf(each));
+            if (!paused.contains(id) && m_session.registries().isShown(id.registry))
+                paused += id;
         }
-        if (!instances.isEmpty())
-            Q_EMIT leaveRequested(instances);
-    });
+    }
+    if (std::exchange(m_pausedServices, paused) != paused)
+        m_tree->setPausedServices(paused);
 }
 
 void Browser::leaveHidden(RegistryId registry)
@@ -214,9 +253,10 @@ void Browser::leaveHidden(RegistryId registry)
 void Browser::restore()
 {
     m_panels->restore(m_view);
-    m_details->splitter()->restoreState(m_view.details.value());
     m_instances->columns()->restore(m_view);
     m_tabs->setCurrentIndex(m_view.tab.value());
+    if (!m_isKept) // a demo
+        m_panels->setTabsOpen(true);
     m_instances->setMode(InstancePanel::Mode(m_view.mode.value()));
     if (const QStringList scope = m_view.scope.value(); !scope.isEmpty())
         m_tree->setScope(
@@ -233,10 +273,9 @@ void Browser::saveView()
 {
     if (!m_isKept)
         return;
-    for (ViewSettings *view : {&m_settings.lastView, &m_view}) {
-        m_panels->save(*view);
-        view->details.set(m_details->splitter()->saveState());
-    }
+    m_panels->save(m_settings.lastView);
+    m_panels->save(m_view);
+    m_tree->save(m_view);
     m_instances->columns()->save(m_view);
     // One framework's fields would be empty columns in the next connection.
     if (std::ranges::all_of(m_instances->model().titles().registries(), isNative))
@@ -273,9 +312,8 @@ void Browser::choose(const Scope &scope)
 
 void Browser::widenScope()
 {
-    const Scope &scope = m_tree->scope();
-    const bool skipsGroup = !m_tree->rootIsDecorated();
-    setScope(scope.service.isNull() || skipsGroup ? Scope() : scope.group());
+    const Scope above = m_tree->scope().parent();
+    setScope(above.isRegistry() && !m_tree->services().hasRegistryLevel() ? Scope() : above);
 }
 
 void Browser::travel(int steps)
@@ -363,11 +401,6 @@ void Browser::applyScope(const Scope &scope)
     Q_EMIT selectionChanged();
 }
 
-QString Browser::writeRefusal() const
-{
-    return m_session.writeRefusal(m_tree->scope().registry);
-}
-
 void Browser::showRefusals()
 {
     m_held->setJoinRefusal(m_session.writeRefusal());
@@ -413,8 +446,9 @@ void Browser::setFilter(const InstanceFilter &filter)
 
 RegistryId Browser::joinRegistry() const
 {
-    if (!m_tree->scope().registry.isNull() && writeRefusal().isEmpty())
-        return m_tree->scope().registry;
+    const RegistryId here = selection().place.registry;
+    if (!here.isNull() && m_session.writeRefusal(here).isEmpty())
+        return here;
     const auto row = m_instances->currentRow();
     return row && m_session.writeRefusal(row->instance->registry).isEmpty()
                ? row->instance->registry
@@ -423,7 +457,7 @@ RegistryId Browser::joinRegistry() const
 
 Service Browser::joinTemplate() const
 {
-    const Scope &scope = m_tree->scope();
+    const Scope scope = selection().place;
     const ConnectionString connection = m_session.connectionOf(joinRegistry());
     return {.name = scope.service,
             .nameSpace = scope.nameSpace.value_or(connection.nameSpace),

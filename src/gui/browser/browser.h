@@ -1,19 +1,25 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "gui/browser/selection.h"
 #include "layout/service.h"
 #include "model/edit/edit.h"
 #include "model/rows/arrangement.h"
 #include "model/session/settings.h"
 
+#include <QPointer>
 #include <QWidget>
 
 #include <memory>
 
+class QAbstractItemView;
+class QLabel;
+class QMenu;
 class QTabWidget;
 
 namespace EtcdRegistry {
 
+class Answers;
 class DetailsPanel;
 class HeldPanel;
 class HistoryView;
@@ -23,7 +29,6 @@ class KeyPages;
 class NodesPanel;
 class Panels;
 class ProblemsView;
-class ServiceMenu;
 class ServiceTree;
 class Session;
 class ViewSwitch;
@@ -55,7 +60,10 @@ public:
     InstancePanel *instances() const { return m_instances; }
     void setTopBar(QWidget *bar); ///< above all views; it is deleted with the browser
     Panels *panels() const { return m_panels; }
-    ServiceMenu *serviceMenu() const { return m_serviceMenu; }
+    Answers &answers() const;
+    Selection selection() const;
+    /// Gives the tree and the tables one context menu, and the shortcuts of `shortcuts`.
+    void setMenu(const QList<QAction *> &menu, const QList<QAction *> &shortcuts);
     KeyPages &keyPages() const { return *m_keyPages; }
 
     HistoryView &historyView(); ///< it is made when it is first needed
@@ -64,11 +72,11 @@ public:
     Page page() const;
     void setPage(Page page);
     void focusPage();
-    void exportPage(); ///< the history, or the main table of Problems, Leases or Nodes
+    void exportPage(); ///< the history, or the main table of another page
 
     void setScope(const Scope &scope); ///< and shows the services page
     void choose(const Scope &scope);   ///< and the first instance in it
-    void widenScope();                 ///< from a service to its namespace, and from there to all
+    void widenScope();                 ///< one level up in the tree
     void travel(int steps);            ///< through the scopes that were shown; negative: back
     /// Chooses an instance that was joined just now, as soon as it is seen, unless the user chooses
     /// something else meanwhile.
@@ -82,15 +90,13 @@ public:
     Service joinTemplate() const; ///< with the name and namespace of the chosen service
     /// That of the scope or the selected instance, if writable; else Session::mainRegistry().
     RegistryId joinRegistry() const;
-    QString writeRefusal() const; ///< Session::writeRefusal() for the scope
 
 Q_SIGNALS:
     void selectionChanged();
     void joinRequested();
     void registriesRequested();
     void leaveRequested(const QList<EtcdRegistry::Instance> &instances);
-    void editRequested(EtcdRegistry::Edit::Action action,
-                       const QList<EtcdRegistry::Instance> &instances);
+    void editRequested(const EtcdRegistry::Instance &instance);
     void undoRequested(const EtcdRegistry::Edit &edit);
     void clearFilterRequested();
     void done(const QString &message);
@@ -107,7 +113,8 @@ private:
     void showInstances(const QList<InstanceId> &ids);
     void placeTools();
     void showRefusals();
-    void setUpTreeMenu();
+    void showTreeNotes();
+    void showPausedServices();
     void applyScope(const Scope &scope);
     void restore();
     void chooseIfSeen();
@@ -133,7 +140,10 @@ private:
     QWidget *m_historyPage;
     HistoryView *m_history = nullptr;
     std::function<QString()> m_clusterName = [] { return QString(); };
-    ServiceMenu *m_serviceMenu;
+    QLabel *m_latest;           ///< the last event, while the journal is folded
+    QPointer<QMenu> m_treeMenu; ///< while it exists, m_treeMenuRow is the selection
+    Scope m_treeMenuRow;
+    QList<ServiceId> m_pausedServices;
     std::optional<Instance> m_joined; ///< it is to be chosen
     QList<Scope> m_visited{Scope()};
     qsizetype m_at = 0; ///< of the scope that is shown

@@ -7,6 +7,7 @@
 #include "gui/browser/servicetree.h"
 #include "gui/history/historyview.h"
 #include "gui/keys/keypages.h"
+#include "gui/overview/summaryview.h"
 #include "gui/problems/problemsview.h"
 #include "gui/style/fonts.h"
 #include "gui/style/icons.h"
@@ -16,6 +17,7 @@
 
 #include <QAbstractButton>
 #include <QLabel>
+#include <QMenu>
 #include <QStackedWidget>
 #include <QStyle>
 #include <QVBoxLayout>
@@ -73,6 +75,16 @@ void Browser::setUpRail()
         focusPage();
     });
     m_problems->setActive(false);
+    connect(m_problems, &ProblemsView::selectionChanged, this, [this] {
+        if (page() == Page::Problems)
+            Q_EMIT selectionChanged();
+    });
+    connect(&answers(), &Answers::done, this, &Browser::done);
+    connect(m_instances, &InstancePanel::problemsRequested, this,
+            [this](const QList<ServiceId> &services) {
+                setPage(Page::Problems);
+                m_problems->select(services);
+            });
     connect(m_instances, &InstancePanel::layoutRequested, this, &Browser::showAsServices);
     connect(m_keyPages.get(), &KeyPages::layoutSaved, this, [this] { setPage(Page::Services); });
     connect(m_keyPages.get(), &KeyPages::done, this, &Browser::done);
@@ -83,6 +95,52 @@ void Browser::setUpRail()
         setPage(Page(m_panels->pages()->indexOf(page)));
         focusPage();
     });
+}
+
+Answers &Browser::answers() const
+{
+    return m_problems->answers();
+}
+
+Selection Browser::selection() const
+{
+    if (m_treeMenu)
+        return Selection::ofTreeRow(m_treeMenuRow, *m_session.update());
+    if (page() == Page::Services)
+        return m_instances->selection();
+    Selection selection = page() == Page::Problems ? m_problems->selection() : Selection();
+    selection.place = m_tree->scope();
+    return selection;
+}
+
+void Browser::setMenu(const QList<QAction *> &menu, const QList<QAction *> &shortcuts)
+{
+    for (QTreeView *view : QList<QTreeView *>{m_tree, m_instances->table(), m_instances->overview(),
+                                              m_instances->hosts()}) {
+        view->addActions(shortcuts);
+        view->setContextMenuPolicy(Qt::CustomContextMenu);
+        connect(view, &QWidget::customContextMenuRequested, this, [=, this](QPoint position) {
+            auto *popup = new QMenu(view);
+            popup->setAttribute(Qt::WA_DeleteOnClose);
+            popup->setToolTipsVisible(true);
+            popup->addActions(menu);
+            if (view == m_tree) {
+                m_treeMenu = popup;
+                m_treeMenuRow = m_tree->services().scopeOf(m_tree->indexAt(position));
+                // The chosen action is triggered after the menu hides, and before this runs.
+                const auto end = [this, popup] {
+                    if (m_treeMenu == popup || !m_treeMenu) {
+                        m_treeMenu.clear();
+                        Q_EMIT selectionChanged();
+                    }
+                };
+                connect(popup, &QMenu::aboutToHide, this, end, Qt::QueuedConnection);
+                connect(popup, &QMenu::triggered, this, end);
+                Q_EMIT selectionChanged();
+            }
+            popup->popup(view->viewport()->mapToGlobal(position));
+        });
+    }
 }
 
 void Browser::showAsServices()
@@ -126,6 +184,8 @@ void Browser::exportPage()
 {
     if (page() == Page::History)
         historyView().chooseFile();
+    else if (page() == Page::Services)
+        m_instances->currentTable()->exportRows();
     else if (auto *table = m_panels->pages()->currentWidget()->findChild<TableView *>(
                  page() == Page::Leases ? u"leases"_s : QString()))
         table->exportRows();

@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
+#include "gui/browser/detailspanel.h"
 #include "gui/browser/inspectdialog.h"
 #include "gui/browser/joindialog.h"
 #include "gui/browser/leavedialog.h"
@@ -16,6 +17,7 @@
 #include "model/join/copyas.h"
 #include "model/join/joinlike.h"
 #include "model/rows/registrytitles.h"
+#include "model/rows/rowoverlay.h"
 #include "model/rows/weburls.h"
 #include "model/session/batch.h"
 #include "model/session/session.h"
@@ -50,6 +52,7 @@ Commands::Commands(Session &session, const Settings &settings, NoticeBar *notice
 {
     m_edits->setParent(this);
     connect(m_edits, &EditCommands::done, this, &Commands::done);
+    connect(m_edits, &EditCommands::moved, this, &Commands::joined);
     if (const QWidget *messages = notice->parentWidget(); messages && messages->layout())
         messages->layout()->addWidget(m_undo);
     connect(&m_stack, &UndoStack::pendingLeavesChanged, this, &Commands::showCountdown);
@@ -71,7 +74,7 @@ void Commands::join(Service prefilled, RegistryId registry, int port)
     const RegistryTitles titles(m_session.registries().joinable());
     for (const RegistryId each : titles.registries())
         dialog->addRegistry(titles.registry(each), m_session.connectionOf(each));
-    dialog->setWindowTitle(tr("Join on %1").arg(m_session.writeGuard().title()));
+    dialog->setCluster(m_session.writeGuard().title());
     dialog->setRegistered(m_session.rows());
     if (prefilled.hostname.isEmpty())
         prefilled.hostname = m_hostname;
@@ -80,15 +83,32 @@ void Commands::join(Service prefilled, RegistryId registry, int port)
     connect(&m_session, &Session::guardsChanged, dialog, guard);
     guard();
     connect(dialog, &JoinDialog::joinRequested, this,
-            [=, this](const QList<Service> &services, bool takeOver) {
-                ConfirmDialog::askIfHarmful(
-                    m_session.writeGuard(),
-                    {tr("Replace the existing registration? This can't be undone."),
-                     tr("&Replace"),
-                     {.harm = takeOver ? Harm::Irreversible : Harm::None}},
-                    dialog, [=, this] { join(dialog, services, takeOver); });
+            [this, dialog](const QList<Service> &services, bool takeOver) {
+                confirmJoin(dialog, services, takeOver);
             });
     dialog->open();
+}
+
+void Commands::confirmJoin(JoinDialog *dialog, const QList<Service> &services, bool takeOver)
+{
+    if (!m_session.guards().isProduction)
+        return join(dialog, services, takeOver);
+    const Instance first = plannedInstance(services.constFirst(), dialog->registry());
+    ConfirmDialog::Content content{
+        (services.size() == 1 ? tr("Register %1 at %2 on %3?")
+                              : tr("Register %1 at %2 and the following ports on %3?"))
+            .arg(plainLine(first.service), addressText(first), m_session.writeGuard().title()),
+        tr("&Join"),
+        {.warnings = {productionJoinWarning()}}};
+    if (takeOver) {
+        content.plan.warnings +=
+            tr("This replaces the existing registration, and can't be undone.");
+        content.plan.harm = Harm::Irreversible;
+    }
+    connect(ConfirmDialog::ask(m_session.writeGuard(), content, dialog,
+                               [=, this] { join(dialog, services, takeOver); }),
+            &QDialog::rejected, dialog,
+            [dialog] { dialog->failed(tr("Cancelled. Nothing was changed.")); });
 }
 
 void Commands::join(JoinDialog *dialog, const QList<Service> &services, bool takeOver)
@@ -105,10 +125,7 @@ void Commands::join(JoinDialog *dialog, const QList<Service> &services, bool tak
                                         m_session.writeGuard().requiredConsent());
     connect(batch, &Batch::progressed, dialog, &JoinDialog::joined);
     connect(batch, &Batch::finished, this, [=, this, service = services.last()] {
-        const Layout &layout = layoutOf(registry);
-        if (const auto record = layout.encode(service))
-            Q_EMIT joined(
-                layout.decode({.key = record->key, .value = record->value}, registry.api(), {}));
+        Q_EMIT joined(plannedInstance(service, registry));
     });
     connect(batch, &Batch::failed, this,
             [=, this, dialog = QPointer(dialog)](const Error &error, int done) {
@@ -136,8 +153,7 @@ void Commands::taken(JoinDialog *dialog, RegistryId registry, const Service &ser
     const auto row = std::ranges::find(m_session.rows(), InstanceId{registry, record->key},
                                        [](const Row &row) { return row.instance->id(); });
     const bool isListed = row != m_session.rows().end();
-    const Instance wanted =
-        layout.decode({.key = record->key, .value = record->value}, registry.api(), {});
+    const Instance wanted = plannedInstance(service, registry);
     dialog->taken(takenText(*record, isListed ? row->instance->document() : error.detail.toUtf8(),
                             isListed ? &*row : nullptr),
                   freePortLike(wanted, m_session.rows(), &isPortTaken));
@@ -172,27 +188,24 @@ void Commands::inspectAll(const QList<Row> &rows)
             (*same)->activateWindow();
             continue;
         }
-        Session *session = &m_session; // lives longer than these commands, and than the dialog
-        auto *dialog = new InspectDialog(
-            row, [session] { return session->now(); }, m_window);
-        const auto refresh = [session, dialog, shown = row.instance] {
-            dialog->setRow(session->row(*shown));
-        };
-        connect(&m_session, &Session::updated, dialog, refresh);
-        connect(&m_session, &Session::ticked, dialog,
-                [session, dialog] { dialog->setSilentSince(session->silentSince()); });
-        refresh();
+        auto *dialog = new InspectDialog(m_session, row, m_window);
+        connect(dialog->details(), &DetailsPanel::editRequested, this,
+                [this](const Instance &shown) { m_edits->run(Edit::Action::Edit, {shown}); });
+        connect(this, &QObject::destroyed, dialog,
+                [dialog] { delete dialog; }); // before the session
         dialog->show();
     }
 }
 
-void Commands::leave(const QList<Instance> &instances)
+void Commands::leave(const QList<Instance> &instances, const QString &groupName)
 {
+    if (instances.isEmpty())
+        return;
     const bool isProduction = m_session.guards().isProduction;
     const Consent consent = m_session.writeGuard().requiredConsent();
     const QSet<InstanceId> ours = m_session.ourInstances();
     const auto isOurs = [&](const Instance &instance) { return ours.contains(instance.id()); };
-    const bool asks = isProduction || m_settings.confirmLeaving.value();
+    const bool asks = isProduction || !groupName.isEmpty() || m_settings.confirmLeaving.value();
     const bool waits = (isProduction || !asks) && !std::ranges::all_of(instances, isOurs);
     const auto proceed = [=, this] {
         waits ? m_stack.leaveSoon(instances, consent)
@@ -201,6 +214,7 @@ void Commands::leave(const QList<Instance> &instances)
     if (!asks)
         return proceed();
     auto *dialog = new LeaveDialog(m_session, instances, m_window);
+    dialog->requireName(groupName);
     connect(dialog, &QDialog::accepted, this, proceed);
     dialog->open();
 }
@@ -270,6 +284,13 @@ void Commands::keepTheRest()
         batch->stop();
 }
 
+void Commands::holdDeletions(bool isHeld)
+{
+    m_stack.holdCountdown(isHeld);
+    for (Batch *batch : std::as_const(m_leaving))
+        batch->setPaused(isHeld);
+}
+
 void Commands::whenLeft(const std::function<void()> &next)
 {
     if (!isLeaving())
@@ -282,7 +303,9 @@ void Commands::whenLeft(const std::function<void()> &next)
     const QPushButton *all = box->addButton(tr("&Delete them"), QMessageBox::AcceptRole);
     const QPushButton *none = box->addButton(tr("&Keep them"), QMessageBox::DestructiveRole);
     box->setDefaultButton(box->addButton(tr("&Cancel"), QMessageBox::RejectRole));
+    holdDeletions(true);
     connect(box, &QDialog::finished, this, [=, this] {
+        holdDeletions(false);
         if (box->clickedButton() == none) {
             keepTheRest();
             next();

@@ -42,7 +42,8 @@ public:
     void inspect(const QList<Row> &rows);
     void copyAs(const CopyFormat &format, const QList<Row> &rows); ///< to the clipboard
     void openUrls(const QList<Row> &rows);                         ///< in a browser: see webUrls()
-    void leave(const QList<Instance> &instances); ///< asks first, unless the settings say no
+    /// Asks first, unless the settings say no. `groupName`: see Selection.
+    void leave(const QList<Instance> &instances, const QString &groupName = {});
     /// Writes the table to a file that the user chooses. `name`: see exportName().
     void exportTable(const InstanceTable &table, const QString &name);
     void exportTo(const QString &path, const InstanceTable &table); ///< returns at once
@@ -59,11 +60,13 @@ Q_SIGNALS:
 
 private:
     void inspectAll(const QList<Row> &rows);
+    void confirmJoin(JoinDialog *dialog, const QList<Service> &services, bool takeOver);
     void join(JoinDialog *dialog, const QList<Service> &services, bool takeOver);
     void taken(JoinDialog *dialog, RegistryId registry, const Service &service, const Error &error);
     void showCountdown();
     void followLeave(Batch *batch, const QList<Instance> &instances, Consent consent);
     void keepTheRest();
+    void holdDeletions(bool isHeld);
     void ask(const QString &title, const QString &question, const QString &details,
              const std::function<void()> &open);
 

@@ -1,71 +1,59 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/edit/edit.h"
 #include "model/facts/instancefacts.h"
 
-#include <QSplitter>
+#include <QWidget>
 
-class QLabel;
-class QPushButton;
+#include <memory>
 
 namespace EtcdRegistry {
 
-class DocumentView;
-class FactsView;
-class PresenceStrip;
 class Session;
-class SignLabel;
 
-/// Shows the chosen instance: facts about it and its document, with buttons
-/// to pause, resume and leave it if this window holds it. When the instance goes, the panel says
-/// so, and keeps showing it until another one is chosen.
+namespace Ui {
+class DetailsPanel;
+}
+
+/// Shows one instance, its document first, and keeps it up to date: beside the table, and in the
+/// Inspect dialog. When the instance goes, the panel says so, and keeps showing it until another
+/// one is set. The session must outlive it.
 class DetailsPanel : public QWidget
 {
     Q_OBJECT
 public:
     explicit DetailsPanel(Session &session, QWidget *parent = nullptr);
+    ~DetailsPanel() override;
 
-    /// Sets the chosen instance; none: nothing is chosen.
-    void setRow(const std::optional<Row> &row);
-    void drop(); ///< the chosen instance is chosen no more; one that has gone stays
+    const std::optional<Row> &row() const { return m_row; }
+    void setRow(const std::optional<Row> &row); ///< no value: nothing is selected
+    void drop(); ///< the instance is no longer selected; one that has gone stays
     /// Shows an instance that has gone, and of which nothing is known but its names.
     void setGone(const Instance &instance);
-    QSplitter *splitter() const { return m_splitter; }
-    bool isEmpty() const { return !m_row; }
+    void hideCloseButton();
 
 Q_SIGNALS:
     void emptyChanged(bool isEmpty);
     void closeRequested();
-    void editRequested(EtcdRegistry::Edit::Action action,
-                       const QList<EtcdRegistry::Instance> &instances);
-    void leaveRequested(const QList<EtcdRegistry::Instance> &instances);
+    void editRequested(const EtcdRegistry::Instance &instance);
 
 protected:
+    void focusInEvent(QFocusEvent *event) override;
     void changeEvent(QEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void refresh();
     void assign(const std::optional<Row> &row);
     void showState();
-    void showButtons();
-    void showPresence();
+    void showFacts();
+    void fitDocument();
 
     Session &m_session;
-    QLabel *m_title;
-    QSplitter *m_splitter;
-    DocumentView *m_document;
-    SignLabel *m_state;
-    QPushButton *m_beat;
-    QPushButton *m_leave;
-    QList<std::pair<Edit::Action, QPushButton *>> m_editButtons;
-    FactsView *m_facts;
-    QLabel *m_stripLabel;
-    PresenceStrip *m_strip;
+    std::unique_ptr<Ui::DetailsPanel> m_ui;
     std::optional<Row> m_row;
     SeenTimes m_times;
-    bool m_here = false; ///< whether the chosen instance is still registered
+    std::optional<InstanceState> m_sign;
+    bool m_here = false; ///< whether the instance is still registered
 };
 
 } // namespace EtcdRegistry

@@ -16,7 +16,7 @@ FilterField::FilterField(QWidget *parent)
     : QLineEdit(parent)
 {
     setObjectName(u"filter"_s);
-    setPlaceholderText(tr("Filter, e.g. metadata.zone:eu-1a"));
+    setPlaceholderText(tr("Filter, e.g. zone:eu-1a"));
     setToolTip(tr("Searches names, hosts, URLs and documents. All terms must match.\n/regex/   "
                   "regular expression\n!word   exclude matches\nfield:value   search one document "
                   "field; also %1, ...\n%2   registered by this app\nfield:\"value\"   exact "

@@ -91,9 +91,14 @@ void InstanceColumns::update()
 /// Whether the scope has several registries or namespaces.
 bool InstanceColumns::hasGroups() const
 {
-    const QList<ServiceCounts> &all = m_model.services();
-    return !m_model.scope().nameSpace && !all.isEmpty()
-           && Scope::of(all.first().id()).group() != Scope::of(all.last().id()).group();
+    const ServiceCounts *first = nullptr;
+    return m_model.scope().service.isNull()
+           && std::ranges::any_of(m_model.services(), [&](const ServiceCounts &each) {
+                  if (!m_model.scope().contains(each.id()))
+                      return false;
+                  first = first ? first : &each;
+                  return each.registry != first->registry || each.nameSpace != first->nameSpace;
+              });
 }
 
 void InstanceColumns::toggle(int column)

@@ -2,14 +2,13 @@
 #include "gui/browser/instancepanel.h"
 
 #include "base/plaintext.h"
-#include "base/sentence.h"
 #include "gui/browser/instancecolumns.h"
 #include "gui/browser/instancedelegate.h"
 #include "gui/browser/instancetimes.h"
 #include "gui/browser/otherstorenotice.h"
 #include "gui/browser/scopeheading.h"
 #include "gui/browser/statechips.h"
-#include "gui/overview/causebar.h"
+#include "gui/overview/banner.h"
 #include "gui/overview/summaryview.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/emptystate.h"
@@ -18,7 +17,7 @@
 #include "gui/widgets/viewswitch.h"
 #include "gui/widgets/writeguards.h"
 #include "layout/layouts.h"
-#include "model/base/timetext.h"
+#include "model/health/review.h"
 #include "model/rows/servicestate.h"
 #include "model/session/session.h"
 
@@ -74,7 +73,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     , m_nothingJoined(new EmptyState)
     , m_nothingMatches(new EmptyState)
     , m_nothingLeft(new EmptyState)
-    , m_outage(new NoticeBar(nullptr, InstanceState::Down))
+    , m_banner(new Banner(session, this))
 {
     setAutoFillBackground(true);
     setBackgroundRole(QPalette::Base);
@@ -92,7 +91,6 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     m_table->setObjectName(u"instances"_s);
     m_table->setAccessibleName(tr("Instances"));
     m_table->setItemDelegate(delegate);
-    m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_columns = new InstanceColumns(*m_table, m_model, this);
     m_times = new InstanceTimes(*m_table, m_model, *delegate, session, this);
 
@@ -133,24 +131,14 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     top->addWidget(m_modes);
     connect(&session, &Session::silenceChanged, m_chips, &StateChips::setPale);
     m_chips->setPale(session.isSilent());
-    auto *causes = new CauseBar(session);
-    connect(&m_model, &InstanceModel::arranged, causes,
-            [this, causes] { causes->setVisible(m_model.scope().service.isNull()); });
-    connect(causes, &CauseBar::opened, this, [this](const Cause &cause) {
-        const QList<ServiceId> services = cause.down + cause.degraded;
-        Q_EMIT scopeRequested(services.size() == 1 ? Scope::of(services.first()) : Scope());
-        if (services.size() > 1)
-            setMode(Mode::Hosts);
-    });
+    connect(m_banner, &Banner::showRequested, this, &InstancePanel::problemsRequested);
     for (QWidget *page : std::initializer_list<QWidget *>{
              m_table, m_overview, m_hosts, m_nothingJoined, m_nothingMatches, m_nothingLeft})
         m_stack->addWidget(page);
-    connect(&session, &Session::ticked, this, &InstancePanel::showOutage);
     auto *otherStore = new OtherStoreNotice(session);
     connect(otherStore, &OtherStoreNotice::storeRequested, this,
             &InstancePanel::otherStoreRequested);
-    for (QWidget *message : QWidgetList{causes, m_outage, otherStore, inferred})
-        layout->addWidget(message);
+    m_banner->setFallbacks({otherStore, inferred});
     layout->addLayout(top);
     layout->addWidget(m_content, 1);
 
@@ -166,6 +154,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
             tellEmpty();
     });
     connect(&m_model, &InstanceModel::arranged, this, &InstancePanel::chooseReturned);
+    connect(&m_model, &InstanceModel::arranged, this, &InstancePanel::highlightOpened);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &InstancePanel::selectionChanged);
     connect(m_table->selectionModel(), &QItemSelectionModel::currentChanged, this,
@@ -205,6 +194,8 @@ void InstancePanel::setUpSummaries()
         m_openedHost = host.id();
         m_hostFilter =
             host.service.isEmpty() ? u"!host:/^[^:]/"_s : u"host:\"%1\""_s.arg(host.service);
+        m_table->clearSelection();
+        m_toHighlight = Highlight::All;
         Q_EMIT filterRequested(m_hostFilter);
     });
 }
@@ -217,6 +208,8 @@ void InstancePanel::dropHostFilter()
         m_model.setFilter({}); // the field applies its text only later
     }
     m_hostFilter.clear();
+    if (m_toHighlight == Highlight::All)
+        m_toHighlight = Highlight::None;
 }
 
 bool InstancePanel::hasHostFilter() const
@@ -225,35 +218,75 @@ bool InstancePanel::hasHostFilter() const
     return filter && !filter->isEmpty() && *filter == m_model.arrangement().filter();
 }
 
-bool InstancePanel::targetsHost() const
+QWidget *InstancePanel::banner() const
 {
-    return showsInstances() ? hasHostFilter() && !m_table->selectionModel()->hasSelection()
-                            : mode() == Mode::Hosts;
+    return m_banner;
 }
 
-Rows InstancePanel::targetRows() const
+TableView *InstancePanel::currentTable() const
 {
-    Rows rows;
-    const bool areHosts = targetsHost();
-    if (showsInstances() && !areHosts) {
-        rows = selectedRows();
-        rows.removeIf([](const Row &row) { return row.state == InstanceState::Down; });
-        return rows;
-    }
-    const SummaryView *view = areHosts ? m_hosts : m_overview;
-    const QModelIndexList selected = view->selectionModel()->selectedRows();
-    QSet<ServiceId> names;
-    for (const QModelIndex &index : selected)
-        names.insert(view->summaries().at(index.row()).totals.id());
     if (showsInstances())
-        names = {m_openedHost};
-    if (names.isEmpty())
-        return {};
-    std::ranges::copy_if(m_session.rows(), std::back_inserter(rows), [&](const Row &row) {
-        return names.contains(areHosts ? ServiceId{.name = row.instance->hostname()}
-                                       : ServiceId::of(*row.instance));
-    });
-    return rows;
+        return m_table;
+    return mode() == Mode::Hosts ? m_hosts : m_overview;
+}
+
+Selection InstancePanel::selection() const
+{
+    Selection selection{.place = m_model.scope()};
+    if (!m_model.scope().service.isNull())
+        selection.services = {m_model.scope().serviceId()};
+    if (m_stack->currentWidget() != currentTable()) // no row is in sight
+        return selection;
+    if (showsInstances()) {
+        selection.rows = selectedRows();
+        QSet<ServiceId> services(selection.services.cbegin(), selection.services.cend());
+        for (const Row &row : std::as_const(selection.rows))
+            services.insert(ServiceId::of(*row.instance));
+        selection.services = services.values();
+        return selection;
+    }
+    selection.areHosts = mode() == Mode::Hosts;
+    const SummaryView *view = selection.areHosts ? m_hosts : m_overview;
+    const Rows &rows = m_session.update()->rows;
+    QSet<QString> hosts;
+    for (const QModelIndexList selected = view->selectionModel()->selectedRows();
+         const QModelIndex &index : selected) {
+        const ServiceId id = view->summaries().at(index.row()).totals.id();
+        if (selection.areHosts) {
+            hosts.insert(id.name);
+        } else {
+            selection.services += id;
+            std::ranges::copy(rowsOfService(rows, id), std::back_inserter(selection.rows));
+        }
+    }
+    if (!hosts.isEmpty())
+        std::ranges::copy_if(rows, std::back_inserter(selection.rows), [&](const Row &row) {
+            return hosts.contains(row.instance->hostname());
+        });
+    if (selection.services.size() == 1)
+        selection.place = Scope::of(selection.services.constFirst());
+    return selection;
+}
+
+/// An opened service gets its first instance highlighted, and an opened host all. That happens only
+/// once, so that no instance takes the place of one that goes.
+void InstancePanel::highlightOpened()
+{
+    if (m_toHighlight == Highlight::None || m_model.rowCount() == 0 || m_model.isWorking()
+        || (m_toHighlight == Highlight::All && !hasHostFilter()))
+        return;
+    if (std::exchange(m_toHighlight, Highlight::None) == Highlight::All) {
+        m_table->setCurrentIndex(m_model.index(0, 0));
+        m_table->selectAll();
+    } else if (!m_table->selectionModel()->hasSelection()) {
+        int row = 0;
+        while (row < m_model.rowCount()
+               && (m_model.isGone(row) || m_model.row(row).state == InstanceState::Down))
+            ++row;
+        m_table->selectionModel()->setCurrentIndex(
+            m_model.index(row < m_model.rowCount() ? row : 0, 0),
+            QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    }
 }
 
 InstancePanel::Mode InstancePanel::mode() const
@@ -311,7 +344,9 @@ void InstancePanel::setScope(const Scope &scope)
 {
     m_awaited = {};
     dropHostFilter();
+    m_toHighlight = scope.service.isNull() ? Highlight::None : Highlight::First;
     m_model.setScope(scope);
+    m_banner->setScope(scope);
     m_columns->update();
     visibleRowsChanged();
 }
@@ -335,8 +370,6 @@ void InstancePanel::setFilterFault(const QString &fault)
 void InstancePanel::setFilter(const InstanceFilter &filter)
 {
     m_model.setFilter(filter);
-    if (!m_hostFilter.isEmpty())
-        Q_EMIT selectionChanged();             // see targetsHost()
     if (m_model.arrangement().isFiltering()) { // a regular expression can take many seconds
         m_heading->refresh();
         summarize();
@@ -364,6 +397,7 @@ void InstancePanel::summarize()
         return each.counts.rows() == 0 && m_model.scope().contains(each.id());
     };
     const bool hasRows = m_model.rowCount() > 0;
+    const QWidget *shownBefore = m_stack->currentWidget();
     if (!givenUp.isEmpty()) { // the rows that matched until then are not all
         m_nothingMatches->setText(tr("Filter stopped"), givenUp);
         m_stack->setCurrentWidget(m_nothingMatches);
@@ -378,11 +412,14 @@ void InstancePanel::summarize()
     } else if (m_model.arrangement().isFiltering()) {
         m_nothingMatches->setText(tr("Filtering…"), tr("Press Escape in the filter to cancel."));
         m_stack->setCurrentWidget(m_nothingMatches);
-    } else if (hasHostFilter() && m_filterFault.isEmpty() && targetRows().isEmpty()) {
+    } else if (hasHostFilter() && m_filterFault.isEmpty()
+               && std::ranges::none_of(m_session.rows(), [this](const Row &row) {
+                      return row.instance->hostname() == m_openedHost.name;
+                  })) {
         m_nothingMatches->setText(tr("No instances on this host"),
                                   lostOnHostText(m_model, m_openedHost.name));
         m_stack->setCurrentWidget(m_nothingMatches);
-    } else if (m_session.update()->rows.isEmpty()) {
+    } else if (m_session.update()->rows.isEmpty() && !serviceInScope(m_model)) {
         tellEmpty();
         m_stack->setCurrentWidget(m_nothingJoined);
     } else if (!m_filterFault.isEmpty()) {
@@ -400,21 +437,9 @@ void InstancePanel::summarize()
             tr("All instances have left or expired. New instances appear here when they join."));
         m_stack->setCurrentWidget(m_nothingLeft);
     }
-    showOutage();
+    if (shownBefore != m_stack->currentWidget())
+        Q_EMIT selectionChanged();
     visibleRowsChanged();
-}
-
-void InstancePanel::showOutage()
-{
-    const ServiceCounts *service = serviceInScope(m_model);
-    if (!service || shortageText(*service).isEmpty())
-        return m_outage->setState({});
-    const QString text =
-        QString(withFullStop(shortageText(*service)) + u'\n' + evidenceText(*service)).trimmed();
-    m_outage->setSign(signOf(stateOf(*service)));
-    m_outage->setNextStep(canDismiss(*service) ? tr("Dismiss") : QString(),
-                          [this, id = service->id()] { m_session.dismiss(id); });
-    m_outage->setState(text);
 }
 
 /// Says that the registry is empty, or was when it was last heard of.
@@ -479,18 +504,6 @@ InstanceTable InstancePanel::shown() const
 QString InstancePanel::selectedText() const
 {
     return m_table->selectedText(m_columns->wanted());
-}
-
-bool InstancePanel::isAnySelected(const std::function<bool(const Row &)> &is) const
-{
-    const QItemSelection selection = m_table->selectionModel()->selection();
-    for (const QItemSelectionRange &range : selection) {
-        for (int row = range.top(); row <= range.bottom(); ++row) {
-            if (!m_model.isGone(row) && is(m_model.row(row)))
-                return true;
-        }
-    }
-    return false;
 }
 
 std::optional<Row> InstancePanel::currentRow() const

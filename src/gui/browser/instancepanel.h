@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "gui/browser/selection.h"
 #include "model/items/instanceexport.h"
 #include "model/items/instancemodel.h"
 
 #include <QTimer>
 #include <QWidget>
-#include <functional>
 
 class QStackedLayout;
 
 namespace EtcdRegistry {
 
+class Banner;
 class EmptyState;
 class InstanceColumns;
 class InstanceTimes;
-class NoticeBar;
 class ScopeHeading;
 class Session;
 class StateChips;
@@ -43,14 +43,12 @@ public:
     QWidget *content() const { return m_content; } ///< passes the focus to the current table
     InstanceColumns *columns() const { return m_columns; }
     InstanceTimes *times() const { return m_times; }
-    QList<Row> selectedRows() const;
-    InstanceTable shown() const;  ///< what the table shows now, or would if it had more room
-    QString selectedText() const; ///< the selected rows of it, for a spreadsheet
-    bool isAnySelected(const std::function<bool(const Row &)> &is) const;
-    /// The selected instances that are registered or drained; or all those of the selected hosts or
-    /// services.
-    Rows targetRows() const;
-    bool targetsHost() const; ///< also an opened host, until one of its instances is selected
+    QList<Row> selectedRows() const; ///< of the table of instances
+    InstanceTable shown() const;     ///< what the table shows now, or would if it had more room
+    QString selectedText() const;    ///< the selected rows of it, for a spreadsheet
+    Selection selection() const;
+    TableView *currentTable() const; ///< of the mode, even while an empty state covers it
+    QWidget *banner() const;         ///< for the browser to place above the table and the details
     SummaryView *hosts() const { return m_hosts; }
     std::optional<Row> currentRow() const;
     void select(const InstanceId &id);           ///< if it is shown
@@ -70,6 +68,8 @@ Q_SIGNALS:
     void otherStoreRequested(EtcdRegistry::Api store); ///< to be shown instead of this one
     void clearFilterRequested();
     void scopeRequested(const EtcdRegistry::Scope &scope);
+    void
+    problemsRequested(const QList<EtcdRegistry::ServiceId> &services); ///< to be selected there
     void filterRequested(const QString &filter);
 
 protected:
@@ -78,13 +78,15 @@ protected:
     void hideEvent(QHideEvent *) override { visibleRowsChanged(); }
 
 private:
+    enum class Highlight : quint8 { None, First, All };
+
     void setUpSummaries();
     void dropHostFilter();
     bool hasHostFilter() const;
     void showRows(const RowsUpdatePtr &update);
     void hold();
     void summarize();
-    void showOutage();
+    void highlightOpened();
     void tellEmpty();
     void visibleRowsChanged();
     void awaitReturn(int first, int last);
@@ -109,7 +111,8 @@ private:
     EmptyState *m_nothingJoined;
     EmptyState *m_nothingMatches;
     EmptyState *m_nothingLeft;
-    NoticeBar *m_outage;  ///< about the selected service
+    Banner *m_banner;
+    Highlight m_toHighlight = Highlight::None; ///< when what was opened has rows
     InstanceId m_awaited; ///< the selected row that has gone: if it comes back, it is selected
     QTimer m_visibleTimer;
     bool m_hovered = false;

@@ -6,13 +6,17 @@
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/jsonhighlighter.h"
+#include "gui/widgets/mnemonic.h"
 #include "gui/widgets/scrollview.h"
 #include "gui/widgets/writeguards.h"
 #include "layout/layouts.h"
+#include "model/base/durationtext.h"
+#include "model/join/joinlike.h"
 #include "ui_joindialog.h"
 
-#include <QComboBox>
+#include <QClipboard>
 #include <QCompleter>
+#include <QGuiApplication>
 #include <QPushButton>
 
 namespace EtcdRegistry {
@@ -23,29 +27,27 @@ using Kind = FieldMessage::Kind;
 JoinDialog::JoinDialog(const ConnectionString &connection, QWidget *parent)
     : QDialog(parent)
     , m_ui(std::make_unique<Ui::JoinDialog>())
-    , m_selector(new QComboBox)
     , m_connection(connection)
+    , m_inputs(JoinInputs::of(connection))
 {
     m_ui->setupUi(this);
-    m_selector->setObjectName(u"registry"_s);
-    m_selector->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_ui->formLayout->insertRow(0, tr("Re&gistry"), m_selector);
-    m_ui->formLayout->setRowVisible(m_selector, false);
-    setTabOrder(m_ui->name, m_selector); // together these put the selector first
-    setTabOrder(m_selector, m_ui->name);
-    connect(m_selector, &QComboBox::activated, this, &JoinDialog::selectRegistry);
+    for (QLabel *label : m_ui->form->findChildren<QLabel *>(Qt::FindDirectChildrenOnly)) {
+        if (!label->buddy() || qobject_cast<FieldMessage *>(label))
+            continue;
+        label->setMinimumHeight(m_ui->name->sizeHint().height()); // level with its field
+        // Qt finds only the label that has the same parent as a field.
+        label->buddy()->setAccessibleName(withoutMnemonic(label->text()));
+    }
+    connect(m_ui->registry, &QComboBox::activated, this, &JoinDialog::selectRegistry);
     Measures::fit(*this);
     const int needed = m_ui->form->layout()->minimumSize().width(); // by the language
     m_ui->form->setMaximumWidth(std::max(m_ui->form->maximumWidth(), needed));
     m_ui->form->setMinimumWidth(std::max(m_ui->form->minimumWidth(), needed));
-    auto *columns = new QWidget;
-    m_ui->outer->removeItem(m_ui->columns);
-    m_ui->columns->setParent(nullptr);
-    columns->setLayout(m_ui->columns);
-    columns->layout()->setContentsMargins({});
-    auto *view = new ScrollView(columns, 0);
+    auto *view = new ScrollView(m_ui->columns, 0);
     view->setFocusPolicy(Qt::NoFocus); // it follows the focus
-    m_ui->outer->insertWidget(0, view, 1);
+    m_ui->outer->insertWidget(1, view, 1);
+    m_ui->footer->setAlignment(m_ui->buttons, Qt::AlignRight);
+    m_ui->headline->setText(windowTitle());
     setAttribute(Qt::WA_DeleteOnClose);
     m_joinButton = m_ui->buttons->addButton(QString(), QDialogButtonBox::AcceptRole);
     m_joinButton->setDefault(true);
@@ -55,7 +57,6 @@ JoinDialog::JoinDialog(const ConnectionString &connection, QWidget *parent)
     connect(m_elsewhere, &QPushButton::clicked, this, &JoinDialog::joinElsewhere);
     auto *cancel = m_ui->buttons->button(QDialogButtonBox::Cancel);
     cancel->setText(tr("&Cancel"));
-    m_ui->divider->setBackgroundRole(QPalette::Mid);
     m_ui->hostname->setPlaceholderText(tr("default: %1").arg(localAddress()));
     m_ui->protocol->setCompleter(
         new QCompleter(QStringList{u"http"_s, u"https"_s, u"grpc"_s, u"tcp"_s}, this));
@@ -63,13 +64,10 @@ JoinDialog::JoinDialog(const ConnectionString &connection, QWidget *parent)
     m_ui->document->setFont(Theme::documentFont());
     // It then asks for four lines. The default of 192 pixels would make the form scroll.
     m_ui->document->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContentsOnFirstShow);
-    m_ui->keyView->setPlaceholderText(tr("A preview of the key appears here."));
     m_ui->keyView->setFont(Theme::documentFont());
     m_ui->keyView->setWordWrapMode(QTextOption::WrapAnywhere);
-    m_ui->keyView->setFixedHeight(3 * m_ui->keyView->fontMetrics().lineSpacing()
-                                  + Measures::documentMargin());
-    m_ui->keyView->setAccessibleName(tr("Key"));
-    m_ui->documentView->setAccessibleName(tr("Document"));
+    m_ui->keyView->setFixedHeight(2 * m_ui->keyView->fontMetrics().lineSpacing()
+                                  + Measures::dialogMargin());
     new JsonHighlighter(m_ui->document);
 
     JoinForm form;
@@ -91,8 +89,23 @@ JoinDialog::JoinDialog(const ConnectionString &connection, QWidget *parent)
     connect(m_ui->count, &QSpinBox::valueChanged, this, &JoinDialog::refresh);
     connect(m_ui->rejoins, &QCheckBox::toggled, this, &JoinDialog::refresh);
     connect(m_ui->leftInPlace, &QCheckBox::toggled, this, &JoinDialog::refresh);
+    for (QLineEdit *field : {m_ui->hostname, m_ui->port}) {
+        connect(field, &QLineEdit::editingFinished, this, [this, field] { spreadAddress(field); });
+        connect(field, &QLineEdit::textEdited, this, [this, field](const QString &text) {
+            if (text.trimmed() == QGuiApplication::clipboard()->text().trimmed()) // it was pasted
+                spreadAddress(field);
+        });
+    }
+    connect(m_ui->options, &QToolButton::toggled, this, [this, view] {
+        showInputs();
+        m_ui->form->layout()->activate();
+        if (const int missing = m_ui->form->minimumSizeHint().height() - view->height();
+            missing > 0)
+            Measures::resizeOnScreen(*this, size() + QSize(0, missing + Measures::rowHeight()));
+    });
     connect(m_joinButton, &QPushButton::clicked, this, [this] { join(); });
     connect(cancel, &QPushButton::clicked, this, &JoinDialog::discard);
+    showInputs();
     refresh();
 }
 
@@ -106,11 +119,10 @@ static RegistryId registryNamedBy(const ConnectionString &connection)
 void JoinDialog::addRegistry(const QString &title, const ConnectionString &connection)
 {
     m_registries.append(connection);
-    m_selector->addItem(title);
+    m_ui->registry->addItem(title);
     if (registryNamedBy(connection) == registry())
-        m_selector->setCurrentIndex(m_selector->count() - 1);
-    m_ui->formLayout->setRowVisible(m_selector, m_registries.size() > 1);
-    m_ui->name->setFocus();
+        m_ui->registry->setCurrentIndex(m_ui->registry->count() - 1);
+    showInputs();
 }
 
 RegistryId JoinDialog::registry() const
@@ -124,6 +136,8 @@ void JoinDialog::selectRegistry(int index)
     if (registryNamedBy(m_registries.at(index)) == registry())
         return;
     m_connection = m_registries.at(index);
+    m_inputs = JoinInputs::of(m_connection);
+    showInputs();
     m_joined.clear();
     const auto reset = [](QLineEdit *field, QString &given, const QString &value) {
         if (field->text() == std::exchange(given, value))
@@ -142,6 +156,44 @@ void JoinDialog::setTemplate(const Service &service, int port)
         form.port = QString::number(port);
     setForm(form);
     m_given = form;
+    QLineEdit *next = form.name.isEmpty() ? m_ui->name : m_ui->port;
+    next->setFocus();
+    next->selectAll();
+}
+
+void JoinDialog::setCluster(const QString &title)
+{
+    setWindowTitle(tr("Join on %1").arg(title));
+    m_ui->headline->setText(windowTitle());
+}
+
+/// Not QFormLayout::setRowVisible(), which corrupts the heap in Qt 6.4.
+void JoinDialog::showInputs()
+{
+    const auto show = [](const QWidgetList &row, bool isShown) {
+        for (QWidget *widget : row)
+            widget->setVisible(isShown);
+    };
+    const bool isOpen = m_ui->options->isChecked();
+    show({m_ui->registryLabel, m_ui->registry}, m_registries.size() > 1);
+    show({m_ui->nameSpaceLabel, m_ui->nameSpaceRow}, m_inputs.nameSpace);
+    show({m_ui->documentLabel, m_ui->document}, m_inputs.fields);
+    show({m_ui->protocolLabel, m_ui->protocolRow}, isOpen && m_inputs.protocol);
+    show({m_ui->ttlLabel, m_ui->ttlRow, m_ui->heartbeatLabel, m_ui->heartbeatRow, m_ui->countLabel,
+          m_ui->countRow, m_ui->rejoins, m_ui->leftInPlace},
+         isOpen);
+}
+
+void JoinDialog::spreadAddress(QLineEdit *field)
+{
+    const std::optional<AddressParts> address = splitAddress(field->text());
+    if (!address)
+        return;
+    m_ui->hostname->setText(address->hostname);
+    if (!address->port.isEmpty() || field == m_ui->port)
+        m_ui->port->setText(address->port);
+    if (!address->protocol.isEmpty())
+        m_ui->protocol->setText(address->protocol);
 }
 
 void JoinDialog::setProduction(bool isProduction)
@@ -191,7 +243,7 @@ void JoinDialog::taken(const QString &message, int freePort)
     m_freePort = freePort;
     m_takeOver->show();
     m_elsewhere->setVisible(freePort > 0);
-    m_elsewhere->setText(tr("Join &on port %1").arg(freePort));
+    m_elsewhere->setText(tr("Join on &port %1").arg(freePort));
     (freePort > 0 ? m_elsewhere : m_takeOver)->setFocus();
 }
 
@@ -206,13 +258,13 @@ void JoinDialog::joinElsewhere()
 JoinForm JoinDialog::form() const
 {
     return {.name = m_ui->name->text(),
-            .nameSpace = m_ui->nameSpace->text(),
+            .nameSpace = m_inputs.nameSpace ? m_ui->nameSpace->text() : QString(),
             .hostname = m_ui->hostname->text(),
             .port = m_ui->port->text(),
-            .protocol = m_ui->protocol->text(),
+            .protocol = m_inputs.protocol ? m_ui->protocol->text() : QString(),
             .ttl = m_ui->ttl->text(),
             .heartbeat = m_ui->heartbeat->text(),
-            .document = m_ui->document->toPlainText(),
+            .document = m_inputs.fields ? m_ui->document->toPlainText() : QString(),
             .count = m_ui->count->value(),
             .rejoins = m_ui->rejoins->isChecked(),
             .isLeftInPlace = leavesInPlace()};
@@ -259,6 +311,25 @@ void JoinDialog::refresh()
     m_ui->ttl->setPlaceholderText(leavesInPlace() ? tr("none") : QString());
     m_takeOver->hide(); // both buttons are about the key before this change
     m_elsewhere->hide();
+    const JoinForm typed = form();
+    const QString upkeep = typed.isLeftInPlace ? tr("written once") : tr("kept alive by this app");
+    m_ui->optionsSummary->setHelp(
+        typed.ttl.trimmed().isEmpty()
+            ? tr("%1, no TTL, %2").arg(instancesText(typed.count), upkeep)
+            : tr("%1, TTL %2, %3")
+                  .arg(instancesText(typed.count),
+                       m_plan.services.isEmpty() ? durationText(m_plan.longestHeartbeat * 2)
+                                                 : durationText(m_plan.services.constFirst().ttl),
+                       upkeep));
+    m_ui->consequence->setHelp(m_plan.record
+                                   ? tr("Clients of %1 will send traffic to this address.")
+                                         .arg(plainText(typed.name.trimmed(), 40))
+                                   : QString());
+    for (const auto &[field, message] : messages()) { // a remark is never folded away
+        if (m_plan.remarks.contains(field) && field >= JoinPlan::Field::Protocol
+            && field != JoinPlan::Field::Document)
+            m_ui->options->setChecked(true);
+    }
     showRemarks();
     showPreview();
     showButtons();
@@ -311,20 +382,21 @@ void JoinDialog::setBusy(bool busy)
 void JoinDialog::showButtons()
 {
     if (m_busy) {
-        m_joinButton->setText(
-            m_asked.size() > 1 ? tr("Registering %1 of %2...").arg(m_done + 1).arg(m_asked.size())
-                               : tr("Registering..."));
+        m_joinButton->setText(m_asked.size() > 1
+                                  ? tr("Joining (%1 of %2)...").arg(m_done + 1).arg(m_asked.size())
+                                  : tr("Joining..."));
         return;
     }
     // With an error in the form nothing is planned, and the button shows the number in the form.
     const auto count = m_plan.services.isEmpty() ? m_ui->count->value() : missing().size();
-    m_joinButton->setText(count == 1 ? tr("Regist&er 1 instance")
-                                     : tr("Regist&er %n instances", nullptr, int(count)));
+    m_joinButton->setText(count == 1 ? tr("&Join")
+                                     : tr("&Join (%1)").arg(instancesText(int(count))));
     m_joinButton->setEnabled(count > 0);
 }
 
 void JoinDialog::join(bool takeOver)
 {
+    spreadAddress(m_ui->hostname);
     m_nameDue = true;
     showRemarks();
     for (const auto &[field, message] : messages()) {
@@ -333,24 +405,6 @@ void JoinDialog::join(bool takeOver)
             return;
         }
     }
-    if (!m_isProduction)
-        return request(takeOver);
-    const Instance first = m_plan.firstInstance(m_connection);
-    const QString name = plainLine(first.service);
-    const QString address = plainLine(first.url.isEmpty() ? first.host : first.url);
-    const int count = int(missing().size());
-    confirmInProduction(this,
-                        (m_plan.services.size() == 1
-                             ? tr("Register %1 at %2 in production?")
-                             : tr("Register %1 at %2 and the following ports in production?"))
-                            .arg(name, address),
-                        count == 1 ? tr("&Register 1 instance")
-                                   : tr("&Register %n instances", nullptr, count),
-                        [this, takeOver] { request(takeOver); });
-}
-
-void JoinDialog::request(bool takeOver)
-{
     m_asked = missing();
     m_done = 0;
     m_ui->outcome->clear();

@@ -8,7 +8,7 @@
 
 #include <memory>
 
-class QComboBox;
+class QLineEdit;
 class QPushButton;
 
 namespace EtcdRegistry {
@@ -42,7 +42,8 @@ public:
     /// Fills the form with this service. `port` takes the place of its own port, unless it is 0.
     void setTemplate(const Service &service, int port = 0);
 
-    /// In production the address needs a port, and joining is confirmed.
+    void setCluster(const QString &title);
+    /// In production the address needs a port.
     void setProduction(bool isProduction);
 
     void reject() override; ///< asks first if more than a few words were typed
@@ -69,18 +70,18 @@ private:
     QList<std::pair<JoinPlan::Field, FieldMessage *>> messages() const; ///< from top to bottom
     void refresh();
     void showRemarks();
+    void showInputs();
     void showPreview();
+    void spreadAddress(QLineEdit *field);
     void setBusy(bool busy);
     void showButtons();
     void join(bool takeOver = false);
-    void request(bool takeOver);
     void joinElsewhere();
     QList<Service> missing() const;
     void discard();
 
     std::unique_ptr<Ui::JoinDialog> m_ui;
-    QComboBox *m_selector;
-    QList<ConnectionString> m_registries; ///< in the order of m_selector
+    QList<ConnectionString> m_registries; ///< in the order of the selector
     QPushButton *m_joinButton;
     QPushButton *m_takeOver;  ///< this and the next are visible while a key is taken
     QPushButton *m_elsewhere; ///< joins on m_freePort
@@ -89,6 +90,7 @@ private:
     JoinForm m_given; ///< the form before anything was typed
     Rows m_registered;
     JoinPlan m_plan;
+    JoinInputs m_inputs;
     bool m_nameDue = false;  ///< an untouched form does not complain that the name is missing
     QList<Service> m_asked;  ///< the services of the last request
     int m_done = 0;          ///< how many of those are joined

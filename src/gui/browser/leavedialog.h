@@ -9,7 +9,7 @@ namespace EtcdRegistry {
 class Session;
 
 /// Asks before instances leave, and shows what that means for their services and owners. It is
-/// accepted if the user confirms. The session must outlive it.
+/// accepted if the user confirms. The session must outlive it. `instances` must not be empty.
 class LeaveDialog : public ConfirmDialog
 {
     Q_OBJECT

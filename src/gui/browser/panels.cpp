@@ -18,6 +18,8 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
+constexpr int minSideBySide = 660; ///< units that the table and the details need together
+
 /// Splitter states of settings format 2 have the details between the table and the tabs.
 static void restoreStack(QSplitter &splitter, const QByteArray &state)
 {
@@ -54,10 +56,13 @@ Panels::Panels(QWidget *parent)
     m_pages->addWidget(m_side);
     m_pages->installEventFilter(this);
     connect(m_pages, &QStackedWidget::currentChanged, this, &Panels::arrange);
-    connect(m_tabs, &QTabWidget::currentChanged, this, [this] { fold(false); });
+    connect(m_tabs, &QTabWidget::currentChanged, this, [this] {
+        if (isVisible()) // else it is being restored
+            showTabs();
+    });
     connect(m_tabs, &QTabWidget::tabBarClicked, this, [this](int index) {
-        if (m_isLow && index == m_tabs->currentIndex())
-            fold(!m_isFolded);
+        if (index == m_tabs->currentIndex() && !m_tabsAside->isChecked())
+            m_isFolded ? showTabs() : setTabsOpen(false);
     });
 }
 
@@ -87,7 +92,7 @@ void Panels::setPanels(QWidget *services, QWidget *instances, QWidget *details,
     m_below->setStretchFactor(0, 1);
     setSizes({Measures::units(200), Measures::units(1010)});
     m_below->setSizes({Measures::units(400), Measures::units(136)});
-    m_side->setSizes({Measures::units(1500), Measures::units(800)}); // as proportions
+    m_side->setSizes({Measures::units(1500), Measures::units(1000)}); // as proportions
 }
 
 void Panels::setMessages(QWidget *messages)
@@ -95,23 +100,31 @@ void Panels::setMessages(QWidget *messages)
     qobject_cast<QBoxLayout *>(m_pages->parentWidget()->layout())->insertWidget(0, messages);
 }
 
+void Panels::setBanner(QWidget *banner)
+{
+    setMessages(m_banner = banner);
+}
+
 void Panels::arrange()
 {
+    if (m_banner)
+        m_banner->setVisible(m_pages->currentWidget() == m_side);
     const bool areTabsAside = m_tabsAside->isChecked();
     if (QSplitter *splitter = areTabsAside ? this : m_below; splitter->indexOf(m_tabs) < 0)
         splitter->addWidget(m_tabs);
     m_services->setVisible(m_servicesShown->isChecked() && m_pages->currentWidget() == m_side);
     m_tabs->setVisible(m_tabsShown->isChecked() && m_pages->currentWidget() == m_side);
     placeDetails();
-    fold(m_isLow && !areTabsAside);
+    fold((m_isLow || !m_isOpen) && !areTabsAside);
 }
 
 void Panels::placeDetails()
 {
-    const bool isBelow = m_detailsBelow->isChecked() || m_pages->width() < Measures::units(700);
+    const bool isBelow =
+        m_detailsBelow->isChecked() || m_pages->width() < Measures::units(minSideBySide);
     if (isBelow != (m_side->orientation() == Qt::Vertical) && m_pages->isVisible()) {
         m_side->setOrientation(isBelow ? Qt::Vertical : Qt::Horizontal);
-        m_side->setSizes({Measures::units(1500), Measures::units(isBelow ? 1500 : 800)});
+        m_side->setSizes({Measures::units(1500), Measures::units(isBelow ? 1500 : 1000)});
     }
     m_details->setVisible(m_detailsShown->isChecked() && !m_areDetailsEmpty);
 }
@@ -138,12 +151,17 @@ void Panels::fold(bool folded)
     const int height = m_tabs->tabBar()->sizeHint().height();
     m_tabs->setMinimumHeight(folded ? height : 0);
     m_tabs->setMaximumHeight(folded ? height : QWIDGETSIZE_MAX);
+    if (const QList<int> sizes = m_below->sizes();
+        !folded && sizes.size() == 2 && sizes[0] > 0 && sizes[1] < 3 * height)
+        m_below->setSizes({sizes[0] + sizes[1] - Measures::units(136), Measures::units(136)});
+    Q_EMIT foldedChanged();
 }
 
 void Panels::widenTree(double units)
 {
     m_treeWidth = std::max(m_treeWidth, units);
-    const int wanted = std::min(Measures::units(m_treeWidth), width() - Measures::units(620));
+    const int wanted =
+        std::min(Measures::units(m_treeWidth), width() - Measures::units(minSideBySide + 2));
     m_services->setMinimumWidth(std::max(wanted, Measures::characters(26)));
 }
 
@@ -151,7 +169,14 @@ void Panels::showTabs()
 {
     if (!m_tabsShown->isChecked())
         m_tabsShown->trigger();
+    m_isOpen = true;
     fold(false);
+}
+
+void Panels::setTabsOpen(bool isOpen)
+{
+    m_isOpen = isOpen;
+    arrange();
 }
 
 void Panels::resizeEvent(QResizeEvent *event)
@@ -174,6 +199,7 @@ void Panels::restore(const ViewSettings &view)
     const QStringList chosen = view.panels.value();
     for (QAction *action : actions())
         action->setChecked(chosen.contains(action->objectName()));
+    m_isOpen = chosen.contains("tabsOpen"_L1);
     arrange();
     restoreState(view.columns.value());
     restoreStack(*m_below, view.stack.value());
@@ -188,6 +214,8 @@ void Panels::save(ViewSettings &view) const
         if (action->isChecked())
             chosen.append(action->objectName());
     }
+    if (m_isOpen)
+        chosen += u"tabsOpen"_s;
     view.panels.set(chosen);
     view.columns.set(saveState());
     view.stack.set(m_isLow ? m_highState : m_below->saveState());

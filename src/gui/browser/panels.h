@@ -12,7 +12,8 @@ struct ViewSettings;
 
 /// Places the panels of a browser: the tree on the left, then the current page, and the tabs below
 /// or beside it. On the first page the details are beside the table, or below it if there is little
-/// width. With little height the tabs are folded until one is clicked. The actions are for a menu.
+/// width. The tabs start folded, and a click on one opens or folds them. The actions are for a
+/// menu.
 class Panels : public QSplitter
 {
     Q_OBJECT
@@ -24,12 +25,18 @@ public:
                    const QWidgetList &otherPages);
     QStackedWidget *pages() const { return m_pages; } ///< only the first has the tree and the tabs
     void setMessages(QWidget *messages);              ///< shown above every page
+    void setBanner(QWidget *banner);                  ///< shown above the first page
     void setDetailsEmpty(bool isEmpty);               ///< empty details take no room
     void widenTree(double units);                     ///< as far as the table can spare the room
     void showTabs();                                  ///< even if they were hidden
 
+    void setTabsOpen(bool isOpen); ///< they stay folded in a low window
+    bool areTabsFolded() const { return m_isFolded; }
     void restore(const ViewSettings &view);
     void save(ViewSettings &view) const;
+
+Q_SIGNALS:
+    void foldedChanged();
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -47,6 +54,7 @@ private:
     QTabWidget *m_tabs;
     QWidget *m_services = nullptr;
     QWidget *m_details = nullptr;
+    QWidget *m_banner = nullptr;
     QAction *m_servicesShown;
     QAction *m_detailsShown;
     QAction *m_tabsShown;
@@ -55,6 +63,7 @@ private:
     double m_treeWidth = 0; ///< in units
     bool m_isLow = false;
     bool m_areDetailsEmpty = true;
+    bool m_isOpen = false; ///< as the user wants the tabs
     bool m_isFolded = false;
     QByteArray m_highState; ///< of m_below, when there was more height
 };

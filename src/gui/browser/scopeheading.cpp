@@ -9,6 +9,28 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
 
+/// From all services down to the scope. A single registry is no level, unless it is the scope.
+static QList<Scope> pathTo(const InstanceModel &model)
+{
+    QList<Scope> path{model.scope()};
+    while (path.constFirst().nameSpace)
+        path.prepend(path.constFirst().parent());
+    if (path.size() > 2 && model.titles().registries().size() <= 1)
+        path.removeAt(1);
+    return path;
+}
+
+static QString lastNameOf(const Scope &scope, const RegistryTitles &titles)
+{
+    if (!scope.nameSpace)
+        return ScopeHeading::tr("All services");
+    if (!scope.service.isNull())
+        return scope.service;
+    const qsizetype above = parentNameSpace(*scope.nameSpace).size();
+    return scope.isRegistry() ? titles.registry(scope.registry)
+                              : scope.nameSpace->sliced(above == 0 ? 0 : above + 1);
+}
+
 ScopeHeading::ScopeHeading(const InstanceModel &model)
     : m_model(model)
 {
@@ -20,7 +42,7 @@ ScopeHeading::ScopeHeading(const InstanceModel &model)
     setMinimumWidth(1); // else a long name takes the room of the tree
     connect(&model, &InstanceModel::arranged, this, &ScopeHeading::refresh);
     const auto widen = [this](const QString &link) {
-        Q_EMIT scopeRequested(link == "#"_L1 ? Scope() : m_model.scope().group());
+        Q_EMIT scopeRequested(pathTo(m_model).value(link.sliced(1).toInt()));
     };
     // Queued, because the text changes with the scope.
     connect(this, &QLabel::linkActivated, this, widen, Qt::QueuedConnection);
@@ -31,9 +53,10 @@ QString ScopeHeading::scopeName() const
     const Scope &scope = m_model.scope();
     if (!scope.nameSpace)
         return tr("All services");
-    const QString nameSpace = m_model.titles().group(scope.registry, *scope.nameSpace);
-    return scope.service.isNull() ? nameSpace
-                                  : tr("%1 / %2").arg(nameSpace, plainLine(scope.service));
+    if (scope.isRegistry())
+        return m_model.titles().registry(scope.registry);
+    return scope.service.isNull() ? m_model.titles().group(scope.registry, *scope.nameSpace)
+                                  : m_model.titles().service(scope.serviceId());
 }
 
 QString ScopeHeading::countsLine() const
@@ -67,22 +90,22 @@ QString ScopeHeading::markup(const QString &counts, double &room) const
                   back = u"<a href='%1' style='text-decoration:none'>%2</a>"_s,
                   dim = u"<span style='color:%1'>%2</span>"_s.arg(
                       palette().color(QPalette::PlaceholderText).name());
-    const Scope &scope = m_model.scope();
-    QList<std::pair<QString, QString>> parts{
-        {tr("All services"), scope.nameSpace ? back.arg(u"#"_s) : here}};
-    if (scope.nameSpace
-        && (scope.service.isNull() || !scope.nameSpace->isEmpty()
-            || m_model.titles().registries().size() > 1)) {
-        const QString nameSpace = m_model.titles().group(scope.registry, *scope.nameSpace);
-        parts += {{u" › "_s, between},
-                  {nameSpace, scope.service.isNull() ? here : back.arg(u"#namespace"_s)}};
-    }
-    if (!scope.service.isNull())
-        parts += {{u" › "_s, between}, {scope.service, here}};
-    parts += {u"\u00a0\u00a0\u00a0"_s + counts, dim};
-
+    const QList<Scope> path = pathTo(m_model);
     QFont bold = font();
     bold.setBold(true);
+    // The levels above give way first, from the top.
+    const QString name = lastNameOf(path.constLast(), m_model.titles());
+    QList<std::pair<QString, QString>> parts{{name, here}, {u"\u00a0\u00a0\u00a0"_s + counts, dim}};
+    double spare = room - QFontMetricsF(bold).horizontalAdvance(plainLine(name))
+                   - QFontMetricsF(font()).horizontalAdvance(parts.constLast().first);
+    for (qsizetype level = path.size() - 2; level >= 0; --level) {
+        const QString above = lastNameOf(path[level], m_model.titles());
+        spare -= QFontMetricsF(font()).horizontalAdvance(plainLine(above) + u" › "_s);
+        if (spare < Measures::gap())
+            break;
+        parts.prepend({u" › "_s, between});
+        parts.prepend({above, back.arg(u'#' + QString::number(level))});
+    }
     const double ellipsis = QFontMetricsF(bold).horizontalAdvance(u'…');
     QString heading(u'\u200b'); // a blank without width: see LinkLabel
     for (const auto &[text, format] : std::as_const(parts)) {
@@ -113,7 +136,7 @@ void ScopeHeading::refresh()
         setText(heading);
     const bool isCut = heading != whole;
     setToolTip(isCut ? plainTip(scopeName() + u'\n' + counts) : QString());
-    setFocusPolicy(m_model.scope().nameSpace ? Qt::StrongFocus : Qt::NoFocus);
+    setFocusPolicy(heading.contains("<a "_L1) ? Qt::StrongFocus : Qt::NoFocus);
 }
 
 void ScopeHeading::resizeEvent(QResizeEvent *event)

@@ -3,10 +3,10 @@
 
 #include "gui/style/colors.h"
 #include "gui/style/fonts.h"
+#include "gui/style/icons.h"
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
 #include "model/items/servicemodel.h"
-#include "model/rows/servicestate.h"
 
 #include <QPainter>
 
@@ -46,29 +46,46 @@ void ServiceDelegate::paintCell(QPainter &painter, const QRect &rect,
         painter.setPen(
             Theme::color(isFiltered && matching.toInt() > 0 ? Accent : Dim, option.palette));
     painter.drawText(rect, Qt::AlignRight | Qt::AlignVCenter, count);
-    const int countWidth =
-        std::max(int(Theme::textWidth(painter.font(), count)), Measures::characters(3));
-    const QRect name = rect.adjusted(0, 0, -countWidth - Measures::signColumn(), 0);
+    const int countWidth = int(Theme::textWidth(painter.font(), count)) + Measures::narrowGap();
+    QRect name = rect.adjusted(-Measures::smallGap(), 0, -countWidth, 0);
 
-    const ServiceState state = stateOf(ServiceCounts{.counts = counts});
-    const InstanceState worst = state >= ServiceState::Degraded ? signOf(state) : counts.worst();
-    const bool isFinished =
-        counts.total() == 0 && state != ServiceState::Down && counts.questions == 0;
-    if (worst != InstanceState::Alive && !isFinished
-        && index.data(ServiceModel::NameSpaceRole).isValid())
+    using Kind = ServiceModel::Kind;
+    const auto kind = index.data(ServiceModel::KindRole).value<Kind>();
+    const auto sign = index.data(ServiceModel::SignRole).value<InstanceState>();
+    const int side = Measures::signWidth() + Measures::hairGap();
+    const QRect first(name.left(), name.top() + (name.height() - side) / 2, side, side);
+    if (kind == Kind::Service)
+        Theme::paintState(painter, first, sign, option.palette);
+    else if (kind == Kind::NameSpace)
+        Theme::icon("folder"_L1).paint(&painter, first);
+    if (kind >= Kind::NameSpace)
+        name.setLeft(name.left() + Measures::signColumn() + Measures::hairGap());
+    if (kind != Kind::Service && !(option.state & QStyle::State_Open)
+        && sign != InstanceState::Alive && !isGone) {
+        name.setRight(name.right() - Measures::signColumn());
         Theme::paintState(painter,
                           QRect(name.topRight(), QSize(Measures::signColumn(), name.height())),
-                          worst, option.palette);
+                          sign, option.palette);
+    }
 
-    const bool isService = index.parent().isValid();
     QFont font = option.font;
-    font.setWeight(isService ? font.weight() : QFont::DemiBold);
+    font.setWeight(kind < Kind::NameSpace ? QFont::DemiBold : font.weight());
+    const QString text = index.data().toString();
+    const int textWidth = qCeil(Theme::textWidth(font, text));
+    const QString tag = index.data(ServiceModel::TagRole).toString();
+    if (const QRect rest = name.adjusted(textWidth + Measures::gap(), 0, 0, 0);
+        !tag.isEmpty() && Theme::textWidth(painter.font(), tag) <= rest.width())
+        painter.drawText(rest, Qt::AlignVCenter, tag);
+    Theme::Role role = isGone || (isFiltered && matching.toInt() == 0) ? Dim : Text;
+    if (kind == Kind::Service && counts.downServices > 0)
+        role = Theme::Role::Error;
     painter.setFont(font);
-    const bool isOut = isGone || (isFiltered && matching.toInt() == 0);
-    paintText(painter, name, option, index,
-              isService && counts.downServices > 0 ? Theme::Role::Error
-              : isOut                              ? Dim
-                                                   : Text);
+    painter.setPen(Theme::color(isSelected(option) ? Text : role, option.palette));
+    // Siblings often differ only at the end.
+    painter.drawText(name, Qt::AlignVCenter,
+                     textWidth <= name.width()
+                         ? text
+                         : painter.fontMetrics().elidedText(text, Qt::ElideMiddle, name.width()));
 }
 
 } // namespace EtcdRegistry

@@ -5,8 +5,8 @@
 
 namespace EtcdRegistry {
 
-/// Paints the rows of the service tree: the name at the left; at the right the number of instances,
-/// and before it the sign of the worst state. New services have a coloured ground.
+/// Paints the rows of the service tree: a sign or a folder, the name, and the number of instances.
+/// A collapsed row has the sign of the worst state below it. New services have a coloured ground.
 class ServiceDelegate : public RowDelegate
 {
     Q_OBJECT
@@ -17,6 +17,7 @@ public:
                const QModelIndex &index) const override;
 
 protected:
+    Theme::Role selectionRole() const override { return Theme::Role::Line; }
     bool isCut(const QStyleOptionViewItem &, const QModelIndex &) const override { return true; }
     void paintCell(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
                    const QModelIndex &index) const override;

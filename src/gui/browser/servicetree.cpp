@@ -2,12 +2,15 @@
 #include "gui/browser/servicetree.h"
 
 #include "gui/browser/servicedelegate.h"
+#include "gui/style/colors.h"
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
 #include "gui/widgets/newbutton.h"
 #include "layout/titledlayout.h"
+#include "model/session/settings.h"
 
 #include <QMouseEvent>
+#include <QPainter>
 #include <QScopedValueRollback>
 
 #include <algorithm>
@@ -45,14 +48,43 @@ ServiceTree::ServiceTree(QWidget *parent)
         if (!viewport()->underMouse())
             release();
     });
-    connect(&m_model, &QAbstractItemModel::rowsInserted, this, &ServiceTree::revealNew);
-    const auto nameOf = [this](const QModelIndex &index) {
-        return m_model.scopeOf(index).serviceId();
+    connect(&m_model, &QAbstractItemModel::rowsInserted, this, &ServiceTree::measure);
+    const auto remember = [this](const QModelIndex &index) {
+        m_expanded.insert(branchKey(index), isExpanded(index));
+        if (!m_following)
+            m_chosen.insert(branchKey(index), isExpanded(index));
     };
-    connect(this, &QTreeView::collapsed, this,
-            [this, nameOf](const QModelIndex &index) { m_expanded.remove(nameOf(index)); });
-    connect(this, &QTreeView::expanded, this,
-            [this, nameOf](const QModelIndex &index) { m_expanded.insert(nameOf(index)); });
+    connect(this, &QTreeView::collapsed, this, remember);
+    connect(this, &QTreeView::expanded, this, remember);
+}
+
+QString ServiceTree::branchKey(const QModelIndex &index) const
+{
+    const Scope scope = m_model.scopeOf(index);
+    return scope.registry.toString() + u' ' + scope.nameSpace.value_or(QString());
+}
+
+void ServiceTree::restore(const ViewSettings &view)
+{
+    for (const bool isOpen : {true, false}) {
+        for (const QStringList keys = (isOpen ? view.expanded : view.collapsed).value();
+             const QString &key : keys)
+            m_chosen.insert(key, isOpen);
+    }
+    m_expanded = m_chosen;
+}
+
+void ServiceTree::save(ViewSettings &view) const
+{
+    constexpr qsizetype maxKeys = 500;
+    view.expanded.set(m_chosen.keys(true).mid(0, maxKeys));
+    view.collapsed.set(m_chosen.keys(false).mid(0, maxKeys));
+}
+
+void ServiceTree::setPausedServices(const QList<ServiceId> &services)
+{
+    m_model.setPaused(services);
+    showServices(m_held, viewport()->underMouse());
 }
 
 void ServiceTree::setServices(const QList<ServiceCounts> &services,
@@ -93,12 +125,10 @@ void ServiceTree::showServices(bool held, bool steady)
 {
     m_model.setSteady(steady);
     m_model.setServices(m_services, m_matching, held);
-    if (const bool isFlat = m_model.isFlat(); isFlat == rootIsDecorated()) {
-        setRootIsDecorated(!isFlat);
-        setRowHidden(0, {}, isFlat);
-        isFlat ? expandAll() : collapseAll();
-        setItemsExpandable(!isFlat);
-        selectScope();
+    if (std::exchange(m_hasNewBranches, false)) {
+        const QScopedValueRollback following(m_following, true);
+        int visibleRows = 0;
+        expandNew({}, &visibleRows);
     }
     m_newButton->setCount(m_model.waiting(),
                           m_model.waiting() == 1
@@ -129,6 +159,15 @@ void ServiceTree::mousePressEvent(QMouseEvent *event)
 {
     if (event->button() != Qt::RightButton) // a context menu does not navigate
         QTreeView::mousePressEvent(event);
+    if (!selectionModel()->hasSelection())
+        selectScope();
+}
+
+void ServiceTree::drawBranches(QPainter *painter, const QRect &rect, const QModelIndex &index) const
+{
+    if (selectionModel()->isSelected(index))
+        painter->fillRect(rect, Theme::color(Theme::Role::Line, palette()));
+    QTreeView::drawBranches(painter, rect, index);
 }
 
 void ServiceTree::setScope(const Scope &scope)
@@ -149,12 +188,14 @@ Scope ServiceTree::resolved(const Scope &scope) const
     for (const ServiceCounts &each : m_services) {
         if (!scope.service.isNull() && each.service != scope.service)
             continue;
-        if (each.nameSpace == *scope.nameSpace && isNative(each.registry))
-            return {each.nameSpace, scope.service, each.registry};
+        if (const Scope native{scope.nameSpace, scope.service, each.registry};
+            isNative(each.registry) && native.contains(each.id()))
+            return native;
         const QString title = RegistryTitles().registry(each.registry);
-        if (found.registry.isNull()
-            && each.nameSpace == TitledLayout::withoutTitle(*scope.nameSpace, title))
-            found = {each.nameSpace, scope.service, each.registry};
+        if (const Scope titled{TitledLayout::withoutTitle(*scope.nameSpace, title), scope.service,
+                               each.registry};
+            found.registry.isNull() && titled.contains(each.id()))
+            found = titled;
     }
     return found;
 }
@@ -162,14 +203,13 @@ Scope ServiceTree::resolved(const Scope &scope) const
 void ServiceTree::selectScope()
 {
     const QScopedValueRollback following(m_following, true);
-    const QModelIndex index =
-        m_scope.nameSpace ? m_model.find(*m_scope.nameSpace, m_scope.service, m_scope.registry)
-                          : m_model.index(m_model.isFlat() ? 1 : 0, 0); // that of all services
+    const QModelIndex index = m_model.find(m_scope);
     if (!index.isValid() && m_model.waiting() > 0) { // it may be among those that wait
         showServices(m_held, false);
         return selectScope();
     }
-    expand(index.parent());
+    for (QModelIndex above = index.parent(); above.isValid(); above = above.parent())
+        expand(above);
     setCurrentIndex(index);
 }
 
@@ -179,7 +219,9 @@ void ServiceTree::selectionChanged(const QItemSelection &selected, const QItemSe
     if (m_following)
         return;
     const QModelIndexList chosen = selectionModel()->selectedIndexes();
-    m_scope = m_model.scopeOf(chosen.value(0));
+    if (chosen.isEmpty()) // a click on a label, or beside the rows
+        return;
+    m_scope = m_model.scopeOf(chosen.constFirst());
     Q_EMIT scopeChanged(m_scope);
 }
 
@@ -193,22 +235,50 @@ void ServiceTree::rowsAboutToBeRemoved(const QModelIndex &parent, int start, int
     QTreeView::rowsAboutToBeRemoved(parent, start, end);
 }
 
-void ServiceTree::revealNew(const QModelIndex &parent, int first, int last)
+void ServiceTree::measure(const QModelIndex &parent, int first, int last)
 {
     constexpr int maxMeasured = 200, maxNameLength = 24;
+    int depth = 1;
+    for (QModelIndex above = parent; above.isValid(); above = above.parent())
+        ++depth;
     for (int row = first; row <= last; ++row) {
         const QModelIndex index = m_model.index(row, 0, parent);
-        if (!parent.isValid()) {
-            if (const Scope scope = m_model.scopeOf(index); scope.nameSpace)
-                setExpanded(index, m_model.isFlat() || m_expanded.contains(scope.serviceId()));
-            revealNew(index, 0, std::min(m_model.rowCount(index), maxMeasured) - 1);
+        if (const int children = m_model.rowCount(index); children > 0) {
+            m_hasNewBranches = true;
+            if (row < maxMeasured)
+                measure(index, 0, std::min(children, maxMeasured) - 1);
         }
-        if (row - first < maxMeasured && parent.row() < maxMeasured) {
-            // The name, and room for indentation, sign, count and scroll bar.
+        if (row - first < maxMeasured) {
             const double name =
                 Theme::textWidth(font(), index.data().toString().left(maxNameLength));
-            Q_EMIT widthNeeded(name / Measures::unit() + 104);
+            const int signCountAndScrollBar = 72;
+            Q_EMIT widthNeeded((name + depth * indentation()) / Measures::unit()
+                               + signCountAndScrollBar);
         }
+    }
+}
+
+/// Expands from the top for about two screens. `visibleRows`: so far; null: `parent` is collapsed.
+void ServiceTree::expandNew(const QModelIndex &parent, int *visibleRows)
+{
+    constexpr int twoScreens = 60, maxFirstBranch = 1000;
+    const int rows = m_model.rowCount(parent);
+    if (visibleRows)
+        *visibleRows += rows;
+    for (int row = 0; row < rows; ++row) {
+        const QModelIndex index = m_model.index(row, 0, parent);
+        const int children = m_model.rowCount(index);
+        if (children == 0) {
+            m_hasExpandedServices |= visibleRows && parent.isValid();
+            continue;
+        }
+        const bool fits = visibleRows
+                          && (*visibleRows + children <= twoScreens
+                              || (!m_hasExpandedServices && children <= maxFirstBranch));
+        const QString key = branchKey(index);
+        const bool isOpen = *m_expanded.insert(key, m_expanded.value(key, fits));
+        setExpanded(index, isOpen);
+        expandNew(index, isOpen ? visibleRows : nullptr);
     }
 }
 

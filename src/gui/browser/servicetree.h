@@ -4,7 +4,7 @@
 #include "model/items/instancemodel.h"
 #include "model/items/servicemodel.h"
 
-#include <QSet>
+#include <QHash>
 #include <QTimer>
 #include <QTreeView>
 
@@ -12,10 +12,11 @@ namespace EtcdRegistry {
 
 class NewButton;
 class ServiceDelegate;
+struct ViewSettings;
 
-/// The tree of namespaces and services, in which the user chooses the scope. The scope stays when
-/// its service goes: nothing else is selected in its place, and when the service comes back, it is
-/// selected again.
+/// The tree of registries, namespaces and services, in which the user chooses the scope. The scope
+/// stays when its service goes: nothing else is selected in its place, and when the service comes
+/// back, it is selected again.
 ///
 /// Services that vanish stay for a few seconds. While the pointer is over the tree, nothing moves
 /// under it: none goes, and a button counts the new ones and shows them.
@@ -30,10 +31,13 @@ public:
     /// Sets whether the services with the worst state come first. Services then move at most once a
     /// second, and not while the pointer is over the tree.
     void setWorstFirst(bool worstFirst);
+    void setPausedServices(const QList<ServiceId> &services); ///< see ServiceModel::setPaused()
+    void restore(const ViewSettings &view); ///< what the user has expanded and collapsed
+    void save(ViewSettings &view) const;
     void setLabels(const QStringList &labels) { m_model.setLabels(labels); }
     void setPale(bool pale); ///< see RowDelegate::setPale()
 
-    Scope scopeAt(QPoint position) const { return m_model.scopeOf(indexAt(position)); }
+    const ServiceModel &services() const { return m_model; }
     const Scope &scope() const { return m_scope; }
     /// A namespace without a registry stands for the first one of that name, once there is one. It
     /// may begin with the title of its registry: "Kratos/shop".
@@ -44,6 +48,8 @@ Q_SIGNALS:
     void scopeChanged(const EtcdRegistry::Scope &scope);
 
 protected:
+    void drawBranches(QPainter *painter, const QRect &rect,
+                      const QModelIndex &index) const override;
     bool viewportEvent(QEvent *event) override;
     void selectionChanged(const QItemSelection &selected,
                           const QItemSelection &deselected) override;
@@ -55,7 +61,9 @@ private:
     void release();
     Scope resolved(const Scope &scope) const;
     void selectScope();
-    void revealNew(const QModelIndex &parent, int first, int last);
+    void measure(const QModelIndex &parent, int first, int last);
+    void expandNew(const QModelIndex &parent, int *visibleRows);
+    QString branchKey(const QModelIndex &index) const;
 
     ServiceModel m_model;
     ServiceDelegate *m_delegate;
@@ -66,8 +74,11 @@ private:
     QTimer m_pause;      ///< runs for a second after the services were sorted
     bool m_held = false; ///< the services still have to be sorted
     Scope m_scope;
-    QSet<ServiceId> m_expanded; ///< namespaces that stay expanded when they come back
-    bool m_following = false;   ///< the selection is being set from the scope
+    QHash<QString, bool> m_expanded; ///< by branchKey(), also of rows that have gone
+    QHash<QString, bool> m_chosen;   ///< the part of that which the user has decided
+    bool m_hasNewBranches = false;
+    bool m_hasExpandedServices = false;
+    bool m_following = false; ///< the selection is being set from the scope
 };
 
 } // namespace EtcdRegistry

@@ -1,65 +1,63 @@
 // SPDX-License-Identifier: MIT
 #include "gui/edit/confirmdialog.h"
 
+#include "base/plaintext.h"
+#include "gui/style/colors.h"
+#include "gui/style/fonts.h"
+#include "gui/style/icons.h"
 #include "gui/style/measures.h"
-#include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/scrollview.h"
+#include "model/rows/registrytitles.h"
+#include "ui_confirmdialog.h"
 
-#include <QCheckBox>
-#include <QDialogButtonBox>
+#include <QHeaderView>
 #include <QKeyEvent>
-#include <QLineEdit>
 #include <QPushButton>
 #include <QStyle>
-#include <QVBoxLayout>
 
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-constexpr int confirmationWidth = 100; ///< in characters
-
 ConfirmDialog::ConfirmDialog(const QString &title, const WriteGuard &guard, QWidget *parent)
     : QDialog(parent)
     , m_guard(guard)
-    , m_column(new QVBoxLayout(this))
-    , m_question(new SignLabel)
-    , m_traffic(new SignLabel)
-    , m_notes(new ScrollView(new QWidget, confirmationWidth))
-    , m_details(new QCheckBox(tr("Show deta&ils")))
-    , m_error(new FieldMessage)
-    , m_prompt(new SignLabel)
-    , m_typed(new QLineEdit)
-    , m_keys(new FieldMessage)
+    , m_ui(std::make_unique<Ui::ConfirmDialog>())
     , m_confirm(new QPushButton)
 {
+    constexpr int notesWidth = 80; // in characters
+    m_ui->setupUi(this);
+    Measures::fit(*this);
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(title);
-    m_question->setObjectName(u"question"_s);
-    m_notes->setAccessibleName(tr("Consequences"));
+    const int place = m_ui->column->indexOf(m_ui->notes);
+    m_notes = new ScrollView(m_ui->notes, notesWidth);
+    m_notes->setAccessibleName(tr("Warnings"));
     m_notes->setMinimumHeight(Measures::rowHeight());
-    (new QVBoxLayout(m_notes->widget()))->setContentsMargins({});
-    m_error->setObjectName(u"outcome"_s);
-    m_prompt->setTextInteractionFlags(Qt::NoTextInteraction);
-    m_prompt->setBuddy(m_typed);
-    m_typed->setObjectName(u"nameField"_s);
+    m_ui->column->insertWidget(place, m_notes);
+    m_ui->traffic->setHeaderLabels({tr("Service"), tr("Instances"), tr("In traffic"), QString()});
+    m_ui->traffic->header()->setFont(Theme::smallFont(font()));
+    m_ui->prompt->setTextInteractionFlags(Qt::NoTextInteraction);
+    m_ui->details->hide();
     m_confirm->setObjectName(u"confirmButton"_s);
     m_confirm->setProperty("primary", true);
-    auto *buttons = new QDialogButtonBox;
-    buttons->addButton(m_confirm, QDialogButtonBox::AcceptRole);
-    buttons->addButton(tr("&Cancel"), QDialogButtonBox::RejectRole);
-    Measures::fitDialog(*m_column);
-    for (QWidget *each : QWidgetList{m_question, m_traffic, m_notes, m_details, m_error, m_prompt,
-                                     m_typed, m_keys, buttons})
-        m_column->addWidget(each);
+    m_ui->buttons->addButton(m_confirm, QDialogButtonBox::AcceptRole);
+    m_ui->buttons->addButton(tr("&Cancel"), QDialogButtonBox::RejectRole);
+    m_ui->footer->setAlignment(m_ui->buttons, Qt::AlignRight);
     m_confirm->setDefault(true);
-    resize(Measures::characters(confirmationWidth) + 2 * Measures::dialogMargin(), 0);
+    m_confirm->setFocus();
+    connect(m_ui->buttons, &QDialogButtonBox::accepted, this, &ConfirmDialog::confirmed);
+    connect(m_ui->buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(m_ui->nameField, &QLineEdit::textChanged, this, &ConfirmDialog::updateButton);
+    connect(m_ui->details, &QToolButton::toggled, this, [this] { setContent(Content(m_content)); });
+}
 
-    connect(buttons, &QDialogButtonBox::accepted, this, &ConfirmDialog::confirmed);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_typed, &QLineEdit::textChanged, this, &ConfirmDialog::updateButton);
-    connect(m_details, &QCheckBox::toggled, this, [this] { setContent(Content(m_content)); });
-    m_details->hide();
+ConfirmDialog::~ConfirmDialog() = default;
+
+void ConfirmDialog::requireName(const QString &name)
+{
+    m_groupName = name;
+    setContent(Content(m_content));
 }
 
 QDialog *ConfirmDialog::ask(const WriteGuard &guard, const Content &content, QWidget *parent,
@@ -75,40 +73,71 @@ QDialog *ConfirmDialog::ask(const WriteGuard &guard, const Content &content, QWi
 
 void ConfirmDialog::addPart(QWidget *part, int stretch)
 {
-    m_column->insertWidget(m_column->indexOf(m_notes), part, stretch);
+    m_ui->column->insertWidget(m_ui->column->indexOf(m_notes), part, stretch);
     if (!m_firstPart) {
         m_firstPart = part;
         part->setFocus();
     }
 }
 
-QCheckBox *ConfirmDialog::addDetails(QWidget *part)
+QAbstractButton *ConfirmDialog::addDetails(QWidget *part, const QString &title)
 {
-    m_column->insertWidget(m_column->indexOf(m_error), part, 1);
+    m_ui->column->insertWidget(m_ui->column->indexOf(m_ui->outcome), part, 1);
     part->hide();
-    m_details->show();
-    connect(m_details, &QCheckBox::toggled, part, &QWidget::setVisible);
+    m_ui->details->setText(title);
+    m_ui->details->show();
+    connect(m_ui->details, &QToolButton::toggled, part, &QWidget::setVisible);
     if (!m_firstPart)
-        (m_firstPart = m_details)->setFocus();
-    return m_details;
+        m_firstPart = m_ui->details;
+    return m_ui->details;
+}
+
+void ConfirmDialog::showTraffic()
+{
+    constexpr int maxVisibleRows = 8, maxNameWidth = 40; // characters
+    QTreeWidget *table = m_ui->traffic;
+    table->clear();
+    for (const TrafficChange &change : std::as_const(m_content.plan.traffic)) {
+        const QString name = plainLine(servicePath(change.service));
+        auto *item =
+            new QTreeWidgetItem(table, {name, QLocale().toString(change.affected),
+                                        u"%L1 → %L2"_s.arg(change.before).arg(change.after)});
+        item->setToolTip(0, plainTip(name));
+        item->setSizeHint(3, {0, Measures::rowHeight()});
+        if (change.isEmptied) {
+            item->setIcon(3, Theme::stateIcon(InstanceState::Late));
+            item->setText(3, change.affected > 1 ? tr("Last instances") : tr("Last instance"));
+            item->setForeground(2, Theme::color(Theme::Role::Error, palette()));
+            item->setForeground(3, Theme::color(InstanceState::Late, palette()));
+        }
+    }
+    table->ensurePolished();
+    for (const int column : {0, 1, 2}) {
+        table->resizeColumnToContents(column);
+        table->setColumnWidth(column, std::min(table->columnWidth(column) + 2 * Measures::wideGap(),
+                                               Measures::characters(maxNameWidth)));
+    }
+    const auto heightOf = [table](int rows) {
+        return table->header()->sizeHint().height() + Measures::narrowGap()
+               + Measures::rowHeight() * std::min(table->topLevelItemCount(), rows);
+    };
+    table->setMinimumHeight(heightOf(2));
+    table->setMaximumHeight(heightOf(maxVisibleRows));
+    table->setVisible(table->topLevelItemCount() > 0);
 }
 
 void ConfirmDialog::setContent(const Content &content)
 {
-    constexpr qsizetype maxServices = 15;
     m_content = content;
     const EditPlan &plan = content.plan;
-    QStringList traffic = plan.traffic.mid(0, maxServices);
-    if (plan.traffic.size() > maxServices)
-        traffic += tr("and %L1 more").arg(plan.traffic.size() - maxServices);
-    m_question->setText(content.question);
-    m_traffic->setText(traffic.join(u'\n'));
-    m_traffic->setVisible(!traffic.isEmpty());
+    m_ui->question->setText(content.question);
+    showTraffic();
     m_confirm->setText(content.button);
     m_confirm->setProperty("destructive", plan.harm != Harm::None);
     m_confirm->style()->polish(m_confirm); // for the style sheet to see the property
-    m_error->say(FieldMessage::Kind::Error, content.error);
-    const QStringList notes = plan.warnings + (m_details->isChecked() ? plan.notes : QStringList());
+    m_ui->outcome->say(FieldMessage::Kind::Error, content.error);
+    const QStringList notes =
+        plan.warnings + (m_ui->details->isChecked() ? plan.notes : QStringList());
     if (std::exchange(m_shownNotes, notes) != notes) {
         qDeleteAll(m_notes->findChildren<FieldMessage *>());
         for (const QString &text : notes) {
@@ -123,25 +152,27 @@ void ConfirmDialog::setContent(const Content &content)
     m_notes->setVisible(!notes.isEmpty());
 
     // Hiding or disabling the focused control would move the focus, and so Enter, to Cancel.
-    const QString before = std::exchange(m_required, m_guard.nameToType(plan.harm));
+    QStringList names{m_guard.nameToType(plan.harm), m_groupName};
+    names.removeAll(QString());
+    const QString before = std::exchange(m_required, names.join(u'/'));
     const bool mustType = !m_required.isEmpty();
-    if ((focusWidget() == m_typed && !mustType)
+    if ((focusWidget() == m_ui->nameField && !mustType)
         || (focusWidget() == m_confirm && !content.blocker.isEmpty()))
-        m_firstPart->setFocus();
-    m_prompt->setText(
+        (m_firstPart ? m_firstPart : m_notes)->setFocus();
+    m_ui->prompt->setText(
         tr("&Type \"%1\" to confirm:").arg(QString(m_required).replace(u'&', u"&&"_s)));
-    m_prompt->setVisible(mustType);
-    m_typed->setVisible(mustType);
+    m_ui->prompt->setVisible(mustType);
+    m_ui->nameField->setVisible(mustType);
     if (mustType && before.isEmpty() && !qobject_cast<QLineEdit *>(focusWidget()))
-        m_typed->setFocus();
+        m_ui->nameField->setFocus();
     updateButton();
 }
 
 void ConfirmDialog::updateButton()
 {
-    const bool isTyped = m_required.isEmpty() || m_typed->text().trimmed() == m_required;
+    const bool isTyped = m_required.isEmpty() || m_ui->nameField->text().trimmed() == m_required;
     m_confirm->setEnabled(isTyped && m_content.blocker.isEmpty());
-    m_keys->setHelp(m_content.blocker);
+    m_ui->hint->setHelp(m_content.blocker.isEmpty() ? m_content.hint : m_content.blocker);
 }
 
 void ConfirmDialog::keyPressEvent(QKeyEvent *event)
@@ -153,10 +184,10 @@ void ConfirmDialog::keyPressEvent(QKeyEvent *event)
     if (m_confirm->isEnabled())
         return m_confirm->click();
     if (!m_content.blocker.isEmpty())
-        return m_keys->say(FieldMessage::Kind::Warning, m_content.blocker);
-    m_typed->setFocus();
-    m_typed->selectAll();
-    m_keys->say(
+        return m_ui->hint->say(FieldMessage::Kind::Warning, m_content.blocker);
+    m_ui->nameField->setFocus();
+    m_ui->nameField->selectAll();
+    m_ui->hint->say(
         FieldMessage::Kind::Error,
         tr("Nothing was changed. Type \"%1\" exactly, or press Escape to cancel.").arg(m_required));
 }
@@ -165,7 +196,7 @@ void ConfirmDialog::keyPressEvent(QKeyEvent *event)
 bool ConfirmDialog::event(QEvent *event)
 {
     if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Show) {
-        const int needed = m_column->totalHeightForWidth(width());
+        const int needed = m_ui->column->totalHeightForWidth(width());
         if (std::exchange(m_neededHeight, needed) < needed && needed > height())
             Measures::resizeOnScreen(*this, QSize(width(), needed));
     }

@@ -4,16 +4,18 @@
 #include "model/edit/editplan.h"
 
 #include <QDialog>
+#include <memory>
 
-class QCheckBox;
-class QLabel;
-class QLineEdit;
-class QVBoxLayout;
+class QAbstractButton;
+class QPushButton;
 
 namespace EtcdRegistry {
 
-class FieldMessage;
 class ScrollView;
+
+namespace Ui {
+class ConfirmDialog;
+}
 
 /// The confirmation of every change to existing keys; subclasses supply its content. Enter
 /// confirms, or says why it can't. Show it with open(); it deletes itself when it closes.
@@ -29,6 +31,7 @@ public:
         EditPlan plan{}; ///< its harm decides on the button's colour and on a name to type
         QString error{};
         QString blocker{}; ///< why it can't be confirmed now
+        QString hint{};    ///< beside the buttons
     };
 
     /// Calls `proceed` if the user confirms. The guard must outlive the returned dialog.
@@ -45,6 +48,10 @@ public:
                 [dialog] { dialog->failed(tr("Cancelled. Nothing was changed.")); });
     }
 
+    ~ConfirmDialog() override;
+    /// The user must type this name of a namespace or registry, in any environment. Empty: none.
+    void requireName(const QString &name);
+
 Q_SIGNALS:
     void confirmed(); ///< the dialog stays open
 
@@ -53,7 +60,9 @@ protected:
 
     /// Adds a widget below the question. The first one gets the focus.
     void addPart(QWidget *part, int stretch = 0);
-    QCheckBox *addDetails(QWidget *part); ///< returns the switch that shows it and the notes
+    QAbstractButton *
+    addDetails(QWidget *part,
+               const QString &title); ///< returns the switch that shows it and the notes
     void setContent(const Content &content);
     const Content &content() const { return m_content; }
 
@@ -61,6 +70,7 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    void showTraffic();
     void updateButton();
 
     const WriteGuard &m_guard;
@@ -69,15 +79,9 @@ private:
     QStringList m_shownNotes;
     int m_neededHeight = 0;
     QWidget *m_firstPart = nullptr;
-    QVBoxLayout *m_column;
-    QLabel *m_question;
-    QLabel *m_traffic;
-    ScrollView *m_notes;
-    QCheckBox *m_details;
-    FieldMessage *m_error;
-    QLabel *m_prompt;
-    QLineEdit *m_typed;
-    FieldMessage *m_keys;
+    QString m_groupName;
+    std::unique_ptr<Ui::ConfirmDialog> m_ui;
+    ScrollView *m_notes = nullptr;
     QPushButton *m_confirm;
 };
 

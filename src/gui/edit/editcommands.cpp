@@ -8,6 +8,7 @@
 #include "gui/widgets/noticebar.h"
 #include "model/base/timetext.h"
 #include "model/edit/edittexts.h"
+#include "model/join/joinlike.h"
 #include "model/rows/rowoverlay.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
@@ -43,7 +44,8 @@ void EditCommands::warn(const QString &message)
     m_notice->show(message, {}, {});
 }
 
-void EditCommands::run(Edit::Action action, const QList<Instance> &instances)
+void EditCommands::run(Edit::Action action, const QList<Instance> &instances,
+                       const QString &groupName)
 {
     if (instances.isEmpty())
         return;
@@ -51,7 +53,8 @@ void EditCommands::run(Edit::Action action, const QList<Instance> &instances)
         edit(instances.constFirst());
     else
         confirm({.action = action, .instances = instances},
-                actionText(action, instancesTitle(instances)));
+                actionText(action, instancesTitle(instances)))
+            ->requireName(groupName);
 }
 
 void EditCommands::undoLast()
@@ -128,19 +131,45 @@ void EditCommands::edit(const Instance &instance)
     const WriteGuard &guard = m_session.writeGuard();
     auto *dialog = new EditDialog(guard, tr("Edit on %1").arg(guard.title()), instance.key,
                                   instance.document, m_window);
-    dialog->setValidator(
-        [instance](const QByteArray &value) { return checkEditedValue(instance, value); });
+    const auto moved = [this, instance](const QByteArray &value) -> std::optional<Service> {
+        const QList<Registration> ours = m_session.registrations();
+        const auto own = std::ranges::find(ours, instance.id(),
+                                           [](const Registration &each) { return idOf(each); });
+        return own == ours.end() ? std::nullopt : movedService(*own, instance, value);
+    };
+    dialog->setValidator([instance, moved](const QByteArray &value) {
+        return moved(value) ? std::nullopt : checkEditedValue(instance, value);
+    });
     dialog->setNote(editConsequence(instance, m_session.ourInstances().contains(instance.id())));
-    dialog->setAdviser([this, instance](const QByteArray &value) {
+    dialog->setAdviser([this, instance, moved](const QByteArray &value) {
+        if (const std::optional<Service> service = moved(value))
+            return tr("This moves your registration to %1, with a new key.")
+                .arg(addressText(plannedInstance(*service, instance.registry)));
         return previewEdit(instance, value, m_session.rows()).warnings.join(u' ');
     });
     connect(dialog, &EditDialog::saveRequested, this,
-            [this, dialog, instance](const QByteArray &seen, const QByteArray &value) {
+            [this, dialog, instance, moved](const QByteArray &seen, const QByteArray &value) {
+                if (const std::optional<Service> service = moved(value))
+                    return move(dialog, instance, *service);
                 Instance known = instance;
                 known.document = seen;
                 save(dialog, {.instances = {known}, .value = value});
             });
     dialog->open();
+}
+
+void EditCommands::move(EditDialog *dialog, const Instance &from, const Service &service)
+{
+    const Batch *batch =
+        m_session.edits().undoStack().move(from, service, m_session.writeGuard().requiredConsent());
+    connect(batch, &Batch::failed, dialog,
+            [dialog](const Error &error) { dialog->failed(error.message()); });
+    connect(batch, &Batch::finished, dialog,
+            [this, dialog, to = plannedInstance(service, from.registry)] {
+                dialog->accept();
+                Q_EMIT done(tr("Moved %1 to %2.").arg(plainLine(to.service), addressText(to)));
+                Q_EMIT moved(to);
+            });
 }
 
 void EditCommands::save(EditDialog *dialog, const EditRequest &request)

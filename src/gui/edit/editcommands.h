@@ -12,6 +12,7 @@ class EditDialog;
 class NoticeBar;
 class PlanDialog;
 class Session;
+struct Service;
 
 /// Opens the dialogs that edit, weight, drain, restore and probe instances of a session, and
 /// reports what becomes of the changes.
@@ -22,16 +23,19 @@ public:
     /// The dialogs are children of `window`. The session must outlive them.
     EditCommands(Session &session, NoticeBar *notice, QWidget *window);
 
-    void run(Edit::Action action, const QList<Instance> &instances); ///< Edit: only the first
+    /// Edit takes only the first instance. `groupName`: see Selection.
+    void run(Edit::Action action, const QList<Instance> &instances, const QString &groupName = {});
     void undoLast();
     PlanDialog *undo(const Edit &edit);
     void probe(const QList<Instance> &instances, ProbeDialog::Scope scope);
 
 Q_SIGNALS:
     void done(const QString &message);
+    void moved(const EtcdRegistry::Instance &instance); ///< one of ours, at its new address
 
 private:
     void edit(const Instance &instance);
+    void move(EditDialog *dialog, const Instance &from, const Service &service);
     void save(EditDialog *dialog, const EditRequest &request);
     PlanDialog *confirm(const EditRequest &request, const QString &question);
     void undoEdits(const UserActionPtr &action, const Edit &edit);

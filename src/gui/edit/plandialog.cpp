@@ -9,7 +9,7 @@
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
 
-#include <QCheckBox>
+#include <QAbstractButton>
 #include <QFormLayout>
 #include <QLineEdit>
 
@@ -23,7 +23,7 @@ PlanDialog::PlanDialog(Session &session, EditRequest request, const QString &que
     , m_session(session)
     , m_request(session.edits().completed(std::move(request)))
     , m_consent(session.writeGuard().requiredConsent())
-    , m_question(question)
+    , m_question(tr("%1 on %2?").arg(question, session.writeGuard().title()))
     , m_list(new InstanceList(tr("Change"), m_request.instances))
 {
     if (m_request.action == Edit::Action::Weight) {
@@ -39,7 +39,7 @@ PlanDialog::PlanDialog(Session &session, EditRequest request, const QString &que
         addPart(row);
         connect(m_weight, &QLineEdit::textChanged, this, &PlanDialog::replan);
     }
-    m_showsList = addDetails(m_list);
+    m_showsList = addDetails(m_list, tr("Deta&ils"));
     connect(this, &ConfirmDialog::confirmed, this, [this] { read(m_survey.has_value()); });
     connect(&session, &Session::guardsChanged, this,
             &PlanDialog::reject); // it asks by the old ones
@@ -70,7 +70,8 @@ void PlanDialog::read(bool isConfirmed)
         replan();
         if (!isConfirmed || !isVisible())
             return;
-        if (m_plan.warnings == shown.warnings && m_request.weight == weight
+        if (m_plan.warnings == shown.warnings && m_plan.emptied() == shown.emptied()
+            && m_request.weight == weight
             && std::ranges::equal(m_plan.steps, shown.steps, isAsShown)) {
             // An owner may have stopped while the dialog was open.
             m_request.time = QDateTime::currentDateTimeUtc();

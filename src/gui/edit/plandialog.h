@@ -6,6 +6,8 @@
 
 #include <QTimer>
 
+class QLineEdit;
+
 namespace EtcdRegistry {
 
 class InstanceList;
@@ -49,7 +51,7 @@ private:
     Stage m_stage = Stage::Reading;
     QLineEdit *m_weight = nullptr;
     InstanceList *m_list;
-    QCheckBox *m_showsList = nullptr;
+    QAbstractButton *m_showsList = nullptr;
 };
 
 } // namespace EtcdRegistry

@@ -103,11 +103,15 @@ void SummaryDelegate::paintCell(QPainter &painter, const QRect &rect,
             return paintText(painter, rect.translated(0, -Measures::hairGap()), option, index);
         }
         return paintText(painter, rect, option, index, Theme::Role::Dim);
-    case Summary::LastHour:
-        return paintCountChart(painter, rect,
-                               m_model.lastHour(m_model.at(index.row()))
-                                   .mid(ServiceStats::window.count() - m_model.chartMinutes()),
-                               ink, option.palette.color(QPalette::Dark));
+    case Summary::LastHour: {
+        const QList<int> counts = m_model.lastHour(m_model.at(index.row()))
+                                      .mid(ServiceStats::window.count() - m_model.chartMinutes());
+        QSet<int> observed(counts.cbegin(), counts.cend());
+        observed.remove(-1);
+        if (observed.size() > 1 || m_model.sign(index.row()) != InstanceState::Alive)
+            paintCountChart(painter, rect, counts, ink, option.palette.color(QPalette::Dark));
+        return;
+    }
     default:
         paintText(painter, rect, option, index, Theme::Role::Dim);
     }

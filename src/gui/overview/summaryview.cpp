@@ -24,7 +24,6 @@ SummaryView::SummaryView(Summary::Kind kind, const Session &session, const Insta
     const bool showsHosts = kind == Summary::Kind::Host;
     m_fitter = &setTable(m_model, showsHosts ? u"hosts"_s : u"overview"_s,
                          showsHosts ? tr("Hosts") : tr("Services"));
-    setSelectionMode(SingleSelection);
     auto *delegate = new SummaryDelegate(m_model, this);
     setItemDelegate(delegate);
     header()->setSortIndicatorClearable(false);
@@ -46,8 +45,10 @@ SummaryView::SummaryView(Summary::Kind kind, const Session &session, const Insta
     connect(header(), &QHeaderView::sortIndicatorChanged, this, &SummaryView::invalidate);
     connect(&session, &Session::ticked, this, &SummaryView::tick);
     connect(&session, &Session::silenceChanged, delegate, &RowDelegate::setPale);
-    connect(this, &QAbstractItemView::clicked, this,
-            [this](const QModelIndex &index) { Q_EMIT opened(m_model.at(index.row()).totals); });
+    connect(this, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {
+        if (!m_isExtending)
+            Q_EMIT opened(m_model.at(index.row()).totals);
+    });
 }
 
 void SummaryView::hideEmptyColumns()
@@ -142,6 +143,25 @@ void SummaryView::mouseMoveEvent(QMouseEvent *event)
 {
     TableView::mouseMoveEvent(event);
     m_pointing.start(5s); // a pointer that was left here must not keep an outage out of sight
+}
+
+void SummaryView::mouseReleaseEvent(QMouseEvent *event)
+{
+    m_isExtending = event->button() != Qt::LeftButton
+                    || event->modifiers().testAnyFlags(Qt::ControlModifier | Qt::ShiftModifier);
+    TableView::mouseReleaseEvent(event);
+    m_isExtending = false;
+}
+
+/// Enter opens a row here, although it is also the shortcut of Inspect.
+bool SummaryView::event(QEvent *event)
+{
+    if (event->type() == QEvent::ShortcutOverride) {
+        const auto *press = static_cast<QKeyEvent *>(event);
+        if (press->key() == Qt::Key_Return || press->key() == Qt::Key_Enter)
+            event->accept();
+    }
+    return TableView::event(event);
 }
 
 void SummaryView::keyPressEvent(QKeyEvent *event)

@@ -30,6 +30,8 @@ Q_SIGNALS:
 protected:
     void showEvent(QShowEvent *event) override;
     void mouseMoveEvent(QMouseEvent *event) override;
+    void mouseReleaseEvent(QMouseEvent *event) override;
+    bool event(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
@@ -45,6 +47,7 @@ private:
     std::optional<std::tuple<bool, bool, bool>> m_filledColumns; ///< registry, versions, lost
     bool m_isStale = true;
     bool m_isWorking = false;
+    bool m_isExtending = false; ///< the click in progress only changes the selection
     QTimer m_throttle;
     QTimer m_pointing; ///< runs until the pointer has left or come to rest
     QDeadlineTimer m_nextRepaint;

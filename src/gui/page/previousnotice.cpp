@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "gui/page/previousnotice.h"
 
+#include "gui/edit/confirmdialog.h"
 #include "gui/widgets/noticebar.h"
-#include "gui/widgets/writeguards.h"
+#include "model/edit/edittexts.h"
 #include "model/session/previousregistrations.h"
 #include "model/session/session.h"
 
@@ -19,8 +20,12 @@ QWidget *makePreviousNotice(Session &session, const QString &folder, QObject *ow
     const auto restore = [=, &session] {
         if (!session.guards().isProduction)
             return previous->restore(Consent::Ordinary);
-        confirmInProduction(bar, NoticeBar::tr("Register %1 in production?").arg(previous->names()),
-                            label, [previous] { previous->restore(Consent::Production); });
+        ConfirmDialog::ask(session.writeGuard(),
+                           {NoticeBar::tr("Register %1 on %2?")
+                                .arg(previous->names(), session.writeGuard().title()),
+                            label,
+                            {.warnings = {productionJoinWarning()}}},
+                           bar, [previous] { previous->restore(Consent::Production); });
     };
     QObject::connect(forget, &QPushButton::clicked, previous, &PreviousRegistrations::forget);
     QObject::connect(previous, &QObject::destroyed, bar, &QObject::deleteLater);

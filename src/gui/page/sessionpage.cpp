@@ -8,7 +8,6 @@
 #include "gui/browser/filterfield.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/panels.h"
-#include "gui/browser/servicemenu.h"
 #include "gui/demo/demopanel.h"
 #include "gui/edit/editcommands.h"
 #include "gui/history/historyview.h"
@@ -263,8 +262,8 @@ void SessionPage::makeCommands()
 void SessionPage::makeAlerts()
 {
     m_alerts = new Alerts(*m_session, m_settings.alerts(m_profile.name, m_connection), this);
-    m_browser->serviceMenu()->addAlertSwitch(*m_alerts);
     connect(m_alerts, &Alerts::choicesChanged, this, [this] {
+        Q_EMIT offersChanged();
         if (!m_demo)
             m_settings.setAlerts(m_profile.name, m_connection, m_alerts->choices());
     });
@@ -343,8 +342,11 @@ void SessionPage::makeBrowser()
         other.api = store;
         Q_EMIT registryRequested(other);
     });
-    connect(m_browser, &Browser::leaveRequested, m_commands, &Commands::leave);
-    connect(m_browser, &Browser::editRequested, m_commands->edits(), &EditCommands::run);
+    connect(m_browser, &Browser::leaveRequested, m_commands,
+            [this](const QList<Instance> &instances) { m_commands->leave(instances); });
+    connect(m_browser, &Browser::editRequested, m_commands, [this](const Instance &instance) {
+        m_commands->edits()->run(Edit::Action::Edit, {instance});
+    });
     connect(m_browser, &Browser::undoRequested, m_commands->edits(), &EditCommands::undo);
     connect(&m_session->edits().undoStack(), &UndoStack::changed, m_browser,
             [this] { Q_EMIT offersChanged(); });

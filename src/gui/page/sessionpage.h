@@ -2,9 +2,9 @@
 #pragma once
 
 #include "base/connectionstring.h"
+#include "gui/browser/selection.h"
 #include "model/connections/profile.h"
 #include "model/facts/statustext.h"
-#include "model/rows/row.h"
 
 #include <QPointer>
 #include <QSet>
@@ -63,8 +63,10 @@ public:
         Playing = 1 << 9,      ///< a recorded demo is played
         Registered = 1 << 10,  ///< a chosen instance is still registered
         Unsaved = 1 << 11,     ///< the connection could be saved
-        Target = 1 << 12,      ///< instances, hosts or services are selected
+        Rows = 1 << 12,        ///< rows of the current table are selected
         Undoable = 1 << 13,    ///< an edit is stored that could be undone
+        Service = 1 << 14,     ///< exactly one service is selected
+        Registry = 1 << 15,    ///< the selection is in a registry that can be hidden
         // What is selected in the Keys and Leases views
         Key = 1 << 20,
         KeyOrPrefix = 1 << 21,
@@ -77,11 +79,13 @@ public:
     {
         QString selection;  ///< to those of the selected instances
         QString connection; ///< to the connection's own
-        QString edit;       ///< to the first selected instance
-        QString weight;     ///< to any of targetRows(), like the next two
+        QString edit;
+        QString weight; ///< to any selected instance, like the next two
         QString drain;
         QString undrain;
         QString undo;
+        QString accept; ///< see Answers, like the next one
+        QString expect;
         QString anyKey;
         QString selectedKey; ///< or prefix
     };
@@ -129,8 +133,7 @@ public:
     Offers offers() const;
     Refusals refusals() const;
     bool isProduction() const;
-    QList<Row> selectedRows() const;
-    Rows targetRows() const; ///< see InstancePanel
+    Selection selection() const;
 
     Session *session() const { return m_session.get(); } ///< null while the demo cluster starts
     Browser *browser() const { return m_browser; } ///< not null from listed() on, like the next two

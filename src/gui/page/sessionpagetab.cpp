@@ -8,8 +8,10 @@
 #include "gui/page/loadingview.h"
 #include "gui/page/recordings.h"
 #include "gui/page/sessionpage.h"
+#include "gui/problems/answers.h"
 #include "gui/scenario/scenarios.h"
 #include "gui/widgets/noticebar.h"
+#include "gui/widgets/tableview.h"
 #include "model/rows/servicestate.h"
 #include "model/rows/weburls.h"
 #include "model/session/session.h"
@@ -169,12 +171,12 @@ SessionPage::Offers SessionPage::offers() const
 {
     if (m_state != State::Open)
         return {};
-    const auto isAnySelected = [this](const std::function<bool(const Row &)> &is) {
-        return m_browser->page() == Browser::Page::Services
-               && m_browser->instances()->isAnySelected(is);
+    const Selection selected = selection();
+    const auto isAnySelected = [&](const auto &is) {
+        return std::ranges::any_of(selected.rows, is);
     };
     Offers offers = Offer::Page;
-    offers.setFlag(Offer::Selection, isAnySelected([](const Row &) { return true; }));
+    offers.setFlag(Offer::Selection, !selected.rows.isEmpty());
     offers.setFlag(Offer::Registered,
                    isAnySelected([](const Row &row) { return row.state != InstanceState::Down; }));
     offers.setFlag(Offer::Document,
@@ -183,7 +185,12 @@ SessionPage::Offers SessionPage::offers() const
                        return webUrl(row.instance->url()).has_value();
                    }));
     offers.setFlag(Offer::Held, isAnySelected([](const Row &row) { return row.ours; }));
-    offers.setFlag(Offer::Target, !targetRows().isEmpty());
+    offers.setFlag(Offer::Rows,
+                   !selected.isInTree && m_browser->page() == Browser::Page::Services
+                       && m_browser->instances()->currentTable()->selectionModel()->hasSelection());
+    offers.setFlag(Offer::Service, selected.services.size() == 1);
+    offers.setFlag(Offer::Registry,
+                   !selected.place.registry.isNull() && m_session->registries().shown().size() > 1);
     offers.setFlag(Offer::Undoable,
                    m_session->edits().undoStack().last() || m_session->edits().lastEdit());
     const KeyPages &keys = m_browser->keyPages();
@@ -206,35 +213,36 @@ SessionPage::Refusals SessionPage::refusals() const
     Refusals refusals{.connection = m_session->writeRefusal()};
     refusals.anyKey = m_browser->keyPages().availability(KeyPages::Command::Create).refusal;
     refusals.selectedKey = m_browser->keyPages().availability(KeyPages::Command::Delete).refusal;
-    refusals.selection = m_browser->writeRefusal(); // if nothing is selected
-    m_browser->instances()->isAnySelected([&](const Row &row) {
-        refusals.selection = m_session->writeRefusal(row.instance->registry);
-        return !refusals.selection.isEmpty();
-    });
-    const Rows targets = targetRows();
+    const Selection selected = selection();
+    const Rows targets = selected.registered();
+    RegistryId registry =
+        targets.isEmpty() ? selected.place.registry : targets.constFirst().instance->registry;
+    refusals.selection = m_session->writeRefusal(registry);
+    for (const Row &row : targets) {
+        if (refusals.selection.isEmpty()
+            && std::exchange(registry, row.instance->registry) != row.instance->registry)
+            refusals.selection = m_session->writeRefusal(registry);
+    }
+    refusals.accept = m_browser->answers().refusal(Answers::Kind::Accept, selected);
+    refusals.expect = m_browser->answers().refusal(Answers::Kind::Required, selected);
     const SessionEdits &edits = m_session->edits();
     refusals.edit = edits.refusal(Edit::Action::Edit, targets.mid(0, 1));
+    if (refusals.edit.isEmpty() && targets.size() > 1)
+        refusals.edit = tr("Select a single instance to edit its document.");
     refusals.weight = edits.refusal(Edit::Action::Weight, targets);
     refusals.drain = edits.refusal(Edit::Action::Drain, targets);
     refusals.undrain = edits.refusal(Edit::Action::Undrain, targets);
     // A host may have further instances in a registry that is not listed yet.
-    if (m_browser->instances()->targetsHost()
-        && (m_loading || !m_session->registries().isComplete()))
+    if (selected.areHosts && (m_loading || !m_session->registries().isComplete()))
         refusals.weight = refusals.drain = refusals.undrain =
             tr("Registries are still loading, so this host may have more instances.");
     refusals.undo = m_session->edits().undoStack().refusal();
     return refusals;
 }
 
-Rows SessionPage::targetRows() const
+Selection SessionPage::selection() const
 {
-    return m_browser->page() == Browser::Page::Services ? m_browser->instances()->targetRows()
-                                                        : Rows();
-}
-
-QList<Row> SessionPage::selectedRows() const
-{
-    return m_browser->instances()->selectedRows();
+    return m_browser->selection();
 }
 
 } // namespace EtcdRegistry

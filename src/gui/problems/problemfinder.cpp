@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "gui/problems/problemfinder.h"
 
+#include "base/sentence.h"
 #include "doctor/healthfindings.h"
 #include "layout/layouts.h"
 #include "model/rows/registrytitles.h"
+#include "model/rows/servicestate.h"
 
 #include <algorithm>
 #include <array>
@@ -21,8 +23,9 @@ Problem problemOf(Finding finding, RegistryId registry = {}, const RegistryTitle
     problem.subject = finding.where.isEmpty() ? ProblemFinder::tr("Cluster") : finding.where;
     if (!finding.service.isEmpty()) {
         problem.subject = finding.service;
-        problem.registry = finding.nameSpace.isEmpty() ? titles.registry(registry)
-                                                       : titles.group(registry, finding.nameSpace);
+        problem.registry = finding.nameSpace.isEmpty()
+                               ? titles.registry(registry)
+                               : titles.location(registry, finding.nameSpace);
     }
     // Counts and times change `what`, but each rule has its own constant advice.
     problem.identity = QStringList{registry.toString(), finding.nameSpace,
@@ -31,6 +34,11 @@ Problem problemOf(Finding finding, RegistryId registry = {}, const RegistryTitle
                            .join(u'\n');
     problem.finding = std::move(finding);
     return problem;
+}
+
+QString questionAdvice()
+{
+    return ProblemFinder::tr("If so, accept it as normal. If not, the service must run.");
 }
 
 Problem headingOf(const std::vector<const Problem *> &group)
@@ -44,7 +52,14 @@ Problem headingOf(const std::vector<const Problem *> &group)
     for (const Problem *problem : group) {
         if (problem->finding.advice != first.advice)
             heading.finding.advice.clear();
+        if (problem->section != Problem::Section::Findings)
+            heading.answered += problem->answered;
     }
+    heading.section = group.front()->section;
+    if (heading.section == Problem::Section::Questions)
+        heading.subject = ProblemFinder::tr("Was this intended?");
+    else if (heading.section == Problem::Section::Notes)
+        heading.subject = ProblemFinder::tr("Notes");
     return heading;
 }
 
@@ -52,7 +67,7 @@ Problem headingOf(const std::vector<const Problem *> &group)
 
 bool Problem::isAboutNodes() const
 {
-    return finding.check <= Finding::Check::Watch;
+    return section == Section::Findings && finding.check <= Finding::Check::Watch;
 }
 
 QList<InstanceId> Problem::instanceIds() const
@@ -69,6 +84,8 @@ int Problem::group() const
     using enum Finding::Check;
     constexpr int perSeverity = 100;
     const int base = -perSeverity * int(finding.severity);
+    if (section != Section::Findings) // before and after what was not checked
+        return section == Section::Questions ? base - 1 : base + 1;
     if (finding.severity == Finding::Severity::Unknown)
         return base;
     // Without quorum or a connection, even the causes are out of date.
@@ -92,6 +109,7 @@ std::vector<Problem> ProblemFinder::find(const Input &input)
         m_inRows.clear();
         checkInstances(*input.rows, input.connection);
         checkServices(*input.rows);
+        addChanges(*input.rows);
     }
     std::vector<Problem> all = m_inRows;
     for (const Finding &finding : input.cluster)
@@ -161,16 +179,48 @@ void ProblemFinder::checkServices(const RowsUpdate &update)
     const RegistryTitles titles(update.services);
     for (const ServiceCounts &service : update.services) {
         if (const std::optional<Finding> finding = serviceFinding(service);
-            finding && finding->isConfirmed)
-            m_inRows.emplace_back(problemOf(*finding, service.registry, titles)).service =
-                service.id();
+            finding && finding->isConfirmed) {
+            Problem &problem = m_inRows.emplace_back(problemOf(*finding, service.registry, titles));
+            problem.service = service.id();
+            problem.answered = {service.id()};
+        }
     }
     for (const Cause &cause : update.causes) {
-        if (!cause.isConfirmed) // the list of changes has it
+        if (!cause.isConfirmed && cause.kind == Cause::Kind::Restarts) // its service is a question
             continue;
-        const ServiceId worst = (cause.down + cause.degraded).constFirst();
-        m_inRows.emplace_back(problemOf(causeFinding(cause), worst.registry, titles)).service =
-            worst;
+        const QList<ServiceId> services = cause.down + cause.degraded;
+        Problem &problem = m_inRows.emplace_back(
+            problemOf(causeFinding(cause), services.constFirst().registry, titles));
+        problem.service = services.constFirst();
+        problem.answered = services;
+        problem.losses = cause.members;
+        if (!cause.isConfirmed) {
+            problem.section = Problem::Section::Questions;
+            problem.finding.severity = Finding::Severity::Unknown;
+            problem.finding.advice = questionAdvice();
+            problem.identity.prepend(u'\t'); // it sorts before its services
+        }
+    }
+}
+
+void ProblemFinder::addChanges(const RowsUpdate &update)
+{
+    const RegistryTitles titles(update.services);
+    for (const QList<ServiceCounts> changes = changesOf(update);
+         const ServiceCounts &each : changes) {
+        const bool isAsked = each.counts.questions > 0;
+        Finding finding{.check = Finding::Check::Degraded, .severity = Finding::Severity::Unknown};
+        finding.nameSpace = each.nameSpace;
+        finding.service = each.service;
+        finding.what = withFullStop((shortageTexts(each) + noteTexts(each)).value(0)) + u' '
+                       + evidenceText(each);
+        finding.advice =
+            isAsked ? questionAdvice() : tr("Small or usual changes. They need no answer.");
+        Problem &problem = m_inRows.emplace_back(problemOf(finding, each.registry, titles));
+        problem.section = isAsked ? Problem::Section::Questions : Problem::Section::Notes;
+        problem.answered = {each.id()};
+        if (findService(update.services, each.id()))
+            problem.service = each.id();
     }
 }
 

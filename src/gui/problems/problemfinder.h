@@ -14,12 +14,18 @@ namespace EtcdRegistry {
 /// A line of the Problems view: a finding, or the heading of a group of them. A value; any thread.
 struct Problem
 {
+    enum class Section : quint8 { Findings, Questions, Notes };
+
     Finding finding;
     QString subject{};                  ///< the service or node; of a heading: the title
     QString registry{};                 ///< and namespace, of a service
     std::optional<ServiceId> service{}; ///< if it is about a service as a whole
     int groupSize = 0;                  ///< only headings have one
     QString identity{};                 ///< unique in its group, and stable while the problem lasts
+
+    Section section = Section::Findings;
+    QList<ServiceId> answered{}; ///< the services that an answer applies to
+    QList<Lifetime> losses{};    ///< of a cause: the departures that it applies to
 
     bool isHeading() const { return groupSize > 0; }
     bool isAboutNodes() const;
@@ -49,6 +55,7 @@ public:
 private:
     void checkInstances(const RowsUpdate &update, const ConnectionString &connection);
     void checkServices(const RowsUpdate &update);
+    void addChanges(const RowsUpdate &update);
 
     QHash<RegistryId, AddressCheck> m_addressChecks;
     std::vector<Problem> m_inRows;

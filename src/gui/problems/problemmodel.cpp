@@ -23,7 +23,11 @@ ProblemModel::ProblemModel(QObject *parent)
             return QString::number(line.group()) + u' ' + line.identity;
         },
         parent)
-{}
+{
+    m_collapsed.insert(Problem{.finding = {.severity = Finding::Severity::Unknown},
+                               .section = Problem::Section::Notes}
+                           .group());
+}
 
 void ProblemModel::setProblems(const std::vector<Problem> &problems)
 {
@@ -44,7 +48,9 @@ int ProblemModel::count(Finding::Severity severity) const
 {
     int sum = 0;
     for (const Problem &each : m_all)
-        sum += each.finding.severity == severity ? each.groupSize : 0;
+        sum += each.finding.severity == severity && each.section == Problem::Section::Findings
+                   ? each.groupSize
+                   : 0;
     return sum;
 }
 

@@ -38,7 +38,8 @@ void ProblemMonitor::setActive(bool active)
 void ProblemMonitor::noteUpdate(const RowsUpdatePtr &update)
 {
     m_haveRowsChanged = m_haveRowsChanged || !update->added.empty() || !update->changed.empty()
-                        || update->services != m_services || update->causes != m_causes;
+                        || update->services != m_services || update->causes != m_causes
+                        || update->unlisted != m_unlisted;
     if (m_haveRowsChanged)
         schedule();
 }
@@ -66,6 +67,7 @@ void ProblemMonitor::run()
         return;
     m_services = m_session.services();
     m_causes = m_session.update()->causes;
+    m_unlisted = m_session.update()->unlisted;
     m_cluster = input.cluster;
     m_contested = input.contested;
     m_isBusy = true;

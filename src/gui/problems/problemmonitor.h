@@ -35,6 +35,7 @@ private:
     bool m_haveRowsChanged = true;
     // As of the last run:
     QList<ServiceCounts> m_services;
+    QList<ServiceCounts> m_unlisted;
     QList<Cause> m_causes;
     Findings m_cluster;
     QList<InstanceId> m_contested;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "gui/problems/problemsview.h"
 
-#include "gui/overview/causebar.h"
 #include "gui/problems/problemmodel.h"
 #include "gui/problems/problemmonitor.h"
 #include "gui/problems/titleline.h"
@@ -12,7 +11,7 @@
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/rowdelegate.h"
 #include "gui/widgets/tableview.h"
-#include "model/rows/servicestate.h"
+#include "gui/widgets/writeguards.h"
 #include "model/session/session.h"
 
 #include <QApplication>
@@ -63,8 +62,12 @@ protected:
                                                      ? QStyle::PE_IndicatorArrowRight
                                                      : QStyle::PE_IndicatorArrowDown,
                                                  &arrow, &painter);
-            Theme::paintState(painter, arrow.rect.translated(Measures::signColumn(), 0),
-                              signFor(problem.finding), option.palette);
+            if (problem.section != Problem::Section::Notes)
+                Theme::paintState(painter, arrow.rect.translated(Measures::signColumn(), 0),
+                                  problem.section == Problem::Section::Questions
+                                      ? InstanceState::Question
+                                      : signFor(problem.finding),
+                                  option.palette);
             QFont font = painter.font();
             font.setWeight(QFont::DemiBold);
             painter.setFont(font);
@@ -98,13 +101,12 @@ ProblemsView::ProblemsView(Session &session, QWidget *parent)
     , m_table(new TableView)
     , m_details(new FactsView)
     , m_show(new QPushButton)
-    , m_dismiss(new QPushButton(tr("Dismiss")))
+    , m_answers(new Answers(session, this))
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     layout->addWidget(m_title);
-    layout->addWidget(new CauseBar(session, CauseBar::Lines::ChangesOnly));
     layout->addLayout(m_pages, 1);
     m_pages->addWidget(m_empty);
     m_pages->addWidget(createList());
@@ -124,12 +126,13 @@ ProblemsView::ProblemsView(Session &session, QWidget *parent)
 QWidget *ProblemsView::createList()
 {
     m_table->setTable(*m_model, u"problems"_s, tr("Problems"));
-    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setItemDelegate(new ProblemDelegate(*m_model, m_table));
     m_table->installEventFilter(this);
     m_details->setAccessibleName(tr("Problem details"));
     m_details->setFixedHeight(Measures::units(76));
     connect(m_table->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            &ProblemsView::showDetails);
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &ProblemsView::showDetails);
     connect(m_table, &TableView::clicked, this, [this](const QModelIndex &index) {
         if (index.isValid() && m_model->problem(index.row()).isHeading())
@@ -140,7 +143,6 @@ QWidget *ProblemsView::createList()
             activate(index);
     });
     connect(m_show, &QPushButton::clicked, this, [this] { activate(m_table->currentIndex()); });
-    connect(m_dismiss, &QPushButton::clicked, this, &ProblemsView::dismissCurrent);
 
     auto *list = new QWidget;
     auto *layout = Measures::withoutGaps(new QVBoxLayout(list));
@@ -148,12 +150,22 @@ QWidget *ProblemsView::createList()
     auto *footer = new QWidget;
     footer->setBackgroundRole(QPalette::Window);
     footer->setAutoFillBackground(true);
-    auto *row = new QHBoxLayout(footer);
-    row->setContentsMargins(QMargins() + Measures::cellPadding());
+    auto *column = new QVBoxLayout(footer);
+    column->setContentsMargins(QMargins() + Measures::cellPadding());
+    column->addWidget(m_details);
+    auto *row = new QHBoxLayout;
     row->setSpacing(Measures::gap());
-    row->addWidget(m_details, 1);
-    row->addWidget(m_show, 0, Qt::AlignTop);
-    row->addWidget(m_dismiss, 0, Qt::AlignTop);
+    column->addLayout(row);
+    for (const QString &label :
+         {tr("&Accept as normal"), tr("Comes an&d goes"), tr("Mu&st run...")}) {
+        const auto kind = Answers::Kind(m_answerButtons.size());
+        auto *button = m_answerButtons.emplaceBack(new QPushButton(label));
+        connect(button, &QPushButton::clicked, this,
+                [this, kind] { m_answers->give(kind, selection()); });
+        row->addWidget(button);
+    }
+    row->addStretch();
+    row->addWidget(m_show);
     layout->addWidget(footer);
     list->setFocusProxy(m_table);
     return list;
@@ -190,16 +202,17 @@ void ProblemsView::showSummary()
         parts += errors == 1 ? tr("1 error") : tr("%L1 errors").arg(errors);
     if (const int warnings = m_model->count(Finding::Severity::Warning))
         parts += warnings == 1 ? tr("1 warning") : tr("%L1 warnings").arg(warnings);
+    if (const int questions = m_session.counts().questions)
+        parts += questions == 1 ? tr("1 question") : tr("%L1 questions").arg(questions);
     if (m_model->count(Finding::Severity::Unknown) > 0)
         parts += tr("Some checks are incomplete");
-    m_title->setSummary(parts.join(u" · "));
-    const QString none = m_session.counts().questions > 0
-                             ? tr("No confirmed problems, but changes to review")
-                             : tr("No problems found");
+    const QString none = tr("No problems found");
+    const bool hasRows = m_model->rowCount() > 0;
+    m_title->setSummary(hasRows && parts.isEmpty() ? none : parts.join(u" · "));
     m_empty->setText(
         none, tr("Nodes, services, heartbeats, documents and addresses are checked continuously."));
     m_empty->setAccessibleName(none);
-    m_pages->setCurrentIndex(parts.isEmpty() ? 0 : 1);
+    m_pages->setCurrentIndex(hasRows ? 1 : 0);
 }
 
 void ProblemsView::showDetails()
@@ -207,7 +220,6 @@ void ProblemsView::showDetails()
     const QModelIndex current = m_table->currentIndex();
     QList<Fact> facts{{tr("Details"), tr("Select a problem to see what to do about it.")}};
     QString action;
-    const ServiceCounts *service = nullptr;
     if (current.isValid() && !m_model->problem(current.row()).isHeading()) {
         const Problem &problem = m_model->problem(current.row());
         const Finding &finding = problem.finding;
@@ -215,8 +227,6 @@ void ProblemsView::showDetails()
         if (!finding.advice.isEmpty())
             facts.append({tr("What to do"), finding.advice});
         facts.append({tr("Location"), finding.where.isEmpty() ? problem.subject : finding.where});
-        if (problem.service)
-            service = findService(m_session.services(), *problem.service);
         if (problem.service)
             action = tr("Show service");
         else if (const qsizetype size = problem.finding.instances.size(); size > 0)
@@ -227,20 +237,51 @@ void ProblemsView::showDetails()
     m_details->setFacts(facts);
     m_show->setText(action);
     m_show->setVisible(!action.isEmpty());
-    m_dismiss->setVisible(service && canDismiss(*service));
+    const Selection selected = selection();
+    const QStringList effects{
+        tr("Forget this change. Later ones count again, and a minimum stays."),
+        tr("Never report that the service is absent."),
+        tr("Set a minimum, below which the service raises an alarm.")};
+    for (int i = 0; i < m_answerButtons.size(); ++i) {
+        showRefusal(m_answerButtons[i], m_answers->refusal(Answers::Kind(i), selected));
+        if (m_answerButtons[i]->isEnabled())
+            m_answerButtons[i]->setToolTip(effects[i]);
+    }
+    Q_EMIT selectionChanged();
 }
 
-void ProblemsView::dismissCurrent()
+Selection ProblemsView::selection() const
 {
-    if (!m_table->currentIndex().isValid())
-        return;
-    const Problem &problem = m_model->problem(m_table->currentIndex().row());
-    for (const Cause &cause : m_session.update()->causes) {
-        if (problem.finding.check == Finding::Check::Cause && cause.where == problem.finding.where)
-            return m_session.answer(cause.down + cause.degraded, {}, cause.members);
+    Selection selection;
+    QSet<ServiceId> services;
+    bool areAllCauses = true;
+    for (const QModelIndexList rows = m_table->selectionModel()->selectedRows();
+         const QModelIndex &index : rows) {
+        const Problem &problem = m_model->problem(index.row());
+        services.unite({problem.answered.cbegin(), problem.answered.cend()});
+        selection.losses += problem.losses;
+        areAllCauses &= problem.answered.isEmpty() || !problem.losses.isEmpty();
     }
-    if (problem.service && problem.finding.check != Finding::Check::Cause)
-        m_session.dismiss(*problem.service);
+    if (!areAllCauses)
+        selection.losses.clear();
+    selection.services = services.values();
+    std::sort(selection.services.begin(), selection.services.end());
+    return selection;
+}
+
+void ProblemsView::select(const QList<ServiceId> &services)
+{
+    m_table->setFocus();
+    int found = -1;
+    for (int row = 0; row < m_model->rowCount(); ++row) {
+        const Problem &problem = m_model->problem(row);
+        if (problem.isHeading() && problem.answered.contains(services.value(0)))
+            m_model->setCollapsed(row, false);
+        else if (!problem.isHeading() && problem.answered == services && found < 0)
+            found = row;
+    }
+    if (found >= 0)
+        m_table->setCurrentIndex(m_model->index(found, 0));
 }
 
 void ProblemsView::activate(const QModelIndex &index)

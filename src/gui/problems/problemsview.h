@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "gui/problems/answers.h"
 #include "model/rows/serviceid.h"
 
 #include <QWidget>
@@ -18,8 +19,8 @@ class Session;
 class TableView;
 class TitleLine;
 
-/// A page with the doctor's findings for a session: live, grouped by kind, worst first. It sends no
-/// requests. The session must outlive it.
+/// A page with the doctor's findings for a session: live, grouped by kind, worst first, then its
+/// questions and notes. It sends no requests. The session must outlive it.
 class ProblemsView : public QWidget
 {
     Q_OBJECT
@@ -31,7 +32,13 @@ public:
     /// False while the cluster's tab is hidden: nothing is evaluated, and count() keeps its value.
     void setActive(bool active);
 
+    Selection selection() const;
+    void select(
+        const QList<ServiceId> &services); ///< the first line about them, and gives it the keyboard
+    Answers &answers() const { return *m_answers; }
+
 Q_SIGNALS:
+    void selectionChanged();
     void countChanged();
     void instancesRequested(const QList<EtcdRegistry::InstanceId> &instances);
     void serviceRequested(const EtcdRegistry::ServiceId &service);
@@ -45,7 +52,6 @@ private:
     void showPending();
     void showSummary();
     void showDetails();
-    void dismissCurrent();
     void activate(const QModelIndex &index);
 
     Session &m_session;
@@ -57,7 +63,8 @@ private:
     TableView *m_table;
     FactsView *m_details;
     QPushButton *m_show;
-    QPushButton *m_dismiss;
+    Answers *m_answers;
+    QList<QPushButton *> m_answerButtons; ///< by Answers::Kind
 };
 
 } // namespace EtcdRegistry

@@ -2,11 +2,13 @@
 #include "gui/scenario/scenarios.h"
 
 #include "base/continuation.h"
+#include "gui/edit/confirmdialog.h"
 #include "gui/scenario/scenariodialog.h"
 #include "gui/scenario/scenariofile.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/writeguards.h"
 #include "model/base/savefile.h"
+#include "model/edit/edittexts.h"
 #include "model/join/joinlike.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
@@ -69,8 +71,11 @@ void Scenarios::confirmRun(const Scenario &scenario)
     const Consent consent = isPossible ? guard.requiredConsent() : Consent::Ordinary;
     const auto restart = [=, this] { stop([=, this] { run(scenario, consent); }); };
     if (consent == Consent::Production)
-        confirmInProduction(m_dialog, tr("Run this scenario in production?"), tr("&Run scenario"),
-                            restart);
+        ConfirmDialog::ask(guard,
+                           {tr("Run this scenario on %1?").arg(guard.title()),
+                            tr("&Run scenario"),
+                            {.warnings = {productionJoinWarning()}}},
+                           m_dialog, restart);
     else
         restart();
 }

@@ -9,6 +9,7 @@
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/mnemonic.h"
+#include "model/base/translation.h"
 #include "model/session/settings.h"
 
 #include <QAction>
@@ -98,7 +99,7 @@ void SettingsDialog::addAppearance(const Actions &actions)
 {
     addSection(tr("Appearance"));
     QList<std::pair<QString, QString>> spoken{{tr("System default"), u"system"_s}};
-    for (const QString &code : languages())
+    for (const QString &code : availableLanguages())
         spoken.append({languageName(code), code});
     addRow(tr("&Language"), choice(m_settings.language, spoken, [] {}),
            tr("Takes effect at the next start."));

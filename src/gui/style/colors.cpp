@@ -64,6 +64,7 @@ constexpr Shade shadeOf(InstanceState state)
     case InstanceState::Paused:
     case InstanceState::Drained:
     case InstanceState::Unchecked:
+    case InstanceState::Question:
         return {0xff59636e, 0xff8b949e};
     case InstanceState::NoTtl:
         return {0xff8250df, 0xffa574f7};

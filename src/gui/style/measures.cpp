@@ -5,6 +5,7 @@
 #include <QBoxLayout>
 #include <QFontInfo>
 #include <QFormLayout>
+#include <QGridLayout>
 #include <QHeaderView>
 #include <QLabel>
 #include <QPlainTextEdit>
@@ -37,12 +38,16 @@ struct Scale
 
 void fitSpacing(QLayout &layout, const Scale &scale)
 {
-    if (auto *form = qobject_cast<QFormLayout *>(&layout)) {
-        form->setHorizontalSpacing(scale(form->horizontalSpacing()));
-        form->setVerticalSpacing(scale(form->verticalSpacing()));
-    } else {
+    const auto fitBoth = [&scale](auto *table) {
+        table->setHorizontalSpacing(scale(table->horizontalSpacing()));
+        table->setVerticalSpacing(scale(table->verticalSpacing()));
+    };
+    if (auto *form = qobject_cast<QFormLayout *>(&layout))
+        fitBoth(form);
+    else if (auto *grid = qobject_cast<QGridLayout *>(&layout); grid && grid->spacing() < 0)
+        fitBoth(grid);
+    else
         layout.setSpacing(scale(layout.spacing()));
-    }
 }
 
 void fitLimits(QWidget &widget, const Scale &scale)
@@ -137,11 +142,6 @@ int chipHeight()
     return units(22);
 }
 
-int stripHeight()
-{
-    return units(14);
-}
-
 int lifeBarHeight()
 {
     return units(4);
@@ -194,7 +194,7 @@ int dialogMargin()
 
 int indentation()
 {
-    return units(18);
+    return units(16);
 }
 
 int signWidth()

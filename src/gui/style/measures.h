@@ -28,7 +28,6 @@ int headerHeight();            ///< of the titles of a table's columns
 int headingHeight();           ///< of the line above a table that sums it up
 int statusHeight();
 int chipHeight();
-int stripHeight();   ///< of the strip that shows an instance's last hour
 int lifeBarHeight(); ///< of the bar that shows the time an instance has left
 
 // Gaps and margins

@@ -71,6 +71,13 @@ void paintState(QPainter &painter, const QRectF &rect, InstanceState state, cons
         if (state == InstanceState::Drained)
             painter.drawLine(QPointF(-1.75, 0), QPointF(1.75, 0));
         break;
+    case InstanceState::Question:
+        painter.setPen(QPen(ink, 1.2, Qt::SolidLine, Qt::RoundCap));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawEllipse(QPointF(), 5.4, 5.4);
+        painter.drawArc(QRectF(-1.8, -3.2, 3.6, 3.6), 180 * 16, -270 * 16);
+        painter.drawPoint(QPointF(0, 2.7));
+        break;
     case InstanceState::Paused:
         painter.drawRect(QRectF(-3.5, -4, 2.5, 8));
         painter.drawRect(QRectF(1, -4, 2.5, 8));

@@ -22,7 +22,6 @@ QStatusBar::item { border: 0; }
 QSplitter::handle { background: $line; }
 QAbstractItemView, QTextEdit, QPlainTextEdit { border: 1px solid $base; outline: 0; }
 EtcdRegistry--FactsView { border-color: transparent; }
-#details EtcdRegistry--FactsView:!focus { border-bottom-color: $line; }
 QAbstractItemView:focus, QTextEdit:focus, QPlainTextEdit:focus { border-color: $accent; }
 QTreeView:focus { border-color: $base; border-top-color: $accent; }
 QHeaderView { background: $base; border: 0; }
@@ -54,7 +53,8 @@ QPushButton { background: $base; border: 1px solid $line; border-radius: 4u; pad
 QPushButton:hover { background: $selection; }
 QPushButton:focus { border-color: $accent; }
 QPushButton:disabled { background: transparent; color: $faint; }
-QPushButton[primary="true"], QPushButton[destructive="true"], QLabel#question { font-weight: 600; }
+QPushButton[primary="true"], QPushButton[destructive="true"], #documentCaption { font-weight: 600; }
+QLabel[headline="true"] { font-weight: 600; font-size: 15u; }
 QPushButton[primary="true"]:enabled, QPushButton:default:enabled { background: $accent; border-color: $accent; color: $base; }
 QDialog QPushButton[primary="true"]:!default:enabled { background: $base; border-color: $line; color: $text; }
 QDialog QPushButton[destructive="true"]:!default:enabled { color: $error; }
@@ -62,12 +62,19 @@ QPushButton[destructive="true"]:default:enabled { background: $error; border-col
 QPushButton[primary="true"]:focus:enabled, QPushButton:default:focus:enabled { border-color: $text; }
 QPushButton[flat="true"] { background: transparent; border-color: transparent; }
 QPushButton[flat="true"]:hover { background: $selection; }
+QPushButton[link="true"] { background: transparent; border-color: transparent; padding: 1u 4u; }
+QPushButton[link="true"]:enabled { color: $accent; }
+QPushButton[link="true"]:focus { border-color: $accent; }
+QFrame[card="true"] { background: $base; border: 1px solid $line; border-radius: 4u; }
+#keyView:!focus { border-bottom-color: $line; }
 #demoPanel { background: $window; border-bottom: 1px solid $line; }
 QToolButton { border: 1px solid transparent; border-radius: 4u; padding: 5u 8u; }
 QToolButton:hover { background: $selection; }
 QToolButton:focus, QToolButton:checked { border-color: $accent; }
 QToolButton:checked:focus { border-color: $text; }
 QToolButton:disabled { color: $faint; }
+QToolButton[fold="true"] { padding: 2u 0; }
+QToolButton[fold="true"]:!focus { border-color: transparent; }
 QToolButton[menu="true"] { padding-right: 20u; }
 QToolButton::menu-indicator { subcontrol-origin: padding; subcontrol-position: right center; right: 5u; }
 QPushButton::menu-indicator { subcontrol-origin: padding; subcontrol-position: right center; right: 8u; }
@@ -79,6 +86,8 @@ QPushButton[small="true"] { padding: 1u 10u; }
 *[tone="error"] { background: $alarm; }
 QToolButton[small="true"] { padding: 0; }
 #toolBar QToolButton { padding: 5u 0; }
+#toolBar QToolButton[primary="true"] { padding-left: 6u; }
+#toolBar QToolButton[primary="true"]:enabled:!focus { background: $base; border-color: $line; }
 #rail { background: $window; border: 0; border-right: 1px solid $line; }
 #rail QToolButton { padding: 6u 0 3u 0; qproperty-iconSize: 20u; }
 #segments { border: 1px solid $line; border-radius: 5u; }
@@ -92,9 +101,9 @@ QToolButton[small="true"] { padding: 0; }
 #clusterTabs::tab:selected:focus { border-color: $accent; }
 #clusterTabs > QToolButton { background: $window; padding: 0; }
 QToolBar[production="true"] { background: $tint; border-bottom-color: $production; }
-        #rail QLabel { background: $warning; color: $base; border-radius: 6u; padding: 0 3u; font-weight: 600; }
-        #rail QLabel[error="true"] { background: $error; }
-        QLabel[badge="production"] { background: $production; color: $base; border-radius: 3u; padding: 1u 4u; font-weight: 600; }
+#rail QLabel { background: $warning; color: $base; border-radius: 6u; padding: 0 3u; font-weight: 600; }
+#rail QLabel[error="true"] { background: $error; }
+QLabel[badge="production"] { background: $production; color: $base; border-radius: 3u; padding: 1u 4u; font-weight: 600; }
 QLabel[badge="readOnly"] { background: $base; color: $text; border: 1px solid $dim; border-radius: 3u; padding: 0 3u; }
 QAbstractScrollArea::corner { background: $base; border: 0; }
 QScrollBar { background: transparent; border: 0; }

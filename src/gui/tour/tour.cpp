@@ -13,6 +13,7 @@
 #include "gui/tour/tourconditions.h"
 #include "gui/tour/tourpointer.h"
 
+#include <QAbstractButton>
 #include <QAction>
 #include <QDialog>
 #include <QFile>
@@ -154,6 +155,8 @@ void Tour::show(const TourStep::Place &place)
         reveal(target);
         if (target)
             m_bubble->comeAfter(*target.widget);
+        if (qobject_cast<QAbstractButton *>(target.widget) && !isDone()) // Enter presses it
+            target.widget->setFocus(Qt::OtherFocusReason);
     }
     tell();
     point();

@@ -46,7 +46,7 @@ bool isAnyThere(const Scene &scene, const QJsonValue &filter)
 bool isAnyChosen(const Scene &scene, const QJsonValue &filter)
 {
     const InstanceFilter wanted = filterOf(filter.toString());
-    return std::ranges::any_of(scene.page.selectedRows(),
+    return std::ranges::any_of(scene.page.selection().rows,
                                [&](const Row &row) { return wanted.matches(row); });
 }
 

@@ -32,6 +32,13 @@ void Captions::add(const QList<JournalEntry> &entries)
     show();
 }
 
+void Captions::note(const QString &action)
+{
+    m_changed.start();
+    m_captions.append({{}, m_changed, tr("Started: %1").arg(action)});
+    show();
+}
+
 void Captions::setMasked(bool isMasked)
 {
     m_isMasked = isMasked;
@@ -56,8 +63,11 @@ void Captions::show()
             continue;
         }
         const Caption &caption = m_captions[at - 1];
-        line->say(caption.entry.isTrouble() ? std::optional(InstanceState::Late) : std::nullopt,
-                  captionText(caption.entry, m_isMasked));
+        if (!caption.note.isEmpty())
+            line->say({}, caption.note);
+        else
+            line->say(caption.entry.isTrouble() ? std::optional(InstanceState::Late) : std::nullopt,
+                      captionText(caption.entry, m_isMasked));
         const double left = double(shownFor - caption.since.elapsed()) / fadesFor;
         line->setOpacity(m_isMoving ? std::clamp(left, 0.0, 1.0) : 1);
     }

@@ -23,6 +23,7 @@ public:
 
     /// Where much happens, only the last ones are shown.
     void add(const QList<JournalEntry> &entries);
+    void note(const QString &action); ///< acknowledges what the presenter has started
     void setMasked(bool isMasked);
     void setMoving(bool isMoving) { m_isMoving = isMoving; } ///< else they go without fading
 
@@ -31,6 +32,7 @@ private:
     {
         JournalEntry entry;
         QElapsedTimer since;
+        QString note{}; ///< instead of the entry
     };
 
     void show();

@@ -5,11 +5,11 @@
 #include "gui/style/measures.h"
 #include "gui/style/motion.h"
 #include "gui/wall/captions.h"
-#include "gui/wall/clickrings.h"
 #include "gui/wall/wallline.h"
 #include "gui/wall/walltexts.h"
 #include "gui/wall/walltiles.h"
 #include "gui/widgets/elidedlabel.h"
+#include "gui/widgets/mnemonic.h"
 #include "model/facts/statustext.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
@@ -36,7 +36,6 @@ Wall::Wall(Session &session, Settings &settings, const QString &title, QWidget *
     , m_buttons(new QHBoxLayout)
     , m_tiles(new WallTiles(session, this))
     , m_captions(new Captions(this))
-    , m_rings(new ClickRings(this))
 {
     setObjectName("wall");
     setAttribute(Qt::WA_DeleteOnClose);
@@ -90,6 +89,8 @@ void Wall::addButton(QPushButton *button, Qt::Key key)
     m_buttons->addWidget(button);
     button->setFocusPolicy(Qt::TabFocus);
     button->setToolTip(QKeySequence(key).toString(QKeySequence::NativeText));
+    connect(button, &QPushButton::clicked, this,
+            [this, button] { m_captions->note(withoutMnemonic(button->text())); });
     addAction(button->text(), button, &QPushButton::animateClick)->setShortcut(key);
 }
 
@@ -124,7 +125,6 @@ void Wall::setMoving(bool isMoving)
 {
     m_tiles->setMoving(isMoving);
     m_captions->setMoving(isMoving);
-    m_rings->setMoving(isMoving);
 }
 
 void Wall::showCluster()

@@ -11,7 +11,6 @@ class QPushButton;
 namespace EtcdRegistry {
 
 class Captions;
-class ClickRings;
 class Session;
 class Settings;
 class WallLine;
@@ -52,7 +51,6 @@ private:
     QBoxLayout *m_buttons;
     WallTiles *m_tiles;
     Captions *m_captions;
-    ClickRings *m_rings;
 };
 
 } // namespace EtcdRegistry

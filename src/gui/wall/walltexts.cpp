@@ -27,26 +27,35 @@ struct WallText
 StatusText headlineText(const RowsUpdate &update, bool isComplete, bool isMasked)
 {
     QMap<ServiceState, int> counts;
-    for (const ServiceCounts &service : update.services)
+    int gone = 0;
+    int smaller = 0;
+    for (const ServiceCounts &service : update.services) {
         ++counts[shownState(stateOf(service), false, isComplete)];
-    const InstanceState sign = signOf(counts.isEmpty() ? ServiceState::Unknown : counts.lastKey());
+        if (summarySignOf(service) == InstanceState::Question)
+            ++(service.inTraffic == 0 ? gone : smaller);
+    }
+    InstanceState sign = signOf(counts.isEmpty() ? ServiceState::Unknown : counts.lastKey());
+    if (sign == InstanceState::Unchecked && gone + smaller > 0)
+        sign = InstanceState::Question;
     QStringList parts;
     for (Cause cause : update.causes) {
         if (isMasked && !cause.where.isEmpty()) // no pattern would recognise a host's name
             cause.where = u"•••"_s;
-        if (cause.isConfirmed)
+        if (cause.isConfirmed || cause.kind != Cause::Kind::Restarts)
             parts += isMasked ? withoutAddresses(cause.text()) : cause.text();
     }
     if (!parts.isEmpty())
         return {sign, parts.join(u' ')};
-    const auto add = [&](ServiceState state, const QString &phrase) {
-        if (counts.contains(state))
-            parts += phrase.arg(QLocale().toString(counts.value(state)));
+    const auto add = [&](int count, const QString &phrase) {
+        if (count > 0)
+            parts += phrase.arg(QLocale().toString(count));
     };
-    add(ServiceState::Down, WallText::tr("%1 down"));
-    add(ServiceState::Degraded, WallText::tr("%1 degraded"));
-    add(ServiceState::Unknown, WallText::tr("%1 unknown"));
-    add(ServiceState::Healthy, WallText::tr("%1 healthy"));
+    add(counts.value(ServiceState::Down), WallText::tr("%1 down"));
+    add(counts.value(ServiceState::Degraded), WallText::tr("%1 degraded"));
+    add(gone, WallText::tr("%1 gone"));
+    add(smaller, WallText::tr("%1 smaller"));
+    add(counts.value(ServiceState::Unknown) - gone - smaller, WallText::tr("%1 unknown"));
+    add(counts.value(ServiceState::Healthy), WallText::tr("%1 healthy"));
     const QString instances = instancesText(update.counts.total());
     return {sign,
             parts.isEmpty()

@@ -117,6 +117,8 @@ WallTile::Content WallTiles::contentOf(const ServiceCounts &service, const Journ
                               .text = text(tileText(service)),
                               .changed = news.time,
                               .isPale = m_session.silentSince().has_value()};
+    if (content.state == InstanceState::Unchecked && isQuestion(service) && !content.isPale)
+        content.state = InstanceState::Question;
     if (news.time.isValid() && content.state != InstanceState::Down)
         content.news = newsText(news, QDateTime::currentDateTimeUtc());
     return content;

@@ -18,8 +18,6 @@ public:
     explicit FactsView(QWidget *parent = nullptr);
 
     void setFacts(const QList<Fact> &facts);
-    /// The width of the first column, so that widgets below can be aligned with the second one.
-    int labelWidth() const;
     /// The height that the view needs to show a text document of this size without scrolling.
     int heightFor(const QSizeF &document) const;
 
@@ -27,6 +25,7 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
+    int labelWidth() const;
     void build();
 
     QList<Fact> m_facts;

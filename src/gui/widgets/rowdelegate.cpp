@@ -40,7 +40,7 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &given,
     // The text of a selected row keeps its colour: on that ground a paler one can't be read.
     const QPalette &palette = isSelected(option) ? given.palette : option.palette;
     if (isSelected(option))
-        painter->fillRect(option.rect, Theme::color(Theme::Role::Selection, palette));
+        painter->fillRect(option.rect, Theme::color(selectionRole(), palette));
     else if (option.state & QStyle::State_MouseOver)
         painter->fillRect(option.rect, Theme::color(Theme::Role::Window, palette));
     painter->save();

@@ -28,6 +28,7 @@ public:
 
 protected:
     virtual bool isPale(const QModelIndex &) const { return m_isPale; }
+    virtual Theme::Role selectionRole() const { return Theme::Role::Selection; }
     /// Whether a cell shows only a part of its text.
     virtual bool isCut(const QStyleOptionViewItem &option, const QModelIndex &index) const;
     /// Paints the contents into `rect`, which is the cell without its padding. The painter has the

@@ -16,23 +16,6 @@ struct WriteGuardsText
 
 } // namespace
 
-void confirmInProduction(QWidget *parent, const QString &question, const QString &action,
-                         const std::function<void()> &confirmed)
-{
-    auto *box = new QMessageBox(QMessageBox::Warning, WriteGuardsText::tr("Production cluster"), {},
-                                QMessageBox::NoButton, parent);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setTextFormat(Qt::PlainText);
-    box->setText(question);
-    box->setInformativeText(
-        WriteGuardsText::tr("Real clients will be sent to every registered address, whether or not "
-                            "a service is listening there."));
-    const QPushButton *confirm = box->addButton(action, QMessageBox::DestructiveRole);
-    box->setDefaultButton(box->addButton(WriteGuardsText::tr("&Cancel"), QMessageBox::RejectRole));
-    QObject::connect(confirm, &QPushButton::clicked, parent, confirmed);
-    box->open();
-}
-
 void confirmDiscard(QWidget *dialog, const std::function<void()> &discard)
 {
     auto *box =

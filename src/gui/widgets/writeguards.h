@@ -17,11 +17,6 @@ void showRefusal(Control *control, const QString &reason)
     control->setToolTip(reason);
 }
 
-/// Asks before something is registered in production; Cancel is the default. Returns at once, and
-/// calls `confirmed` if the user presses the button with the label `action`.
-void confirmInProduction(QWidget *parent, const QString &question, const QString &action,
-                         const std::function<void()> &confirmed);
-
 /// Asks before a dialog with typed input closes. Returns at once; calls `discard` if the user
 /// agrees.
 void confirmDiscard(QWidget *dialog, const std::function<void()> &discard);

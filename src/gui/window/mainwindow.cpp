@@ -241,7 +241,8 @@ void MainWindow::updateActions()
     const SessionPage::Offers offers = page ? page->offers() : SessionPage::Offers();
     const auto refusals = page ? page->refusals() : SessionPage::Refusals();
     m_actions->enable(offers, refusals);
-    m_ui->instanceMenu->setToolTipsVisible(true); // they say why an action is disabled
+    for (QMenu *menu : {m_ui->editMenu, m_ui->copyMenu, m_ui->keyMenu})
+        menu->setToolTipsVisible(true); // they say why an action is disabled
     m_ui->scenarioMenu->setToolTipsVisible(!refusals.connection.isEmpty());
     m_ui->statusLine->setScenarioRunning(offers.testFlag(SessionPage::Offer::RunningScenario));
     m_pageActions->update();
@@ -356,18 +357,16 @@ void MainWindow::showViewActions(const SessionPage &page)
     using View = Browser::Page;
     const QMap<View, QList<QAction *>> byView{
         {View::Services,
-         {ui.joinAction, ui.editAction, ui.drainAction, ui.leaveAction, ui.inspectAction,
-          ui.pauseAction}},
-        {View::Problems, {ui.exportViewAction, ui.refreshAction, ui.pauseAction}},
+         {ui.joinAction, ui.inspectAction, ui.editAction, ui.drainAction, ui.leaveAction}},
+        {View::Problems, {ui.exportViewAction, ui.refreshAction}},
         {View::History, {ui.exportViewAction, ui.compareAction}},
         {View::Keys, {ui.newKeyAction, ui.editKeyAction, ui.deleteKeysAction, ui.refreshAction}},
-        {View::Leases,
-         {ui.revokeLeaseAction, ui.exportViewAction, ui.refreshAction, ui.pauseAction}},
+        {View::Leases, {ui.revokeLeaseAction, ui.exportViewAction, ui.refreshAction}},
         {View::Nodes, {ui.exportViewAction, ui.refreshAction}}};
     const QList<QAction *> actions = byView[page.browser()->page()];
     if (actions == ui.toolBar->actions())
         return;
-    ui.exportViewAction->setVisible(actions.contains(ui.exportViewAction));
+    ui.exportViewAction->setVisible(page.browser()->page() != View::Keys);
     ui.toolBar->clear();
     ui.toolBar->addActions(actions);
     // Resize it first: a bar that overflows for a moment keeps a half-hidden extension button.
@@ -376,6 +375,10 @@ void MainWindow::showViewActions(const SessionPage &page)
     auto *before = findChild<QWidget *>(u"newTab"_s);
     for (QAction *action : actions) {
         QWidget *button = ui.toolBar->widgetForAction(action);
+        button->setProperty("primary", action == ui.joinAction);
+        button->style()->polish(button);
+        QEvent restyled(QEvent::StyleChange); // or it keeps the size that it has cached
+        QCoreApplication::sendEvent(button, &restyled);
         button->setFocusPolicy(Qt::TabFocus);
         setTabOrder(std::exchange(before, button), button);
     }

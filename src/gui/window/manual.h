@@ -5,7 +5,7 @@ class QWidget;
 
 namespace EtcdRegistry {
 
-/// Opens the manual's index in the desktop's viewer, or tells the user where to find it.
+/// Opens the manual in a window of its own, or tells the user where to find it.
 void openManual(QWidget *parent);
 
 } // namespace EtcdRegistry

@@ -23,6 +23,14 @@ Notifier::Notifier(QObject *parent)
 void Notifier::add(const QString &cluster, const Alert &alert)
 {
     m_burst[{plainLine(cluster), alert.service}] = alert;
+    // An incident whose services have all recovered must not head the notification.
+    for (auto each = m_burst.begin();
+         alert.kind == Alert::Kind::ServiceRecovered && each != m_burst.end();) {
+        QStringList &down = each->second.down;
+        const bool isOver = each->first.first == plainLine(cluster) && down.removeOne(alert.service)
+                            && down.isEmpty();
+        each = isOver ? m_burst.erase(each) : std::next(each);
+    }
     m_gap.start(burstGap);
     if (!m_delay.isActive())
         m_delay.start(delay);

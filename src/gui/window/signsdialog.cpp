@@ -49,6 +49,8 @@ SignsDialog::SignsDialog(QWidget *parent)
         tr("A service with late, broken or recently expired instances, or with fewer than its "
            "minimum."),
         InstanceState::Late);
+    add(stateName(InstanceState::Question), stateMeaning(InstanceState::Question),
+        InstanceState::Question);
     add(tr("Blue edge"), tr("The instance is registered and kept alive by this app. The filter %1 "
                             "shows only these instances.")
                              .arg("held:yes"_L1));

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/rows/arrangement.h"
+
+#include <QWidget>
+
+class QPushButton;
+
+namespace EtcdRegistry {
+
+class NoticeBar;
+class Session;
+
+/// The one banner above the table: what is wrong with the open service, else the worst cause, else
+/// the changes to review. It changes no verdict. The session must outlive it.
+class Banner : public QWidget
+{
+    Q_OBJECT
+public:
+    explicit Banner(Session &session, QWidget *parent = nullptr);
+
+    void setScope(const Scope &scope);
+    /// Takes notices that are only shown while there is nothing else to report.
+    void setFallbacks(const QWidgetList &notices);
+
+Q_SIGNALS:
+    void showRequested(const QList<EtcdRegistry::ServiceId> &services); ///< that it is about
+
+private:
+    void refresh();
+
+    Session &m_session;
+    NoticeBar *m_bar;
+    QPushButton *m_more;
+    QWidget *m_fallbacks;
+    Scope m_scope;
+    QList<ServiceId> m_subjects;
+};
+
+} // namespace EtcdRegistry
