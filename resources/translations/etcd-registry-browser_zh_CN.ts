@@ -195,12 +195,212 @@
         <source>format</source>
         <translation>格式</translation>
     </message>
+    <message>
+        <source>Select rows in the table first.</source>
+        <translation>请先在表格中选择行。</translation>
+    </message>
+    <message>
+        <source>Select an instance with a JSON document first.</source>
+        <translation>请先选择带有 JSON 文档的实例。</translation>
+    </message>
+    <message>
+        <source>Select an instance with an HTTP address first.</source>
+        <translation>请先选择带有 HTTP 地址的实例。</translation>
+    </message>
+    <message>
+        <source>Select one of your own registrations first.</source>
+        <translation>请先选择您自己的注册。</translation>
+    </message>
+    <message>
+        <source>You have no registrations.</source>
+        <translation>您没有任何注册。</translation>
+    </message>
+    <message>
+        <source>Select one service first.</source>
+        <translation>请先选择一个服务。</translation>
+    </message>
+    <message>
+        <source>Select one of several registries in the tree first.</source>
+        <translation>请先在树中选择多个注册中心之一。</translation>
+    </message>
+    <message>
+        <source>There is nothing to undo.</source>
+        <translation>没有可撤销的操作。</translation>
+    </message>
+    <message>
+        <source>Select a key in the Keys view first.</source>
+        <translation>请先在“键”视图中选择一个键。</translation>
+    </message>
+    <message>
+        <source>Select a lease in the Leases view first.</source>
+        <translation>请先在“租约”视图中选择一个租约。</translation>
+    </message>
+    <message>
+        <source>Nothing is running.</source>
+        <translation>没有正在运行的内容。</translation>
+    </message>
+    <message>
+        <source>This needs a demo session.</source>
+        <translation>此操作需要演示会话。</translation>
+    </message>
+    <message>
+        <source>This needs a connection that is not saved yet.</source>
+        <translation>此操作需要尚未保存的连接。</translation>
+    </message>
+    <message>
+        <source>Connect to a cluster first.</source>
+        <translation>请先连接到集群。</translation>
+    </message>
+    <message>
+        <source>dismiss</source>
+        <translation>忽略</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>可选</translation>
+    </message>
+    <message>
+        <source>minimum</source>
+        <translation>最少实例数</translation>
+    </message>
+    <message>
+        <source>Select an instance, service or host first.</source>
+        <translation>请先选择一个实例、服务或主机。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Answers</name>
+    <message>
+        <source>%L1 services</source>
+        <translation>%L1 个服务</translation>
+    </message>
+    <message>
+        <source>Select a service first.</source>
+        <translation>请先选择服务。</translation>
+    </message>
+    <message>
+        <source>No loss or restart is recorded.</source>
+        <translation>没有丢失或重启的记录。</translation>
+    </message>
+    <message>
+        <source>The connection&apos;s file of expected services sets this.</source>
+        <translation>此项由连接的预期服务文件设定。</translation>
+    </message>
+    <message>
+        <source>Accepted as normal: %1. Edit &gt; Undo takes this back.</source>
+        <translation>已视为正常：%1。可通过“编辑 &gt; 撤销”恢复。</translation>
+    </message>
+    <message>
+        <source>May come and go: %1. Edit &gt; Undo takes this back.</source>
+        <translation>允许时有时无：%1。可通过“编辑 &gt; 撤销”恢复。</translation>
+    </message>
+    <message>
+        <source>%1: the lost instances will no longer count, here or in scripts and metrics. Nothing is repaired.</source>
+        <translation>%1：丢失的实例将不再计入，脚本和指标中也是如此。这不会修复任何问题。</translation>
+    </message>
+    <message>
+        <source>%1: being absent will never raise an alarm again.</source>
+        <translation>%1：今后缺席时将不再告警。</translation>
+    </message>
+    <message>
+        <source>%1: the minimum stays. Use Must run to change it.</source>
+        <translation>%1：最少实例数保持不变。可通过“必须运行”修改。</translation>
+    </message>
+    <message>
+        <source>%1: the minimum will be removed.</source>
+        <translation>%1：最少实例数将被移除。</translation>
+    </message>
+    <message>
+        <source>Accept the state of %1 on %2 as normal?</source>
+        <translation>要将 %2 上 %1 的状态视为正常吗？</translation>
+    </message>
+    <message>
+        <source>May %1 come and go on %2?</source>
+        <translation>允许 %2 上的 %1 时有时无吗？</translation>
+    </message>
+    <message>
+        <source>&amp;Accept as normal</source>
+        <translation>视为正常(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Comes an&amp;d goes</source>
+        <translation>时有时无(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Must run</source>
+        <translation>必须运行</translation>
+    </message>
+    <message>
+        <source>&amp;Minimum instances of %1.
+With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
+        <translation>%1 的最少实例数(&amp;M)。
+接收流量的实例少于此数时告警。填 0 可移除该下限。</translation>
+    </message>
+    <message>
+        <source>&amp;Set minimum</source>
+        <translation>设置最小值(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Minimum of %1: %L2.</source>
+        <translation>%1 的最少实例数：%L2。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Backfill</name>
     <message>
         <source>The history can&apos;t be written.</source>
         <translation>无法写入历史记录。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Banner</name>
+    <message>
+        <source>1 service is gone</source>
+        <translation>1 个服务已消失</translation>
+    </message>
+    <message>
+        <source>%L1 services are gone</source>
+        <translation>%L1 个服务已消失</translation>
+    </message>
+    <message>
+        <source>1 service is smaller</source>
+        <translation>1 个服务的实例减少</translation>
+    </message>
+    <message>
+        <source>%L1 services are smaller</source>
+        <translation>%L1 个服务的实例减少</translation>
+    </message>
+    <message>
+        <source>1 service is restarting</source>
+        <translation>1 个服务反复重启</translation>
+    </message>
+    <message>
+        <source>%L1 services are restarting</source>
+        <translation>%L1 个服务反复重启</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>Since %1: %2.</source>
+        <translation>自 %1 以来：%2。</translation>
+    </message>
+    <message>
+        <source>%1 Nothing points to a failure.</source>
+        <translation>%1没有故障迹象。</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
+    </message>
+    <message>
+        <source>%L1 more</source>
+        <translation>另有 %L1 个</translation>
     </message>
 </context>
 <context>
@@ -244,6 +444,21 @@
     <message>
         <source>History</source>
         <translation>历史</translation>
+    </message>
+    <message>
+        <source>1 registry is hidden</source>
+        <translation>已隐藏 1 个注册中心</translation>
+    </message>
+    <message>
+        <source>%L1 registries are hidden</source>
+        <translation>已隐藏 %L1 个注册中心</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Captions</name>
+    <message>
+        <source>Started: %1</source>
+        <translation>已开始：%1</translation>
     </message>
 </context>
 <context>
@@ -359,166 +574,6 @@
     <message>
         <source>%1. Services gone: %2; smaller: %3.</source>
         <translation>%1。消失的服务：%2 个；实例减少的服务：%3 个。</translation>
-    </message>
-</context>
-<context>
-    <name>EtcdRegistry::CauseBar</name>
-    <message>
-        <source>Dismiss</source>
-        <translation>忽略</translation>
-    </message>
-    <message>
-        <source>Show</source>
-        <translation>查看</translation>
-    </message>
-    <message>
-        <source>Review...</source>
-        <translation>查看...</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>撤销</translation>
-    </message>
-    <message>
-        <source>Your answer is stored.</source>
-        <translation>已保存你的选择。</translation>
-    </message>
-</context>
-<context>
-    <name>EtcdRegistry::ChangesDialog</name>
-    <message>
-        <source>Kind</source>
-        <translation>类别</translation>
-    </message>
-    <message>
-        <source>Question</source>
-        <translation>待确认</translation>
-    </message>
-    <message>
-        <source>Note</source>
-        <translation>备注</translation>
-    </message>
-    <message>
-        <source>Service</source>
-        <translation>服务</translation>
-    </message>
-    <message>
-        <source>Registry</source>
-        <translation>注册中心</translation>
-    </message>
-    <message>
-        <source>Change</source>
-        <translation>变化</translation>
-    </message>
-    <message>
-        <source>When</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>&amp;Expected</source>
-        <translation>符合预期(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Comes and &amp;goes</source>
-        <translation>时有时无(&amp;G)</translation>
-    </message>
-    <message>
-        <source>&amp;Must run...</source>
-        <translation>必须运行(&amp;M)...</translation>
-    </message>
-    <message>
-        <source>Use today as the &amp;baseline</source>
-        <translation>以当前状态为基线(&amp;B)</translation>
-    </message>
-    <message>
-        <source>&amp;Undo</source>
-        <translation>撤销(&amp;U)</translation>
-    </message>
-    <message>
-        <source>Changes</source>
-        <translation>变化</translation>
-    </message>
-    <message>
-        <source>Dismiss this change. Later ones count again.</source>
-        <translation>忽略这次变化。之后的变化仍会计入。</translation>
-    </message>
-    <message>
-        <source>Mark the service as optional: it may be absent.</source>
-        <translation>将服务标记为可选：它可以不存在。</translation>
-    </message>
-    <message>
-        <source>Set a minimum, below which the service raises an alarm.</source>
-        <translation>设置最少实例数，低于该值时服务会告警。</translation>
-    </message>
-    <message>
-        <source>Dismiss every change in this list.</source>
-        <translation>忽略此列表中的所有变化。</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
-        <source>1 service is gone</source>
-        <translation>1 个服务已消失</translation>
-    </message>
-    <message>
-        <source>%L1 services are gone</source>
-        <translation>%L1 个服务已消失</translation>
-    </message>
-    <message>
-        <source>1 service is smaller</source>
-        <translation>1 个服务的实例减少</translation>
-    </message>
-    <message>
-        <source>%L1 services are smaller</source>
-        <translation>%L1 个服务的实例减少</translation>
-    </message>
-    <message>
-        <source>1 service is restarting</source>
-        <translation>1 个服务反复重启</translation>
-    </message>
-    <message>
-        <source>%L1 services are restarting</source>
-        <translation>%L1 个服务反复重启</translation>
-    </message>
-    <message>
-        <source>%1.</source>
-        <translation>%1。</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>，</translation>
-    </message>
-    <message>
-        <source>Since %1: %2.</source>
-        <translation>自 %1 以来：%2。</translation>
-    </message>
-    <message>
-        <source>%1 Nothing points to a failure.</source>
-        <translation>%1没有故障迹象。</translation>
-    </message>
-    <message>
-        <source>No change needs an answer.</source>
-        <translation>没有需要确认的变化。</translation>
-    </message>
-    <message>
-        <source>Select a change to see what is known about it.</source>
-        <translation>选择一项变化以查看已知情况。</translation>
-    </message>
-    <message>
-        <source>Minimum instances</source>
-        <translation>最小实例数</translation>
-    </message>
-    <message>
-        <source>&amp;Minimum for %1 (0 for none).
-If fewer instances receive traffic, the service is degraded.</source>
-        <translation>%1 的最小实例数(&amp;M)，0 表示不限。
-接收流量的实例少于此数时，服务即为降级。</translation>
-    </message>
-    <message>
-        <source>&amp;Set minimum</source>
-        <translation>设置最小值(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -2473,16 +2528,12 @@ With --layout all, the JSON object has the same fields as in list.</source>
         <translation>复制文档</translation>
     </message>
     <message>
-        <source>Join on %1</source>
-        <translation>在 %1 上注册</translation>
-    </message>
-    <message>
         <source>This user has no write permission for %1. Request access, or select another registry.</source>
         <translation>此用户没有 %1 的写权限。请申请权限，或选择其他注册中心。</translation>
     </message>
     <message>
         <source>Inspect</source>
-        <translation>查看</translation>
+        <translation>检视</translation>
     </message>
     <message>
         <source>Open %1 windows, one for each row?</source>
@@ -2573,14 +2624,6 @@ With --layout all, the JSON object has the same fields as in list.</source>
         <translation>包含降级服务中已丢失的实例</translation>
     </message>
     <message>
-        <source>Replace the existing registration? This can&apos;t be undone.</source>
-        <translation>替换已有的注册？此操作无法撤销。</translation>
-    </message>
-    <message>
-        <source>&amp;Replace</source>
-        <translation>替换(&amp;R)</translation>
-    </message>
-    <message>
         <source>%1 will leave %2 in 5 seconds.</source>
         <translation>%1 将在 5 秒后从 %2 注销。</translation>
     </message>
@@ -2591,6 +2634,26 @@ With --layout all, the JSON object has the same fields as in list.</source>
     <message>
         <source>Undo</source>
         <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Register %1 at %2 on %3?</source>
+        <translation>要在 %3 上以地址 %2 注册 %1 吗？</translation>
+    </message>
+    <message>
+        <source>Register %1 at %2 and the following ports on %3?</source>
+        <translation>要在 %3 上以地址 %2 及其后续端口注册 %1 吗？</translation>
+    </message>
+    <message>
+        <source>&amp;Join</source>
+        <translation>注册实例(&amp;J)</translation>
+    </message>
+    <message>
+        <source>This replaces the existing registration, and can&apos;t be undone.</source>
+        <translation>这会替换现有注册，且无法撤销。</translation>
+    </message>
+    <message>
+        <source>Cancelled. Nothing was changed.</source>
+        <translation>已取消，未做任何更改。</translation>
     </message>
 </context>
 <context>
@@ -2874,16 +2937,36 @@ With --layout all, the JSON object has the same fields as in list.</source>
         <translation>未做任何更改。请准确输入“%1”，或按 Esc 取消。</translation>
     </message>
     <message>
-        <source>Show deta&amp;ils</source>
-        <translation>显示详情(&amp;I)</translation>
-    </message>
-    <message>
-        <source>and %L1 more</source>
-        <translation>另有 %L1 个</translation>
-    </message>
-    <message>
         <source>Cancelled. Nothing was changed.</source>
         <translation>已取消，未做任何更改。</translation>
+    </message>
+    <message>
+        <source>Deta&amp;ils</source>
+        <translation>详情(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>In traffic</source>
+        <translation>接收流量</translation>
+    </message>
+    <message>
+        <source>Last instances</source>
+        <translation>最后的实例</translation>
+    </message>
+    <message>
+        <source>Last instance</source>
+        <translation>最后一个实例</translation>
     </message>
 </context>
 <context>
@@ -3798,32 +3881,8 @@ With --layout all, the JSON object has the same fields as in list.</source>
 <context>
     <name>EtcdRegistry::DetailsPanel</name>
     <message>
-        <source>Leave...</source>
-        <translation>注销实例...</translation>
-    </message>
-    <message>
-        <source>Last hour</source>
-        <translation>最近一小时</translation>
-    </message>
-    <message>
         <source>Close the details</source>
         <translation>关闭详情</translation>
-    </message>
-    <message>
-        <source>Edit...</source>
-        <translation>编辑...</translation>
-    </message>
-    <message>
-        <source>Weight...</source>
-        <translation>权重...</translation>
-    </message>
-    <message>
-        <source>Drain...</source>
-        <translation>摘流...</translation>
-    </message>
-    <message>
-        <source>Undrain...</source>
-        <translation>恢复流量...</translation>
     </message>
     <message>
         <source>Document</source>
@@ -3862,8 +3921,36 @@ With --layout all, the JSON object has the same fields as in list.</source>
         <translation>让实例过期，如同已崩溃</translation>
     </message>
     <message>
-        <source>Delete the key of this instance</source>
-        <translation>删除此实例的键</translation>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Copy the document</source>
+        <translation>复制文档</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>编辑</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>Copy key</source>
+        <translation>复制键</translation>
+    </message>
+    <message>
+        <source>Copy URL</source>
+        <translation>复制 URL</translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation>已复制</translation>
+    </message>
+    <message>
+        <source>It is no longer registered.</source>
+        <translation>该实例已不再注册。</translation>
     </message>
 </context>
 <context>
@@ -4354,6 +4441,10 @@ With --layout all, the JSON object has the same fields as in list.</source>
         <source>Leave (%1)</source>
         <translation>注销（%1）</translation>
     </message>
+    <message>
+        <source>Real clients will be sent to every registered address, whether or not a service is listening there.</source>
+        <translation>真实的客户端会被导向每个已注册的地址，无论那里是否有服务在监听。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::EditCommands</name>
@@ -4396,6 +4487,14 @@ With --layout all, the JSON object has the same fields as in list.</source>
     <message>
         <source>&amp;Save</source>
         <translation>保存(&amp;S)</translation>
+    </message>
+    <message>
+        <source>This moves your registration to %1, with a new key.</source>
+        <translation>这会将您的注册迁移到 %1，并使用新的键。</translation>
+    </message>
+    <message>
+        <source>Moved %1 to %2.</source>
+        <translation>已将 %1 迁移到 %2。</translation>
     </message>
 </context>
 <context>
@@ -4579,32 +4678,16 @@ With --layout all, the JSON object has the same fields as in list.</source>
         <translation>只有所有者再次发送心跳，已删除的键才会恢复。</translation>
     </message>
     <message>
-        <source>%1: %2 → %3 in traffic</source>
-        <translation>%1：接收流量的实例 %2 → %3</translation>
+        <source>This app will stop sending heartbeats.</source>
+        <translation>本应用将停止发送心跳。</translation>
     </message>
     <message>
-        <source>These are the last instances of %1.</source>
-        <translation>这些是 %1 仅剩的实例。</translation>
+        <source>An instance without a heartbeat will not join again by itself.</source>
+        <translation>没有心跳的实例不会自动重新注册。</translation>
     </message>
     <message>
-        <source>This is the last instance of %1.</source>
-        <translation>这是 %1 的最后一个实例。</translation>
-    </message>
-    <message>
-        <source>This app will stop sending heartbeats for the instance.</source>
-        <translation>本应用将停止为该实例发送心跳。</translation>
-    </message>
-    <message>
-        <source>This instance has no heartbeat, so it will not re-register automatically.</source>
-        <translation>此实例没有心跳，不会自动重新注册。</translation>
-    </message>
-    <message>
-        <source>An external client registered this instance. If that client is running, the instance reappears at the next heartbeat.</source>
-        <translation>此实例由外部客户端注册。若该客户端正在运行，实例会在下一次心跳时重新出现。</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <translation>%1（%2）</translation>
+        <source>A process that still runs will join again at its next heartbeat.</source>
+        <translation>仍在运行的进程会在下一次心跳时重新注册。</translation>
     </message>
 </context>
 <context>
@@ -5033,10 +5116,6 @@ With --layout all, the JSON object has the same fields as in list.</source>
 <context>
     <name>EtcdRegistry::FilterField</name>
     <message>
-        <source>Filter, e.g. metadata.zone:eu-1a</source>
-        <translation>筛选，如 metadata.zone:eu-1a</translation>
-    </message>
-    <message>
         <source>Searches names, hosts, URLs and documents. All terms must match.
 /regex/   regular expression
 !word   exclude matches
@@ -5055,6 +5134,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Filter the instances</source>
         <translation>筛选实例</translation>
+    </message>
+    <message>
+        <source>Filter, e.g. zone:eu-1a</source>
+        <translation>筛选，例如 zone:eu-1a</translation>
     </message>
 </context>
 <context>
@@ -5702,40 +5785,12 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::InspectDialog</name>
     <message>
-        <source>Copied</source>
-        <translation>已复制</translation>
-    </message>
-    <message>
-        <source>Document</source>
-        <translation>文档</translation>
-    </message>
-    <message>
-        <source>Properties</source>
-        <translation>属性</translation>
-    </message>
-    <message>
         <source>&amp;Close</source>
         <translation>关闭(&amp;C)</translation>
     </message>
     <message>
-        <source>Copy &amp;document</source>
-        <translation>复制文档(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Copy &amp;key</source>
-        <translation>复制键(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Copy &amp;URL</source>
-        <translation>复制 URL(&amp;U)</translation>
-    </message>
-    <message>
-        <source>%1 on %2</source>
-        <translation>%2 上的 %1</translation>
-    </message>
-    <message>
-        <source>Left or expired at %1. Showing last known value.</source>
-        <translation>已于 %1 注销或过期。显示的是最后已知的值。</translation>
+        <source>Inspect %1</source>
+        <translation>检视 %1</translation>
     </message>
 </context>
 <context>
@@ -5803,14 +5858,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Expected key</source>
         <translation>预期的键</translation>
-    </message>
-    <message>
-        <source>Registry</source>
-        <translation>注册中心</translation>
-    </message>
-    <message>
-        <source>Namespace</source>
-        <translation>命名空间</translation>
     </message>
     <message>
         <source>Service</source>
@@ -5927,6 +5974,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Left or expired.</source>
         <translation>已注销或已过期。</translation>
+    </message>
+    <message>
+        <source>Lease ID</source>
+        <translation>租约 ID</translation>
     </message>
 </context>
 <context>
@@ -6143,10 +6194,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>All instances have left or expired. New instances appear here when they join.</source>
         <translation>所有实例都已注销或过期。新实例注册后会显示在这里。</translation>
-    </message>
-    <message>
-        <source>Dismiss</source>
-        <translation>忽略</translation>
     </message>
     <message>
         <source>Registry state unknown</source>
@@ -6447,6 +6494,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1 failed</source>
         <translation>%1 个故障</translation>
     </message>
+    <message>
+        <source>Healthy</source>
+        <translation>健康</translation>
+    </message>
+    <message>
+        <source>Gone</source>
+        <translation>已消失</translation>
+    </message>
+    <message>
+        <source>A service is gone or smaller, with no evidence of a failure. Problems asks whether this was intended.</source>
+        <translation>服务已消失或实例减少，但没有故障证据。“问题”视图会询问这是否符合预期。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::JoinDialog</name>
@@ -6455,24 +6514,12 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>注册</translation>
     </message>
     <message>
-        <source>&amp;Name</source>
-        <translation>名称(&amp;N)</translation>
-    </message>
-    <message>
         <source>Name&amp;space</source>
         <translation>命名空间(&amp;S)</translation>
     </message>
     <message>
         <source>none</source>
         <translation>无</translation>
-    </message>
-    <message>
-        <source>&amp;Hostname</source>
-        <translation>主机名(&amp;H)</translation>
-    </message>
-    <message>
-        <source>&amp;Port</source>
-        <translation>端口(&amp;P)</translation>
     </message>
     <message>
         <source>P&amp;rotocol</source>
@@ -6501,10 +6548,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>If off, this app stops the heartbeat when an external client deletes or overwrites the key, and keeps that change.</source>
         <translation>若关闭此项，外部客户端删除或覆盖该键时，本应用会停止心跳并保留该更改。</translation>
-    </message>
-    <message>
-        <source>Re-register if deleted or &amp;overwritten</source>
-        <translation>被删除或覆盖时重新注册(&amp;O)</translation>
     </message>
     <message>
         <source>Writes the key once, without heartbeats. It stays after you quit, until its TTL ends. Clear the TTL to keep it until it is deleted.</source>
@@ -6559,10 +6602,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>已注册 %2 个中的 %1 个。%3</translation>
     </message>
     <message>
-        <source>Join &amp;on port %1</source>
-        <translation>在端口 %1 上注册(&amp;O)</translation>
-    </message>
-    <message>
         <source>Required in production.</source>
         <translation>生产环境中必填。</translation>
     </message>
@@ -6577,40 +6616,76 @@ field:/regex/   对某个字段使用正则表达式</translation>
         </translation>
     </message>
     <message>
-        <source>Registering %1 of %2...</source>
-        <translation>正在注册第 %1 个，共 %2 个...</translation>
+        <source>Ser&amp;vice</source>
+        <translation>服务(&amp;V)</translation>
     </message>
     <message>
-        <source>Registering...</source>
+        <source>&amp;Address</source>
+        <translation>地址(&amp;A)</translation>
+    </message>
+    <message>
+        <source>A host name or IP address. You can also paste host:port or a URL.</source>
+        <translation>主机名或 IP 地址。也可以粘贴“主机:端口”或 URL。</translation>
+    </message>
+    <message>
+        <source>port</source>
+        <translation>端口</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>端口</translation>
+    </message>
+    <message>
+        <source>&amp;Options</source>
+        <translation>选项(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Re-register if &amp;deleted or overwritten</source>
+        <translation>被删除或覆盖后重新注册(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Join on %1</source>
+        <translation>在 %1 上注册</translation>
+    </message>
+    <message>
+        <source>Join on &amp;port %1</source>
+        <translation>在端口 %1 上注册(&amp;P)</translation>
+    </message>
+    <message>
+        <source>written once</source>
+        <translation>只写入一次</translation>
+    </message>
+    <message>
+        <source>kept alive by this app</source>
+        <translation>由本应用保活</translation>
+    </message>
+    <message>
+        <source>%1, no TTL, %2</source>
+        <translation>%1，无 TTL，%2</translation>
+    </message>
+    <message>
+        <source>%1, TTL %2, %3</source>
+        <translation>%1，TTL %2，%3</translation>
+    </message>
+    <message>
+        <source>Clients of %1 will send traffic to this address.</source>
+        <translation>%1 的客户端会向此地址发送流量。</translation>
+    </message>
+    <message>
+        <source>Joining (%1 of %2)...</source>
+        <translation>正在注册（第 %1 个，共 %2 个）...</translation>
+    </message>
+    <message>
+        <source>Joining...</source>
         <translation>正在注册...</translation>
     </message>
     <message>
-        <source>Regist&amp;er 1 instance</source>
-        <translation>注册 1 个实例(&amp;E)</translation>
-    </message>
-    <message numerus="yes">
-        <source>Regist&amp;er %n instances</source>
-        <translation>
-            <numerusform>注册 %n 个实例(&amp;E)</numerusform>
-        </translation>
+        <source>&amp;Join</source>
+        <translation>注册实例(&amp;J)</translation>
     </message>
     <message>
-        <source>Register %1 at %2 in production?</source>
-        <translation>要在生产环境中注册 %1（地址 %2）吗？</translation>
-    </message>
-    <message>
-        <source>Register %1 at %2 and the following ports in production?</source>
-        <translation>要在生产环境中注册 %1（地址 %2 及后续端口）吗？</translation>
-    </message>
-    <message>
-        <source>&amp;Register 1 instance</source>
-        <translation>注册 1 个实例(&amp;R)</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Register %n instances</source>
-        <translation>
-            <numerusform>注册 %n 个实例(&amp;R)</numerusform>
-        </translation>
+        <source>&amp;Join (%1)</source>
+        <translation>注册 %1(&amp;J)</translation>
     </message>
 </context>
 <context>
@@ -6991,10 +7066,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>心跳延迟</translation>
     </message>
     <message>
-        <source>flapping</source>
-        <translation>抖动</translation>
-    </message>
-    <message>
         <source>ours</source>
         <translation>本应用</translation>
     </message>
@@ -7033,6 +7104,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1 changed: %2</source>
         <translation>%1 已变更：%2</translation>
+    </message>
+    <message>
+        <source>restarting</source>
+        <translation>反复重启</translation>
     </message>
 </context>
 <context>
@@ -8430,16 +8505,36 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>键</translation>
     </message>
     <message>
-        <source>%1 will leave %2</source>
-        <translation>%1 将从 %2 注销</translation>
-    </message>
-    <message>
         <source>&amp;Leave</source>
         <translation>注销(&amp;L)</translation>
     </message>
     <message>
         <source>&amp;Leave (%1)</source>
         <translation>注销 %1(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Remove %1 at %2 from %3?</source>
+        <translation>要从 %3 移除地址为 %2 的 %1 吗？</translation>
+    </message>
+    <message>
+        <source>Remove %1 of %2 from %3?</source>
+        <translation>要从 %3 移除 %2 的 %1吗？</translation>
+    </message>
+    <message>
+        <source>Remove %1 on %2 from %3?</source>
+        <translation>要从 %3 移除 %2 上的 %1吗？</translation>
+    </message>
+    <message>
+        <source>Remove %1 from %2?</source>
+        <translation>要从 %2 移除 %1吗？</translation>
+    </message>
+    <message>
+        <source>&amp;Keys</source>
+        <translation>键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Edit &gt; Undo takes this back.</source>
+        <translation>可通过“编辑 &gt; 撤销”恢复。</translation>
     </message>
 </context>
 <context>
@@ -8634,10 +8729,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>连接(&amp;C)</translation>
     </message>
     <message>
-        <source>&amp;Instance</source>
-        <translation>实例(&amp;I)</translation>
-    </message>
-    <message>
         <source>&amp;Scenario</source>
         <translation>场景(&amp;S)</translation>
     </message>
@@ -8660,10 +8751,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Colour &amp;scheme</source>
         <translation>配色方案(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Service</source>
-        <translation>服务(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Key</source>
@@ -8859,7 +8946,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>&amp;Inspect</source>
-        <translation>查看(&amp;I)</translation>
+        <translation>检视(&amp;I)</translation>
     </message>
     <message>
         <source>Show the instance&apos;s document and key details</source>
@@ -8908,10 +8995,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Put drained instances back into traffic</source>
         <translation>让已摘流的实例重新接收流量</translation>
-    </message>
-    <message>
-        <source>Und&amp;o last change...</source>
-        <translation>撤销上次更改(&amp;O)...</translation>
     </message>
     <message>
         <source>C&amp;heck reachability...</source>
@@ -9268,6 +9351,46 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>&amp;Manual</source>
         <translation>手册(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;Edit</source>
+        <translation>编辑(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Undo last change</source>
+        <translation>撤销上次更改(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Accept as normal</source>
+        <translation>视为正常(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Forget the losses of the selected services. Later ones count again, and a minimum stays.</source>
+        <translation>不再计入所选服务已有的丢失。之后的丢失仍会计入，最少实例数保持不变。</translation>
+    </message>
+    <message>
+        <source>Comes an&amp;d goes</source>
+        <translation>时有时无(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Never report that the selected services are absent</source>
+        <translation>所选服务缺席时不再报告</translation>
+    </message>
+    <message>
+        <source>&amp;Must run...</source>
+        <translation>必须运行(&amp;M)...</translation>
+    </message>
+    <message>
+        <source>Set a minimum, below which the selected services raise an alarm</source>
+        <translation>设置最少实例数，低于该值时所选服务会告警</translation>
+    </message>
+    <message>
+        <source>No&amp;tify me about this service</source>
+        <translation>通知我此服务的状况(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Hide this registry</source>
+        <translation>隐藏此注册中心</translation>
     </message>
 </context>
 <context>
@@ -9994,12 +10117,12 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>重新注册(&amp;N)</translation>
     </message>
     <message>
-        <source>Register %1 in production?</source>
-        <translation>要在生产环境中注册 %1 吗？</translation>
-    </message>
-    <message>
         <source>Forge&amp;t</source>
         <translation>不再保留(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Register %1 on %2?</source>
+        <translation>要在 %2 上注册 %1 吗？</translation>
     </message>
 </context>
 <context>
@@ -10093,11 +10216,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>I&amp;nspect</source>
-        <translation>查看(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Pause view</source>
-        <translation>暂停视图(&amp;P)</translation>
+        <translation>检视(&amp;N)</translation>
     </message>
 </context>
 <context>
@@ -10141,14 +10260,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1 / %2</source>
         <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>select an instance first</source>
-        <translation>请先选择实例</translation>
-    </message>
-    <message>
-        <source>read-only</source>
-        <translation>只读</translation>
     </message>
     <message>
         <source>saved connection</source>
@@ -10232,56 +10343,13 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Enter a weight.</source>
         <translation>请输入权重。</translation>
     </message>
-</context>
-<context>
-    <name>EtcdRegistry::PresenceStrip</name>
     <message>
-        <source>gone</source>
-        <translation>已消失</translation>
+        <source>%1 on %2?</source>
+        <translation>要在 %2 上%1吗？</translation>
     </message>
     <message>
-        <source>late</source>
-        <translation>心跳延迟</translation>
-    </message>
-    <message>
-        <source>present</source>
-        <translation>在线</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>，</translation>
-    </message>
-    <message>
-        <source>present for %1</source>
-        <translation>在线 %1</translation>
-    </message>
-    <message>
-        <source>late during %1</source>
-        <translation>心跳延迟 %1</translation>
-    </message>
-    <message>
-        <source>gone during %1</source>
-        <translation>消失 %1</translation>
-    </message>
-    <message>
-        <source>unknown for %1</source>
-        <translation>未知 %1</translation>
-    </message>
-    <message>
-        <source>The last hour: %1 minutes</source>
-        <translation>最近一小时（分钟）：%1</translation>
-    </message>
-    <message>
-        <source>Last hour</source>
-        <translation>最近一小时</translation>
-    </message>
-    <message>
-        <source>%1 – %2: %3</source>
-        <translation>%1 – %2：%3</translation>
+        <source>Deta&amp;ils</source>
+        <translation>详情(&amp;I)</translation>
     </message>
 </context>
 <context>
@@ -10309,6 +10377,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>an entry has no registry, key or TTL</source>
         <translation>某个条目缺少注册中心、键或 TTL</translation>
+    </message>
+    <message>
+        <source>%1 was skipped, because its key is registered already.</source>
+        <translation>已跳过 %1，因为它的键已被注册。</translation>
     </message>
 </context>
 <context>
@@ -10443,6 +10515,22 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Not checked</source>
         <translation>未检查</translation>
     </message>
+    <message>
+        <source>If so, accept it as normal. If not, the service must run.</source>
+        <translation>如果是，请视为正常；如果不是，请设为必须运行。</translation>
+    </message>
+    <message>
+        <source>Was this intended?</source>
+        <translation>这符合预期吗？</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>Small or usual changes. They need no answer.</source>
+        <translation>较小或常见的变化，无需处理。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ProblemModel</name>
@@ -10562,12 +10650,36 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>显示节点</translation>
     </message>
     <message>
-        <source>Dismiss</source>
-        <translation>忽略</translation>
+        <source>&amp;Accept as normal</source>
+        <translation>视为正常(&amp;A)</translation>
     </message>
     <message>
-        <source>No confirmed problems, but changes to review</source>
-        <translation>没有已确认的问题，但有变化待查看</translation>
+        <source>Comes an&amp;d goes</source>
+        <translation>时有时无(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Mu&amp;st run...</source>
+        <translation>必须运行(&amp;S)...</translation>
+    </message>
+    <message>
+        <source>1 question</source>
+        <translation>1 个待确认项</translation>
+    </message>
+    <message>
+        <source>%L1 questions</source>
+        <translation>%L1 个待确认项</translation>
+    </message>
+    <message>
+        <source>Forget this change. Later ones count again, and a minimum stays.</source>
+        <translation>不再计入这次变化。之后的变化仍会计入，最少实例数保持不变。</translation>
+    </message>
+    <message>
+        <source>Never report that the service is absent.</source>
+        <translation>该服务缺席时不再报告。</translation>
+    </message>
+    <message>
+        <source>Set a minimum, below which the service raises an alarm.</source>
+        <translation>设置最少实例数，低于该值时服务会告警。</translation>
     </message>
 </context>
 <context>
@@ -10967,10 +11079,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>注册中</translation>
     </message>
     <message>
-        <source>Alive</source>
-        <translation>存活</translation>
-    </message>
-    <message>
         <source>Late</source>
         <translation>心跳延迟</translation>
     </message>
@@ -10997,6 +11105,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Failed</source>
         <translation>失败</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>健康</translation>
     </message>
 </context>
 <context>
@@ -11579,10 +11691,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>已保存的连接(&amp;D)</translation>
     </message>
     <message>
-        <source>&amp;Edit...</source>
-        <translation>编辑(&amp;E)...</translation>
-    </message>
-    <message>
         <source>M&amp;ore</source>
         <translation>更多(&amp;O)</translation>
     </message>
@@ -11653,6 +11761,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>The secret was not saved, so you will be prompted for it. %1</source>
         <translation>密码未保存，连接时会提示输入。%1</translation>
+    </message>
+    <message>
+        <source>Ed&amp;it...</source>
+        <translation>编辑(&amp;I)...</translation>
     </message>
 </context>
 <context>
@@ -11878,10 +11990,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::Scenarios</name>
     <message>
-        <source>Run this scenario in production?</source>
-        <translation>要在生产环境中运行此场景吗？</translation>
-    </message>
-    <message>
         <source>&amp;Run scenario</source>
         <translation>运行场景(&amp;R)</translation>
     </message>
@@ -11926,16 +12034,16 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Some instances could not leave and will expire after their TTL. %1</source>
         <translation>部分实例未能注销，将在 TTL 到期后过期。%1</translation>
     </message>
+    <message>
+        <source>Run this scenario on %1?</source>
+        <translation>要在 %1 上运行此场景吗？</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ScopeHeading</name>
     <message>
         <source>All services</source>
         <translation>所有服务</translation>
-    </message>
-    <message>
-        <source>%1 / %2</source>
-        <translation>%1 / %2</translation>
     </message>
     <message>
         <source>1 service</source>
@@ -12089,45 +12197,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
 </context>
 <context>
-    <name>EtcdRegistry::ServiceMenu</name>
-    <message>
-        <source>&amp;Join here...</source>
-        <translation>在此注册(&amp;J)...</translation>
-    </message>
-    <message>
-        <source>&amp;Dismiss alerts</source>
-        <translation>忽略告警(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Set &amp;minimum instances...</source>
-        <translation>设置最小实例数(&amp;M)...</translation>
-    </message>
-    <message>
-        <source>&amp;Hide this registry</source>
-        <translation>隐藏此注册中心(&amp;H)</translation>
-    </message>
-    <message>
-        <source>&amp;Notify me about this service</source>
-        <translation>接收此服务的通知(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Op&amp;tional: may be absent</source>
-        <translation>可选：可以不存在(&amp;T)</translation>
-    </message>
-    <message>
-        <source>The connection&apos;s file of expected services sets this.</source>
-        <translation>此项由连接的预期服务文件设定。</translation>
-    </message>
-    <message>
-        <source>&amp;Review changes...</source>
-        <translation>查看变化(&amp;R)...</translation>
-    </message>
-    <message>
-        <source>&amp;Leave...</source>
-        <translation>注销实例(&amp;L)...</translation>
-    </message>
-</context>
-<context>
     <name>EtcdRegistry::ServiceModel</name>
     <message>
         <source>All services</source>
@@ -12140,6 +12209,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>inferred</source>
+        <translation>推断</translation>
     </message>
 </context>
 <context>
@@ -12238,10 +12311,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Restarted %L1 times unobserved</source>
         <translation>在未观察期间重启了 %L1 次</translation>
-    </message>
-    <message>
-        <source>Stopped, was %1</source>
-        <translation>已停止，原有 %1 个</translation>
     </message>
     <message>
         <source>Gone, was %1</source>
@@ -12463,6 +12532,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1 requires a user name and password. Connect again to sign in.</source>
         <translation>%1 需要用户名和密码。请重新连接以登录。</translation>
+    </message>
+    <message>
+        <source>Select a single instance to edit its document.</source>
+        <translation>请只选择一个实例来编辑其文档。</translation>
     </message>
 </context>
 <context>
@@ -13812,6 +13885,14 @@ Production clusters always require confirmation.</source>
         <source>The previous value is no longer stored.</source>
         <translation>原值已不再保存。</translation>
     </message>
+    <message>
+        <source>Undo Edit: the instance will return to its previous address</source>
+        <translation>撤销编辑：实例将回到之前的地址</translation>
+    </message>
+    <message>
+        <source>Another client has registered that key meanwhile.</source>
+        <translation>另一个客户端已在此期间注册了该键。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::UserFile</name>
@@ -13990,6 +14071,14 @@ Production clusters always require confirmation.</source>
             <numerusform>另有 %Ln 个</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 gone</source>
+        <translation>%1 个已消失</translation>
+    </message>
+    <message>
+        <source>%1 smaller</source>
+        <translation>%1 个实例减少</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::WallTile</name>
@@ -14042,18 +14131,6 @@ Production clusters always require confirmation.</source>
 <context>
     <name>EtcdRegistry::WriteGuards</name>
     <message>
-        <source>Production cluster</source>
-        <translation>生产集群</translation>
-    </message>
-    <message>
-        <source>Real clients will be sent to every registered address, whether or not a service is listening there.</source>
-        <translation>真实的客户端会被导向每个已注册的地址，无论那里是否有服务在监听。</translation>
-    </message>
-    <message>
-        <source>&amp;Cancel</source>
-        <translation>取消(&amp;C)</translation>
-    </message>
-    <message>
         <source>Discard your input?</source>
         <translation>要放弃输入的内容吗？</translation>
     </message>
@@ -14087,8 +14164,20 @@ Production clusters always require confirmation.</source>
         <translation>未安装手册。手册位于源代码的 docs 文件夹中。</translation>
     </message>
     <message>
-        <source>No viewer could be started. Open %1 in a text editor.</source>
-        <translation>无法启动查看器。请用文本编辑器打开 %1。</translation>
+        <source>Manual</source>
+        <translation>手册</translation>
+    </message>
+    <message>
+        <source>%1 can&apos;t be opened from here.</source>
+        <translation>无法从这里打开 %1。</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>后退</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>目录</translation>
     </message>
 </context>
 <context>
@@ -14120,7 +14209,7 @@ Production clusters always require confirmation.</source>
     <name>Tour</name>
     <message>
         <source>Press *Inspect* to see all details of the selected instance. In the table, Enter does the same.</source>
-        <translation>点击*查看*可看到所选实例的全部详情。在表格中按 Enter 效果相同。</translation>
+        <translation>点击*检视*可看到所选实例的全部详情。在表格中按 Enter 效果相同。</translation>
     </message>
     <message>
         <source>Clients read this document to find the service. Below it are the etcd key and the time until it expires.</source>
@@ -14211,12 +14300,12 @@ Production clusters always require confirmation.</source>
         <translation>无论更改了多少实例，撤销都会还原整个操作。请确认。</translation>
     </message>
     <message>
-        <source>Now take that back: select *Undo last change* in the *Instance* menu.</source>
-        <translation>现在还原：在*实例*菜单中选择*撤销上次更改*。</translation>
-    </message>
-    <message>
         <source>The instance is in traffic again, and the journal marks both changes as yours. The tour is complete: *Reset demo* brings the host back.</source>
         <translation>实例已恢复流量，事件日志将两次更改都标为本应用所做。导览结束：*重置演示*可恢复该主机。</translation>
+    </message>
+    <message>
+        <source>Now take that back: select *Undo last change* in the *Edit* menu.</source>
+        <translation>现在撤回这一步：在*编辑*菜单中选择*撤销上次更改*。</translation>
     </message>
 </context>
 <context>
