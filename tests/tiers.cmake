@@ -102,5 +102,5 @@ set(test_seconds
     tst_replay_long=60 tst_restore=140 tst_restore_long=60 tst_rotation=30 tst_run=90 tst_scopes=120
     tst_secure=90
     tst_sharedstore=120 tst_sharedstore_long=30 tst_simulation=200 tst_stress=80 tst_tabs=180
-    tst_tour=60 tst_tour_long=70 tst_undo=60 tst_valuerules=40 tst_verdict=150 tst_verdict_long=50
+    tst_tour=60 tst_tour_long=70 tst_undo=60 tst_valuerules=40 tst_verdict=150 tst_verdict_long=250
     tst_wait=40 tst_windowguards=50 tst_wires=40 tst_writeguard=30 tst_wrongnodes=90)

@@ -52,10 +52,12 @@ etcd_registry_library(model
         health/expectedservices.cpp health/expectedservices.h
         health/healthmonitor.cpp health/healthmonitor.h
         health/judgement.cpp health/judgement.h
+        health/ownership.cpp health/ownership.h
         health/processes.cpp health/processes.h
         health/review.cpp health/review.h
         health/rowkeeper.cpp health/rowkeeper.h
         health/rules.h
+        health/samples.cpp health/samples.h
         history/backfill.cpp history/backfill.h
         history/database.cpp history/database.h
         history/feed.cpp history/feed.h

@@ -74,7 +74,7 @@ static void photograph(QWidget &widget, const QString &name)
 }
 
 /// The window, status, doctor and the history on one cluster. VERDICT_PICTURES names a folder for
-/// screenshots, and adds more incidents.
+/// screenshots.
 class TestVerdict : public QObject
 {
     Q_OBJECT
@@ -93,8 +93,6 @@ private Q_SLOTS:
         QTest::addColumn<QString>("cause");
         QTest::newRow("host") << "^127.4.0.1 " << true << "All 27 instances on 127.4.0.1";
         QTest::newRow("unseen-subnet") << "^127.4.1" << false << "All 34 instances in 127.4.1.0/24";
-        if (!qEnvironmentVariableIsSet("VERDICT_PICTURES"))
-            return;
         QTest::newRow("unseen-host") << "^127.4.0.1 " << false << "All 27 instances on 127.4.0.1";
         QTest::newRow("subnet") << "^127.4.1" << true << "All 34 instances in 127.4.1.0/24";
         QTest::newRow("zone") << "z1 (native|kratos)" << true << "zone=z1";
@@ -165,6 +163,15 @@ private Q_SLOTS:
         const auto span = session.history().span({});
         QTRY_VERIFY(span.isFinished());
         QCOMPARE(span.result()->summaries.value(0).text, session.update()->causes.first().text());
+        const auto timeline = await(session.history().timeline({}));
+        for (const ServiceCounts &each : session.services()) {
+            const auto isOutage = [&](const HistoryEvent &event) {
+                return ServiceId::of(*event.instance) == each.id() && event.isOutage
+                       && event.recoveredAt == 0;
+            };
+            QCOMPARE(std::ranges::any_of(timeline->span.events, isOutage),
+                     stateOf(each) == ServiceState::Down);
+        }
         QCOMPARE(session.counts().worst() == InstanceState::Unchecked, !isWatched);
         QTRY_COMPARE(statusOf(connection), statesOf(session));
         const auto problems = ProblemFinder().find({session.connection(), session.update()});

@@ -72,6 +72,7 @@ etcd_registry_tests(unit
         semantics
         leaseschedule
         health
+        healthinvariants
         invariants
         simulation
         summary

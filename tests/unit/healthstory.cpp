@@ -125,7 +125,7 @@ void HealthStory::change(char letter, int n)
     if (!isGone(change.kind)) {
         const auto [key, value] =
             nativeLayout()
-                .encode({.name = serviceId(n / 100).name, .hostname = u"h"_s, .port = n})
+                .encode({.name = serviceId(n / 100).name, .hostname = host, .port = n})
                 .value();
         Instance instance = nativeLayout().decode(
             {.key = key,
@@ -138,7 +138,7 @@ void HealthStory::change(char letter, int n)
                                                              : (1LL << 62) + ++leases,
              .hasTtl = true},
             Api::V3, {});
-        if (n % 100 > 10)
+        if (n % 100 > 10 && sharesAddresses)
             instance.url = u"http://h:%1"_s.arg(n / 100 * 100 + n % 10);
         instance.isDrained = letter == 'd';
         change.before = std::exchange(row.instance, std::make_shared<const Instance>(instance));

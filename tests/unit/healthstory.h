@@ -34,6 +34,8 @@ struct HealthStory
     qint64 leases = 0;
     int version = 0;
     bool isWatched = true;
+    bool sharesAddresses = true;
+    QString host = QStringLiteral("h"); ///< of new instances
     EpochMs lastWatched = 0;
     QDateTime now = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
 

@@ -15,7 +15,7 @@ SimulatedFleet::SimulatedFleet(quint32 seed, Span span)
     : m_random(seed)
 {
     const int size =
-        int(10 * std::pow(span == Span::Month ? 20.0 : 200.0, m_random.generateDouble()));
+        int(10 * std::pow(span == Span::Minutes ? 200.0 : 20.0, m_random.generateDouble()));
     m_isKubernetes = random(0, 1) == 1;
     m_nodes = std::clamp(size / random(4, 15), simulatedZones, 200);
     ttl = 5 * random(2, 6);
@@ -24,10 +24,12 @@ SimulatedFleet::SimulatedFleet(quint32 seed, Span span)
         for (int count = random(1, std::clamp(size / 5, 2, 24)); count > 0; --count)
             start(services, 1);
     }
-    span == Span::Month ? planMonth() : planMinutes();
+    span == Span::Minutes ? planMinutes() : planMonth();
+    if (span == Span::Eventful)
+        planEvents();
     std::array kinds{0, 1, 2, 3, 4, 5};
     std::shuffle(kinds.begin(), kinds.end(), m_random);
-    for (int i = random(0, 2); i >= 0; --i)
+    for (int i = random(0, 2); i >= 0 && span != Span::Eventful; --i)
         after(calmUntil + random(5, 240), [=, this] { injectFault(kinds.at(i), i, i); });
     while (!m_agenda.empty() && m_agenda.begin()->first <= end) {
         const auto next = m_agenda.extract(m_agenda.begin());
@@ -78,7 +80,7 @@ void SimulatedFleet::planMonth()
         }
         if (service > 2 && random(0, 49) == 0) {
             after(random(day, calmUntil), [=, this] {
-                retired.insert(u"s%1"_s.arg(service));
+                retired.insert(nameOf(service));
                 for (const QList<int> own = alive(isOwn); const int key : own)
                     stop(key);
             });
@@ -90,8 +92,84 @@ void SimulatedFleet::planMonth()
             after(time, [this, next] { runFor(next, random(20, 500)); });
         ++next;
     }
-    for (int time = random(hour, day); time < end; time += random(hour, 2 * day))
+    for (int time = random(hour, day); time < end; time += random(hour, 2 * day)) {
+        m_names.insert(next, u"web-pr%1"_s.arg(next));
         after(time, [this, preview = next++] { runFor(preview, random(hour, 2 * day)); });
+    }
+    m_nextService = next;
+}
+
+QString SimulatedFleet::nameOf(int service) const
+{
+    QString letters = QString::number(service);
+    for (QChar &digit : letters)
+        digit = QChar(u'a' + digit.digitValue());
+    return m_names.value(service, u"service-"_s + letters);
+}
+
+/// A further standing service, which is deployed now and then.
+int SimulatedFleet::launch(const QString &name, int time)
+{
+    const int service = m_nextService++;
+    if (!name.isEmpty())
+        m_names.insert(service, name);
+    for (int count = random(1, 3); count > 0; --count)
+        after(time, [=, this] { start(service, 1); });
+    for (time += random(hour, 7 * day); time < end; time += random(hour, 7 * day))
+        after(time, [=, this] { churn(service, random(0, 1)); });
+    return service;
+}
+
+void SimulatedFleet::endAt(int time, int service, bool isRetired)
+{
+    // Twice, as a deploy or a restart may be under way.
+    for (const int delay : {0, 300}) {
+        after(time + delay, [=, this] {
+            for (const auto own = alive([=](const Key &each) { return each.service == service; });
+                 const int key : own) {
+                crash(key, -1);
+                if (!isRetired)
+                    killed.insert(key);
+            }
+        });
+    }
+    if (isRetired)
+        retired.insert(nameOf(service));
+}
+
+void SimulatedFleet::planEvents()
+{
+    const int firstAdded = m_nextService;
+    const auto lately = [this] { return end - random(hour, 5 * day); };
+    endAt(lately(), random(0, std::min(services, 3) - 1), false);
+    for (int count = 0; count < 2; ++count) {
+        const int death = lately();
+        endAt(death, launch({}, death - random(600, 20 * day)), false);
+    }
+    const int sharded = random(0, 10 * day);
+    QList<int> shards;
+    for (int number = 0; number < 4; ++number)
+        shards += launch(u"shard-%1"_s.arg(number), sharded);
+    endAt(sharded + day, shards.takeFirst(), true);
+    for (const int number : {4, 5})
+        shards += launch(u"shard-%1"_s.arg(number), sharded + 2 * day);
+    endAt(lately(), shards.at(random(0, 4)), false);
+    for (int version = 1; version <= 4; ++version) {
+        const int service = launch(u"api-v%1"_s.arg(version), 5 * day * version);
+        endAt(version < 4 ? 5 * day * (version + 1) + hour : lately(), service, version < 4);
+    }
+    for (int time = random(hour, 10 * day); time < end - hour; time += random(hour, 10 * day)) {
+        after(time, [this, firstAdded] {
+            const auto isStanding = [this, firstAdded](const Key &each) {
+                return each.service < services || each.service >= firstAdded;
+            };
+            for (const QList<int> all = alive(isStanding); const int key : all) {
+                stop(key);
+                after(ttl + random(5, 60),
+                      [=, this] { start(keys[key].service, keys[key].version, key); });
+            }
+        });
+    }
 }
 
 void SimulatedFleet::runFor(int service, int seconds)
@@ -159,7 +237,7 @@ int SimulatedFleet::start(int service, int version, int like)
     if (keepsKey && keys[like].isAlive())
         return -1;
     const bool takesOver = keepsKey && keys[like].removedAt == never;
-    Instance instance{.service = u"s%1"_s.arg(service),
+    Instance instance{.service = nameOf(service),
                       .key = keepsKey ? keys[like].instance->key : QString::number(index),
                       .api = Api::V3,
                       .createRevision =

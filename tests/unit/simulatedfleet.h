@@ -15,7 +15,8 @@ namespace EtcdRegistry {
 class SimulatedFleet
 {
 public:
-    enum class Span : quint8 { Minutes, Month };
+    /// Eventful: a month with new services, shards, versions, restarts of all and early deaths.
+    enum class Span : quint8 { Minutes, Month, Eventful };
     static constexpr int hour = 3600;
     static constexpr int day = 24 * hour;
     static constexpr int loopingVersion = 99;
@@ -63,6 +64,7 @@ public:
     int services = 0; ///< that run all the time; jobs have higher numbers
     int ttl = 0;
     QSet<QString> retired; ///< services that were stopped for good
+    QSet<int> killed;      ///< the last keys of standing services that died up to five days ago
 
 private:
     int random(int low, int high) { return m_random.bounded(low, high + 1); }
@@ -71,6 +73,10 @@ private:
     Habits habitsOf(int service) const;
     void planMinutes();
     void planMonth();
+    void planEvents();
+    int launch(const QString &name, int time);
+    void endAt(int time, int service, bool isRetired);
+    QString nameOf(int service) const;
     void runFor(int service, int seconds);
     QList<int> alive(const std::function<bool(const Key &)> &is) const;
     QString subnetOf(int node) const;
@@ -90,6 +96,8 @@ private:
     QSet<int> m_deadNodes;
     QHash<int, int> m_podsByNode;
     int m_firstFramework = 0;
+    int m_nextService = 0;
+    QHash<int, QString> m_names; ///< the others have no digits
 };
 
 } // namespace EtcdRegistry

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "healthstory.h"
 #include "model/base/savefile.h"
+#include "model/health/ownership.h"
+#include "model/health/samples.h"
 #include "model/rows/servicestate.h"
 #include "model/session/ownexits.h"
 #include "model/session/servicefile.h"
@@ -94,9 +96,23 @@ private Q_SLOTS:
         row("unseen fall", "w0 j1 j2 j3 j4 j5 g1 g2 g3 g4 w1", "question: 1 up, was 5");
         row("unseen small loss", "w0 j1 j2 j3 g1 w1", "healthy: 2 up, was 3");
         row("unseen surge", "j1 t60 w0 t60 j2 g1 w1", "healthy");
-        row("unseen deployments", "w0 j1 g1 j1 g1 j1 g1 j1 w1", "healthy");
+        row("unseen deployments", "w0 j1 g1 v1 j1 g1 v2 j1 g1 v3 j1 w1", "healthy");
+        row("unseen restarts", "w0 j1 g1 j1 g1 j1 g1 j1 w1",
+            "healthy: Restarted 3 times unobserved");
         row("unseen loop", "w0 j1 j11 g1 j21 g11 j31 w1", "degraded: Restarting, 3 times");
-        row("unseen scheduled job", "w0 j1 g1 j101 j201 j301 j2 g2 w1", "note: Gone, was 1");
+        row("unseen scheduled job", "w0 j101 j102 j1 g1 g101 j101 g102 j102 g101 j101 j2 g2 w1",
+            "note: Gone, was 1");
+        row("others only start", "w0 j1 g1 j101 j201 j301 j2 g2 w1", "question: Gone, was 1");
+        row("a young service dies", "w0 j101 j102 g101 j101 j201 g102 j102 j301 g101 j101 j1 g1 w1",
+            "question: Gone, was 1");
+        row("deploys after a death",
+            "w0 j101 j102 j1 g1 g101 j101 j201 g102 j102 j301 g101 j101 w1",
+            "question: Gone, was 1");
+        row("rollback", "j1 j2 j3 t60 j4 t15 x4", "healthy: 3 up, was 4");
+        row("autoscaled without leave", "j1 t60 j2 t9 j3 t99 x2 x3", "healthy: 1 up, was 3");
+        row("no rollback beside a loss", "j1 j2 t700 j3 t400 x3 x1", "degraded: 1 up, was 3", 2);
+        row("no rollback below the minimum", "j1 t60 j2 m2 t15 x2", "degraded: 1 up, minimum 2");
+        row("a drain keeps the count", "j1 j2 j3 t700 x3 d2", "degraded: 1 up, was 3", 1);
         row("unseen mass expiry",
             "w0 j1 j101 j201 j301 j401 g1 g101 g201 g301 g401 j101 j201 j301 j401 w1",
             "question: Gone, was 1");
@@ -167,7 +183,7 @@ private Q_SLOTS:
         QCOMPARE(story.update.causes.size(), 1); // the loop: one host does not point to etcd
         story.tracker.setDevelopment(true);
         story.play(u"t1"_s);
-        QCOMPARE(story.outcome(), u"question: Stopped, was 2"_s);
+        QCOMPARE(story.outcome(), u"question: Gone, was 2"_s);
         QCOMPARE(story.outcome(2), u"question: Restarting, 3 times"_s);
         QCOMPARE(story.update.counts.worst(), InstanceState::Unchecked);
         QCOMPARE(releasedStateOf(*story.verdict()), ServiceState::Down);
@@ -181,6 +197,79 @@ private Q_SLOTS:
         QCOMPARE(story.update.causes.size(), 1);
         QCOMPARE(story.update.causes.first().evidence(),
                  u"After etcd was unavailable, 2 instances expired within 1 s"_s);
+    }
+
+    void blamesAStall()
+    {
+        Story story(u"h1 j1 j101 j201 t700 w0 t8 h0 t10 g1 g101 g201 h1 w1"_s);
+        QCOMPARE(story.update.counts.downServices, 3);
+        QCOMPARE(story.update.causes.value(0).kind, Cause::Kind::Etcd);
+        story = Story(u"h1 j1 j101 j201 t700 w0 t9000 h0 t10 g1 g101 g201 h1 w1"_s);
+        QCOMPARE(story.update.counts.questions, 3); // most of that time was not observed
+    }
+
+    void blamesAHostThatDropsOut()
+    {
+        Story story(u"j1 j101 t700"_s);
+        for (int round = 0; round < 3; ++round)
+            story.play(u"x1 x101 t5 j1 j101 t20"_s);
+        QCOMPARE(story.update.causes.size(), 1);
+        QCOMPARE(story.update.causes.first().text(),
+                 u"h dropped out 3 times. 2 services are degraded."_s);
+    }
+
+    void countsTheReplacedOfADeadHost()
+    {
+        Story story(u"w0 j1 j101 j201"_s);
+        story.host = u"other"_s;
+        story.play(u"j2 j102 j202 g1 g101 g201 j203 w1"_s);
+        QCOMPARE(story.update.causes.value(0).members.size(), 3);
+    }
+
+    void anEmptiedHostIsNoLoss()
+    {
+        Story story(u"w0 j1 j101 j201"_s);
+        story.host = u"other"_s;
+        story.play(u"j2 j102 j202 j301 g301 j302 j3 g1 j103 g101 j203 g201 w1"_s);
+        QVERIFY(story.update.causes.isEmpty());
+        QCOMPARE(story.outcome(), u"healthy"_s);
+    }
+
+    void exemptsOnlyTheTestsOwnLifetime()
+    {
+        const PackedInstancePtr instance = Story(u"j1"_s).update.rows.at(0).instance;
+        const ClusterPast cluster{.testJoins = {{instance->id(), 5000}}};
+        const auto ownership = [&](const Stamp &began) {
+            return ownershipOf({instance, began, {9, 90'000, 99'000}, Exit::Unknown}, cluster);
+        };
+        QCOMPARE(ownership({2, 5001, 5001}), Ownership::Test);
+        QCOMPARE(ownership({4, 5001, 60'000}), Ownership::Other);
+        QCOMPARE(ownership({4, 60'000, 60'000}), Ownership::Other);
+    }
+
+    void findsNumberedServices_data()
+    {
+        QTest::addColumn<QString>("events"); // + starts a process, and - ends it
+        QTest::addColumn<int>("count");
+        QTest::newRow("previews") << "+pr1 -pr1 +pr2 +pr30 -pr2" << 3;
+        QTest::newRow("one successor") << "+pr1 -pr1 +pr2 -pr2" << 0;
+        QTest::newRow("shards") << "+s1 +s2 +s3 -s1 -s2 -s3" << 0;
+        QTest::newRow("added shards") << "+s1 +s2 -s1 +s3 +s4 -s4" << 0;
+        QTest::newRow("versions") << "+a-v1 -a-v1 +a-v2 -a-v2 +a-v3 -a-v3" << 0;
+    }
+
+    void findsNumberedServices()
+    {
+        QFETCH(QString, events);
+        ClusterEvents all;
+        QList<ServiceId> services;
+        for (const QStringList words = events.split(u' '); const QString &word : words) {
+            const ServiceId id{web().registry, {}, word.sliced(1)};
+            if (!services.contains(id))
+                services += id;
+            all.push_back({std::ssize(all) + 1, word[0] == u'+', int(services.indexOf(id))});
+        }
+        QTEST(int(numberedServices(all, services).size()), "count");
     }
 
     void aForgottenPastIsNoAbsence()

@@ -250,7 +250,11 @@ private Q_SLOTS:
             cause.members.append({.instance = each.instance,
                                   .ended = Stamp::of(each.revision, each.when),
                                   .exit = Exit::Expired});
-        const SummaryContext context{[](const HistoryEvent &) { return QList<Instance>(1); },
+        const SummaryContext context{[](const HistoryEvent &event) {
+                                         Instance other = *event.instance;
+                                         other.key += u'2';
+                                         return QList{other};
+                                     },
                                      [] { return std::nullopt; },
                                      {cause},
                                      {}};

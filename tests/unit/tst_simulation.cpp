@@ -287,7 +287,8 @@ private Q_SLOTS:
         };
         rows("all", 40 * SimulatedFleet::day, 1, 1);
         rows("week", 7 * SimulatedFleet::day, 1, 1);
-        rows("day", SimulatedFleet::day, 32, 45);
+        rows("day", SimulatedFleet::day, 100,
+             60); // too short a past to recognise jobs and previews
         rows("hour", SimulatedFleet::hour, 30, 78);
     }
 
@@ -323,7 +324,49 @@ private Q_SLOTS:
         }
         QVERIFY(isAtMost("unmentioned outage", 0));
         QVERIFY(isAtMost("alarm from churn", 0));
+        QVERIFY(isAtMost("absence that is only a note", 0));
         QVERIFY(isAtMost("needless question", needlessPercent));
+    }
+
+    void reportsDeadServices_data()
+    {
+        QTest::addColumn<int>("kept");
+        QTest::newRow("all") << 40 * SimulatedFleet::day;
+        QTest::newRow("week") << 7 * SimulatedFleet::day;
+        QTest::newRow("day") << SimulatedFleet::day;
+    }
+
+    void reportsDeadServices()
+    {
+        QFETCH(int, kept);
+        QRandomGenerator random = seededRandom();
+        int traces = 0;
+        for (int i = 0; i < m_incidents; ++i) {
+            const SimulatedFleet fleet(random.generate(), SimulatedFleet::Span::Eventful);
+            Observer seen(fleet);
+            seen.visit(fleet.end, kept);
+            QSet<QString> dead;
+            QString hidden;
+            for (const int key : fleet.killed) {
+                const ServiceId id = ServiceId::of(*fleet.keys[key].instance);
+                const ServiceCounts *service = findService(seen.update.services, id);
+                dead.insert(id.name);
+                if (!seen.seenEnds.contains(key))
+                    continue;
+                ++traces;
+                if (!service || releasedStateOf(*service) != ServiceState::Down)
+                    hidden = id.name;
+            }
+            count("dead service that is only a note", hidden);
+            count("alarm from churn", seen.firstService(Observer::hasAlarm));
+            count("needless question", seen.firstService([&](const ServiceCounts &each) {
+                return each.counts.questions > 0 && !dead.contains(each.service)
+                       && !fleet.retired.contains(each.service);
+            }));
+        }
+        QCOMPARE_GT(traces, m_incidents / 2);
+        QVERIFY(isAtMost("dead service that is only a note", 0));
+        QVERIFY(isAtMost("alarm from churn", 0));
     }
 };
 

@@ -58,7 +58,7 @@ QString ServiceStatus::details() const
 {
     const InEnglish english;
     QStringList parts =
-        shortageTexts(service).mid(0, 1) + stateCountTexts(service.counts) + noteTexts(service);
+        shortageTexts(service).mid(0, 1) + stateCountTexts(service) + noteTexts(service);
     if (isQuestion(service))
         parts += u"not confirmed"_s;
     return parts.join(u", "_s);

@@ -67,7 +67,7 @@ QString tileText(const ServiceCounts &service)
 {
     if (service.isFinished)
         return noteTexts(service).constFirst();
-    const QStringList parts = shortageTexts(service).mid(0, 1) + stateCountTexts(service.counts);
+    const QStringList parts = shortageTexts(service).mid(0, 1) + stateCountTexts(service);
     return parts.isEmpty() ? instancesText(service.counts.total()) : parts.join(u" · ");
 }
 

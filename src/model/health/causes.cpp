@@ -176,8 +176,25 @@ private:
             if (group.empty())
                 return;
             add(trait.kind, trait.path.isEmpty() ? trait.value : trait.path + u'=' + trait.value,
-                m_places.extract(trait).mapped());
+                withReplaced(trait, m_places.extract(trait).mapped()));
         }
+    }
+
+    /// Adds those that went unobserved at the same moment, and that later starts have replaced.
+    ProcessGroup withReplaced(const Trait &trait, ProcessGroup group) const
+    {
+        std::set<qsizetype> moments;
+        for (const Process *each : group) {
+            if (!each->ended.isExact() && each->instance->api == Api::V3)
+                moments.insert(startsAfter(*each));
+        }
+        std::ranges::copy_if(m_troubled, std::back_inserter(group), [&](const Process *each) {
+            return each->exit == Exit::Unknown && !each->ended.isExact() && !each->isSuperseded
+                   && each->replacedAt > each->ended.revision && each->instance->api == Api::V3
+                   && moments.contains(startsAfter(*each))
+                   && traitsOf(*each->instance, trait.kind).contains(trait);
+        });
+        return group;
     }
 
     /// A place is a cause of its own if services that came back elsewhere did not come back there.
@@ -273,7 +290,10 @@ private:
         });
         const qsizetype maxStarts = std::ssize(group) + std::ssize(m_starts) / 10;
         std::erase_if(group, [&](const Process *each) {
-            return !areCloseInTime(*each, *last)
+            // What had gone before the others missed a heartbeat was an earlier change.
+            const bool wasEarlier = !each->ended.isExact() && last->ended.isExact()
+                                    && last->ended.latest - each->ended.latest > last->ttl.count();
+            return !areCloseInTime(*each, *last) || wasEarlier
                    || (!each->ended.isExact()
                        && startsAfter(*each) - startsAfter(*last) > maxStarts);
         });
@@ -380,6 +400,54 @@ Cause restartCause(const Processes &processes, int restarts)
     if (versions.size() == 1)
         cause.where = *versions.cbegin();
     return cause;
+}
+
+QList<Cause> mergeLoops(const QList<Cause> &loops)
+{
+    struct Loop
+    {
+        const Cause *cause = nullptr;
+        EpochMs lastEnd = 0;
+        int dropouts = 0;
+    };
+    QList<Cause> merged;
+    std::map<QString, std::vector<Loop>> byHost;
+    for (const Cause &cause : loops) {
+        Loop loop{&cause};
+        QSet<QString> hosts;
+        QHash<size_t, int> ends;
+        for (const Lifetime &each : cause.members) {
+            hosts.insert(each.instance->hostname());
+            loop.lastEnd = std::max(loop.lastEnd, each.ended.latest);
+            if (each.hasFailed())
+                loop.dropouts = std::max(loop.dropouts, ++ends[addressHash(*each.instance)]);
+        }
+        if (cause.isConfirmed && loop.dropouts > 1 && hosts.size() == 1
+            && !hosts.contains(QString()))
+            byHost[*hosts.cbegin()].push_back(loop);
+        else
+            merged += cause;
+    }
+    for (const auto &[host, own] : byHost) {
+        const Loop latest = std::ranges::max(own, {}, &Loop::lastEnd);
+        const auto isTogether = [&](const Loop &each) {
+            return latest.lastEnd - each.lastEnd
+                       <= inMs(HealthRules::together + HealthRules::assumedTtl)
+                   && std::abs(latest.dropouts - each.dropouts) <= 1;
+        };
+        const bool isShared =
+            std::ranges::count_if(own, isTogether) >= HealthRules::minCauseServices;
+        Cause shared{.kind = Cause::Kind::Host, .where = host, .count = latest.dropouts};
+        for (const Loop &each : own) {
+            if (isShared && isTogether(each))
+                shared.members += each.cause->members;
+            else
+                merged += *each.cause;
+        }
+        if (isShared)
+            merged.prepend(shared);
+    }
+    return merged;
 }
 
 } // namespace EtcdRegistry

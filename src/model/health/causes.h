@@ -11,7 +11,7 @@ struct Fleet
 {
     std::vector<const Process *> troubled{};       ///< failed or late, and not in a crash loop
     std::vector<const PackedInstance *> healthy{}; ///< registered, and not late
-    QList<EpochMs> outages{};                      ///< see RecentPast
+    QList<TimeSpan> outages{};                     ///< see RecentPast
 };
 
 struct Explanation
@@ -26,5 +26,8 @@ Explanation explain(const Fleet &fleet);
 
 /// The crash loops among the traced processes of one service, which has `restarts` > 0.
 Cause restartCause(const Processes &processes, int restarts);
+
+/// Replaces the crash loops of services that restart together on one host by one of that host.
+QList<Cause> mergeLoops(const QList<Cause> &loops);
 
 } // namespace EtcdRegistry

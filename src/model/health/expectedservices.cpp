@@ -24,6 +24,12 @@ bool ExpectedService::fits(RegistryId registry) const
     return (layout.isEmpty() || layout == registry.layout()) && (!root || *root == registry.root());
 }
 
+QRegularExpression namePattern(const QString &pattern)
+{
+    return QRegularExpression(QRegularExpression::anchoredPattern(
+        QRegularExpression::escape(pattern).replace(u"\\*"_s, u".*"_s)));
+}
+
 QStringList namesOf(const ServiceId &id)
 {
     return hasSharedKeys(id.registry) ? id.name.split(serviceSeparator) : QStringList{id.name};
@@ -78,8 +84,7 @@ ResolvedExpectations resolveExpectations(const ExpectedServices &entries,
                            : entry.scope.isEmpty() || isBelow(each.id.nameSpace, entry.scope));
         };
         if (entry.isPattern) {
-            const QRegularExpression pattern(QRegularExpression::anchoredPattern(
-                QRegularExpression::escape(entry.name).replace(u"\\*"_s, u".*"_s)));
+            const QRegularExpression pattern = namePattern(entry.name);
             for (const auto &[name, candidates] : std::as_const(byName).asKeyValueRange()) {
                 for (const Candidate &each : candidates) {
                     if (fits(each) && name.contains(pattern))

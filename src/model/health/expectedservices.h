@@ -3,6 +3,7 @@
 
 #include "model/rows/row.h"
 
+#include <QRegularExpression>
 #include <map>
 #include <optional>
 
@@ -32,6 +33,8 @@ struct ResolvedExpectations
     std::map<ServiceId, Expectation> services;
     QStringList ambiguities; ///< see RowsUpdate
 };
+
+QRegularExpression namePattern(const QString &pattern); ///< * stands for any text
 
 QStringList namesOf(const ServiceId &id); ///< several if hasSharedKeys()
 

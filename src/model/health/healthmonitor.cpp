@@ -3,6 +3,8 @@
 
 #include "layout/semantics.h"
 #include "model/health/judgement.h"
+#include "model/health/ownership.h"
+#include "model/health/samples.h"
 #include "model/rows/servicestate.h"
 
 #include <QNetworkInterface>
@@ -109,19 +111,23 @@ void HealthMonitor::record(const Change &change, const Stamp &when, qint64 lastS
         past.lastChange = when;
 }
 
-void HealthMonitor::recordOutage(EpochMs end)
+void HealthMonitor::recordOutage(const TimeSpan &outage)
 {
-    m_cluster.outages.removeIf(
-        [end](EpochMs each) { return end - each > inMs(HealthRules::memory) || each == end; });
-    m_cluster.outages.append(end);
+    m_cluster.outages.removeIf([&](const TimeSpan &each) {
+        return outage.second - each.second > inMs(HealthRules::memory) || each == outage;
+    });
+    m_cluster.outages.append(outage);
+    m_needsExplanation = true;
 }
 
 void HealthMonitor::setHeard(bool isHeard, EpochMs now)
 {
     if (isHeard == m_isHeard.value_or(false))
         return;
+    if (!isHeard)
+        m_silentSince = now;
     if (std::exchange(m_isHeard, isHeard) && isHeard)
-        recordOutage(now);
+        recordOutage({m_silentSince, now});
     m_isDirty = true;
 }
 
@@ -145,13 +151,10 @@ void HealthMonitor::merge(const RecentPast &past, const HealthClock &clock)
     for (const RegistryPast &registry : past.registries) {
         latest.insert(registry.registry, &registry);
         m_cluster.firstRevisions.insert(registry.registry, registry.firstRevision);
-        for (const auto &[id, stored] : registry.services) {
-            ServicePast added = stored;
-            added.departures.removeIf(
-                [&](const Lifetime &each) { return past.testKeys.contains(each.instance->id()); });
-            touch(id).past.merge(added);
-        }
+        for (const auto &[id, stored] : registry.services)
+            touch(id).past.merge(stored);
     }
+    m_cluster.testJoins = past.testJoins;
     for (const RegistryPast *registry : std::as_const(latest)) {
         // With a margin for another program that was ahead of our recorder.
         if (!registry->observed.isEmpty())
@@ -162,8 +165,8 @@ void HealthMonitor::merge(const RecentPast &past, const HealthClock &clock)
         if (const RegistryPast *registry = latest.value(id.registry))
             service.stats.addPast(service.past, registry->observed, clock);
     }
-    for (const EpochMs time : past.outages)
-        recordOutage(time);
+    for (const TimeSpan &outage : past.outages)
+        recordOutage(outage);
     m_explainedAt = 0;
     m_isDirty = m_needsSamples = true;
 }
@@ -258,16 +261,32 @@ void HealthMonitor::setExpected(const ExpectedServices &entries)
 
 ResolvedExpectations HealthMonitor::trackExpected(const QList<ServiceCounts> &registered)
 {
-    if (m_expected.isEmpty())
+    ExpectedServices entries = m_expected;
+    for (const auto &[id, service] : m_services) {
+        if (service.expectation.isPattern)
+            entries += {.name = id.name,
+                        .layout = id.registry.layout(),
+                        .root = id.registry.root(),
+                        .expectation = {.isOptional = true},
+                        .scope = id.nameSpace,
+                        .isPattern = true};
+    }
+    if (entries.isEmpty())
         return {};
     QList<ServiceId> departed;
     for (const auto &[id, service] : m_services) {
         const bool isKnown =
             !service.past.departures.isEmpty() || service.expectation != Expectation();
-        if (isKnown && m_listed.contains(id.registry) && !findService(registered, id))
+        if (isKnown && !service.expectation.isPattern && m_listed.contains(id.registry)
+            && !findService(registered, id))
             departed += id;
     }
-    ResolvedExpectations resolved = resolveExpectations(m_expected, registered, departed);
+    ResolvedExpectations resolved = resolveExpectations(entries, registered, departed);
+    std::erase_if(resolved.services, [this](const auto &each) { // a name wins over a pattern
+        const auto own = m_services.find(each.first);
+        return !each.second.isFromFile && own != m_services.end()
+               && own->second.expectation.minimum > 0;
+    });
     for (const auto &entry : resolved.services)
         m_services.try_emplace(entry.first);
     return resolved;
@@ -315,20 +334,26 @@ void HealthMonitor::review(const ServiceId &id, Tracked &service, const HealthCl
         std::exchange(service.review, reviewService(id, m_rows, service, m_cluster, clock));
     if (service.review.lacksLeader && before.hasKeys)
         service.review.leaderLostAt = before.lacksLeader ? before.leaderLostAt : clock.now;
+    if (!service.review.symptoms.stopped.isEmpty()) {
+        const auto orNow = [&](EpochMs time) { return time != 0 ? time : clock.now; };
+        service.review.stoppedAt =
+            std::min(orNow(before.stoppedAt), orNow(service.past.lastChange.latest));
+    }
     m_needsExplanation = true;
 }
 
 /// v2 has no past from which to learn what is usual.
 void HealthMonitor::sampleStarts()
 {
-    std::vector<ClusterEvent> events;
+    ClusterEvents events;
     if (std::ranges::all_of(m_services,
                             [](const auto &each) { return each.second.past.departures.isEmpty(); }))
         return;
-    int number = 0;
+    QList<ServiceId> services;
     for (auto &[id, service] : m_services) {
         if (id.registry.api() != Api::V3)
             continue;
+        const int number = int(services.size());
         for (const Lifetime &each : std::as_const(service.past.departures)) {
             events.push_back({each.began.revision, true, number, addressHash(*each.instance)});
             events.push_back({each.ended.revision, false, number, addressHash(*each.instance)});
@@ -337,9 +362,14 @@ void HealthMonitor::sampleStarts()
         for (const Row &row : rowsOfService(m_rows, id))
             events.push_back(
                 {row.instance->createRevision, true, number, addressHash(*row.instance)});
-        ++number;
+        services += id;
     }
-    m_cluster.samples = startSamples(std::move(events));
+    std::ranges::sort(events, {}, [](const ClusterEvent &each) {
+        return std::tuple(each.revision, each.isStart, each.service);
+    });
+    m_cluster.samples = startSamples(events);
+    m_cluster.deploys = deploySamples(events);
+    m_cluster.numbered = numberedServices(events, services);
 }
 
 bool HealthMonitor::isAllLocal() const
@@ -359,14 +389,15 @@ bool HealthMonitor::isAllLocal() const
     };
     return std::ranges::all_of(m_rows,
                                [&](const Row &row) { return row.ours || isLocal(*row.instance); })
-           && std::ranges::all_of(m_services,
-                                  [&](const auto &service) {
-                                      return std::ranges::all_of(
-                                          service.second.past.departures,
-                                          [&](const Lifetime &each) {
-                                              return each.isTest || isLocal(*each.instance);
-                                          });
-                                  })
+           && std::ranges::all_of(
+               m_services,
+               [&](const auto &service) {
+                   return std::ranges::all_of(
+                       service.second.past.departures, [&](const Lifetime &each) {
+                           return isLocal(*each.instance)
+                                  || ownershipOf(each, m_cluster) == Ownership::Test;
+                       });
+               })
            && hasHost;
 }
 
@@ -379,7 +410,7 @@ void HealthMonitor::explainLosses(const Rows &rows, HealthClock &clock)
     for (const auto &[id, service] : m_services) {
         for (const Process &each : service.review.notable) {
             if ((each.isLate || each.hasFailed()) && !each.isLooping && !each.isJobRun
-                && !each.isOurs
+                && !each.isOurs && !each.isPlaceUnknown
                 && (each.isStored
                     || clock.now - each.ended.latest < inMs(HealthRules::lossLifetime))
                 && m_listed.contains(id.registry))
@@ -460,19 +491,21 @@ void HealthMonitor::remember(Tracked &service, ServiceCounts &verdict, const Hea
 QList<Cause> HealthMonitor::causesOf(const QList<ServiceCounts> &services, bool isDevelopment) const
 {
     QList<Cause> causes = isDevelopment ? QList<Cause>() : m_explanation.causes;
+    QList<Cause> loops;
     QSet<const PackedInstance *> alarming;
     for (const ServiceCounts &service : services) {
         if (service.reasons.testFlag(Reason::Restarting))
-            causes.emplaceBack(m_services.at(service.id()).review.restarts.value_or(Cause()))
+            loops.emplaceBack(m_services.at(service.id()).review.restarts.value_or(Cause()))
                 .isConfirmed = !service.isDevelopment;
         for (qsizetype i = 0; i < service.missing.size() && service.reasons.testFlag(Reason::Lost);
              ++i)
             alarming.insert(service.missing[i].instance.get());
     }
+    causes += mergeLoops(loops);
     for (Cause &cause : causes) {
         std::set<ServiceId> affected;
         for (const Lifetime &each : std::as_const(cause.members)) {
-            if (cause.kind == Cause::Kind::Restarts || each.exit == Exit::Running
+            if (cause.isLoop() || each.exit == Exit::Running
                 || alarming.contains(each.instance.get()))
                 affected.insert(ServiceId::of(*each.instance));
         }
@@ -568,7 +601,7 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
             remember(service, verdict, clock);
             if (isShown)
                 services.append(std::move(verdict));
-            else if (verdict.expectation.isOptional)
+            else if (verdict.expectation.isOptional && !verdict.expectation.isPattern)
                 dormant.append(id);
             else if (verdict.departed > 0
                      && clock.isWithin(verdict.lastDeparture.latest, HealthRules::lossLifetime))
@@ -598,6 +631,7 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
     update.registered = rows;
     update.dormant = dormant;
     update.pasts = m_pasts;
+    update.cluster = m_cluster;
     update.dismissed = dismissed;
     update.unlisted = unlisted;
     update.ambiguities = expected.ambiguities;

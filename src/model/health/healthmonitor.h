@@ -56,7 +56,7 @@ private:
     Tracked &touch(const ServiceId &id);
     void follow(const RowsUpdate &difference);
     void review(const ServiceId &id, Tracked &service, const HealthClock &clock);
-    void recordOutage(EpochMs end);
+    void recordOutage(const TimeSpan &outage);
     void sampleStarts();
     bool isAllLocal() const;
     void explainLosses(const Rows &rows, HealthClock &clock);
@@ -71,6 +71,7 @@ private:
     ClusterPast m_cluster;
     QHash<ServiceId, ServicePast> m_pasts; ///< as of their last review; see RowsUpdate
     std::optional<bool> m_isHeard;         ///< no value: etcd has not been heard yet
+    EpochMs m_silentSince = 0;
     bool m_needsSamples = false; ///< only unobserved departures do, so observed events add none
     std::optional<bool> m_isDevelopment;
     Rows m_rows; ///< registered, as of the last update

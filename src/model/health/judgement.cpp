@@ -28,6 +28,7 @@ struct Evidence
     {
         return explanation.explained.contains(each.instance.get());
     }
+    bool isRollback(const Process &each) const { return each.isRollback && !isShared(each); }
     bool isUsual(const Process &each) const { return each.isUsual; }
 
     /// The first rule that fits decides.
@@ -38,6 +39,7 @@ struct Evidence
             std::pair(Rule::Ours, &Evidence::isOurs),
             std::pair(Rule::Job, &Evidence::isJob),
             std::pair(Rule::Clean, &Evidence::isClean),
+            std::pair(Rule::Rollback, &Evidence::isRollback),
             std::pair(Rule::Expired, &Evidence::hasExpired),
             std::pair(Rule::Shared, &Evidence::isShared),
             std::pair(Rule::Usual, &Evidence::isUsual),
@@ -153,90 +155,164 @@ Outcome judgeAbsence(ServiceCounts &service, const ServiceReview &review, const 
     return std::max(outcome, storedOutcome);
 }
 
+/// What the departures of a service mean.
+struct Finding
+{
+    bool isUp = false;
+    bool mayRestart = false; ///< its last process has only just left
+    Outcome outcome = Outcome::Note;
+    Reasons reasons{}; ///< Lost or Stopped, if it is absent
+};
+
+Finding judgeDepartures(ServiceCounts &service, const ServiceReview &review,
+                        const Evidence &evidence, HealthClock &clock)
+{
+    if (review.trace.running > 0 || !review.symptoms.busy.isEmpty())
+        return {.isUp = true, .outcome = judgeLosses(service, review, evidence, clock)};
+    const Outcome outcome = judgeAbsence(service, review, evidence);
+    const Stamp &last = service.lastDeparture;
+    if (outcome == Outcome::Note) {
+        service.missing.clear();
+        service.isFinished = service.counts.total() == 0 && service.expectation.minimum == 0
+                             && (service.rule == Rule::Job || service.rule == Rule::Optional)
+                             && clock.isWithin(last.latest, HealthRules::finishedShown);
+        return {};
+    }
+    const bool hasCrashed = std::ranges::any_of(service.missing, [&](const Lifetime &each) {
+        return each.hasFailed()
+               && last.latest - each.ended.latest <= inMs(HealthRules::shutdownWindow);
+    });
+    if (!hasCrashed && last.isExact() && clock.isWithin(last.latest, HealthRules::restartGrace))
+        return {.mayRestart = true, .outcome = outcome};
+    service.downSince = storedTime(last.latest);
+    service.wentDown = last.isExact() ? std::nullopt : std::optional(last.bounds());
+    return {.outcome = outcome, .reasons = hasCrashed ? Reason::Lost : Reason::Stopped};
+}
+
+/// Why it is down; none: it is not.
+Reasons downReasons(const ServiceCounts &service, const ServiceReview &review,
+                    const Finding &finding)
+{
+    const bool hasMinimum = service.expectation.minimum > 0;
+    const bool needsAddress = !review.isTextOnly || hasMinimum || !service.missing.isEmpty();
+    if (review.lacksWeight
+        || (needsAddress && !finding.isUp && service.inTraffic == 0 && service.counts.total() > 0))
+        return finding.reasons | Reason::Unusable;
+    if (!finding.reasons && hasMinimum && service.counts.total() == 0 && !finding.mayRestart)
+        return Reason::Absent;
+    return finding.reasons;
+}
+
+/// Why a service that is not down lacks something.
+Reasons shortageReasons(const ServiceCounts &service, const ServiceReview &review,
+                        const Finding &finding, bool maySwitchOver)
+{
+    if (finding.mayRestart)
+        return {};
+    return Reasons()
+        .setFlag(Reason::Lost, service.lost > 0 && finding.outcome != Outcome::Note)
+        .setFlag(Reason::BelowMinimum, service.inTraffic < service.expectation.minimum)
+        .setFlag(Reason::NoLeader, review.lacksLeader && !maySwitchOver)
+        .setFlag(Reason::Busy, finding.isUp && review.trace.running == 0)
+        .setFlag(Reason::PartlyUsable, review.symptoms.unusable > 0);
+}
+
+/// Counts it as down, degraded or a question. The first condition that fits decides.
+void decideState(ServiceCounts &service, Outcome outcome, bool isDown, bool isDevelopment)
+{
+    StateCounts &counts = service.counts;
+    if (!service.reasons)
+        return;
+    const bool isAboutDepartures =
+        !(service.reasons & ~Reasons{Reason::Lost, Reason::Stopped, Reason::Restarting});
+    const bool isAlarm = outcome == Outcome::Alarm || service.reasons.testFlag(Reason::Restarting);
+    service.isDevelopment =
+        isDevelopment && isAboutDepartures && isAlarm && service.expectation.minimum == 0;
+    if (isAboutDepartures && (!isAlarm || service.isDevelopment))
+        counts.questions = 1;
+    else if (isDown)
+        counts.downServices = 1;
+    else
+        counts.shortServices = 1;
+}
+
+/// A member that has shut down leaves its key to expire. One that stays has not come up again.
+PackedInstances stuckMembers(const ServiceReview &review, HealthClock &clock)
+{
+    PackedInstances stuck = review.symptoms.stopped;
+    stuck.removeIf([&](const PackedInstancePtr &each) {
+        return review.stoppedAt == 0
+               || clock.isWithin(review.stoppedAt, each->ttl.value_or(HealthRules::assumedTtl)
+                                                       + HealthRules::minLifetime);
+    });
+    return stuck;
+}
+
 } // namespace
 
 bool judgeService(ServiceCounts &service, const ServiceReview &review,
                   const Explanation &explanation, bool isDevelopment, HealthClock &clock)
 {
     using enum InstanceState;
-    StateCounts &counts = service.counts;
-    Reasons &reasons = service.reasons;
+    const StateCounts &counts = service.counts;
     const int minimum = service.expectation.minimum;
-    const Symptoms &symptoms = service.symptoms = review.symptoms;
-    const bool isAllBusy = review.trace.running == 0 && !symptoms.busy.isEmpty();
-    const bool isUp = review.trace.running > 0 || isAllBusy;
-    const bool maySwitchOver = review.leaderLostAt != 0 && symptoms.failed.isEmpty()
-                               && clock.isWithin(review.leaderLostAt, HealthRules::leaderGrace);
+    service.symptoms = review.symptoms;
+    service.symptoms.failed += stuckMembers(review, clock);
     service.inTraffic = review.trace.running + review.testProcesses;
     service.lacksWeight = review.lacksWeight;
     service.restarts = review.trace.restarts;
-    if (review.trace.unobservedRestarts >= HealthRules::minRestarts && service.restarts == 0)
-        service.unobservedRestarts = review.trace.unobservedRestarts;
-
-    const Evidence evidence{review.trace, explanation};
-    Outcome outcome = isUp ? judgeLosses(service, review, evidence, clock)
-                           : judgeAbsence(service, review, evidence);
-    const Stamp &last = service.lastDeparture;
-    bool mayRestart = false;
-    if (!isUp && outcome == Outcome::Note) {
-        service.missing.clear();
-        service.isFinished = counts.total() == 0 && minimum == 0
-                             && (service.rule == Rule::Job || service.rule == Rule::Optional)
-                             && clock.isWithin(last.latest, HealthRules::finishedShown);
-    } else if (!isUp) {
-        const bool hasCrashed = std::ranges::any_of(service.missing, [&](const Lifetime &each) {
-            return each.hasFailed()
-                   && last.latest - each.ended.latest <= inMs(HealthRules::shutdownWindow);
-        });
-        mayRestart =
-            !hasCrashed && last.isExact() && clock.isWithin(last.latest, HealthRules::restartGrace);
-        if (!mayRestart) {
-            reasons |= hasCrashed ? Reason::Lost : Reason::Stopped;
-            service.downSince = storedTime(last.latest);
-            service.wentDown = last.isExact() ? std::nullopt : std::optional(last.bounds());
-        }
-    }
-    service.lost = mayRestart ? 0 : int(service.missing.size()) + review.lifeless;
-    service.expected = minimum > 0 ? minimum
-                                   : service.inTraffic + counts[Drained]
-                                         + int(symptoms.failed.size()) + service.lost;
-    if (minimum > 0) // it overrides the rules in both directions
-        outcome = isUp && service.inTraffic >= minimum ? Outcome::Note : Outcome::Alarm;
-
-    const bool needsAddress = !review.isTextOnly || minimum > 0 || !service.missing.isEmpty();
-    reasons.setFlag(Reason::Unusable,
-                    review.lacksWeight
-                        || (needsAddress && !isUp && service.inTraffic == 0 && counts.total() > 0));
-    reasons.setFlag(Reason::Absent, minimum > 0 && counts.total() == 0 && !reasons && !mayRestart);
-    const bool isDown = reasons.toInt() != 0;
-    if (!isDown && !mayRestart) {
-        reasons.setFlag(Reason::Lost, service.lost > 0 && outcome != Outcome::Note);
-        reasons.setFlag(Reason::BelowMinimum, service.inTraffic < minimum);
-        reasons.setFlag(Reason::NoLeader, review.lacksLeader && !maySwitchOver);
-        reasons.setFlag(Reason::Busy, isAllBusy);
-        reasons.setFlag(Reason::PartlyUsable, symptoms.unusable > 0);
-    }
-    reasons.setFlag(Reason::Failed, !symptoms.failed.isEmpty());
-    reasons.setFlag(Reason::Restarting, service.restarts > 0 && (isUp || isDown));
-
-    const bool isAboutDepartures =
-        reasons.toInt() != 0
-        && !(reasons & ~Reasons{Reason::Lost, Reason::Stopped, Reason::Restarting});
-    const bool isAlarm = outcome == Outcome::Alarm || reasons.testFlag(Reason::Restarting);
-    service.isDevelopment = isDevelopment && isAboutDepartures && isAlarm && minimum == 0;
-    if (isAboutDepartures && (!isAlarm || service.isDevelopment))
-        counts.questions = 1;
-    else if (reasons.toInt() != 0)
-        (isDown ? counts.downServices : counts.shortServices) = 1;
-    reasons.setFlag(Reason::Late, counts[Late] + counts[Expiring] > 0);
-    reasons.setFlag(Reason::Broken, counts[Broken] > 0);
-    reasons.setFlag(Reason::Unchecked,
-                    !reasons && (counts[Unchecked] > 0 || mayRestart || maySwitchOver));
-
+    service.unobservedRestarts = service.restarts == 0 ? review.trace.unobservedRestarts : 0;
     const EpochMs changed = service.stats.lastChange.latest;
     service.isRolloutStalled = service.stats.versions.size() > 1 && changed != 0
                                && !clock.isWithin(changed, HealthRules::stalledRollout);
+
+    Finding finding = judgeDepartures(service, review, {review.trace, explanation}, clock);
+    if (minimum > 0) // it overrides the rules in both directions
+        finding.outcome =
+            finding.isUp && service.inTraffic >= minimum ? Outcome::Note : Outcome::Alarm;
+    service.lost = finding.mayRestart ? 0 : int(service.missing.size()) + review.lifeless;
+    service.expected = minimum > 0 ? minimum
+                                   : service.inTraffic + counts[Drained]
+                                         + int(review.symptoms.failed.size()) + service.lost;
+
+    const bool maySwitchOver = review.leaderLostAt != 0 && service.symptoms.failed.isEmpty()
+                               && clock.isWithin(review.leaderLostAt, HealthRules::leaderGrace);
+    Reasons &reasons = service.reasons = downReasons(service, review, finding);
+    const bool isDown = reasons.toInt() != 0;
+    if (!isDown)
+        reasons = shortageReasons(service, review, finding, maySwitchOver);
+    reasons.setFlag(Reason::Failed, !service.symptoms.failed.isEmpty());
+    reasons.setFlag(Reason::Restarting, service.restarts > 0 && (finding.isUp || isDown));
+    decideState(service, finding.outcome, isDown, isDevelopment);
+
+    // The states of its rows already count for these.
+    reasons.setFlag(Reason::Late, counts[Late] + counts[Expiring] > 0);
+    reasons.setFlag(Reason::Broken, counts[Broken] > 0);
+    reasons.setFlag(Reason::Unchecked,
+                    !reasons && (counts[Unchecked] > 0 || finding.mayRestart || maySwitchOver));
     return counts.total() > 0 || reasons.toInt() != 0 || service.isFinished;
+}
+
+ServiceCounts judgePast(const ServiceId &id, const QList<Instance> &registered,
+                        const ServicePast &past, const Expectation &expectation,
+                        const ClusterPast &cluster)
+{
+    Rows rows;
+    for (const Instance &each : registered) {
+        Row &row = rows.emplaceBack(
+            Row{{}, each.isDrained ? InstanceState::Drained : InstanceState::Alive});
+        row.instance = PackedInstancePtr(each);
+    }
+    std::ranges::sort(
+        rows, [](const Row &a, const Row &b) { return clusterLess(*a.instance, *b.instance); });
+    ServiceCounts service{id.nameSpace, id.name, {}, id.registry};
+    service.expectation = expectation;
+    for (const Row &row : rowsOfService(rows, id))
+        service.counts.add(row.state);
+    HealthClock clock{past.lastChange.latest + inMs(HealthRules::restartGrace)};
+    const ServiceRecord record{past, {}, {}, expectation.minimum > 0};
+    judgeService(service, reviewService(id, rows, record, cluster, clock), {}, false, clock);
+    return service;
 }
 
 } // namespace EtcdRegistry

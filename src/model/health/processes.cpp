@@ -22,13 +22,26 @@ bool isShortLife(const Process &process, std::chrono::minutes limit)
            && process.ended.latest - process.began.latest <= inMs(limit);
 }
 
+bool isUnordered(const Process &process)
+{
+    return process.lastSeen != 0 && process.instance->api == Api::V3 && !process.ended.isExact();
+}
+
+qsizetype countBetween(const QList<qint64> &samples, qint64 after, qint64 before)
+{
+    return std::max<qsizetype>(
+        std::ranges::lower_bound(samples, before) - std::ranges::upper_bound(samples, after), 0);
+}
+
 /// Replays the arrivals and departures of a service in etcd's order.
 class ProcessTracer
 {
 public:
     ProcessTracer(Processes &all, const ClusterPast &cluster)
         : m_all(all)
-        , m_cluster(cluster)
+        , m_cluster(all.empty() || all.front().instance->api == Api::V3
+                        ? cluster
+                        : ClusterPast{.outages = cluster.outages}) // samples are v3 revisions
         , m_emptiesService(all.size())
     {}
 
@@ -39,9 +52,16 @@ public:
         for (int i = 0; i < std::ssize(m_all); ++i) {
             const Process &each = m_all[i];
             events.emplace_back(each.began.revision, true, i);
+            if (!each.isOurs) {
+                m_firstEvent = std::min(m_firstEvent, each.began.revision);
+                m_lastEvent = std::max({m_lastEvent, each.began.revision, each.ended.revision});
+            }
             if (each.exit == Exit::Running)
                 continue;
-            events.emplace_back(std::max(each.ended.revision, each.began.revision + 1), false, i);
+            // Between two listings only the counts are known, so it may have gone before any start.
+            const qint64 end = isUnordered(each) ? each.lastSeen + 1 : each.ended.revision;
+            events.emplace_back(std::max(end, each.began.revision + 1), false, i);
+            m_completeFrom = std::max(m_completeFrom, each.checkpoint);
             m_wasSeen |= each.began.latest != 0 && each.began.latest <= each.ended.earliest;
             m_wasSeen |= each.ended.isExact();
         }
@@ -53,14 +73,16 @@ public:
                 m_revision = revision;
                 mayBeCut = arrives;
             }
+            countAbsences(revision);
             countSamples(revision);
             arrives ? arrive(index) : depart(index);
         }
         if (!m_wasSeen)
             countSamples(std::numeric_limits<qint64>::max());
-        m_trace.isUsual = isUsual();
+        m_trace.isUsual = m_trace.running > 0 ? isUsualCount() : isRecurring() || isNumbered();
         markJobs();
         markLoops(clock);
+        markRollbacks();
         return m_trace;
     }
 
@@ -117,6 +139,7 @@ private:
                              || std::ranges::binary_search(m_cluster.samples, revision);
         if (mayGrow && m_trace.running >= std::max(m_lastSampled, 1))
             m_grownFrom = std::min(m_grownFrom, m_trace.running);
+        m_lastArrival = index;
         m_alive.emplace(revision, index);
         Address &address = m_addresses[addressHash(*process.instance)];
         const int previous = std::exchange(address.last, index);
@@ -140,7 +163,9 @@ private:
     void depart(int index)
     {
         Process &process = m_all[index];
-        m_isArriving = false;
+        const bool followsArrival = std::exchange(m_isArriving, false);
+        if (isUnordered(process))
+            m_unknownUntil = std::max(m_unknownUntil, process.ended.revision);
         m_spare.erase({process.began.revision, index});
         m_alive.erase({process.began.revision, index});
         if (--m_addresses[addressHash(*process.instance)].keys > 0)
@@ -160,7 +185,18 @@ private:
                 || ((first < 0 || m_all[first].predecessor >= 0) && isDeployed(process, arrival)))
                 first = each->second;
         }
+        if (first < 0 && followsArrival && hasMoved(process, m_all[m_lastArrival]))
+            first = m_lastArrival;
         first >= 0 ? link(index, first) : closeGeneration(index);
+    }
+
+    /// Whether an extra process started on another host just before `old` went unobserved.
+    bool hasMoved(const Process &old, const Process &arrival) const
+    {
+        return !old.ended.isExact() && m_spare.contains({arrival.began.revision, m_lastArrival})
+               && old.instance->hostname() != arrival.instance->hostname()
+               && startedApart(old, arrival)
+               && countBetween(m_cluster.deploys, arrival.began.revision, old.ended.revision) == 0;
     }
 
     /// Whether it was seen to start beside `old`, and nearer to its end than to its start.
@@ -235,31 +271,77 @@ private:
     /// Counts the samples since the previous event, which are those of other services.
     void countSamples(qint64 revision)
     {
-        const auto &samples = m_cluster.samples;
-        const auto count = std::ranges::lower_bound(samples, revision)
-                           - std::ranges::upper_bound(samples, std::exchange(m_revision, revision));
-        if (count > 0) {
+        const qint64 previous = std::max(std::exchange(m_revision, revision), m_unknownUntil);
+        if (const qsizetype count = countBetween(m_cluster.samples, previous, revision);
+            count > 0) {
             m_samplesByCount[m_trace.running] += count;
             m_lastSampled = m_trace.running;
         }
     }
 
-    bool isUsual() const
+    /// Only between its own events: neither the time before it existed nor that since its death.
+    void countAbsences(qint64 revision)
+    {
+        const qsizetype count = countBetween(
+            m_cluster.deploys, std::max({m_revision, m_firstEvent, m_unknownUntil, m_completeFrom}),
+            std::min(revision, m_lastEvent));
+        m_deploys += count;
+        m_absences += m_trace.running == 0 ? count : 0;
+    }
+
+    bool isRecurring() const
+    {
+        return m_absences >= HealthRules::minUsualSamples
+               && m_absences * HealthRules::recurringShare >= m_deploys;
+    }
+
+    bool isNumbered() const
+    {
+        return !m_all.empty()
+               && m_cluster.numbered.contains(ServiceId::of(*m_all.front().instance));
+    }
+
+    bool isUsualCount() const
     {
         const int now = m_trace.running;
         qsizetype all = 0;
         qsizetype asLow = 0;
         for (const auto &[count, samples] : m_samplesByCount) {
-            all += now == 0 || count > 0 ? samples : 0;
-            asLow += count <= now && (now == 0 || count > 0) ? samples : 0;
+            all += count > 0 ? samples : 0;
+            asLow += count > 0 && count <= now ? samples : 0;
         }
         return m_grownFrom < 2 * now
                || (asLow >= HealthRules::minUsualSamples && asLow * HealthRules::usualShare >= all);
     }
 
+    void markRollbacks()
+    {
+        std::vector<Process *> extras;
+        for (Process &each : m_all) {
+            if (m_trace.running > 0 && each.isOpen() && each.predecessor < 0 && !each.isLooping
+                && isShortLife(each, HealthRules::maxRollback))
+                extras.push_back(&each);
+        }
+        std::ranges::sort(extras, {}, [](const Process *each) { return each->began.revision; });
+        for (Process *extra : extras) {
+            const auto ranBefore = [extra](const Process &each) {
+                return each.began.revision < extra->began.revision && !each.isRollback
+                       && (each.exit == Exit::Running
+                           || each.ended.revision > extra->began.revision)
+                       && (!each.began.isExact()
+                           || extra->began.latest - each.began.latest
+                                  >= inMs(HealthRules::minLifetime));
+            };
+            extra->isRollback = std::ranges::any_of(m_all, ranBefore)
+                                && std::ranges::none_of(m_all, [&](const Process &each) {
+                                       return each.isOpen() && ranBefore(each);
+                                   });
+        }
+    }
+
     void markJobs()
     {
-        const bool isTransient = m_trace.running == 0 && m_trace.isUsual;
+        const bool isTransient = m_trace.running == 0 && isRecurring();
         bool hasFinished = false;
         for (Process &each : m_all) {
             each.isUsual =
@@ -288,15 +370,25 @@ private:
         for (Process &last : m_all) {
             if (last.replacedAt != 0 || last.predecessor < 0)
                 continue;
-            for (const Process *each = predecessorOf(last);
-                 each && each->isTakenOver && !each->ended.isExact() && !each->isDismissed
-                 && versionOf(*each->instance) == versionOf(*last.instance);
-                 each = predecessorOf(*each))
-                ++m_trace.unobservedRestarts;
+            if (const int count = countUnobservedRestarts(last);
+                count >= HealthRules::minRestarts && last.exit == Exit::Running && !isRecurring())
+                m_trace.unobservedRestarts += count;
             // The history also wants the loops that have ended.
             for (Process *head = &last; head; head = clock ? nullptr : predecessorOf(*head))
                 m_trace.restarts += head->isLooping ? 0 : markLoop(*head, clock);
         }
+    }
+
+    int countUnobservedRestarts(const Process &last) const
+    {
+        int count = 0;
+        for (const Process *each = predecessorOf(last);
+             each && (each->isTakenOver || (each->hasFailed() && isInPlace(*each, last)))
+             && !each->ended.isExact() && !each->isDismissed && !each->isOurs
+             && versionOf(*each->instance) == versionOf(*last.instance);
+             each = predecessorOf(*each))
+            ++count;
+        return count;
     }
 
     Process *predecessorOf(const Process &process) const
@@ -366,7 +458,7 @@ private:
     }
 
     Processes &m_all;
-    const ClusterPast &m_cluster;
+    const ClusterPast m_cluster;
     ProcessTrace m_trace;
     std::unordered_map<size_t, Address> m_addresses;
     Ordered m_alive; ///< by their start
@@ -375,7 +467,15 @@ private:
     std::vector<bool> m_emptiesService;
     bool m_wasSeen = false; ///< a departed process was observed while it ran
     qint64 m_revision = 0;
+    qint64 m_firstEvent =
+        std::numeric_limits<qint64>::max(); ///< of the processes that are not ours
+    qint64 m_lastEvent = 0;
+    qint64 m_unknownUntil = 0; ///< the count is not known up to this revision
+    qint64 m_completeFrom = 0; ///< earlier lifetimes may have been forgotten
     std::map<int, qsizetype> m_samplesByCount;
+    qsizetype m_deploys = 0;  ///< of other services, during its own life
+    qsizetype m_absences = 0; ///< in those
+    int m_lastArrival = -1;
     bool m_isArriving = false; ///< the last event was an arrival
     int m_lastSampled = 0;
     int m_grownFrom = std::numeric_limits<int>::max(); ///< the lowest count
@@ -383,35 +483,22 @@ private:
 
 } // namespace
 
-std::vector<qint64> startSamples(std::vector<ClusterEvent> events)
+bool followsOutage(const Process &process, const QList<TimeSpan> &outages)
 {
-    std::ranges::sort(events, {}, [](const ClusterEvent &each) {
-        return std::tuple(each.revision, each.isStart, each.service);
-    });
-    std::vector<qint64> samples;
-    QSet<std::pair<int, size_t>> departed;
-    int previous = -1;
-    bool followsStart = false;
-    for (const auto &[revision, isStart, service, address] : events) {
-        const bool isMassReturn =
-            std::exchange(followsStart, isStart) && departed.contains({service, address});
-        if (!isStart)
-            departed.insert({service, address});
-        else if (!departed.isEmpty() && std::exchange(previous, service) != service
-                 && !isMassReturn)
-            samples.push_back(revision);
-    }
-    return samples;
-}
-
-bool followsOutage(const Process &process, const QList<EpochMs> &outages)
-{
-    // A new leader renews all leases once, so they expire a TTL later.
-    return process.hasFailed() && process.ended.isExact()
-           && std::ranges::any_of(outages, [&](EpochMs time) {
-                  const qint64 delay = process.ended.latest - time;
-                  return delay >= 0 && delay <= inMs(HealthRules::together + process.ttl);
-              });
+    const Stamp &ended = process.ended;
+    const auto fits = [&](const TimeSpan &outage) {
+        // A new leader renews all leases once, so they expire a TTL later.
+        if (ended.latest < outage.first
+            || ended.latest > outage.second + inMs(HealthRules::together + process.ttl))
+            return false;
+        // A stalled etcd revokes them when it wakes. The stall is noticed only after a timeout.
+        return ended.isExact()
+               || (ended.earliest >= outage.first - inMs(HealthRules::together)
+                   && ended.earliest <= outage.second
+                   && ended.latest - ended.earliest
+                          >= process.instance->ttl.value_or(std::chrono::seconds(0)).count());
+    };
+    return process.hasFailed() && std::ranges::any_of(outages, fits);
 }
 
 size_t addressHash(const PackedInstance &instance)

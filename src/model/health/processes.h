@@ -26,6 +26,7 @@ struct Process : Lifetime
     bool isTakenOver = false;  ///< its key moved to the lease of the next process
     bool isLooping = false;    ///< it belongs to a crash loop
     bool isJobRun = false;     ///< a short run of a service that is not a standing one
+    bool isRollback = false;   ///< it was an extra one, and the service is as before it
     bool isUsual = false;      ///< it went unobserved, and see ProcessTrace::isUsual
 
     bool isOpen() const { return exit != Exit::Running && replacedAt == 0 && !isSuperseded; }
@@ -37,35 +38,13 @@ struct ProcessTrace
 {
     int running = 0;            ///< processes, not keys
     bool isStanding = false;    ///< it is known to run all the time, unlike a job
-    bool isUsual = false;       ///< the service has often been as small as now
+    bool isUsual = false;       ///< it has often been as small as now, or comes and goes
     int restarts = 0;           ///< in crash loops
-    int unobservedRestarts = 0; ///< of its running processes, on their keys
+    int unobservedRestarts = 0; ///< of its running processes, at their addresses
 };
 
-/// What the rest of a cluster adds to the lifetimes of one service.
-struct ClusterPast
-{
-    std::vector<qint64> samples{};              ///< see startSamples()
-    QHash<RegistryId, qint64> firstRevisions{}; ///< see RegistryPast
-    QList<EpochMs> outages{};                   ///< see RecentPast
-    OwnExits ownExits{};
-};
-
-/// A start or a departure in a cluster.
-struct ClusterEvent
-{
-    qint64 revision = 0;
-    bool isStart = false;
-    int service = 0; ///< any number that identifies it
-    size_t address = 0;
-};
-
-/// The revisions at which all counts are sampled, ascending: each start after the first departure.
-/// Consecutive starts of one service count once, as do consecutive returns after a mass expiry.
-std::vector<qint64> startSamples(std::vector<ClusterEvent> events);
-
-/// Whether it ended when leases do that nobody renewed during an outage of etcd.
-bool followsOutage(const Process &process, const QList<EpochMs> &outages);
+/// Whether it ended when leases do that nobody renewed during an outage or a stall of etcd.
+bool followsOutage(const Process &process, const QList<TimeSpan> &outages);
 
 size_t addressHash(const PackedInstance &instance); ///< identifies a process within its service
 

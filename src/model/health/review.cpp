@@ -2,12 +2,12 @@
 #include "model/health/review.h"
 
 #include "base/jsonpath.h"
-#include "etcd/leaseid.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
 #include "layout/usability.h"
 #include "layout/valuerules.h"
+#include "model/health/ownership.h"
 
 namespace EtcdRegistry {
 
@@ -61,6 +61,8 @@ void addSymptoms(Symptoms &symptoms, const PackedInstancePtr &instance)
         symptoms.failed += instance;
     else if (report == SelfReport::Busy)
         symptoms.busy += instance;
+    else if (report == SelfReport::Stopped)
+        symptoms.stopped += instance;
     else if (!instance->isDrained && instance->problem == Instance::Problem::None
              && !isTextRecord(*instance))
         ++(hasUnusableEndpoint(*instance) || hasIgnoredKey(*instance) ? symptoms.unusable
@@ -116,6 +118,25 @@ Process runningProcess(const Row &row, const ServicePast &past, EpochMs now)
     return process;
 }
 
+/// If a service was also deployed between two listings, it is not known which process it has lost.
+void markUnknownPlaces(Processes &all)
+{
+    const auto isListed = [](const Process &each) {
+        return each.isOpen() && !each.ended.isExact()
+               && (each.lastSeen != 0 || each.instance->api == Api::V2);
+    };
+    if (std::ranges::none_of(all, isListed))
+        return;
+    QSet<QString> versions;
+    for (const Process &each : all) {
+        if (each.exit == Exit::Running)
+            versions.insert(versionOf(*each.instance));
+    }
+    for (Process &each : all)
+        each.isPlaceUnknown =
+            isListed(each) && !versions.isEmpty() && !versions.contains(versionOf(*each.instance));
+}
+
 /// Whether a process has run for longer than a job since the absence.
 bool hasRecovered(const Processes &all, const Shortage &absence, HealthClock &clock)
 {
@@ -126,23 +147,6 @@ bool hasRecovered(const Processes &all, const Shortage &absence, HealthClock &cl
         return each.exit == Exit::Running
                    ? !clock.isWithin(each.began.latest, HealthRules::maxJobDuration)
                    : each.ended.earliest - each.began.latest >= inMs(HealthRules::maxJobDuration);
-    });
-}
-
-bool isOwnExit(const Lifetime &departure, const OwnExits &exits)
-{
-    const PackedInstance &instance = *departure.instance;
-    if (departure.exit == Exit::Expired)
-        return false;
-    if (markOf(instance.lease).mode == WriteMode::Restore // a scenario, on any machine
-        && (departure.exit == Exit::Clean || !departure.ended.isExact()))
-        return true;
-    const auto [first, last] = exits.equal_range(exits.isEmpty() ? QString() : instance.key());
-    return std::any_of(first, last, [&](const std::pair<qint64, EpochMs> &exit) {
-        const qint64 margin = inMs(HealthRules::shutdownWindow);
-        return exit.first == instance.lease && exit.second >= departure.began.earliest
-               && exit.second >= departure.ended.earliest - margin
-               && exit.second <= departure.ended.latest;
     });
 }
 
@@ -210,15 +214,16 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
     for (const Lifetime &each : past.departures) {
         const PackedInstance &instance = *each.instance;
         const auto isItsRow = [&](const Row &row) { return isSameRow(*row.instance, instance); };
-        if (each.isTest || hasMoved || isIdleNode(instance) || isTextRecord(instance)
-            || (!instance.isDrained && !isInTraffic(instance))
+        const Ownership ownership = ownershipOf(each, cluster);
+        if (ownership == Ownership::Test || hasMoved || isIdleNode(instance)
+            || isTextRecord(instance) || (!instance.isDrained && !isInTraffic(instance))
             || (drainedKeys.contains(instance.createRevision)
                 && std::ranges::any_of(own, isItsRow)))
             continue;
         all.push_back({each});
         all.back().isDismissed = instance.modRevision < dismissal.revision
                                  && dismissal.fingerprints.contains(each.fingerprint());
-        all.back().isOurs = isOwnExit(each, cluster.ownExits);
+        all.back().isOurs = ownership == Ownership::Ended;
         all.back().isStored =
             std::ranges::count(stored.departures, each.instance, &Lifetime::instance) > 0;
     }
@@ -229,6 +234,7 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
 
     clock.nextChange = HealthClock::never;
     review.trace = traceProcesses(all, cluster, &clock);
+    markUnknownPlaces(all);
     review.wasAbsent = stored.isAbsence();
     if (review.wasAbsent && hasRecovered(all, stored, clock)) {
         for (Process &each : all)

@@ -33,6 +33,7 @@ struct ServiceReview
     bool lacksWeight = false;
     bool lacksLeader = false;
     EpochMs leaderLostAt = 0; ///< set by HealthMonitor; 0: that was not observed
+    EpochMs stoppedAt = 0;    ///< likewise: by when a member had reported that it is stopped
     Symptoms symptoms{};
     std::optional<Cause> restarts{};
     qint64 lastRevision = 0; ///< of an arrival or a departure

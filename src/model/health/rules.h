@@ -19,6 +19,7 @@ struct HealthRules
     static constexpr std::chrono::hours lossLifetime{24};     ///< unless the service is down
     static constexpr std::chrono::days memory{8};             ///< of departures, for what is usual
     static constexpr std::chrono::minutes maxJobDuration{10};
+    static constexpr std::chrono::minutes maxRollback{10}; ///< the life of an extra process
     static constexpr std::chrono::hours finishedShown{1};
     static constexpr std::chrono::minutes restartWindow{10};
     static constexpr std::chrono::minutes shortLife{2};
@@ -28,7 +29,9 @@ struct HealthRules
     static constexpr int minCauseProcesses = 3;
     static constexpr int minKeptDepartures = 20; ///< of a service; older ones may be forgotten
     static constexpr int minUsualSamples = 3;
-    static constexpr int usualShare = 4; ///< one in so many samples
+    static constexpr int usualShare = 4;     ///< one in so many samples has a lower count
+    static constexpr int recurringShare = 2; ///< one in so many has an absence
+    static constexpr int minNumberedSuccessors = 2;
 };
 
 } // namespace EtcdRegistry

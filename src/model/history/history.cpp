@@ -365,13 +365,19 @@ QFuture<Result<RecentPast>> History::recentPast()
 void History::setVerdict(const RowsUpdate &update)
 {
     m_isDevelopment = update.isDevelopment;
+    m_cluster = update.cluster;
     const ServiceAlarms alarms = std::exchange(m_alarms, {});
+    const QHash<ServiceId, Expectation> expectations = std::exchange(m_expectations, {});
+    for (const ServiceId &id : update.dormant)
+        m_expectations.insert(id, {.isOptional = true});
     for (const ServiceCounts &service : update.services) {
+        if (service.expectation != Expectation())
+            m_expectations.insert(service.id(), service.expectation);
         if (service.counts.downServices + service.counts.shortServices > 0 || isQuestion(service))
             m_alarms.insert(service.id(), stateOf(service));
     }
     const QList<Cause> causes = std::exchange(m_causes, update.causes);
-    if (alarms != m_alarms
+    if (alarms != m_alarms || expectations != m_expectations
         || !std::ranges::equal(causes, update.causes, {}, &Cause::text, &Cause::text))
         Q_EMIT eventsWritten();
 }
@@ -381,6 +387,8 @@ HistoryQuery History::withVerdict(HistoryQuery query) const
     query.causes = m_causes;
     query.editLog = m_editLog;
     query.isDevelopment = m_isDevelopment;
+    query.cluster = m_cluster;
+    query.expectations = m_expectations;
     return query;
 }
 

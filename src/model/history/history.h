@@ -81,6 +81,8 @@ private:
     QList<Cause> m_causes;
     ServiceAlarms m_alarms;
     bool m_isDevelopment = false;
+    ClusterPast m_cluster;
+    QHash<ServiceId, Expectation> m_expectations;
     std::shared_ptr<EditLog> m_editLog;
     bool m_isOpen = false;
     bool m_isOnDisk = false;

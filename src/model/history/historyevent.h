@@ -27,6 +27,7 @@ struct HistoryEvent
     EventRole role = EventRole::None; ///< only deploys and crashes
     bool isOutage = false;            ///< it took its service down
     qint64 replacedAt = 0;            ///< see Process
+    qint64 recoveredAt = 0;           ///< the revision that ended its outage; 0: none has
 
     JournalEntry entry() const; ///< the same facts, without the time
     Moment moment() const { return {when.latest, revision, era}; } ///< just after it

@@ -5,6 +5,7 @@
 #include "layout/layouts.h"
 #include "layout/servicenames.h"
 #include "model/history/journaltable.h"
+#include "model/history/pastreader.h"
 #include "model/history/summaries.h"
 #include "model/rows/registrytitles.h"
 
@@ -277,14 +278,16 @@ HistorySpan HistoryReader::span(const HistoryQuery &query) const
     span.notes.removeIf([&](const JournalEntry &note) {
         return query.isWanted && note.serviceId() && !query.isWanted(*note.serviceId());
     });
-    if (query.withSummaries)
-        span.summaries = summarize(
-            span.events, {[this](const HistoryEvent &event) { return serviceAfter(event); },
-                          [&] {
-                              return query.isWanted ? std::nullopt
-                                                    : std::optional(clusterAfter(span.events));
-                          },
-                          query.causes, JournalTable::testKeys(m_database)});
+    if (!query.withSummaries)
+        return span;
+    ClusterPast cluster = query.cluster;
+    cluster.testJoins = JournalTable::testJoins(m_database); // also those of this session
+    span.summaries = summarize(
+        span.events,
+        {[this](const HistoryEvent &event) { return serviceAfter(event); },
+         [&] { return query.isWanted ? std::nullopt : std::optional(clusterAfter(span.events)); },
+         query.causes, cluster, query.expectations,
+         [this](const HistoryEvent &event) { return readStart(m_database, m_feeds, event); }});
     for (HistorySummary &each : span.summaries) {
         each.isTrouble &= !query.isDevelopment;
         each.isOutage &= !query.isDevelopment;

@@ -15,9 +15,11 @@ struct HistoryQuery
     ServiceTest isWanted{};
     qsizetype maxEvents = 20'000; ///< the latest ones are kept
     bool withSummaries = true;
-    QList<Cause> causes{};              ///< the current ones, which History supplies
-    std::shared_ptr<EditLog> editLog{}; ///< History supplies it too
-    bool isDevelopment = false;         ///< likewise; then nothing is marked as trouble
+    QList<Cause> causes{};                        ///< the current ones, which History supplies
+    std::shared_ptr<EditLog> editLog{};           ///< History supplies it too
+    bool isDevelopment = false;                   ///< likewise; then nothing is marked as trouble
+    ClusterPast cluster{};                        ///< likewise
+    QHash<ServiceId, Expectation> expectations{}; ///< likewise
 };
 
 /// From the columns key, value, created, revision, lease, ending, ended and until of a version.

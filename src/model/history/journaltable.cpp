@@ -142,18 +142,19 @@ QList<JournalEntry> JournalTable::notes(Database &database, qint64 from, qint64 
     return reversedEntries(rows);
 }
 
-QSet<InstanceId> JournalTable::testKeys(Database &database)
+TestJoins JournalTable::testJoins(Database &database)
 {
     constexpr int maxSearched = 100'000;
-    QSet<InstanceId> keys;
+    TestJoins joins;
     for (auto row = database.query("SELECT json FROM entries WHERE id > (SELECT max(id) FROM "
                                    "entries) - ? AND instr(json, ?)",
                                    {maxSearched, QByteArray("\"ours\"")});
          row.next();) {
-        if (const auto entry = JournalEntry::fromJson(row.bytes(0)); entry && entry->ours)
-            keys.insert({entry->registry, entry->key});
+        if (const auto entry = JournalEntry::fromJson(row.bytes(0));
+            entry && entry->ours && entry->kind <= JournalEntry::Kind::Changed)
+            joins.insert({entry->registry, entry->key}, entry->time.toMSecsSinceEpoch());
     }
-    return keys;
+    return joins;
 }
 
 } // namespace EtcdRegistry

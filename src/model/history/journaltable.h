@@ -3,6 +3,7 @@
 
 #include "model/history/database.h"
 #include "model/journal/journalentry.h"
+#include "model/rows/past.h"
 
 #include <QMultiHash>
 
@@ -27,7 +28,7 @@ public:
     /// since the epoch; the oldest come first.
     static QList<JournalEntry> notes(Database &database, qint64 from, qint64 to, qint64 limit);
 
-    static QSet<InstanceId> testKeys(Database &database); ///< that a window registered lately
+    static TestJoins testJoins(Database &database); ///< the recent ones
 
 private:
     void readClaims(Database &database, qint64 since);

@@ -33,6 +33,20 @@ static Stamp storedStart(Database &database, const Feed &feed, qint64 version)
     return storedStamp(feed, row.integer(0), row.integer(1));
 }
 
+Stamp readStart(Database &database, const QList<Feed> &feeds, const HistoryEvent &departure)
+{
+    for (const Feed &feed : feeds) {
+        if (feed.era == departure.era && feed.source.registry == departure.instance->registry)
+            return storedStart(
+                database, feed,
+                database.integer(
+                    "SELECT id FROM versions INDEXED BY versions_by_end WHERE feed = ? AND until = "
+                    "? AND key = ?",
+                    {feed.id, departure.revision, GatewayJson::bytesOf(departure.instance->key)}));
+    }
+    return {};
+}
+
 static Lifetime storedDeparture(Database &database, const Feed &feed,
                                 const QList<RevisionGap> &gaps, qint64 version)
 {
@@ -143,12 +157,19 @@ RecentPast readRecentPast(Database &database, const QList<HistorySource> &source
             past.registries += readRegistryPast(database, Feed::current(database, feed.source),
                                                 reader.services(feed), since);
     }
+    EpochMs silentSince = 0;
     for (const auto notes = JournalTable::notes(database, since, openEnd, maxPastKeysPerService);
          const JournalEntry &note : notes) {
-        if (note.what == JournalEntry::What::Led || note.what == JournalEntry::What::Recovered)
-            past.outages += note.time.toMSecsSinceEpoch();
+        using enum JournalEntry::What;
+        const EpochMs time = note.time.toMSecsSinceEpoch();
+        if (note.what == Connected) // a new session
+            silentSince = 0;
+        else if (silentSince == 0 && (note.what == CutOff || note.what == NoLeader))
+            silentSince = time;
+        else if (note.what == Led || note.what == Recovered)
+            past.outages += {silentSince == 0 ? time : std::exchange(silentSince, 0), time};
     }
-    past.testKeys = JournalTable::testKeys(database);
+    past.testJoins = JournalTable::testJoins(database);
     return past;
 }
 

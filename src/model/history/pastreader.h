@@ -2,6 +2,7 @@
 #pragma once
 
 #include "model/history/feed.h"
+#include "model/history/historyevent.h"
 #include "model/rows/past.h"
 
 namespace EtcdRegistry {
@@ -13,5 +14,8 @@ RecentPast readRecentPast(Database &database, const QList<HistorySource> &source
 
 /// Copies what a recorder needs to go on from where a history ends into an empty one.
 void copyLastState(Database &from, Database &to);
+
+/// When the instance of a departure had registered; empty if that is not stored.
+Stamp readStart(Database &database, const QList<Feed> &feeds, const HistoryEvent &departure);
 
 } // namespace EtcdRegistry

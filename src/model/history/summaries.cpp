@@ -5,7 +5,10 @@
 #include "layout/semantics.h"
 #include "model/base/durationtext.h"
 #include "model/health/causes.h"
+#include "model/health/judgement.h"
+#include "model/health/ownership.h"
 #include "model/rows/registrytitles.h"
+#include "model/rows/servicestate.h"
 
 #include <QCoreApplication>
 #include <QSet>
@@ -41,14 +44,16 @@ public:
 
     QList<HistorySummary> run()
     {
-        findSurvived();
         const QHash<ServiceId, EventIndexes> byService = indexEvents();
+        for (const EventIndexes &indexes : byService)
+            findOutages(indexes);
         const QList<HistorySummary> current = currentCauses();
         findOwnActions();
-        for (const EventIndexes &indexes : byService) {
+        for (const EventIndexes &indexes : byService)
             findLoops(indexes);
+        addLoops();
+        for (const EventIndexes &indexes : byService)
             findRollouts(indexes);
-        }
         findLosses();
         std::ranges::sort(m_summaries, {}, &HistorySummary::firstEvent);
         return current + m_summaries.last(std::min(m_summaries.size(), maxSummaries));
@@ -101,8 +106,7 @@ private:
     void markCrashes(const EventIndexes &group)
     {
         for (const qsizetype i : group) {
-            if (isGone(m_events[i].kind)
-                && !m_context.testKeys.contains(m_events[i].instance->id()))
+            if (isGone(m_events[i].kind) && !m_tests.contains(i))
                 m_events[i].role = EventRole::Crash;
         }
     }
@@ -115,25 +119,108 @@ private:
                          .arg(nameOf(*cause.members.first().instance), cause.evidence());
     }
 
-    bool wasLastInstance(qsizetype departure) const
+    /// The last event of each service in the group that took it down.
+    EventIndexes outagesIn(const EventIndexes &group) const
     {
-        return !m_survived.contains(departure)
-               && m_context.serviceAfter(m_events[departure]).isEmpty();
+        std::map<ServiceId, qsizetype> last;
+        for (const qsizetype i : group) {
+            if (m_outages.contains(i))
+                last[ServiceId::of(*m_events[i].instance)] = i;
+        }
+        EventIndexes outages;
+        for (const auto &[service, i] : last)
+            outages += i;
+        return outages;
     }
 
     QHash<ServiceId, EventIndexes> indexEvents()
     {
         QHash<ServiceId, EventIndexes> byService;
         for (qsizetype i = 0; i < m_events.size(); ++i) {
-            EventIndexes &indexes = byService[ServiceId::of(*m_events[i].instance)];
-            if (!indexes.isEmpty() && isGone(m_events[indexes.last()].kind)
-                && m_events[i].kind == Change::Kind::Joined)
-                m_nextJoins.insert(indexes.last(), i);
             if (m_events[i].kind == Change::Kind::Joined)
                 m_joins.insert(m_events[i].revision, i);
-            indexes.append(i);
+            byService[ServiceId::of(*m_events[i].instance)].append(i);
         }
         return byService;
+    }
+
+    static bool serves(const InstancePtr &instance)
+    {
+        return instance && isServing(*PackedInstancePtr(instance));
+    }
+
+    /// The events that took a service's last key out of traffic, each with the event that ended
+    /// this, or -1. It goes backwards from one query.
+    QHash<qsizetype, qsizetype> findGaps(const EventIndexes &indexes) const
+    {
+        QHash<qsizetype, qsizetype> gaps;
+        QSet<QString> serving;
+        for (const QList<Instance> last = m_context.serviceAfter(m_events[indexes.last()]);
+             const Instance &each : last) {
+            if (isServing(*PackedInstancePtr(each)))
+                serving.insert(each.key);
+        }
+        qsizetype recovery = -1;
+        for (auto i = indexes.crbegin(); i != indexes.crend(); ++i) {
+            const HistoryEvent &event = m_events[*i];
+            const bool isEmpty = serving.isEmpty();
+            if (event.kind != Change::Kind::Joined
+                && serves(event.before && !isGone(event.kind) ? event.before : event.instance))
+                serving.insert(event.instance->key);
+            else
+                serving.remove(event.instance->key);
+            if (isEmpty && !serving.isEmpty())
+                gaps.insert(*i, recovery);
+            else if (!isEmpty && serving.isEmpty())
+                recovery = *i;
+        }
+        return gaps;
+    }
+
+    /// Asks the health rules what each of those meant.
+    void findOutages(const EventIndexes &indexes)
+    {
+        constexpr qsizetype maxDepartures = 50;
+        if (std::ranges::all_of(
+                indexes, [this](qsizetype i) { return m_events[i].kind == Change::Kind::Joined; }))
+            return;
+        const ServiceId id = ServiceId::of(*m_events[indexes.first()].instance);
+        const QHash<qsizetype, qsizetype> gaps = findGaps(indexes);
+        ServicePast past;
+        for (const qsizetype i : indexes) {
+            HistoryEvent &event = m_events[i];
+            past.lastChange = Stamp::of(event.revision, event.when);
+            if (event.kind == Change::Kind::Joined)
+                past.starts.insert(event.instance->key, past.lastChange);
+            if (isGone(event.kind)) {
+                Lifetime gone{PackedInstancePtr(event.instance),
+                              past.starts.take(event.instance->key), past.lastChange};
+                gone.exit = exitOf(event.kind, *gone.instance);
+                if (gone.began.latest == 0
+                    && m_context.cluster.testJoins.contains(event.instance->id()))
+                    gone.began = m_context.startOf(event);
+                if (id.registry.api() == Api::V3)
+                    gone.began.revision = event.instance->createRevision;
+                if (ownershipOf(gone, m_context.cluster) == Ownership::Test)
+                    m_tests.insert(i);
+                past.departures += gone;
+                if (past.departures.size() > maxDepartures)
+                    past.departures.removeFirst();
+            }
+            if (!gaps.contains(i))
+                continue;
+            const ServiceCounts verdict =
+                judgePast(id, m_context.serviceAfter(event), past, m_context.expectations.value(id),
+                          m_context.cluster);
+            if (releasedStateOf(verdict) != ServiceState::Down)
+                continue;
+            m_outages.insert(i);
+            event.isOutage = !isQuestion(verdict);
+            if (const qsizetype recovery = gaps[i]; recovery >= 0) {
+                m_recoveries.insert(i, recovery);
+                event.recoveredAt = m_events[recovery].revision;
+            }
+        }
     }
 
     QList<HistorySummary> currentCauses()
@@ -152,8 +239,7 @@ private:
                     continue;
                 group += *m_explained.insert(i);
                 affected += ServiceId::of(*m_events[i].instance);
-                hasComeBack |= cause.kind != Cause::Kind::Restarts && m_nextJoins.contains(i)
-                               && wasLastInstance(i);
+                hasComeBack |= !cause.isLoop() && m_recoveries.contains(i);
             }
             if (group.isEmpty())
                 continue;
@@ -193,14 +279,7 @@ private:
         }
         groups.remove(0, std::max<qsizetype>(groups.size() - maxSummaries, 0));
         for (const EventIndexes &group : std::as_const(groups)) {
-            std::map<ServiceId, qsizetype> lastOfService;
-            for (const qsizetype i : group)
-                lastOfService[ServiceId::of(*m_events[i].instance)] = i;
-            EventIndexes down;
-            for (const auto &[service, i] : lastOfService) {
-                if (isGone(m_events[i].kind) && wasLastInstance(i))
-                    down.append(i);
-            }
+            const EventIndexes down = outagesIn(group);
             QString text = ownChangeText(m_events[group.first()].ownChange, subjectOf(group));
             if (!down.isEmpty())
                 text = SummariesText::tr("%1; %2 went down").arg(text, servicesText(down));
@@ -264,11 +343,22 @@ private:
         if (restarts > 0 && std::ranges::none_of(loop, [this](qsizetype i) {
                 return m_explained.contains(i);
             })) {
-            const QString label = causeLabel(restartCause(processes, restarts));
-            add(HistorySummary::Kind::Loss, true, label, loop);
-            m_summaries.last().cause = label;
+            m_loops += restartCause(processes, restarts);
+            m_loopEvents.insert(ServiceId::of(*processes.front().instance), loop);
         }
         m_explained += QSet(loop.cbegin(), loop.cend());
+    }
+
+    void addLoops()
+    {
+        for (const QList<Cause> causes = mergeLoops(m_loops); const Cause &cause : causes) {
+            EventIndexes group;
+            for (const Lifetime &each : cause.members)
+                group += m_loopEvents.take(ServiceId::of(*each.instance));
+            std::ranges::sort(group);
+            add(HistorySummary::Kind::Loss, true, causeLabel(cause), group);
+            m_summaries.last().cause = causeLabel(cause);
+        }
     }
 
     /// The causes of a group of departures, as they looked just after it. Call it for the latest
@@ -419,35 +509,16 @@ private:
             : length ? SummariesText::tr("%1 went from %2 to %3 in %4")
                            .arg(name, from, to, wholeDurationText(*length))
                      : SummariesText::tr("%1 went from %2 to %3").arg(name, from, to);
-        const auto outage = std::ranges::find_if(rollout.events, [this](qsizetype i) {
-            return m_nextJoins.contains(i) && wasLastInstance(i);
-        });
+        const auto outage = std::ranges::find_if(
+            rollout.events, [this](qsizetype i) { return m_recoveries.contains(i); });
         const bool wasDown = outage != rollout.events.end();
         if (wasDown)
             text = SummariesText::tr("%1; %2").arg(text, recoveryText({*outage}));
         add(HistorySummary::Kind::Rollout, wasDown, text, rollout.events);
         m_summaries.last().isOutage = wasDown;
-        for (const qsizetype i : std::as_const(rollout.events)) {
+        for (const qsizetype i : std::as_const(rollout.events))
             m_events[i].role = EventRole::Deploy;
-            m_events[i].isOutage = wasDown && i == *outage;
-        }
         m_replaced += QSet(rollout.events.cbegin(), rollout.events.cend());
-    }
-
-    /// An instance that joined before an event and went after it saves a query for its service.
-    void findSurvived()
-    {
-        QHash<std::pair<qint64, ServiceId>, qint64> earliestJoins;
-        for (qsizetype i = m_events.size() - 1; i >= 0; --i) {
-            const HistoryEvent &event = m_events[i];
-            if (!isGone(event.kind))
-                continue;
-            qint64 &joined = earliestJoins[{event.era, ServiceId::of(*event.instance)}];
-            if (joined != 0 && joined < event.revision)
-                m_survived.insert(i);
-            if (joined == 0 || event.instance->createRevision < joined)
-                joined = event.instance->createRevision;
-        }
     }
 
     void findLosses()
@@ -456,10 +527,10 @@ private:
         bool isInterrupted = true;
         for (qsizetype i = 0; i < m_events.size(); ++i) {
             const HistoryEvent &event = m_events[i];
-            if (m_explained.contains(i) || m_context.testKeys.contains(event.instance->id()))
+            if (m_explained.contains(i) || m_tests.contains(i))
                 continue;
             // Without times, only the order tells that departures belong together.
-            if (!isGone(event.kind) || m_replaced.contains(i)) {
+            if ((!isGone(event.kind) && !m_outages.contains(i)) || m_replaced.contains(i)) {
                 isInterrupted |= !event.when.isExact() && event.kind != Change::Kind::Changed;
                 continue;
             }
@@ -479,25 +550,23 @@ private:
 
     void addLoss(const EventIndexes &group, const QString &cause)
     {
-        constexpr qsizetype maxChecked = 100;
-        std::map<ServiceId, qsizetype> lastOfService;
+        QSet<ServiceId> services;
         QSet<Change::Kind> kinds;
         for (const qsizetype i : group) {
-            lastOfService[ServiceId::of(*m_events[i].instance)] = i;
+            services.insert(ServiceId::of(*m_events[i].instance));
             kinds.insert(m_events[i].kind);
         }
         EventIndexes down;
         EventIndexes recovered;
-        for (const auto &[service, i] : lastOfService) {
-            if (std::ssize(lastOfService) <= maxChecked && wasLastInstance(i))
-                (m_nextJoins.contains(i) ? recovered : down).append(i);
-        }
+        for (const EventIndexes outages = outagesIn(group); const qsizetype i : outages)
+            (m_recoveries.contains(i) ? recovered : down).append(i);
         const bool isOutage = !down.isEmpty() || !recovered.isEmpty();
         if (group.size() < 2 && !isOutage && cause.isEmpty())
             return;
         const QString subject = subjectOf(group);
         const Change::Kind kind = kinds.size() == 1 ? *kinds.cbegin() : Change::Kind::Gone;
         QString text = (kind == Change::Kind::Expired ? SummariesText::tr("%1 expired")
+                        : !isGone(kind)               ? SummariesText::tr("%1 went out of traffic")
                         : kind == Change::Kind::Left  ? SummariesText::tr("%1 left")
                                                       : SummariesText::tr("%1 left or expired"))
                            .arg(subject);
@@ -509,18 +578,18 @@ private:
             text = SummariesText::tr("%1; %2 went down").arg(text, servicesText(down));
         if (!recovered.isEmpty())
             text = SummariesText::tr("%1; %2").arg(text, recoveryText(recovered));
-        if (const qsizetype rest = std::ssize(lastOfService) - down.size() - recovered.size();
+        if (const qsizetype rest = services.size() - down.size() - recovered.size();
             rest > 0 && !cause.isEmpty())
             text = rest == 1 ? SummariesText::tr("%1; 1 service lost instances").arg(text)
                              : SummariesText::tr("%1; %2 services lost instances")
                                    .arg(text, QString::number(rest));
         const bool hasEvidence =
             kinds.contains(Change::Kind::Expired) || m_events[group.last()].when.isExact();
-        add(HistorySummary::Kind::Loss, hasEvidence && (kind != Change::Kind::Left || isOutage),
+        const bool isConfirmed =
+            std::ranges::any_of(group, [this](qsizetype i) { return m_events[i].isOutage; });
+        add(HistorySummary::Kind::Loss, isConfirmed || (hasEvidence && kind != Change::Kind::Left),
             text, group);
-        m_summaries.last().isOutage = hasEvidence && isOutage;
-        for (const EventIndexes outages = down + recovered; const qsizetype i : outages)
-            m_events[i].isOutage = hasEvidence;
+        m_summaries.last().isOutage = isConfirmed;
     }
 
     QString servicesText(const EventIndexes &oneEach) const
@@ -534,11 +603,11 @@ private:
         return names.join(u", "_s);
     }
 
-    /// `departures`: the last one of each service, followed by a join.
+    /// `departures`: the last one of each service, from which it has recovered.
     QString recoveryText(const EventIndexes &departures) const
     {
         const QString services = servicesText(departures);
-        const auto length = lengthOf({departures.first(), m_nextJoins.value(departures.first())});
+        const auto length = lengthOf({departures.first(), m_recoveries.value(departures.first())});
         return length && departures.size() == 1
                    ? SummariesText::tr("%1 went down and came back after %2")
                          .arg(services, wholeDurationText(*length))
@@ -552,9 +621,12 @@ private:
     std::optional<QHash<InstanceId, PackedInstancePtr>> m_state; ///< after the event m_stateIndex
     qsizetype m_stateIndex = -1;
     QSet<qsizetype> m_replaced; ///< departures that a rollout, a restart or a job explains
-    QSet<qsizetype> m_survived; ///< departures after which their service still had an instance
-    QHash<qsizetype, qsizetype> m_nextJoins; ///< by departure, if that is its service's next event
-    QHash<qint64, qsizetype> m_joins;        ///< by revision
+    QSet<qsizetype> m_tests;    ///< departures of a window's registrations
+    QSet<qsizetype> m_outages;  ///< events after which their service was down, or a question
+    QHash<qsizetype, qsizetype> m_recoveries; ///< the events that ended those
+    QList<Cause> m_loops;
+    QHash<ServiceId, EventIndexes> m_loopEvents;
+    QHash<qint64, qsizetype> m_joins; ///< by revision
     QList<HistorySummary> m_summaries;
 };
 

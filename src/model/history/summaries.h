@@ -12,8 +12,10 @@ struct SummaryContext
     std::function<QList<Instance>(const HistoryEvent &)> serviceAfter;
     /// Returns all instances after the last event; no value: the events cover only some services.
     std::function<std::optional<QList<Instance>>()> clusterAfter;
-    QList<Cause> causes;       ///< of the current alarms
-    QSet<InstanceId> testKeys; ///< whose end is no loss
+    QList<Cause> causes; ///< of the current alarms
+    ClusterPast cluster{};
+    QHash<ServiceId, Expectation> expectations{};
+    std::function<Stamp(const HistoryEvent &)> startOf{}; ///< of a departure; needed for test joins
 };
 
 /// Finds crash loops, rollouts and instances that went together, in events that are in order.

@@ -160,8 +160,14 @@ void addColumns(Timeline &timeline, const QList<Feed> &feeds, const QList<Stretc
     timeline.start = {storedTime(first.began), first.from, first.era};
 }
 
-/// For each event, its column and that of its replacement; past the last column if it has none.
-using EventPlaces = std::vector<std::pair<qsizetype, qsizetype>>;
+/// The columns of an event and of what ended its effects; past the last column if nothing has.
+struct EventPlace
+{
+    qsizetype column = 0;
+    qsizetype replacement = 0;
+    qsizetype recovery = 0;
+};
+using EventPlaces = std::vector<EventPlace>;
 
 void addCounts(Timeline &timeline, Database &database, const Feed &feed,
                const QHash<qint64, ServiceId> &services, std::map<ServiceId, Timeline::Series> &all,
@@ -195,7 +201,8 @@ void addCounts(Timeline &timeline, Database &database, const Feed &feed,
         const HistoryEvent &event = timeline.span.events.at(i);
         if (event.era == feed.era && event.instance->registry == feed.source.registry)
             places[i] = {std::min<qsizetype>(columnOf(event.revision), size - 1),
-                         event.replacedAt == 0 ? size : columnOf(event.replacedAt)};
+                         event.replacedAt == 0 ? size : columnOf(event.replacedAt),
+                         event.recoveredAt == 0 ? size : columnOf(event.recoveredAt)};
     }
     for (const RevisionGap &gap : feed.gaps()) {
         if (gap.to < start
@@ -248,20 +255,23 @@ void addCounts(Timeline &timeline, Database &database, const Feed &feed,
 
 /// A loss lasts until it is replaced. If it never was, the current verdict decides whether it
 /// matters, so a service that was dismissed or is optional stays neutral.
-void markEvent(Timeline::Series &series, const HistoryEvent &event, EventPlaces::value_type place,
+void markEvent(Timeline::Series &series, const HistoryEvent &event, const EventPlace &place,
                bool hasAlarm, bool isDevelopment)
 {
-    const auto [first, end] = place;
     const bool isCrash = event.role == EventRole::Crash;
     const bool isNeutral = !hasAlarm && (isDevelopment || series.counts.last() == 0);
     if (!isCrash || !isNeutral)
-        series.marks[first] = std::max(series.marks[first], event.role);
-    if (isNeutral || !(isCrash || event.isOutage) || (event.replacedAt == 0 && !hasAlarm))
-        return;
-    for (qsizetype i = first; i < end && (isCrash || series.counts[i] == 0); ++i) {
-        if (series.counts[i] >= 0)
-            series.states[i] = series.counts[i] == 0 ? ServiceState::Down : ServiceState::Degraded;
-    }
+        series.marks[place.column] = std::max(series.marks[place.column], event.role);
+    const auto mark = [&](ServiceState state, qsizetype end, int minCount) {
+        for (qsizetype i = place.column; i < end; ++i) {
+            if (series.counts[i] >= minCount)
+                series.states[i] = std::max(series.states[i], state);
+        }
+    };
+    if (!isNeutral && isCrash && (event.replacedAt != 0 || hasAlarm))
+        mark(ServiceState::Degraded, place.replacement, 1);
+    if (!isNeutral && event.isOutage && (event.recoveredAt != 0 || hasAlarm))
+        mark(ServiceState::Down, place.recovery, 0);
 }
 
 void addIncidents(Timeline &timeline, const EventPlaces &places)
@@ -273,7 +283,7 @@ void addIncidents(Timeline &timeline, const EventPlaces &places)
         if (!summary.cause.isEmpty())
             timeline.incidents.insert(
                 line.isCause() ? current++ : current,
-                Timeline::Incident{places[summary.firstEvent].first, summary.cause,
+                Timeline::Incident{places[summary.firstEvent].column, summary.cause,
                                    line.sign().value_or(InstanceState::Unchecked)});
     }
 }

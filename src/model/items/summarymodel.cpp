@@ -134,7 +134,7 @@ QString SummaryModel::lastHourText(const Summary &summary) const
 QString SummaryModel::statusText(const Summary &summary) const
 {
     const ServiceCounts &totals = summary.totals;
-    QStringList parts = stateCountTexts(totals.counts) + noteTexts(totals);
+    QStringList parts = stateCountTexts(totals) + noteTexts(totals);
     if (m_kind == Summary::Kind::Host && totals.counts.total() == 0)
         parts.prepend(tr("No instances, was %L1").arg(totals.lost));
     else if (const QString shortage = shortageText(totals); !shortage.isEmpty())

@@ -45,6 +45,8 @@ struct Lifetime
     /// Events up to this revision are no longer known, but none of them replaced it; 0: all are.
     qint64 checkpoint = 0;
     bool isTest = false; ///< the window registered it, so it plays no part in the verdict
+    /// Set by the review: it only stands for a loss, which may have been that of its successor.
+    bool isPlaceUnknown = false;
 
     bool hasFailed() const { return exit == Exit::Expired || exit == Exit::Unknown; }
     /// Identifies it in every program. Unlike a revision, a rebuilt cluster does not reuse it.
@@ -73,11 +75,14 @@ struct RegistryPast
     std::map<ServiceId, ServicePast> services{};
 };
 
+/// When a window on this machine registered a key.
+using TestJoins = QMultiHash<InstanceId, EpochMs>;
+
 struct RecentPast
 {
     QList<RegistryPast> registries{}; ///< a registry can occur once for each source
-    QSet<InstanceId> testKeys{};      ///< that a window registered
-    QList<EpochMs> outages{};         ///< when etcd was seen to respond again with a leader
+    TestJoins testJoins{};
+    QList<TimeSpan> outages{}; ///< in which etcd was seen not to respond, or to have no leader
 };
 
 /// What the user expects of a service.
@@ -88,6 +93,8 @@ struct Expectation
     int minimum = 0;         ///< processes in traffic; 0: none
     bool isOptional = false; ///< it may be absent
     bool isFromFile = false; ///< an expectations file sets it, and overrides the local choice
+    /// It is for all services at or below this namespace whose names match, with * for any text.
+    bool isPattern = false;
 
     bool operator==(const Expectation &) const = default;
 };
@@ -114,6 +121,18 @@ struct Shortage
 
 /// The lease and the time at which a program on this machine ended a key, by the key.
 using OwnExits = QMultiHash<QString, std::pair<qint64, EpochMs>>;
+
+/// What the rest of a cluster adds to the lifetimes of one service.
+struct ClusterPast
+{
+    QList<qint64> samples{};                    ///< see startSamples()
+    QList<qint64> deploys{};                    ///< see deploySamples()
+    QSet<ServiceId> numbered{};                 ///< see numberedServices()
+    QHash<RegistryId, qint64> firstRevisions{}; ///< see RegistryPast
+    QList<TimeSpan> outages{};                  ///< see RecentPast
+    OwnExits ownExits{};
+    TestJoins testJoins{};
+};
 
 /// What is kept about a cluster's services between runs. As a change, a default value removes the
 /// entry.

@@ -110,6 +110,7 @@ struct RowsUpdate
     bool isDevelopment = false;          ///< see HealthMonitor::setDevelopment()
     QList<ServiceId> dormant;            ///< optional services that are absent, and no longer shown
     QHash<ServiceId, ServicePast> pasts; ///< the record of lifetimes
+    ClusterPast cluster;                 ///< with which the history judges earlier events
     QList<ServiceId> dismissed;          ///< services with a dismissal
     QList<ServiceCounts> unlisted;       ///< absent services that have a note, but no row
     QStringList ambiguities; ///< sentences about expected names that could not be resolved

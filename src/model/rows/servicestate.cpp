@@ -111,7 +111,7 @@ static QString lossText(const ServiceCounts &service, int departed)
         return ServiceStateText::tr("Gone, was %L1").arg(departed);
     return ServiceStateText::tr("%L1 up, was %L2")
         .arg(service.inTraffic)
-        .arg(service.inTraffic + departed);
+        .arg(service.inTraffic + service.counts[InstanceState::Drained] + departed);
 }
 
 /// "state is crashed"
@@ -225,10 +225,22 @@ QString shortageText(const ServiceCounts &service, const QDateTime &now)
     return shortageTexts(service, now).value(0);
 }
 
+QStringList stateCountTexts(const ServiceCounts &service)
+{
+    StateCounts counts = service.counts;
+    const int stopped =
+        std::min(int(service.symptoms.stopped.size()), counts[InstanceState::Drained]);
+    counts.of.at(size_t(InstanceState::Drained)) -= stopped;
+    QStringList parts = stateCountTexts(counts);
+    if (stopped > 0)
+        parts += ServiceStateText::tr("%L1 stopped").arg(stopped);
+    return parts;
+}
+
 QString serviceSummary(const ServiceCounts &service)
 {
     QStringList parts{shortageTexts(service).value(0, instancesText(service.counts.total()))};
-    parts += stateCountTexts(service.counts) + noteTexts(service);
+    parts += stateCountTexts(service) + noteTexts(service);
     return parts.join(u" · ");
 }
 
@@ -236,6 +248,8 @@ QString lostAddressesText(const ServiceCounts &service)
 {
     constexpr qsizetype maxAddresses = 3;
     QStringList addresses;
+    if (std::ranges::any_of(service.missing, &Lifetime::isPlaceUnknown))
+        return ServiceStateText::tr("It was also deployed, so the lost addresses are not known.");
     for (const Lifetime &each :
          service.missing.last(std::min(maxAddresses, service.missing.size())))
         addresses += addressText(*each.instance);
@@ -257,9 +271,12 @@ QString evidenceText(const ServiceCounts &service)
                           "Job: it ran for a short time and left cleanly."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
                           "Clean: it deregistered, or was drained or shut down."),
+        QT_TRANSLATE_NOOP(
+            "EtcdRegistry::ServiceState",
+            "Rollback: an extra process ended within 10 minutes, and the earlier ones still run."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
-                          "Usual: it was not observed, and the service has often been this small "
-                          "or absent while others started."),
+                          "Usual: it was not observed, and the service has often been this small, "
+                          "or comes and goes."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
                           "Unknown: etcd does not show whether it left or expired."),
         QT_TRANSLATE_NOOP(
@@ -285,7 +302,8 @@ QString evidenceText(const ServiceCounts &service)
         parts += ServiceStateText::tr(
             "Clients cannot use some addresses or keys. Problems and doctor list them.");
     if (service.isDevelopment)
-        parts += ServiceStateText::tr("A development cluster raises no alarm for this.");
+        parts += ServiceStateText::tr(
+            "A quiet connection, or a cluster on this machine, raises no alarm for this.");
     if (service.expectation.minimum > 0)
         parts += ServiceStateText::tr("Minimum: %L1.").arg(service.expectation.minimum);
     if (!service.missing.isEmpty())

@@ -41,6 +41,7 @@ QString shortageText(const ServiceCounts &service,
 QStringList shortageTexts(const ServiceCounts &service,
                           const QDateTime &now = QDateTime::currentDateTimeUtc());
 
+QStringList stateCountTexts(const ServiceCounts &service); ///< "1 late", "2 stopped"
 /// shortageText() and countsText() as one line.
 QString serviceSummary(const ServiceCounts &service);
 

@@ -84,7 +84,8 @@ QList<Summary> hostSummaries(const SummaryRequest &request)
     QSet<const PackedInstance *> missing;
     for (const ServiceCounts &service : request.services) {
         for (const Lifetime &each : service.missing) {
-            if (Summary *host = hostOf(*each.instance, each.ended); host && each.hasFailed()) {
+            if (Summary *host = hostOf(*each.instance, each.ended);
+                host && each.hasFailed() && !each.isPlaceUnknown) {
                 missing.insert(each.instance.get());
                 ++host->totals.lost;
                 ++host->lostServices[service.service];
@@ -96,6 +97,14 @@ QList<Summary> hostSummaries(const SummaryRequest &request)
     }
     // A cause also counts the instances that have been replaced on other hosts.
     for (const Cause &cause : request.causes) {
+        if (Summary *host = cause.kind == Cause::Kind::Host && cause.isLoop()
+                                ? hostOf(*cause.members.first().instance, {})
+                                : nullptr) {
+            host->totals.counts.shortServices = 1;
+            host->totals.reasons = Reason::Restarting;
+            host->totals.restarts = cause.count;
+            continue;
+        }
         for (const Lifetime &each : cause.members) {
             if (Summary *host = hostOf(*each.instance, {});
                 host && host->totals.counts.total() == 0 && cause.kind < Cause::Kind::Etcd

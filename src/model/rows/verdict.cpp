@@ -77,6 +77,8 @@ QString Cause::evidence() const
                                       : CauseText::tr("%1 times").arg(count);
         return place.isEmpty() ? times : CauseText::tr("%1, all %2").arg(times, place);
     }
+    if (isLoop())
+        return CauseText::tr("%1 dropped out %2 times").arg(place, QString::number(count));
     const QString size = QString::number(members.size());
     const QString subject =
         kind == Kind::Host     ? CauseText::tr("All %1 instances on %2").arg(size, place)

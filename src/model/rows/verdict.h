@@ -36,6 +36,7 @@ enum class Rule : quint8 {
     Ours,
     Job,
     Clean,
+    Rollback,
     Usual,
     Unknown,
     Shared,
@@ -48,7 +49,8 @@ struct Symptoms
 {
     PackedInstances failed{}; ///< see SelfReport
     PackedInstances busy{};
-    int unusable = 0; ///< see hasUnusableEndpoint() and hasIgnoredKey()
+    PackedInstances stopped{}; ///< those that keep renewing are also in `failed`
+    int unusable = 0;          ///< see hasUnusableEndpoint() and hasIgnoredKey()
     int usable = 0;
     QMap<QString, qint64> lag{}; ///< the largest of each field, if it is over the layout's maxLag
 
@@ -65,13 +67,16 @@ struct Cause
     /// only one is affected.
     QString where{};
     QList<Lifetime> members{}; ///< also those that are late, or were replaced since
-    int count = 0;             ///< Etcd: of all processes; 0 after an outage. Restarts: of these
+    /// Etcd: of all processes; 0 after an outage. Restarts: of these. Host: how often it has
+    /// dropped out, if that is a loop.
+    int count = 0;
     QList<ServiceId> down{};
     QList<ServiceId> degraded{};
     bool isConfirmed = true; ///< false: it heads a question, as no failure was observed
 
     TimeBounds
     when() const; ///< of the first departure, or the bounds of all; invalid: there is none
+    bool isLoop() const { return kind == Kind::Restarts || (kind == Kind::Host && count > 0); }
     QString kindWord() const; ///< for scripts: "host", ...
     // Plain lines in the user's language:
     QString evidence() const; ///< "All 6 instances on 10.4.2.7 expired within 8 s"

@@ -68,7 +68,7 @@ void Alerts::checkCauses(const QList<Cause> &causes)
         // Late processes may recover yet.
         const bool isCertain =
             cause.isConfirmed
-            && (isLoop || std::ranges::all_of(cause.members, &Lifetime::hasFailed));
+            && (cause.isLoop() || std::ranges::all_of(cause.members, &Lifetime::hasFailed));
         if (!known.contains(identity) && (!isCertain || std::ranges::none_of(cause.members, isNew)))
             continue;
         m_causes.insert(identity);

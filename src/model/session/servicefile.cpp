@@ -241,6 +241,8 @@ ServiceRecords ServiceFile::load(bool withShortages)
             records.shortages[id] = shortageFromJson(id, missing);
         records.expectations[id] = {std::max(entry["minimum"_L1].toInt(), 0),
                                     entry["optional"_L1].toBool()};
+        records.expectations[id].isPattern =
+            entry["optional"_L1].toBool() && entry["pattern"_L1].toBool();
         const QJsonValue dismissed = entry["dismissed"_L1];
         const QStringList keys = dismissed["keys"_L1].toVariant().toStringList();
         records.dismissals[id] = {dismissed["revision"_L1].toInteger(),
@@ -288,6 +290,7 @@ void ServiceFile::flush()
             stored.services[id].insert("minimum"_L1,
                                        valueIf(expectation.minimum > 0, expectation.minimum));
             stored.services[id].insert("optional"_L1, valueIf(expectation.isOptional, true));
+            stored.services[id].insert("pattern"_L1, valueIf(expectation.isPattern, true));
         }
         for (const auto &[id, dismissal] : m_unsaved.dismissals) {
             const QJsonObject json{

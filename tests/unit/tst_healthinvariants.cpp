@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: MIT
+#include "healthstory.h"
+#include "model/health/judgement.h"
+#include "model/rows/servicestate.h"
+#include "seededrandom.h"
+#include "testmain.h"
+
+#include <QTest>
+#include <numeric>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace HealthInvariantsTests {
+
+/// The words of a random HealthStory, in which web starts, is deployed and dies among the deploys
+/// of three other services.
+class Plot
+{
+public:
+    explicit Plot(quint32 seed)
+        : m_random(seed)
+        , m_isWatched(m_random.bounded(2) == 1)
+    {
+        for (const int service : {1, 1, 2, 2, 3, 3})
+            before += start(service);
+        before += deploys(1);
+        life = start(0);
+        life += start(0);
+        life += deploys(0);
+        life += u"t700"_s;
+        for (const QList<int> last = m_running.take(0); const int process : last)
+            death += (m_random.bounded(2) == 1 ? u"x%1"_s : u"l%1"_s).arg(process);
+        death += u"t60"_s;
+        later = deploys(1) << u"t%1"_s.arg(m_random.bounded(20 * 86400));
+    }
+
+    QString words(const QStringList &steps) const
+    {
+        return (m_isWatched ? u"w1 "_s : u"w0 "_s) + steps.join(u' ') + u" w1"_s;
+    }
+    QStringList untilDeath() const { return before + life + death; }
+
+    QStringList before, life, death, later;
+
+private:
+    QStringList start(int service)
+    {
+        const int process = 100 * service + m_starts[service]++ % 9 + 1;
+        m_running[service] += process;
+        return {u"j%1"_s.arg(process)};
+    }
+
+    /// Of the services from `first` on, new before old or old before new.
+    QStringList deploys(int first)
+    {
+        QStringList steps;
+        for (int count = m_random.bounded(12); count > 0; --count) {
+            const int service = m_random.bounded(first, 4);
+            const bool isSurge = m_random.bounded(2) == 1;
+            steps << u"t700"_s << u"v%1"_s.arg(++m_version);
+            for (int each = 0; each < 2; ++each) {
+                const QStringList stop{u"l%1"_s.arg(m_running[service].takeFirst())};
+                steps += isSurge ? start(service) + stop : stop + start(service);
+            }
+        }
+        return steps;
+    }
+
+    QRandomGenerator m_random;
+    bool m_isWatched;
+    QHash<int, QList<int>> m_running;
+    QHash<int, int> m_starts;
+    int m_version = 0;
+};
+
+static bool isReported(const HealthStory &story)
+{
+    const ServiceCounts *web = findService(story.update.services, HealthStory::serviceId());
+    return web && releasedStateOf(*web) == ServiceState::Down;
+}
+
+/// The invariants of docs/reference/service-states.md, on seeded stories.
+class TestHealthInvariants : public QObject
+{
+    Q_OBJECT
+
+    template <typename Check>
+    static void forAll(Check holds)
+    {
+        QRandomGenerator random = seededRandom();
+        for (int i = 0; i < 100; ++i) {
+            const Plot plot(random.generate());
+            QVERIFY2(holds(plot), qPrintable(plot.words(plot.untilDeath() + plot.later)));
+        }
+    }
+
+private Q_SLOTS:
+    void nothingVanishesSilently()
+    {
+        forAll([](const Plot &plot) {
+            const HealthStory story(plot.words(plot.before + plot.life + plot.death.first(1)));
+            return story.verdict() && story.verdict()->departed > 0;
+        });
+    }
+
+    void revisionsGiveOnlyOrder()
+    {
+        forAll([](const Plot &plot) {
+            const QStringList steps = plot.untilDeath() + plot.later;
+            const HealthStory quiet(plot.words(steps));
+            const HealthStory busy(plot.words({steps.join(u" r5000 ")}));
+            return std::ranges::all_of(std::array{0, 1, 2, 3}, [&](int service) {
+                return quiet.outcome(service) == busy.outcome(service);
+            });
+        });
+    }
+
+    void anAbsenceEndsOnlyByRecoveryOrTheUser()
+    {
+        forAll([](const Plot &plot) {
+            if (!isReported(HealthStory(plot.words(plot.untilDeath() + plot.later))))
+                return false;
+            HealthStory story(plot.words(plot.untilDeath()));
+            story.play(plot.words(plot.later) + u" z0"_s);
+            HealthStory dismissed = story;
+            dismissed.play(u"k0"_s);
+            const bool wasReported = isReported(story);
+            story.play(u"j1 j2 t700"_s);
+            return wasReported && !isReported(story) && !isReported(dismissed);
+        });
+    }
+
+    void aVerdictNamesItsRuleAndIsNoEvidence()
+    {
+        forAll([](const Plot &plot) {
+            HealthStory story(plot.words(plot.untilDeath()));
+            const ServiceCounts first = *story.verdict();
+            story.play(u"z1 z0 z0"_s);
+            return first.rule >= Rule::Clean && !evidenceText(first).isEmpty() && story.verdict()
+                   && isQuestion(*story.verdict()) == isQuestion(first);
+        });
+    }
+
+    void onlyTheUserSilencesAService()
+    {
+        forAll([](const Plot &plot) { // a test and an own exit at the addresses that it will have
+            return isReported(HealthStory(plot.words(QStringList{u"o1 t9 l1 j2 t9 e2 t99"_s}
+                                                     + plot.untilDeath() + plot.later)));
+        });
+    }
+
+    void onePastHasOneVerdict()
+    {
+        forAll([](const Plot &plot) {
+            HealthStory running(plot.words(plot.untilDeath()));
+            const ServiceId web = HealthStory::serviceId();
+            const ServiceCounts inHistory =
+                judgePast(web, {}, running.update.pasts.value(web), {}, running.update.cluster);
+            running.play(plot.words(plot.later));
+            HealthStory fresh = running;
+            fresh.play(u"z1"_s);
+            return isReported(running) && stateOf(inHistory) == stateOf(*running.verdict())
+                   && std::ranges::all_of(std::array{0, 1, 2, 3}, [&](int service) {
+                          return running.outcome(service) == fresh.outcome(service);
+                      });
+        });
+    }
+
+    /// New before old, with the oldest departures forgotten by one session but not by the other.
+    void longChurnLeavesNoLoss()
+    {
+        QRandomGenerator random = seededRandom();
+        for (int round = 0; round < 3; ++round) {
+            HealthStory story(u"t0"_s);
+            story.sharesAddresses = false;
+            QList<int> running;
+            QList<int> free(99);
+            std::iota(free.begin(), free.end(), 1);
+            for (int step = 0; step < 1200; ++step) {
+                story.change('j', running.emplaceBack(free.takeFirst()));
+                if (step < 10)
+                    continue;
+                const bool expires = random.bounded(50) == 0;
+                story.now = story.now.addSecs(expires ? 10 : 1);
+                story.change(expires ? 'x' : 'l',
+                             free.emplaceBack(running.takeAt(random.bounded(10))));
+                story.now = story.now.addSecs(5);
+                if (step % 20 == 0)
+                    story.play(u"t0"_s);
+            }
+            story.play(u"t1"_s);
+            QCOMPARE(stateOf(*story.verdict()), ServiceState::Healthy);
+            story.play(u"z1"_s);
+            QCOMPARE(stateOf(*story.verdict()), ServiceState::Healthy);
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(TestHealthInvariants)
+
+} // namespace HealthInvariantsTests
+
+#include "tst_healthinvariants.moc"
